@@ -13,6 +13,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "reference/base/status.h"
 #include "reference/base/time.h"
@@ -64,14 +65,10 @@ inline Result<KeyPtr> ReadPrivateKey(std::string_view pem) {
   return key;
 }
 
-inline Result<CertificatePtr> ReadCertificate(std::string_view pem) {
-  CertificatePtr certificate(PEM_read_bio_X509(ReadBio(pem).get(), nullptr, nullptr, nullptr));
-  if (!certificate) {
-    ERR_clear_error();
-    return Status(Code::kInvalidArgument, "certificate: no readable PEM block");
-  }
-  return certificate;
-}
+// The certificates of a text, up to the first that is unreadable. They are shared: nobody may change them.
+std::vector<CertificatePtr> ReadCertificates(std::string_view pem);
+// The first of them.
+Result<CertificatePtr> ReadCertificate(std::string_view pem);
 
 inline Result<WallTime> ReadTime(const ASN1_TIME* time) {
   const std::unique_ptr<ASN1_TIME, Freer<ASN1_TIME_free>> epoch(ASN1_TIME_set(nullptr, 0));

@@ -57,15 +57,11 @@ int SelectAlpn(SSL*, const unsigned char** out, unsigned char* out_size, const u
 }
 
 Status UseCertificates(SSL_CTX* context, const TlsParameters& parameters) {
-  BioPtr bio = ReadBio(parameters.certificate_pem);
-  CertificatePtr leaf(PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr));
-  if (!leaf || SSL_CTX_use_certificate(context, leaf.get()) != 1) {
+  std::vector<CertificatePtr> chain = ReadCertificates(parameters.certificate_pem);
+  if (chain.empty() || SSL_CTX_use_certificate(context, chain.front().get()) != 1) {
     return Status(Code::kInvalidArgument, "certificate: no readable PEM block");
   }
-  while (X509* issuer = PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr)) {
-    SSL_CTX_add_extra_chain_cert(context, issuer);  // takes it
-  }
-  ERR_clear_error();
+  for (size_t i = 1; i < chain.size(); ++i) SSL_CTX_add_extra_chain_cert(context, chain[i].release());
   auto key = ReadPrivateKey(parameters.key_pem);
   if (!key) return key.status();
   if (SSL_CTX_use_PrivateKey(context, key->get()) != 1) {
@@ -75,26 +71,19 @@ Status UseCertificates(SSL_CTX* context, const TlsParameters& parameters) {
 }
 
 Status UseAuthorities(SSL_CTX* context, const std::string& pem, bool server) {
-  BioPtr bio = ReadBio(pem);
-  int count = 0;
-  while (X509* authority = PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr)) {
-    X509_STORE_add_cert(SSL_CTX_get_cert_store(context), authority);
-    if (server) SSL_CTX_add_client_CA(context, authority);
-    X509_free(authority);
-    ++count;
+  const std::vector<CertificatePtr> authorities = ReadCertificates(pem);
+  for (const CertificatePtr& authority : authorities) {
+    X509_STORE_add_cert(SSL_CTX_get_cert_store(context), authority.get());
+    if (server) SSL_CTX_add_client_CA(context, authority.get());
   }
   ERR_clear_error();
   X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
-  return count ? Status() : Status(Code::kInvalidArgument, "ca: no readable PEM block");
+  return authorities.empty() ? Status(Code::kInvalidArgument, "ca: no readable PEM block") : Status();
 }
 
 StorePtr StoreOf(const std::string& pem) {
   StorePtr store(X509_STORE_new());
-  BioPtr bio = ReadBio(pem);
-  while (X509* authority = PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr)) {
-    X509_STORE_add_cert(store.get(), authority);
-    X509_free(authority);
-  }
+  for (const CertificatePtr& authority : ReadCertificates(pem)) X509_STORE_add_cert(store.get(), authority.get());
   ERR_clear_error();
   return store;
 }

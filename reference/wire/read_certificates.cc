@@ -1,0 +1,47 @@
+#include <map>
+
+#include "reference/wire/openssl.h"
+
+namespace kp::wire {
+namespace {
+
+constexpr size_t kMostRemembered = 64;
+constexpr size_t kLongestRemembered = 16384;
+
+std::vector<CertificatePtr> Parse(std::string_view pem) {
+  std::vector<CertificatePtr> certificates;
+  const BioPtr bio = ReadBio(pem);
+  while (X509* certificate = PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr)) {
+    certificates.emplace_back(certificate);
+  }
+  ERR_clear_error();
+  return certificates;
+}
+
+}  // namespace
+
+// OpenSSL 3.0 takes a third of a millisecond for a certificate, and every connection needs that of its authority.
+// Private keys are not remembered: they keep random numbers, which would pass from one simulation to the next.
+std::vector<CertificatePtr> ReadCertificates(std::string_view pem) {
+  if (pem.size() > kLongestRemembered) return Parse(pem);
+  static std::map<std::string, std::vector<CertificatePtr>, std::less<>> remembered;
+  auto known = remembered.find(pem);
+  if (known == remembered.end()) {
+    if (remembered.size() == kMostRemembered) remembered.clear();
+    known = remembered.emplace(pem, Parse(pem)).first;
+  }
+  std::vector<CertificatePtr> shared;
+  for (const CertificatePtr& certificate : known->second) {
+    X509_up_ref(certificate.get());
+    shared.emplace_back(certificate.get());
+  }
+  return shared;
+}
+
+Result<CertificatePtr> ReadCertificate(std::string_view pem) {
+  std::vector<CertificatePtr> certificates = ReadCertificates(pem);
+  if (certificates.empty()) return Status(Code::kInvalidArgument, "certificate: no readable PEM block");
+  return std::move(certificates.front());
+}
+
+}  // namespace kp::wire
