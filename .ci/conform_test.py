@@ -169,6 +169,11 @@ class Conform(unittest.TestCase):
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
         self.assertIn("run twice, 0 with two different transcripts", run.stdout)
 
+    def test_calls_of_drivers_are_deterministic(self):
+        # Their messages have maps, which protobuf keeps in a random order.
+        run = self.run_it("conform", "--backend", "sim", "--focus", "storage/driver/*", "--check-determinism")
+        self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
+
     def test_transcripts_do_not_depend_on_the_process(self):
         arguments = ["conform", "--backend", "sim", "--id", SAMPLE[0], "--faults", "--seeds", "20", "--transcripts"]
         plain = self.run_it(*arguments)

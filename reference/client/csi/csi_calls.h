@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "reference/base/completion.h"
+#include "reference/client/csi/serialize.h"
 #include "reference/transport/grpc.h"
 
 namespace kp::client {
@@ -21,7 +22,7 @@ class CsiCalls {
   // have the driver's words.
   template <typename Answer, typename Request, typename Done>
   void Call(const std::string& method, const Request& request, Done done, Duration limit = kPatience) {
-    channel_->Unary("/" + method, request.SerializeAsString(), {}, limit,
+    channel_->Unary("/" + method, SerializeSorted(request), {}, limit,
                     [done = std::move(done)](const Result<std::string>& reply) mutable {
                       if (!reply.ok()) return done(Result<Answer>(reply.status()));
                       Answer answer;

@@ -38,15 +38,17 @@ void Ask(const DeviceDriver& driver, const std::string& call, const std::vector<
 template <typename Answer>
 Status CheckAnswer(const std::string& call, const std::vector<std::string>& asked, const Result<Answer>& answer) {
   if (!answer.ok()) return {answer.status().code(), call + ": " + client::RpcError(answer.status())};
-  for (const auto& item : answer->claims()) {
+  std::map<std::string, std::string> errors;  // sorted, so that the same one is reported each time
+  for (const auto& item : answer->claims()) errors[item.first] = item.second.error();
+  for (const auto& item : errors) {
     const std::string& uid = item.first;
-    const auto& result = item.second;
+    const std::string& error = item.second;
     const auto claim =
         std::ranges::find_if(asked, [&](const std::string& each) { return each.starts_with(uid + " "); });
     if (claim == asked.end()) return {Code::kInternal, call + " returned result for unknown claim UID " + uid};
-    if (!result.error().empty()) {
+    if (!error.empty()) {
       return {Code::kFailedPrecondition,
-              call + " failed for ResourceClaim " + claim->substr(uid.size() + 1) + ": " + result.error()};
+              call + " failed for ResourceClaim " + claim->substr(uid.size() + 1) + ": " + error};
     }
   }
   if (answer->claims().size() == asked.size()) return Status::Ok();
