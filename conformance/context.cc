@@ -31,6 +31,12 @@ constexpr int kPatience = 3;
 
 std::string NameOf(const Value& object) { return object.At({"metadata", "name"}).str(); }
 
+// The answer to a repeated write may be due to an earlier try that was carried out: one that removes the last
+// finalizer takes the object away.
+std::string AfterLostAnswer(const ApiStatus& error) {
+  return "no response to a write, which may have been carried out; its repetition got " + error.ToString();
+}
+
 }  // namespace
 
 Context::Context(fixtures::Cluster& cluster, std::string id, uint64_t seed)
@@ -211,7 +217,9 @@ Context::ApiResult Context::Update(const Resource& resource, const Value& object
     ++calls;
     client().Update(ref, body, options, std::move(done));
   });
-  if (result.ok() || calls < 2 || result.error().code() != 409) return result;
+  if (result.ok() || calls < 2) return result;
+  if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
+  if (result.error().code() != 409) return result;
   ApiResult there = Get(resource, NameOf(object));
   if (there.ok() && there->At({"metadata", "annotations", kTokenKey}).AsString() == token) return there;
   return result;
@@ -227,8 +235,10 @@ Context::ApiResult Context::Patch(const Resource& resource, const std::string& n
     ++calls;
     client().Patch(ref, type, patch, options, std::move(done));
   });
+  if (result.ok() || calls < 2) return result;
+  if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
   // Done twice, other patches end where they would; the operations of this kind need not.
-  if (!result.ok() && calls > 1 && type == client::PatchType::kJson) {
+  if (type == client::PatchType::kJson) {
     Inconclusive("no response to a JSON patch, which may have been applied: " + result.error().ToString());
   }
   return result;
@@ -246,7 +256,7 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
   const bool changes = method != "GET" && method != "POST" && target.find("dryRun=All") == std::string::npos;
   if (changes) CheckOwn(target);
   Time deadline = cluster_.env().Now() + kCallBudget;
-  for (;;) {
+  for (bool is_repeated = false;; is_repeated = true) {
     auto answer = std::make_shared<std::optional<Answer>>();
     client().Raw(method, target, content_type, accept, body, [answer](Answer result) { *answer = std::move(result); });
     bool came = cluster_.Pump([&] { return answer->has_value(); }, kCallBudget);
@@ -255,6 +265,8 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
     if (error.ok() || !IsLost(error) || cluster_.env().Now() >= deadline) {
       if (!error.ok()) CheckRefusal(error);
       if (!last.ok()) CheckAnswer(error);
+      const bool may_be_own_doing = error.code() == 404 || error.code() == 409;
+      if (gate_ && is_repeated && method != "GET" && may_be_own_doing) Inconclusive(AfterLostAnswer(error));
       return last;
     }
     Sleep(kRetryPause);

@@ -137,15 +137,18 @@ BEHAVIOUR("store/lease/keep-alive-after-the-revoke-is-zero") {
 
 BEHAVIOUR("store/lease/keep-alive-keeps-its-keys") {
   Api api(t);
-  const int64_t lease = api.Grant(4);
-  api.Put("a", "1", lease);
-  KeepAlive stream(api);
-  t.InTime([&] {
-    for (int i = 0; i < 6; ++i) {
-      t.ExpectEq(stream.Renew(lease).ttl(), 4, "TTL");
-      t.Sleep(2s);
-      t.Expect(api.Get("a").has_value(), "the key is there");
-    }
+  // No stream outlives twelve seconds of faults.
+  t.Once([&] {
+    const int64_t lease = api.Grant(4);
+    api.Put("a", "1", lease);
+    KeepAlive stream(api);
+    t.InTime([&] {
+      for (int i = 0; i < 6; ++i) {
+        t.ExpectEq(stream.Renew(lease).ttl(), 4, "TTL");
+        t.Sleep(2s);
+        t.Expect(api.Get("a").has_value(), "the key is there");
+      }
+    });
   });
   t.Eventually(
       "the key is deleted without renewals", [&] { return !api.Get("a"); }, 30s);
