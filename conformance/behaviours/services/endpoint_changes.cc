@@ -32,7 +32,6 @@ void Report(Context& t, const std::string& pod, const std::string& address, std:
 BEHAVIOUR("services/slices/say-when-their-pods-changed") {
   const std::string node = BareNode(t);
   const Value labels = Obj({{"app", "web"}});
-  const Value service = t.MustCreate(kServices, Service("s", labels));
   const auto await = [&](const std::string& what, const std::function<bool(const Value&)>& holds) {
     t.Eventually(what, [&] {
       const std::vector<Value> slices = t.MustList(kEndpointSlices, {.label_selector = "kubernetes.io/service-name=s"});
@@ -40,15 +39,19 @@ BEHAVIOUR("services/slices/say-when-their-pods-changed") {
     });
     t.EventuallyObject(kEndpoints, "s", what + ", in its Endpoints as well", holds);
   };
-  await("at first, the time is that of the Service",
-        [&](const Value& e) { return TimeOf(e) == service["metadata"]["creationTimestamp"]; });
-  t.MustCreate(kPods, WithLabels(PodFor("p", node), labels));
-  AwaitBound(t, "p");
-  constexpr std::string_view kSince = "2040-01-02T03:04:05Z";
-  Report(t, "p", DocumentationAddress(t, 7), kSince);
-  await("then the time at which its pod became ready", [&](const Value& e) { return TimeOf(e) == Value(kSince); });
-  t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
-  await("and none for a deleted pod", [](const Value& e) { return TimeOf(e).is_null(); });
+  // A controller that restarts does not know what has changed, and gives the time of the Service again.
+  t.Once([&] {
+    const Value service = t.MustCreate(kServices, Service("s", labels));
+    await("at first, the time is that of the Service",
+          [&](const Value& e) { return TimeOf(e) == service["metadata"]["creationTimestamp"]; });
+    t.MustCreate(kPods, WithLabels(PodFor("p", node), labels));
+    AwaitBound(t, "p");
+    constexpr std::string_view kSince = "2040-01-02T03:04:05Z";
+    Report(t, "p", DocumentationAddress(t, 7), kSince);
+    await("then the time at which its pod became ready", [&](const Value& e) { return TimeOf(e) == Value(kSince); });
+    t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+    await("and none for a deleted pod", [](const Value& e) { return TimeOf(e).is_null(); });
+  });
 }
 
 BEHAVIOUR("services/endpoints/hold-a-thousand-addresses") {
