@@ -1,4 +1,4 @@
-// A request goes through Handle, Authorize and Route, in this order; how the server starts follows.
+// A request goes through Handle, Enqueue, Authorize and Route, in this order; how the server starts follows.
 #include "reference/apiserver/server.h"
 
 #include "reference/api/codecs/json.h"
@@ -84,9 +84,9 @@ class ServerImpl : public Server {
  private:
   static bool IsWatch(const Call& call) { return call.info.verb == "watch"; }
   void Refuse(const SharedCall& call, const ApiStatus& status);
-  void Authorize(const SharedCall& call);
+  void Enqueue(const SharedCall& call);
   void Deny(const SharedCall& call, const ApiStatus& status, void (ServerImpl::*again)(const SharedCall&));
-  void Dispatch(const SharedCall& call);
+  void Authorize(const SharedCall& call);
   void Route(const SharedCall& call);
   void TakeCustomKind(Call& call) const;
   std::vector<const api::Kind*> EquivalentsOf(const api::Kind& kind) const;
@@ -157,7 +157,7 @@ void ServerImpl::Handle(transport::HttpRequest request, std::shared_ptr<transpor
     if (audit_ != nullptr) {
       if (ApiStatus recorded = audit_->Begin(*call); !recorded.ok()) return call->Answer(recorded);
     }
-    Authorize(call);
+    Enqueue(call);
   }));
 }
 
@@ -167,11 +167,11 @@ void ServerImpl::Refuse(const SharedCall& call, const ApiStatus& status) {
   call->Answer(status);
 }
 
-// May this user do that?
-void ServerImpl::Authorize(const SharedCall& call) {
+// Applies impersonation, then waits for its turn in the queues of priority and fairness.
+void ServerImpl::Enqueue(const SharedCall& call) {
   const ApiStatus status = impersonation_.Apply(*call);
-  if (!status.ok()) return Deny(call, status, &ServerImpl::Authorize);
-  fairness_.Admit(call, alive_.Wrap([this, call] { Dispatch(call); }));
+  if (!status.ok()) return Deny(call, status, &ServerImpl::Enqueue);
+  fairness_.Admit(call, alive_.Wrap([this, call] { Authorize(call); }));
 }
 
 // A webhook that is still to be asked may see it differently: then it is decided `again`.
@@ -180,8 +180,9 @@ void ServerImpl::Deny(const SharedCall& call, const ApiStatus& status, void (Ser
   call->Answer(status);
 }
 
-void ServerImpl::Dispatch(const SharedCall& call) {
-  if (ApiStatus status = authorizer_.Check(*call); !status.ok()) return Deny(call, status, &ServerImpl::Dispatch);
+// May this user do that, and is there such a resource?
+void ServerImpl::Authorize(const SharedCall& call) {
+  if (ApiStatus status = authorizer_.Check(*call); !status.ok()) return Deny(call, status, &ServerImpl::Authorize);
   if (aggregator_.Serve(call)) return;
   if (MetricsApi::KnowsModel(call->info)) return metrics_api_.ServeModel(call);
   if (PodMetricsApi::Knows(call->info)) return pod_metrics_api_.Serve(call);
