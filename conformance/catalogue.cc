@@ -240,6 +240,7 @@ Result<Catalogue> ParseCatalogue(const std::vector<CatalogueFile>& files) {
   for (const CatalogueFile& file : files) ReadFile(file, catalogue, problems);
   for (const auto& [id, entry] : catalogue.entries) {
     for (const std::string& source : entry.sources) {
+      if (source.starts_with("https://")) catalogue.sources.emplace(source, Source{.id = source, .page = source});
       if (!catalogue.sources.contains(source)) problems.push_back(id + ": sources.yaml does not explain " + source);
     }
     if (catalogue.retired.contains(id)) problems.push_back(id + ": the id is retired");

@@ -74,6 +74,10 @@ TEST(Catalogue, NamesWhatIsWrongWithAnEntry) {
   EXPECT_THAT(Problems("- id: [\n"), HasSubstr("catalogue/apps.yaml: "));
 }
 
+TEST(Catalogue, TakesALinkAsASourceWithoutAnExplanation) {
+  EXPECT_EQ(Problems(WithReplaced("UP:RS-04", "\"https://kubernetes.io/docs/concepts/\""), "[]"), "");
+}
+
 TEST(Catalogue, RefusesARetiredId) {
   EXPECT_THAT(Problems(kAdopts, kSources, "[{id: apps/replicaset/adopts-matching-orphan, reason: split}]"),
               HasSubstr("the id is retired"));
