@@ -8,6 +8,7 @@
 #include "bindings/cli/experiments/experiment_file.h"
 #include "bindings/cli/experiments/experiment_trial.h"
 #include "bindings/cli/experiments/open_runs.h"
+#include "bindings/cli/subcommand.h"
 #include "chaos/experiments/runner/coverage.h"
 #include "chaos/experiments/runner/experiment_library.h"
 #include "chaos/experiments/runner/experiment_plan.h"
@@ -60,6 +61,7 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   parser.Text("conform", &flags.conform);
   parser.Integer("seed", &seed);
   parser.Integer("seeds", &flags.trial.seeds);
+  parser.Text("run-id", &flags.trial.run_id);
   parser.Text("output", &flags.trial.output);
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
@@ -102,17 +104,11 @@ int Plan(const ChaosFlags& flags) {
 // Whether it may break this cluster: one of the bundled ones, or one that somebody has named.
 Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
   if (!flags.trial.ground.foreign()) return Status::Ok();
-  const std::vector<std::string>& named = experiment.contexts;
-  if (named.empty() && flags.allow_disruptive) return Status::Ok();
-  if (named.empty()) {
+  if (experiment.contexts.empty() && !flags.allow_disruptive) {
     return {Code::kFailedPrecondition,
             "this breaks things on a cluster of yours: see `chaos plan`, then add --allow-disruptive"};
   }
-  const auto context = ContextOf(flags.trial.ground);
-  if (!context.ok()) return context.status();
-  if (std::ranges::find(named, *context) != named.end()) return Status::Ok();
-  return {Code::kFailedPrecondition, experiment.name + " may run in " + Join(named, " and ") +
-                                         " alone, and this is the context " + Quote(*context)};
+  return CheckContext(experiment, flags.trial.ground);
 }
 
 // Whether behaviours of the catalogue hold meanwhile, in place of the steady state.
@@ -127,10 +123,7 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
   if (!trial.output.empty()) words.push_back("--out=" + trial.output);
   // Each test has a cluster of its own, with several members and nodes.
   if (trial.ground.backend == "process") words.emplace_back("--jobs=2");
-  std::vector<char*> arguments;
-  for (std::string& word : words) arguments.push_back(word.data());
-  const auto conform = std::ranges::find(Commands(), "conform", &Command::name);
-  return conform->run(static_cast<int>(arguments.size()), arguments.data());
+  return RunSubcommand(std::move(words));
 }
 
 int Run(const ChaosFlags& flags) {
@@ -212,7 +205,7 @@ int RunChaos(int argc, char** argv) {
   if (!flags.ok()) return Complain("chaos", flags.status().message(), kUsage);
   const std::vector<std::string>& names = flags->experiments;
   if (action == "list") return ListOpenRuns(flags->trial.ground);
-  if (action == "clean") return CleanOpenRuns(flags->trial.ground);
+  if (action == "clean") return CleanOpenRuns(flags->trial.ground, flags->trial.run_id);
   if (action == "stop") return StopRuns(flags->trial.ground, names);
   if (action == "history") return ShowHistory(flags->trial.ground);
   if (action == "coverage") return ShowCoverage(*flags);

@@ -81,6 +81,7 @@ std::vector<std::unique_ptr<BackendHost>> MakeHosts(const ConformOptions& option
       case Backend::kProcess: hosts.push_back(MakeHostOfProcesses(options.shape)); break;
       case Backend::kRemote: hosts.push_back(MakeRemoteHost(options.shape)); break;
     }
+    if (options.shape.upgrade_to != 0) hosts.back() = MakeUpgradeHost(options.shape, std::move(hosts.back()));
   }
   return hosts;
 }

@@ -40,6 +40,7 @@ int RunServe(int argc, char** argv);
 int RunStore(int argc, char** argv);
 int RunTorture(int argc, char** argv);
 int RunUp(int argc, char** argv);
+int RunUpgrade(int argc, char** argv);
 int RunVersion(int argc, char** argv);
 
 const std::vector<Command>& Commands() {
@@ -52,6 +53,7 @@ const std::vector<Command>& Commands() {
       {"compare", "send the same requests to two API servers and show different answers", RunCompare},
       {"run", "inject faults into a cluster under load and check what its clients saw", RunRun},
       {"chaos", "run experiments: what must hold while a cluster is being broken", RunChaos},
+      {"upgrade", "upgrade a cluster step by step, or watch an upgrade, and show what breaks", RunUpgrade},
       {"agent", "carry out faults on this node for experiments", RunAgent},
       {"serve", "show the reports of earlier runs in a web browser", RunServe},
       {"properties", "check invariants of the core components on random schedules", RunProperties},

@@ -140,6 +140,39 @@ Prints the experiments of the library, the faults, or a JSON schema of the files
 exit code: 0 pass, 1 fail, 2 usage error, 3 problem of the environment, 4 no verdict
 )";
 
+constexpr std::string_view kUpgrade = R"(usage: kubeproof upgrade [FILE|NAME] [flags] [-- COMMAND...]
+Upgrades the bundled cluster one component at a time, and goes back. Shows what broke, and at which step.
+The experiment in FILE, or one of `chaos library`, says what must hold and which programs run meanwhile. COMMAND is a
+test that must pass before the upgrade and after each step.
+
+  --from 1.35                the release at the start (default: the one before --to)
+  --to 1.37                  the release at the end (default: the newest)
+  --backend sim|process      the simulator, or local processes, which are the default with programs and commands
+  --manifests PATH           objects in a file or a folder: they are created first, and must stay valid
+  --nodes N                  nodes of the cluster (default: those of the experiment)
+  --apiservers N             API servers, in the simulator (1)
+  --drain=false              restart kubelets without draining their nodes
+  --drain-timeout TIME       how long the drain of a node may take (2m)
+  --pause TIME               between a step and its checks (1s)
+  --rollback=false           do not go back
+  --during                   run COMMAND during each step as well
+  --conform AREA             instead of an experiment, check the behaviours of this area of the catalogue meanwhile
+  --plan                     print the steps, and change nothing
+  --seed N                   decides the order of events in the simulator (default: that of the file)
+  --seeds N                  up to N runs with consecutive seeds; stops at the first that does not pass
+  --output DIR               folder for the report (default: runs/TIME)
+
+kubeproof upgrade [FILE|NAME] --kubeconfig FILE [flags] [-- COMMAND...]
+Watches a cluster of yours while you upgrade it. It upgrades nothing itself.
+
+  --context NAME             of the kubeconfig
+  --to 1.37                  the watch ends when all components have this release (default: any newer one)
+  --rollback                 it ends only when they are back at their first release
+  --timeout TIME             it ends without a verdict after this (2h)
+
+exit code: 0 pass, 1 fail, 2 usage error, 3 problem of the environment, 4 no verdict
+)";
+
 constexpr std::string_view kAgent = R"(usage: kubeproof agent --node NAME [flags]
 Carries out the faults that experiments order for this node. It speaks with the API server only, and opens no port.
 
@@ -470,6 +503,7 @@ std::string UsageOf(std::string_view subcommand) {
       {"torture", kTorture},
       {"hunt", kHunt},
       {"chaos", kChaos},
+      {"upgrade", kUpgrade},
       {"agent", kAgent},
       {"image", kImage},
       {"scenario", kScenario},

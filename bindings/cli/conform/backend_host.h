@@ -40,11 +40,12 @@ struct ClusterShape {
   std::string docker_config;                                  // file with a login for its registry; "": none
   api::Value namespace_labels = api::Value::EmptyObject();    // of those that tests make elsewhere
   int release = kNewestRelease;                               // that clusters of our own play
-  std::string etcd_servers;                                   // a foreign store under the process cluster
-  bool real_containers = false;                               // on processes
-  bool traced = false;                                        // these, without namespaces
-  EtcdAccess etcd;                                            // a foreign store and nothing around it
-  std::string etcd_binary;                                    // one that is started for each behaviour of the store
+  int upgrade_to = 0;            // the release that they are upgraded to meanwhile; 0: none
+  std::string etcd_servers;      // a foreign store under the process cluster
+  bool real_containers = false;  // on processes
+  bool traced = false;           // these, without namespaces
+  EtcdAccess etcd;               // a foreign store and nothing around it
+  std::string etcd_binary;       // one that is started for each behaviour of the store
 };
 
 class BackendHost {
@@ -90,6 +91,10 @@ Status RemoveRun(const ClusterShape& shape, const std::string& mark);
 std::unique_ptr<BackendHost> MakeStoreHost(const ClusterShape& shape);
 // Likewise: `shape.etcd_binary`.
 std::unique_ptr<BackendHost> MakeEtcdHost(const ClusterShape& shape);
+
+// Upgrades a cluster of each job's own to `shape.upgrade_to` and back, while the job runs. `usual` is the host of the
+// simulator or that of processes.
+std::unique_ptr<BackendHost> MakeUpgradeHost(const ClusterShape& shape, std::unique_ptr<BackendHost> usual);
 
 // Lets the nemesis work while a test runs. It must outlive the test.
 conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis);

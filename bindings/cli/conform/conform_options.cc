@@ -5,6 +5,7 @@
 
 #include "bindings/cli/conform/clean_up.h"
 #include "bindings/cli/flags.h"
+#include "bindings/cli/upgrade/release_flag.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 
@@ -28,6 +29,7 @@ struct Texts {
   std::string clean_up = "none";
   std::vector<std::string> labels;
   std::vector<std::string> versions;
+  std::string upgrade_to;
 };
 
 void Define(Flags& flags, ConformOptions& options, Texts& texts) {
@@ -65,6 +67,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Integer("members", &options.shape.members);
   flags.Integer("nodes", &options.shape.nodes);
   flags.List("emulated-version", &texts.versions);
+  flags.Text("upgrade-to", &texts.upgrade_to);
   flags.Text("etcd-servers", &options.shape.etcd_servers);
   flags.Boolean("real-containers", &options.shape.real_containers);
   options.shape.etcd.AddTo(flags);
@@ -173,6 +176,11 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
   const Result<int> release = EmulatedRelease(texts.versions);
   if (!release.ok()) return release.status();
   options.shape.release = *release;
+  if (!texts.upgrade_to.empty()) {
+    const Result<int> next = ReleaseOf("upgrade-to", texts.upgrade_to);
+    if (!next.ok()) return next.status();
+    options.shape.upgrade_to = *next;
+  }
   options.rerun_from = texts.rerun;
   // What others have never promised is no fault of theirs. Whoever names a behaviour means it.
   const bool named = !options.selection.ids.empty() || !options.rerun_from.empty() || !options.worlds.empty();
@@ -194,7 +202,23 @@ Status CheckForeignStore(const ConformOptions& options) {
   return Status::Ok();
 }
 
+Status CheckUpgrade(const ConformOptions& options) {
+  const ClusterShape& shape = options.shape;
+  if (shape.upgrade_to == 0) return Status::Ok();
+  const bool has_other_store = shape.etcd.given() || !shape.etcd_binary.empty() || !shape.etcd_servers.empty();
+  if (options.backends[0] == Backend::kRemote || has_other_store) {
+    return Invalid("--upgrade-to is for the bundled cluster: --backend sim or process");
+  }
+  if (shape.faults || !shape.experiment.empty() || shape.real_containers || options.check_determinism ||
+      options.transcripts) {
+    return Invalid(
+        "--upgrade-to excludes --faults, --experiment, --real-containers, --check-determinism and --transcripts");
+  }
+  return shape.upgrade_to > shape.release ? Status::Ok() : Invalid("--upgrade-to needs an older --emulated-version");
+}
+
 Status CheckTogether(const ConformOptions& options) {
+  if (Status status = CheckUpgrade(options); !status.ok()) return status;
   const bool remote = options.backends[0] == Backend::kRemote;
   if (const auto store = options.shape.etcd.Resolve(); !store.ok()) return store.status();
   if (Status status = CheckForeignStore(options); !status.ok()) return status;
@@ -286,6 +310,7 @@ which:
 how:
   --seed S, --seeds N                 run simulated tests with the seeds S, S+1, ... (default: 1, one seed)
   --faults                            inject faults of networks, disks and processes during the tests
+  --upgrade-to 1.34                   upgrade from --emulated-version and back meanwhile (see kubeproof upgrade --help)
   --experiment FILE|NAME              inject the faults of this experiment (see kubeproof chaos --help)
   --tls drawn|always|never            real TLS in the simulator: in a tenth of the clusters (default), all or none
   --allow-disruptive                  on an external cluster or etcd, also run tests that change what others use

@@ -11,6 +11,7 @@
 #include "fixtures/simulated/sim_cluster.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
+#include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
 
 namespace kp::cli {
@@ -18,8 +19,12 @@ namespace {
 
 constexpr Duration kPatience = 60s;
 
-Status Simulate(const chaos::Experiment& experiment, uint64_t seed, GroundCluster& ground) {
-  fixtures::SimClusterOptions options{.seed = seed, .members = experiment.members, .nodes = experiment.nodes};
+Status Simulate(const chaos::Experiment& experiment, const Ground& wanted, uint64_t seed, GroundCluster& ground) {
+  fixtures::SimClusterOptions options{.seed = seed,
+                                      .members = experiment.members,
+                                      .apiservers = wanted.apiservers,
+                                      .nodes = experiment.nodes,
+                                      .release = wanted.release};
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/false);
   auto cluster = std::make_unique<fixtures::SimCluster>(options);
   if (!cluster->AwaitReady(kPatience)) return {Code::kUnavailable, "the simulated cluster does not get ready"};
@@ -27,12 +32,13 @@ Status Simulate(const chaos::Experiment& experiment, uint64_t seed, GroundCluste
   return Status::Ok();
 }
 
-Status StartProcesses(const chaos::Experiment& experiment, GroundCluster& ground) {
+Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted, GroundCluster& ground) {
   fixtures::ProcessClusterOptions options{.program = "/proc/self/exe",
                                           .members = experiment.members,
                                           .nodes = experiment.nodes,
                                           .mutant = ActiveMutant(),
-                                          .breakable_store = true};
+                                          .breakable_store = true,
+                                          .release = wanted.release};
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/true);
   auto cluster = fixtures::ProcessCluster::Start(options);
   if (!cluster.ok()) return cluster.status();
@@ -103,6 +109,16 @@ Result<std::string> ContextOf(const Ground& ground) {
   return config.ok() ? (*config)["current-context"].str() : Result<std::string>(config.status());
 }
 
+Status CheckContext(const chaos::Experiment& experiment, const Ground& ground) {
+  const std::vector<std::string>& named = experiment.contexts;
+  if (named.empty()) return Status::Ok();
+  const auto context = ContextOf(ground);
+  if (!context.ok()) return context.status();
+  if (std::ranges::find(named, *context) != named.end()) return Status::Ok();
+  return {Code::kFailedPrecondition, experiment.name + " may run in " + Join(named, " and ") +
+                                         " alone, and this is the context " + Quote(*context)};
+}
+
 Result<GroundCluster> ReachCluster(const Ground& ground) {
   Result<KubeconfigLogin> login = KubeconfigLogin::Read(ground.kubeconfig, ground.context);
   if (!login.ok()) return login.status();
@@ -118,14 +134,15 @@ Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Gro
     auto reached = Connect(login);
     if (!reached.ok()) return reached.status();
     made = *std::move(reached);
-    if (HasCommands(experiment)) {
+    if (ground.for_commands || HasCommands(experiment)) {
       if (Status written = WriteKubeconfig(*login, made); !written.ok()) return written;
     }
   }
   if (experiment.BreaksApi()) made.api = std::make_shared<chaos::BrokenApi>();
   Status ready;
   if (!ground.foreign()) {
-    ready = ground.backend == "sim" ? Simulate(experiment, seed, made) : StartProcesses(experiment, made);
+    ready =
+        ground.backend == "sim" ? Simulate(experiment, ground, seed, made) : StartProcesses(experiment, ground, made);
   }
   const bool has_programs = ground.foreign() || ground.backend != "sim";
   if (ready.ok() && made.api && has_programs) ready = LeadPrograms(made);

@@ -9,6 +9,7 @@
 #include "chaos/experiments/api/broken_api.h"
 #include "chaos/experiments/runner/experiment.h"
 #include "fixtures/cluster.h"
+#include "reference/base/kubernetes_version.h"
 
 namespace kp::cli {
 
@@ -16,6 +17,9 @@ struct Ground {
   std::string backend = "sim";  // or process: the bundled cluster
   std::string kubeconfig;       // of somebody else's cluster; "": the bundled one
   std::string context;
+  int release = kNewestRelease;  // that the bundled one plays
+  int apiservers = 1;            // in the simulator
+  bool for_commands = false;     // others than those of the experiment need a kubeconfig
 
   bool foreign() const { return !kubeconfig.empty() || !context.empty(); }
   std::vector<std::string> Flags() const;  // as they are given
@@ -33,6 +37,8 @@ struct GroundCluster {
 
 // Of somebody else's cluster: the context of its kubeconfig.
 Result<std::string> ContextOf(const Ground& ground);
+// The same: whether the experiment names this context, if it names any.
+Status CheckContext(const chaos::Experiment& experiment, const Ground& ground);
 // Somebody else's cluster.
 Result<GroundCluster> ReachCluster(const Ground& ground);
 // Ready, or the reason why it is not.

@@ -11,6 +11,12 @@ namespace kp::cli {
 using chaos::Experiment;
 
 Result<Experiment> ReadExperiment(const std::string& name) {
+  Result<Experiment> experiment = ReadSteadyState(name);
+  if (!experiment.ok() || !experiment->faults.empty()) return experiment;
+  return Status(Code::kInvalidArgument, name + ": spec.faults: Required value");
+}
+
+Result<Experiment> ReadSteadyState(const std::string& name) {
   std::error_code error;
   if (!std::filesystem::exists(name, error)) {
     const std::string_view text = chaos::LibraryText(name);

@@ -1,5 +1,6 @@
 #include "bindings/cli/experiments/experiment_trial.h"
 
+#include <algorithm>
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
@@ -10,6 +11,7 @@
 #include "bindings/cli/run_folder.h"
 #include "bindings/cli/user_kubeconfig.h"
 #include "bindings/cli/version.h"
+#include "chaos/experiments/runner/disruption.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/shrink/reduce.h"
 #include "reference/api/codecs/yaml.h"
@@ -28,10 +30,14 @@ constexpr int kMostReductions = 50;
 
 void Print(const reports::Step& step) {
   std::printf("  %7.2f s  %s%s\n", Seconds(step.at), step.ok ? "" : "! ", step.text.c_str());
+  if (!step.detail.empty()) {
+    for (const std::string_view line : Split(step.detail, '\n'))
+      std::printf("%17s%s\n", "| ", std::string(line).c_str());
+  }
   std::fflush(stdout);
 }
 
-reports::BehaviourNote NoteOf(const Experiment& experiment) {
+reports::BehaviourNote NoteOf(const Experiment& experiment, const TrialOptions& options) {
   std::vector<std::string> holds;
   std::vector<std::string> broken;
   for (const chaos::Probe& probe : experiment.steady_state) holds.push_back(probe.name);
@@ -39,8 +45,14 @@ reports::BehaviourNote NoteOf(const Experiment& experiment) {
   return {.id = "chaos/" + experiment.name,
           .level = "must",
           .given = experiment.about,
-          .when = Join(broken, ", "),
+          .when = options.disruption ? options.disruption_name : Join(broken, ", "),
           .then = Join(holds, ", ") + "; again within " + FormatDuration(experiment.recover_within)};
+}
+
+// A command line without the program's name, for one seed. Of a flag that is given twice, the last one counts.
+std::string WithSeed(const std::string& command, uint64_t seed) {
+  std::string words = command.substr(command.find(' ') + 1);
+  return words.insert(std::min(words.find(" -- "), words.size()), " --seeds 1 --seed " + std::to_string(seed));
 }
 
 class Trial {
@@ -55,7 +67,7 @@ class Trial {
                               .seed = seed,
                               .mutant = ActiveMutant(),
                               .command = options_.command,
-                              .behaviours = {NoteOf(experiment_)}};
+                              .behaviours = {NoteOf(experiment_, options_)}};
     const Time begun = clock.Now();
     auto made = MakeCluster(experiment_, options_.ground, seed);
     if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);
@@ -86,7 +98,10 @@ class Trial {
   ExperimentResult Play(const GroundCluster& ground, uint64_t seed, bool quiet) const {
     const bool foreign = options_.ground.foreign();
     std::optional<UndoGuard> guard;
-    if (foreign) guard.emplace(options_.ground.Flags());
+    std::vector<std::string> flags = options_.ground.Flags();
+    if (!options_.run_id.empty()) flags.push_back("--run-id=" + options_.run_id);
+    if (foreign) guard.emplace(flags);
+    const auto disruption = options_.disruption ? options_.disruption(*ground.cluster) : nullptr;
     const client::KubeconfigFiles user = FilesOfUser(ground.cluster->env().disk());
     return chaos::RunExperiment(experiment_, *ground.cluster,
                                 {.seed = seed,
@@ -96,6 +111,8 @@ class Trial {
                                  .keep_journal = foreign,
                                  .by = UserAndMachine(),
                                  .stopped = LocalRun::StoppedBy,
+                                 .run_id = options_.run_id,
+                                 .disruption = disruption.get(),
                                  .on_step = quiet ? nullptr : Print});
   }
 
@@ -114,7 +131,7 @@ class Trial {
     const auto folder = MakeRunFolder(options_.output, record.started);
     if (!folder.ok()) return folder.status();
     if (Status written = WriteRun(*folder, record); !written.ok()) return written;
-    if (result.outcome == Outcome::kFail && Simulated()) {
+    if (result.outcome == Outcome::kFail && Simulated() && !options_.disruption) {
       if (Status reduced = Reduce(seed, *folder); !reduced.ok()) return reduced;
     }
     std::printf("report: %s/report.html\n", folder->c_str());
@@ -125,6 +142,7 @@ class Trial {
 
   std::string Again(const std::string& file, uint64_t seed) const {
     const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
+    if (options_.disruption) return "kubeproof " + mutant + WithSeed(options_.command, seed);
     return "kubeproof " + mutant + "chaos run " + file + " " + Join(options_.ground.Flags(), " ") +
            (options_.ground.foreign() ? " --allow-disruptive" : "") + " --seed " + std::to_string(seed);
   }

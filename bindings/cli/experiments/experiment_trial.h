@@ -1,10 +1,16 @@
 // One experiment, once or with many seeds, with its files.
 #pragma once
 
+#include <functional>
+#include <memory>
 #include <string>
 
 #include "bindings/cli/experiments/experiment_cluster.h"
 #include "chaos/experiments/runner/experiment.h"
+
+namespace kp::chaos {
+class Disruption;
+}
 
 namespace kp::cli {
 
@@ -14,6 +20,10 @@ struct TrialOptions {
   int seeds = 1;
   std::string output;   // a folder; "": runs/TIME
   std::string command;  // the command line, for the report
+  std::string run_id;   // in the journal of somebody else's cluster; "": one is drawn
+  // For an experiment without faults: what takes their place, and its name for the report.
+  std::function<std::unique_ptr<chaos::Disruption>(fixtures::Cluster&)> disruption;
+  std::string disruption_name;
 };
 
 // Prints what happens. With several seeds only the first one that does not pass is shown, with the fewest faults that

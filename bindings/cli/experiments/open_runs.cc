@@ -17,10 +17,10 @@ constexpr Duration kBetweenLooks = 200ms;
 
 int NoCluster(const Status& status) { return Complain("chaos", status.message(), kEnvironment); }
 
-int VisitOpenRuns(const Ground& ground, bool undo) {
+int VisitOpenRuns(const Ground& ground, bool undo, const std::string& run_id = "") {
   const auto made = ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const auto runs = chaos::OpenRuns(*made->cluster);
+  const auto runs = chaos::OpenRuns(*made->cluster, run_id);
   if (!runs.ok()) return NoCluster(runs.status());
   for (const chaos::OpenRun& run : *runs) {
     if (undo) {
@@ -54,7 +54,7 @@ int StopOnMachine(const std::vector<std::string>& names) {
 }  // namespace
 
 int ListOpenRuns(const Ground& ground) { return VisitOpenRuns(ground, false); }
-int CleanOpenRuns(const Ground& ground) { return VisitOpenRuns(ground, true); }
+int CleanOpenRuns(const Ground& ground, const std::string& run_id) { return VisitOpenRuns(ground, true, run_id); }
 
 int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
   if (!ground.foreign()) return StopOnMachine(names);

@@ -11,7 +11,7 @@ namespace kp::cli {
 
 // Those that have not ended there, perhaps because their process is gone.
 int ListOpenRuns(const Ground& ground);
-int CleanOpenRuns(const Ground& ground);
+int CleanOpenRuns(const Ground& ground, const std::string& run_id);  // "": all
 // Those of these names, or all; without a cluster, those on this machine.
 int StopRuns(const Ground& ground, const std::vector<std::string>& names);
 int ShowHistory(const Ground& ground);

@@ -1,5 +1,6 @@
 #include "chaos/experiments/runner/experiment_journal.h"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -94,11 +95,11 @@ Status AskToStop(fixtures::Cluster& cluster, const std::string& number, const st
       .status();
 }
 
-Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment) {
+Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment, const std::string& wanted) {
   for (const Value& object : experiment.objects) {
     if (Status is_new = CheckIsNew(cluster, object); !is_new.ok()) return is_new;
   }
-  const std::string number = cluster.env().random().NameSuffix(kNumberLength);
+  const std::string number = wanted.empty() ? cluster.env().random().NameSuffix(kNumberLength) : wanted;
   const client::ObjectRef ref = JournalOf(number);
   const Value journal =
       api::Obj({{"metadata", api::Obj({{"name", ref.name}, {"labels", api::Obj({{kLabel, number}})}})},
@@ -111,9 +112,11 @@ Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& ex
   return number;
 }
 
-Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster) {
+Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& number) {
+  const client::ListOptions options{.label_selector = kLabel,
+                                    .field_selector = number.empty() ? "" : "metadata.name=" + JournalOf(number).name};
   const auto journals = Await(cluster, [&](client::ObjectDone done) {
-    cluster.client().List({client::kConfigMaps, kNamespace, "", ""}, {.label_selector = kLabel}, std::move(done));
+    cluster.client().List({client::kConfigMaps, kNamespace, "", ""}, options, std::move(done));
   });
   if (!journals.ok()) return journals.status();
   std::vector<OpenRun> runs;
@@ -129,8 +132,17 @@ Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster) {
 }
 
 Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
-  if (Status ended = EndOrders(cluster, run.number); !ended.ok()) return ended;
-  if (Status opened = UncordonNodes(cluster, run.number); !opened.ok()) return opened;
+  // It asks for no rights that the faults themselves did not need.
+  const auto has_orders = [](const PlannedBreak& fault) { return fault.node || fault.process; };
+  const auto marks_nodes = [](const PlannedBreak& fault) {
+    return fault.object && InfoOf(fault.object->kind).on_nodes;
+  };
+  if (std::ranges::any_of(run.experiment.faults, has_orders)) {
+    if (Status ended = EndOrders(cluster, run.number); !ended.ok()) return ended;
+  }
+  if (std::ranges::any_of(run.experiment.faults, marks_nodes)) {
+    if (Status opened = UncordonNodes(cluster, run.number); !opened.ok()) return opened;
+  }
   World world(cluster);
   const std::vector<Value>& objects = run.experiment.objects;
   for (size_t left = objects.size(); left > 0; --left) {

@@ -23,10 +23,13 @@ struct OpenRun {
 };
 
 // Writes down that the experiment begins; the run's number. kAlreadyExists if one of its objects is there.
-Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment);
+// The number is drawn, unless one is `wanted`.
+Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment,
+                                const std::string& wanted = "");
 
-// The runs that have not ended, or could not undo what they did.
-Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster);
+// The runs that have not ended, or could not undo what they did. With a number only that one, which needs no right to
+// read any other ConfigMap.
+Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& number = "");
 
 // A ConfigMap.
 client::ObjectRef JournalOf(const std::string& number);

@@ -5,6 +5,20 @@
 #include "chaos/run/workload_source.h"
 
 namespace kp::chaos {
+namespace {
+
+class SourceUntil final : public Source {
+ public:
+  SourceUntil(Source& source, const std::function<bool()>& is_done) : source_(source), is_done_(is_done) {}
+  Proposal Next(const Moment& moment) override { return is_done_() ? Proposal() : source_.Next(moment); }
+  void OnEvent(int64_t thread, const history::Event& event) override { source_.OnEvent(thread, event); }
+
+ private:
+  Source& source_;
+  const std::function<bool()>& is_done_;
+};
+
+}  // namespace
 
 Result<std::unique_ptr<ExperimentLoad>> ExperimentLoad::Open(fixtures::Cluster& cluster, const Load& load,
                                                              BrokenApi* api, uint64_t seed) {
@@ -17,11 +31,21 @@ Result<std::unique_ptr<ExperimentLoad>> ExperimentLoad::Open(fixtures::Cluster& 
 }
 
 void ExperimentLoad::Work(Duration time, const std::function<bool()>& is_over) {
+  WorkloadSource source(load_.workload, {.time = time, .rate = static_cast<double>(load_.rate)}, seed_);
+  Play(source, is_over);
+}
+
+void ExperimentLoad::WorkUntil(const std::function<bool()>& is_done) {
+  WorkloadSource endless(load_.workload, {.time = Duration::max(), .rate = static_cast<double>(load_.rate)}, seed_);
+  SourceUntil source(endless, is_done);
+  Play(source, [] { return false; });
+}
+
+void ExperimentLoad::Play(Source& source, const std::function<bool()>& is_over) {
   const DriverOptions options{
       .clients = load_.clients, .open = load_.workload.open, .observe = [is_over](const auto&) { return !is_over(); }};
   fixtures::Cluster& seen = behind_ ? *behind_ : cluster_;
   driver_ = std::make_unique<Driver>(seen, options, idle_);
-  WorkloadSource source(load_.workload, {.time = time, .rate = static_cast<double>(load_.rate)}, seed_);
   driver_->Play(source);
 }
 

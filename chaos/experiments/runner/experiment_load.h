@@ -23,6 +23,9 @@ class ExperimentLoad {
   // Pumps for this long, or until `is_over`.
   void Work(Duration time, const std::function<bool()>& is_over);
 
+  // The same until `is_done`, after which the operations that are under way still end.
+  void WorkUntil(const std::function<bool()>& is_done);
+
   struct Outcome {
     std::string what;  // "register, 5230 operations"
     Result<checkers::Verdict> verdict;
@@ -35,6 +38,8 @@ class ExperimentLoad {
  private:
   ExperimentLoad(fixtures::Cluster& cluster, const Load& load, uint64_t seed)
       : cluster_(cluster), load_(load), seed_(seed), since_(cluster.env().Now()), idle_(cluster, seed) {}
+
+  void Play(Source& source, const std::function<bool()>& is_over);
 
   fixtures::Cluster& cluster_;
   const Load& load_;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "chaos/experiments/runner/disruption.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/experiment_load.h"
@@ -61,8 +62,11 @@ class Runner {
   }
 
  private:
-  void Say(std::string text, bool ok = true) {
-    result_.steps.push_back({.at = cluster_.env().Now() - start_, .text = std::move(text), .ok = ok});
+  void Say(std::string text, bool ok = true) { AddStep({.text = std::move(text), .ok = ok}); }
+
+  void AddStep(reports::Step step) {
+    step.at = cluster_.env().Now() - start_;
+    result_.steps.push_back(std::move(step));
     if (options_.on_step) options_.on_step(result_.steps.back());
   }
 
@@ -75,7 +79,7 @@ class Runner {
 
   Status Prepare() {
     if (options_.keep_journal) {
-      auto number = OpenJournal(cluster_, experiment_);
+      auto number = OpenJournal(cluster_, experiment_, options_.run_id);
       if (!number.ok()) return number.status();
       run_ = *number;
       stop_.ReadJournal(run_);
@@ -84,22 +88,55 @@ class Runner {
     for (const api::Value& object : experiment_.objects) {
       if (Status applied = world_.Apply(object); !applied.ok()) return applied;
     }
-    for (const Program& program : experiment_.programs) {
-      if (Status started = Start(program); !started.ok()) return started;
-    }
+    programs_.resize(experiment_.programs.size());
+    if (Status started = StartPrograms(); !started.ok()) return started;
     if (Status started = steady_.Start(); !started.ok()) return started;
     if (Status holds = steady_.Await(kToBegin); !holds.ok()) return holds;
+    if (options_.disruption != nullptr) {
+      if (Status ready = options_.disruption->Prepare(Parts()); !ready.ok()) return ready;
+    }
     return ends_.Start();
   }
 
-  Status Start(const Program& program) {
-    std::vector<std::string> words = {"KUBECONFIG=" + options_.program_kubeconfig};
-    words.insert(words.end(), program.command.begin(), program.command.end());
-    auto child = fixtures::ChildProcess::Start("/usr/bin/env", words, {});
-    if (!child.ok()) return {child.status().code(), program.name + ": " + child.status().message()};
-    programs_.push_back(*std::move(child));
-    Say(program.name + " runs");
+  // Those that do not run.
+  Status StartPrograms() {
+    for (size_t i = 0; i < programs_.size(); ++i) {
+      if (programs_[i] && programs_[i]->Running()) continue;
+      const Program& program = experiment_.programs[i];
+      std::vector<std::string> words = {"KUBECONFIG=" + options_.program_kubeconfig};
+      words.insert(words.end(), program.command.begin(), program.command.end());
+      auto child = fixtures::ChildProcess::Start("/usr/bin/env", words, {});
+      if (!child.ok()) return {child.status().code(), program.name + ": " + child.status().message()};
+      programs_[i] = *std::move(child);
+      Say(program.name + " runs");
+    }
     return Status::Ok();
+  }
+
+  std::vector<Breakage> EndedPrograms() {
+    std::vector<Breakage> ended;
+    for (size_t i = 0; i < programs_.size(); ++i) {
+      if (programs_[i]->Running()) continue;
+      ended.push_back({experiment_.programs[i].name, "has ended with " + std::to_string(programs_[i]->ExitCode()),
+                       cluster_.env().Now()});
+    }
+    return ended;
+  }
+
+  RunParts Parts() {
+    return {.experiment = experiment_,
+            .steady = steady_,
+            .timeline = timeline_,
+            .kubeconfig = options_.reach.kubeconfig,
+            .say = [this](reports::Step step) { AddStep(std::move(step)); },
+            .is_stopped =
+                [this] {
+                  stop_.Look();
+                  return is_stopped_;
+                },
+            .ended_programs = [this] { return EndedPrograms(); },
+            // One that cannot be started stays among those that have ended.
+            .restart_programs = [this] { (void)StartPrograms(); }};
   }
 
   void Break() {
@@ -129,9 +166,22 @@ class Runner {
       auto load = ExperimentLoad::Open(cluster_, *experiment_.load, options_.api, options_.seed);
       if (!load.ok()) return End(Outcome::kInconclusive, load.status().message());
       load_ = std::move(*load);
-      load_->Work(longest + kCalm, [this] { return is_broken_; });
     }
+    if (options_.disruption != nullptr) return Disrupt(*options_.disruption);
+    if (load_) load_->Work(longest + kCalm, [this] { return is_broken_; });
     cluster_.Pump([this] { return is_broken_ || AllOver(); }, longest + kMostWaiting);
+  }
+
+  void Disrupt(Disruption& disruption) {
+    const auto is_over = [&] { return is_broken_ || disruption.over(); };
+    disruption.Start();
+    if (load_) load_->WorkUntil(is_over);
+    while (!is_over()) cluster_.Pump(is_over, kMostWaiting);
+    const Disruption::Verdict verdict = disruption.End();
+    is_broken_ = true;  // what fails from now on is judged as a part of the recovery
+    // A failure stands, also if the run was stopped after it.
+    if (verdict.outcome == Outcome::kFail) result_.outcome = Outcome::kPass;
+    End(verdict.outcome, verdict.message);
   }
 
   void JudgeLoad() {
@@ -154,9 +204,11 @@ class Runner {
     const Duration allowed = failure.probe->may_fail_for;
     // The answer may come after the faults.
     if (healed_ && failure.from + failure.unknown + allowed >= *healed_) return;
-    if (std::exchange(is_broken_, true)) return;
-    const std::string text = failure.probe->name + ": " + failure.why +
-                             (allowed > Duration(0) ? ", for more than " + FormatDuration(allowed) : "");
+    if (is_broken_) return;
+    const std::string why = failure.why + (allowed > Duration(0) ? ", for more than " + FormatDuration(allowed) : "");
+    if (options_.disruption != nullptr) return options_.disruption->OnBroken({failure.probe->name, why, failure.from});
+    is_broken_ = true;
+    const std::string text = failure.probe->name + ": " + why;
     Say(text, false);
     End(Outcome::kFail, text);
   }
@@ -194,7 +246,7 @@ class Runner {
     if (cluster_.faults() != nullptr) cluster_.faults()->HealAll();
     const Time healed = cluster_.env().Now();
     healed_ = healed;
-    Say("nothing is broken any more");
+    if (options_.disruption == nullptr) Say("nothing is broken any more");
     timeline_.Add(healed, kWholeState, kFails, "from the end of the faults until all of it held");
     Status recovered = steady_.Await(experiment_.recover_within);
     if (is_stopped_) {
@@ -226,7 +278,7 @@ class Runner {
           failure.why + ")");
     }
     std::vector<std::string> idle;  // faults of the API, whose effects are counted one by one
-    bool may_have_bitten = false;
+    bool may_have_bitten = options_.disruption != nullptr;
     for (size_t i = 0; i < courses_.size(); ++i) {
       const FaultCourse& course = *courses_[i];
       const std::string name = experiment_.faults[i].ToString();
@@ -247,10 +299,8 @@ class Runner {
   // One that does not survive the experiment has failed.
   void JudgePrograms() {
     stop_.Look();  // as in OnBroken
-    for (size_t i = 0; i < programs_.size(); ++i) {
-      if (programs_[i]->Running()) continue;
-      const std::string text =
-          experiment_.programs[i].name + " has ended with " + std::to_string(programs_[i]->ExitCode());
+    for (const Breakage& ended : EndedPrograms()) {
+      const std::string text = ended.what + " " + ended.why;
       Say(text, false);
       End(Outcome::kFail, text);
     }

@@ -15,6 +15,8 @@
 
 namespace kp::chaos {
 
+class Disruption;
+
 struct ExperimentOptions {
   uint64_t seed = 1;
   ProbeReach reach;
@@ -24,6 +26,8 @@ struct ExperimentOptions {
   bool keep_journal = false;
   std::string by;  // who runs it, for the history of such a cluster: "jane of laptop"
   StopListener::Local stopped;
+  std::string run_id;                // its number in the journal; "": one is drawn
+  Disruption* disruption = nullptr;  // for an experiment without faults
   // Told each step as it happens.
   std::function<void(const reports::Step&)> on_step;
 };

@@ -36,14 +36,13 @@ bool IsOver(const Value& pod) {
   return !pod["metadata"]["deletionTimestamp"].is_null() || phase == "Succeeded" || phase == "Failed";
 }
 
-// Those that `kubectl drain --ignore-daemonsets` leaves where they are.
+}  // namespace
+
 bool StaysOnNode(const Value& pod) {
   if (pod["metadata"]["annotations"].Has("kubernetes.io/config.mirror")) return true;
   const auto owners = pod["metadata"]["ownerReferences"].items();
   return std::ranges::any_of(owners, [](const Value& owner) { return owner["kind"].AsString() == "DaemonSet"; });
 }
-
-}  // namespace
 
 const std::vector<ObjectFaultInfo>& ObjectFaults() { return kFaults; }
 

@@ -35,6 +35,9 @@ struct ObjectFault {
   Share share;
 };
 
+// Whether `kubectl drain --ignore-daemonsets` leaves the pod where it is.
+bool StaysOnNode(const api::Value& pod);
+
 struct ExperimentGround;
 
 // One fault, from its beginning to its end.

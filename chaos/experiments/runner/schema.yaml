@@ -13,7 +13,7 @@ properties:
     type: object
   spec:
     type: object
-    required: [steadyState, faults]
+    required: [steadyState]
     properties:
       about:
         type: string
@@ -230,6 +230,7 @@ properties:
                 type: string
       faults:
         type: array
+        description: What is broken. Only a file for `kubeproof upgrade` does without.
         minItems: 1
         items:
           type: object

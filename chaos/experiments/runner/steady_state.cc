@@ -30,9 +30,18 @@ Status SteadyState::Await(Duration budget) {
   const bool answered = cluster_.Pump(done, budget);
   if (gave_up_) return {Code::kAborted, "nobody waited for it"};
   if (answered) return Status::Ok();
-  const Inquiry& failed = **std::ranges::find_if_not(inquiries_, holds);
-  return {Code::kDeadlineExceeded,
-          failed.probe().name + ": " + (failed.result().ok() ? "no answer" : failed.result().message())};
+  const auto [probe, why] = NotHolding(since).front();
+  return {Code::kDeadlineExceeded, probe->name + ": " + why};
+}
+
+std::vector<std::pair<const Probe*, std::string>> SteadyState::NotHolding(Time since) const {
+  std::vector<std::pair<const Probe*, std::string>> probes;
+  for (const auto& inquiry : inquiries_) {
+    const Status& result = inquiry->result();
+    if (result.ok() && inquiry->asked() >= since) continue;
+    probes.emplace_back(&inquiry->probe(), result.ok() ? "no answer" : result.message());
+  }
+  return probes;
 }
 
 void SteadyState::Watch(std::function<void(const Failure&)> on_broken) { on_broken_ = std::move(on_broken); }

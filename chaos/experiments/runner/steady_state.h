@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "chaos/experiments/runner/inquiry.h"
@@ -20,6 +21,8 @@ class SteadyState {
   Status Start();
   // Pumps until everything holds. After `budget`: the name of a probe that does not, and why.
   Status Await(Duration budget);
+  // The probes that have not been seen to hold since this time, with the reason for each.
+  std::vector<std::pair<const Probe*, std::string>> NotHolding(Time since) const;
   // Nobody wants to know any more: Await ends at once.
   void GiveUp() { gave_up_ = true; }
 

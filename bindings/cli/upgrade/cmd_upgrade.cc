@@ -1,0 +1,148 @@
+// kubeproof upgrade: an experiment whose faults are the steps of an upgrade.
+#include <algorithm>
+#include <cstdio>
+
+#include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
+#include "bindings/cli/experiments/experiment_file.h"
+#include "bindings/cli/manifests.h"
+#include "bindings/cli/subcommand.h"
+#include "bindings/cli/upgrade/upgrade_flags.h"
+#include "chaos/experiments/upgrade/watched_upgrade.h"
+#include "fixtures/disks/guarded_folder.h"
+#include "fixtures/fault_port.h"
+#include "reference/base/strings.h"
+
+namespace kp::cli {
+
+// bundled.yaml and watched.yaml
+std::vector<std::pair<std::string_view, std::string_view>> EmbeddedUpgrades();
+
+namespace {
+
+using api::Value;
+using chaos::Experiment;
+
+constexpr char kUpgradeName[] = "upgrade";
+
+// Namespaces and definitions come before the objects that need them.
+Result<Value> WithManifests(Value objects, const std::vector<std::string>& paths) {
+  std::vector<Value> added;
+  for (const std::string& path : paths) {
+    const auto found = ObjectsBelow(path);
+    if (!found.ok()) return found.status();
+    if (found->empty()) return Status(Code::kNotFound, "--manifests: no objects in " + Quote(path));
+    added.insert(added.end(), found->begin(), found->end());
+  }
+  std::ranges::stable_partition(added, [](const Value& object) {
+    return object["kind"].AsString() == "Namespace" || object["kind"].AsString() == "CustomResourceDefinition";
+  });
+  for (const Value& object : added) objects = objects.Append(object);
+  return objects;
+}
+
+Result<Experiment> ExperimentFor(const UpgradeFlags& flags) {
+  const auto files = EmbeddedUpgrades();
+  const Result<Experiment> read = !flags.experiment.empty()
+                                      ? ReadSteadyState(flags.experiment)
+                                      : Experiment::Parse(files.at(flags.trial.ground.foreign() ? 1 : 0).second);
+  if (!read.ok()) return read;
+  if (!read->faults.empty()) std::printf("the upgrade takes the place of the faults of %s\n", read->name.c_str());
+  Value source = read->source.Without({"spec", "faults"});
+  if (flags.nodes > 0) source = source.With({"spec", "cluster", "nodes"}, flags.nodes);
+  if (!flags.manifests.empty()) {
+    const Result<Value> objects = WithManifests(source["spec"]["objects"], flags.manifests);
+    if (!objects.ok()) return objects.status();
+    source = source.With({"spec", "objects"}, *objects);
+  }
+  return Experiment::FromValue(source);
+}
+
+// The simulator, unless something of the user's has to reach the cluster.
+Status ChooseBackend(const Experiment& experiment, UpgradeFlags& flags) {
+  Ground& ground = flags.trial.ground;
+  const auto leaves_cluster = [](const chaos::Probe& probe) { return !probe.command.empty() || !probe.url.empty(); };
+  const bool needs_processes = ground.for_commands || !experiment.programs.empty() ||
+                               std::ranges::any_of(experiment.steady_state, leaves_cluster) ||
+                               std::ranges::any_of(experiment.abort_if, leaves_cluster);
+  if (ground.backend.empty()) ground.backend = needs_processes ? "process" : "sim";
+  if (ground.backend == "sim" && ground.for_commands) {
+    return {Code::kInvalidArgument, "a test command cannot reach the simulator: use --backend process"};
+  }
+  if (ground.backend != "sim" && ground.apiservers > 1) {
+    return {Code::kInvalidArgument, "--apiservers works only in the simulator"};
+  }
+  if (ground.backend != "sim" && experiment.nodes > 100) {
+    return {Code::kInvalidArgument, "more than 100 nodes share one process, and cannot be upgraded one by one"};
+  }
+  return Status::Ok();
+}
+
+int ShowSteps(const Experiment& experiment, const UpgradeFlags& flags) {
+  const auto made = MakeCluster(experiment, flags.trial.ground, experiment.seed);
+  if (!made.ok()) return Complain(kUpgradeName, made.status().message(), kEnvironment);
+  int number = 0;
+  for (const chaos::UpgradeStep& step :
+       chaos::UpgradeSteps(made->cluster->faults()->Processes(), flags.upgrade.from, flags.upgrade.to)) {
+    const bool drains = step.kind == chaos::ComponentKind::kKubelet && flags.upgrade.step.drain;
+    std::printf("step %d: %s%s\n", ++number, step.ToString().c_str(), drains ? ", on a drained node" : "");
+  }
+  if (flags.upgrade.rollback) std::puts("then back, in the opposite order");
+  return kPass;
+}
+
+int RunConformDuring(const UpgradeFlags& flags) {
+  const TrialOptions& trial = flags.trial;
+  std::vector<std::string> words = {"conform",
+                                    "--area=" + flags.conform,
+                                    "--emulated-version=" + chaos::ReleaseName(flags.upgrade.from),
+                                    "--upgrade-to=" + chaos::ReleaseName(flags.upgrade.to),
+                                    "--backend=" + (trial.ground.backend.empty() ? "sim" : trial.ground.backend),
+                                    "--seeds=" + std::to_string(trial.seeds)};
+  if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
+  if (flags.nodes != 0) words.push_back("--nodes=" + std::to_string(flags.nodes));
+  if (!trial.output.empty()) words.push_back("--out=" + trial.output);
+  // One job is many tests, on clusters of their own.
+  if (trial.ground.backend == "process") words.emplace_back("--job-timeout=15m");
+  return RunSubcommand(std::move(words));
+}
+
+void AddUpgrade(UpgradeFlags& flags) {
+  const chaos::BundledUpgradeOptions& upgrade = flags.upgrade;
+  if (flags.trial.ground.foreign()) {
+    const chaos::WatchedUpgradeOptions options{upgrade.to, upgrade.rollback, upgrade.pause, flags.timeout,
+                                               upgrade.test};
+    flags.trial.disruption = [options](fixtures::Cluster& cluster) { return MakeWatchedUpgrade(cluster, options); };
+    flags.trial.disruption_name = "somebody upgrades the cluster";
+    return;
+  }
+  flags.trial.disruption = [upgrade](fixtures::Cluster& cluster) { return MakeBundledUpgrade(cluster, upgrade); };
+  flags.trial.disruption_name =
+      "the cluster is upgraded from " + chaos::ReleaseName(upgrade.from) + " to " + chaos::ReleaseName(upgrade.to);
+}
+
+}  // namespace
+
+int RunUpgrade(int argc, char** argv) {
+  Result<UpgradeFlags> flags = ParseUpgradeFlags(argc, argv);
+  if (!flags.ok()) return Complain(kUpgradeName, flags.status().message(), kUsage);
+  if (!flags->conform.empty()) return RunConformDuring(*flags);
+  const Result<Experiment> experiment = ExperimentFor(*flags);
+  if (!experiment.ok()) return Complain(kUpgradeName, experiment.status().message(), kUsage);
+  const Ground& ground = flags->trial.ground;
+  const Status able = ground.foreign() ? CheckContext(*experiment, ground) : ChooseBackend(*experiment, *flags);
+  if (!able.ok()) return Complain(kUpgradeName, able.message(), kUsage);
+  if (flags->plan) return ShowSteps(*experiment, *flags);
+  std::unique_ptr<fixtures::GuardedFolder> logs;
+  if (ground.for_commands) {
+    auto folder = fixtures::GuardedFolder::Make("/proc/self/exe");
+    if (!folder.ok()) return Complain(kUpgradeName, folder.status().message(), kEnvironment);
+    logs = std::move(*folder);
+    flags->upgrade.test.log = logs->path() + "/test.log";
+  }
+  if (flags->trial.seed == 0) flags->trial.seed = experiment->seed;
+  AddUpgrade(*flags);
+  return TryExperiment(*experiment, flags->trial);
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,27 @@
+// The command line of `kubeproof upgrade`.
+#pragma once
+
+#include <string>
+
+#include "bindings/cli/experiments/experiment_trial.h"
+#include "chaos/experiments/upgrade/bundled_upgrade.h"
+
+namespace kp::cli {
+
+struct UpgradeFlags {
+  std::string experiment;  // a file or a name of the library; "": the default one
+  std::vector<std::string> manifests;
+  std::string conform;  // an area of the catalogue
+  bool plan = false;
+  int nodes = 0;  // 0: those of the experiment
+  Duration timeout = std::chrono::hours(2);
+  // For somebody else's cluster there is no `from`, and `to` may be 0.
+  chaos::BundledUpgradeOptions upgrade;
+  // Its back end is "", and its seed 0, where the experiment decides.
+  TrialOptions trial;
+};
+
+// kInvalidArgument also for a flag that would have no effect.
+Result<UpgradeFlags> ParseUpgradeFlags(int argc, char** argv);
+
+}  // namespace kp::cli
