@@ -8,7 +8,9 @@ file by `// tidy: allow-file RULE, because ...` in its first lines. A file that 
 `// tidy: data table` in its first lines and may be of any length.
 """
 
+import hashlib
 import os
+import pathlib
 import re
 import subprocess
 import sys
@@ -266,7 +268,23 @@ def check_text(path: str, text: str) -> Iterator[Finding]:
             yield Finding(path, number, "to-do", "do it, or write the limit in the docstring")
 
 
+def checksum(root: str, path: str) -> str:
+    with open(os.path.join(root, ".clang-format"), "rb") as style, open(os.path.join(root, path), "rb") as file:
+        return hashlib.sha256(path.encode() + style.read() + file.read()).hexdigest()
+
+
 def check_format(root: str, paths: list[str]) -> Iterator[Finding]:
+    """Formatting takes most of the time, so a tree that has been built remembers which files were in order."""
+    memory = pathlib.Path(root, "build", "formatted")
+    known = set(memory.read_text(encoding="ascii").split()) if memory.exists() else set()
+    sums = {path: checksum(root, path) for path in paths}
+    findings = list(run_format(root, [path for path in paths if sums[path] not in known]))
+    if not findings and memory.parent.is_dir():
+        memory.write_text("\n".join(sums.values()), encoding="ascii")
+    yield from findings
+
+
+def run_format(root: str, paths: list[str]) -> Iterator[Finding]:
     half = (len(paths) + 1) // 2
     chunks = [chunk for chunk in (paths[:half], paths[half:]) if chunk]
     try:
