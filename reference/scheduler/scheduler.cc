@@ -20,6 +20,9 @@ namespace {
 
 // In one turn of the event loop, so that responses and events get their share of the thread.
 constexpr int kDecisionsPerTurn = 100;
+// The scheduler decides faster than an API server stores. More bindings would only fill its queues, to be rejected
+// with 429 there, and delay the renewal of our lease.
+constexpr int kMostUnansweredBindings = 256;
 
 constexpr std::string_view kExtender = "Extender";
 
@@ -94,6 +97,7 @@ void Scheduler::Work() {
   // While some pods are still unknown, nodes look emptier than they are.
   if (!watches_->synced() || !devices_->synced()) return;
   for (int i = 0; i < kDecisionsPerTurn && !asking_; ++i) {
+    if (unanswered_bindings_ >= kMostUnansweredBindings) return;  // the next response wakes us
     ApplyChanges();
     const Pod pod = queue_.Pop(env_.Now());
     if (pod == nullptr) break;

@@ -124,6 +124,7 @@ class Scheduler {
   runtime::Timer wake_;
   bool posted_ = false;
   uint64_t bound_ = 0;
+  int unanswered_bindings_ = 0;
   Alive alive_;
 };
 

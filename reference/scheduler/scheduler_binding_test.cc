@@ -34,6 +34,20 @@ TEST(SchedulerBinding, APodGetsItsNodeInTheServersWords) {
   EXPECT_EQ(stage.agent, "kube-scheduler/v1.37.0");
 }
 
+TEST(SchedulerBinding, WaitsForResponsesBeforeItSendsVeryMany) {
+  SchedulerStage stage;
+  for (int i = 0; i < 30; ++i) stage.Put("nodes", Node("n" + std::to_string(i)));
+  for (int i = 0; i < 300; ++i) stage.Put("pods", Pod("p" + std::to_string(i), "0"));
+  uint64_t most_unanswered = 0;
+  stage.answer = [&](const std::string&) {
+    most_unanswered = std::max(most_unanswered, stage.writes.size() - stage.scheduler->bound());
+    return 200;
+  };
+  stage.Start();
+  EXPECT_EQ(stage.scheduler->bound(), 300U);
+  EXPECT_LE(most_unanswered, 256U);
+}
+
 TEST(SchedulerBinding, MayPatchThePodInstead) {
   SchedulerStage stage;
   stage.options.bind_by_patch = true;

@@ -51,7 +51,12 @@ void Scheduler::ChooseBinder(const Pod& pod, const std::string& node) {
 
 void Scheduler::SendBinding(const Pod& pod, const std::string& node) {
   auto [ns, name] = client::SplitKey(pod->key);
-  auto done = alive_.Wrap([this, pod, node](const api::ApiResult<Value>& result) { OnBound(pod, node, result); });
+  ++unanswered_bindings_;
+  auto done = alive_.Wrap([this, pod, node](const api::ApiResult<Value>& result) {
+    --unanswered_bindings_;
+    OnBound(pod, node, result);
+    Wake();
+  });
   if (options_.bind_by_patch) {
     client_->Patch({kPods, ns, name, ""}, client::PatchType::kStrategic,
                    Obj({{"metadata", Obj({{"uid", pod->uid}})}, {"spec", Obj({{"nodeName", node}})}}), {},

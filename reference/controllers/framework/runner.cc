@@ -15,6 +15,10 @@ using api::Value;
 // Keys of one controller that may be worked on at once.
 constexpr size_t kMaxJobs = 32;
 
+// Of one controller, shared by its jobs. More would only fill the API server's queues, to be rejected with 429 there,
+// and delay the renewal of our lease.
+constexpr size_t kMostCreatesAtOnce = 256;
+
 // Of questions, before a controller decides about a key.
 constexpr size_t kMaxRounds = 100;
 
@@ -160,6 +164,7 @@ void ControllerRunner::SendMore(const std::string& key) {
     return Send(key, report);
   }
   const size_t first = job.next;
+  job.batch = std::min(job.batch, kMostCreatesAtOnce / jobs_.size());
   if (!job.failed) job.next = EndOfBatch(job);
   job.pending = job.next - first;
   if (job.pending == 0) {

@@ -131,6 +131,19 @@ TEST(ControllerRunner, CreatesInBatchesThatGrowAndThenDoesTheRest) {
   EXPECT_TRUE(stage.runner->Idle()) << "of Secrets there is no copy to wait for";
 }
 
+TEST(ControllerRunner, BatchesStopGrowing) {
+  Stage stage([] {
+    Plan plan;
+    plan.writes.assign(1023, Make("m"));
+    return plan;
+  });
+  stage.Fill();
+  for (const size_t batch : {1, 2, 4, 8, 16, 32, 64, 128, 256, 256, 256}) {
+    ASSERT_EQ(stage.Asked().size(), batch);
+    for (size_t i = 0; i < batch; ++i) stage.Answer(Object("m"));
+  }
+}
+
 TEST(ControllerRunner, StopsAtAFailureAndTriesAgain) {
   Stage stage([] {
     Plan plan;
