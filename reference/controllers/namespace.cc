@@ -119,6 +119,8 @@ class NamespaceController : public Controller {
       }
       if (is_left && (!has_pods || resource == client::kPods)) plan.writes.push_back(DeleteAll(resource, ns));
     }
+    // The copy of the pods may be behind the others.
+    if (!has_pods && !plan.writes.empty()) plan.guards.push_back(HoldsOnly{{client::kPods, ns, "", ""}, {}});
     return remains;
   }
 

@@ -148,5 +148,20 @@ TEST_F(NamespaceEnd, WakesByWhatItHolds) {
   EXPECT_TRUE(woken(client::kPods, Value(), Named("p", "x").With({"metadata", "namespace"}, "b")).empty());
 }
 
+TEST(Namespace, AsksTheServerForPodsBeforeItDeletesWhatTheyMayUse) {
+  ClusterView::Objects namespaces;
+  ClusterView::Objects maps;
+  ClusterView view;
+  view.Set(client::kNamespaces, &namespaces);
+  view.Set(client::kConfigMaps, &maps);
+  namespaces["a"] = Obj({{"metadata", Obj({{"name", "a"}, {"deletionTimestamp", "2025-01-01T00:00:00Z"}})},
+                         {"spec", Obj({{"finalizers", Arr({"kubernetes"})}})}});
+  maps["a/used"] = Obj({{"metadata", Obj({{"name", "used"}, {"namespace", "a"}})}});
+  const Plan plan = MakeNamespaceController({})->Reconcile(view, "a", {});
+  EXPECT_EQ(plan.writes.front().ref.resource, client::kConfigMaps);
+  ASSERT_EQ(plan.guards.size(), 1U);
+  EXPECT_EQ(std::get<HoldsOnly>(plan.guards[0]).ref.resource, client::kPods);
+}
+
 }  // namespace
 }  // namespace kp::controllers
