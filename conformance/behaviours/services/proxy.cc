@@ -132,7 +132,8 @@ BEHAVIOUR("services/proxy/speaks-https-where-asked") {
     t.Eventually(std::string("the Service answers over HTTPS as ") + name,
                  [&] { return is_answered(kServices, name); });
   }
-  t.Expect(!is_answered(kPods, "http:p:10250"), "its port does not answer in cleartext");
+  // The proxy's error cannot be told from that of a fault.
+  t.Once([&] { t.Expect(!is_answered(kPods, "http:p:10250"), "its port does not answer in cleartext"); });
 }
 
 }  // namespace kp::conformance

@@ -28,22 +28,25 @@ BEHAVIOUR("storage/claim/is-lost-with-its-volume") {
 }
 
 BEHAVIOUR("storage/volume/says-since-when-it-has-its-phase") {
-  const std::string name = t.UniqueName("volume");
-  const auto since = [](const Value& volume) { return volume["status"]["lastPhaseTransitionTime"]; };
-  const Value made = t.MustCreate(kPersistentVolumes, HostVolume(name, t.UniqueName("class"), "1Gi"));
-  t.ExpectEq(made["status"]["phase"], "Pending", "the phase of a new volume");
-  t.Expect(!since(made).empty(), "a new volume has the time");
-  const Value available = t.EventuallyObject(kPersistentVolumes, name, "it is Available", [](const Value& volume) {
-    return volume["status"]["phase"].AsString() == "Available";
+  // Times are compared, so the server's clock must not jump.
+  t.Once([&] {
+    const std::string name = t.UniqueName("volume");
+    const auto since = [](const Value& volume) { return volume["status"]["lastPhaseTransitionTime"]; };
+    const Value made = t.MustCreate(kPersistentVolumes, HostVolume(name, t.UniqueName("class"), "1Gi"));
+    t.ExpectEq(made["status"]["phase"], "Pending", "the phase of a new volume");
+    t.Expect(!since(made).empty(), "a new volume has the time");
+    const Value available = t.EventuallyObject(kPersistentVolumes, name, "it is Available", [](const Value& volume) {
+      return volume["status"]["phase"].AsString() == "Available";
+    });
+    t.Sleep(1100ms);
+    const auto patch = [&](const Value& status) {
+      return t.Must(t.Patch(kPersistentVolumes, name, PatchType::kMerge, Obj({{"status", status}}), "status"),
+                    "write its status");
+    };
+    t.ExpectEq(since(patch(Obj({{"reason", "Tested"}}))), since(available), "the time, if something else changes");
+    const Value failed = patch(Obj({{"phase", "Failed"}}));
+    t.Expect(SecondsBetween(since(available), since(failed)) >= 1, "the phase has changed later");
   });
-  t.Sleep(1100ms);
-  const auto patch = [&](const Value& status) {
-    return t.Must(t.Patch(kPersistentVolumes, name, PatchType::kMerge, Obj({{"status", status}}), "status"),
-                  "write its status");
-  };
-  t.ExpectEq(since(patch(Obj({{"reason", "Tested"}}))), since(available), "the time, if something else changes");
-  const Value failed = patch(Obj({{"phase", "Failed"}}));
-  t.Expect(SecondsBetween(since(available), since(failed)) >= 1, "the phase has changed later");
 }
 
 }  // namespace kp::conformance

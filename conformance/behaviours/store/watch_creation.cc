@@ -28,15 +28,18 @@ BEHAVIOUR("store/watch/the-server-picks-an-id") {
 
 BEHAVIOUR("store/watch/an-id-that-is-picked-is-free") {
   Api api(t);
-  Watches watches(api);
-  std::set<int64_t> ids;
-  for (const int64_t given : {1, 2, 3, 0, 0}) {
-    pb::WatchCreateRequest create = WatchAllOf(api);
-    create.set_watch_id(given);
-    t.Expect(ids.insert(watches.Open(create)).second, "an id of its own");
-  }
-  api.Put("a", "1");
-  for (const int64_t id : ids) AwaitEvents(api, watches, id, 1);
+  // One stream has to last through all of it.
+  t.Once([&] {
+    Watches watches(api);
+    std::set<int64_t> ids;
+    for (const int64_t given : {1, 2, 3, 0, 0}) {
+      pb::WatchCreateRequest create = WatchAllOf(api);
+      create.set_watch_id(given);
+      t.Expect(ids.insert(watches.Open(create)).second, "an id of its own");
+    }
+    api.Put("a", "1");
+    for (const int64_t id : ids) AwaitEvents(api, watches, id, 1);
+  });
 }
 
 BEHAVIOUR("store/watch/takes-the-id-given") {
