@@ -105,10 +105,11 @@ BEHAVIOUR("apps/daemonset/tolerates-trouble-of-nodes") {
 }
 
 BEHAVIOUR("apps/daemonset/leaves-nodes-with-other-taints") {
-  const std::string tainted = MarkedNode(t);
+  const std::string tainted = BareNode(t);
   const std::string free = MarkedNode(t);
   AddTaint(t, tainted, Obj({{"key", "broken"}, {"effect", "NoSchedule"}}));
-  Marked(t, tainted);
+  // After the taint: a controller whose copy of the nodes is behind must not see the label alone.
+  t.MustPatch(kNodes, tainted, client::PatchType::kMerge, WithLabels(Obj({}), Obj({{"test", t.ns()}})));
   t.MustCreate(kDaemonSets, AgentForBareNodes(t));
   t.Eventually("a pod on the other node", [&] { return NodesOfAgents(t) == std::vector{free}; });
   t.Step("taint the other node, too");

@@ -74,9 +74,12 @@ BEHAVIOUR("auth/bootstrap-tokens/end-in-time") {
   Publish(t, good, Obj({{"expiration", In(t, 1h)}}));
   Publish(t, soon, Obj({{"expiration", In(t, 3s)}}));
   Publish(t, over, Obj({{"expiration", In(t, -1h)}}));
-  t.Eventually("the Secret of a token that has expired is deleted", [&] { return IsGone(t, over); });
+  // A controller whose clock was behind for a moment has set its timer too late.
+  t.InTime([&] {
+    t.Eventually("the Secret of a token that has expired is deleted", [&] { return IsGone(t, over); });
+    t.Eventually("so is one whose time comes to an end", [&] { return IsGone(t, soon); });
+  });
   t.Expect(!IsKnown(t, over.text()), "a token that has expired is refused");
-  t.Eventually("so is one whose time comes to an end", [&] { return IsGone(t, soon); });
   t.Expect(!IsGone(t, good), "the others stay");
   t.Eventually("and are accepted", [&] { return IsKnown(t, good.text()); });
   Withdraw(t, good);

@@ -127,11 +127,11 @@ BEHAVIOUR("batch/cronjob/keeps-the-asked-history") {
 BEHAVIOUR("batch/cronjob/forbid-waits-for-the-last-job") { JobsOfTwoMinutes(t, "Forbid"); }
 
 BEHAVIOUR("batch/cronjob/replace-stops-the-last-job") {
-  t.ExpectEq(JobsOfTwoMinutes(t, "Replace").size(), size_t{1}, "number of Jobs");
+  t.InTime([&] { t.ExpectEq(JobsOfTwoMinutes(t, "Replace").size(), size_t{1}, "number of Jobs"); });
 }
 
 BEHAVIOUR("batch/cronjob/allow-lets-jobs-run-together") {
-  t.ExpectEq(JobsOfTwoMinutes(t, "Allow").size(), size_t{2}, "number of Jobs");
+  t.InTime([&] { t.ExpectEq(JobsOfTwoMinutes(t, "Allow").size(), size_t{2}, "number of Jobs"); });
 }
 
 }  // namespace kp::conformance

@@ -94,9 +94,12 @@ BEHAVIOUR("batch/job/leaves-disrupted-pods-out-of-account") {
              {kPods, t.ns(), NameOf(first), "eviction"},
              Obj({{"apiVersion", "policy/v1"}, {"kind", "Eviction"}, {"metadata", Obj({{"name", NameOf(first)}})}})),
          "evict the pod");
-  t.Eventually("another one takes its place", [&] {
-    const std::vector<Value> pods = ActivePods(t, kOfTask);
-    return pods.size() == 1 && UidOf(pods[0]) != UidOf(first);
+  // The back-off counts from the container's end, by the clock of its node.
+  t.InTime([&] {
+    t.Eventually("another one takes its place", [&] {
+      const std::vector<Value> pods = ActivePods(t, kOfTask);
+      return pods.size() == 1 && UidOf(pods[0]) != UidOf(first);
+    });
   });
   t.Expect(ConditionOf(t.MustGet(kJobs, "task"), "FailureTarget").is_null(), "the Job goes on");
 }
