@@ -158,8 +158,8 @@
   source: [UP:HPA-ZERO]
   since: "1.37"
   given: an autoscaler with minReplicas 0 and an external metric
-  when: the metric is zero, and later three times its target
-  then: there are no replicas, with the condition ScaledToZero, and later three
+  when: the metric is zero, and later at its target
+  then: there are no replicas, with the condition ScaledToZero, and later one
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process]
 

@@ -98,8 +98,9 @@ BEHAVIOUR("autoscaling/replicas/go-to-zero-and-come-back") {
                WithoutWaiting(WithBounds(Autoscaler({ExternalMetric("jobs", "Value", "10")}), 0, 5)));
   AwaitReplicas(t, 0);
   AwaitCondition(t, "ScaledToZero", "True ScaledToZero");
-  ChangeMetrics(t, "queue", {"jobs=30"});
-  AwaitReplicas(t, 3);
+  // Above its target, a value that more replicas do not lower would add some in each round.
+  ChangeMetrics(t, "queue", {"jobs=10"});
+  AwaitReplicas(t, 1);
   AwaitCondition(t, "ScaledToZero", "False NotScaledToZero");
 }
 

@@ -107,6 +107,15 @@ Value SignFor(Context& t, const wire::Credential& authority, const std::string& 
   return t.Must(t.Update(kPodCertificateRequests, request.With("status", status), "status"), "issue the certificate");
 }
 
+// A kubelet asks again when the response to its request is lost, and waits for the last one only.
+void SignAllFor(Context& t, const wire::Credential& authority, const std::string& pod) {
+  const auto is_open = [](const Value& request) { return request["status"]["conditions"].empty(); };
+  do {
+    SignFor(t, authority, pod);
+  } while (
+      std::ranges::any_of(t.MustList(kPodCertificateRequests, {.field_selector = "spec.podName=" + pod}), is_open));
+}
+
 Value CertificateFrom(const std::string& signer) {
   return Obj({{"signerName", signer}, {"keyType", "ECDSAP256"}, {"credentialBundlePath", "own.pem"}});
 }
@@ -241,11 +250,11 @@ BEHAVIOUR("pods/certificates/are-renewed") {
   const wire::Credential authority = Authority(t, "signer");
   const Value source = CertificateFrom(NewSigner(t)).With("maxExpirationSeconds", 3600);
   t.MustCreate(kPods, PodWith("p", "podCertificate", {source}, {"changed", "/v/own.pem"}));
-  SignFor(t, authority, "p");
+  SignAllFor(t, authority, "p");
   AwaitPhase(t, "p", "Running");
   t.Step("three quarters of its life pass");
   t.Sleep(52min);
-  SignFor(t, authority, "p");
+  SignAllFor(t, authority, "p");
   AwaitPhase(t, "p", "Succeeded");
 }
 
