@@ -403,7 +403,7 @@ kp_proto(kp_csi_registration_proto reference/client/csi/registration.proto)
 kp_light(kp_csi_proto)
 kp_light(kp_csi_registration_proto)
 kp_folder(reference/client/csi LIGHT DEPENDS reference/client LIBS kp_csi_proto kp_csi_registration_proto)
-kp_folder(reference/controllers RECURSE DEPENDS reference/client/csi TEST_DEPENDS reference/runtime/sim)
+kp_folder(reference/controllers RECURSE DEPENDS reference/client/csi reference/custom TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/scheduler RECURSE WHOLE DEPENDS reference/cel reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/apiserver RECURSE DEPENDS reference/custom reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
@@ -636,6 +636,12 @@ set_tests_properties(traced PROPERTIES PROCESSORS 2 TIMEOUT 120 SKIP_RETURN_CODE
 add_test(NAME conformance/clients COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/clients/clients_test.py
                                           --kubeproof $<TARGET_FILE:kubeproof> --folder ${CMAKE_BINARY_DIR}/clients)
 set_tests_properties(conformance/clients PROPERTIES PROCESSORS 2 TIMEOUT 480 SKIP_RETURN_CODE 77)
+foreach(name apiserver audit_webhook)
+  add_test(NAME conformance/clients/${name}
+           COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/clients/apiserver/${name}_test.py
+                   --kubeproof $<TARGET_FILE:kubeproof>)
+  set_tests_properties(conformance/clients/${name} PROPERTIES TIMEOUT 300)
+endforeach()
 # 3 says that there is no kubectl.
 add_test(NAME scenario COMMAND kubeproof scenario missing-config claim-pending scheduler-down)
 set_tests_properties(scenario PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 3)

@@ -10,6 +10,7 @@
     - api/subresource/status-and-spec-are-written-apart
     - api/subresource/create-ignores-status
     - api/kind/each-keeps-its-status-apart
+    - api/aggregation/has-a-status-of-its-own
   in: reference/api/object_parts.cc
   function: KeepStatus
   insert: return object;

@@ -25,8 +25,8 @@
   breaks: a watch is complete in the audit log while it still runs
   by: [api/audit/watches-begin-and-end]
   in: reference/apiserver/rest/watch.cc
-  replace: '[&backend, id, audit = call->audit]'
-  with: '[&backend, id]'
+  replace: 'lasting = call->responder, audit = call->audit]'
+  with: 'lasting = call->responder]'
 - name: audit-forgets-failed-logins
   breaks: whoever tries tokens leaves no trace
   by: [api/audit/failed-logins-are-recorded]
@@ -70,3 +70,9 @@
   by: [api/policy/refuses-what-it-cannot-annotate]
   in: reference/apiserver/admission/policies.cc
   replace: "if (fails_closed) findings.broken_notes.push_back({FailedExpression(Trim(note.text), value)});"
+- name: audit-takes-broken-answers-for-whole
+  breaks: an answer that breaks off is recorded as complete
+  by: [api/audit/answers-that-break-off-are-panics]
+  in: reference/apiserver/aggregation/extension_proxy.cc
+  replace: 'call_->audit->Abort();'
+  with: 'call_->audit->End();'

@@ -65,3 +65,15 @@
   by: [api/policy/changes-must-be-possible]
   in: reference/apiserver/admission/mutating_policies.cc
   replace: if (is_atomic) found.push_back(place);
+- name: policies-know-no-custom-parameters
+  breaks: parameters must be of a built-in kind
+  by: [api/policy/takes-parameters-of-custom-kinds]
+  in: reference/apiserver/admission/policy_run.cc
+  replace: 'if (!is_served ||'
+  with: 'if (is_served ||'
+- name: policies-are-not-type-checked
+  breaks: the status of a policy never has a warning
+  by: [api/policy/warns-of-fields-that-do-not-exist]
+  in: reference/controllers/policy_type_check.cc
+  replace: 'if (expression.empty()) continue;'
+  with: 'continue;'

@@ -156,3 +156,9 @@
   in: reference/apiserver/admission/described.cc
   replace: 'WithoutEmpty(whole, {"subResource", "requestSubResource", "name", "namespace"})'
   with: whole
+- name: webhook-urls-are-not-checked
+  breaks: the URL of a webhook may have a query
+  by: [api/webhook/configurations-get-defaults-and-are-checked]
+  in: reference/apiserver/kinds/webhook_rules.cc
+  function: 'void CheckAddress('
+  insert: 'return;'

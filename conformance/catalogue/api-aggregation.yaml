@@ -87,3 +87,11 @@
   when: an APIService for that group is created, and deleted later
   then: its server answers in the meantime
   runs_on: [sim]  # other tests of a shared cluster need the metrics
+
+- id: api/aggregation/has-a-status-of-its-own
+  level: must
+  source: ["UP:AGG-10"]
+  given: an APIService
+  when: a condition is written to it, and to its status
+  then: only the write to the status counts, and that one leaves the spec alone
+  runs_on: [sim, process]

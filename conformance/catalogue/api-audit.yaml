@@ -8,7 +8,7 @@
 
 - id: api/audit/levels-decide-how-much-is-recorded
   level: must
-  source: ["AUDIT:LEVELS"]
+  source: ["AUDIT:LEVELS", "RM-8-01"]
   given: an audit policy with a level for each of three users
   when: each of them creates an object
   then: the events have nothing of it but its name, or the object as it was sent, or also as it was answered
@@ -111,5 +111,14 @@
   given: a mutating webhook that answers with an audit annotation
   when: it changes a new object
   then: the event has the annotation, the patch, and that the webhook has changed the object
+  needs: [audit-webhook]
+  runs_on: [sim]
+
+- id: api/audit/answers-that-break-off-are-panics
+  level: should
+  source: ["AUDIT:PANIC"]
+  given: a watch that an extension server answers
+  when: that server breaks the answer off
+  then: the last event has the stage Panic and the code 500
   needs: [audit-webhook]
   runs_on: [sim]

@@ -2,7 +2,7 @@
 
 - id: api/policy/refuses-what-breaks-a-rule
   level: must
-  source: ["UP:POLICY-DISPATCH", "UP:POLICY-RULES"]
+  source: ["UP:POLICY-DISPATCH", "UP:POLICY-RULES", "UP:WH-17", "UP:WH-18"]
   maps_to:
     - "[sig-api-machinery] ValidatingAdmissionPolicy [Privileged:ClusterAdmin] should validate against a Deployment"
   since: "1.30"
@@ -51,7 +51,7 @@
 
 - id: api/policy/decides-about-rules-that-fail
   level: must
-  source: ["UP:POLICY-RULES"]
+  source: ["UP:POLICY-RULES", "UP:WH-18"]
   since: "1.30"
   given: a rule that cannot be evaluated for an object
   when: the object is created under each failurePolicy
@@ -79,7 +79,7 @@
 
 - id: api/policy/changes-objects
   level: must
-  source: ["UP:POLICY-MUTATIONS"]
+  source: ["UP:POLICY-MUTATIONS", "UP:WH-19"]
   maps_to:
     - "[sig-api-machinery] MutatingAdmissionPolicy [Privileged:ClusterAdmin] should mutate a Deployment"
     - "[sig-api-machinery] MutatingAdmissionPolicy [Privileged:ClusterAdmin] should mutate a Deployment with annotations"
@@ -105,4 +105,22 @@
   given: policies whose expressions make no patch, and one that would replace a whole list
   when: they are created, and a pod after them
   then: the policies are refused, and the pod by the last one
+  runs_on: [sim, process, remote]
+
+- id: api/policy/takes-parameters-of-custom-kinds
+  level: must
+  source: ["UP:POLICY-PARAMS", "UP:WH-17"]
+  since: "1.30"
+  given: a policy whose parameters are an object of a custom kind
+  when: a request breaks the limit in that object
+  then: it is refused, and one within the limit is accepted
+  runs_on: [sim, process, remote]
+
+- id: api/policy/warns-of-fields-that-do-not-exist
+  level: must
+  source: ["UP:WH-17"]
+  since: "1.30"
+  given: a policy about ConfigMaps with an expression that reads their spec
+  when: it is created
+  then: its status warns of that expression alone
   runs_on: [sim, process, remote]

@@ -2,7 +2,7 @@
 
 - id: api/webhook/refuses-writes
   level: must
-  source: ["UP:WEBHOOK-VALIDATING", "UP:WEBHOOK-REFUSAL"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WEBHOOK-REFUSAL", "UP:WH-03", "UP:WH-06", "RM-10-01"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny pod and configmap creation"
   since: "1.16"
@@ -13,7 +13,7 @@
 
 - id: api/webhook/refuses-deletions
   level: must
-  source: ["UP:WEBHOOK-VALIDATING"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-08"]
   since: "1.16"
   given: a validating webhook that refuses the deletion of one of two objects
   when: the object is deleted, alone and with its collection
@@ -22,7 +22,7 @@
 
 - id: api/webhook/receives-the-request
   level: must
-  source: ["UP:WEBHOOK-REVIEW", "UP:WEBHOOK-REFUSAL"]
+  source: ["UP:WEBHOOK-REVIEW", "UP:WEBHOOK-REFUSAL", "UP:WH-02"]
   since: "1.16"
   given: a validating webhook that refuses everything without a reason
   when: a Service is created in a dry run
@@ -31,7 +31,7 @@
 
 - id: api/webhook/is-asked-about-what-its-rules-name
   level: must
-  source: ["UP:WEBHOOK-MATCH"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WH-08", "UP:WH-09"]
   since: "1.16"
   given: webhooks for some operations, resources, labels and namespaces
   when: objects with and without the labels are written
@@ -40,7 +40,7 @@
 
 - id: api/webhook/follows-its-conditions
   level: must
-  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-VALIDATION"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-VALIDATION", "UP:WH-10"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to create and update validating webhook configurations with match conditions"
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to create and update mutating webhook configurations with match conditions"
@@ -67,7 +67,7 @@
 
 - id: api/webhook/follows-its-configuration
   level: must
-  source: ["UP:WEBHOOK-VALIDATING"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-16"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] patching/updating a validating webhook should work"
   since: "1.16"
@@ -78,7 +78,7 @@
 
 - id: api/webhook/has-no-say-about-webhooks
   level: must
-  source: ["UP:WEBHOOK-MATCH"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WH-11"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should not be able to mutate or prevent deletion of webhook configuration objects"
   since: "1.16"
@@ -89,7 +89,7 @@
 
 - id: api/webhook/changes-objects-in-turn
   level: must
-  source: ["UP:WEBHOOK-MUTATING"]
+  source: ["UP:WEBHOOK-MUTATING", "UP:WH-04"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate configmap"
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] patching/updating a mutating webhook should work"
@@ -112,7 +112,7 @@
 
 - id: api/webhook/what-it-makes-must-be-valid
   level: must
-  source: ["UP:WEBHOOK-MUTATING"]
+  source: ["UP:WEBHOOK-MUTATING", "UP:WH-20"]
   since: "1.16"
   given: mutating webhooks whose patches do not apply
   when: objects are created
@@ -121,7 +121,7 @@
 
 - id: api/webhook/is-asked-again-after-changes
   level: must
-  source: ["UP:WEBHOOK-MUTATING"]
+  source: ["UP:WEBHOOK-MUTATING", "UP:WH-05"]
   since: "1.16"
   given: a mutating webhook with reinvocationPolicy IfNeeded, and a later one that changes the object
   when: an object is created
@@ -130,7 +130,7 @@
 
 - id: api/webhook/failures-refuse-or-are-ignored
   level: must
-  source: ["UP:WEBHOOK-REVIEW", "UP:WEBHOOK-VALIDATING"]
+  source: ["UP:WEBHOOK-REVIEW", "UP:WEBHOOK-VALIDATING", "UP:WH-07"]
   since: "1.16"
   given: a webhook that answers nonsense, nothing, an error, or another question
   when: an object is created
@@ -139,7 +139,7 @@
 
 - id: api/webhook/must-be-who-it-is-trusted-to-be
   level: must
-  source: ["UP:WEBHOOK-CLIENT"]
+  source: ["UP:WEBHOOK-CLIENT", "UP:WH-13"]
   since: "1.16"
   given: a webhook whose certificate is of another authority than its caBundle
   when: an object is created
@@ -159,7 +159,7 @@
 
 - id: api/webhook/has-its-time
   level: must
-  source: ["UP:WEBHOOK-VALIDATING"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-07"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should honor timeout"
   since: "1.16"
@@ -179,7 +179,7 @@
 
 - id: api/webhook/dry-runs-have-no-side-effects
   level: must
-  source: ["UP:WEBHOOK-REVIEW"]
+  source: ["UP:WEBHOOK-REVIEW", "UP:WH-15"]
   since: "1.16"
   given: a webhook without side effects on dry runs
   when: objects are created in a dry run, and for good
@@ -188,7 +188,7 @@
 
 - id: api/webhook/warns-clients
   level: must
-  source: ["UP:WEBHOOK-REVIEW"]
+  source: ["UP:WEBHOOK-REVIEW", "UP:WH-14"]
   since: "1.19"
   given: a webhook that accepts an object with a warning
   when: it is created
@@ -197,7 +197,7 @@
 
 - id: api/conversion/objects-have-all-versions
   level: must
-  source: ["UP:CONVERSION-WEBHOOK"]
+  source: ["UP:CONVERSION-WEBHOOK", "UP:CRD-15"]
   maps_to:
     - "[sig-api-machinery] CustomResourceConversionWebhook [Privileged:ClusterAdmin] should be able to convert from CR v1 to CR v2"
   since: "1.16"
@@ -257,7 +257,7 @@
 
 - id: api/webhook/refuses-custom-objects
   level: must
-  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-REVIEW"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-REVIEW", "UP:WH-12"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny custom resource creation, update and deletion"
   since: "1.16"
@@ -307,3 +307,11 @@
   when: an object is created
   then: the webhook is asked at the path without them
   runs_on: [sim, process]
+
+- id: api/webhook/configurations-get-defaults-and-are-checked
+  level: must
+  source: ["UP:WEBHOOK-VALIDATION", "UP:WH-01"]
+  given: a webhook with only the fields that are required
+  when: it is configured, also with 31 seconds, without sideEffects, or with a query in its URL
+  then: the first fails closed, matches equivalent requests and has 10 seconds; the others are refused
+  runs_on: [sim, process, remote]

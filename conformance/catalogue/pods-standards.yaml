@@ -2,7 +2,7 @@
 
 - id: pods/standards/refuse-what-their-level-forbids
   level: must
-  source: ["PSS:LEVELS"]
+  source: ["PSS:LEVELS", "RM-8-01"]
   since: "1.25"
   given: a namespace whose label enforces the level baseline, then restricted
   when: pods are created

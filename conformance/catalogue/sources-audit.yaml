@@ -29,3 +29,6 @@
 - id: "AUDIT:WEBHOOKS"
   words: Mutating webhooks leave annotations that say whether they changed the object, and by which patch. They can add their own.
   page: "https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/webhook/mutating/dispatcher.go"
+- id: "AUDIT:PANIC"
+  words: A request whose handler panics ends with an event of the stage Panic. A proxied answer that breaks off does so.
+  page: "https://github.com/kubernetes/apiserver/blob/v0.37.0/pkg/endpoints/filters/audit.go"

@@ -12,3 +12,6 @@
 - id: "PSS:UPDATES"
   words: An update of a pod is judged if it changes an image or brings a container.
   page: "https://github.com/kubernetes/pod-security-admission/blob/v0.37.3/admission/admission.go (isSignificantPodUpdate)"
+- id: "RM-8-01"
+  words: "Pod Security Standards, security contexts, RBAC and the audit log."
+  page: "roadmap 8"

@@ -11,6 +11,7 @@
 #include "reference/api/quantity.h"
 #include "reference/api/recent_results.h"
 #include "reference/api/same_value.h"
+#include "reference/api/schema_keywords.h"
 #include "reference/base/strings.h"
 #include "reference/base/time.h"
 
@@ -115,7 +116,7 @@ class Canonicalizer {
         return value;
       case FieldType::kRawExtension:
       case FieldType::kFieldsV1: return value.is_object() ? value : Mismatch("object", value, path);
-      case FieldType::kAny: return value;
+      case FieldType::kAny: return value.is_object() && HoldsSchema(field) ? Schema(field, value, path) : value;
       case FieldType::kMessage: return Nested(field, value, path);
     }
     return std::nullopt;
@@ -220,7 +221,7 @@ class Canonicalizer {
   std::optional<Value> Item(const Field& field, const Value& value, const PathNode& path) {
     if (!value.is_null()) return Single(field, value, path);
     const bool is_time = field.type == FieldType::kTime || field.type == FieldType::kMicroTime;
-    return is_time ? value : Single(field, Empty(field), path);
+    return is_time || field.type == FieldType::kAny ? value : Single(field, Empty(field), path);
   }
 
   static Value Empty(const Field& field) {
@@ -238,6 +239,14 @@ class Canonicalizer {
     if (field.message->list_wrapper) return List(field.message->fields[0], value, path);
     if (!value.is_object()) return WrongType(GoType(field, FieldShape::kSingle), value, path);
     return Fields(*field.message, value, path);
+  }
+
+  // Below a keyword that takes a schema or something else, Go drops unknown keywords without a word.
+  Value Schema(const Field& field, const Value& value, const PathNode& path) {
+    const size_t reported = report_.unknown_fields.size();
+    Value known = Fields(SchemaType(), value, path);
+    if (field.name != "openAPIV3Schema") report_.unknown_fields.resize(reported);
+    return known;
   }
 
   std::optional<Value> Integer(const Field& field, const Value& value, const PathNode& path) {

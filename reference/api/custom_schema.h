@@ -2,8 +2,13 @@
 // kinds, so these functions ask it (object_rules.h).
 #pragma once
 
+#include <cstdint>
+#include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "reference/api/object_rules.h"
 #include "reference/api/schema.h"
@@ -17,12 +22,14 @@ class CustomSchema {
   CustomSchema(const CustomSchema&) = delete;
   CustomSchema& operator=(const CustomSchema&) = delete;
   virtual ~CustomSchema() = default;
+  // The openAPIV3Schema.
+  virtual const Value& source() const = 0;
   // Without fields that it does not know, which are reported.
   virtual Value Pruned(const Value& object, DecodeReport& report) const = 0;
+  // The same for an object that may have been stored under an earlier schema.
+  virtual Value PrunedStored(const Value& object) const = 0;
   virtual Value WithDefaults(const Value& object) const = 0;
   virtual FieldCauses Check(const Value& object) const = 0;
-  // Rules about changes.
-  virtual FieldCauses CheckUpdate(const Value& object, const Value& old) const = 0;
 };
 
 // Objects in the other versions of their kind, where more than apiVersion changes.
@@ -36,9 +43,22 @@ class CustomVersions {
   virtual Value In(const Kind& kind, const Value& stored) const = 0;
 };
 
-// The type of the objects. Its fields are what server-side apply and documents need of the schema.
-struct CustomMessage : Message {
+// Each type of a custom kind that has `preserve_unknown` is one of these.
+struct OpenMessage : Message {
+  std::optional<Field> others;  // describes the members that are no fields
+  bool takes_any = false;       // the value need not be an object
+};
+
+// Null for a type that has none but its fields.
+inline const OpenMessage* AsOpen(const Message& message) {
+  return message.preserve_unknown && !message.built_in ? static_cast<const OpenMessage*>(&message) : nullptr;
+}
+
+// The type of the objects. Its fields are what server-side apply needs of the schema.
+struct CustomMessage : OpenMessage {
   std::unique_ptr<const CustomSchema> schema;
+  std::string list_kind;
+  std::vector<const Kind*> siblings;   // all versions of the definition, also this one and those that are not served
   CustomVersions* versions = nullptr;  // null: only apiVersion changes
   // Where the numbers of the subresource scale are, as ".spec.replicas"; "" for none.
   struct Scale {
@@ -46,17 +66,24 @@ struct CustomMessage : Message {
     std::string status_replicas;
     std::string selector;
   } scale;
+  bool is_ending = false;  // its definition is being deleted
+  // What ends each open watch, for when the definition changes.
+  mutable std::map<uint64_t, std::function<void()>> watches;
 };
 
-// Null for a built-in kind. The root of all others preserves what it does not know.
+// Null for a built-in kind.
 inline const CustomMessage* CustomMessageOf(const Kind& kind) {
-  const bool is_custom = kind.message->preserve_unknown && kind.message->is_kind && !kind.message->built_in;
-  return is_custom ? static_cast<const CustomMessage*>(kind.message) : nullptr;
+  return kind.message->is_kind ? static_cast<const CustomMessage*>(AsOpen(*kind.message)) : nullptr;
 }
 
 inline const CustomSchema* CustomSchemaOf(const Kind& kind) {
   const CustomMessage* message = CustomMessageOf(kind);
   return message == nullptr ? nullptr : message->schema.get();
+}
+
+inline std::string ListKindOf(const Kind& kind) {
+  const CustomMessage* message = CustomMessageOf(kind);
+  return message == nullptr ? kind.ListKind() : message->list_kind;
 }
 
 }  // namespace kp::api

@@ -48,12 +48,13 @@ FieldCause NotFoundCause(std::string field, const Value& value) {
 
 FieldCause TooLongCause(std::string field, int64_t max_bytes) {
   return {"FieldValueTooLong", std::move(field),
-          "Too long: may not be more than " + std::to_string(max_bytes) + " bytes"};
+          "Too long: may not be more than " + std::to_string(max_bytes) + (max_bytes == 1 ? " byte" : " bytes")};
 }
 
 FieldCause TooManyCause(std::string field, int64_t actual, int64_t max) {
   return {"FieldValueTooMany", std::move(field),
-          "Too many: " + std::to_string(actual) + ": must have at most " + std::to_string(max) + " items"};
+          "Too many: " + std::to_string(actual) + ": must have at most " + std::to_string(max) +
+              (max == 1 ? " item" : " items")};
 }
 
 FieldCause TypeInvalidCause(std::string field, const Value& value, std::string_view detail) {

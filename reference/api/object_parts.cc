@@ -30,6 +30,14 @@ const Value& FirstWith(const Value& list, std::string_view condition) {
 }  // namespace
 
 bool SpecChanged(const Kind& kind, const Value& object, const Value& old) {
+  // Custom kinds may keep fields that they do not describe.
+  if (kind.message->preserve_unknown) {
+    const auto rest = [&kind](const Value& whole) {
+      const Value content = whole.Without("apiVersion").Without("metadata");
+      return kind.HasStatus() ? content.Without("status") : content;
+    };
+    return rest(object) != rest(old);
+  }
   return std::ranges::any_of(kind.message->json_fields(), [&](const Field* field) {
     return field->name != "metadata" && !field->status_only && !(object[field->name] == old[field->name]);
   });

@@ -1,5 +1,7 @@
 #include "reference/api/stored_form.h"
 
+#include <algorithm>
+
 #include "reference/api/autoscaler_form.h"
 #include "reference/api/custom_schema.h"
 #include "reference/api/later_fields.h"
@@ -28,6 +30,21 @@ Value Converted(const Kind& kind, const Value& object, const GroupVersionKind& g
   return result.With("apiVersion", gvk.group_version().ToString()).With("kind", gvk.kind);
 }
 
+// It may have been stored in another version, and under an earlier schema.
+Value FromStoredCustom(const Kind& kind, const Value& stored) {
+  const CustomMessage& custom = *CustomMessageOf(kind);
+  const CustomSchema* as_stored = custom.schema.get();
+  Value object = stored;
+  if (custom.versions != nullptr) {
+    object = custom.versions->In(kind, stored);
+  } else if (custom.siblings.size() > 1) {
+    const auto found = std::ranges::find(custom.siblings, stored["apiVersion"].AsString(), &Kind::api_version);
+    if (found != custom.siblings.end()) as_stored = CustomSchemaOf(**found);
+  }
+  object = as_stored->WithDefaults(as_stored->PrunedStored(object.With("apiVersion", kind.api_version())));
+  return as_stored == custom.schema.get() ? object : custom.schema->PrunedStored(object);
+}
+
 }  // namespace
 
 const Kind& StoredKind(const Registry& registry, const Kind& kind) {
@@ -49,11 +66,7 @@ Value ToStoredForm(const Kind& kind, const Value& object, const Value& old) {
 
 Value FromStoredForm(const Kind& kind, const Value& stored) {
   if (stored.is_null()) return stored;
-  // It may have been stored in another version, and before the schema had some of its defaults.
-  if (const CustomMessage* custom = CustomMessageOf(kind); custom != nullptr && custom->schema != nullptr) {
-    const Value object = custom->versions == nullptr ? stored : custom->versions->In(kind, stored);
-    return custom->schema->WithDefaults(object.With("apiVersion", kind.api_version()));
-  }
+  if (CustomSchemaOf(kind) != nullptr) return FromStoredCustom(kind, stored);
   if (kind.today != nullptr) {
     return WithoutLaterFields(*kind.today->message, kind.release, FromStoredForm(*kind.today, stored));
   }

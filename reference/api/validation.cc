@@ -171,7 +171,6 @@ FieldCauses Validate(const Kind& kind, const Value& object, const Value& known) 
 }
 
 FieldCauses ValidateUpdate(const Kind& kind, const Value& object, const Value& old) {
-  if (const CustomSchema* custom = CustomSchemaOf(kind)) return custom->CheckUpdate(object, old);
   FieldCauses causes;
   CheckImmutable(*kind.message, object, old, PathNode{}, causes);
   return causes;

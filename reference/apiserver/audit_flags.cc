@@ -28,6 +28,15 @@ Status CheckVersion(const std::string& flag, const std::string& version) {
   return Unfit(flag, "expected audit.k8s.io/v1, got " + Quote(version));
 }
 
+using Mode = AuditWebhookOptions::Mode;
+
+Result<Mode> ReadMode(const std::string& flag, const std::string& mode) {
+  if (mode == "batch") return Mode::kBatch;
+  if (mode == "blocking") return Mode::kBlocking;
+  if (mode == "blocking-strict") return Mode::kStrict;
+  return Unfit(flag, "expected batch, blocking or blocking-strict, got " + Quote(mode));
+}
+
 Result<AuditTruncation> ReadTruncation(const std::string& sink, const TruncationFlags& flags) {
   if (Status status = CheckNumber(sink + "-truncate-max-event-size", flags.event_bytes, 1); !status.ok()) return status;
   if (flags.batch_bytes < flags.event_bytes) {
@@ -54,9 +63,8 @@ Status ReadLog(const AuditFlags& flags, AuditOptions& options) {
   if (flags.log_format != "json" && flags.log_format != "legacy") {
     return Unfit("log-format", "expected json or legacy, got " + Quote(flags.log_format));
   }
-  if (flags.log_mode != "batch" && flags.log_mode != "blocking" && flags.log_mode != "blocking-strict") {
-    return Unfit("log-mode", "expected batch, blocking or blocking-strict, got " + Quote(flags.log_mode));
-  }
+  const Result<Mode> mode = ReadMode("log-mode", flags.log_mode);
+  if (!mode.ok()) return mode.status();
   if (Status status = CheckVersion("log-version", flags.log_version); !status.ok()) return status;
   for (const auto& [flag, number] : {std::pair("log-maxage", flags.log_days),
                                      {"log-maxbackup", flags.log_backups},
@@ -68,7 +76,7 @@ Status ReadLog(const AuditFlags& flags, AuditOptions& options) {
   options.file = AuditFileOptions{.path = flags.log_path,
                                   .print = {},
                                   .is_legacy = flags.log_format == "legacy",
-                                  .is_strict = flags.log_mode == "blocking-strict",
+                                  .is_strict = *mode == Mode::kStrict,
                                   .most_bytes = static_cast<uint64_t>(flags.log_megabytes) * kMegabyte,
                                   .most_backups = static_cast<size_t>(flags.log_backups),
                                   .most_days = flags.log_days,
@@ -88,9 +96,8 @@ Result<double> ReadRate(const AuditFlags& flags) {
 }
 
 Status ReadWebhook(const AuditFlags& flags, runtime::Disk& disk, AuditOptions& options) {
-  if (flags.webhook_mode != "batch") {
-    return Unfit("webhook-mode", "only batch is supported, not " + Quote(flags.webhook_mode));
-  }
+  const Result<Mode> mode = ReadMode("webhook-mode", flags.webhook_mode);
+  if (!mode.ok()) return mode.status();
   if (Status status = CheckVersion("webhook-version", flags.webhook_version); !status.ok()) return status;
   for (const auto& [flag, number] : {std::pair("webhook-batch-buffer-size", flags.webhook_buffer),
                                      {"webhook-batch-max-size", flags.webhook_batch},
@@ -108,6 +115,7 @@ Status ReadWebhook(const AuditFlags& flags, runtime::Disk& disk, AuditOptions& o
   const auto server = ReadWebhookConfig("audit-webhook-config-file", flags.webhook_config, disk);
   if (!server.ok()) return server.status();
   options.webhook = AuditWebhookOptions{.server = *server,
+                                        .mode = *mode,
                                         .most_waiting = static_cast<size_t>(flags.webhook_buffer),
                                         .most_in_batch = static_cast<size_t>(flags.webhook_batch),
                                         .longest_wait = *wait,

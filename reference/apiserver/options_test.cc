@@ -198,9 +198,9 @@ TEST(Options, ReadsWhatIsRecorded) {
   line.audit = {.webhook_config = "none"};
   EXPECT_EQ(ReadOptions(line, disk).status().message(),
             "--audit-webhook-config-file: open none: no such file or directory");
-  line.audit.webhook_mode = "blocking";
+  line.audit.webhook_mode = "soon";
   EXPECT_EQ(ReadOptions(line, disk).status().message(),
-            "--audit-webhook-mode: only batch is supported, not \"blocking\"");
+            "--audit-webhook-mode: expected batch, blocking or blocking-strict, got \"soon\"");
 }
 
 TEST(Options, TakesAddressesAndRangesOver) {

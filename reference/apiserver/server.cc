@@ -154,10 +154,8 @@ void ServerImpl::Handle(transport::HttpRequest request, std::shared_ptr<transpor
     call->user = *user;
     call->real_user = std::move(*user);
     ForgetIdentity(call->request.headers, options_.authentication.proxy);
-    if (audit_ != nullptr) {
-      if (ApiStatus recorded = audit_->Begin(*call); !recorded.ok()) return call->Answer(recorded);
-    }
-    Enqueue(call);
+    if (audit_ == nullptr) return Enqueue(call);
+    audit_->Begin(call, alive_.Wrap([this, call] { Enqueue(call); }));
   }));
 }
 
@@ -195,28 +193,27 @@ void ServerImpl::Authorize(const SharedCall& call) {
     return call->Answer(ApiStatus::PathNotFound());
   }
   if (call->audit != nullptr) NoteDeprecation(*call);
-  if (info.verb == "create" && info.subresource.empty() && custom_kinds_.IsEnding(*call->kind)) {
-    return call->Answer(
-        ApiStatus(405, "MethodNotAllowed", "create not allowed while custom resource definition is terminating"));
-  }
   Route(call);
 }
 
 // One that the cluster defines.
 void ServerImpl::TakeCustomKind(Call& call) const {
-  const custom::CustomKind* found = custom_kinds_.Find({call.info.group, call.info.version}, call.info.resource);
+  const auto found = custom_kinds_.Find({call.info.group, call.info.version}, call.info.resource);
   if (found == nullptr) return;
   call.kind = &found->kind;
   if (!found->deprecation.empty()) call.warnings.push_back(found->deprecation);
+  // The definition may change meanwhile: the kind stays for as long as anybody can answer the request.
+  const auto both = std::make_shared<std::pair<decltype(found), decltype(call.responder)>>(found, call.responder);
+  call.responder = {both, both->second.get()};
 }
 
 // Other kinds with the same objects: mostly other versions.
 std::vector<const api::Kind*> ServerImpl::EquivalentsOf(const api::Kind& kind) const {
-  std::vector<const api::Kind*> found = custom_kinds_.VersionsOf(kind);
-  for (const api::Kind* other : registry_.kinds()) {
-    if (other->served && other->storage == kind.storage) found.push_back(other);
+  const api::CustomMessage* custom = api::CustomMessageOf(kind);
+  std::vector<const api::Kind*> found;
+  for (const api::Kind* other : custom != nullptr ? custom->siblings : registry_.kinds()) {
+    if (other != &kind && other->served && other->storage == kind.storage) found.push_back(other);
   }
-  std::erase(found, &kind);
   return found;
 }
 

@@ -19,9 +19,10 @@ class Checker {
  public:
   Checker(std::string_view source, const Environment& environment) : source_(source), environment_(environment) {}
 
-  Result<Type> Run(const Expr& expr) {
-    const Type type = types_.Known(Of(expr), true);
-    if (problems_.empty()) return type;
+  Result<Checking> Run(const Expr& expr) {
+    Of(expr);
+    for (auto& [part, type] : found_.types) type = types_.Known(type, true);
+    if (problems_.empty()) return std::move(found_);
     std::ranges::stable_sort(problems_, {}, &std::pair<size_t, std::string>::first);
     std::string text;
     for (const auto& [at, problem] : problems_) text += (text.empty() ? "" : "\n") + ErrorAt(source_, at, problem);
@@ -37,6 +38,12 @@ class Checker {
   std::string Shown(const Type& type) const { return types_.Known(type).ToString(); }
 
   Type Of(const Expr& expr) {
+    Type type = Inferred(expr);
+    found_.types[&expr] = type;
+    return type;
+  }
+
+  Type Inferred(const Expr& expr) {
     switch (expr.kind) {
       case Expr::Kind::kLiteral: return Type::OfLiteral(expr.literal);
       case Expr::Kind::kName:
@@ -61,7 +68,10 @@ class Checker {
     const Expr* root = &expr;
     while (root->kind == Expr::Kind::kSelect) root = root->parts[0].get();
     if (FindLocal(*root) == nullptr) {
-      if (const std::string* name = FindVariable(environment_, expr)) return environment_.variables.find(*name)->second;
+      if (const std::string* name = FindVariable(environment_, expr)) {
+        found_.variables.push_back(*name);
+        return environment_.variables.find(*name)->second;
+      }
       if (const Value* type = FindType(environment_, expr)) {
         Type of = Type::Of(Kind::kType);
         of.parts.push_back(TypeOfName(type->text()));
@@ -110,10 +120,13 @@ class Checker {
       return Fail(call, "undeclared reference to '" + call.name + "' (in container '" + environment_.container + "')");
     }
     std::vector<Type> arguments;
+    const bool mixed_before = std::exchange(may_mix_, may_mix_ || called.name == "format");
     for (size_t i = call.member && !called.member ? 1 : 0; i < call.parts.size(); ++i) {
       arguments.push_back(Of(*call.parts[i]));
     }
+    may_mix_ = mixed_before;
     std::optional<Type> result;
+    std::vector<const Overload*> fitting;
     for (const Overload& overload : *called.overloads) {
       if (overload.member != called.member || overload.parameters.size() != arguments.size()) continue;
       std::map<std::string, std::string> renamed;
@@ -124,10 +137,26 @@ class Checker {
       if (!types_.Assign(wanted, given)) continue;
       const Type type = types_.Known(types_.Fresh(overload.result, renamed));
       // What several may do has the type that all of them give.
-      if (result && !(types_.Known(*result) == type)) return {};
-      result = type;
+      result = !result || types_.Known(*result) == type ? type : Type();
+      fitting.push_back(&overload);
     }
-    return result ? *result : Fail(call, NoOverload(called, arguments));
+    if (!result) return Fail(call, NoOverload(called, arguments));
+    if (environment_.homogeneous) CheckLiteral(call, called, *fitting[0]);
+    found_.calls[&call] = {called.name, std::move(fitting)};
+    return *result;
+  }
+
+  // Durations, times and patterns that are written out must be valid.
+  void CheckLiteral(const Expr& call, const CalledFunction& called, const Overload& overload) {
+    const bool is_pattern = called.name == "matches" && called.member;
+    if (!is_pattern && called.name != "duration" && called.name != "timestamp") return;
+    const Expr& argument = *call.parts.back();
+    if (argument.kind != Expr::Kind::kLiteral) return;
+    std::vector<Value> arguments = {argument.literal};
+    if (is_pattern) arguments.insert(arguments.begin(), Value::String(""));
+    if (overload.Accepts(arguments) && overload.run(arguments).is_error()) {
+      Fail(argument, "invalid " + called.name + " argument");
+    }
   }
 
   std::string NoOverload(const CalledFunction& called, const std::vector<Type>& arguments) const {
@@ -148,7 +177,7 @@ class Checker {
       so_far = type;
     } else if (types_.Assign(*so_far, type)) {
       if (types_.Known(type).Is(Kind::kDyn)) so_far = Type();
-    } else if (environment_.homogeneous) {
+    } else if (environment_.homogeneous && !may_mix_) {
       Fail(at, "expected type '" + Shown(*so_far) + "' but found '" + Shown(type) + "'");
     } else {
       so_far = Type();
@@ -226,13 +255,15 @@ class Checker {
   const std::string_view source_;
   const Environment& environment_;
   Unifier types_;
+  Checking found_;
+  bool may_mix_ = false;  // types in a list, as in the arguments of format()
   std::vector<std::pair<std::string, Type>> locals_;
   std::vector<std::pair<size_t, std::string>> problems_;
 };
 
 }  // namespace
 
-Result<Type> Check(std::string_view source, const Expr& expr, const Environment& environment) {
+Result<Checking> Check(std::string_view source, const Expr& expr, const Environment& environment) {
   return Checker(source, environment).Run(expr);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <initializer_list>
+#include <optional>
 
 #include "reference/cel/source.h"
 
@@ -10,9 +11,6 @@ namespace kp::cel {
 namespace {
 
 using Kind = Value::Kind;
-
-constexpr double kPerCharacter = 0.1;
-constexpr double kPerCharacterOfRegex = 0.25;
 
 uint64_t SizeOf(const Value& value) {
   switch (value.kind()) {
@@ -27,11 +25,11 @@ uint64_t SizeOf(const Value& value) {
 
 uint64_t Scaled(double size, double factor) { return static_cast<uint64_t>(std::ceil(size * factor)); }
 uint64_t Traversal(const Value& text, double times = 1) {
-  return Scaled(static_cast<double>(SizeOf(text)) * times, kPerCharacter);
+  return Scaled(static_cast<double>(SizeOf(text)) * times, kCostPerCharacter);
 }
 uint64_t Search(const Value& text, const Value& regex) {
-  return Scaled(1.0 + static_cast<double>(SizeOf(text)), kPerCharacter) *
-         Scaled(static_cast<double>(SizeOf(regex)), kPerCharacterOfRegex);
+  return Scaled(1.0 + static_cast<double>(SizeOf(text)), kCostPerCharacter) *
+         Scaled(static_cast<double>(SizeOf(regex)), kCostPerCharacterOfRegex);
 }
 
 bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> names) {
@@ -52,10 +50,23 @@ uint64_t WholeTraversal(const Value& value) {
 uint64_t OfOperator(std::string_view name, Arguments a) {
   if (IsOneOf(name, {"_==_", "_!=_"}) || (IsOneOf(name, {"_<_", "_<=_", "_>_", "_>=_"}) && AreTexts(a))) {
     if (a[0].Is(Kind::kOpaque) && name == "_==_") return 1;
-    return Scaled(static_cast<double>(std::min(SizeOf(a[0]), SizeOf(a[1]))), kPerCharacter);
+    return Scaled(static_cast<double>(std::min(SizeOf(a[0]), SizeOf(a[1]))), kCostPerCharacter);
   }
-  if (name == "_+_" && AreTexts(a)) return Scaled(static_cast<double>(SizeOf(a[0]) + SizeOf(a[1])), kPerCharacter);
+  if (name == "_+_" && AreTexts(a)) return Scaled(static_cast<double>(SizeOf(a[0]) + SizeOf(a[1])), kCostPerCharacter);
   return name == "@in" && a[1].Is(Kind::kList) ? SizeOf(a[1]) : 1;
+}
+
+// Of the functions that cel-go adds for lists and sets; nothing for others.
+std::optional<uint64_t> OfListFunction(std::string_view name, Arguments a, const Value& result) {
+  if (name.starts_with("sets.")) return 1 + SizeOf(a[0]) * SizeOf(a[1]) * (name == "sets.equivalent" ? 2 : 1);
+  if (!result.Is(Kind::kList)) return std::nullopt;
+  if (IsOneOf(name, {"slice", "reverse", "lists.range"})) return kCostOfList + 1 + result.size();
+  if (name == "flatten") return kCostOfList + 1 + SizeOf(a[0]) * (a.size() > 1 ? a[1].AsUint() : 1);
+  if (!IsOneOf(name, {"distinct", "sort", "@sortByAssociatedKeys"})) return std::nullopt;
+  const Value& keys = a.back();
+  const bool of_texts = keys.size() > 0 && (keys.At(0).Is(Kind::kString) || keys.At(0).Is(Kind::kBytes));
+  const auto pairs = static_cast<double>(keys.size() * keys.size());
+  return kCostOfList + 1 + static_cast<uint64_t>(pairs * (of_texts ? 2 + kCostPerCharacter : 2));
 }
 
 // So dear that an expression can ask twice.
@@ -65,7 +76,8 @@ constexpr uint64_t kAccessCheck = 350'000;
 
 uint64_t CostOfCall(std::string_view name, const Overload& overload, Arguments a, const Value& result) {
   if (a.empty()) return 1;
-  if (name[0] == '_' || name[0] == '@') return OfOperator(name, a);
+  if (name[0] == '_' || name == "@in") return OfOperator(name, a);
+  if (const std::optional<uint64_t> cost = OfListFunction(name, a, result)) return *cost;
   if (IsOneOf(name, {"isSorted", "sum", "max", "min", "includes"}) || (IsOneOf(name, {"indexOf", "lastIndexOf"}))) {
     return WholeTraversal(a[0]);
   }

@@ -12,6 +12,8 @@ namespace kp::cel {
 
 constexpr uint64_t kCostOfList = 10;
 constexpr uint64_t kCostOfMap = 30;
+constexpr double kCostPerCharacter = 0.1;
+constexpr double kCostPerCharacterOfRegex = 0.25;
 
 uint64_t CostOfCall(std::string_view name, const Overload& overload, Arguments arguments, const Value& result);
 

@@ -15,7 +15,7 @@ struct Environment {
   std::string container;                               // where short names are looked for first: "a.b"
   bool bindings = false;                               // see ParseOptions
   bool objects = false;                                // likewise
-  // Lists and maps that are written out have to be of one type, as Kubernetes wants it.
+  // As in Kubernetes, what is written out is checked: lists and maps are of one type; times and patterns are valid.
   bool homogeneous = true;
 
   // What `name` may stand for, the innermost first: "a.b.x", "a.x", "x". Only "x" for ".x".

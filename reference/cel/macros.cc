@@ -101,7 +101,7 @@ ExprPtr Bind(size_t at, const std::string& name, ExprPtr value, ExprPtr in) {
   ExprPtr expr = New(Expr::Kind::kLoop, at);
   expr->loop = std::make_unique<Loop>();
   Loop& loop = *expr->loop;
-  loop.variable = "#unused";
+  loop.variable = kUnusedVariable;
   loop.result_name = name;
   loop.range = Empty(Expr::Kind::kList, at);
   loop.initial = std::move(value);
@@ -115,7 +115,7 @@ ExprPtr Bind(size_t at, const std::string& name, ExprPtr value, ExprPtr in) {
 ExprPtr MapOptional(Expr& call, bool flat) {
   const size_t at = call.at;
   // It is asked twice, and computed once.
-  const std::string held = "@target";
+  const std::string held = kOptionalTarget;
   const auto member = [at, &held](std::string_view name) {
     ExprPtr out = Call(at, name, NameOf(at, held));
     out->member = true;
@@ -125,6 +125,17 @@ ExprPtr MapOptional(Expr& call, bool flat) {
   if (!flat) mapped = Call(at, "optional.of", std::move(mapped));
   ExprPtr chosen = Call(at, kConditional, member("hasValue"), std::move(mapped), Call(at, "optional.none"));
   return Bind(at, held, std::move(call.parts[0]), std::move(chosen));
+}
+
+// list.sortBy(v, key): the list, sorted by list.map(v, key).
+ExprPtr SortBy(Expr& call) {
+  const std::string held = "@unsorted";
+  ExprPtr list = std::exchange(call.parts[0], NameOf(call.at, held));
+  LoopBuilder keys(call, 1);
+  keys.Collect(nullptr, std::move(call.parts[2]));
+  ExprPtr sorted = Call(call.at, "@sortByAssociatedKeys", NameOf(call.at, held), keys.Build());
+  sorted->member = true;
+  return Bind(call.at, held, std::move(list), std::move(sorted));
 }
 
 constexpr char kNoSimpleName[] = "argument must be a simple name";
@@ -187,7 +198,7 @@ size_t VariablesOf(const std::string& name, size_t parts) {
   const auto is = [&](std::initializer_list<const char*> names) {
     return std::ranges::any_of(names, [&](const char* known) { return name == known; });
   };
-  if (parts == 3 && is({"all", "exists", "exists_one", "existsOne", "map", "filter"})) return 1;
+  if (parts == 3 && is({"all", "exists", "exists_one", "existsOne", "map", "filter", "sortBy"})) return 1;
   if (parts == 4 && name == "map") return 1;
   if (parts == 4 && is({"all", "exists", "exists_one", "existsOne"})) return 2;
   if ((parts == 4 || parts == 5) && is({"transformList", "transformMap", "transformMapEntry"})) return 2;
@@ -210,6 +221,7 @@ MacroResult ExpandMacro(ExprPtr call, bool with_bindings) {
   }
   if (binds) return {Bind(call->at, parts[1]->name, std::move(parts[2]), std::move(parts[3]))};
   if (maps_optional) return {MapOptional(*call, name == "optFlatMap")};
+  if (name == "sortBy") return {SortBy(*call)};
   const std::string variable = parts[1]->name;
   LoopBuilder loop(*call, variables);
   variables == 1 ? BuildOne(name, parts, loop, variable, call->at) : BuildTwo(name, parts, loop);

@@ -1,10 +1,12 @@
 #include "reference/cel/program.h"
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "reference/cel/checker.h"
 #include "reference/cel/cost.h"
+#include "reference/cel/estimate.h"
 #include "reference/cel/node.h"
 #include "reference/cel/parser.h"
 
@@ -215,9 +217,11 @@ Result<Program> Program::Compile(std::string_view source, const Environment& env
   if (!expr.ok()) return expr.status();
   Program program;
   if (options.check) {
-    Result<Type> type = Check(source, **expr, environment);
-    if (!type.ok()) return type.status();
-    program.type_ = std::move(*type);
+    Result<Checking> checking = Check(source, **expr, environment);
+    if (!checking.ok()) return checking.status();
+    program.type_ = checking->types.at(expr->get());
+    if (options.subject != nullptr) program.most_cost_ = EstimateCost(**expr, *checking, *options.subject);
+    program.read_ = std::move(checking->variables);
   }
   Resolved resolved = Resolve(**expr, environment);
   *program.root_ = std::move(resolved.root);
@@ -225,6 +229,8 @@ Result<Program> Program::Compile(std::string_view source, const Environment& env
   for (const auto& [name, type] : environment.variables) program.variables_.push_back(name);
   return program;
 }
+
+bool Program::Reads(std::string_view variable) const { return std::ranges::find(read_, variable) != read_.end(); }
 
 Evaluation Program::Evaluate(const Variables& variables, uint64_t limit) const {
   std::vector<Value> slots(slots_);

@@ -11,6 +11,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "reference/base/status.h"
 #include "reference/cel/environment.h"
@@ -31,6 +32,7 @@ using Variables = std::map<std::string, Value, std::less<>>;
 struct CompileOptions {
   bool check = true;  // false: mistakes with types show when it is evaluated
   bool macros = true;
+  const Type* subject = nullptr;  // for Program::most_cost: the type of the variables, with their sizes
 };
 
 class Program {
@@ -44,6 +46,10 @@ class Program {
 
   // Of what it evaluates to; dyn where it was not checked.
   const Type& type() const { return type_; }
+  // Kubernetes' estimate; 0 without CompileOptions::subject.
+  uint64_t most_cost() const { return most_cost_; }
+  // False where it was not checked.
+  bool Reads(std::string_view variable) const;
   // An error when it would cost more than `limit`.
   Evaluation Evaluate(const Variables& variables, uint64_t limit = std::numeric_limits<uint64_t>::max()) const;
 
@@ -54,6 +60,8 @@ class Program {
   std::vector<std::string> variables_;  // that the first slots hold
   size_t slots_ = 0;
   Type type_;
+  uint64_t most_cost_ = 0;
+  std::vector<std::string> read_;
 };
 
 }  // namespace kp::cel

@@ -53,6 +53,9 @@ TEST(Cel, Evaluates) {
       {"format.dns1123Label().validate('Web').hasValue()", "true"},
       {"[3, 1, 2].sort().reverse() + [[4], [5]].flatten().distinct()", "[3, 2, 1, 4, 5]"},
       {"sets.contains([1, 2], [2]) && [1, 2, 3].sum() == 6 && [1, 5, 3].max() == 5", "true"},
+      {"['bb', 'a', 'ccc'].sortBy(text, -text.size())", R"(["ccc", "bb", "a"])"},
+      {"[1, 2].last().value() + [].first().orValue(5)", "7"},
+      {"'%d %s'.format([1, 'a'])", "1 a"},
       {"type(1u) == uint && type([]) == list", "true"},
   };
   for (const Case& each : kCases) EXPECT_EQ(Outcome(each.expression), each.outcome) << each.expression;

@@ -65,6 +65,11 @@ ExprPtr Call(size_t at, std::string_view name, Parts... parts) {
   return call;
 }
 
+// The variable of a loop over nothing, which only gives a value a name.
+inline constexpr char kUnusedVariable[] = "#unused";
+// The name of the optional in optMap and optFlatMap.
+inline constexpr char kOptionalTarget[] = "@target";
+
 // The names of operators as functions.
 inline constexpr char kAnd[] = "_&&_";
 inline constexpr char kOr[] = "_||_";

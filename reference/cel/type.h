@@ -1,6 +1,7 @@
 // Types as the checker sees them.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -36,6 +37,7 @@ struct Type {
   std::string name;         // of kNamed and kParameter
   std::vector<Type> parts;  // of a list, map, optional or type
   std::shared_ptr<const Fields> fields;
+  uint64_t most_size = 0;  // of a string, list or map that a schema describes, for estimates of cost
 
   // "list(string)", "map(K, V)", "kubernetes.Quantity": single capital letters are parameters. CHECKs that it is one.
   static Type Parse(std::string_view text);

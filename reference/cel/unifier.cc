@@ -61,9 +61,10 @@ bool Unifier::Fits(const Type& wanted, const Type& given) {
   if (given.Is(Kind::kParameter) && !wanted.Is(Kind::kParameter)) return Bind(given, wanted);
   if (wanted.Is(Kind::kParameter)) return Bind(wanted, given);
   if (wanted.Is(Kind::kDyn) || given.Is(Kind::kDyn)) return true;
-  if (given.Is(Kind::kNull)) {
-    return wanted.Is(Kind::kNull) || wanted.Is(Kind::kTimestamp) || wanted.Is(Kind::kDuration) ||
-           wanted.Is(Kind::kNamed) || wanted.Is(Kind::kOptional);
+  if (given.Is(Kind::kNull) || wanted.Is(Kind::kNull)) {
+    const Type& other = given.Is(Kind::kNull) ? wanted : given;
+    return other.Is(Kind::kNull) || other.Is(Kind::kTimestamp) || other.Is(Kind::kDuration) || other.Is(Kind::kNamed) ||
+           other.Is(Kind::kOptional);
   }
   if (wanted.kind != given.kind || wanted.name != given.name) return false;
   // The type of a type says nothing of what it holds.

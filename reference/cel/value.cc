@@ -1,5 +1,6 @@
 #include "reference/cel/value.h"
 
+#include <algorithm>
 #include <array>
 #include <bit>
 #include <charconv>
@@ -16,6 +17,37 @@ struct MapContent {
   std::vector<std::pair<Value, Value>> entries;
   std::unordered_map<std::string, size_t> places;  // by PlaceOf()
   std::optional<Value> otherwise;
+};
+
+struct UnorderedContent {
+  std::vector<Value> items;
+  std::vector<std::string> keys;
+
+  // The same text for items that stand for each other.
+  std::string IdentityOf(const Value& item) const {
+    if (keys.empty() || !item.Is(Value::Kind::kMap)) return item.ToString();
+    std::string identity;
+    for (const std::string& key : keys) identity += Quote(item.Find(Value::String(key)).value_or(Value()).ToString());
+    return identity;
+  }
+
+  std::unordered_map<std::string, size_t> Places() const {
+    std::unordered_map<std::string, size_t> places;
+    for (size_t i = 0; i < items.size(); ++i) places[IdentityOf(items[i])] = i;
+    return places;
+  }
+
+  // `list` is as long.
+  bool HasItemsOf(const Value& list) const {
+    const auto places = Places();
+    std::vector<bool> seen(items.size());
+    for (size_t i = 0; i < list.size(); ++i) {
+      const auto place = places.find(IdentityOf(list.At(i)));
+      if (place == places.end() || !(items[place->second] == list.At(i))) return false;
+      seen[place->second] = true;
+    }
+    return static_cast<size_t>(std::ranges::count(seen, true)) == places.size();
+  }
 };
 
 namespace {
@@ -87,6 +119,10 @@ Value Value::List(std::vector<Value> items) {
   return {Kind::kList, std::make_shared<std::vector<Value>>(std::move(items))};
 }
 
+Value Value::UnorderedList(std::vector<Value> items, std::vector<std::string> keys) {
+  return {Kind::kList, std::make_shared<const UnorderedContent>(UnorderedContent{std::move(items), std::move(keys)})};
+}
+
 Value Value::Map(std::vector<std::pair<Value, Value>> entries, std::optional<Value> otherwise) {
   auto map = std::make_shared<MapContent>();
   for (std::pair<Value, Value>& entry : entries) {
@@ -141,12 +177,14 @@ std::string_view Value::TypeName() const {
 size_t Value::size() const {
   if (const auto* list = std::get_if<SharedList>(&content_)) return (*list)->size();
   if (const auto* map = std::get_if<SharedMap>(&content_)) return (*map)->entries.size();
+  if (const auto* list = std::get_if<SharedUnordered>(&content_)) return (*list)->items.size();
   return std::get<api::Value>(content_).size();
 }
 
 Value Value::At(size_t index) const {
   if (const auto* list = std::get_if<SharedList>(&content_)) return (**list)[index];
   if (const auto* map = std::get_if<SharedMap>(&content_)) return (*map)->entries[index].second;
+  if (const auto* list = std::get_if<SharedUnordered>(&content_)) return (*list)->items[index];
   const api::Value& json = std::get<api::Value>(content_);
   return FromJson(json.is_array() ? json[index] : json.members()[index].value);
 }
@@ -182,6 +220,22 @@ Value Value::Append(Value list, Value item) {
   return list;
 }
 
+Value Value::Concatenate(const Value& first, const Value& second) {
+  const auto* unordered = std::get_if<SharedUnordered>(&first.content_);
+  if (unordered == nullptr) {
+    Value joined = first;
+    for (size_t i = 0; i < second.size(); ++i) joined = Append(std::move(joined), second.At(i));
+    return joined;
+  }
+  UnorderedContent joined = **unordered;
+  auto places = joined.Places();
+  for (size_t i = 0; i < second.size(); ++i) {
+    const auto [place, is_new] = places.try_emplace(joined.IdentityOf(second.At(i)), joined.items.size());
+    (is_new ? joined.items.emplace_back() : joined.items[place->second]) = second.At(i);
+  }
+  return UnorderedList(std::move(joined.items), std::move(joined.keys));
+}
+
 bool Value::HasValue() const { return std::get<SharedValue>(content_) != nullptr; }
 
 bool operator==(const Value& a, const Value& b) {
@@ -196,6 +250,7 @@ bool operator==(const Value& a, const Value& b) {
     case Kind::kType: return a.text() == b.text();
     case Kind::kList: {
       if (a.size() != b.size()) return false;
+      if (const auto* list = std::get_if<Value::SharedUnordered>(&a.content_)) return (*list)->HasItemsOf(b);
       for (size_t i = 0; i < a.size(); ++i) {
         if (!(a.At(i) == b.At(i))) return false;
       }

@@ -19,6 +19,7 @@ namespace kp::cel {
 
 class Value;
 struct MapContent;
+struct UnorderedContent;
 
 // A value of a type that Kubernetes adds to the language, such as a quantity.
 class Opaque {
@@ -64,6 +65,8 @@ class Value {
   static Value Duration(int64_t nanos) { return Number(Kind::kDuration, nanos); }
   static Value TypeNamed(std::string_view name) { return {Kind::kType, api::Value(name)}; }
   static Value List(std::vector<Value> items);
+  // A list of the x-kubernetes-list-type map, or set where there are no `keys`: it equals one with another order.
+  static Value UnorderedList(std::vector<Value> items, std::vector<std::string> keys);
   // Of equal keys the first one counts. What `otherwise` holds is there for all other keys.
   static Value Map(std::vector<std::pair<Value, Value>> entries, std::optional<Value> otherwise = {});
   static Value None();
@@ -95,6 +98,8 @@ class Value {
   std::optional<Value> Find(const Value& key) const;
   // A list with one more item. It is changed in place where nobody else holds it.
   static Value Append(Value list, Value item);
+  // Two lists as one. In an unordered one, an item takes the place of the one with its keys.
+  static Value Concatenate(const Value& first, const Value& second);
 
   bool HasValue() const;  // of an optional
   const Value& Inside() const { return *std::get<SharedValue>(content_); }
@@ -108,7 +113,10 @@ class Value {
   using SharedMap = std::shared_ptr<const MapContent>;
   using SharedValue = std::shared_ptr<const Value>;
   using SharedOpaque = std::shared_ptr<const Opaque>;
-  using Content = std::variant<api::Value, SharedList, SharedMap, SharedValue, SharedOpaque>;
+  using SharedUnordered = std::shared_ptr<const UnorderedContent>;
+  using Content = std::variant<api::Value, SharedList, SharedMap, SharedValue, SharedOpaque, SharedUnordered>;
+
+  friend bool operator==(const Value& a, const Value& b);
 
   Value(Kind kind, Content content) : kind_(kind), content_(std::move(content)) {}
   static Value Number(Kind kind, int64_t integer) {

@@ -22,6 +22,7 @@
   ENTRY(MakeEndpointSliceMirroring)    /* slices of Endpoints that users wrote */        \
   ENTRY(MakeEndpointsController)       /* the same pods as Endpoints, the older form */  \
   ENTRY(MakeClusterRoleAggregation)    /* joins the rules of selected ClusterRoles */    \
+  ENTRY(MakePolicyTypeCheck)           /* warns of type errors in policies */            \
   ENTRY(MakeGarbageCollector)          /* deletes what has lost its owners */            \
   ENTRY(MakeNamespaceController)       /* empties namespaces that are deleted */         \
   ENTRY(MakeServiceAccountController)  /* a default ServiceAccount in each namespace */  \

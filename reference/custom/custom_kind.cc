@@ -1,19 +1,13 @@
 #include "reference/custom/custom_kind.h"
 
-#include <algorithm>
-#include <utility>
-
-#include "reference/api/tables/table.h"
+#include "reference/api/openapi/version_order.h"
+#include "reference/api/tables/custom_cell.h"
 #include "reference/base/strings.h"
+#include "reference/custom/apply_types.h"
 #include "reference/custom/structural_schema.h"
 
 namespace kp::custom {
 
-using api::Field;
-using api::FieldShape;
-using api::FieldType;
-using api::ListType;
-using api::Message;
 using api::Value;
 
 namespace {
@@ -23,80 +17,6 @@ std::vector<std::string> Texts(const Value& list) {
   for (const Value& item : list.items()) texts.push_back(item.str());
   return texts;
 }
-
-// Makes the types of a schema, as far as server-side apply and documents know them.
-class TypeMaker {
- public:
-  TypeMaker(std::string prefix, std::vector<std::unique_ptr<Message>>& types)
-      : prefix_(std::move(prefix)), types_(types) {}
-
-  std::vector<Field> Fields(const Value& schema, const std::string& path) {
-    std::vector<Field> fields;
-    const std::vector<std::string> required = Texts(schema["required"]);
-    for (const api::Member& member : schema["properties"].members()) {
-      const std::string name(member.key.text());
-      Field field = Of(member.value, path + "." + name);
-      field.name = name;
-      field.listed_required = std::ranges::find(required, name) != required.end();
-      fields.push_back(std::move(field));
-    }
-    return fields;
-  }
-
- private:
-  Field Of(const Value& schema, const std::string& path) {
-    const std::string_view type = schema["type"].AsString();
-    if (type == "array" && schema["items"].is_object()) return ListOf(schema, path);
-    if (type == "object" && schema["additionalProperties"].is_object()) {
-      Field field = Element(schema["additionalProperties"], path);
-      field.shape = FieldShape::kMap;
-      field.atomic_map = schema["x-kubernetes-map-type"].AsString() == "atomic";
-      field.description = schema["description"].str();
-      return field;
-    }
-    return Element(schema, path);
-  }
-
-  Field ListOf(const Value& schema, const std::string& path) {
-    Field field = Element(schema["items"], path);
-    field.shape = FieldShape::kList;
-    field.description = schema["description"].str();
-    const std::string_view kind = schema["x-kubernetes-list-type"].AsString();
-    field.list_type = kind == "map" ? ListType::kMap : kind == "set" ? ListType::kSet : ListType::kAtomic;
-    field.list_keys = Texts(schema["x-kubernetes-list-map-keys"]);
-    return field;
-  }
-
-  // Lists of lists and maps of maps are taken as a whole.
-  Field Element(const Value& schema, const std::string& path) {
-    Field field;
-    field.pointer = true;  // a zero is not left out
-    field.description = schema["description"].str();
-    if (!schema["default"].is_null()) field.default_value = schema["default"];
-    const std::string_view type = schema["type"].AsString();
-    field.type = FieldType::kAny;
-    if (schema["x-kubernetes-int-or-string"].AsBool()) field.type = FieldType::kIntOrString;
-    if (type == "string") field.type = FieldType::kString;
-    if (type == "boolean") field.type = FieldType::kBool;
-    if (type == "integer") field.type = FieldType::kInt64;
-    if (type == "number") field.type = FieldType::kDouble;
-    if (type != "object" || schema["properties"].empty()) return field;
-    auto message = std::make_unique<Message>();
-    message->name = path.substr(path.rfind('.') + 1);
-    message->openapi_name = prefix_ + path;
-    message->description = field.description;
-    message->atomic = schema["x-kubernetes-map-type"].AsString() == "atomic";
-    message->preserve_unknown = schema["x-kubernetes-preserve-unknown-fields"].AsBool();
-    message->fields = Fields(schema, path);
-    message->Link();
-    field.type = FieldType::kMessage;
-    field.message = types_.emplace_back(std::move(message)).get();
-    return field;
-  }
-
-  const std::string prefix_;
-  std::vector<std::unique_ptr<Message>>& types_;
-};
 
 // As upstream names them in documents: "com.example.stable.v1.CronTab".
 std::string OpenApiName(const api::GroupVersionKind& gvk) {
@@ -110,14 +30,15 @@ std::vector<api::PrinterColumn> Columns(const Value& version) {
   std::vector<api::PrinterColumn> columns = {
       {"Name", "string", "name", 0, ".metadata.name", "", "Name of the object."}};
   for (const Value& column : version["additionalPrinterColumns"].items()) {
-    const bool is_age = column["type"].AsString() == "date";
+    const std::string path = column["jsonPath"].str();
+    const std::string usual = "Custom resource definition column (in JSONPath format): " + path;
     columns.push_back({column["name"].str(), column["type"].str(), column["format"].str(),
-                       static_cast<int>(column["priority"].AsInt()), column["jsonPath"].str(),
-                       is_age ? std::string(api::kAgeOfPath) : "", column["description"].str()});
+                       static_cast<int>(column["priority"].AsInt()), path, api::kCustomCell,
+                       std::string(column["description"].AsString(usual))});
   }
   if (columns.size() == 1) {
-    columns.push_back({"Age", "date", "", 0, ".metadata.creationTimestamp", std::string(api::kAgeOfPath),
-                       "Time since the creation."});
+    columns.push_back(
+        {"Age", "date", "", 0, ".metadata.creationTimestamp", api::kCustomCell, "Time since the creation."});
   }
   return columns;
 }
@@ -126,21 +47,25 @@ void SetFields(const Value& schema, bool has_status, CustomKind& made) {
   api::CustomMessage& message = made.message;
   message.name = made.kind.gvk.kind;
   message.openapi_name = OpenApiName(made.kind.gvk);
-  message.description = schema["description"].str();
   message.is_kind = true;
-  message.preserve_unknown = true;
   message.schema = ReadSchema(schema);
-  const Value own =
-      schema.Without({"properties", "apiVersion"}).Without({"properties", "kind"}).Without({"properties", "metadata"});
-  message.fields = TypeMaker(message.openapi_name, made.types).Fields(own, "");
-  for (Field& field : message.fields) field.status_only = has_status && field.name == "status";
-  Field metadata;
-  metadata.name = "metadata";
-  metadata.type = FieldType::kMessage;
-  metadata.message = api::BuiltinRegistry().FindMessage("", "ObjectMeta");
-  metadata.description = "Standard metadata.";
-  message.fields.push_back(std::move(metadata));
+  made.types = DescribeFields(schema, message);
+  if (has_status && !schema["properties"].Has("status")) {
+    message.fields.emplace_back(UndescribedField()).name = "status";
+  }
+  for (api::Field& field : message.fields) field.status_only = has_status && field.name == "status";
   message.Link();
+}
+
+// Names the version that clients should use, if there is a later one.
+std::string DeprecationOf(const api::Kind& kind, const Value& versions) {
+  std::string best = kind.gvk.version;
+  for (const Value& other : versions.items()) {
+    const bool is_usable = other["served"].AsBool() && !other["deprecated"].AsBool();
+    if (is_usable && api::IsPreferredVersion(other["name"].AsString(), best)) best = other["name"].str();
+  }
+  const std::string warning = kind.api_version() + " " + kind.gvk.kind + " is deprecated";
+  return best == kind.gvk.version ? warning : warning + "; use " + kind.gvk.group + "/" + best + " " + kind.gvk.kind;
 }
 
 }  // namespace
@@ -178,12 +103,14 @@ std::unique_ptr<CustomKind> MakeKind(const Value& definition, const Value& versi
   kind.columns = Columns(version);
   SetFields(version["schema"]["openAPIV3Schema"], has_status, *made);
   kind.message = &made->message;
+  kind.served = version["served"].AsBool();
+  made->message.list_kind = names["listKind"].AsString(kind.ListKind());
   const Value& scale = subresources["scale"];
   made->message.scale = {scale["specReplicasPath"].str(), scale["statusReplicasPath"].str(),
                          scale["labelSelectorPath"].str()};
   if (version["deprecated"].AsBool()) {
     const Value& warning = version["deprecationWarning"];
-    made->deprecation = warning.empty() ? kind.api_version() + " " + kind.gvk.kind + " is deprecated" : warning.str();
+    made->deprecation = warning.empty() ? DeprecationOf(kind, spec["versions"]) : warning.str();
   }
   return made;
 }

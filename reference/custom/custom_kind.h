@@ -15,7 +15,7 @@ namespace kp::custom {
 struct CustomKind {
   api::Kind kind;
   api::CustomMessage message;
-  std::vector<std::unique_ptr<api::Message>> types;
+  std::vector<std::unique_ptr<api::OpenMessage>> types;
   std::string deprecation;  // a warning in each answer
 };
 

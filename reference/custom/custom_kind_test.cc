@@ -6,7 +6,9 @@
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/tables/table.h"
-#include "reference/custom/schema_node.h"
+#include "reference/custom/declared_type.h"
+#include "reference/custom/rule_check.h"
+#include "reference/custom/structural_schema.h"
 
 namespace kp::custom {
 namespace {
@@ -95,11 +97,32 @@ TEST(CustomKind, HoldsRules) {
       "[{rule: \"self.a < 3\", messageExpression: \"'a is ' + string(self.a)\", fieldPath: .a}], properties: {a: "
       "{type: integer}}}");
   EXPECT_EQ(Complaints(*kind, "in: {a: 2}, size: 1"), "");
-  EXPECT_EQ(Complaints(*kind, "in: {a: 3}"), "spec.in.a: Invalid value: \"object\": a is 3");
-  const auto changed = api::ValidateUpdate(kind->kind, Thing("size: 1"), Thing("size: 2"));
+  EXPECT_EQ(Complaints(*kind, "in: {a: 3}"), "spec.in.a: Invalid value: a is 3");
+  const SchemaNode& root = RootOf(*kind->message.schema);
+  const auto changed = CheckRules(root, Thing("size: 1"), Thing("size: 2"), "").causes;
   ASSERT_EQ(changed.size(), 1U);
   EXPECT_EQ(changed[0].message, "Invalid value: 1: it cannot shrink");
-  EXPECT_TRUE(api::ValidateUpdate(kind->kind, Thing("size: 1"), Thing("")).empty()) << "there was none";
+  EXPECT_TRUE(CheckRules(root, Thing("size: 1"), Thing(""), "").causes.empty()) << "there was none";
+}
+
+TEST(CustomKind, StopsAtARuleThatCostsTooMuch) {
+  const auto kind = KindWith(
+      "list: {type: array, items: {type: integer}, x-kubernetes-validations: "
+      "[{rule: 'self.all(a, self.all(b, a == b))'}, {rule: 'false'}]}");
+  std::string ones = "1";
+  for (int i = 0; i < 500; ++i) ones += ", 1";
+  EXPECT_EQ(Complaints(*kind, "list: [" + ones + "]"),
+            "spec.list: Invalid value: \"array\": 'operation cancelled: actual cost limit exceeded': no further "
+            "validation rules will be run due to call cost exceeds limit for rule: self.all(a, self.all(b, a == b))");
+}
+
+TEST(CustomKind, AddsListsWithKeysByTheirKeys) {
+  const std::string list =
+      "{type: array, x-kubernetes-list-type: map, x-kubernetes-list-map-keys: [k], "
+      "items: {type: object, properties: {k: {type: integer}, v: {type: integer}}}}";
+  const auto kind = KindWith("in: {type: object, properties: {a: " + list +
+                             "}, x-kubernetes-validations: [{rule: 'size(self.a + self.a) == size(self.a)'}]}");
+  EXPECT_EQ(Complaints(*kind, "in: {a: [{k: 1, v: 1}, {k: 2}]}"), "");
 }
 
 TEST(CustomKind, NamesFieldsAsExpressionsCanWriteThem) {

@@ -1,282 +1,249 @@
 #include "reference/custom/schema_check.h"
 
 #include <algorithm>
-#include <cmath>
-#include <set>
+#include <array>
+#include <cstdio>
+#include <functional>
+#include <optional>
+#include <utility>
 
-#include "reference/api/codecs/json.h"
-#include "reference/api/ip_address.h"
 #include "reference/base/strings.h"
-#include "reference/base/time.h"
-#include "reference/cel/functions.h"
-#include "reference/cel/source.h"
+#include "reference/cel/estimate.h"
+#include "reference/custom/formats.h"
+#include "reference/custom/keyword_check.h"
+#include "reference/custom/rule_check.h"
+#include "reference/custom/structural_schema.h"
+#include "reference/custom/structure_check.h"
+#include "reference/custom/value_check.h"
 
 namespace kp::custom {
 
+using api::ChildPath;
 using api::FieldCauses;
 using api::Value;
 
 namespace {
 
-std::string_view TypeOf(const Value& value) {
-  switch (value.type()) {
-    case Value::Type::kNull: return "null";
-    case Value::Type::kBool: return "boolean";
-    case Value::Type::kInt: return "integer";
-    case Value::Type::kDouble: return value.AsDouble() == std::trunc(value.AsDouble()) ? "integer" : "number";
-    case Value::Type::kString: return "string";
-    case Value::Type::kArray: return "array";
-    case Value::Type::kObject: return "object";
+constexpr uint64_t kMostCostOfRule = 10'000'000;
+constexpr uint64_t kMostCostOfSchema = 100'000'000;
+
+void Append(FieldCauses& causes, const FieldCauses& more) { causes.insert(causes.end(), more.begin(), more.end()); }
+
+bool IsTypeOrMetadata(std::string_view name) { return name == "apiVersion" || name == "kind" || name == "metadata"; }
+
+std::string PropertyPath(const std::string& path, std::string_view name) {
+  return api::KeyPath(ChildPath(path, "properties"), name);
+}
+
+FieldCauses CheckDefault(const SchemaNode& node, const std::string& place) {
+  const Value& usual = node.schema["default"];
+  FieldCauses causes = CheckValue(node, usual, Value(), place);
+  if (causes.empty()) causes = CheckRules(node, usual, Value(), place).causes;
+  return causes.empty() ? CheckRules(node, usual, usual, place).causes : causes;
+}
+
+// Nothing is pruned from metadata, whatever the schema says of them.
+void CheckDefaults(const SchemaNode& node, const std::string& path, bool is_pruned, FieldCauses& causes) {
+  if (!node.has_defaults) return;
+  if (const Value& usual = node.schema["default"]; !usual.is_null()) {
+    const std::string place = ChildPath(path, "default");
+    api::DecodeReport report;
+    if (is_pruned) Pruned(node, usual, report);
+    if (!report.unknown_fields.empty())
+      causes.push_back(api::InvalidCause(place, usual, "must not have unknown fields"));
+    Append(causes, CheckDefault(node, place));
   }
-  return "";
-}
-
-bool HasType(const Value& schema, const Value& value) {
-  const std::string_view wanted = schema["type"].AsString();
-  const std::string_view given = TypeOf(value);
-  if (value.is_null() && schema["nullable"].AsBool()) return true;
-  if (schema["x-kubernetes-int-or-string"].AsBool()) return given == "integer" || given == "string";
-  return wanted.empty() || wanted == given || (wanted == "number" && given == "integer");
-}
-
-bool HasFormat(std::string_view format, std::string_view text) {
-  if (format == "date-time" || format == "datetime") return ParseRfc3339(text).ok();
-  if (format == "date") return ParseRfc3339(std::string(text) + "T00:00:00Z").ok();
-  if (format == "ipv4" || format == "ipv6") {
-    const auto address = api::IpAddress::Parse(text);
-    return address && address->is_v4() == (format == "ipv4");
+  if (node.items) CheckDefaults(*node.items, ChildPath(path, "items"), is_pruned, causes);
+  for (const auto& [name, below] : node.properties) {
+    CheckDefaults(*below, PropertyPath(path, name), is_pruned && !(node.is_resource && IsTypeOrMetadata(name)), causes);
   }
-  if (format == "cidr") return api::CheckCidr(text).empty();
-  if (format == "byte") return Base64Decode(text).has_value();
-  if (format == "duration") return ParseDuration(text).ok();
-  return true;
 }
 
-bool Matches(std::string_view text, std::string_view pattern) {
-  const std::vector<cel::Value> arguments = {cel::Value::String(text), cel::Value::String(pattern)};
-  return !cel::FindFunction("matches")->front().run(arguments).IsFalse();
+std::string OverBudget(const std::string& what, uint64_t cost, uint64_t limit) {
+  const double factor = static_cast<double>(cost) / static_cast<double>(limit);
+  std::array<char, 32> text = {"more than 100"};
+  if (factor <= 100) std::snprintf(text.data(), text.size(), factor < 1.5 ? "%f" : "%.1f", factor);
+  return what + " exceeds budget by factor of " + text.data() +
+         "x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and "
+         "strings "
+         "are declared)";
 }
 
-class Check {
+// Where a level of the schema stands.
+struct Position {
+  std::string path;
+  std::optional<uint64_t> most_values = 1;  // in one object; nothing below a list or map without a limit
+  std::string unkeyed_list = {};            // the outermost one around it: its items have no former selves
+  std::string top_level = {};               // "metadata", "kind" or "apiVersion" of the root, where it is in one
+};
+
+Position Below(const Position& position, const Value& schema, std::string path) {
+  Position below = position;
+  below.path = std::move(path);
+  const bool is_list = schema["type"] == Value("array");
+  if (!is_list && !schema.Has("additionalProperties")) return below;
+  const Value& limit = schema[is_list ? "maxItems" : "maxProperties"];
+  if (limit.is_null()) below.most_values.reset();
+  if (below.most_values) {
+    below.most_values =
+        cel::ProductOfCosts(*below.most_values, static_cast<uint64_t>(std::max<int64_t>(limit.AsInt(), 0)));
+  }
+  const bool has_keys = schema["x-kubernetes-list-type"] == Value("map");
+  if (is_list && !has_keys && below.unkeyed_list.empty()) below.unkeyed_list = position.path;
+  return below;
+}
+
+class LevelCheck {
  public:
-  Check(FieldCauses& causes, std::string path) : causes_(causes), path_(std::move(path)) {}
+  // Rules are only looked at in a schema that `is_sound` so far.
+  LevelCheck(const SchemaNode& root, bool is_sound) : root_(root), is_sound_(is_sound) {}
 
-  void Run(const SchemaNode& node, const Value& value) {
-    const Value& schema = node.schema;
-    if (!HasType(schema, value)) {
-      const std::string wanted =
-          schema["x-kubernetes-int-or-string"].AsBool() ? "integer,string" : schema["type"].str();
-      const std::string given(TypeOf(value));
-      causes_.push_back(
-          api::TypeInvalidCause(path_, given, Named() + " must be of type " + wanted + ": " + Quote(given)));
-      return;
+  FieldCauses Run(const std::string& path) {
+    Level(root_, {.path = path});
+    Append(causes_, of_rules_);
+    uint64_t total = 0;
+    for (const auto& [cost, place] : costs_) total = cel::SumOfCosts(total, cost);
+    if (total <= kMostCostOfSchema) return std::move(causes_);
+    constexpr size_t kMostNamed = 4;
+    std::ranges::stable_sort(costs_, std::greater(), &std::pair<uint64_t, std::string>::first);
+    for (size_t i = 0; i < std::min(costs_.size(), kMostNamed) && costs_[i].first >= kMostCostOfSchema / 100; ++i) {
+      causes_.push_back(api::ForbiddenCause(
+          costs_[i].second,
+          "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema"));
     }
-    if (value.is_null()) return;
-    Enumerated(schema, value);
-    if (value.is_number()) Number(schema, value);
-    if (value.is_string()) Text(schema, value);
-    if (value.is_array()) List(node, value);
-    if (value.is_object()) Object(node, value);
-    Combinations(schema, value);
+    const std::string what = "x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema";
+    causes_.push_back(api::ForbiddenCause(path, OverBudget(what, total, kMostCostOfSchema)));
+    return std::move(causes_);
   }
 
  private:
-  std::string Named() const { return (path_.empty() ? "" : path_ + " ") + "in body"; }
-  void Invalid(const Value& value, const std::string& what) {
-    causes_.push_back(api::InvalidCause(path_, value, Named() + " " + what));
-  }
-
-  void Enumerated(const Value& schema, const Value& value) {
-    const Value& allowed = schema["enum"];
-    if (allowed.is_null() || std::ranges::any_of(allowed.items(), [&](const Value& one) { return one == value; }))
-      return;
-    std::string texts;  // in the order of the schema
-    for (const Value& one : allowed.items()) {
-      texts += (texts.empty() ? "" : ", ") + Quote(one.is_string() ? one.str() : api::ToJson(one));
+  void Level(const SchemaNode& node, const Position& position) {
+    const size_t before = causes_.size();
+    const std::string& path = position.path;
+    if (!position.top_level.empty() && node.schema.Has("default")) {
+      causes_.push_back(
+          api::ForbiddenCause(ChildPath(path, "default"), "must not be set in top-level " + position.top_level));
     }
-    causes_.push_back(
-        {"FieldValueNotSupported", path_, "Unsupported value: " + api::ToJson(value) + ": supported values: " + texts});
+    CheckKeywords(node.schema, path, causes_);
+    if (node.others) Level(*node.others, Below(position, node.schema, ChildPath(path, "additionalProperties")));
+    for (const auto& [name, property] : node.properties) {
+      Position below = Below(position, node.schema, PropertyPath(path, name));
+      if (&node == &root_ && IsTypeOrMetadata(name)) below.top_level = name;
+      Level(*property, below);
+    }
+    if (node.items) Level(*node.items, Below(position, node.schema, ChildPath(path, "items")));
+    if (node.excluded) Level(*node.excluded, {.path = ChildPath(path, "not")});
+    for (const auto& [keyword, branches] :
+         {std::pair("allOf", &node.all_of), {"oneOf", &node.one_of}, {"anyOf", &node.any_of}}) {
+      for (size_t i = 0; i < branches->size(); ++i) {
+        Level(*(*branches)[i], {.path = api::IndexPath(ChildPath(path, keyword), i)});
+      }
+    }
+    if (is_sound_ && causes_.size() == before) Rules(node, position);
   }
 
-  void Number(const Value& schema, const Value& value) {
-    const double number = value.AsDouble();
-    const auto limit = [&](const char* name, const char* strict, double sign, const std::string& inclusive,
-                           const std::string& exclusive) {
-      const Value& bound = schema[name];
-      if (bound.is_null()) return;
-      const double beyond = sign * (number - bound.AsDouble());
-      const bool is_strict = schema[strict].AsBool();
-      if (beyond > 0 || (is_strict && beyond == 0)) {
-        Invalid(value, "should be " + (is_strict ? exclusive : inclusive) + " " + api::ToJson(bound));
-      }
+  void Rules(const SchemaNode& node, const Position& position) {
+    const std::string path = ChildPath(position.path, "x-kubernetes-validations");
+    if (node.rules.size() < node.schema["x-kubernetes-validations"].size()) {
+      of_rules_.push_back({"InternalError", path,
+                           "Internal error: internal error: failed to construct type information for "
+                           "x-kubernetes-validations rules: unable to convert structural schema to CEL declarations"});
+    }
+    for (size_t i = 0; i < node.rules.size(); ++i) {
+      OneRule(node.rules[i], api::IndexPath(path, i), position.most_values.value_or(node.most_values), position);
+    }
+  }
+
+  void OneRule(const Rule& rule, const std::string& path, uint64_t times, const Position& position) {
+    const auto invalid = [&](const char* field, const std::string& why) {
+      of_rules_.push_back(api::InvalidCause(ChildPath(path, field), rule.source[field], why));
     };
-    limit("maximum", "exclusiveMaximum", 1, "less than or equal to", "less than");
-    limit("minimum", "exclusiveMinimum", -1, "greater than or equal to", "greater than");
-    const double step = schema["multipleOf"].AsDouble();
-    if (step > 0 && std::abs(std::remainder(number, step)) > 1e-9) {
-      Invalid(value, "should be a multiple of " + api::ToJson(schema["multipleOf"]));
+    if (rule.program) Charge(path, "rule", cel::ProductOfCosts(rule.program->most_cost(), times));
+    if (!rule.problem.empty()) invalid("rule", rule.problem);
+    if (rule.message) Charge(path, "messageExpression", rule.message->most_cost());
+    if (!rule.message_problem.empty()) invalid("messageExpression", rule.message_problem);
+    if (rule.about_changes && !position.unkeyed_list.empty()) {
+      invalid("rule",
+              "oldSelf cannot be used on the uncorrelatable portion of the schema within " + position.unkeyed_list);
+    }
+    if (!rule.about_changes && rule.source.Has("optionalOldSelf")) {
+      invalid("optionalOldSelf", "may not be set if oldSelf is not used in rule");
     }
   }
 
-  void Text(const Value& schema, const Value& value) {
-    const std::string_view text = value.AsString();
-    const auto length = static_cast<int64_t>(cel::CountCharacters(text));
-    if (const Value& most = schema["maxLength"]; !most.is_null() && length > most.AsInt()) {
-      causes_.push_back(api::TooLongCause(path_, most.AsInt()));
-    }
-    if (const Value& least = schema["minLength"]; !least.is_null() && length < least.AsInt()) {
-      Invalid(value, "should be at least " + std::to_string(least.AsInt()) + " chars long");
-    }
-    if (const Value& pattern = schema["pattern"]; !pattern.empty() && !Matches(text, pattern.AsString())) {
-      Invalid(value, "should match '" + pattern.str() + "'");
-    }
-    const std::string_view format = schema["format"].AsString();
-    if (!HasFormat(format, text)) Invalid(value, "must be of type " + std::string(format) + ": " + Quote(text));
+  void Charge(const std::string& path, const std::string& field, uint64_t cost) {
+    costs_.emplace_back(cost, ChildPath(path, field));
+    if (cost <= kMostCostOfRule) return;
+    of_rules_.push_back(
+        api::ForbiddenCause(costs_.back().second, OverBudget("estimated " + field + " cost", cost, kMostCostOfRule)));
   }
 
-  void Size(const Value& schema, const Value& value, const char* most, const char* least, const std::string& things) {
-    const auto size = static_cast<int64_t>(value.size());
-    if (const Value& bound = schema[most]; !bound.is_null() && size > bound.AsInt()) {
-      causes_.push_back(api::TooManyCause(path_, size, bound.AsInt()));
-    }
-    if (const Value& bound = schema[least]; !bound.is_null() && size < bound.AsInt()) {
-      Invalid(Value(size), "should have at least " + std::to_string(bound.AsInt()) + " " + things);
-    }
-  }
-
-  void List(const SchemaNode& node, const Value& value) {
-    Size(node.schema, value, "maxItems", "minItems", "items");
-    std::set<std::string> seen;
-    const std::string_view kind = node.schema["x-kubernetes-list-type"].AsString();
-    for (size_t i = 0; i < value.size(); ++i) {
-      const std::string place = api::IndexPath(path_, i);
-      if (kind == "set" || kind == "map") {
-        Value identity = value[i];
-        if (kind == "map") {
-          identity = Value::EmptyObject();
-          for (const Value& key : node.schema["x-kubernetes-list-map-keys"].items()) {
-            identity = identity.With(key.AsString(), value[i][key.AsString()]);
-          }
-        }
-        if (!seen.insert(api::ToJson(identity)).second) causes_.push_back(api::DuplicateCause(place, identity));
-      }
-      if (node.items) Check(causes_, place).Run(*node.items, value[i]);
-    }
-  }
-
-  void Object(const SchemaNode& node, const Value& value) {
-    Size(node.schema, value, "maxProperties", "minProperties", "properties");
-    for (const Value& name : node.schema["required"].items()) {
-      if (!value.Has(name.AsString())) causes_.push_back(api::RequiredCause(api::ChildPath(path_, name.AsString())));
-    }
-    for (const api::Member& member : value.members()) {
-      const std::string_view name = member.key.text();
-      // Their own rules check them.
-      if (path_.empty() && (name == "metadata" || name == "apiVersion" || name == "kind")) continue;
-      if (const SchemaNode* below = node.Of(name))
-        Check(causes_, api::ChildPath(path_, name)).Run(*below, member.value);
-    }
-  }
-
-  size_t CountValid(const Value& schemas, const Value& value) const {
-    size_t valid = 0;
-    for (const Value& schema : schemas.items()) {
-      FieldCauses causes;
-      Check(causes, path_).Run(*SchemaNode::Read(schema), value);
-      valid += causes.empty();
-    }
-    return valid;
-  }
-
-  void Combinations(const Value& schema, const Value& value) {
-    const auto fail = [&](const std::string& what) {
-      causes_.push_back(api::InvalidCause(path_, "", Quote(path_) + " " + what));
-    };
-    if (const Value& all = schema["allOf"]; !all.empty() && CountValid(all, value) < all.size()) {
-      fail("must validate all the schemas (allOf)");
-    }
-    // int-or-string is written with this as well.
-    if (const Value& any = schema["anyOf"]; !any.empty() && CountValid(any, value) == 0) {
-      fail("must validate at least one schema (anyOf)");
-    }
-    if (const Value& one = schema["oneOf"]; !one.empty()) {
-      const size_t valid = CountValid(one, value);
-      if (valid != 1) {
-        fail("must validate one and only one schema (oneOf). Found " + (valid == 0 ? "none" : std::to_string(valid)) +
-             " valid");
-      }
-    }
-    if (const Value& not_this = schema["not"]; !not_this.empty() && CountValid(api::Arr({not_this}), value) == 1) {
-      fail("must not validate the schema (not)");
-    }
-  }
-
-  FieldCauses& causes_;
-  const std::string path_;
+  const SchemaNode& root_;
+  const bool is_sound_;
+  FieldCauses causes_;
+  FieldCauses of_rules_;
+  std::vector<std::pair<uint64_t, std::string>> costs_;  // of each expression, with its path
 };
 
-std::string MessageOf(const Rule& rule, const cel::Variables& variables) {
-  if (!rule.message.empty()) {
-    const cel::Value made = rule.message[0].Evaluate(variables).value;
-    if (made.Is(cel::Value::Kind::kString) && !Trim(made.text()).empty()) return std::string(Trim(made.text()));
+void AddWarnings(const Value& schema, std::vector<std::string>& warnings) {
+  if (schema.Has("format") && KnownFormatOf(schema).empty()) {
+    warnings.push_back("unrecognized format " + Quote(schema["format"].AsString()));
   }
-  const std::string_view message = Trim(rule.source["message"].AsString());
-  return message.empty() ? "failed rule: " + rule.text : std::string(message);
-}
-
-api::FieldCause Broken(const Rule& rule, const std::string& path, const Value& value, const std::string& message) {
-  const std::string place = path + rule.source["fieldPath"].str();
-  const std::string_view reason = rule.source["reason"].AsString();
-  if (reason == "FieldValueRequired") return api::RequiredCause(place, message);
-  if (reason == "FieldValueForbidden") return api::ForbiddenCause(place, message);
-  return api::InvalidCause(place, value.is_object() || value.is_array() ? Value(TypeOf(value)) : value, message);
+  const Value& item = schema["items"]["type"];
+  if (schema["x-kubernetes-list-type"] == Value("set") && (item == Value("object") || item == Value("array"))) {
+    warnings.push_back("x-kubernetes-list-type: set for items of type " + Quote(item.AsString()) +
+                       " is not supported by server-side apply or CEL validation rules");
+  }
+  for (const api::Member& property : schema["properties"].members()) AddWarnings(property.value, warnings);
+  for (const char* keyword : {"items", "additionalProperties", "not"}) {
+    if (schema[keyword].is_object()) AddWarnings(schema[keyword], warnings);
+  }
+  for (const char* keyword : {"allOf", "anyOf", "oneOf"}) {
+    for (const Value& branch : schema[keyword].items()) AddWarnings(branch, warnings);
+  }
 }
 
 }  // namespace
 
-FieldCauses CheckValue(const SchemaNode& node, const Value& value, const std::string& path) {
+FieldCauses CheckSchema(const Value& schema, const std::string& path) {
   FieldCauses causes;
-  Check(causes, path).Run(node, value);
+  if (schema["nullable"].AsBool()) {
+    causes.push_back(api::ForbiddenCause(ChildPath(path, "nullable"), "nullable cannot be true at the root"));
+  }
+  const std::unique_ptr<SchemaNode> root = SchemaNode::ReadRoot(schema);
+  FieldCauses unsound = CheckStructure(schema, path);
+  if (unsound.empty()) CheckDefaults(*root, path, true, unsound);
+  Append(causes, unsound);
+  Append(causes, LevelCheck(*root, unsound.empty()).Run(path));
   return causes;
 }
 
-FieldCauses CheckRules(const SchemaNode& node, const Value& value, const Value& old, const std::string& path) {
-  // Source: RuntimeCELCostBudget in k8s.io/apiserver/pkg/apis/cel.
-  constexpr uint64_t kBudget = 10'000'000;
-  FieldCauses causes;
-  if (!node.has_rules || value.is_null()) return causes;
-  cel::Variables variables;
-  for (const Rule& rule : node.rules) {
-    if (rule.about_changes != !old.is_null()) continue;
-    if (variables.empty()) variables = {{"self", node.ToCel(value)}, {"oldSelf", node.ToCel(old)}};
-    const cel::Value holds = rule.program[0].Evaluate(variables, kBudget).value;
-    if (holds.IsTrue()) continue;
-    causes.push_back(Broken(rule, path, value,
-                            holds.is_error()
-                                ? std::string(holds.text()) + " evaluating rule: " + MessageOf(rule, variables)
-                                : MessageOf(rule, variables)));
+FieldCauses CheckRootForStatus(const Value& schema, const std::string& path) {
+  if (const Value& type = schema["type"]; !type.empty() && type != Value("object")) {
+    return {api::InvalidCause(ChildPath(path, "type"), type,
+                              "only \"object\" is allowed as the type at the root of the schema if the status "
+                              "subresource is enabled")};
   }
-  const auto add = [&](const SchemaNode* below, const Value& part, const Value& old_part, const std::string& place) {
-    if (below == nullptr || (old_part.is_null() && !old.is_null())) return;
-    for (api::FieldCause& cause : CheckRules(*below, part, old_part, place)) causes.push_back(std::move(cause));
-  };
-  for (const api::Member& member : value.members()) {
-    const std::string_view name = member.key.text();
-    add(node.Of(name), member.value, old[name], api::ChildPath(path, name));
+  // The status is checked alone, so nothing at the root may tie it to the rest.
+  for (const char* keyword : {"default", "enum", "maxProperties", "minProperties", "allOf", "oneOf", "anyOf", "not",
+                              "additionalProperties", "nullable", "x-kubernetes-embedded-resource",
+                              "x-kubernetes-int-or-string", "x-kubernetes-map-type", "$schema"}) {
+    if (!schema.Has(keyword)) continue;
+    return {api::InvalidCause(
+        path, api::Obj({{keyword, schema[keyword]}}),
+        "only [Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength "
+        "Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example "
+        "XPreserveUnknownFields XValidations] fields are allowed at the root of the schema if the status subresource "
+        "is "
+        "enabled")};
   }
-  // Items have no former selves but those of lists with keys.
-  const Value& keys = node.schema["x-kubernetes-list-map-keys"];
-  for (size_t i = 0; node.items && i < value.size() && value.is_array(); ++i) {
-    Value before;
-    for (const Value& item : old.items()) {
-      const bool is_same = !keys.empty() && std::ranges::all_of(keys.items(), [&](const Value& key) {
-        return item[key.AsString()] == value[i][key.AsString()];
-      });
-      if (is_same) before = item;
-    }
-    add(node.items.get(), value[i], before, api::IndexPath(path, i));
-  }
-  return causes;
+  return {};
+}
+
+std::vector<std::string> WarningsOfSchema(const Value& schema) {
+  std::vector<std::string> warnings;
+  AddWarnings(schema, warnings);
+  return warnings;
 }
 
 }  // namespace kp::custom

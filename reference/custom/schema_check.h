@@ -1,17 +1,21 @@
-// Whether a value is as a schema says. Sources: k8s.io/kube-openapi/pkg/validation;
-// k8s.io/apiextensions-apiserver/pkg/apiserver/validation and pkg/apiserver/schema/cel.
+// Whether a definition may have a schema: its structure, its keywords, its defaults, and the types and cost of its
+// rules. Source: k8s.io/apiextensions-apiserver v0.37.0 pkg/apis/apiextensions/validation and
+// pkg/apiserver/schema/defaulting.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "reference/api/field_cause.h"
-#include "reference/custom/schema_node.h"
+#include "reference/api/value.h"
 
 namespace kp::custom {
 
-// `path` is "" for the whole object.
-api::FieldCauses CheckValue(const SchemaNode& node, const api::Value& value, const std::string& path);
-
-// The rules in CEL, of the value and of all below it: about changes where there is an `old` one, else the others.
-api::FieldCauses CheckRules(const SchemaNode& node, const api::Value& value, const api::Value& old,
-                            const std::string& path);
+// `path` is that of the openAPIV3Schema in its definition.
+api::FieldCauses CheckSchema(const api::Value& schema, const std::string& path);
+// What more is asked of it where the kind has the subresource status.
+api::FieldCauses CheckRootForStatus(const api::Value& schema, const std::string& path);
+// What is allowed, and has not the effect that its author may expect.
+std::vector<std::string> WarningsOfSchema(const api::Value& schema);
 
 }  // namespace kp::custom

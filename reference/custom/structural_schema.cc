@@ -1,11 +1,14 @@
 #include "reference/custom/structural_schema.h"
 
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "reference/api/object_rules.h"
+#include "reference/api/same_value.h"
 #include "reference/api/schema.h"
-#include "reference/custom/schema_check.h"
+#include "reference/custom/rule_check.h"
+#include "reference/custom/value_check.h"
 
 namespace kp::custom {
 
@@ -16,84 +19,116 @@ using api::Value;
 
 namespace {
 
-bool IsTypeMeta(std::string_view name) { return name == "apiVersion" || name == "kind" || name == "metadata"; }
-
-Value Pruned(const SchemaNode& node, const Value& value, const std::string& path, DecodeReport& report) {
-  if (value.is_array() && node.items) {
-    std::vector<Value> items;
-    for (size_t i = 0; i < value.size(); ++i) {
-      items.push_back(Pruned(*node.items, value[i], api::IndexPath(path, i), report));
-    }
-    return Value::Array(std::move(items));
-  }
-  if (!value.is_object()) return value;
-  std::vector<Member> kept;
-  for (const Member& member : value.members()) {
-    const std::string_view name = member.key.text();
-    const std::string place = api::ChildPath(path, name);
-    // Schemas say little of metadata, which have a type of their own.
-    const bool is_type_meta = (path.empty() || node.keeps_type) && IsTypeMeta(name);
-    const SchemaNode* below = node.Of(name);
-    if (is_type_meta && name == "metadata" && member.value.is_object()) {
-      static const api::Message& type = *api::BuiltinRegistry().FindMessage("", "ObjectMeta");
-      kept.push_back({member.key, api::CanonicalizeMessage(type, member.value, place, report)});
-    } else if (is_type_meta || (below == nullptr && node.keeps_unknown)) {
-      kept.push_back(member);
-    } else if (below != nullptr) {
-      kept.push_back({member.key, Pruned(*below, member.value, place, report)});
-    } else {
-      report.unknown_fields.push_back(place);
-    }
-  }
-  return Value::Object(std::move(kept));
-}
-
-Value Filled(const SchemaNode& node, const Value& value) {
-  if (!node.has_defaults) return value;
-  if (value.is_array() && node.items) {
-    std::vector<Value> items;
-    for (const Value& item : value.items()) items.push_back(Filled(*node.items, item));
-    return Value::Array(std::move(items));
-  }
-  if (!value.is_object()) return value;
-  Value filled = value;
-  for (const auto& [name, below] : node.properties) {
-    const Value& usual = below->schema["default"];
-    const bool is_missing = value[name].is_null() && (!value.Has(name) || !below->schema["nullable"].AsBool());
-    if (is_missing && !usual.is_null()) filled = filled.With(name, usual);
-    if (filled.Has(name)) filled = filled.With(name, Filled(*below, filled[name]));
-  }
-  if (!node.others) return filled;
-  for (const Member& member : value.members()) {
-    const std::string_view name = member.key.text();
-    if (!node.properties.contains(name)) filled = filled.With(name, Filled(*node.others, member.value));
-  }
-  return filled;
-}
-
 const api::Message& MetadataType() {
   static const api::Message& type = *api::BuiltinRegistry().FindMessage("", "ObjectMeta");
   return type;
 }
 
+bool HasParts(const Value& value) { return value.is_object() || value.is_array(); }
+
+// A null that is not allowed stands for a missing value.
+bool IsMissing(const SchemaNode& node, const Value& value) { return value.is_null() && !node.is_nullable; }
+
+// Each read of an object comes through here, so what loses nothing is not copied.
+class Pruning {
+ public:
+  // Without a report the object has been stored, and its metadata are as they should be.
+  explicit Pruning(DecodeReport* report) : report_(report) {}
+
+  // `keeps`: a list that keeps unknown fields has the value.
+  Value Of(const SchemaNode& node, const Value& value, bool keeps = false) {
+    if (value.is_object()) return OfObject(node, value, keeps || node.keeps_unknown);
+    Value pruned = value;
+    for (size_t i = 0; i < value.size(); ++i) {
+      if (!HasParts(value[i]) || (!node.items && (keeps || node.keeps_unknown))) continue;
+      const size_t outside = path_.size();
+      if (report_ != nullptr) path_ = api::IndexPath(path_, i);
+      Value item = Of(node.items ? *node.items : Nothing(), value[i], keeps || node.keeps_unknown);
+      path_.resize(outside);
+      if (!item.SameNode(value[i])) pruned = pruned.WithItem(i, std::move(item));
+    }
+    return pruned;
+  }
+
+ private:
+  // For what `additionalProperties: true` lets in.
+  static const SchemaNode& Nothing() {
+    static const auto* nothing = new SchemaNode();
+    return *nothing;
+  }
+
+  Value OfObject(const SchemaNode& node, const Value& value, bool keeps) {
+    Value pruned = value;
+    for (const Member& member : value.members()) {
+      const std::string_view name = member.key.text();
+      const size_t outside = path_.size();
+      if (report_ != nullptr) path_.append(path_.empty() ? "" : ".").append(name);
+      const SchemaNode* below = node.Of(name);
+      if (node.is_resource && (name == "apiVersion" || name == "kind" || name == "metadata")) {
+        if (name == "metadata" && report_ != nullptr) pruned = WithKnownMetadata(pruned);
+      } else if (below != nullptr && IsMissing(*below, member.value) && !below->schema.Has("default")) {
+        pruned = pruned.Without(name);
+      } else if (below != nullptr || (!keeps && node.schema.Has("additionalProperties"))) {
+        Value part = HasParts(member.value) ? Of(below != nullptr ? *below : Nothing(), member.value) : member.value;
+        if (!api::SameValue(part, member.value)) pruned = pruned.With(name, std::move(part));
+      } else if (!keeps) {
+        if (report_ != nullptr) report_->unknown_fields.push_back(path_);
+        pruned = pruned.Without(name);
+      }
+      path_.resize(outside);
+    }
+    return pruned;
+  }
+
+  // Schemas say little of metadata, which have a type of their own.
+  Value WithKnownMetadata(const Value& object) const {
+    const Value& metadata = object["metadata"];
+    if (metadata.is_null()) return object.Without("metadata");
+    return object.With("metadata", api::CanonicalizeMessage(MetadataType(), metadata, path_, *report_));
+  }
+
+  DecodeReport* const report_;
+  std::string path_;
+};
+
+Value Filled(const SchemaNode& node, const Value& given) {
+  if (!node.has_defaults) return given;
+  const Value& value = IsMissing(node, given) ? node.schema["default"] : given;
+  Value filled = value;
+  if (value.is_array() && node.items && node.items->has_defaults) {
+    std::vector<Value> items;
+    for (const Value& item : value.items()) items.push_back(Filled(*node.items, item));
+    return Value::Array(std::move(items));
+  }
+  if (!value.is_object()) return value;
+  const auto fill = [&](std::string_view name, const SchemaNode& below) {
+    Value part = Filled(below, value.Has(name) ? value[name] : below.schema["default"]);
+    if (!api::SameValue(part, value[name])) filled = filled.With(name, std::move(part));
+  };
+  for (const auto& [name, below] : node.properties) {
+    if (below->has_defaults) fill(name, *below);
+  }
+  for (const Member& member : value.members()) {
+    if (node.others && node.others->has_defaults) fill(member.key.text(), *node.others);
+  }
+  return filled;
+}
+
 class StructuralSchema : public api::CustomSchema {
  public:
-  explicit StructuralSchema(const Value& schema) : root_(SchemaNode::Read(schema)) {}
+  explicit StructuralSchema(const Value& schema) : root_(SchemaNode::ReadRoot(schema)) {}
 
+  const SchemaNode& root() const { return *root_; }
+  const Value& source() const override { return root_->schema; }
   Value Pruned(const Value& object, DecodeReport& report) const override {
-    const Value& metadata = object["metadata"];
-    const Value known = custom::Pruned(*root_, object, "", report);
-    if (metadata.is_null()) return known;
-    return known.With("metadata", api::CanonicalizeMessage(MetadataType(), metadata, "metadata", report));
+    return custom::Pruned(*root_, object, report);
   }
+  Value PrunedStored(const Value& object) const override { return Pruning(nullptr).Of(*root_, object); }
   Value WithDefaults(const Value& object) const override { return Filled(*root_, object); }
   FieldCauses Check(const Value& object) const override {
-    FieldCauses causes = CheckValue(*root_, object, "");
-    // Rules may rely on what the rest of the schema says.
-    return causes.empty() ? CheckRules(*root_, object, Value(), "") : causes;
-  }
-  FieldCauses CheckUpdate(const Value& object, const Value& old) const override {
-    return CheckRules(*root_, object, old, "");
+    FieldCauses causes = CheckValue(*root_, object, Value(), "");
+    if (causes.empty()) causes = FindDuplicates(*root_, object, "");
+    return causes.empty() ? CheckRules(*root_, object, Value(), "").causes : causes;
   }
 
  private:
@@ -104,6 +139,14 @@ class StructuralSchema : public api::CustomSchema {
 
 std::unique_ptr<const api::CustomSchema> ReadSchema(const Value& schema) {
   return std::make_unique<StructuralSchema>(schema);
+}
+
+const SchemaNode& RootOf(const api::CustomSchema& schema) {
+  return static_cast<const StructuralSchema&>(schema).root();
+}
+
+Value Pruned(const SchemaNode& node, const Value& value, DecodeReport& report) {
+  return Pruning(&report).Of(node, value);
 }
 
 }  // namespace kp::custom

@@ -11,5 +11,10 @@ namespace kp::custom {
 
 // `schema` is an openAPIV3Schema.
 std::unique_ptr<const api::CustomSchema> ReadSchema(const api::Value& schema);
+// Of one that ReadSchema made.
+const SchemaNode& RootOf(const api::CustomSchema& schema);
+
+// Without the fields that `node` does not know, which are reported.
+api::Value Pruned(const SchemaNode& node, const api::Value& value, api::DecodeReport& report);
 
 }  // namespace kp::custom

@@ -5,6 +5,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "conformance/behaviours/exchange.h"
+#include "fixtures/audit_receiver.h"
 #include "fixtures/extension_server.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -221,6 +222,35 @@ BEHAVIOUR("api/aggregation/passes-a-stream-on-as-it-comes") {
   stream.reset();
 }
 
+BEHAVIOUR("api/audit/answers-that-break-off-are-panics") {
+  const auto receiver = fixtures::AuditReceiver::Start(t.cluster());
+  if (!receiver.ok()) t.NotApplicable(receiver.status().message());
+  OwnServer dreams(t);
+  const std::string path = dreams.path() + "/dreams";
+  std::shared_ptr<transport::HttpResponder> stream;
+  dreams.Serve(path, [&](const transport::HttpRequest&, const std::shared_ptr<transport::HttpResponder>& responder) {
+    responder->Start(200, {{"content-type", "application/json"}});
+    responder->Write(
+        std::make_shared<const std::string>(api::ToJson(Obj({{"type", "ADDED"}, {"object", Named("a")}})) + "\n"));
+    stream = responder;
+  });
+  dreams.Install();
+  t.Once([&] {
+    t.As({.user = "recorded", .groups = {"system:masters", std::string(fixtures::AuditReceiver::kMetadata)}}, [&] {
+      auto watch = t.Watch({dreams.group(), "v1", "dreams", false});
+      t.Eventually("the answer has begun", [&] { return !watch->events().empty(); });
+      stream = nullptr;
+      std::vector<Value> events;
+      t.Eventually("three events arrive", [&] {
+        events = (*receiver)->EventsOf(dreams.Last(path).headers.Get("audit-id"));
+        return events.size() == 3;
+      });
+      t.ExpectEq(events[2]["stage"], "Panic", "the last stage");
+      t.ExpectEq(events[2]["responseStatus"]["code"], 500, "its code");
+    });
+  });
+}
+
 BEHAVIOUR("api/aggregation/passes-upgrades-on") {
   OwnServer dreams(t);
   const std::string path = dreams.path() + "/dreams/one/listen";
@@ -431,6 +461,22 @@ BEHAVIOUR("api/aggregation/a-metrics-server-takes-the-place-of-the-own-one") {
   t.Eventually("the one that was installed answers", [&] { return names() == "another"; });
   t.MustDelete(kAPIServices, name);
   t.Eventually("the own one answers again", [&] { return names().find("node-1") != std::string::npos; });
+}
+
+BEHAVIOUR("api/aggregation/has-a-status-of-its-own") {
+  OwnServer dreams(t);
+  t.MustCreate(kAPIServices, dreams.ApiService());
+  dreams.AwaitCondition("False", "ServiceNotFound");
+  const auto with_own = [&](int priority, const std::string& subresource) {
+    const Value conditions = Arr({Obj({{"type", "Own"}, {"status", "True"}})});
+    const Value patch =
+        Obj({{"spec", Obj({{"versionPriority", priority}})}, {"status", Obj({{"conditions", conditions}})}});
+    return t.Must(t.Patch(kAPIServices, dreams.name(), PatchType::kMerge, patch, subresource), "patch it");
+  };
+  t.Expect(ConditionOf(with_own(20, ""), "Own").is_null(), "a write to the object leaves the status alone");
+  const Value written = with_own(30, "status");
+  t.ExpectEq(ConditionOf(written, "Own")["status"], "True", "the condition");
+  t.ExpectEq(written["spec"]["versionPriority"], 20, "versionPriority");
 }
 
 }  // namespace kp::conformance

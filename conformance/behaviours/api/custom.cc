@@ -1,4 +1,6 @@
 // Kinds that a cluster defines itself.
+#include "conformance/behaviours/api/custom.h"
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "reference/api/codecs/yaml.h"
@@ -7,6 +9,9 @@ namespace kp::conformance {
 
 using client::kConfigMaps;
 using client::kCustomResourceDefinitions;
+using things::Definition;
+using things::OwnKind;
+using things::Parsed;
 
 namespace {
 
@@ -41,26 +46,6 @@ constexpr char kParts[] = R"(
   scale: {specReplicasPath: .spec.size, statusReplicasPath: .status.size, labelSelectorPath: .status.selector}
 )";
 
-Value Parsed(std::string_view yaml) { return *api::ParseYaml(yaml); }
-
-// A kind of this test's own.
-struct OwnKind {
-  client::Resource resource;
-  std::string definition;  // its name
-
-  Value Object(std::string_view name, std::string_view spec) const {
-    return Named(name).With("apiVersion", resource.GroupVersion()).With("kind", "Thing").With("spec", Parsed(spec));
-  }
-};
-
-Value Definition(const std::string& group, const Value& versions) {
-  const Value names = Obj({{"plural", "things"}, {"kind", "Thing"}, {"shortNames", Arr({"th"})}});
-  return Obj({{"apiVersion", "apiextensions.k8s.io/v1"},
-              {"kind", "CustomResourceDefinition"},
-              {"metadata", Obj({{"name", "things." + group}})},
-              {"spec", Obj({{"group", group}, {"scope", "Namespaced"}, {"names", names}, {"versions", versions}})}});
-}
-
 Value Version(std::string_view name, bool stored) {
   const Value column = Obj({{"name", "Size"}, {"type", "integer"}, {"jsonPath", ".spec.size"}});
   return Obj({{"name", name},
@@ -71,8 +56,33 @@ Value Version(std::string_view name, bool stored) {
               {"additionalPrinterColumns", Arr({column})}});
 }
 
+OwnKind Define(Context& t) { return things::Define(t, Arr({Version("v1", true)})); }
+
+}  // namespace
+
+namespace things {
+
+Value Parsed(std::string_view yaml) { return *api::ParseYaml(yaml); }
+
+Value OwnKind::Object(std::string_view name, std::string_view spec) const {
+  return Named(name).With("apiVersion", resource.GroupVersion()).With("kind", "Thing").With("spec", Parsed(spec));
+}
+
+Value VersionWith(std::string_view spec) {
+  const Value schema = Obj({{"type", "object"}, {"properties", Obj({{"spec", Parsed(spec)}})}});
+  return Obj({{"name", "v1"}, {"served", true}, {"storage", true}, {"schema", Obj({{"openAPIV3Schema", schema}})}});
+}
+
+Value Definition(const std::string& group, const Value& versions) {
+  const Value names = Obj({{"plural", "things"}, {"kind", "Thing"}, {"shortNames", Arr({"th"})}});
+  return Obj({{"apiVersion", "apiextensions.k8s.io/v1"},
+              {"kind", "CustomResourceDefinition"},
+              {"metadata", Obj({{"name", "things." + group}})},
+              {"spec", Obj({{"group", group}, {"scope", "Namespaced"}, {"names", names}, {"versions", versions}})}});
+}
+
 // A moment after it is established, every server knows it.
-OwnKind Define(Context& t, const Value& versions = Arr({Version("v1", true)})) {
+OwnKind Define(Context& t, const Value& versions) {
   const std::string group = t.UniqueName("g") + ".example.com";
   const OwnKind kind{{group, "v1", "things", true}, "things." + group};
   t.MustCreate(kCustomResourceDefinitions, Definition(group, versions));
@@ -82,11 +92,20 @@ OwnKind Define(Context& t, const Value& versions = Arr({Version("v1", true)})) {
   return kind;
 }
 
-}  // namespace
+Context::ApiResult Redefine(Context& t, const OwnKind& kind, const Value& versions) {
+  return t.Patch(kCustomResourceDefinitions, kind.definition, client::PatchType::kMerge,
+                 Obj({{"spec", Obj({{"versions", versions}})}}));
+}
+
+}  // namespace things
 
 BEHAVIOUR("api/custom/kinds-are-served-like-others") {
   const OwnKind kind = Define(t);
   t.Step("discovery");
+  t.Eventually("the documents have it", [&] {
+    return Send(t, "GET", "/apis/" + kind.resource.GroupVersion()).status == 200 &&
+           Send(t, "GET", "/openapi/v3/apis/" + kind.resource.GroupVersion()).status == 200;
+  });
   const Exchange listed = MustSend(t, "GET", "/apis/" + kind.resource.GroupVersion(), 200);
   t.ExpectEq(listed.body["resources"][0]["name"], "things", "resource");
   t.ExpectEq(listed.body["resources"][0]["shortNames"], Arr({"th"}), "short names");
@@ -162,7 +181,7 @@ BEHAVIOUR("api/custom/parts-are-written-on-their-own") {
 }
 
 BEHAVIOUR("api/custom/versions-show-the-same-objects") {
-  const OwnKind kind = Define(t, Arr({Version("v1", false), Version("v2", true)}));
+  const OwnKind kind = things::Define(t, Arr({Version("v1", false), Version("v2", true)}));
   const client::Resource newer{kind.resource.group, "v2", "things", true};
   t.MustCreate(kind.resource, kind.Object("a", "{size: 2}"));
   const Value first = t.MustGet(kind.resource, "a");
@@ -254,7 +273,7 @@ BEHAVIOUR("api/custom/definitions-are-checked") {
     place.insert(0, ".properties[a]");
   }
   refused(good.With({"spec", "versions"}, Arr({Version("v1", true).With({"schema", "openAPIV3Schema"}, schema)})),
-          "spec.versions[0].schema.openAPIV3Schema" + place);
+          "spec.validation.openAPIV3Schema" + place);
 }
 
 BEHAVIOUR("api/custom/strict-validation-names-fields") {
@@ -280,7 +299,7 @@ BEHAVIOUR("api/custom/strict-validation-names-fields") {
 
 BEHAVIOUR("api/custom/fields-select") {
   const Value field = Obj({{"jsonPath", ".spec.color"}});
-  const OwnKind kind = Define(t, Arr({Version("v1", true).With("selectableFields", Arr({field}))}));
+  const OwnKind kind = things::Define(t, Arr({Version("v1", true).With("selectableFields", Arr({field}))}));
   t.MustCreate(kind.resource, kind.Object("a", "{size: 1, color: red}"));
   const Value last = t.MustCreate(kind.resource, kind.Object("b", "{size: 1, color: blue}"));
   t.ExpectEq(NamesOf(t.MustList(kind.resource, {.field_selector = "spec.color=red"})), "a", "red ones");
@@ -293,14 +312,13 @@ BEHAVIOUR("api/custom/fields-select") {
 
 BEHAVIOUR("api/custom/versions-come-and-go") {
   const Value older = Version("v1", true);
-  const OwnKind kind = Define(t, Arr({older, Version("v2", false)}));
+  const OwnKind kind = things::Define(t, Arr({older, Version("v2", false)}));
   const std::string document = "/openapi/v3/apis/" + kind.resource.group + "/v2";
-  MustSend(t, "GET", document, 200);
+  t.Eventually("the other version has a document", [&] { return Send(t, "GET", document).status == 200; });
   const Value versions = Arr({older, Version("v2", false).With("served", false)});
-  t.MustPatch(kCustomResourceDefinitions, kind.definition, client::PatchType::kMerge,
-              Obj({{"spec", Obj({{"versions", versions}})}}));
+  t.Must(things::Redefine(t, kind, versions), "stop serving v2");
   t.Eventually("the other version is gone", [&] { return !t.List({kind.resource.group, "v2", "things", true}).ok(); });
-  MustSend(t, "GET", document, 404);
+  t.Eventually("so is its document", [&] { return Send(t, "GET", document).status == 404; });
   t.Expect(t.List(kind.resource).ok(), "the first one stays");
 }
 

@@ -1,5 +1,6 @@
 // ValidatingAdmissionPolicies: rules of a cluster's own. Each is about ConfigMaps in the namespace of its test.
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/api/custom.h"
 #include "conformance/behaviours/exchange.h"
 #include "reference/api/codecs/json.h"
 
@@ -74,7 +75,7 @@ api::ApiStatus AwaitRefusalOfPolicy(Context& t, const Value& object) {
 }  // namespace
 
 BEHAVIOUR("api/policy/refuses-what-it-cannot-annotate") {
-  const Value note = Obj({{"key", "colour"}, {"valueExpression", "object.data.colour"}});
+  const Value note = Obj({{"key", "colour"}, {"valueExpression", "string(object.data.colour)"}});
   Bind(t, PolicySpec(t, Arr({Rule("true")})).With("auditAnnotations", Arr({note})),
        Obj({{"validationActions", Arr({"Audit"})}}));
   const api::ApiStatus refusal = AwaitRefusal(t, Config("a", "1"));
@@ -139,6 +140,35 @@ BEHAVIOUR("api/policy/takes-parameters") {
   t.Eventually("they count", [&] { return !t.Create(kConfigMaps, Config("b", "5"), {.dry_run = true}).ok(); });
 }
 
+BEHAVIOUR("api/policy/takes-parameters-of-custom-kinds") {
+  const things::OwnKind kind =
+      things::Define(t, Arr({things::VersionWith("{type: object, properties: {most: {type: integer}}}")}));
+  t.MustCreate(kind.resource, kind.Object("limits", "{most: 5}"));
+  const Value spec = PolicySpec(t, Arr({Rule("int(object.data.size) <= params.spec.most")}))
+                         .With("paramKind", Obj({{"apiVersion", kind.resource.GroupVersion()}, {"kind", "Thing"}}));
+  Bind(t, spec, kDeny.With("paramRef", Obj({{"name", "limits"}, {"parameterNotFoundAction", "Deny"}})));
+  t.Eventually("the rule refuses too much", [&] {
+    const auto tried = t.Create(kConfigMaps, Config("a", "6"), {.dry_run = true});
+    return !tried.ok() && tried.error().message().find("failed expression") != std::string::npos;
+  });
+  t.MustCreate(kConfigMaps, Config("a", "5"));
+}
+
+BEHAVIOUR("api/policy/warns-of-fields-that-do-not-exist") {
+  const std::string name = t.UniqueName("policy");
+  const Value spec = PolicySpec(t, Arr({Rule("object.data.size != ''"), Rule("object.spec.replicas > 1")}));
+  t.MustCreate(kValidatingAdmissionPolicies, Object("ValidatingAdmissionPolicy", name, spec));
+  const Value checked = t.EventuallyObject(kValidatingAdmissionPolicies, name, "its types have been checked",
+                                           [](const Value& now) { return now["status"].Has("typeChecking"); });
+  t.ExpectEq(checked["status"]["observedGeneration"], 1, "observedGeneration");
+  const Value& warnings = checked["status"]["typeChecking"]["expressionWarnings"];
+  t.ExpectEq(warnings.size(), 1, "warnings");
+  t.ExpectEq(warnings[0]["fieldRef"], "spec.validations[1].expression", "the expression");
+  const std::string text = warnings[0]["warning"].str();
+  t.Expect(text.starts_with("/v1, Kind=ConfigMap: ") && text.find("undefined field 'spec'") != std::string::npos,
+           "it names the kind and the field: " + text);
+}
+
 BEHAVIOUR("api/policy/warns-where-the-binding-says-so") {
   const std::string name =
       Bind(t, PolicySpec(t, Arr({Rule("object.data.size == '1'")})), Obj({{"validationActions", Arr({"Warn"})}}));
@@ -200,6 +230,7 @@ BEHAVIOUR("api/policy/has-only-valid-expressions") {
   };
   refused(PolicySpec(t, Arr({Rule("true"), Rule("object.size >")})), "spec.validations[1].expression");
   refused(PolicySpec(t, Arr({Rule("'text'")})), "spec.validations[0].expression");
+  refused(PolicySpec(t, Arr({Rule("object.immutable")})), "spec.validations[0].expression");
   refused(PolicySpec(t, Arr({Rule("variables.none == 1")})), "spec.validations[0].expression");
   refused(PolicySpec(t, Arr({Rule("true")}))
               .With("matchConditions", Arr({Obj({{"name", "a"}, {"expression", "unknown"}})})),

@@ -171,4 +171,23 @@ BEHAVIOUR("api/webhook/warns-clients") {
   t.ExpectEq(warning, "299 - \"this is \\\"old\\\"\"", "warning");
 }
 
+BEHAVIOUR("api/webhook/configurations-get-defaults-and-are-checked") {
+  const Value hook = Obj({{"name", "check.example.com"},
+                          {"clientConfig", Obj({{"url", "https://webhook.test/check"}})},
+                          {"sideEffects", "None"},
+                          {"admissionReviewVersions", Arr({"v1"})}});
+  const auto create = [&t](const Value& webhook) {
+    return t.Create(client::kValidatingWebhookConfigurations,
+                    Named(t.UniqueName("hook")).With("webhooks", Arr({webhook})), {.dry_run = true});
+  };
+  const Value filled = t.Must(create(hook), "configure it")["webhooks"][0];
+  t.ExpectEq(filled["failurePolicy"], "Fail", "failurePolicy");
+  t.ExpectEq(filled["matchPolicy"], "Equivalent", "matchPolicy");
+  t.ExpectEq(filled["timeoutSeconds"], 10, "timeoutSeconds");
+  t.ExpectError(create(hook.With("timeoutSeconds", 31)), 422, "Invalid", "webhooks[0].timeoutSeconds");
+  t.ExpectError(create(hook.Without("sideEffects")), 422, "Invalid", "webhooks[0].sideEffects");
+  t.ExpectError(create(hook.With({"clientConfig", "url"}, "https://webhook.test/check?a=b")), 422, "Invalid",
+                "query parameters are not permitted");
+}
+
 }  // namespace kp::conformance

@@ -1,5 +1,6 @@
 #include "reference/api/codecs/protobuf_codec.h"
 
+#include <cmath>
 #include <cstring>
 #include <limits>
 #include <map>
@@ -7,6 +8,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/utf8.h"
+#include "reference/api/schema_keywords.h"
 #include "reference/base/strings.h"
 #include "reference/base/time.h"
 
@@ -189,15 +191,28 @@ class Decoder {
       if (wire.wire_type != kFixed64) return std::nullopt;
       double real = 0;
       std::memcpy(&real, wire.bytes.data(), sizeof(real));
-      return Value(real);
+      // As it would have come in JSON.
+      const bool is_whole = real == std::trunc(real) && std::abs(real) < std::ldexp(1.0, 53);
+      return is_whole ? Value(static_cast<int64_t>(real)) : Value(real);
     }
     if (wire.wire_type != kBytes) return std::nullopt;
     switch (field.type) {
       case FieldType::kString: return IsUtf8(wire.bytes) ? std::optional<Value>(wire.bytes) : std::nullopt;
       case FieldType::kBytes: return Value(Base64Encode(wire.bytes));
       case FieldType::kMessage: return Fields(*field.message, wire.bytes, depth + 1);
+      case FieldType::kAny:
+        return HoldsSchema(field) ? Schema(field, wire.bytes, depth + 1) : Special(field.type, wire.bytes);
       default: return Special(field.type, wire.bytes);
     }
+  }
+
+  std::optional<Value> Schema(const Field& field, std::string_view bytes, int depth) {
+    if (field.name == "openAPIV3Schema") return Fields(SchemaType(), bytes, depth);
+    const bool of_items = field.name == "items";
+    const auto choice = Fields(SchemaType(of_items ? "JSONSchemaPropsOrArray" : "JSONSchemaPropsOrBool"), bytes, depth);
+    if (!choice) return std::nullopt;
+    if (choice->Has("schema")) return (*choice)["schema"];
+    return of_items ? (*choice)["jSONSchemas"] : Value((*choice)["allows"].AsBool());
   }
 
   static std::optional<Value> Number(const Field& field, uint64_t raw) {

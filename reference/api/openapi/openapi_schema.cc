@@ -2,6 +2,9 @@
 
 #include <utility>
 
+#include "reference/api/custom_schema.h"
+#include "reference/api/openapi/custom_kind_schema.h"
+
 namespace kp::api {
 namespace {
 
@@ -135,12 +138,12 @@ Value GvkList(const GroupVersionKind& gvk, std::string_view kind) {
   return Arr({Obj({{"group", gvk.group}, {"kind", kind}, {"version", gvk.version}})});
 }
 
+}  // namespace
+
 Value TypeProperties() {
   return Obj({{"apiVersion", Obj({{"type", "string"}, {"description", "Version of the form that the object has."}})},
               {"kind", Obj({{"type", "string"}, {"description", "Kind of the object."}})}});
 }
-
-}  // namespace
 
 Value OpenApiRef(std::string_view openapi_name) {
   return Obj({{"$ref", "#/components/schemas/" + std::string(openapi_name)}});
@@ -174,9 +177,11 @@ void OpenApiSchemas::AddMessage(const Message& message) {
 }
 
 void OpenApiSchemas::AddKind(const Kind& kind) {
-  AddMessage(*kind.message);
+  const bool is_custom = CustomSchemaOf(kind) != nullptr;
+  AddMessage(is_custom ? *kind.message->FindField("metadata")->message : *kind.message);
   Value& schema = schemas_[kind.message->openapi_name];
-  schema = schema.With("x-kubernetes-group-version-kind", GvkList(kind.gvk, kind.gvk.kind));
+  schema = is_custom ? CustomKindSchemaV3(kind)
+                     : schema.With("x-kubernetes-group-version-kind", GvkList(kind.gvk, kind.gvk.kind));
   if (kind.served && kind.HasVerb("list")) AddList(kind);
 }
 
@@ -188,12 +193,13 @@ void OpenApiSchemas::AddList(const Kind& kind) {
   Value properties = TypeProperties()
                          .With("items", items)
                          .With("metadata", Wrapped(MetaName("ListMeta")).With("description", "List metadata."));
-  schemas_[kind.message->openapi_name + "List"] =
+  const std::string& name = kind.message->openapi_name;
+  schemas_[name.substr(0, name.rfind('.') + 1) + ListKindOf(kind)] =
       Obj({{"type", "object"},
            {"description", "A list of " + kind.plural + "."},
            {"properties", properties},
            {"required", Arr({"items"})},
-           {"x-kubernetes-group-version-kind", GvkList(kind.gvk, kind.ListKind())}});
+           {"x-kubernetes-group-version-kind", GvkList(kind.gvk, ListKindOf(kind))}});
 }
 
 Value OpenApiSchemas::Take() {

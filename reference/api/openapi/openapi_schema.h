@@ -17,6 +17,9 @@ constexpr std::string_view kPatchSchema = "io.k8s.apimachinery.pkg.apis.meta.v1.
 // {"$ref": "#/components/schemas/NAME"}
 Value OpenApiRef(std::string_view openapi_name);
 
+// The properties apiVersion and kind.
+Value TypeProperties();
+
 // Gathers the schemas of kinds and of all that they reach.
 class OpenApiSchemas {
  public:

@@ -2,6 +2,8 @@
 
 #include <map>
 
+#include "reference/api/custom_schema.h"
+#include "reference/api/openapi/custom_kind_schema.h"
 #include "reference/api/openapi/openapi.h"
 #include "reference/base/kubernetes_version.h"
 #include "reference/base/strings.h"
@@ -94,6 +96,9 @@ Value OpenApiV2Document(const Registry& registry) {
       Value& there = schemas[std::string(schema.key.text())];
       if (own || there.is_null()) there = SchemaOf(schema.value);
     }
+  }
+  for (const Kind* kind : registry.kinds()) {
+    if (CustomSchemaOf(*kind) != nullptr) schemas[kind->message->openapi_name] = CustomKindSchemaV2(*kind);
   }
   std::vector<Member> definitions;
   for (auto& [name, schema] : schemas) definitions.push_back({Key(name), std::move(schema)});

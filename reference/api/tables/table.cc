@@ -2,6 +2,7 @@
 
 #include "reference/api/codecs/typed_json.h"
 #include "reference/api/object_rules.h"
+#include "reference/api/tables/custom_cell.h"
 #include "reference/api/tables/table_formatters.h"
 
 namespace kp::api {
@@ -33,10 +34,7 @@ Value Definitions(const Kind& kind) {
 }
 
 Value Cell(const PrinterColumn& column, const Value& object, WallTime now) {
-  if (column.formatter == kAgeOfPath) {
-    const Result<WallTime> since = ParseRfc3339(AtDottedPath(object, column.path).AsString());
-    return since.ok() ? Value(HumanDuration(now - *since)) : Value("<unknown>");
-  }
+  if (column.formatter == kCustomCell) return CustomCell(column, object, now);
   if (!column.formatter.empty()) return FormatCell(column.formatter, object, now);
   const Value& value = AtDottedPath(object, column.path);
   if (!value.is_null()) return value;

@@ -15,9 +15,6 @@ enum class IncludeObject { kMetadata, kObject, kNone };
 // The `includeObject` parameter; nothing known means kMetadata.
 IncludeObject ParseIncludeObject(std::string_view text);
 
-// The formatter of columns that show how long ago the time at their path was.
-constexpr std::string_view kAgeOfPath = "age-of-path";
-
 struct TableOptions {
   WallTime now;  // ages are counted to here
   IncludeObject include = IncludeObject::kMetadata;

@@ -1,5 +1,6 @@
 #include "reference/apiserver/admission/policy_program.h"
 
+#include <algorithm>
 #include <initializer_list>
 #include <optional>
 #include <utility>
@@ -16,12 +17,55 @@ using TypeKind = cel::Type::Kind;
 
 namespace {
 
+Type ObjectOf(const std::string& name, std::initializer_list<const char*> texts, Type::Fields others = {}) {
+  for (const char* text : texts) others[text] = Type::Of(TypeKind::kString);
+  return Type::Object("kubernetes." + name, std::move(others));
+}
+
+// Source: BuildRequestType in k8s.io/apiserver v0.37.0 pkg/admission/plugin/cel/compile.go.
+Type RequestType() {
+  const Type kind = ObjectOf("GroupVersionKind", {"group", "version", "kind"});
+  const Type resource = ObjectOf("GroupVersionResource", {"group", "version", "resource"});
+  const Type user =
+      ObjectOf("UserInfo", {"username", "uid"},
+               {{"groups", Type::Parse("list(string)")}, {"extra", Type::Parse("map(string, list(string))")}});
+  return ObjectOf("AdmissionRequest", {"subResource", "requestSubResource", "name", "namespace", "operation"},
+                  {{"kind", kind},
+                   {"requestKind", kind},
+                   {"resource", resource},
+                   {"requestResource", resource},
+                   {"userInfo", user},
+                   {"dryRun", Type::Of(TypeKind::kBool)},
+                   {"options", Type()}});
+}
+
+// Source: BuildNamespaceType, likewise.
+Type NamespaceType() {
+  const Type time = Type::Of(TypeKind::kTimestamp);
+  const Type texts = Type::Parse("list(string)");
+  const Type labels = Type::Parse("map(string, string)");
+  const Type metadata = ObjectOf("NamespaceMetadata", {"name", "generateName", "namespace", "UID", "resourceVersion"},
+                                 {{"labels", labels},
+                                  {"annotations", labels},
+                                  {"creationTimestamp", time},
+                                  {"deletionTimestamp", time},
+                                  {"deletionGracePeriodSeconds", Type::Of(TypeKind::kInt)},
+                                  {"generation", Type::Of(TypeKind::kInt)},
+                                  {"finalizers", texts}});
+  const Type condition =
+      ObjectOf("NamespaceCondition", {"status", "type", "message", "reason"}, {{"lastTransitionTime", time}});
+  return ObjectOf("Namespace", {},
+                  {{"metadata", metadata},
+                   {"spec", ObjectOf("NamespaceSpec", {}, {{"finalizers", texts}})},
+                   {"status", ObjectOf("NamespaceStatus", {"phase"}, {{"conditions", Type::ListOf(condition)}})}});
+}
+
 class Compiler {
  public:
   explicit Compiler(const PolicyProgram::Complain& complain) : complain_(complain) {
-    for (const char* name : {"object", "oldObject", "params", "request", "namespaceObject"}) {
-      environment_.variables[name] = Type();
-    }
+    for (const char* name : {"object", "oldObject", "params"}) environment_.variables[name] = Type();
+    environment_.variables["request"] = RequestType();
+    environment_.variables["namespaceObject"] = NamespaceType();
     environment_.variables["authorizer"] = Type::Parse(cel::kAuthorizerType);
     environment_.variables["authorizer.requestResource"] = Type::Parse(cel::kResourceCheckType);
   }
@@ -35,11 +79,12 @@ class Compiler {
       return std::nullopt;
     }
     const Type& type = program->type();
-    if (types.size() == 0 || type.Is(TypeKind::kDyn) || std::ranges::find(types, type.kind) != types.end()) {
-      return std::move(*program);
-    }
-    complain_(path, "must evaluate to " + Type::Of(*types.begin()).ToString());
-    return std::nullopt;
+    if (types.size() == 0 || std::ranges::find(types, type.kind) != types.end()) return std::move(*program);
+    // Only audit annotations have a choice.
+    const std::string wanted = types.size() == 1 ? Type::Of(*types.begin()).ToString() : "one of [string null_type]";
+    complain_(path, "must evaluate to " + wanted + " but got " + type.ToString());
+    // An earlier release of this server may have stored it.
+    return type.Is(TypeKind::kDyn) ? std::optional(std::move(*program)) : std::nullopt;
   }
 
   // One that makes objects. `wanted` is the type of what it evaluates to.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include "reference/api/selectors/selector.h"
@@ -16,6 +17,32 @@ namespace {
 
 // Source: RuntimeCELCostBudget in k8s.io/apiserver/pkg/apis/cel.
 constexpr uint64_t kBudget = 10'000'000;
+
+// The objects of the kind that a policy takes its parameters from.
+struct ParameterSource {
+  const WatchCache* cache;
+  bool namespaced;
+};
+
+std::optional<ParameterSource> SourceOf(const api::GroupVersionKind& gvk, const Storage& storage) {
+  if (const api::Kind* kind = api::BuiltinRegistry().FindKind(gvk)) {
+    if (!kind->served || kind->storage.empty()) return std::nullopt;
+    return ParameterSource{&storage.Cache(*kind), kind->namespaced};
+  }
+  static const api::Kind& definitions = api::BuiltinKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
+  for (const auto& [name, entry] : storage.Cache(definitions).objects()) {
+    const Value& spec = entry.object["spec"];
+    const Value& names = entry.object["status"]["acceptedNames"];
+    if (spec["group"].AsString() != gvk.group || names["kind"].AsString() != gvk.kind) continue;
+    const bool is_served = std::ranges::any_of(spec["versions"].items(), [&gvk](const Value& version) {
+      return version["name"].AsString() == gvk.version && version["served"].AsBool();
+    });
+    const auto cache = storage.caches().find(gvk.group + "/" + names["plural"].str());
+    if (!is_served || cache == storage.caches().end() || !cache->second->ready()) break;
+    return ParameterSource{cache->second.get(), spec["scope"].AsString() == "Namespaced"};
+  }
+  return std::nullopt;
+}
 
 }  // namespace
 
@@ -38,8 +65,8 @@ std::vector<Value> ParametersOf(const AdmissionRequest& request, const Value& po
   const Value& kind_ref = policy["spec"]["paramKind"];
   const Value& ref = binding["spec"]["paramRef"];
   if (kind_ref.is_null() || ref.is_null()) return {Value()};
-  const api::Kind* kind = api::BuiltinRegistry().FindKind(api::GroupVersionKind::Of(kind_ref));
-  if (kind == nullptr || !kind->served || kind->storage.empty()) {
+  const std::optional<ParameterSource> kind = SourceOf(api::GroupVersionKind::Of(kind_ref), *request.context.storage);
+  if (!kind) {
     problem = "paramKind kind `" + kind_ref["apiVersion"].str() + ", Kind=" + kind_ref["kind"].str() + "` not known";
     return {};
   }
@@ -51,10 +78,10 @@ std::vector<Value> ParametersOf(const AdmissionRequest& request, const Value& po
   }
   std::vector<Value> found;
   if (const Value& name = ref["name"]; !name.empty()) {
-    const Value object = request.context.Find({kind, kind->namespaced ? ns : "", name.str()});
-    if (!object.is_null()) found.push_back(object);
+    const WatchCache::Entry* entry = kind->cache->Find((kind->namespaced ? ns + "/" : "") + name.str());
+    if (entry != nullptr) found.push_back(entry->object);
   } else if (const auto selector = api::Selector::FromLabelSelector(ref["selector"]); selector.ok()) {
-    for (const auto& [key, entry] : request.context.storage->Cache(*kind).objects()) {
+    for (const auto& [key, entry] : kind->cache->objects()) {
       const Value& meta = entry.object["metadata"];
       if ((!kind->namespaced || meta["namespace"].AsString() == ns) && selector->Matches(meta["labels"])) {
         found.push_back(entry.object);

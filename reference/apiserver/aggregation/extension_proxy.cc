@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "reference/apiserver/audit/record.h"
 #include "reference/apiserver/auth/proxy_identity.h"
 #include "reference/base/strings.h"
 
@@ -44,6 +45,8 @@ class ExtensionAnswer : public Relay {
       AnswerUnreachable(*call_, status);
     } else if (status.ok() && !is_redirect_) {
       call_->responder->End();
+    } else if (call_->audit != nullptr) {
+      call_->audit->Abort();
     }
     Finish();
   }

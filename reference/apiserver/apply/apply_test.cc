@@ -300,13 +300,12 @@ TEST_F(Managers, WritesAreTrackedFromTheFirstOn) {
 }
 
 TEST_F(Managers, OfAScaleAreThoseOfTheReplicas) {
-  const api::Kind& scale = api::BuiltinKind("autoscaling", "v1", "Scale");
   const Value managed = Json(R"([
       {"apiVersion":"apps/v1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:paused":{},"f:replicas":{}}},
        "manager":"ann","operation":"Apply","time":"2025-01-01T00:00:00Z"},
       {"apiVersion":"apps/v1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:paused":{}}},
        "manager":"bob","operation":"Update","time":"2025-01-01T00:00:00Z"}])");
-  const Value of_scale = ManagersOfScale(scale, managed);
+  const Value of_scale = ManagersOfScale(Deployments(), managed);
   EXPECT_EQ(of_scale, Json(R"([{"apiVersion":"autoscaling/v1","fieldsType":"FieldsV1",
       "fieldsV1":{"f:spec":{"f:replicas":{}}},"manager":"ann","operation":"Apply","time":"2025-01-01T00:00:00Z"}])"));
   EXPECT_EQ(ManagersAfterScale(Deployments(), managed, of_scale), managed);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/custom_schema.h"
 #include "reference/apiserver/apply/field_set.h"
 #include "reference/apiserver/apply/managed_fields.h"
 #include "reference/apiserver/apply/typed_check.h"
@@ -49,6 +50,7 @@ Value Ownable(const FieldWriter& writer, const Value& fields) {
   for (const Member& member : fields.members()) {
     const std::string_view name = member.key.text();
     if (status ? name == "f:spec" : name == "f:status" && writer.kind->HasStatus()) continue;
+    if (status && name == "f:metadata" && api::CustomMessageOf(*writer.kind) != nullptr) continue;
     if (name != "f:metadata") {
       kept.push_back(member);
       continue;

@@ -8,8 +8,8 @@
 
 namespace kp::apiserver {
 
-// metadata.managedFields of the Scale of an object that has `managed`.
-api::Value ManagersOfScale(const api::Kind& scale, const api::Value& managed);
+// metadata.managedFields of the Scale of an object of kind `parent` that has `managed`.
+api::Value ManagersOfScale(const api::Kind& parent, const api::Value& managed);
 // `managed` of an object of kind `parent` after its Scale got `scaled`.
 api::Value ManagersAfterScale(const api::Kind& parent, const api::Value& managed, const api::Value& scaled);
 

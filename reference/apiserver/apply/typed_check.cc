@@ -3,6 +3,7 @@
 #include <set>
 #include <string_view>
 
+#include "reference/api/custom_schema.h"
 #include "reference/api/patch/go_text.h"
 #include "reference/apiserver/apply/field_set.h"
 #include "reference/apiserver/apply/typed_place.h"
@@ -24,13 +25,16 @@ class Check {
   std::vector<std::string> mistakes;
 
   void Struct(const Message& type, const Value& value, const std::string& path) {
-    if (!Expect(value.is_object(), "map", value, path)) return;
+    const api::OpenMessage* open = api::AsOpen(type);
+    if (!Expect(value.is_object() || (open != nullptr && open->takes_any), "map", value, path)) return;
     for (const api::Member& member : value.members()) {
       const std::string_view name = member.key.text();
       const std::string at = path + "." + std::string(name);
       if (const Field* field = type.FindField(name)) {
         OfField(*field, member.value, at);
-      } else if (!(type.is_kind && (name == "apiVersion" || name == "kind")) && !type.preserve_unknown) {
+      } else if (open != nullptr && open->others) {
+        OfField(*open->others, member.value, at);
+      } else if (!(type.is_kind && (name == "apiVersion" || name == "kind"))) {
         mistakes.push_back(at + ": field not declared in schema");
       }
     }

@@ -27,8 +27,13 @@ using Form = Place::Form;
 // Lists up to this size are looked through for twins item by item.
 constexpr size_t kShortList = 16;
 
+// Where a custom kind names no type, only objects have parts.
+bool IsWhole(const Place& place, const Value& value) {
+  return place.form == Form::kWhole || (place.form == Form::kStruct && !value.is_object() && !value.is_null());
+}
+
 Value Owned(const Place& place, const Value& value) {
-  if (place.form == Form::kWhole || value.is_null()) return Value::EmptyObject();
+  if (IsWhole(place, value) || value.is_null()) return Value::EmptyObject();
   if (value.empty()) return place.form == Form::kList ? Value() : Value::EmptyObject();
   std::vector<Member> below;
   for (const Part& part : PartsOf(place, value)) below.push_back({api::Key(part.name), Owned(part.place, part.value)});
@@ -44,7 +49,7 @@ bool IsZero(const Value& value) {
 }
 
 bool HasParts(const Place& place, Side side) {
-  if (side == nullptr) return false;
+  if (side == nullptr || IsWhole(place, *side)) return false;
   if (!side->empty()) return true;
   return place.form == Form::kStruct &&
          std::ranges::any_of(place.message->json_fields(), [](const Field* field) { return field->always_written; });
@@ -111,7 +116,8 @@ class Comparison {
       case Form::kMap: below.Maps(*place.field, old, now); break;
       default: below.Lists(*place.field, old, now); break;
     }
-    return {.written = MakeNode(old == nullptr, std::move(below.written_)),
+    const bool is_retyped = old != nullptr && now != nullptr && IsWhole(place, *old) != IsWhole(place, *now);
+    return {.written = MakeNode(old == nullptr || is_retyped, std::move(below.written_)),
             .removed = MakeNode(now == nullptr, std::move(below.removed_))};
   }
 
@@ -137,6 +143,21 @@ class Comparison {
         if (is == nullptr && now != nullptr) is = &kNothing;
       }
       if (was != nullptr || is != nullptr) Add("f:", field->name, Of(Place::Of(*field), was, is));
+    }
+    if (message.preserve_unknown) Others(message, old == nullptr ? kNothing : *old, now == nullptr ? kNothing : *now);
+  }
+
+  // The members that are no fields.
+  void Others(const Message& message, const Value& old, const Value& now) {
+    const auto compare = [&](std::string_view name, Side was, Side is) {
+      if (message.FindField(name) != nullptr) return;
+      if (const std::optional<Place> place = Place::OfMember(message, name)) Add("f:", name, Of(*place, was, is));
+    };
+    Members before(&old);
+    for (const Member& member : now.members()) compare(member.key.text(), before.Find(member.key), &member.value);
+    Members after(&now);
+    for (const Member& member : old.members()) {
+      if (after.Find(member.key) == nullptr) compare(member.key.text(), &member.value, nullptr);
     }
   }
 

@@ -11,7 +11,6 @@
 
 namespace kp::apiserver {
 
-using api::Field;
 using api::Member;
 using api::Message;
 using api::Value;
@@ -51,13 +50,12 @@ Value MergeLists(const Place& place, const Value& live, const Value& wanted) {
 Value Merge(const Place& place, const Value& live, const Value& wanted) {
   if (place.form == Place::Form::kWhole || live.is_null() || live.type() != wanted.type()) return wanted;
   if (place.form == Place::Form::kList) return MergeLists(place, live, wanted);
+  if (!wanted.is_object()) return wanted;
   Value merged = live;
   for (const Member& member : wanted.members()) {
     const std::string_view name = member.key.text();
-    const Field* field = place.form == Place::Form::kStruct ? place.message->FindField(name) : nullptr;
-    Place at;
-    if (field != nullptr) at = Place::Of(*field);
-    if (place.form == Place::Form::kMap) at = Place::ElementOf(*place.field);
+    const Place at = place.form == Place::Form::kMap ? Place::ElementOf(*place.field)
+                                                     : Place::OfMember(*place.message, name).value_or(Place());
     merged = merged.With(name, Merge(at, live[name], member.value));
   }
   return merged;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/custom_schema.h"
 
 namespace kp::apiserver {
 
@@ -25,8 +26,7 @@ const Value& KeyOf(const Field& list, const std::string& key, const Value& item)
 }  // namespace
 
 Place Place::ElementOf(const Field& field) {
-  const bool is_struct = field.type == FieldType::kMessage && !field.message->list_wrapper && !field.message->atomic &&
-                         !field.message->preserve_unknown;
+  const bool is_struct = field.type == FieldType::kMessage && !field.message->list_wrapper && !field.message->atomic;
   return {.form = is_struct ? Form::kStruct : Form::kWhole, .message = field.message, .field = &field, .element = true};
 }
 
@@ -40,6 +40,17 @@ Place Place::Of(const Field& field) {
   const bool whole = is_list ? field.list_type == ListType::kAtomic : field.atomic_map;
   const Form parts = is_list ? Form::kList : Form::kMap;
   return {.form = whole ? Form::kWhole : parts, .field = &field};
+}
+
+std::optional<Place> Place::OfMember(const api::Message& message, std::string_view name) {
+  if (const Field* field = message.FindField(name)) return Of(*field);
+  const api::OpenMessage* open = api::AsOpen(message);
+  if (open == nullptr || !open->others || (message.is_kind && (name == "apiVersion" || name == "kind"))) {
+    return std::nullopt;
+  }
+  Place place = Of(*open->others);
+  place.element = true;
+  return place;
 }
 
 std::string ItemName(const Field& list, const Value& item) {
@@ -76,8 +87,8 @@ std::vector<Part> PartsOf(const Place& place, const Value& value) {
     const std::string name = "f:" + std::string(member.key.text());
     if (place.form == Place::Form::kMap) {
       parts.push_back({name, Place::ElementOf(*place.field), member.value});
-    } else if (const Field* field = place.message->FindField(member.key.text())) {
-      parts.push_back({name, Place::Of(*field), member.value});
+    } else if (const std::optional<Place> below = Place::OfMember(*place.message, member.key.text())) {
+      parts.push_back({name, *below, member.value});
     }
   }
   return parts;

@@ -5,7 +5,9 @@
 // Kubernetes' types.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "reference/api/schema.h"
@@ -23,6 +25,8 @@ struct Place {
   static Place Root(const api::Message& message) { return {.form = Form::kStruct, .message = &message}; }
   static Place ElementOf(const api::Field& field);
   static Place Of(const api::Field& field);
+  // Of a field, or of another member where a custom kind allows those.
+  static std::optional<Place> OfMember(const api::Message& message, std::string_view name);
 };
 
 // `k:{"name":"c"}` of an item of a list that has keys, `v:"x"` of one of a set.

@@ -34,7 +34,11 @@ struct AuditFileOptions {
 };
 
 struct AuditWebhookOptions {
+  // kBlocking: each event is sent alone, and its request waits for that. kStrict: likewise, and a request whose first
+  // event is lost is refused.
+  enum class Mode : unsigned char { kBatch, kBlocking, kStrict };
   client::KubeClientOptions server;
+  Mode mode = Mode::kBatch;
   size_t most_waiting = 10000;  // events; further ones are lost
   size_t most_in_batch = 400;
   Duration longest_wait = 30s;

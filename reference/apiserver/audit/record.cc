@@ -36,13 +36,31 @@ Value WithoutAnyManagers(const Value& document) {
 
 }  // namespace
 
-AuditRecord::AuditRecord(AuditExtent extent, Course course, const Value& event, Publish publish)
+AuditRecord::AuditRecord(AuditExtent extent, Course course, const Value& event, Publish publish, Await await)
     : extent_(std::move(extent)),
       course_(course),
       event_(event.With("level", NameOf(extent_.level))),
-      publish_(std::move(publish)) {}
+      publish_(std::move(publish)),
+      await_(std::move(await)) {}
 
-bool AuditRecord::Tell(AuditStage stage) { return !extent_.Has(stage) || publish_(event_, stage); }
+bool AuditRecord::Tell(AuditStage stage) {
+  published_ = extent_.Has(stage);
+  return !published_ || publish_(event_, stage);
+}
+
+void AuditRecord::Receive(const std::function<void(bool)>& then) {
+  const bool is_taken = Tell(AuditStage::kRequestReceived);
+  const auto decide = [this, then](bool goes_on) {
+    ended_ = !goes_on;
+    published_ = false;
+    then(goes_on);
+  };
+  is_taken&& published_ ? await_(decide) : decide(is_taken);
+}
+
+void AuditRecord::Afterwards(const std::function<void()>& then) {
+  std::exchange(published_, false) ? await_([then](bool) { then(); }) : then();
+}
 
 Value AuditRecord::Shown(const Value& document) const {
   return extent_.omits_managed_fields ? WithoutAnyManagers(document) : document;
@@ -96,6 +114,16 @@ void AuditRecord::Begin(int code) {
   event_ = event_.With({"responseStatus", "code"}, code);
   if (course_ != Course::kUsual) Tell(AuditStage::kResponseStarted);
   if (course_ == Course::kRefused) ended_ = true;
+}
+
+// In the words of Kubernetes, whose proxies end such an answer with a panic.
+void AuditRecord::Abort() {
+  if (std::exchange(ended_, true)) return;
+  SetStatus(Obj({{"status", "Failure"},
+                 {"reason", "InternalError"},
+                 {"message", "APIServer panic'd: net/http: abort Handler"},
+                 {"code", 500}}));
+  Tell(AuditStage::kPanic);
 }
 
 void AuditRecord::End() {

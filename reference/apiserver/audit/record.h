@@ -20,9 +20,11 @@ class AuditRecord {
   enum class Course : unsigned char { kUsual, kLasting, kRefused };
   // An event without the time of its stage. False when it is lost and the request must not go on.
   using Publish = std::function<bool(const api::Value& event, AuditStage stage)>;
+  // See AuditSink::AfterLast.
+  using Await = std::function<void(const std::function<void(bool)>& then)>;
 
   // `event` has what is known of the request before it is looked at.
-  AuditRecord(AuditExtent extent, Course course, const api::Value& event, Publish publish);
+  AuditRecord(AuditExtent extent, Course course, const api::Value& event, Publish publish, Await await);
   // An answer that went on elsewhere ends with the last one who holds this.
   ~AuditRecord() { End(); }
   AuditRecord(const AuditRecord&) = delete;
@@ -44,10 +46,15 @@ class AuditRecord {
   bool has_response() const { return extent_.level == AuditLevel::kRequestResponse; }
   void SetResponse(const api::Value& document);
 
-  bool Receive() { return Tell(AuditStage::kRequestReceived); }
+  // `then` is told whether the request may go on.
+  void Receive(const std::function<void(bool)>& then);
   // The client is told this code.
   void Begin(int code);
   void End();
+  // The answer breaks off after it has begun.
+  void Abort();
+  // Right after End: `then` runs once the request need not wait for its last event any longer.
+  void Afterwards(const std::function<void()>& then);
 
  private:
   bool Tell(AuditStage stage);
@@ -57,6 +64,8 @@ class AuditRecord {
   const Course course_;
   api::Value event_;
   const Publish publish_;
+  const Await await_;
+  bool published_ = false;  // the stage that was the last to be reached
   bool ended_ = false;
 };
 

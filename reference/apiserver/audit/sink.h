@@ -1,6 +1,7 @@
 // Where audit events go.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -15,6 +16,9 @@ class AuditSink {
   virtual ~AuditSink() = default;
   // False: it is lost, and the request must not go on.
   virtual bool Take(const api::Value& event) = 0;
+  // Where requests wait for their events: `then` runs once the last one that was taken is delivered or lost, with false
+  // if its request must not go on.
+  virtual void AfterLast(const std::function<void(bool)>& then) { then(true); }
 };
 
 Result<std::unique_ptr<AuditSink>> MakeAuditLog(runtime::Env& env, const AuditFileOptions& options);

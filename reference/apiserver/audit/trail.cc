@@ -105,17 +105,22 @@ void AuditTrail::Record(Call& call, const User* user, AuditRecord::Course course
     const std::shared_ptr<AuditTrail> trail = weak.lock();
     return trail == nullptr || trail->Publish(event, stage);
   };
-  call.audit =
-      std::make_shared<AuditRecord>(std::move(extent), course, EventOf(call, user, env_.Wall()), std::move(publish));
+  // Only a webhook keeps anybody waiting, and it is the last of the sinks.
+  auto await = [weak = weak_from_this()](const std::function<void(bool)>& then) {
+    if (const std::shared_ptr<AuditTrail> trail = weak.lock()) trail->sinks_.back()->AfterLast(then);
+  };
+  call.audit = std::make_shared<AuditRecord>(std::move(extent), course, EventOf(call, user, env_.Wall()),
+                                             std::move(publish), std::move(await));
 }
 
-ApiStatus AuditTrail::Begin(Call& call) {
+void AuditTrail::Begin(const SharedCall& call, const runtime::Task& then) {
   using Course = AuditRecord::Course;
-  const bool lasts = call.info.verb == "watch" || IsStream(call.info);
-  Record(call, &call.user, lasts ? Course::kLasting : Course::kUsual);
-  if (call.audit == nullptr || call.audit->Receive()) return {};
-  call.audit = nullptr;
-  return ApiStatus::InternalError("failed to store audit event");
+  const bool lasts = call->info.verb == "watch" || IsStream(call->info);
+  Record(*call, &call->user, lasts ? Course::kLasting : Course::kUsual);
+  if (call->audit == nullptr) return then();
+  call->audit->Receive([call, then](bool goes_on) {
+    goes_on ? then() : call->Answer(ApiStatus::InternalError("failed to store audit event"));
+  });
 }
 
 void AuditTrail::Refuse(Call& call) { Record(call, nullptr, AuditRecord::Course::kRefused); }

@@ -18,8 +18,9 @@ class AuditTrail : public std::enable_shared_from_this<AuditTrail> {
   // Null when nothing is recorded. kInvalidArgument names the flag.
   static Result<std::shared_ptr<AuditTrail>> Open(runtime::Env& env, const AuditOptions& options);
 
-  // Gives `call` a record where the policy wants one. An error when it cannot be written, and the call must not go on.
-  api::ApiStatus Begin(Call& call);
+  // Gives `call` a record where the policy wants one. `then` runs unless that cannot be written: the call is refused
+  // then.
+  void Begin(const SharedCall& call, const runtime::Task& then);
   // The same for a request that is refused before it is known who sends it.
   void Refuse(Call& call);
 

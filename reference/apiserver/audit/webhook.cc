@@ -1,4 +1,4 @@
-// --audit-webhook-config-file: events go to another server, many at a time.
+// --audit-webhook-config-file: events go to another server, many at a time, or each while its request waits.
 // Source: k8s.io/apiserver v0.37.3 plugin/pkg/audit/buffered and plugin/pkg/audit/webhook.
 #include <algorithm>
 #include <deque>
@@ -7,7 +7,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/apiserver/audit/sink.h"
-#include "reference/apiserver/auth/tokens/token_webhook.h"
+#include "reference/client/server_place.h"
 
 namespace kp::apiserver {
 
@@ -30,10 +30,14 @@ class AuditWebhook : public AuditSink {
 
   bool Take(const Value& event) override {
     Value kept = event;
+    last_ = nullptr;
     if (waiting_.size() >= options_.most_waiting) {
       Complain("an event is lost: too many wait for the webhook");
     } else if (PrintedEvent(options_.truncation, kept).empty()) {
       Complain("event is too large even after truncating");
+    } else if (options_.mode != Mode::kBatch) {
+      last_ = std::make_shared<Waiter>();
+      Send(ListOf({std::move(kept)}), 1, options_.first_retry, last_);
     } else {
       waiting_.push_back(std::move(kept));
       if (waiting_.size() >= options_.most_in_batch) {
@@ -45,7 +49,22 @@ class AuditWebhook : public AuditSink {
     return true;
   }
 
+  void AfterLast(const std::function<void(bool)>& then) override {
+    if (last_ == nullptr) return then(true);
+    *std::exchange(last_, nullptr) = then;
+  }
+
  private:
+  using Mode = AuditWebhookOptions::Mode;
+  using Waiter = std::function<void(bool)>;
+
+  static Value ListOf(std::vector<Value> events) {
+    return api::Obj({{"apiVersion", "audit.k8s.io/v1"},
+                     {"kind", "EventList"},
+                     {"metadata", Value::EmptyObject()},
+                     {"items", Value::Array(std::move(events))}});
+  }
+
   void Complain(const std::string& what) { env_.Log(runtime::Severity::kError, "audit", what); }
 
   // How long until another batch may be sent.
@@ -71,33 +90,41 @@ class AuditWebhook : public AuditSink {
       batch.push_back(std::move(waiting_.front()));
       waiting_.pop_front();
     }
-    Send(api::Obj({{"apiVersion", "audit.k8s.io/v1"},
-                   {"kind", "EventList"},
-                   {"metadata", Value::EmptyObject()},
-                   {"items", Value::Array(std::move(batch))}}),
-         1, options_.first_retry);
+    Send(ListOf(std::move(batch)), 1, options_.first_retry, nullptr);
     timer_.Stop();
     if (waiting_.size() >= options_.most_in_batch) return SendSome();
     if (!waiting_.empty()) timer_.Start(options_.longest_wait, [this] { SendSome(); });
   }
 
-  void Send(const Value& list, int tries, Duration pause) {
-    AskReviewer(*client_, options_.server, list, alive_.Wrap([this, list, tries, pause](const auto& answer) {
-      if (answer.ok() || (answer.error().code() >= 200 && answer.error().code() < 300)) return;
-      if (tries == kMostTries) {
-        return Complain(std::to_string(list["items"].size()) + " events are lost: " + answer.error().message());
+  // `waiter` is null for a batch.
+  void Send(const Value& list, int tries, Duration pause, const std::shared_ptr<Waiter>& waiter) {
+    const auto on_answer = [this, list, tries, pause, waiter](const api::ApiResult<transport::HttpResponse>& answer) {
+      const bool is_taken = answer.ok() && answer->status >= 200 && answer->status < 300;
+      if (!is_taken && tries < kMostTries) {
+        const auto again = [this, list, tries, pause, waiter] {
+          Send(list, tries + 1, pause * kGrowthInPercent / 100, waiter);
+        };
+        env_.After(pause, alive_.Wrap(again));
+        return;
       }
-      env_.After(pause,
-                 alive_.Wrap([this, list, tries, pause] { Send(list, tries + 1, pause * kGrowthInPercent / 100); }));
-    }));
+      if (!is_taken) {
+        const api::ApiStatus why =
+            answer.ok() ? api::ApiStatus::FromHttp(answer->status, answer->body) : answer.error();
+        Complain(std::to_string(list["items"].size()) + " events are lost: " + why.message());
+      }
+      if (waiter != nullptr && *waiter) std::exchange(*waiter, nullptr)(is_taken || options_.mode != Mode::kStrict);
+    };
+    const std::string target = client::PlaceOfServer(options_.server.servers[0]).path.empty() ? "/" : "";
+    client_->Raw("POST", target, "application/json", "application/json", api::ToJson(list), alive_.Wrap(on_answer));
   }
 
   runtime::Env& env_;
   const AuditWebhookOptions options_;
   const std::unique_ptr<client::KubeClient> client_;
   std::deque<Value> waiting_;
-  double tokens_;  // batches that may be sent now
-  Time filled_;    // when they were counted
+  std::shared_ptr<Waiter> last_;  // for the event that was taken last, where it is sent alone
+  double tokens_;                 // batches that may be sent now
+  Time filled_;                   // when they were counted
   runtime::Timer timer_;
   Alive alive_;
 };

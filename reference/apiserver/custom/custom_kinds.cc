@@ -9,36 +9,17 @@
 namespace kp::apiserver {
 
 using api::ApiResult;
-using api::Obj;
 using api::Value;
 
 namespace {
 
 constexpr std::string_view kCleanup = "customresourcecleanup.apiextensions.k8s.io";
 constexpr Duration kRetry = 200ms;
+// Watches of a definition that has changed get this long to deliver what they have.
+constexpr Duration kLastEvents = 1s;
 
-Value Condition(std::string_view type, std::string_view status, std::string_view reason, std::string_view message,
-                WallTime now) {
-  return Obj({{"type", type},
-              {"status", status},
-              {"reason", reason},
-              {"message", message},
-              {"lastTransitionTime", FormatRfc3339(now)}});
-}
-
-// In place of the one of its type; the time of the last change stays where nothing changed.
-Value WithCondition(const Value& object, const Value& condition) {
-  const Value& held = object["status"]["conditions"];
-  std::vector<Value> conditions;
-  bool is_there = false;
-  for (const Value& one : held.items()) {
-    const bool is_same = one["type"] == condition["type"];
-    is_there |= is_same;
-    conditions.push_back(is_same && one["status"] != condition["status"] ? condition : one);
-  }
-  if (!is_there) conditions.push_back(condition);
-  return object.With({"status", "conditions"}, Value::Array(std::move(conditions)));
-}
+// Definitions are called PLURAL.GROUP.
+std::string_view GroupOf(std::string_view name) { return name.substr(name.find('.') + 1); }
 
 bool HasFinalizer(const Value& object) {
   return std::ranges::any_of(object["metadata"]["finalizers"].items(),
@@ -59,9 +40,11 @@ void CustomKinds::Start(runtime::Task done) {
   WatchCache& cache = storage_.Cache(definitions_kind_);
   cache.AddObserver([this](const CacheEvent* event) {
     std::vector<std::string> names;
-    if (event != nullptr) names.push_back(event->key);
-    for (const auto& [name, entry] : storage_.Cache(definitions_kind_).objects()) {
-      if (event == nullptr) names.push_back(name);
+    if (event != nullptr) {
+      names.push_back(event->key);
+    } else {
+      for (const auto& [name, definition] : definitions_) names.push_back(name);
+      for (const auto& [name, entry] : storage_.Cache(definitions_kind_).objects()) names.push_back(name);
     }
     env_.Post(alive_.Wrap([this, names] {
       for (const std::string& name : names) Follow(name);
@@ -76,69 +59,86 @@ void CustomKinds::Start(runtime::Task done) {
   if (--starting_ == 0) std::exchange(started_, nullptr)();
 }
 
-const custom::CustomKind* CustomKinds::Find(const api::GroupVersion& group_version, std::string_view plural) const {
+std::shared_ptr<const custom::CustomKind> CustomKinds::Find(const api::GroupVersion& group_version,
+                                                            std::string_view plural) const {
   const auto found = definitions_.find(std::string(plural) + "." + group_version.group);
-  if (found == definitions_.end() || !found->second.is_ready) return nullptr;
-  const auto& served = found->second.served;
-  const auto kind = std::ranges::find_if(
-      served, [&](const custom::CustomKind* each) { return each->kind.gvk.version == group_version.version; });
-  return kind == served.end() ? nullptr : *kind;
-}
-
-std::vector<const api::Kind*> CustomKinds::VersionsOf(const api::Kind& kind) const {
-  std::vector<const api::Kind*> versions;
-  const auto found = definitions_.find(kind.plural + "." + kind.gvk.group);
-  if (found == definitions_.end()) return versions;
-  for (const custom::CustomKind* each : found->second.served) versions.push_back(&each->kind);
-  return versions;
-}
-
-bool CustomKinds::IsEnding(const api::Kind& kind) const {
-  const auto found = definitions_.find(kind.plural + "." + kind.gvk.group);
-  return found != definitions_.end() && found->second.is_ending;
+  if (found == definitions_.end() || !found->second.is_served()) return nullptr;
+  for (const auto& each : found->second.form->kinds) {
+    if (each->kind.served && each->kind.gvk.version == group_version.version) return {found->second.form, each.get()};
+  }
+  return nullptr;
 }
 
 // Does what the definition asks for as it is now.
 void CustomKinds::Follow(const std::string& name) {
   const WatchCache::Entry* entry = storage_.Cache(definitions_kind_).Find(name);
   if (entry == nullptr) {
-    if (definitions_.erase(name) > 0) ++generation_;
-    return;
+    const auto gone = definitions_.extract(name);
+    if (gone.empty()) return;
+    Retire(gone.mapped().form);
+    return FollowRivals(name);
   }
   const Value object = entry->object;
   Definition& definition = definitions_[name];
+  const Naming before = std::exchange(definition.naming, NamingOf(name, object));
+  const bool has_names = definition.naming.conflict.empty() || IsEstablished(object);
+  if (std::exchange(definition.has_names, has_names) != has_names) ++generation_;
   definition.is_ending = !object["metadata"]["deletionTimestamp"].empty();
-  const std::string version =
-      std::to_string(object["metadata"]["generation"].AsInt()) + object["metadata"]["uid"].str();
-  if (definition.version != version) {
-    definition.version = version;
-    Prepare(name, object);
+  const Value named = has_names ? object.With({"spec", "names"}, definition.naming.accepted) : object;
+  if (!definition.form || definition.form->uid != object["metadata"]["uid"] || definition.form->spec != named["spec"]) {
+    Prepare(name, named);
   } else if (definition.is_ready) {
     OnReady(name);
   }
+  for (const auto& each : definition.form->kinds) each->message.is_ending = definition.is_ending;
+  if (before.accepted != definition.naming.accepted) FollowRivals(name);
 }
 
-// Two definitions cannot have the same names.
-bool CustomKinds::AreNamesTaken(const Value& object) const {
-  const Value& spec = object["spec"];
-  return std::ranges::any_of(storage_.Cache(definitions_kind_).objects(), [&](const auto& item) {
-    const Value& other = item.second.object;
-    return other["metadata"]["uid"] != object["metadata"]["uid"] && other["spec"]["group"] == spec["group"] &&
-           other["status"]["acceptedNames"]["kind"] == spec["names"]["kind"];
-  });
+// Those that wait for names which this one may have given up.
+void CustomKinds::FollowRivals(const std::string& name) {
+  for (const auto& [other, definition] : definitions_) {
+    if (definition.naming.conflict.empty() || other == name || GroupOf(other) != GroupOf(name)) continue;
+    env_.Post(alive_.Wrap([this, rival = other] { Follow(rival); }));
+  }
+}
+
+// Names that this server has given to others count before the store has them.
+Naming CustomKinds::NamingOf(const std::string& name, const Value& object) const {
+  if (object["status"]["acceptedNames"] == object["spec"]["names"]) return {.accepted = object["spec"]["names"]};
+  std::vector<Value> others;
+  for (const auto& [other, entry] : storage_.Cache(definitions_kind_).objects()) {
+    if (other == name || GroupOf(other) != GroupOf(name)) continue;
+    others.push_back(entry.object["status"]["acceptedNames"]);
+    const auto known = definitions_.find(other);
+    if (known != definitions_.end()) others.push_back(known->second.naming.accepted);
+  }
+  return AcceptNames(object, others);
+}
+
+void CustomKinds::Retire(const std::shared_ptr<const Form>& form) {
+  ++generation_;
+  env_.After(kLastEvents, alive_.Wrap([form] {
+    for (const auto& each : form->kinds) {
+      for (const auto& [id, end] : std::exchange(each->message.watches, {})) end();
+    }
+  }));
 }
 
 void CustomKinds::Prepare(const std::string& name, const Value& object) {
-  Definition& definition = definitions_[name];
-  definition.served.clear();
-  const bool converts = object["spec"]["conversion"]["strategy"].AsString() == "Webhook";
-  if (converts) conversions_.push_back(std::make_unique<Conversion>(env_, webhooks_, object));
-  for (const Value& version : object["spec"]["versions"].items()) {
-    const auto& kind = kinds_.emplace_back(custom::MakeKind(object, version));
-    if (converts) kind->message.versions = conversions_.back().get();
-    if (version["served"].AsBool()) definition.served.push_back(kind.get());
+  const auto form = std::make_shared<Form>(Form{.uid = object["metadata"]["uid"], .spec = object["spec"]});
+  if (form->spec["conversion"]["strategy"].AsString() == "Webhook") {
+    form->conversion = std::make_unique<Conversion>(env_, webhooks_, object);
   }
-  const api::Kind& any = kinds_.back()->kind;
+  std::vector<const api::Kind*> siblings;
+  for (const Value& version : form->spec["versions"].items()) {
+    siblings.push_back(&form->kinds.emplace_back(custom::MakeKind(object, version))->kind);
+  }
+  for (const auto& each : form->kinds) {
+    each->message.siblings = siblings;
+    each->message.versions = form->conversion.get();
+  }
+  if (const auto before = std::exchange(definitions_[name].form, form)) Retire(before);
+  const api::Kind& any = *siblings[0];
   const bool is_new = storage_.AddCache(any, alive_.Wrap([this, name] {
     const auto found = definitions_.find(name);
     if (found != definitions_.end()) {
@@ -158,23 +158,14 @@ void CustomKinds::Prepare(const std::string& name, const Value& object) {
 }
 
 void CustomKinds::OnReady(const std::string& name) {
-  definitions_.at(name).is_ending ? RemoveObjects(name) : Establish(name);
+  WriteStatus(name);
+  if (definitions_.at(name).is_ending) RemoveObjects(name);
 }
 
-void CustomKinds::Establish(const std::string& name) {
-  const auto decide = [this](const Value& current) -> ApiResult<Decision> {
-    if (current.is_null() || !current["metadata"]["deletionTimestamp"].empty()) return Decision::Keep(current);
-    const WallTime now = env_.Wall();
-    const bool taken = AreNamesTaken(current);
-    const std::string kind = current["spec"]["names"]["kind"].str();
-    Value changed = WithCondition(
-        current, taken ? Condition("NamesAccepted", "False", "KindConflict", "\"" + kind + "\" is already in use", now)
-                       : Condition("NamesAccepted", "True", "NoConflicts", "no conflicts found", now));
-    changed = WithCondition(
-        changed,
-        taken ? Condition("Established", "False", "NotAccepted", "not all names are accepted", now)
-              : Condition("Established", "True", "InitialNamesAccepted", "the initial names have been accepted", now));
-    if (!taken) changed = changed.With({"status", "acceptedNames"}, current["spec"]["names"]);
+void CustomKinds::WriteStatus(const std::string& name) {
+  const auto decide = [this, name](const Value& current) -> ApiResult<Decision> {
+    if (current.is_null()) return Decision::Keep(current);
+    const Value changed = WithStatus(current, NamingOf(name, current), env_.Wall());
     return changed == current ? Decision::Keep(current) : Decision::Write(changed);
   };
   storage_.Modify({&definitions_kind_, "", name}, decide, {},
@@ -186,17 +177,16 @@ void CustomKinds::Establish(const std::string& name) {
 // As a client would delete them all: those with finalizers stay until these are gone.
 void CustomKinds::RemoveObjects(const std::string& name) {
   const auto found = definitions_.find(name);
-  if (found == definitions_.end() || !found->second.is_ready || kinds_.empty()) return;
+  if (found == definitions_.end() || !found->second.is_ready || !found->second.is_ending) return;
+  const std::shared_ptr<const Form> form = found->second.form;
   // In the version in which objects are stored now: most need no conversion then.
-  const auto kind = std::ranges::find_if(kinds_.rbegin(), kinds_.rend(), [&](const auto& each) {
-    return each->kind.plural + "." + each->kind.gvk.group == name && !each->kind.stored_as;
-  });
+  const auto kind = std::ranges::find_if(form->kinds, [](const auto& each) { return !each->kind.stored_as; });
   const auto& objects = storage_.Cache((*kind)->kind).objects();
   if (objects.empty()) return Release(name);
   for (const auto& [key, entry] : objects) {
     const Value& meta = entry.object["metadata"];
     if (!meta["deletionTimestamp"].empty()) continue;
-    const auto decide = [this, kind = &(*kind)->kind](const Value& current) -> ApiResult<Decision> {
+    const auto decide = [this, form, kind = &(*kind)->kind](const Value& current) -> ApiResult<Decision> {
       if (current.is_null()) return Decision::Keep(current);
       const User server{.name = "system:apiserver", .groups = {std::string(kMastersGroup)}};
       const HookContext context{.now = env_.Wall(), .user = &server, .random = &random_, .storage = &storage_};
@@ -231,8 +221,10 @@ const api::Registry& CustomKinds::all() {
   auto all = std::make_unique<api::Registry>();
   for (const api::Kind* kind : builtin_.kinds()) all->AddKind(std::make_unique<api::Kind>(*kind));
   for (const auto& [name, definition] : definitions_) {
-    if (!definition.is_ready) continue;
-    for (const custom::CustomKind* each : definition.served) all->AddKind(std::make_unique<api::Kind>(each->kind));
+    if (!definition.is_served()) continue;
+    for (const auto& each : definition.form->kinds) {
+      if (each->kind.served) all->AddKind(std::make_unique<api::Kind>(each->kind));
+    }
   }
   if (builtin_.release() != all->release()) all->SetToday(builtin_.release(), api::BuiltinRegistry());
   all_ = std::move(all);

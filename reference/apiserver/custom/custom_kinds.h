@@ -10,6 +10,7 @@
 
 #include "reference/api/schema.h"
 #include "reference/apiserver/custom/conversion.h"
+#include "reference/apiserver/custom/definition_status.h"
 #include "reference/apiserver/storage/storage.h"
 #include "reference/apiserver/webhooks/webhook_client.h"
 #include "reference/base/random.h"
@@ -25,31 +26,38 @@ class CustomKinds {
 
   // Serves what is defined already; then `done` runs. The storage is ready.
   void Start(runtime::Task done);
-  // Null when no such version is served. Kinds are never freed.
-  const custom::CustomKind* Find(const api::GroupVersion& group_version, std::string_view plural) const;
-  // All that are served of the same definition; none of a built-in kind.
-  std::vector<const api::Kind*> VersionsOf(const api::Kind& kind) const;
-  // The definition is being deleted: no new objects.
-  bool IsEnding(const api::Kind& kind) const;
+  // Null when no such version is served. When its definition changes, a kind is freed with its last holder.
+  std::shared_ptr<const custom::CustomKind> Find(const api::GroupVersion& group_version, std::string_view plural) const;
   // Built-in and custom ones, for documents. `generation` tells when there are others.
   const api::Registry& all();
   uint64_t generation() const { return generation_; }
 
  private:
+  // What is made of one state of a definition.
+  struct Form {
+    api::Value uid;
+    api::Value spec;  // with the names that are accepted
+    std::vector<std::unique_ptr<custom::CustomKind>> kinds;
+    std::unique_ptr<Conversion> conversion;
+  };
   struct Definition {
-    std::string version;  // resourceVersion of what the kinds are made of
-    std::vector<const custom::CustomKind*> served;
-    bool is_ready = false;  // the copies of its objects are filled
+    std::shared_ptr<const Form> form;
+    Naming naming;
+    bool has_names = false;  // all, or all at an earlier time
+    bool is_ready = false;   // the copies of its objects are filled
     bool is_ending = false;
+    bool is_served() const { return has_names && is_ready; }
   };
 
   void Follow(const std::string& name);
+  void FollowRivals(const std::string& name);
+  Naming NamingOf(const std::string& name, const api::Value& object) const;
   void Prepare(const std::string& name, const api::Value& object);
+  void Retire(const std::shared_ptr<const Form>& form);
   void OnReady(const std::string& name);
-  void Establish(const std::string& name);
+  void WriteStatus(const std::string& name);
   void RemoveObjects(const std::string& name);
   void Release(const std::string& name);
-  bool AreNamesTaken(const api::Value& object) const;
 
   runtime::Env& env_;
   Storage& storage_;
@@ -58,8 +66,6 @@ class CustomKinds {
   const api::Kind& definitions_kind_;
   Random random_;
   std::map<std::string, Definition> definitions_;  // by name
-  std::vector<std::unique_ptr<custom::CustomKind>> kinds_;
-  std::vector<std::unique_ptr<Conversion>> conversions_;  // that kinds refer to
   std::unique_ptr<api::Registry> all_;
   uint64_t listed_ = 0;  // the generation of all_
   uint64_t generation_ = 1;

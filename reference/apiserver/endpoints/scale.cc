@@ -60,7 +60,7 @@ Value ScaleOf(const api::Kind& kind, const Value& object) {
   for (std::string_view key : {"name", "namespace", "uid", "resourceVersion", "creationTimestamp"}) {
     if (object["metadata"].Has(key)) meta = meta.With(key, object["metadata"][key]);
   }
-  const Value managers = ManagersOfScale(ScaleKind(), object["metadata"]["managedFields"]);
+  const Value managers = ManagersOfScale(kind, object["metadata"]["managedFields"]);
   if (!managers.is_null()) meta = meta.With("managedFields", managers);
   Value status = api::Obj({{"replicas", api::AtDottedPath(object, places.status_replicas).AsInt()}});
   if (const auto selector = SelectorOf(kind, places, object)) status = status.With("selector", *selector);
@@ -127,6 +127,11 @@ ApiResult<Rescale> RescaleOf(const SharedCall& call, const api::Registry& regist
 void AnswerScale(Backend& backend, const SharedCall& call) {
   const auto answer = [&backend, call](const ApiResult<Value>& object) {
     if (!object.ok()) return call->Answer(object.error());
+    const api::CustomMessage* custom = api::CustomMessageOf(*call->kind);
+    if (custom != nullptr && api::AtDottedPath(*object, custom->scale.replicas).is_null()) {
+      return call->Answer(
+          ApiStatus::InternalError("the spec replicas field \"" + custom->scale.replicas + "\" does not exist"));
+    }
     // Clients do not see who owns the replicas.
     call->AnswerObject(200, ScaleKind(), ScaleOf(*call->kind, *object).Without({"metadata", "managedFields"}),
                        backend.env.Wall());

@@ -1,17 +1,19 @@
 // Definitions of kinds (apiextensions.k8s.io/v1).
 // Source: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation and pkg/registry/customresourcedefinition.
 #include <algorithm>
-#include <set>
+#include <optional>
 
+#include "reference/apiserver/custom/api_approval.h"
+#include "reference/apiserver/custom/defined_versions.h"
+#include "reference/apiserver/custom/definition_status.h"
 #include "reference/apiserver/kinds/checked.h"
 #include "reference/apiserver/kinds/hooks.h"
 #include "reference/apiserver/kinds/webhook_rules.h"
 #include "reference/base/strings.h"
-#include "reference/custom/schema_node.h"
+#include "reference/custom/schema_check.h"
 
 namespace kp::apiserver {
 
-using api::Arr;
 using api::FieldCauses;
 using api::Obj;
 using api::Value;
@@ -29,16 +31,12 @@ Value FillDefinition(const Value& object) {
   if (object["spec"]["conversion"].is_null()) {
     filled = filled.With({"spec", "conversion"}, Obj({{"strategy", "None"}}));
   }
-  const Value& service = object["spec"]["conversion"]["webhook"]["clientConfig"]["service"];
-  if (service.is_object() && service["port"].is_null()) {
-    filled = filled.With({"spec", "conversion", "webhook", "clientConfig", "service", "port"}, 443);
-  }
   return filled;
 }
 
 // Versions in which objects may be stored from now on, beside those of before.
 Value WithStorageVersion(const Value& object, const Value& stored) {
-  Value versions = stored.is_null() ? Value::EmptyArray() : stored;
+  Value versions = stored;
   for (const Value& version : object["spec"]["versions"].items()) {
     const bool is_known =
         std::ranges::any_of(versions.items(), [&](const Value& name) { return name == version["name"]; });
@@ -49,8 +47,7 @@ Value WithStorageVersion(const Value& object, const Value& stored) {
 
 Value PrepareDefinition(const HookContext&, const Value& object) {
   const Value none = Obj({{"plural", ""}, {"kind", ""}});
-  return WithStorageVersion(object.With("status", Obj({{"conditions", Value::EmptyArray()}, {"acceptedNames", none}})),
-                            Value());
+  return WithStorageVersion(object.With("status", Obj({{"acceptedNames", none}})), Value());
 }
 Value PrepareChange(const HookContext&, const Value& object, const Value& old) {
   return WithStorageVersion(object, old["status"]["storedVersions"]);
@@ -58,135 +55,147 @@ Value PrepareChange(const HookContext&, const Value& object, const Value& old) {
 
 // Its objects go first.
 Value MarkDefinition(const Value& object) {
-  Value finalizers = object["metadata"]["finalizers"];
-  if (finalizers.is_null()) finalizers = Value::EmptyArray();
-  const bool is_there =
-      std::ranges::any_of(finalizers.items(), [](const Value& name) { return name.AsString() == kCleanup; });
-  return is_there ? object : object.With({"metadata", "finalizers"}, finalizers.Append(kCleanup));
+  const Value& finalizers = object["metadata"]["finalizers"];
+  const Value terminating =
+      Obj({{"type", "Terminating"},
+           {"status", "True"},
+           {"reason", "InstanceDeletionPending"},
+           {"message", "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon"},
+           {"lastTransitionTime", object["metadata"]["deletionTimestamp"]}});
+  const Value marked = object.With({"status", "conditions"}, object["status"]["conditions"].Append(terminating));
+  const bool is_there = std::ranges::count(finalizers.items(), Value(kCleanup)) > 0;
+  return is_there ? marked : marked.With({"metadata", "finalizers"}, finalizers.Append(kCleanup));
 }
 
-// Source: validateStructuralInvariants in k8s.io/apiextensions-apiserver pkg/apiserver/schema. `level` names what is
-// described.
-void CheckType(const Value& schema, const std::string& path, std::string_view level, FieldCauses& causes) {
-  const std::string place = api::ChildPath(path, "type");
-  const Value& type = schema["type"];
-  const std::vector<std::string> known = {"string", "number", "integer", "boolean", "array", "object"};
-  const bool is_free =
-      schema["x-kubernetes-int-or-string"].AsBool() || schema["x-kubernetes-preserve-unknown-fields"].AsBool();
-  if (schema["x-kubernetes-embedded-resource"].AsBool() && type.AsString() != "object") {
-    constexpr std::string_view kWhy = "must be object if x-kubernetes-embedded-resource is true";
-    causes.push_back(type.empty() ? api::RequiredCause(place, kWhy) : api::InvalidCause(place, type, kWhy));
-  } else if (type.empty() && !is_free) {
-    causes.push_back(api::RequiredCause(place, "must not be empty for specified " + std::string(level)));
-  } else if (!type.empty() && std::ranges::find(known, type.AsString()) == known.end()) {
-    causes.push_back(api::NotSupportedCause(place, type, known));
-  }
+// One error for all that is wrong with a name.
+void CheckName(const Checked& name, const api::NameErrors& errors, const std::string& preface = "") {
+  if (!errors.empty()) name.Invalid(preface + Join(errors, ","));
 }
 
-// Schemas nest as deeply as their authors like.
-void CheckNode(const Value& schema, const std::string& path, FieldCauses& causes) {
-  const Value& rules = schema["x-kubernetes-validations"];
-  for (size_t i = 0; i < rules.size(); ++i) {
-    const Result<custom::Rule> read = custom::ReadRule(rules[i]);
-    if (read.ok()) continue;
-    const std::string place = api::IndexPath(api::ChildPath(path, "x-kubernetes-validations"), i);
-    causes.push_back(api::InvalidCause(api::ChildPath(place, "rule"), rules[i]["rule"], read.status().message()));
+void CheckNames(const Checked& names) {
+  for (const char* field : {"plural", "singular", "kind", "listKind"}) {
+    if (names[field].empty()) names[field].Required();
   }
-  const std::string properties = api::ChildPath(path, "properties");
-  for (const api::Member& member : schema["properties"].members()) {
-    const std::string place = api::KeyPath(properties, member.key.text());
-    CheckType(member.value, place, "object fields", causes);
-    CheckNode(member.value, place, causes);
+  for (const char* field : {"plural", "singular"}) {
+    if (!names[field].empty()) CheckName(names[field], api::CheckDns1035Label(names[field].text()));
   }
-  for (const auto& [part, level] : {std::pair("items", "array items"), {"additionalProperties", "object fields"}}) {
-    if (!schema[part].is_object()) continue;
-    CheckType(schema[part], api::ChildPath(path, part), level, causes);
-    CheckNode(schema[part], api::ChildPath(path, part), causes);
+  for (const char* field : {"kind", "listKind"}) {
+    if (names[field].empty()) continue;
+    CheckName(names[field], api::CheckDns1035Label(Lower(names[field].text())),
+              "may have mixed case, but should otherwise match: ");
+  }
+  for (const char* field : {"shortNames", "categories"}) {
+    for (const Checked& name : names[field]) CheckName(name, api::CheckDns1035Label(name.text()));
+  }
+  if (!names["kind"].empty() && names["kind"].value() == names["listKind"].value()) {
+    names["listKind"].Invalid("kind and listKind may not be the same");
   }
 }
 
-void CheckSchema(const Checked& version, FieldCauses& causes) {
-  const Checked schema = version["schema"]["openAPIV3Schema"];
-  if (!schema.is_set()) return schema.Required("schemas are required");
-  if (schema["type"].empty()) {
-    schema["type"].Required("must not be empty at the root");
-  } else if (schema["type"].text() != "object") {
-    schema["type"].Invalid("must be object at the root");
-  }
-  CheckNode(schema.value(), schema.path(), causes);
+void CheckChoice(const Checked& choice, const std::vector<std::string>& allowed) {
+  if (choice.empty()) return choice.Required();
+  if (std::ranges::find(allowed, choice.text()) == allowed.end()) choice.NotSupported(allowed);
 }
 
-void CheckVersions(const Checked& spec, FieldCauses& causes) {
-  std::set<std::string_view> names;
-  int64_t stored = 0;
-  for (const Checked& version : spec["versions"]) {
-    const Checked name = version["name"];
-    if (!name.empty()) name.Invalid(api::CheckDns1035Label(name.text()));
-    if (!names.insert(name.text()).second) name.Duplicate();
-    stored += version["storage"].value().AsBool();
-    CheckSchema(version, causes);
-  }
-  if (stored != 1) spec["versions"].Invalid("must have exactly one version marked as storage version");
-}
-
+// Errors name the fields as Kubernetes has them inside.
 void CheckConversion(const Checked& conversion) {
-  const Checked webhook = conversion["webhook"];
-  const Checked server = webhook["clientConfig"];
+  CheckChoice(conversion["strategy"], {"None", "Webhook"});
+  const Value& webhook = conversion.value()["webhook"];
+  const Checked server = conversion["webhookClientConfig"].Holding(webhook["clientConfig"]);
+  const Checked versions = conversion["conversionReviewVersions"].Holding(webhook["conversionReviewVersions"]);
   if (conversion["strategy"].text() != "Webhook") {
     if (server.is_set()) server.Forbidden("should not be set when strategy is not set to Webhook");
+    if (!versions.empty()) versions.Forbidden("should not be set when strategy is not set to Webhook");
     return;
   }
   server.is_set() ? CheckWebhookServer(server) : server.Required("required when strategy is set to Webhook");
-  const Checked versions = webhook["conversionReviewVersions"];
+  for (const char* field : {"name", "namespace"}) {
+    if (server["service"].is_set() && server["service"][field].empty()) server["service"][field].Required();
+  }
   versions.empty() ? versions.Required() : CheckReviewVersions(versions);
+}
+
+// Objects that are stored in a version could no longer be read without it.
+void CheckStoredVersions(const Checked& stored, const Value& versions) {
+  if (stored.empty()) return stored.Invalid("must have at least one stored version");
+  for (const Checked& name : stored) {
+    const auto is_it = [&name](const Value& version) { return version["name"] == name.value(); };
+    if (std::ranges::any_of(versions.items(), is_it)) continue;
+    const std::string text(name.text());
+    name.Invalid(
+        "missing from spec.versions; " + text +
+        " was previously a storage version, and must remain in spec.versions until a storage migration ensures "
+        "no data remains persisted in " +
+        text + " and removes " + text + " from status.storedVersions");
+  }
+}
+
+void CheckApproval(const Value& object, FieldCauses& causes) {
+  const std::optional<Approval> approval = ApprovalOf(object);
+  if (!approval) return;
+  const Checked annotation = Checked(object["metadata"], "metadata", causes)["annotations"].Entry(kApprovalAnnotation);
+  if (approval->reason == kApprovalMissing) annotation.Required(approval->message);
+  if (approval->reason == kApprovalInvalid) annotation.Invalid(approval->message);
 }
 
 FieldCauses ValidateDefinition(const Value& object) {
   FieldCauses causes;
   const Checked spec(object["spec"], "spec", causes);
-  const Checked names = spec["names"];
-  const std::string name = names["plural"].value().str() + "." + spec["group"].value().str();
+  const Checked group = spec["group"];
+  const std::string name = spec["names"]["plural"].value().str() + "." + group.value().str();
   if (object["metadata"]["name"].AsString() != name) {
     causes.push_back(
         api::InvalidCause("metadata.name", object["metadata"]["name"], "must be spec.names.plural+\".\"+spec.group"));
   }
-  if (!spec["group"].empty()) {
-    spec["group"].Invalid(api::CheckDns1123Subdomain(spec["group"].text()));
-    if (spec["group"].text().find('.') == std::string_view::npos) {
-      spec["group"].Invalid("should be a domain with at least one dot");
-    }
+  if (group.empty()) {
+    group.Required();
+  } else if (const api::NameErrors errors = api::CheckDns1123Subdomain(group.text()); !errors.empty()) {
+    CheckName(group, errors);
+  } else if (group.text().find('.') == std::string_view::npos) {
+    group.Invalid("should be a domain with at least one dot");
   }
-  for (const char* field : {"plural", "kind"}) {
-    if (names[field].empty()) names[field].Required();
-  }
-  for (const char* field : {"plural", "singular"}) {
-    if (!names[field].empty()) names[field].Invalid(api::CheckDns1035Label(names[field].text()));
-  }
-  for (const char* field : {"kind", "listKind"}) {
-    if (names[field].empty()) continue;
-    for (const std::string& error : api::CheckDns1035Label(Lower(names[field].text()))) {
-      names[field].Invalid("may have mixed case, but should otherwise match: " + error);
-    }
-  }
-  if (spec["preserveUnknownFields"].value().AsBool()) {
+  CheckChoice(spec["scope"], {"Cluster", "Namespaced"});
+  CheckNames(spec["names"]);
+  CheckDefinedVersions(spec, causes);
+  CheckConversion(spec["conversion"]);
+  CheckStoredVersions(Checked(object["status"], "status", causes)["storedVersions"], spec["versions"].value());
+  CheckApproval(object, causes);
+  if (spec["preserveUnknownFields"].flag()) {
     spec["preserveUnknownFields"].Invalid(
         "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead");
   }
-  CheckVersions(spec, causes);
-  CheckConversion(spec["conversion"]);
   return causes;
+}
+
+std::vector<std::string> WarningsOf(const Value& definition) {
+  std::vector<std::string> warnings;
+  for (const Value& version : definition["spec"]["versions"].items()) {
+    for (std::string& warning : custom::WarningsOfSchema(version["schema"]["openAPIV3Schema"])) {
+      warnings.push_back(std::move(warning));
+    }
+  }
+  return warnings;
+}
+
+std::vector<std::string> WarnOfNew(const Value& object, const Value& old) {
+  std::vector<std::string> warnings = WarningsOf(object);
+  for (const std::string& known : WarningsOf(old)) std::erase(warnings, known);
+  return warnings;
 }
 
 FieldCauses ValidateChange(const Value& object, const Value& old) {
   FieldCauses causes;
   const Checked spec(object["spec"], "spec", causes);
-  for (const char* field : {"group", "scope"}) {
-    if (object["spec"][field] != old["spec"][field]) spec[field].Invalid("field is immutable");
+  const auto keep = [](const Checked& field, const Value& before) {
+    if (field.value() != before) field.Invalid("field is immutable");
+  };
+  // Until then, a conflict of names can be resolved.
+  if (IsEstablished(old)) {
+    keep(spec["scope"], old["spec"]["scope"]);
+    keep(spec["names"]["kind"], old["spec"]["names"]["kind"]);
   }
-  for (const char* field : {"plural", "kind"}) {
-    if (object["spec"]["names"][field] != old["spec"]["names"][field])
-      spec["names"][field].Invalid("field is immutable");
-  }
+  keep(spec["group"], old["spec"]["group"]);
+  keep(spec["names"]["plural"], old["spec"]["names"]["plural"]);
   return causes;
 }
 
@@ -198,8 +207,10 @@ KindHooks CustomResourceDefinitionHooks() {
           .prepare_update = PrepareChange,
           .validate = ValidateDefinition,
           .validate_update = ValidateChange,
+          .warn = WarnOfNew,
           .mark_deleting = MarkDefinition,
-          .validate_ignores_status = true};
+          .validate_ignores_status = true,
+          .version_required = true};
 }
 
 }  // namespace kp::apiserver

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "reference/api/custom_schema.h"
+#include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/storage/storage.h"
 
 namespace kp::apiserver {
@@ -140,6 +142,8 @@ const KindHooks& HooksOf(const api::Kind& kind) {
       {{"storagemigration.k8s.io", "StorageVersionMigration"}, StorageVersionMigrationHooks()},
   };
   static const auto* none = new KindHooks();
+  static const auto* custom = new KindHooks(CustomObjectHooks());
+  if (api::CustomMessageOf(kind) != nullptr) return *custom;
   const auto it = hooks->find({kind.gvk.group, kind.gvk.kind});
   return it == hooks->end() ? *none : it->second;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/apiserver/audit/record.h"
 #include "reference/apiserver/nodes/page_links.h"
 #include "reference/apiserver/rest/media.h"
 #include "reference/base/ipv4.h"
@@ -76,6 +77,8 @@ class Page : public Relay {
     } else if (status.ok()) {
       if (links_) PassSome(links_->End());
       call_->responder->End();
+    } else if (call_->audit != nullptr) {
+      call_->audit->Abort();
     }
     Finish();
   }

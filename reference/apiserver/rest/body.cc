@@ -3,6 +3,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/custom_schema.h"
 #include "reference/apiserver/audit/record.h"
 #include "reference/base/strings.h"
 
@@ -108,12 +109,24 @@ ApiResult<Value> ParseBody(const Call& call, const api::Registry& registry, cons
   return ApiStatus::BadRequest(CannotBeHandled(kind, why));
 }
 
+// No type in Go tells the kind of a custom object, so it must name it.
+ApiStatus CheckKindOfCustom(const api::Kind& kind, const Value& object) {
+  if (api::CustomSchemaOf(kind) == nullptr || object["kind"].AsString() == kind.gvk.kind) return {};
+  if (object["kind"].empty()) {
+    return ApiStatus::BadRequest("the object provided is unrecognized (must be of type " + kind.gvk.kind +
+                                 "): Object 'Kind' is missing");
+  }
+  return ApiStatus::Invalid(kind.gvk.group, object["kind"].AsString(), object["metadata"]["name"].AsString(),
+                            {api::InvalidCause("kind", object["kind"], "must be " + kind.gvk.kind)});
+}
+
 }  // namespace
 
 ApiResult<Value> ReadObject(Call& call, const api::Registry& registry, const api::Kind& kind) {
   std::vector<std::string> duplicates;
   ApiResult<Value> parsed = ParseBody(call, registry, kind, duplicates);
   if (!parsed.ok()) return parsed;
+  if (ApiStatus status = CheckKindOfCustom(kind, *parsed); !status.ok()) return status;
   ApiResult<Value> typed = WithTypeOf(kind, *parsed);
   if (!typed.ok()) return typed;
   ApiResult<Value> object = CheckDecoded(call, kind, *typed, duplicates, FieldValidationOf(call.request));

@@ -102,11 +102,15 @@ transport::Headers Call::OwnHeaders() const {
 void Call::AnswerBytes(int code, transport::Headers headers, std::string body) {
   const transport::Headers own = OwnHeaders();
   for (const auto& [name, value] : own.fields()) headers.Add(name, value);
-  if (audit != nullptr) {
+  if (audit == nullptr) {
+    responder->Send(code, std::move(headers), std::move(body));
+  } else {
     audit->Begin(code);
     audit->End();
+    audit->Afterwards([to = responder, code, headers = std::move(headers), body = std::move(body)] {
+      to->Send(code, headers, body);
+    });
   }
-  responder->Send(code, std::move(headers), std::move(body));
   if (on_answered) std::exchange(on_answered, nullptr)(code);
 }
 

@@ -6,6 +6,7 @@
 #include <memory>
 #include <vector>
 
+#include "reference/api/custom_schema.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/views/metadata.h"
 #include "reference/apiserver/apply/field_managers.h"
@@ -178,6 +179,10 @@ ApiResult<Value> MutatedNew(const HookContext& context, const api::Kind& kind, c
 ApiResult<Value> BuildNew(const HookContext& context, const api::Kind& kind, const Value& object,
                           const ManagersOf& managers) {
   if (ApiStatus status = RestrictNodeCreate(context, kind, object); !status.ok()) return status;
+  if (const api::CustomMessage* custom = api::CustomMessageOf(kind); custom != nullptr && custom->is_ending) {
+    return ApiStatus::Forbidden(kind.gvk.group, kind.plural, MetadataView(object).Name(),
+                                "create not allowed while custom resource definition is terminating");
+  }
   ApiResult<Value> built = AdmittedNew(context, kind, object);
   if (!built.ok()) return built;
   if (managers) built = WithManagers(*built, managers(*built));

@@ -4,6 +4,7 @@
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/api/codecs/typed_json.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/custom_schema.h"
 #include "reference/api/recent_results.h"
 #include "reference/api/stored_form.h"
 #include "reference/api/tables/table.h"
@@ -45,8 +46,9 @@ std::string ListJson(const api::Kind& kind, const Value& meta, const std::vector
     if (!std::exchange(first, false)) json += ',';
     api::AppendTypedJson(json, *kind.message, item, type_meta);
   }
-  json += "],\"kind\":\"" + kind.ListKind() + "\",\"metadata\":";
-  api::AppendJson(json, meta);
+  json += "],\"kind\":\"" + api::ListKindOf(kind) + "\",\"metadata\":";
+  const bool lacks_token = api::CustomMessageOf(kind) != nullptr && !meta.Has("continue");
+  api::AppendJson(json, lacks_token ? meta.With("continue", "") : meta);
   json += '}';
   return json;
 }

@@ -110,6 +110,17 @@ FieldCauses CheckMetadata(const api::Kind& kind, const Value& object) {
   return causes;
 }
 
+FieldCauses CheckEmbeddedMetadata(const Value& metadata) {
+  FieldCauses causes;
+  if (!metadata["name"].empty()) CheckText(metadata["name"], "metadata.name", api::CheckPathSegment, causes);
+  if (const Value& ns = metadata["namespace"]; !ns.empty())
+    CheckText(ns, "metadata.namespace", api::CheckDns1123Label, causes);
+  CheckLabels(metadata["labels"], "metadata.labels", causes);
+  CheckAnnotations(metadata["annotations"], causes);
+  for (api::FieldCause& cause : CheckOwners(metadata["ownerReferences"])) causes.push_back(std::move(cause));
+  return causes;
+}
+
 FieldCauses CheckMetadataUpdate(const Value& object, const Value& sent, const Value& old) {
   FieldCauses causes;
   const Value& held = old["metadata"];

@@ -17,6 +17,8 @@ api::Value GenerateName(const api::Value& object, Random& random);
 api::Value KeepIdentity(const api::Value& object, const api::Value& old);
 
 api::FieldCauses CheckMetadata(const api::Kind& kind, const api::Value& object);
+// Of an object inside another one, which needs no name.
+api::FieldCauses CheckEmbeddedMetadata(const api::Value& metadata);
 // `sent` is what the client wants, `object` what became of it.
 api::FieldCauses CheckMetadataUpdate(const api::Value& object, const api::Value& sent, const api::Value& old);
 

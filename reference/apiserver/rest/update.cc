@@ -5,11 +5,13 @@
 
 #include <algorithm>
 
+#include "reference/api/custom_schema.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/same_value.h"
 #include "reference/api/views/metadata.h"
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
+#include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/create.h"
@@ -153,6 +155,18 @@ FieldCauses CheckUpdate(const api::Kind& kind, const WriteTarget& target, const 
   return causes;
 }
 
+// The same for a custom kind. Rules that the stored object breaks as well become warnings.
+FieldCauses CheckCustomUpdate(const HookContext& context, const CustomWrite& write, const Value& sent) {
+  FieldCauses causes =
+      SharesMetadata(write.object, write.old) ? FieldCauses() : CheckMetadata(write.kind, write.object);
+  Append(causes, CheckMetadataUpdate(write.object, sent, write.old));
+  custom::BrokenRules broken = CheckCustomObject(write, std::move(causes));
+  for (const api::FieldCause& cause : broken.tolerated) {
+    if (context.warnings != nullptr) context.warnings->push_back(cause.field + ": " + cause.message);
+  }
+  return std::move(broken.causes);
+}
+
 // What the server makes of `object` before anybody else is asked.
 ApiResult<Value> AdmittedChange(const HookContext& context, const api::Kind& kind, const WriteTarget& target,
                                 const Value& object, const Value& old) {
@@ -211,7 +225,9 @@ ApiResult<Value> BuildUpdate(const HookContext& context, const api::Kind& kind, 
   if (kind.has_generation && IsNewGeneration(kind, built, old)) {
     built = built.With({"metadata", "generation"}, old["metadata"]["generation"].AsInt() + 1);
   }
-  FieldCauses causes = CheckUpdate(kind, target, built, object, old);
+  FieldCauses causes = api::CustomSchemaOf(kind) != nullptr
+                           ? CheckCustomUpdate(context, {kind, built, old, target.status}, object)
+                           : CheckUpdate(kind, target, built, object, old);
   if (!causes.empty()) return Invalid(kind, built, std::move(causes));
   built = WithManagers(built, tracked);
   if (!is_asked) {

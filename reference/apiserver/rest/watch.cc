@@ -23,15 +23,20 @@ void StartWatch(Backend& backend, const SharedCall& call, WatchRequest request) 
   if (!responder.ok()) return call->Answer(responder.error());
   request.form.messages = *responder != call->responder;
   request.own_headers = call->OwnHeaders();
-  const std::string_view deprecation = DeprecationOf(*call->kind);
+  const api::CustomMessage* custom = api::CustomMessageOf(*call->kind);
+  const std::string_view deprecation = call->warnings.empty() ? DeprecationOf(*call->kind) : call->warnings[0];
   if (!deprecation.empty()) request.warning = WarningHeader(deprecation);
   const uint64_t id = ++backend.last_watch;
   WatchCache& cache = backend.storage.Cache(*call->kind);
-  // The record ends with the stream.
-  auto end = backend.alive.Wrap([&backend, id, audit = call->audit] { backend.watches.erase(id); });
+  // The record ends with the stream. A custom kind lasts as long as the responders of its requests.
+  auto end = backend.alive.Wrap([&backend, id, custom, lasting = call->responder, audit = call->audit] {
+    if (custom != nullptr) custom->watches.erase(id);
+    backend.watches.erase(id);
+  });
   auto stream = std::make_unique<WatchStream>(backend.env, cache, std::move(request), *responder, std::move(end));
   WatchStream* started = stream.get();
   backend.watches[id] = std::move(stream);
+  if (custom != nullptr) custom->watches[id] = [started] { started->OnLost(); };
   call->Begin(*responder == call->responder ? 200 : 101);
   started->Start();
 }

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "reference/api/custom_schema.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/views/metadata.h"
 #include "reference/apiserver/apply/managed_fields.h"
+#include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/kinds/no_effect.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/metadata_rules.h"
@@ -83,6 +85,7 @@ Value WithDefaults(const api::Kind& kind, const Value& object) {
 
 FieldCauses CheckObject(const api::Kind& kind, const Value& object) {
   FieldCauses causes = CheckMetadata(kind, object);
+  if (api::CustomSchemaOf(kind) != nullptr) return CheckCustomObject({kind, object, Value()}, std::move(causes)).causes;
   for (api::FieldCause& cause : api::Validate(kind, object)) causes.push_back(std::move(cause));
   const KindHooks& hooks = HooksOf(kind);
   if (hooks.validate) {

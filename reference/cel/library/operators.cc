@@ -66,11 +66,7 @@ Value Concatenate(Arguments a) {
   return kind == Kind::kString ? Value::String(text) : Value::Bytes(text);
 }
 
-Value AddLists(Arguments a) {
-  Value joined = a[0];
-  for (size_t i = 0; i < a[1].size(); ++i) joined = Value::Append(std::move(joined), a[1].At(i));
-  return joined;
-}
+Value AddLists(Arguments a) { return Value::Concatenate(a[0], a[1]); }
 
 // `time` and `nanos` more.
 Value Later(const Value& time, int64_t nanos) {

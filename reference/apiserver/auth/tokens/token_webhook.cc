@@ -32,9 +32,11 @@ void AskReviewer(client::KubeClient& client, const client::KubeClientOptions& se
   client.Raw("POST", target, "application/json", "application/json", api::ToJson(review),
              [done = std::move(done)](const ApiResult<transport::HttpResponse>& answer) {
                if (!answer.ok()) return done(answer.error());
+               if (answer->status < 200 || answer->status >= 300) {
+                 return done(api::ApiStatus::FromHttp(answer->status, answer->body));
+               }
                const Result<Value> read = api::ParseJson(answer->body);
-               const bool is_good = answer->status >= 200 && answer->status < 300 && read.ok();
-               done(is_good ? ApiResult<Value>(*read) : api::ApiStatus::FromHttp(answer->status, answer->body));
+               done(read.ok() ? ApiResult<Value>(*read) : api::ApiStatus::InternalError("the answer is no JSON"));
              });
 }
 
