@@ -70,7 +70,7 @@ TEST(Cel, SaysWhyThereIsNoValue) {
                              {"int('x')", "type conversion error from 'string' to 'int'"},
                              {"timestamp('9999-12-31T23:59:59Z') + duration('1s')", "timestamp overflow"},
                              {"optional.none().value()", "optional.none() dereference"},
-                             {"self.name.matches('(')", "error parsing regexp: missing ): ("},
+                             {"self.name.matches('(' + '')", "error parsing regexp: missing ): ("},
                              {"self.name + self.replicas", "no such overload"}};
   for (const Case& each : kCases) EXPECT_EQ(Outcome(each.expression), each.outcome) << each.expression;
 }
