@@ -34,7 +34,7 @@ Result<Value> WithManifests(Value objects, const std::vector<std::string>& paths
     if (found->empty()) return Status(Code::kNotFound, "--manifests: no objects in " + Quote(path));
     added.insert(added.end(), found->begin(), found->end());
   }
-  std::ranges::stable_partition(added, [](const Value& object) {
+  std::stable_partition(added.begin(), added.end(), [](const Value& object) {
     return object["kind"].AsString() == "Namespace" || object["kind"].AsString() == "CustomResourceDefinition";
   });
   for (const Value& object : added) objects = objects.Append(object);

@@ -9,7 +9,7 @@ namespace kp::cli {
 
 // As --emulated-version, but the error names this flag.
 inline Result<int> ReleaseOf(const std::string& flag, const std::string& text) {
-  const Result<int> release = EmulatedRelease({text});
+  Result<int> release = EmulatedRelease({text});
   if (release.ok()) return release;
   const std::string& message = release.error().message();
   return Status(Code::kInvalidArgument, "--" + flag + message.substr(message.find(':')));

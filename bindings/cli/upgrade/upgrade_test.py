@@ -132,8 +132,8 @@ class InTheSimulator(UpgradeCase):
         subprocess.run([program, *words], cwd=self.folder, capture_output=True, check=True)
         with open(self.folder + "/out/results.json", encoding="utf-8") as results:
             self.assertEqual(json.load(results)["results"][0]["outcome"], "pass")
-        broken = subprocess.run([program, "--mutant", "controllers-never-adopt", *words], cwd=self.folder, capture_output=True,
-                                text=True, check=False)
+        broken = subprocess.run([program, "--mutant", "controllers-never-adopt", *words], cwd=self.folder,
+                                capture_output=True, text=True, check=False)
         self.assertRegex(broken.stdout, r"at step \d of 4 \(\S+ from 1.36 to 1.37\): ")
 
     def test_refuses_flags_that_make_no_sense(self) -> None:
