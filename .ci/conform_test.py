@@ -118,6 +118,18 @@ class Conform(unittest.TestCase):
                     if b["id"] == SAMPLE[1]]
         self.assertFalse(proven["unproven"])
 
+    def test_an_interrupted_run_names_no_survivors(self):
+        with tempfile.TemporaryDirectory() as folder, subprocess.Popen(
+                [PROGRAM, "mutants", "--jobs", "1"], cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                text=True) as run:
+            self.assertIn("killed", run.stdout.readline())
+            run.send_signal(signal.SIGINT)
+            said = run.stdout.read()
+            self.assertEqual(run.wait(), 4, said)
+            self.assertNotIn("SURVIVED", said)
+            self.assertRegex(said, r"interrupted: \d+ of \d+ mutants have no verdict")
+            self.assertEqual(os.listdir(folder), [])
+
     def test_a_property_kills(self):
         run = self.run_it("mutants", "--name", "wal-skip-checksum", "-o", "json")
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)

@@ -93,17 +93,24 @@ int RunMutants(int argc, char** argv) {
   if (!names.empty()) {
     std::erase_if(mutants, [&](const auto& mutant) { return std::ranges::find(names, mutant.name) == names.end(); });
   }
+  const size_t selected = mutants.size();
   MutantRun run(options, std::move(mutants));
   const Result<bool> completed = run.Run();
   if (!completed.ok()) return Complain(kUsage, completed.error().message());
-  if (Status status = SaveKillMatrix(run.matrix()); !status.ok()) return Complain(kEnvironment, status.message());
+  // What an interrupted run knows of a mutant is less than what the last whole one has saved.
+  if (Status status = *completed ? SaveKillMatrix(run.matrix()) : Status::Ok(); !status.ok()) {
+    return Complain(kEnvironment, status.message());
+  }
   if (output == "json") {
     std::printf("%s", PrintKillMatrixJson(run.matrix()).c_str());
   } else {
     PrintTable(run.matrix());
     if (all && *completed) PrintUnproven(run.matrix());
   }
-  if (!*completed) return kAborted;
+  if (!*completed) {
+    return Complain(kAborted, "interrupted: " + std::to_string(selected - run.matrix().rows.size()) + " of " +
+                                  std::to_string(selected) + " mutants have no verdict");
+  }
   // Killing mutants is what tests are for; a survivor is their failure.
   return std::ranges::all_of(run.matrix().rows, &MutantRow::AsExpected) ? kPass : kFailures;
 #endif

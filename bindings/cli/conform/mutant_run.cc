@@ -84,6 +84,7 @@ Result<bool> MutantRun::Run() {
     completed = run();
   }
   progress_.Finish();
+  if (!completed) std::erase_if(matrix_.rows, [](const MutantRow& row) { return !row.killed; });
   for (MutantRow& row : matrix_.rows) {
     for (std::vector<std::string>* ids : {&row.by, &row.crashed, &row.without_faults}) std::ranges::sort(*ids);
   }

@@ -35,7 +35,8 @@ class MutantRun {
  public:
   MutantRun(const MutantRunOptions& options, std::vector<chaos::Mutant> mutants);
 
-  // False when it was interrupted. An error when the options name no behaviour.
+  // False when it was interrupted: the matrix then has the killed mutants alone, since the others have no verdict. An
+  // error when the options name no behaviour.
   Result<bool> Run();
   const KillMatrix& matrix() const { return matrix_; }
 
