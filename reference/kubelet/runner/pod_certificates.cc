@@ -173,13 +173,21 @@ void PodCertificates::Ask(const Key& key) {
 void PodCertificates::AskForNode(const Key& key, const Value& account) {
   pod_.kubelet.client.Get({client::kNodes, "", pod_.kubelet.options.node.name, ""},
                           alive_.Wrap([this, key, account](const ApiResult<Value>& node) {
-                            node.ok() ? Create(key, account, *node) : OnNotAsked(key, node.error().ToString());
+                            node.ok() ? MakeKey(key, account, *node) : OnNotAsked(key, node.error().ToString());
                           }));
 }
 
-void PodCertificates::Create(const Key& key, const Value& account, const Value& node) {
+// An RSA key takes seconds, in which the kubelet's loop has other work.
+void PodCertificates::MakeKey(const Key& key, const Value& account, const Value& node) {
+  const auto key_pem = std::make_shared<Result<std::string>>(std::string());
+  pod_.kubelet.env.Compute([key_pem, make = pod_.kubelet.options.make_pod_key,
+                            type = certificates_.at(key).source["keyType"].str()] { *key_pem = make(type); },
+                           alive_.Wrap([this, key, account, node, key_pem] { Create(key, account, node, *key_pem); }));
+}
+
+void PodCertificates::Create(const Key& key, const Value& account, const Value& node,
+                             const Result<std::string>& key_pem) {
   const Value& source = certificates_.at(key).source;
-  const auto key_pem = pod_.kubelet.options.make_pod_key(source["keyType"].AsString());
   const auto stub = key_pem.ok() ? wire::MakeStubRequest(*key_pem) : key_pem;
   if (!stub.ok()) return OnNotAsked(key, stub.status().message());
   const api::PodView& pod = pod_.worker.view();

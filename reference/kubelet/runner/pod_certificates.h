@@ -50,7 +50,8 @@ class PodCertificates {
 
   void Ask(const Key& key);
   void AskForNode(const Key& key, const api::Value& account);
-  void Create(const Key& key, const api::Value& account, const api::Value& node);
+  void MakeKey(const Key& key, const api::Value& account, const api::Value& node);
+  void Create(const Key& key, const api::Value& account, const api::Value& node, const Result<std::string>& key_pem);
   void OnNotAsked(const Key& key, const std::string& why);
   Duration Jitter() { return std::chrono::duration_cast<Duration>(random_.Unit() * 5min); }
 
