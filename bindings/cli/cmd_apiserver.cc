@@ -11,6 +11,7 @@
 #include "bindings/cli/envtest/upstream_help.h"
 #include "bindings/cli/usage.h"
 #include "bindings/cli/user_network.h"
+#include "reference/apiserver/admission/plugin_names.h"
 #include "reference/apiserver/options.h"
 #include "reference/apiserver/server.h"
 #include "reference/base/architecture.h"
@@ -65,6 +66,7 @@ void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::strin
   flags.Text("kubelet-certificate-authority", &line.kubelet_ca);
   flags.Text("kubelet-client-certificate", &line.kubelet_certificate);
   flags.Text("kubelet-client-key", &line.kubelet_key);
+  flags.List("kubelet-preferred-address-types", &line.kubelet_address_types);
   flags.Text("proxy-client-cert-file", &line.proxy_certificate);
   flags.Text("proxy-client-key-file", &line.proxy_key);
   flags.Text("requestheader-client-ca-file", &line.proxies_ca);
@@ -81,6 +83,8 @@ void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::strin
   flags.Text("service-cluster-ip-range", &line.service_range);
   flags.Text("service-node-port-range", &line.node_port_range);
   flags.List("authorization-mode", &line.authorization_modes);
+  flags.Boolean("allow-privileged", &line.allow_privileged);
+  flags.List("enable-admission-plugins", &line.enabled_plugins);
   flags.List("disable-admission-plugins", &line.disabled_plugins);
   flags.Text("admission-control-config-file", &line.admission_configuration);
   flags.Text("encryption-provider-config", &line.encryption_configuration);
@@ -90,6 +94,15 @@ void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::strin
   flags.Boolean("enable-bootstrap-token-auth", &line.bootstrap_tokens);
   flags.Integer("max-requests-inflight", &line.max_in_flight);
   flags.List("emulated-version", &line.emulated_version);
+}
+
+Status CheckPlugins(runtime::Env& env, const std::vector<std::string>& enabled) {
+  const Result<std::vector<std::string>> missing = apiserver::MissingPlugins(enabled);
+  if (!missing.ok()) return {missing.status().code(), "--enable-admission-plugins: " + missing.status().message()};
+  for (const std::string& name : *missing) {
+    env.Log(runtime::Severity::kWarning, "apiserver", "the admission plugin " + name + " has no effect here");
+  }
+  return Status::Ok();
 }
 
 // Where pods are that have no way to the machine's own network.
@@ -125,6 +138,9 @@ int RunApiserver(int argc, char** argv) {
   if (process.die_with_parent) runtime::posix::DieWithParent();
   TakeAllDescriptors();
   runtime::posix::PosixEnv env(PosixOptionsOf(process));
+  if (Status known = CheckPlugins(env, line.enabled_plugins); !known.ok()) {
+    return Complain("apiserver", known.message(), kUsage);
+  }
   if (Status made = MakeServingCertificate(line, env.Wall()); !made.ok()) {
     return Complain("apiserver", "--cert-dir: " + made.message(), kEnvironment);
   }

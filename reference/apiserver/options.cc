@@ -190,7 +190,9 @@ Result<ServerOptions> ReadOptions(const CommandLine& line, runtime::Disk& disk) 
     options.encryption = {*encryption, line.reload_encryption ? line.encryption_configuration : ""};
   }
   if (Status s = ReadAuditFlags(line.audit, disk, options.audit); !s.ok()) return s;
+  if (!line.kubelet_address_types.empty()) options.kubelet_address_types = line.kubelet_address_types;
   options.admission.disabled = line.disabled_plugins;
+  options.admission.allow_privileged = line.allow_privileged;
   if (!line.admission_configuration.empty()) {
     const Status s = options.admission.ReadConfiguration(line.admission_configuration, disk);
     if (!s.ok()) return Wrong("admission-control-config-file", s.message());

@@ -30,6 +30,7 @@ struct CommandLine {
   std::string kubelet_ca;
   std::string kubelet_certificate;
   std::string kubelet_key;
+  std::vector<std::string> kubelet_address_types;  // empty: the server's own order
   // --proxy-client-*: this server as a proxy before the servers of other APIs.
   std::string proxy_certificate;
   std::string proxy_key;
@@ -43,7 +44,9 @@ struct CommandLine {
   std::string service_range = "10.96.0.0/16";
   std::string node_port_range = "30000-32767";
   std::vector<std::string> authorization_modes = {"Node", "RBAC"};
+  std::vector<std::string> enabled_plugins;
   std::vector<std::string> disabled_plugins;
+  bool allow_privileged = true;
   std::string admission_configuration;
   std::string encryption_configuration;
   bool reload_encryption = false;

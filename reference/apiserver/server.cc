@@ -56,6 +56,13 @@ std::string Refusal(int status) {
   return api::ToJson(ApiStatus::RequestEntityTooLarge("limit is " + std::to_string(kMaxBody)).ToValue());
 }
 
+ApiStatus NoSuchResource(const RequestInfo& info) {
+  if (info.group != "policy" || info.resource != "podsecuritypolicies") return ApiStatus::PathNotFound();
+  return {404, "NotFound",
+          "the server could not find the requested resource: PodSecurityPolicy was removed in Kubernetes 1.25; label "
+          "namespaces with pod-security.kubernetes.io/enforce instead"};
+}
+
 // What the audit log says of a version that is on its way out. `call` has a warning of one that a cluster defines.
 // Source: k8s.io/apiserver v0.37.3 pkg/endpoints/metrics/metrics.go, MonitorRequest.
 void NoteDeprecation(const Call& call) {
@@ -188,7 +195,7 @@ void ServerImpl::Authorize(const SharedCall& call) {
   const RequestInfo& info = call->info;
   call->kind = registry_.FindResource({info.group, info.version}, info.resource);
   if (call->kind == nullptr) TakeCustomKind(*call);
-  if (!call->kind || !call->kind->served) return call->Answer(ApiStatus::PathNotFound());
+  if (!call->kind || !call->kind->served) return call->Answer(NoSuchResource(info));
   if (!info.subresource.empty() && !call->kind->FindSubresource(info.subresource)) {
     return call->Answer(ApiStatus::PathNotFound());
   }
@@ -293,7 +300,7 @@ ServerImpl::ServerImpl(runtime::Env& env, const ServerOptions& options, std::uni
                  {options.service_cidr, options.node_port_first, options.node_port_last,
                   [this] { return ServiceRanges(storage_); }}),
       webhooks_(env, storage_, webhook_client_, [this](const api::Kind& kind) { return EquivalentsOf(kind); }),
-      kubelets_(storage_, registry_, options.kubelet_tls),
+      kubelets_(storage_, registry_, options.kubelet_tls, options.kubelet_address_types),
       pod_logs_(env, storage_, kubelets_),
       pod_streams_(env, storage_, kubelets_),
       http_proxy_(env, storage_, kubelets_, options.visit_pods),

@@ -27,6 +27,9 @@ struct ServerOptions {
   transport::TlsOptions tls;
   client::EtcdClientOptions store;
   transport::TlsOptions kubelet_tls;  // as a client of the kubelets; without any no logs are served
+  // Which of a node's addresses its kubelet is asked at. A node's own network may be closed to us: then its kubelet has
+  // a name elsewhere.
+  std::vector<std::string> kubelet_address_types = {"InternalDNS", "InternalIP", "ExternalIP"};
   // As a client of the servers of other APIs, which trust it to say who the user is. Without a certificate they are
   // asked all the same, and cannot tell.
   transport::TlsOptions proxy_tls;

@@ -22,7 +22,6 @@ constexpr const char* kApiserverSettings[] = {
     "default-watch-cache-size",
     "delete-collection-workers",
     "disabled-metrics",
-    "enable-admission-plugins",
     "endpoint-reconciler-type",
     "etcd-compaction-interval",
     "etcd-count-metric-poll-period",
@@ -34,7 +33,6 @@ constexpr const char* kApiserverSettings[] = {
     "feature-gates",
     "goaway-chance",
     "http2-max-streams-per-connection",
-    "kubelet-preferred-address-types",
     "kubelet-timeout",
     "kubernetes-service-node-port",
     "lease-reuse-duration-seconds",
@@ -80,7 +78,6 @@ constexpr const char* kApiserverSettings[] = {
 
 constexpr const char* kApiserverSwitches[] = {
     "aggregator-reject-forwarding-redirect",
-    "allow-privileged",
     "authentication-skip-lookup",
     "authentication-tolerate-lookup-failure",
     "contention-profiling",

@@ -14,6 +14,7 @@ namespace kp::apiserver {
 struct AdmissionSettings {
   std::vector<std::string> disabled;  // "PodSecurity" and "ServiceAccount" can be
   PodSecuritySettings pod_security;
+  bool allow_privileged = true;
 
   bool Runs(std::string_view plugin) const;
 

@@ -96,7 +96,8 @@ std::vector<Role> UserRoles() {
       {"system:aggregate-to-admin", kAdminRules, {"admin"}},
       {"system:aggregate-to-edit", kEditRules, {"edit"}},
       {"system:aggregate-to-view", kViewRules, {"view"}},
-      {"system:aggregated-metrics-reader", kMetricsRules, {"admin", "edit", "view"}},
+      // Not "system:aggregated-metrics-reader": servers of metrics bring that one, and applying it would conflict.
+      {"kubeproof:metrics-reader", kMetricsRules, {"admin", "edit", "view"}},
       {"system:discovery",
        {"get @ /api,/api/*,/apis,/apis/*,/healthz,/livez,/openapi,/openapi/*,/readyz,/version,/version/"}},
       {"system:public-info-viewer", {"get @ /healthz,/livez,/readyz,/version,/version/"}},

@@ -27,10 +27,9 @@ ApiResult<std::string> ContainerOf(const Value& pod, std::string_view named) {
                                Join(names, " ") + "]");
 }
 
-// In upstream's order. A node's own network may be closed to us: then its kubelet has a name elsewhere.
-std::string KubeletAddress(const Value& node) {
+std::string KubeletAddress(const Value& node, const std::vector<std::string>& types) {
   const int64_t port = node.At({"status", "daemonEndpoints", "kubeletEndpoint", "Port"}).AsInt();
-  for (const char* type : {"InternalDNS", "InternalIP", "ExternalIP"}) {
+  for (const std::string& type : types) {
     for (const Value& address : node["status"]["addresses"].items()) {
       if (address["type"].AsString() == type && port > 0) return address["address"].str() + ":" + std::to_string(port);
     }
@@ -48,7 +47,7 @@ ApiResult<std::string> Kubelets::AddressOf(const std::string& name) const {
   const api::Kind* nodes = registry_.FindResource({"", "v1"}, "nodes");
   const WatchCache::Entry* node = storage_.Cache(*nodes).Find(name);
   if (node == nullptr) return ApiStatus::NotFound("", "nodes", name);
-  std::string address = KubeletAddress(node->object);
+  std::string address = KubeletAddress(node->object, address_types_);
   if (address.empty())
     return ApiStatus::InternalError("node " + Quote(name) + " has not reported the address of its kubelet");
   return address;

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "reference/api/api_status.h"
 #include "reference/apiserver/storage/storage.h"
@@ -12,8 +13,9 @@ namespace kp::apiserver {
 
 class Kubelets {
  public:
-  Kubelets(Storage& storage, const api::Registry& registry, const transport::TlsOptions& tls)
-      : storage_(storage), registry_(registry), tls_(tls) {}
+  Kubelets(Storage& storage, const api::Registry& registry, const transport::TlsOptions& tls,
+           const std::vector<std::string>& address_types)
+      : storage_(storage), registry_(registry), tls_(tls), address_types_(address_types) {}
 
   // Whether there is a certificate to show to them.
   bool enabled() const { return tls_.mode != transport::TlsOptions::Mode::kNone; }
@@ -27,11 +29,12 @@ class Kubelets {
   Storage& storage_;
   const api::Registry& registry_;
   const transport::TlsOptions tls_;
+  const std::vector<std::string> address_types_;
 };
 
 // The container that a request means: the one it names, or the only one.
 api::ApiResult<std::string> ContainerOf(const api::Value& pod, std::string_view named);
-// "" while the node does not tell.
-std::string KubeletAddress(const api::Value& node);
+// By the first of `types` that the node has an address of; "" while it has none.
+std::string KubeletAddress(const api::Value& node, const std::vector<std::string>& types);
 
 }  // namespace kp::apiserver

@@ -26,7 +26,8 @@ TEST(Kubelets, AreAskedForOneContainer) {
 TEST(Kubelets, AreWhereTheirNodeSays) {
   const auto address = [](const std::string& addresses, int port = 10250) {
     return KubeletAddress(FromYaml("status: {addresses: [" + addresses +
-                                   "], daemonEndpoints: {kubeletEndpoint: {Port: " + std::to_string(port) + "}}}"));
+                                   "], daemonEndpoints: {kubeletEndpoint: {Port: " + std::to_string(port) + "}}}"),
+                          ServerOptions().kubelet_address_types);
   };
   const std::string outside = "{type: ExternalIP, address: 192.0.2.1}";
   const std::string inside = outside + ", {type: InternalIP, address: 10.0.0.1}";

@@ -9,6 +9,7 @@
 #include "reference/api/custom_schema.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/views/metadata.h"
+#include "reference/apiserver/admission/privileged.h"
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
 #include "reference/apiserver/rest/body.h"
@@ -189,6 +190,7 @@ ApiResult<Value> BuildNew(const HookContext& context, const api::Kind& kind, con
   if (MayMutate(context)) built = MutatedNew(context, kind, object, *built);
   if (!built.ok()) return built;
   api::FieldCauses causes = CheckObject(kind, *built);
+  if (causes.empty()) causes = CheckPrivileged(context, kind, *built);
   if (!causes.empty()) return Invalid(kind, *built, std::move(causes));
   built = ValidateInTurn({context, kind, "CREATE", *built, Value(), ""});
   if (built.ok()) Warn(context, kind, *built, Value());

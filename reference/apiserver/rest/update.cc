@@ -9,6 +9,7 @@
 #include "reference/api/object_rules.h"
 #include "reference/api/same_value.h"
 #include "reference/api/views/metadata.h"
+#include "reference/apiserver/admission/privileged.h"
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
 #include "reference/apiserver/custom/object_rules.h"
@@ -228,6 +229,7 @@ ApiResult<Value> BuildUpdate(const HookContext& context, const api::Kind& kind, 
   FieldCauses causes = api::CustomSchemaOf(kind) != nullptr
                            ? CheckCustomUpdate(context, {kind, built, old, target.status}, object)
                            : CheckUpdate(kind, target, built, object, old);
+  if (causes.empty() && !target.status) causes = CheckPrivileged(context, kind, built);
   if (!causes.empty()) return Invalid(kind, built, std::move(causes));
   built = WithManagers(built, tracked);
   if (!is_asked) {

@@ -7,6 +7,7 @@
 #include "reference/api/views/metadata.h"
 #include "reference/apiserver/apply/managed_fields.h"
 #include "reference/apiserver/custom/object_rules.h"
+#include "reference/apiserver/kinds/idle_fields.h"
 #include "reference/apiserver/kinds/no_effect.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/metadata_rules.h"
@@ -105,6 +106,7 @@ void Warn(const HookContext& context, const api::Kind& kind, const Value& object
     context.warnings->push_back(kind.gvk.kind + " " + std::string(MetadataView(object).Name()) +
                                 " is stored, but has no effect in this cluster yet");
   }
+  for (std::string& warning : WarnOfIdleFields(kind, object, old)) context.warnings->push_back(std::move(warning));
   if (!hooks.warn) return;
   for (std::string& warning : hooks.warn(object, old)) {
     if (!IsWarningOfLater(warning, kind)) context.warnings->push_back(std::move(warning));
