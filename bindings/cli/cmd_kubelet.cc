@@ -126,6 +126,7 @@ struct RuntimeFlags {
     flags.Text("container-runtime-endpoint", &endpoint);
     flags.Text("root-dir", &process.folder);
     flags.List("image-store", &process.images);
+    flags.Text("container-log-links", &process.log_links);
     flags.Text("hosts-dir", &process.host_folders);
     flags.Text("network-namespace", &process.network);
     flags.Integer("pods-end-with", &process.lifeline);
@@ -142,6 +143,9 @@ struct RuntimeFlags {
     if (low < 0 || low >= high || high > 100) {
       return {Code::kInvalidArgument,
               "the limits must be 0 <= --image-gc-low-threshold < --image-gc-high-threshold <= 100"};
+    }
+    if (!process.log_links.empty() && (kind != "process" || !endpoint.empty())) {
+      return {Code::kInvalidArgument, "--container-log-links needs --runtime process"};
     }
     if (image_age.empty()) return Status::Ok();
     const auto age = ParseDuration(image_age);

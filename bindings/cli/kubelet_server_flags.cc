@@ -38,7 +38,13 @@ void KubeletServerFlags::AddTo(Flags& flags) {
 }
 
 Status KubeletServerFlags::Read(runtime::Env& env, const std::string& node, kubelet::ServerOptions& options) const {
-  if (certificate.empty() && key.empty() && client_ca.empty()) return Status::Ok();
+  if (certificate.empty() && key.empty() && client_ca.empty()) {
+    if (read_only_port != 0 || cadvisor_port != 0) {
+      env.Log(runtime::Severity::kWarning, "kubelet",
+              "--read-only-port and --cadvisor-port have no effect without --client-ca-file");
+    }
+    return Status::Ok();
+  }
   options.address = address + ":" + std::to_string(port);
   if (read_only_port != 0) options.open_address = address + ":" + std::to_string(read_only_port);
   if (cadvisor_port != 0) options.container_metrics_address = address + ":" + std::to_string(cadvisor_port);

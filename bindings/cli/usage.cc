@@ -295,6 +295,10 @@ are accepted and ignored.
   --encryption-provider-config FILE                 encrypt what is stored: aescbc, aesgcm, secretbox
   --encryption-provider-config-automatic-reload     read this file again when it has changed
   --admission-control-config-file FILE              defaults and exemptions of the Pod Security Standards
+  --allow-privileged=false                          refuse privileged containers; they are allowed by default
+  --kubelet-preferred-address-types TYPE,...        where kubelets are asked (InternalDNS,InternalIP,ExternalIP)
+  --enable-admission-plugins NAME,...               the default ones and NodeRestriction always run; others are named
+                                                    in the log as having no effect
   --disable-admission-plugins NAME,...              PodSecurity and ServiceAccount can be disabled
   --audit-policy-file FILE                          which requests are recorded, and how much of them
   --audit-log-path FILE                             where: a file, or - for the standard output
@@ -413,6 +417,7 @@ Runs a node. Without --runtime process its containers are simulated: their comma
                              sysctls that pods may set besides the safe ones: net.core.somaxconn, net.*
   --container-runtime-endpoint unix:///PATH
                              run containers with containerd or another runtime that speaks CRI v1
+  --container-log-links DIR  keep links to the logs there for log collectors, as in /var/log/containers
   --stand-ins                replace images that are missing by a program of kubeproof/testpod
   --csi-driver unix:///PATH  use this storage driver; others register in the folder plugins_registry of --root-dir
   --cdi-spec-dirs DIR,...    files that say what containers get of devices (/etc/cdi,/var/run/cdi), besides those in

@@ -6,6 +6,7 @@
 #include "reference/containers/container_mounts.h"
 #include "reference/containers/container_program.h"
 #include "reference/containers/container_spec.h"
+#include "reference/containers/log_links.h"
 #include "reference/containers/pod_spec.h"
 #include "reference/kubelet/pods/sandbox_config.h"
 
@@ -85,11 +86,22 @@ void ProcessContainers::StartContainer(const kubelet::ContainerConfig& config, C
   std::erase_if(image_of_, [this](const auto& entry) { return parts_.pods.PodOf(entry.first) == nullptr; });
   const auto image = parts_.images.Find(config.image);
   const std::string digest = image.ok() ? DigestOf(*image, config.image) : "";
-  parts_.pods.Start(config.sandbox_id, std::move(*spec),
-                    alive_.Wrap([this, digest, done = std::move(done)](const Result<std::string>& id) {
-                      if (id.ok()) image_of_[*id] = digest;
-                      done(id);
-                    }));
+  auto started = [this, digest, name = config.name, log = spec->log_path,
+                  done = std::move(done)](const Result<std::string>& id) {
+    if (id.ok()) {
+      image_of_[*id] = digest;
+      OnStarted(*id, name, log);
+    }
+    done(id);
+  };
+  parts_.pods.Start(config.sandbox_id, std::move(*spec), alive_.Wrap(std::move(started)));
+}
+
+void ProcessContainers::OnStarted(const std::string& id, const std::string& name, const std::string& log_path) {
+  const PodSpec* pod = parts_.pods.PodOf(id);
+  if (options_.log_links.empty() || pod == nullptr) return;
+  const Status linked = LinkLog(options_.log_links, *pod, name, id, log_path);
+  if (!linked.ok()) env_.Log(runtime::Severity::kWarning, "containers", linked.message());
 }
 
 std::string ProcessContainers::ImageOf(const std::string& id) const {

@@ -26,7 +26,8 @@ class ProcessContainers : public kubelet::ContainerService {
   struct Options {
     std::string node_folder;
     std::string node_ip;
-    int lifeline = 0;  // pods end with this process; 0: they stay
+    int lifeline = 0;            // pods end with this process; 0: they stay
+    std::string log_links = {};  // the folder of log_links.h; "": there are none
   };
   ProcessContainers(runtime::Env& env, const Parts& parts, Options options);
 
@@ -54,6 +55,7 @@ class ProcessContainers : public kubelet::ContainerService {
   Result<kubelet::ContainerUsage> Usage(const std::string& id) override;
 
  private:
+  void OnStarted(const std::string& id, const std::string& name, const std::string& log_path);
   Result<ContainerSpec> Describe(kubelet::ContainerConfig config);
   ContainerAccess Access() const;
 

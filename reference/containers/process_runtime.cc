@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "reference/containers/log_links.h"
+
 namespace kp::containers {
 
 Result<std::unique_ptr<ProcessRuntime>> ProcessRuntime::Create(runtime::Env& env, ProcessRuntimeOptions options) {
@@ -14,6 +16,7 @@ Result<std::unique_ptr<ProcessRuntime>> ProcessRuntime::Create(runtime::Env& env
 ProcessRuntime::ProcessRuntime(runtime::Env& env, const ProcessRuntimeOptions& options, NodeNetwork network)
     : env_(env),
       folder_(options.folder),
+      log_links_(options.log_links),
       host_network_only_(options.host_network_only),
       network_(std::move(network)),
       pods_(env, folder_, network_),
@@ -24,7 +27,10 @@ ProcessRuntime::ProcessRuntime(runtime::Env& env, const ProcessRuntimeOptions& o
       logs_(env, folder_),
       volumes_(env, folder_, pods_, logs_, images_),
       containers_(env, {pods_, images_, volumes_.folders(), logs_, network_},
-                  {.node_folder = folder_, .node_ip = options.node_ip, .lifeline = options.lifeline}),
+                  {.node_folder = folder_,
+                   .node_ip = options.node_ip,
+                   .lifeline = options.lifeline,
+                   .log_links = options.log_links}),
       streams_(env, pods_) {}
 
 void ProcessRuntime::SetPodCidr(const std::string& cidr) {
@@ -38,6 +44,7 @@ void ProcessRuntime::ForgetPod(const std::string& pod_uid) {
     Status removed = RemoveTree(folder_ + kind + pod_uid);
     if (!removed.ok()) env_.Log(runtime::Severity::kWarning, "containers", removed.message());
   }
+  if (!log_links_.empty()) RemoveDeadLogLinks(log_links_, folder_ + "/logs/" + pod_uid);
 }
 
 void ProcessRuntime::ForgetOtherPods(const std::set<std::string>& pod_uids) {

@@ -34,6 +34,7 @@ struct ProcessRuntimeOptions {
   std::string host_folders;        // what that knows of registries, see registry/access.h
   std::vector<std::string> pull_environment = {};  // of that, "NAME=value": it names proxies
   ImageGarbageOptions garbage;                     // among the images that were fetched; the others are the user's
+  std::string log_links = {};                      // a folder for links to the logs of containers; "": none
 };
 
 class ProcessRuntime : public kubelet::ContainerRuntime {
@@ -59,6 +60,7 @@ class ProcessRuntime : public kubelet::ContainerRuntime {
 
   runtime::Env& env_;
   const std::string folder_;
+  std::string log_links_;
   const bool host_network_only_;
   NodeNetwork network_;
   PodSupervisors pods_;
