@@ -581,6 +581,9 @@ add_test(NAME build/batches COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/.ci/
 add_test(NAME conformance/kubectl COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/kubectl/kubectl_test.py
                                           --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(conformance/kubectl PROPERTIES PROCESSORS 2 TIMEOUT 600 SKIP_RETURN_CODE 77)
+add_test(NAME conformance/by_hand COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/kubectl/by_hand_test.py
+                                          --kubeproof $<TARGET_FILE:kubeproof>)
+set_tests_properties(conformance/by_hand PROPERTIES TIMEOUT 300)
 # With real packets: the rules of each node, from the API to its kernel.
 add_test(NAME conformance/policies
          COMMAND kubeproof conform --backend process --real-containers --out ${CMAKE_BINARY_DIR}/policies

@@ -32,6 +32,7 @@ import sessions  # noqa: E402
 import smoke  # noqa: E402
 import static_pods  # noqa: E402
 import streams  # noqa: E402
+import workloads  # noqa: E402
 from cluster import Cluster  # noqa: E402
 from session import KubectlCase, find_programs  # noqa: E402
 from stock_etcd import StockEtcd  # noqa: E402
@@ -78,7 +79,7 @@ def cases(modules, **attributes):
 def tests(programs, cluster, on_etcd, real, static):
     """Slow ones first, so that no thread is left with one at the end."""
     main = next((p for p in programs if p.version == BASELINE), programs[-1])
-    full = (rollouts, deleting, nodes, changing, creating, custom_test, reading, identity)
+    full = (rollouts, workloads, deleting, nodes, changing, creating, custom_test, reading, identity)
     yield from cases(full, program=main, cluster=cluster)
     if real:
         yield from cases([inside, logs, names, published_test, sessions], program=main, cluster=real)
