@@ -1123,3 +1123,9 @@
   in: reference/apiserver/nodes/pod_logs.cc
   function: api::FieldCauses CheckOptions(
   insert: return {};
+- name: pod-security-policies-get-a-plain-404
+  breaks: whoever creates a PodSecurityPolicy does not learn what has replaced it
+  by: [manifests/roadmap/pod-security-policies-name-their-successor]
+  in: reference/apiserver/server.cc
+  replace: NoSuchResource(info)
+  with: ApiStatus::PathNotFound()

@@ -718,3 +718,19 @@
   in: reference/api/policy/volume_claim.cc
   function: std::string WhyNotMadeFor(
   insert: return "";
+- name: slices-list-pods-without-a-node
+  breaks: a pod whose node does not exist is an endpoint
+  by: [services/slices/leave-out-pods-without-a-node]
+  in: reference/controllers/endpointslice.cc
+  replace: if (!service.PublishNotReadyAddresses()) LeaveOutWithoutNode(view, *pods, plan);
+- name: namespace-ignores-unavailable-apis
+  breaks: a namespace goes although an API that may have objects in it does not answer
+  by: [namespaces/delete/waits-for-unavailable-apis]
+  in: reference/controllers/namespace.cc
+  replace: if (discovery["status"].AsString() == "True") return plan;
+- name: quota-keeps-deleted-custom-objects
+  breaks: a deleted object of a custom kind stays charged to its quota
+  by: [config/quota/counts-objects-of-custom-kinds]
+  in: reference/controllers/resource_quota.cc
+  replace: '!change.now.is_null() || ns.empty()'
+  with: 'true'

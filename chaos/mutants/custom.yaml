@@ -61,7 +61,7 @@
 - name: namespaces-forget-custom-objects
   breaks: a namespace goes without the objects of custom kinds in it
   by: [namespaces/delete/takes-objects-of-custom-kinds]
-  in: reference/controllers/namespace.cc
+  in: reference/controllers/framework/collected_resources.cc
   replace: if (resource && resource->namespaced) resources.push_back(*resource);
 - name: custom-fields-select-nothing
   breaks: selectableFields have no effect

@@ -53,3 +53,9 @@
   in: reference/kubelet/csi/csi_use.cc
   replace: 'driver == nullptr ||'
   with: 'true ||'
+- name: slices-outlive-their-driver
+  breaks: the ResourceSlices of a driver that has left stay
+  by: [pods/devices/go-with-their-driver]
+  in: reference/kubelet/devices/slice_wiper.cc
+  function: SliceWiper::OnGone
+  insert: return;

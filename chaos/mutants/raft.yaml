@@ -62,6 +62,7 @@
   with: 'message.entries.empty() ? 0 : message.index + 1'
 - name: raft-vote-for-stale-log
   breaks: a member without the committed entries is elected
+  by: [store/leader/is-never-one-that-lacks-a-write]
   properties: [properties/raft/never-votes-for-a-stale-log]
   in: reference/raft/node_election.cc
   replace: '&& log_.CoveredBy(message.log_term, message.index)'
@@ -283,3 +284,9 @@
   in: reference/raft/node_election.cc
   function: Node::LearnCommit
   insert: return;
+- name: raft-leader-sends-no-heartbeats
+  breaks: an idle leader is silent, so its followers elect another one
+  by: [store/leader/stays-while-nothing-is-written]
+  in: reference/raft/node.cc
+  replace: role_ != Role::kLeader || heartbeat_elapsed_ < options_.heartbeat_ticks
+  with: 'true'

@@ -25,6 +25,15 @@
   needs: ["members>=3", alone, faults, fast-time]
   runs_on: [sim]
 
+- id: api/store/is-written-through-the-api-alone
+  level: should
+  source: [RM-1.1-05]
+  given: a cluster whose components have something to report
+  when: the API server is down
+  then: nothing in the store changes
+  needs: [nodes>=1, store, alone, faults, fast-time]
+  runs_on: [sim]
+
 - id: api/store/is-all-that-servers-share
   level: should
   source: [RM-1.1-09, RM-1.4-22]

@@ -404,7 +404,7 @@
 
 - id: api/watch/without-version-starts-with-what-is-there
   level: must
-  source: [UP:API-14]
+  source: [UP:API-14, RM-1.4-21]
   given: existing objects
   when: a watch starts without a resourceVersion
   then: it first delivers each object as ADDED, then later changes

@@ -16,6 +16,14 @@
   then: the surplus ones are rejected, objects of other kinds are not
   runs_on: [sim, process, remote]
 
+- id: config/quota/counts-objects-of-custom-kinds
+  level: must
+  source: [UP:RQ-14]
+  given: an object of a custom kind, and a quota that allows two
+  when: two more are created, and the first one is deleted
+  then: the third one gets 403, and the quota's usage falls again
+  runs_on: [sim, process, remote]
+
 - id: config/quota/containers-must-say-what-is-limited
   level: must
   source: [UP:RQ-03]

@@ -17,3 +17,12 @@
   then: pods run, claims are bound, Deployments are available
   needs: [alone, nodes>=1]
   runs_on: [sim]
+
+- id: manifests/roadmap/pod-security-policies-name-their-successor
+  level: must
+  source: [RM-8-02]
+  given: a PodSecurityPolicy, which Kubernetes removed in 1.25 (it answers a plain 404)
+  when: it is created
+  then: 404, with a message that names the labels of Pod Security admission
+  runs_on: [sim, process]
+  profile: roadmap

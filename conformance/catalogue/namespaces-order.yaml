@@ -12,6 +12,15 @@
   then: "the ConfigMap stays until the pod is gone"
   runs_on: [sim, process, remote]
 
+- id: namespaces/delete/waits-for-unavailable-apis
+  level: must
+  source: [UP:NS-08, UP:AGG-09]
+  given: an APIService that is not available
+  when: a namespace is deleted
+  then: it stays, with the condition NamespaceDeletionDiscoveryFailure, until the API is available
+  needs: [alone, fast-time]
+  runs_on: [sim]
+
 - id: namespaces/meta/changes-as-other-objects-do
   level: must
   source: ["UP:NS-11"]

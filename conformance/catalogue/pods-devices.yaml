@@ -20,6 +20,16 @@
   needs: [nodes>=1, device-driver]
   runs_on: [sim]
 
+- id: pods/devices/go-with-their-driver
+  level: must
+  source: ["UP:DEVICE-WIPE"]
+  since: "1.34"
+  given: a node with ResourceSlices of two drivers
+  when: one driver leaves
+  then: its slice is deleted after half a minute, and the other one stays
+  needs: [nodes>=1, device-driver, fast-time]
+  runs_on: [sim]
+
 - id: pods/devices/are-in-the-containers-status
   level: must
   source: ["UP:DEVICE-HEALTH"]

@@ -2,7 +2,7 @@
 
 - id: pods/standards/refuse-what-their-level-forbids
   level: must
-  source: ["PSS:LEVELS", "RM-8-01"]
+  source: ["PSS:LEVELS", UP:NS-13, RM-8-01]
   since: "1.25"
   given: a namespace whose label enforces the level baseline, then restricted
   when: pods are created
@@ -29,7 +29,7 @@
 
 - id: pods/standards/can-warn-only
   level: must
-  source: ["PSS:LABELS"]
+  source: ["PSS:LABELS", UP:NS-13, RM-8-01]
   since: "1.25"
   given: a namespace whose label only warns
   when: a pod is created that breaks the level

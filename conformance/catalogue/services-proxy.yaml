@@ -13,7 +13,7 @@
 
 - id: services/proxy/passes-each-method-on
   level: must
-  source: ["OFFICIAL:PROXY-METHODS"]
+  source: ["OFFICIAL:PROXY-METHODS", UP:SVC-24]
   maps_to:
     - "[sig-network] Proxy version v1 A set of valid responses are returned for both pod and service Proxy"
     - "[sig-network] Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath"

@@ -42,10 +42,19 @@
 - id: services/slices/hold-a-hundred-endpoints
   level: must
   source: ["UP:EPS-04"]
-  given: "a Service"
+  given: "a Service with publishNotReadyAddresses"
   when: "101 pods match it"
   then: "there are two EndpointSlices, one with a hundred endpoints"
   runs_on: [sim, process]
+
+- id: services/slices/leave-out-pods-without-a-node
+  level: must
+  source: ["UP:SLICES-NODE"]
+  given: two pods with addresses, of which one has no node
+  when: Services select them
+  then: that pod is only an endpoint of a Service with publishNotReadyAddresses
+  needs: [disruption]
+  runs_on: [sim, process, remote]
 
 - id: services/slices/say-when-their-pods-changed
   level: must
@@ -66,7 +75,7 @@
 
 - id: services/address/ranges-can-be-added
   level: must
-  source: [UP:SERVICE-RANGES]
+  source: [UP:SERVICE-RANGES, UP:SVC-12]
   since: "1.33"
   given: an address outside of the cluster's range for Services
   when: a ServiceCIDR that holds it is created, and deleted while a Service has the address

@@ -17,3 +17,6 @@
 - id: "UP:VOLUME-STATS"
   words: "The kubelet tells how much room volumes have; for those of CSI drivers it asks the driver."
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/metrics/collectors/volume_stats.go"
+- id: "UP:DEVICE-WIPE"
+  words: A kubelet deletes its node's ResourceSlices of a driver that has been gone for 30 seconds.
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/cm/dra/plugin/dra_plugin_manager.go (sync, wipeResourceSlices)"

@@ -108,6 +108,24 @@
   needs: [store, alone, faults, "members>=3"]
   runs_on: [sim, process]
 
+- id: store/leader/is-never-one-that-lacks-a-write
+  level: must
+  source: [RM-1.4-17]
+  given: three members, of which one was down during a write
+  when: that member and one other are the only ones that run
+  then: the other one is elected
+  needs: [store, alone, faults, fast-time, "members>=3"]
+  runs_on: [sim]
+
+- id: store/leader/stays-while-nothing-is-written
+  level: must
+  source: [RM-1.4-14, RM-1.4-15]
+  given: three members and a leader
+  when: nothing is written for many election timeouts
+  then: the leader's heartbeats keep the others from electing another one
+  needs: [store, alone, faults, fast-time, "members>=3"]
+  runs_on: [sim]
+
 - id: store/snapshot/comes-in-pieces-with-its-hash
   level: must
   source: [UP:ETCD-MAINT]

@@ -200,7 +200,7 @@ RC_GTEST_PROP(Reconcile, SlicesHoldEachPodOnce, ()) {
                        {"kind", "Service"},
                        {"metadata", Obj({{"name", "web"}})},
                        {"spec", Obj({{"selector", Web()}, {"ports", Arr({Obj({{"port", 80}})})}})}});
-  api.Put(kServices, service);
+  api.Put(kServices, service.With({"spec", "publishNotReadyAddresses"}, true));  // its pods have no nodes
   auto controller = controllers::MakeEndpointSliceController({});
   auto turns = *rc::gen::container<std::vector<int>>(rc::gen::inRange(0, 130));
   for (size_t i = 0; i < turns.size() && i < 4; ++i) {

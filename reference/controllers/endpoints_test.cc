@@ -38,7 +38,7 @@ TEST(Endpoints, AreMadeWithTheAddressesThatAreThere) {
   EXPECT_EQ(empty.writes[0].body, bare);
   const Value named = PodOfWeb("named", 1).With({"spec", "nodeName"}, "n").With({"spec", "subdomain"}, "s");
   world.Put(kPods, named.With({"spec", "hostname"}, "h"));
-  world.Put(kPods, PodOfWeb("plain", 2));
+  world.Put(kPods, PodOfWeb("plain", 2).Without("spec"));
   world.Put(kPods, PodOfWeb("unready", 3).Without({"status", "conditions"}));
   world.Put(kPods, PodOfWeb("ending", 4).With({"metadata", "deletionTimestamp"}, kLater));
   const Plan filled = world.Reconcile(*kController);
@@ -46,7 +46,7 @@ TEST(Endpoints, AreMadeWithTheAddressesThatAreThere) {
   const Value subset =
       Obj({{"addresses", Arr({AddressOf("named", "10.0.0.1").With("nodeName", "n").With("hostname", "h"),
                               AddressOf("plain", "10.0.0.2")})},
-           {"notReadyAddresses", Arr({AddressOf("unready", "10.0.0.3")})},
+           {"notReadyAddresses", Arr({AddressOf("unready", "10.0.0.3").With("nodeName", "plain")})},
            {"ports", Arr({Obj({{"name", ""}, {"port", 80}, {"protocol", "TCP"}})})}});
   EXPECT_EQ(filled.writes[0].body, bare.With("subsets", Arr({subset})));
 }

@@ -24,6 +24,8 @@ using client::kEndpointSlices;
 using client::kPods;
 using client::kServices;
 
+constexpr Duration kLookForNodes = 1s;
+
 Value EndpointOf(const ClusterView& view, const ServicePod& entry, const Value& hints) {
   Value endpoint = Obj(
       {{"addresses", api::Arr({entry.pod.PodIp()})},
@@ -34,6 +36,15 @@ Value EndpointOf(const ClusterView& view, const ServicePod& entry, const Value& 
   if (!zone.empty()) endpoint = endpoint.With("zone", zone);
   if (!entry.hostname.empty()) endpoint = endpoint.With("hostname", entry.hostname);
   return hints.is_null() ? endpoint : endpoint.With("hints", hints);
+}
+
+// The node may be younger than our copy of the nodes, so such a Service is looked at again.
+// Source: k8s.io/endpointslice v0.37.0 reconciler.go, reconcileByAddressType.
+void LeaveOutWithoutNode(const ClusterView& view, std::vector<ServicePod>& pods, Plan& plan) {
+  const auto has_no_node = [&](const ServicePod& entry) {
+    return view.Get(client::kNodes, entry.pod.NodeName()).is_null();
+  };
+  if (std::erase_if(pods, has_no_node) > 0) plan.RequeueAfter(kLookForNodes);
 }
 
 // The same for the same ports in another order (endpointslice/util, NewPortMapKey).
@@ -68,8 +79,9 @@ class EndpointSliceController : public Controller {
     Plan plan;
     const ServiceView service(view.Get(kServices, key));
     if (service.IsAbsent() || service.IsBeingDeleted()) return plan;
-    const auto pods = PodsOf(view, service);
+    auto pods = PodsOf(view, service);
     if (!pods) return plan;
+    if (!service.PublishNotReadyAddresses()) LeaveOutWithoutNode(view, *pods, plan);
     std::map<std::string, Value> hints = HintsOf(view, service, *pods, plan);
     std::map<std::string, Group> groups;
     for (const ServicePod& entry : *pods) {

@@ -50,6 +50,18 @@ TEST(EndpointSlice, TheFirstPodFillsTheEmptySliceAndTheLastLeavesIt) {
   EXPECT_EQ(emptied.writes[0].body, filled.writes[0].body.With("endpoints", Value::EmptyArray()));
 }
 
+TEST(EndpointSlice, APodIsLeftOutUntilItsNodeIsKnown) {
+  ServiceWorld world;
+  world.Put(kPods, OnNode(PodOfWeb(), "late"));
+  const Plan without = world.Reconcile(*kSlices);
+  EXPECT_TRUE(without.writes.at(0).body["endpoints"].empty());
+  EXPECT_TRUE(without.requeue_after.has_value());
+  world.PutNode("late", "east");
+  const Plan with = world.Reconcile(*kSlices);
+  EXPECT_EQ(with.writes.at(0).body["endpoints"].size(), 1U);
+  EXPECT_FALSE(with.requeue_after.has_value());
+}
+
 TEST(EndpointSlice, TellsAllOfAnEndpoint) {
   ServiceWorld world;
   world.PutNode("n", "east");
@@ -254,7 +266,7 @@ TEST(EndpointSlice, SaysWhoIsNearWhereTheServicePrefersThat) {
   EXPECT_EQ(hints("PreferSameZone", pod), Obj({{"forZones", zone}}));
   EXPECT_EQ(hints("PreferSameNode", pod), Obj({{"forZones", zone}, {"forNodes", Arr({Obj({{"name", "n"}})})}}));
   EXPECT_EQ(hints("PreferSameNode", OnNode(pod, "m")), Obj({{"forNodes", Arr({Obj({{"name", "m"}})})}}));
-  EXPECT_TRUE(hints("PreferSameNode", PodOfWeb()).is_null()) << "it is nowhere";
+  EXPECT_TRUE(hints("PreferSameNode", PodOfWeb().Without("spec")).is_null()) << "it is nowhere";
   EXPECT_TRUE(hints("PreferClose", OnNode(pod, "m")).is_null());
   EXPECT_TRUE(hints("PreferClose", pod.Without({"status", "conditions"})).is_null()) << "it takes no connection";
   EXPECT_TRUE(hints("", pod).is_null());

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <map>
 
+#include "reference/api/views/conditions.h"
+#include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/all.h"
 #include "reference/controllers/framework/collected_resources.h"
@@ -51,6 +53,26 @@ Value WithRemains(const Value& conditions, const Remains& remains, WallTime now)
   return WithCondition(WithCondition(conditions, content), held);
 }
 
+bool IsUnavailable(const Value& api_service) { return api::HasCondition(api_service, "Available", "False"); }
+
+// An API that does not answer may have objects in the namespace. Texts: as above.
+Value DiscoveryCondition(const ClusterView& view, WallTime now) {
+  constexpr char kType[] = "NamespaceDeletionDiscoveryFailure";
+  std::vector<std::string> failing;
+  for (const Value& api : view.List(client::kAPIServices, "")) {
+    if (!IsUnavailable(api)) continue;
+    const std::string version = api["spec"]["group"].str() + "/" + api["spec"]["version"].str();
+    failing.push_back(version + ": stale GroupVersion discovery: " + version);
+  }
+  if (failing.empty()) {
+    return NewCondition(kType, "False", "ResourcesDiscovered", "All resources successfully discovered", now);
+  }
+  return NewCondition(kType, "True", "DiscoveryFailed",
+                      "Discovery failed for some groups, " + std::to_string(failing.size()) +
+                          " failing: unable to retrieve the complete list of server APIs: " + Join(failing, ", "),
+                      now);
+}
+
 Write DeleteAll(const client::Resource& resource, const std::string& ns) {
   return Write::Delete({resource, ns, "", ""}, {});
 }
@@ -60,7 +82,8 @@ class NamespaceController : public Controller {
   std::string_view name() const override { return "namespace"; }
 
   std::vector<Watch> watches() const override {
-    std::vector<Watch> watches = {{kNamespaces, WakeEnding}, {client::kCustomResourceDefinitions}};
+    std::vector<Watch> watches = {
+        {kNamespaces, WakeEnding}, {client::kCustomResourceDefinitions}, {client::kAPIServices, WakeAllEnding}};
     for (const client::Resource& resource : NamespacedResources()) watches.push_back({resource, WakeEnding});
     return watches;
   }
@@ -75,11 +98,14 @@ class NamespaceController : public Controller {
     const bool is_first = ns.Condition("NamespaceContentRemaining").is_null();
     if (is_first) plan.writes.push_back(DeleteAll(client::kEvents, name));
     const Value& status = ns.NamespaceStatus();
-    const Value next = status.With("conditions", WithRemains(status["conditions"], remains, now));
+    const Value discovery = DiscoveryCondition(view, now);
+    const Value next =
+        status.With("conditions", WithCondition(WithRemains(status["conditions"], remains, now), discovery));
     if (next != status) {
       plan.writes.push_back(Write::UpdateStatus(kNamespaces, ns.object(), next));
       return plan;
     }
+    if (discovery["status"].AsString() == "True") return plan;
     if (remains.by_kind.empty() && !is_first) {
       plan.guards = NothingIn(view, name);
       plan.writes.push_back(Finalize(ns));
@@ -95,14 +121,11 @@ class NamespaceController : public Controller {
     if (MetadataView(view.Get(kNamespaces, name)).IsBeingDeleted()) keys.insert(name);
   }
 
-  // Those of custom kinds are last.
-  static std::vector<client::Resource> ResourcesIn(const ClusterView& view) {
-    std::vector<client::Resource> resources = NamespacedResources();
-    for (const Value& definition : view.List(client::kCustomResourceDefinitions, "")) {
-      const auto resource = ResourceOfDefinition(definition);
-      if (resource && resource->namespaced) resources.push_back(*resource);
+  static void WakeAllEnding(const Change& change, const ClusterView& view, Keys& keys) {
+    if (IsUnavailable(change.old) == IsUnavailable(change.now)) return;
+    for (const auto& ns : view.List<MetadataView>(kNamespaces, "")) {
+      if (ns.IsBeingDeleted()) keys.emplace(ns.Name());
     }
-    return resources;
   }
 
   // Pods go first, and what they use outlives them. Source: deleteAllContent in
@@ -110,7 +133,7 @@ class NamespaceController : public Controller {
   static Remains DeleteContent(const ClusterView& view, const std::string& ns, Plan& plan) {
     Remains remains;
     const bool has_pods = !view.List<MetadataView>(client::kPods, ns).empty();
-    for (const client::Resource& resource : ResourcesIn(view)) {
+    for (const client::Resource& resource : NamespacedResourcesOf(view)) {
       bool is_left = false;
       for (const auto& object : view.List<MetadataView>(resource, ns)) {
         ++remains.by_kind[resource.plural + "." + resource.group];
@@ -128,7 +151,8 @@ class NamespaceController : public Controller {
   // gone.
   static std::vector<Guard> NothingIn(const ClusterView& view, const std::string& ns) {
     std::vector<Guard> guards;
-    for (const client::Resource& resource : ResourcesIn(view)) guards.push_back(HoldsOnly{{resource, ns, "", ""}, {}});
+    for (const client::Resource& resource : NamespacedResourcesOf(view))
+      guards.push_back(HoldsOnly{{resource, ns, "", ""}, {}});
     return guards;
   }
 

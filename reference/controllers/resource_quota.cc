@@ -28,7 +28,7 @@ class ResourceQuotaController : public Controller {
   std::string_view name() const override { return "resourcequota"; }
 
   std::vector<Watch> watches() const override {
-    std::vector<Watch> watches;
+    std::vector<Watch> watches = {{client::kCustomResourceDefinitions, WakeAllQuotas}};
     for (const Resource& resource : NamespacedResources()) {
       watches.push_back({resource, [resource](const Change& change, const ClusterView& view, Keys& keys) {
                            if (resource == kResourceQuotas) WakeWithNewLimits(change, keys);
@@ -37,13 +37,14 @@ class ResourceQuotaController : public Controller {
     }
     return watches;
   }
+  Wake custom_objects() const override { return WakeByDeletion; }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime now) const override {
     const ResourceQuotaView quota(view.Get(kResourceQuotas, key));
     if (quota.IsAbsent()) return {};
     Plan plan;
     QuotaUse used;
-    for (const Resource& resource : NamespacedResources()) Count(view, resource, quota, now, used, plan);
+    for (const Resource& resource : NamespacedResourcesOf(view)) Count(view, resource, quota, now, used, plan);
     Value amounts = Value::EmptyObject();
     for (const auto& [limit, amount] : used) amounts = amounts.With(limit, amount.ToString());
     const Value status = Obj({{"hard", quota.Hard()}, {"used", amounts}});
@@ -64,6 +65,19 @@ class ResourceQuotaController : public Controller {
     if (quota.IsAbsent()) return;
     const bool changed = before.object()["spec"] != quota.object()["spec"] || quota.ObservedHard() != quota.Hard();
     if (changed) keys.insert(client::KeyOf(quota.object()));
+  }
+
+  // A quota may have named the kind before it was defined.
+  static void WakeAllQuotas(const Change& change, const ClusterView& view, Keys& keys) {
+    if (ResourceOfDefinition(change.old) == ResourceOfDefinition(change.now)) return;
+    for (const Value& quota : view.List(kResourceQuotas, "")) keys.insert(client::KeyOf(quota));
+  }
+
+  // Objects of custom kinds are only counted.
+  static void WakeByDeletion(const Change& change, const ClusterView& view, Keys& keys) {
+    const std::string ns(MetadataView(change.old).Namespace());
+    if (!change.now.is_null() || ns.empty()) return;
+    for (const Value& quota : view.List(kResourceQuotas, ns)) keys.insert(client::KeyOf(quota));
   }
 
   // New objects are charged by the API server.

@@ -61,7 +61,8 @@ Kubelet::Kubelet(runtime::Env& env, const KubeletOptions& options, std::unique_p
                     }),
       plugins_(env, options_.csi.root),
       csi_(env, *client_, events_, options_.node.name, options_.csi, plugins_),
-      devices_(env, *client_, plugins_, options_.csi.root,
+      slices_(env, *client_, options_.node.name),
+      devices_(env, *client_, plugins_, slices_, options_.csi.root,
                runtime_->NeedsTokens() ? DeviceClaims::Need::kAlways : DeviceClaims::Need::kWhereThere),
       context_{env, options_, *client_, *runtime_, events_, source_watch_, csi_, devices_, FactsOf(options_)},
       watch_(context_, {.on_pod = [this](const Value& old, const Value& now) { OnPod(old, now); },
@@ -74,6 +75,8 @@ Kubelet::Kubelet(runtime::Env& env, const KubeletOptions& options, std::unique_p
               csi_.Start(node_.uid(), [this](const Value& names, std::function<void()> then) {
                 node_.ReportVolumes(names, std::move(then));
               });
+              // The slices of simulated nodes are their users', and no driver would publish them again.
+              if (runtime_->NeedsTokens()) slices_.WipeAll();
               plugins_.Start();
               eviction_.Start();
             }),

@@ -50,6 +50,7 @@ class Kubelet {
   SourceWatch source_watch_;
   PluginRegistry plugins_;
   CsiMounts csi_;
+  SliceWiper slices_;
   DeviceClaims devices_;
   const Context context_;
   PodWatch watch_;

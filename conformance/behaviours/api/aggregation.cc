@@ -322,6 +322,26 @@ BEHAVIOUR("api/aggregation/an-unavailable-one-harms-itself-alone") {
   MustSend(t, "GET", dreams.path() + "/dreams", 200);
 }
 
+BEHAVIOUR("namespaces/delete/waits-for-unavailable-apis") {
+  OwnServer dreams(t);
+  t.MustCreate(kAPIServices, dreams.ApiService());
+  dreams.AwaitCondition("False", "ServiceNotFound");
+  t.Once([&] { t.Sleep(5s); });  // until controllers know of it
+  const std::string ns = t.UniqueName("waits");
+  t.MustCreate(client::kNamespaces, Named(ns));
+  t.MustDelete(client::kNamespaces, ns);
+  t.EventuallyObject(client::kNamespaces, ns, "its condition names the API", [&](const Value& now) {
+    const Value& failure = ConditionOf(now, "NamespaceDeletionDiscoveryFailure");
+    return failure["status"] == Value("True") && failure["reason"] == Value("DiscoveryFailed") &&
+           failure["message"].AsString().find(dreams.group()) != std::string_view::npos;
+  });
+  t.Always("the namespace stays", [&] { return t.Get(client::kNamespaces, ns).ok(); });
+  t.Step("the API gets its Service");
+  dreams.MakeService();
+  dreams.AwaitCondition("True", "Passed");
+  t.EventuallyGone(client::kNamespaces, ns);
+}
+
 BEHAVIOUR("api/aggregation/verifies-the-server-behind") {
   OwnServer dreams(t);
   OwnServer other(t);

@@ -2,6 +2,7 @@
 #include "conformance/behaviours/api/custom.h"
 
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/config/bounds.h"
 #include "conformance/behaviours/exchange.h"
 #include "reference/api/codecs/yaml.h"
 
@@ -252,6 +253,26 @@ BEHAVIOUR("namespaces/delete/takes-objects-of-custom-kinds") {
             .content_type = "application/merge-patch+json",
             .body = R"({"metadata":{"finalizers":null}})"});
   t.EventuallyGone(client::kNamespaces, ns);
+}
+
+BEHAVIOUR("config/quota/counts-objects-of-custom-kinds") {
+  const OwnKind kind = Define(t);
+  const std::string limit = "count/" + kind.resource.QualifiedName();
+  const auto await_used = [&](std::string_view amount) {
+    t.EventuallyObject(
+        client::kResourceQuotas, "q", std::string(amount) + " are used",
+        [&](const Value& quota) { return quota["status"]["used"][limit].AsString() == amount; }, 90s);
+  };
+  t.MustCreate(kind.resource, kind.Object("before", "{size: 1}"));
+  t.MustCreate(client::kResourceQuotas, Named("q").With({"spec", "hard", limit}, "2"));
+  await_used("1");
+  AwaitKnown(t, client::kResourceQuotas, [&](const Value& quota) { return quota["status"]["used"].Has(limit); });
+  t.Once([&] {
+    t.MustCreate(kind.resource, kind.Object("fits", "{size: 1}"));
+    t.ExpectError(t.Create(kind.resource, kind.Object("surplus", "{size: 1}")), 403, "Forbidden", "exceeded quota");
+  });
+  t.MustDelete(kind.resource, "before");
+  await_used("1");
 }
 
 BEHAVIOUR("api/custom/definitions-are-checked") {

@@ -127,6 +127,20 @@ BEHAVIOUR("api/store/any-member-may-fall-silent", "to the other members") {
   LoseEach(t, counter, "cut off", [&](int member) { return CutOff(*t.cluster().faults(), member); });
 }
 
+BEHAVIOUR("api/store/is-written-through-the-api-alone") {
+  fixtures::FaultPort& faults = *t.cluster().faults();
+  t.MustCreate(client::kPods, Pod("restarts", Value(), {"exit", "1", "--after=2s"}));
+  Api store(t);
+  const auto revision = [&] { return store.Do(pb::StatusRequest()).header().revision(); };
+  t.Expect(faults.Kill("apiserver-0").ok(), "the API server is killed");
+  t.Sleep(1s);
+  const int64_t before = revision();
+  t.Sleep(8s);
+  t.ExpectEq(revision(), before, "the store's revision without an API server");
+  t.Expect(faults.Restart("apiserver-0").ok(), "the API server starts again");
+  t.Eventually("the components write again", [&] { return revision() > before; });
+}
+
 BEHAVIOUR("api/store/tells-only-what-a-majority-has") {
   fixtures::FaultPort& faults = *t.cluster().faults();
   // The leader could acknowledge what it alone has; the others would have to lead first.

@@ -98,6 +98,12 @@ BEHAVIOUR("manifests/roadmap/mistakes-are-named-and-nothing-is-stored") {
   }
 }
 
+BEHAVIOUR("manifests/roadmap/pod-security-policies-name-their-successor") {
+  const client::Resource policies{"policy", "v1beta1", "podsecuritypolicies", false};
+  t.ExpectError(t.Create(policies, Named(t.UniqueName("policy"))), 404, "NotFound",
+                "pod-security.kubernetes.io/enforce");
+}
+
 BEHAVIOUR("manifests/roadmap/mended-they-work") {
   t.KeepContainersAlive();
   for (const Row& row : Table(t)) {

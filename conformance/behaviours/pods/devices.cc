@@ -59,6 +59,24 @@ BEHAVIOUR("pods/devices/are-returned-before-the-pod-has-ended") {
   AwaitPhase(t, "kept", "Succeeded");
 }
 
+BEHAVIOUR("pods/devices/go-with-their-driver") {
+  t.KeepContainersAlive();
+  const std::string name = OfferDevices(t);
+  const Value spec = t.MustGet(client::kResourceSlices, name)["spec"];
+  const std::string others = t.UniqueName("others");
+  t.MustCreate(client::kResourceSlices, Named(others).With("spec", spec.With("driver", "other.kubeproof.dev")));
+  t.Once([&] {
+    t.Step("the driver leaves after this pod");
+    UseDevice(t, "last", name, {"exit", "0"});
+    AwaitPhase(t, "last", "Succeeded");
+    t.Always(
+        "the slice stays while the driver may come back", [&] { return t.Get(client::kResourceSlices, name).ok(); },
+        15s);
+  });
+  t.EventuallyGone(client::kResourceSlices, name, 60s);
+  t.MustGet(client::kResourceSlices, others);
+}
+
 BEHAVIOUR("pods/devices/are-in-the-containers-status") {
   t.KeepContainersAlive();
   UseDevice(t, "p", OfferDevices(t), {"sleep"});

@@ -159,8 +159,8 @@ BEHAVIOUR("services/slices/leave-out-ended-pods") {
 }
 
 BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
-  t.MustCreate(kServices, Service("s", Web()));
-  // No node takes these pods, and somebody else says where they are.
+  // No node takes these pods, and somebody else says where they are. Only such a Service lists them.
+  t.MustCreate(kServices, Service("s", Web()).With({"spec", "publishNotReadyAddresses"}, true));
   constexpr int kPodsOfWeb = 101;
   for (int i = 1; i <= kPodsOfWeb; ++i) {
     const std::string name = "p" + std::to_string(i);
@@ -175,6 +175,25 @@ BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
     std::ranges::sort(found);
     return found == std::vector<size_t>{1, 100};
   });
+}
+
+BEHAVIOUR("services/slices/leave-out-pods-without-a-node") {
+  t.MustCreate(kServices, Service("s", Web()));
+  t.MustCreate(kServices, Service("all", Web()).With({"spec", "publishNotReadyAddresses"}, true));
+  const std::string node = BareNode(t);
+  t.MustCreate(kPods, WithLabels(IdlePod("nowhere"), Web()));
+  t.MustCreate(kPods, WithLabels(PodFor("placed", node), Web()));
+  AwaitBound(t, "placed");
+  int host = 0;
+  for (const char* pod : {"nowhere", "placed"}) {
+    const std::string address = DocumentationAddress(t, ++host);
+    const Value status = Obj({{"podIP", address}, {"podIPs", Arr({Obj({{"ip", address}})})}});
+    t.Must(t.Patch(kPods, pod, client::PatchType::kMerge, Obj({{"status", status}}), "status"), "say its address");
+  }
+  t.Eventually("the Service that publishes all addresses has both pods",
+               [&] { return !EndpointOf(t, "all", "nowhere").is_null() && !EndpointOf(t, "all", "placed").is_null(); });
+  t.Eventually("the other one has the pod with a node", [&] { return !EndpointOf(t, "s", "placed").is_null(); });
+  t.Expect(EndpointOf(t, "s", "nowhere").is_null(), "it lacks the pod without a node");
 }
 
 BEHAVIOUR("services/slices/follow-labels") {

@@ -113,6 +113,33 @@ pb::MoveLeaderRequest MoveTo(uint64_t id) {
   return request;
 }
 
+void ElectAfterMissedWrite(Api& api) {
+  Context& t = api.t();
+  Three three(api);
+  fixtures::FaultPort& faults = *t.cluster().faults();
+  const auto process = [](size_t member) { return "store-" + std::to_string(member); };
+  const size_t stale = three.follower();
+  const size_t fresh = (three.leader + 2) % three.members.size();
+  t.Expect(faults.Kill(process(stale)).ok(), "a follower is killed");
+  three.members[three.leader]->Put("a", "1");
+  t.Step("the two that have the write go, and the other one returns first");
+  for (const size_t member : {three.leader, fresh}) t.Expect(faults.Kill(process(member)).ok(), "it is killed");
+  t.Expect(faults.Restart(process(stale)).ok(), "the follower starts again");
+  t.Sleep(5s);
+  t.Expect(faults.Restart(process(fresh)).ok(), "one with the write starts again");
+  uint64_t leader = 0;
+  t.Eventually("there is a leader", [&] {
+    const auto status = three.members[stale]->Try(pb::StatusRequest());
+    return status.ok() && (leader = status->leader()) != 0;
+  });
+  t.Expect(leader == three.ids[fresh], "the member with the write leads");
+  t.Expect(faults.Restart(process(three.leader)).ok(), "the former leader starts again");
+  t.Eventually("it follows", [&] {
+    const auto status = three.members[three.leader]->Try(pb::StatusRequest());
+    return status.ok() && status->leader() == leader;
+  });
+}
+
 }  // namespace
 
 BEHAVIOUR("store/members/need-an-address") {
@@ -244,6 +271,19 @@ BEHAVIOUR("store/leader/a-lost-one-is-replaced-in-a-later-term") {
     const auto former = status(three.leader);
     return former.ok() && former->leader() == next && former->raftterm() >= later;
   });
+}
+
+BEHAVIOUR("store/leader/is-never-one-that-lacks-a-write") {
+  Api api(t);
+  // The member with the write may be the first to ask for votes, which shows nothing.
+  for (int round = 0; round < 5; ++round) ElectAfterMissedWrite(api);
+}
+
+BEHAVIOUR("store/leader/stays-while-nothing-is-written") {
+  Api api(t);
+  const uint64_t term = api.Do(pb::StatusRequest()).raftterm();
+  t.Sleep(30s);
+  t.Expect(api.Do(pb::StatusRequest()).raftterm() == term, "there was no election");
 }
 
 BEHAVIOUR("store/leader/only-it-can-hand-over") {

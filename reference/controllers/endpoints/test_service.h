@@ -19,12 +19,13 @@ inline api::Value ServiceOfWeb() {
                                       {"ports", api::Arr({api::Obj({{"port", 80}})})}})}});
 }
 
-// Ready, with an address that ends in `number`.
+// Ready on a node without a zone, with an address that ends in `number`.
 inline api::Value PodOfWeb(std::string_view name = "p", int number = 7) {
   const api::Value ready = api::Obj({{"type", "Ready"}, {"status", "True"}});
   const api::Value labels = api::Obj({{"app", "web"}});
   return api::Obj(
       {{"metadata", api::Obj({{"name", name}, {"namespace", "default"}, {"uid", name}, {"labels", labels}})},
+       {"spec", api::Obj({{"nodeName", "plain"}})},
        {"status", api::Obj({{"phase", "Running"},
                             {"podIP", "10.0.0." + std::to_string(number)},
                             {"conditions", api::Arr({ready})}})}});
@@ -40,6 +41,7 @@ class ServiceWorld {
     view_.Set(client::kEndpoints, &endpoints_);
     view_.Set(client::kNodes, &nodes_);
     Put(client::kServices, ServiceOfWeb());
+    Put(client::kNodes, api::Obj({{"metadata", api::Obj({{"name", "plain"}})}}));
   }
 
   void Put(const client::Resource& resource, const api::Value& object) {

@@ -54,6 +54,15 @@ const std::vector<client::Resource>& NamespacedResources() {
   return *list;
 }
 
+std::vector<client::Resource> NamespacedResourcesOf(const ClusterView& view) {
+  std::vector<client::Resource> resources = NamespacedResources();
+  for (const api::Value& definition : view.List(client::kCustomResourceDefinitions, "")) {
+    const auto resource = ResourceOfDefinition(definition);
+    if (resource && resource->namespaced) resources.push_back(*resource);
+  }
+  return resources;
+}
+
 std::optional<client::Resource> ResourceOfDefinition(const api::Value& definition) {
   const api::Value& spec = definition["spec"];
   const api::Value& conditions = definition["status"]["conditions"];

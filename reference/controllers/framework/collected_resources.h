@@ -15,6 +15,8 @@ namespace kp::controllers {
 const std::vector<client::Resource>& CollectedResources();
 // Those of them that live in namespaces.
 const std::vector<client::Resource>& NamespacedResources();
+// The same, followed by those that the definitions in the view make.
+std::vector<client::Resource> NamespacedResourcesOf(const ClusterView& view);
 
 // By apiVersion ("apps/v1") and kind, in whatever version the resource is served: a built-in one, or one that a
 // definition in the view makes. Nothing when it is neither.

@@ -95,11 +95,11 @@ struct DeviceClaims::Return {
   Duration backoff{};
 };
 
-DeviceClaims::DeviceClaims(runtime::Env& env, client::KubeClient& client, PluginRegistry& plugins,
+DeviceClaims::DeviceClaims(runtime::Env& env, client::KubeClient& client, PluginRegistry& plugins, SliceWiper& slices,
                            const std::string& folder, Need need)
     : env_(env),
       client_(client),
-      drivers_(env, plugins),
+      drivers_(env, plugins, slices),
       need_(need),
       kept_(env, folder.empty() ? "" : folder + "/device-claims.json",
             [this] {

@@ -24,8 +24,8 @@ class DeviceClaims {
   // kWhereThere: simulated containers have nothing to do with devices, so a driver that nobody runs is not missed.
   enum class Need : unsigned char { kAlways, kWhereThere };
   // `folder` is where it keeps what it has asked for; "": nowhere.
-  DeviceClaims(runtime::Env& env, client::KubeClient& client, PluginRegistry& plugins, const std::string& folder,
-               Need need);
+  DeviceClaims(runtime::Env& env, client::KubeClient& client, PluginRegistry& plugins, SliceWiper& slices,
+               const std::string& folder, Need need);
 
   static bool HasAny(const api::Value& pod);
   // All that the pod claims. An error says what is missing; drivers may have begun then.

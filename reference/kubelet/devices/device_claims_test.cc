@@ -102,6 +102,12 @@ class DeviceClaimsTest : public testing::Test {
     return stage_.Add(
         kPods, pod.With({"spec", "resourceClaims"}, Arr({Obj({{"name", "gpu"}, {"resourceClaimName", claim}})})));
   }
+  void AddSlice() {
+    const Value pool = Obj({{"name", "pool"}, {"generation", 1}, {"resourceSliceCount", 1}});
+    const Value spec = Obj({{"driver", "gpus"}, {"nodeName", stage_.Options().node.name}, {"pool", pool}});
+    stage_.Add(client::kResourceSlices, Obj({{"metadata", Obj({{"name", "s"}})}, {"spec", spec}}));
+  }
+  bool HasSlice() { return !stage_.Get(client::kResourceSlices, "s").is_null(); }
   bool Runs(const std::string& pod) {
     return stage_.Until([&] { return IsReady(stage_.Get(kPods, pod)); });
   }
@@ -128,6 +134,32 @@ TEST_F(DeviceClaimsTest, ThePodWaitsForItsDriver) {
   EXPECT_EQ(devices,
             Arr({Obj({{"name", "claim:gpu"},
                       {"resources", Arr({Obj({{"health", "Unknown"}, {"resourceID", "example.com/gpu=a"}})})}})}));
+}
+
+TEST_F(DeviceClaimsTest, SlicesGoWhenTheKubeletStarts) {
+  AddSlice();
+  StartKubelet();
+  EXPECT_TRUE(stage_.Until([&] { return !HasSlice(); }, 1s));
+}
+
+TEST_F(DeviceClaimsTest, SlicesOfSimulatedNodesOutliveTheKubelet) {
+  AddSlice();
+  stage_.runtime.needs_tokens = false;
+  StartKubelet();
+  stage_.Pass(1min);
+  EXPECT_TRUE(HasSlice());
+}
+
+TEST_F(DeviceClaimsTest, SlicesGoWhenTheirDriverStaysSilent) {
+  Register();
+  AddSlice();
+  driver_.Stop();
+  stage_.Pass(20s);
+  driver_.Start();
+  stage_.Pass(1min);
+  ASSERT_TRUE(HasSlice()) << "it was back in time";
+  driver_.Stop();
+  EXPECT_TRUE(stage_.Until([&] { return !HasSlice(); }, 1min));
 }
 
 TEST_F(DeviceClaimsTest, DevicesAreTakenBackBeforeThePodHasEnded) {

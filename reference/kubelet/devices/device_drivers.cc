@@ -20,9 +20,9 @@ Result<std::string> ChooseDeviceService(const std::vector<std::string>& supporte
                                                "\"v1beta1.DRAPlugin\"])");
 }
 
-DeviceDrivers::DeviceDrivers(runtime::Env& env, PluginRegistry& plugins) : env_(env) {
-  const auto adopt = [this](const ::pluginregistration::PluginInfo& info, const std::string& endpoint,
-                            const Completion<Status>& done) {
+DeviceDrivers::DeviceDrivers(runtime::Env& env, PluginRegistry& plugins, SliceWiper& slices) : env_(env) {
+  const auto adopt = [this, &slices](const ::pluginregistration::PluginInfo& info, const std::string& endpoint,
+                                     const Completion<Status>& done) {
     const auto& versions = info.supported_versions();
     const auto service = ChooseDeviceService({versions.begin(), versions.end()});
     if (!service.ok()) {
@@ -34,10 +34,15 @@ DeviceDrivers::DeviceDrivers(runtime::Env& env, PluginRegistry& plugins) : env_(
     const auto driver = std::make_shared<DeviceDriver>();
     *driver = {info.name(), *service, std::move(*calls)};
     drivers_[info.name()] = driver;
+    slices.OnBack(info.name());
     env_.Log(runtime::Severity::kInfo, "kubelet", "driver of devices " + info.name() + " is at " + endpoint);
     done(Status::Ok());
   };
-  plugins.Handle("DRAPlugin", {adopt, [this](const std::string& name) { drivers_.erase(name); }});
+  const auto forget = [this, &slices](const std::string& name) {
+    drivers_.erase(name);
+    slices.OnGone(name);
+  };
+  plugins.Handle("DRAPlugin", {adopt, forget, [&slices](const std::string& name) { slices.OnGone(name); }});
 }
 
 std::shared_ptr<DeviceDriver> DeviceDrivers::Find(const std::string& name) const {

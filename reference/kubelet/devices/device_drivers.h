@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "reference/client/csi/csi_calls.h"
+#include "reference/kubelet/devices/slice_wiper.h"
 #include "reference/kubelet/plugins/plugin_registry.h"
 
 namespace kp::kubelet {
@@ -24,7 +25,7 @@ Result<std::string> ChooseDeviceService(const std::vector<std::string>& supporte
 
 class DeviceDrivers {
  public:
-  DeviceDrivers(runtime::Env& env, PluginRegistry& plugins);
+  DeviceDrivers(runtime::Env& env, PluginRegistry& plugins, SliceWiper& slices);
 
   // Null: it is not registered. To be held as long as an answer is awaited.
   std::shared_ptr<DeviceDriver> Find(const std::string& name) const;

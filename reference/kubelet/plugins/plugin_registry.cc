@@ -1,5 +1,6 @@
 #include "reference/kubelet/plugins/plugin_registry.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 #include <vector>
@@ -75,6 +76,10 @@ void PluginRegistry::OnInfo(const std::string& socket, const Result<::pluginregi
     // It listens a moment later, or is being started again.
     plugin.is_known = false;
     plugin.look_at = env_.Now();
+    const bool another_answers = std::ranges::any_of(plugins_, [&](const auto& other) {
+      return other.second.is_known && other.second.type == plugin.type && other.second.name == plugin.name;
+    });
+    if (!plugin.name.empty() && !another_answers) kinds_.at(plugin.type).miss(plugin.name);
   }
   const auto kind = info.ok() ? kinds_.find(info->type()) : kinds_.end();
   if (kind == kinds_.end() || plugin.is_known) return;

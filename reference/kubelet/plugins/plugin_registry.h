@@ -29,6 +29,8 @@ class PluginRegistry {
         adopt;
     // The last one of this name has gone.
     std::function<void(const std::string& name)> forget;
+    // None of this name answers, though a socket is there. Called again and again, until one is adopted.
+    std::function<void(const std::string& name)> miss = [](const std::string&) {};
   };
   // `type` is "CSIPlugin" or "DRAPlugin". Before Start.
   void Handle(const std::string& type, Kind kind) { kinds_[type] = std::move(kind); }
