@@ -46,9 +46,10 @@ CERTIFICATES = [
 
 
 class ByHand:
-    """The store and an API server run; tests start more."""
+    """Its certificates and processes, in a folder of its own."""
 
-    def __init__(self, program: str) -> None:
+    def begin(self, program: str) -> None:
+        """Starts the store."""
         self.program = program
         self.folder = tempfile.mkdtemp(prefix="by-hand-")
         self.processes: list[subprocess.Popen[bytes]] = []

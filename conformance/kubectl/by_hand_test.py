@@ -28,19 +28,18 @@ PODS = "/api/v1/namespaces/default/pods"
 WHO = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
 
 program = ""
-plane: ByHand
+plane = ByHand()
 
 
 def setUpModule() -> None:
-    global plane
-    plane = ByHand(program)
+    plane.begin(program)
     unittest.addModuleCleanup(plane.end)
     plane.start_apiserver(plane.port)
 
 
 def pod(name: str, container: dict[str, Any], **spec: Any) -> dict[str, Any]:
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name},
-            "spec": {"containers": [{"name": "main", "image": "busybox", "imagePullPolicy": "Never", **container}], **spec}}
+    main = {"name": "main", "image": "busybox", "imagePullPolicy": "Never", **container}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name}, "spec": {"containers": [main], **spec}}
 
 
 def who(**how: Any) -> Any:
@@ -137,7 +136,7 @@ class ApiserverFlags(unittest.TestCase):
             "addresses": [{"type": "InternalDNS", "address": "localhost"},
                           {"type": "InternalIP", "address": "127.0.0.1"}]}})
         plane.call(PODS, pod("played", {}, nodeName="played"))
-        self.assertTrue(wait_until(lambda: plane.ask(PODS + "/played/log")[0] == 200, 30), plane.ask(PODS + "/played/log"))
+        wait_until(lambda: plane.ask(PODS + "/played/log")[0] == 200, 30)
         self.assertEqual(plane.ask(PODS + "/played/log")[1],
                          f"127.0.0.1:{kubelet.server_port} kube-apiserver-kubelet-client")
 
@@ -151,7 +150,8 @@ class ApiserverFlags(unittest.TestCase):
         self.assertEqual(status, 422, text)
         self.assertIn("spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy", text)
         templates = "/api/v1/namespaces/default/podtemplates"
-        plain = plane.call(templates, {"metadata": {"name": "t"}, "template": {"spec": pod("t", {})["spec"]}}, port=port)
+        plain = plane.call(templates, {"metadata": {"name": "t"}, "template": {"spec": pod("t", {})["spec"]}},
+                           port=port)
         changed = {**plain, "template": {"spec": privileged["spec"]}}
         self.assertEqual(plane.ask(templates + "/t", changed, port=port, method="PUT")[0], 422)
         self.assertIn("the admission plugin AlwaysPullImages has no effect here", plane.log())

@@ -9,6 +9,7 @@ import shlex
 import shutil
 import subprocess
 import unittest
+from typing import Any
 
 TIMEOUT = 60
 
@@ -83,7 +84,7 @@ class Result:
 class KubectlCase(unittest.TestCase):
     """A test with one kubectl, in a namespace of its own."""
     program = None
-    cluster = None
+    cluster: Any = None
     store = ""  # when it is not our own
     counter = itertools.count(1)
     maxDiff = None
@@ -112,14 +113,14 @@ class KubectlCase(unittest.TestCase):
         error = EARLY_MESSAGE.sub("", result.stderr) if self.program.version < (1, 34) else result.stderr
         return Result(result.returncode, result.stdout, error)
 
-    def k(self, command, stdin="", code=0, **environment):
+    def k(self, command: str, stdin: str = "", code: int = 0, **environment: str) -> str:
         """What the command prints; it must exit with `code`."""
         result = self.run_kubectl(command, stdin, **environment)
         if result.code != code:
             self.fail(f"kubectl {command}: exit code {result.code}, want {code}\n{stdin}\n{result.out}{result.error}")
         return result.out
 
-    def refused(self, command, *parts, stdin="", code=1):
+    def refused(self, command: str, *parts: str, stdin: str = "", code: int = 1) -> str:
         """The command must fail, and say each of `parts` on stderr."""
         result = self.run_kubectl(command, stdin)
         said = result.error
@@ -132,14 +133,14 @@ class KubectlCase(unittest.TestCase):
     def json(self, command):
         return json.loads(self.k(command + " -o json"))
 
-    def field(self, what, path):
+    def field(self, what: str, path: str) -> str:
         return self.k(f"get {what} -o jsonpath='{{{path}}}'")
 
     def columns(self, command):
         """The rows of a table, heading first, split at runs of two or more spaces."""
         return [re.split(r" {2,}", line.strip()) for line in self.k(command).splitlines()]
 
-    def says(self, command, *parts, stdin="", **environment):
+    def says(self, command: str, *parts: str, stdin: str = "", **environment: str) -> str:
         out = self.k(command, stdin, **environment)
         for part in parts:
             self.assertIn(part, out, f"of kubectl {command}")
@@ -175,7 +176,7 @@ spec:
 {more}"""
 
 
-def config_map(name, label="", **data):
+def config_map(name: str, label: str = "", **data: str) -> str:
     lines = "".join(f"  {key}: {json.dumps(value)}\n" for key, value in data.items())
     labels = f"\n  labels: {{app: {label}}}" if label else ""
     return f"---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}{labels}\ndata:\n{lines}"
