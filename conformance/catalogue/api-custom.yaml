@@ -102,7 +102,7 @@
     - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] removes definition from spec when one version gets changed to not be served"
   given: a kind with two versions
   when: one of them is no longer to be served
-  then: it is gone, also from the documents, and the other one stays
+  then: it is gone, also from the definitions of OpenAPI 2, and the other one stays
   runs_on: [sim, process, remote]
 
 - id: api/custom/schemas-must-be-structural

@@ -336,10 +336,19 @@ BEHAVIOUR("api/custom/versions-come-and-go") {
   const OwnKind kind = things::Define(t, Arr({older, Version("v2", false)}));
   const std::string document = "/openapi/v3/apis/" + kind.resource.group + "/v2";
   t.Eventually("the other version has a document", [&] { return Send(t, "GET", document).status == 200; });
+  const auto is_defined = [&] {
+    const Value whole = Send(t, "GET", "/openapi/v2").body;
+    return std::ranges::any_of(whole["definitions"].members(), [&](const api::Member& definition) {
+      const Value& of = definition.value["x-kubernetes-group-version-kind"][0];
+      return of["group"].AsString() == kind.resource.group && of["version"].AsString() == "v2";
+    });
+  };
+  t.Eventually("and a definition in OpenAPI 2", is_defined);
   const Value versions = Arr({older, Version("v2", false).With("served", false)});
   t.Must(things::Redefine(t, kind, versions), "stop serving v2");
   t.Eventually("the other version is gone", [&] { return !t.List({kind.resource.group, "v2", "things", true}).ok(); });
-  t.Eventually("so is its document", [&] { return Send(t, "GET", document).status == 404; });
+  // Kubernetes 1.34 keeps the version's own document of OpenAPI 3.
+  t.Eventually("so is its definition in OpenAPI 2", [&] { return !is_defined(); });
   t.Expect(t.List(kind.resource).ok(), "the first one stays");
 }
 

@@ -307,15 +307,18 @@ BEHAVIOUR("auth/rbac/masters-need-no-role") {
   };
   const client::ObjectRef binding{client::kClusterRoleBindings, "", "cluster-admin", ""};
   const Value kept = t.Must(t.GetAt(binding), "read the binding of that group");
-  t.Must(t.DeleteAt(binding), "delete it");
-  t.Eventually("no binding names the group", [&] { return !t.GetAt(binding).ok(); });
-  t.Sleep(1s);
-  t.Expect(allowed("system:masters"), "a member of system:masters may do everything");
-  t.Expect(!allowed("system:others"), "a member of another group may not");
-  const Value meta = Obj({{"name", "cluster-admin"},
-                          {"labels", kept["metadata"]["labels"]},
-                          {"annotations", kept["metadata"]["annotations"]}});
-  t.Must(t.CreateAt({client::kClusterRoleBindings, "", "", ""}, kept.With("metadata", meta)), "create it again");
+  // An API server that restarts would create it again.
+  t.Once([&] {
+    t.Must(t.DeleteAt(binding), "delete it");
+    t.Eventually("no binding names the group", [&] { return !t.GetAt(binding).ok(); });
+    t.Sleep(1s);
+    t.Expect(allowed("system:masters"), "a member of system:masters may do everything");
+    t.Expect(!allowed("system:others"), "a member of another group may not");
+    const Value meta = Obj({{"name", "cluster-admin"},
+                            {"labels", kept["metadata"]["labels"]},
+                            {"annotations", kept["metadata"]["annotations"]}});
+    t.Must(t.CreateAt({client::kClusterRoleBindings, "", "", ""}, kept.With("metadata", meta)), "create it again");
+  });
 }
 
 }  // namespace kp::conformance

@@ -159,7 +159,10 @@ BEHAVIOUR("batch/job/replaces-pods-after-their-end-when-asked") {
   const auto is_next = [&](const WatchRecord& record) {
     return record.type == client::EventType::kAdded && UidOf(record.object) != first;
   };
-  t.Eventually("another pod takes its place", [&] { return std::ranges::any_of(pods->events(), is_next); });
+  // The back-off counts from a time that another clock has given.
+  t.InTime([&] {
+    t.Eventually("another pod takes its place", [&] { return std::ranges::any_of(pods->events(), is_next); });
+  });
   bool has_ended = false;
   for (const WatchRecord& record : pods->events()) {
     if (is_next(record)) t.Expect(has_ended, "the first pod has ended before there is another");
