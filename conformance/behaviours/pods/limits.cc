@@ -7,6 +7,7 @@ namespace kp::conformance {
 using client::kPods;
 
 BEHAVIOUR("pods/limits/memory-ends-a-container") {
+  t.KeepContainersAlive();
   const Value limits = Obj({{"limits", Obj({{"memory", "64Mi"}})}});
   const Value greedy = Container("greedy", {"allocate", "--megabytes=200"}).With("resources", limits);
   t.MustCreate(kPods, WithPolicy(PodOf("p", {greedy, Container("modest")}), "Never"));
