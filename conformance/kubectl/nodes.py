@@ -13,27 +13,28 @@ class Nodes(KubectlCase):
 
     def test_cordon_taint_and_drain(self):
         self.since(23)
-        self.roll_out("web", 4)
+        # A name that no other test has: drain selects pods of all namespaces.
+        self.roll_out("drained", 4)
         self.assertEqual({"node-1", "node-2"}, set(self.nodes_of_pods()))
         self.assertEqual("node/node-2 cordoned\n", self.k("cordon node-2"))
         self.assertEqual("Ready,SchedulingDisabled", self.columns("get node node-2")[1][1])
-        self.k("create poddisruptionbudget web --selector=app=web --min-available=4")
-        self.k("wait --for=jsonpath='{.status.currentHealthy}'=4 pdb/web --timeout=30s")
-        drain = "drain node-2 --ignore-daemonsets --pod-selector=app=web"
+        self.k("create poddisruptionbudget drained --selector=app=drained --min-available=4")
+        self.k("wait --for=jsonpath='{.status.currentHealthy}'=4 pdb/drained --timeout=30s")
+        drain = "drain node-2 --ignore-daemonsets --pod-selector=app=drained"
         self.refused(f"{drain} --timeout=1s", "Cannot evict pod as it would violate the pod's disruption budget")
-        self.k("patch pdb web --type=merge -p '{\"spec\":{\"minAvailable\":3}}'")
+        self.k("patch pdb drained --type=merge -p '{\"spec\":{\"minAvailable\":3}}'")
         out = self.k(f"{drain} --timeout=60s")
         self.assertIn("node/node-2 drained", out)
-        self.k("rollout status deployment/web --timeout=30s")
-        self.k("wait --for=jsonpath='{.status.readyReplicas}'=4 deployment/web --timeout=30s")
+        self.k("rollout status deployment/drained --timeout=30s")
+        self.k("wait --for=jsonpath='{.status.readyReplicas}'=4 deployment/drained --timeout=30s")
         self.assertEqual({"node-1"}, set(self.nodes_of_pods()))
         self.assertEqual("node/node-2 uncordoned\n", self.k("uncordon node-2"))
         self.assertEqual("", self.field("node node-2", ".spec.unschedulable"))
 
         self.assertEqual("node/node-2 tainted\n", self.k("taint node node-2 example.com/only=me:NoSchedule"))
         self.refused("taint node node-2 example.com/only=you:NoSchedule", "already has example.com/only taint")
-        self.k("rollout restart deployment/web")
-        self.k("rollout status deployment/web --timeout=30s")
+        self.k("rollout restart deployment/drained")
+        self.k("rollout status deployment/drained --timeout=30s")
         self.assertEqual("example.com/only", self.field("node node-2", ".spec.taints[*].key"))
         self.assertEqual("node/node-2 untainted\n", self.k("taint node node-2 example.com/only:NoSchedule-"))
         self.k("label node node-2 disk=fast")
