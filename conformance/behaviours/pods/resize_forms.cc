@@ -72,8 +72,10 @@ BEHAVIOUR("pods/resize/replaces-the-resources-alone") {
     return t.Update(kPods, pod.With({"spec", "containers"}, Arr({sized})), "resize").ok();
   });
   AwaitSize(t, "c", wanted);
-  t.Eventually("it reads as the pod does",
-               [&] { return t.Must(t.Get(kPods, "p", "resize"), "read it") == t.MustGet(kPods, "p"); });
+  t.Eventually("it reads as the pod does", [&] {
+    const Value pod = t.MustGet(kPods, "p");
+    return t.Must(t.Get(kPods, "p", "resize"), "read it") == pod;
+  });
   t.Step("a change that would make another class of service of it");
   t.ExpectError(ResizeOf(t, "c", R"({"limits": {"cpu": "30m", "memory": "30Mi"}})"), 422, "Invalid",
                 "Pod QOS Class may not change");

@@ -54,8 +54,10 @@ void RemovePod(Context& t, const std::string& name) {
 
 BEHAVIOUR("scheduling/preemption/the-least-important-leave") {
   const std::string mark = t.UniqueName("m");
-  t.MustCreate(kPods, OfClass(LargeOn("ten", SmallNode(t, mark)), ClassOf(t, 10)));
-  t.MustCreate(kPods, OfClass(LargeOn("five", SmallNode(t, mark)), ClassOf(t, 5)));
+  const auto class_of_ten = ClassOf(t, 10);
+  t.MustCreate(kPods, OfClass(LargeOn("ten", SmallNode(t, mark)), class_of_ten));
+  const auto class_of_five = ClassOf(t, 5);
+  t.MustCreate(kPods, OfClass(LargeOn("five", SmallNode(t, mark)), class_of_five));
   AwaitBound(t, "ten");
   AwaitBound(t, "five");
   t.MustCreate(kPods, OfClass(Large("high", mark), ClassOf(t, 1000)));
@@ -69,7 +71,8 @@ BEHAVIOUR("scheduling/preemption/spares-pods-of-a-disruption-budget") {
   t.MustCreate(client::kPodDisruptionBudgets,
                Named("keep").With("spec", Obj({{"minAvailable", 1}, {"selector", Obj({{"matchLabels", labels}})}})));
   t.MustCreate(kPods, WithLabels(LargeOn("kept", SmallNode(t, mark)), labels));
-  t.MustCreate(kPods, OfClass(LargeOn("free", SmallNode(t, mark)), ClassOf(t, 5)));
+  const auto class_of_free = ClassOf(t, 5);
+  t.MustCreate(kPods, OfClass(LargeOn("free", SmallNode(t, mark)), class_of_free));
   AwaitBound(t, "kept");
   AwaitBound(t, "free");
   t.EventuallyObject(client::kPodDisruptionBudgets, "keep", "allows no disruption", [](const Value& budget) {

@@ -104,7 +104,8 @@ BEHAVIOUR("store/txn/nested-ones-run") {
   t.Expect(answer.responses(1).has_response_txn() && !answer.responses(1).response_txn().succeeded(),
            "the inner one takes its other branch");
   t.ExpectEq(api.Value("x"), "inner else", "what it put");
-  t.ExpectEq(api.Get("x")->mod_revision(), api.Get("y")->mod_revision(), "one revision for both");
+  const int64_t outer_revision = api.Get("y")->mod_revision();
+  t.ExpectEq(api.Get("x")->mod_revision(), outer_revision, "one revision for both");
 }
 
 BEHAVIOUR("store/txn/nested-compares-see-the-state-before") {
