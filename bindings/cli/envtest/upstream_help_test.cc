@@ -34,8 +34,8 @@ TEST(UpstreamHelp, HasNoPortWithoutTls) {
   Flags flags;
   AddOtherApiserverFlags(flags);
   const std::string help = UpstreamHelp(kKubeApiserver, flags, "");
-  EXPECT_TRUE(Lists(help, "enable-admission-plugins"));
-  EXPECT_TRUE(Lists(help, "allow-privileged"));
+  EXPECT_TRUE(Lists(help, "admission-control"));
+  EXPECT_TRUE(Lists(help, "apiserver-count"));
   EXPECT_FALSE(Lists(help, "insecure-port")) << "envtest would set it";
 }
 
