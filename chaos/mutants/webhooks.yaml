@@ -129,9 +129,13 @@
 - name: webhooks-add-unknown-fields
   breaks: what a webhook adds to custom objects is kept although the schema does not know it
   by: [api/webhook/changes-custom-objects]
-  in: reference/apiserver/webhooks/opinion.cc
-  replace: api::Canonicalize(as_, *patched, report)
-  with: '*patched'
+  changes:
+    - in: reference/apiserver/webhooks/opinion.cc
+      replace: api::Canonicalize(as_, *patched, report)
+      with: '*patched'
+    - in: reference/api/stored_form.cc
+      replace: as_stored->PrunedStored(object.With("apiVersion", kind.api_version()))
+      with: object.With("apiVersion", kind.api_version())
 - name: webhooks-know-no-clusterwide-kinds
   breaks: webhooks are not asked about objects without a namespace
   by: [api/webhook/refuses-definitions]

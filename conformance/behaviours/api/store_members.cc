@@ -154,6 +154,7 @@ BEHAVIOUR("api/store/tells-only-what-a-majority-has") {
     for (int i = 0; i < kMembers; ++i) {
       if (i != left) t.Expect(faults.Kill(Member(i)).ok(), Member(i) + " is killed");
     }
+    t.Sleep(200ms);  // the API server turns to the member that is left, before a leader would step down
     const auto acknowledged = std::make_shared<bool>(false);
     t.cluster().client().Create({kConfigMaps, t.ns(), "", ""}, ConfigMap(name), {},
                                 [acknowledged](const Context::ApiResult& made) { *acknowledged = made.ok(); });
