@@ -146,7 +146,7 @@ class Conform(unittest.TestCase):
     def test_a_dry_run_claims_nothing(self):
         run = self.run_it("conform", "--dry-run")
         self.assertEqual(run.returncode, 0, run.stderr)
-        self.assertNotRegex(run.stdout.lower(), r"\bpass\b")
+        self.assertNotRegex(run.stdout.lower(), r"(?<![-/])\bpass\b")  # but for the word in an ID
         self.assertIn("nothing was checked", run.stdout)
         self.assertFalse(os.path.exists(os.path.join(self.folder, "runs")))
 
