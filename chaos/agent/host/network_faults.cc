@@ -7,6 +7,7 @@
 #include "chaos/agent/host/late_packets.h"
 #include "chaos/agent/host/packet_rules.h"
 #include "chaos/agent/host/process_faults.h"
+#include "chaos/agent/host/processes.h"
 
 namespace kp::chaos {
 namespace {
@@ -24,7 +25,10 @@ Result<std::vector<int>> OneOfEachNetwork(const NodeFault& fault, const HostPlac
   stat(place.network.empty() ? "/proc/self/ns/net" : place.network.c_str(), &node);
   std::vector<int> found;
   std::set<ino_t> seen = {node.st_ino};
-  for (const int pid : *victims) {
+  // The oldest first: a young process may end before its network is opened.
+  std::vector<int> pids = {OldestOf(*victims)};
+  pids.insert(pids.end(), victims->begin(), victims->end());
+  for (const int pid : pids) {
     struct stat network {};
     if (stat(NetworkOf(pid).c_str(), &network) != 0) continue;
     if (seen.insert(network.st_ino).second) found.push_back(pid);
