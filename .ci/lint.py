@@ -56,7 +56,9 @@ def lint_cpp(paths: list[str], generated: str) -> bool:
     sources += [path for path in paths if path.endswith(".h") and os.path.splitext(path)[0] not in read]
     if not sources:
         return True
-    flags = ["-std=c++20", f"-I{ROOT}", f"-I{generated}", "-Wno-everything", '-DKP_PROGRAM="kubeproof"']
+    # The kernel's headers define some of the names of netinet/in.h and net/if.h, unless those come first.
+    flags = ["-std=c++20", f"-I{ROOT}", f"-I{generated}", "-Wno-everything", '-DKP_PROGRAM="kubeproof"',
+             "-include", "netinet/in.h", "-include", "net/if.h"]
     covered_names = "|".join(re.escape(path) for path in paths if path.endswith((".cc", ".h")))
     # Most of the time goes to headers, so many files are read together.
     command = [CLANG_TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--checks=-bugprone-suspicious-include",
