@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -49,7 +50,7 @@ Status EnterNothing(const std::string& folder) {
 
 Result<Pause> Pause::Start(const std::string& folder) {
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) return SystemError("make a pipe");
+  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return SystemError("make a pair of sockets");
   Fd theirs(ends[0]);
   Fd ours(ends[1]);
   const auto pid =
@@ -59,7 +60,14 @@ Result<Pause> Pause::Start(const std::string& folder) {
     ours.Reset();
     Become(folder, theirs);
   }
-  return Pause(pid, std::move(ours));
+  theirs.Reset();
+  Pause pause(pid, std::move(ours));
+  // Until it says that it is ready, it may still have the node's files and the supervisor's rights.
+  char ready = 0;
+  if (TEMP_FAILURE_RETRY(read(pause.lifeline_.get(), &ready, 1)) != 1) {
+    return Status(Code::kInternal, "the pod's first process ended while it started");
+  }
+  return pause;
 }
 
 Pause::~Pause() {
@@ -73,6 +81,7 @@ int Pause::Run() {
   signal(SIGCHLD, SIG_IGN);     // nobody needs to wait for children
   (void)!setresgid(kNobody, kNobody, kNobody);
   (void)!setresuid(kNobody, kNobody, kNobody);  // a user namespace may not have it
+  if (write(0, "", 1) != 1) return 1;
   for (char nothing = 0;;) {
     const ssize_t size = read(0, &nothing, 1);
     if (size == 0 || (size < 0 && errno != EINTR)) return 0;
