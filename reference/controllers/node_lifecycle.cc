@@ -94,7 +94,8 @@ class NodeLifecycleController : public Controller {
     for (const NodeView& node : view.List<NodeView>(kNodes, "")) {
       const bool silent = IsSilent(view, node);
       const bool changed = silent && MarkUnknown(node, now, plan);
-      if (!changed) judged.push_back(node);
+      // Nearly all nodes are ready and have no taint to lose.
+      if (!changed && !(node.IsReady() && node.Spec()["taints"].empty())) judged.push_back(node);
       if (node.Labels().Has("node.kubernetes.io/exclude-disruption")) continue;
       ZoneNodes& zone = zones[ZoneOf(node)];
       ++(!silent && node.IsReady() ? zone.ready : zone.not_ready);
@@ -146,8 +147,8 @@ class NodeLifecycleController : public Controller {
   }
 
   static void MarkPodsNotReady(const ClusterView& view, std::string_view node, WallTime now, Plan& plan) {
-    for (const PodView& pod : view.List<PodView>(kPods, "")) {
-      if (pod.NodeName() != node || !pod.IsReady()) continue;
+    for (const PodView& pod : view.PodsOn(node)) {
+      if (!pod.IsReady()) continue;
       const Value condition =
           pod.Condition("Ready").With("status", "False").With("lastTransitionTime", FormatRfc3339(now));
       const Value conditions = WithCondition(pod.PodStatus()["conditions"], condition);

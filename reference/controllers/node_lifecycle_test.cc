@@ -41,6 +41,7 @@ class Nodes {
     pods_["d/" + name] = Obj({{"metadata", Obj({{"name", name}, {"namespace", "d"}})},
                               {"spec", Obj({{"nodeName", node}})},
                               {"status", Obj({{"conditions", Arr({condition})}})}});
+    view_.OnChange(client::kPods, {}, pods_["d/" + name]);
   }
   Plan LookAt(const std::string& name) { return controller_->Reconcile(view_, name, wall_); }
   // The same when nothing that it plans can be done.

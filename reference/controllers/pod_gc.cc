@@ -134,9 +134,7 @@ class PodGcController : public Controller {
         change.now.is_null() || (IsOutOfService(NodeView(change.now)) && !IsOutOfService(NodeView(change.old)));
     if (!is_lost) return;
     const NodeView node(change.object());
-    for (const PodView& pod : view.List<PodView>(kPods, "")) {
-      if (pod.NodeName() == node.Name()) keys.insert(client::KeyOf(pod.object()));
-    }
+    for (const PodView& pod : view.PodsOn(node.Name())) keys.insert(client::KeyOf(pod.object()));
   }
 
   const int64_t ended_pods_;

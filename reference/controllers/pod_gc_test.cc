@@ -134,6 +134,7 @@ TEST_F(PodGcTest, ATerminatingPodIsDeletedWhereNoKubeletCanEndIt) {
 
 TEST_F(PodGcTest, WakesByPodsAndNodesThatMayNeedIt) {
   pods_ = {{"d/p", pod_}, {"d/q", waiting_.With({"metadata", "name"}, "q")}};
+  for (const auto& [key, pod] : pods_) view_.OnChange(kPods, {}, pod);
   EXPECT_THAT(Woken(kPods, waiting_, pod_), ElementsAre("d/p"));
   EXPECT_THAT(Woken(kPods, pod_, pod_), IsEmpty());
   EXPECT_THAT(Woken(kPods, pod_, going_), ElementsAre("d/p"));

@@ -98,9 +98,7 @@ class TaintEvictionController : public Controller {
   static void WakePodsOfTainted(const Change& change, const ClusterView& view, Keys& keys) {
     if (NodeView(change.old).Spec()["taints"] == NodeView(change.now).Spec()["taints"]) return;
     const NodeView node(change.object());
-    for (const PodView& pod : view.List<PodView>(kPods, "")) {
-      if (pod.NodeName() == node.Name()) keys.insert(client::KeyOf(pod.object()));
-    }
+    for (const PodView& pod : view.PodsOn(node.Name())) keys.insert(client::KeyOf(pod.object()));
   }
 
   struct Since {

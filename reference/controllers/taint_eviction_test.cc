@@ -140,6 +140,7 @@ TEST_F(TaintEvictionTest, WakesByTaintsAndByPodsThatGetANode) {
   EXPECT_THAT(Woken(kPods, Value(), waiting), IsEmpty());
   EXPECT_THAT(Woken(kPods, pod, Value()), ElementsAre("d/p")) << "to forget it";
   pods_["d/q"] = pod.With({"metadata", "name"}, "q").With({"spec", "nodeName"}, "m");
+  for (const auto& [key, each] : pods_) view_.OnChange(kPods, {}, each);
   SetTaints(Value());
   const Value node = nodes_["n"];
   EXPECT_THAT(Woken(kNodes, node, node.With({"spec", "taints"}, Arr({Taint("k")}))), ElementsAre("d/p"));

@@ -1,5 +1,7 @@
 #include "reference/controllers/framework/cluster_view.h"
 
+#include "reference/client/resources.h"
+
 namespace kp::controllers {
 namespace {
 
@@ -14,9 +16,10 @@ const Value& Null() {
 }  // namespace
 
 void ClusterView::OnChange(const client::Resource& resource, const Value& old, const Value& now) {
+  if (resource == client::kPods) OnPodChange(api::PodView(old), api::PodView(now));
   const MetadataView before(old);
   const MetadataView after(now);
-  // Mostly the status alone has changed, which is in no index.
+  // Mostly the status alone has changed, which is in none of the other indexes.
   const bool stays = !old.is_null() && !now.is_null() && before.Uid() == after.Uid();
   if (stays && before.Metadata()["ownerReferences"] == after.Metadata()["ownerReferences"]) return;
   if (!before.IsAbsent()) places_.erase(std::string(before.Uid()));
@@ -32,6 +35,15 @@ void ClusterView::OnChange(const client::Resource& resource, const Value& old, c
   auto& uncontrolled = uncontrolled_[resource];
   if (!before.IsAbsent()) uncontrolled.erase(client::KeyOf(old));
   if (!after.IsAbsent() && after.ControllerUid().empty()) uncontrolled.insert(client::KeyOf(now));
+}
+
+void ClusterView::OnPodChange(const api::PodView& before, const api::PodView& after) {
+  if (before.NodeName() == after.NodeName()) return;
+  if (const auto keys = pods_on_.find(before.NodeName()); keys != pods_on_.end()) {
+    keys->second.erase(client::KeyOf(before.object()));
+    if (keys->second.empty()) pods_on_.erase(keys);
+  }
+  if (!after.NodeName().empty()) pods_on_[std::string(after.NodeName())].insert(client::KeyOf(after.object()));
 }
 
 const Value& ClusterView::Get(const client::Resource& resource, std::string_view key) const {
@@ -80,6 +92,17 @@ std::vector<Value> ClusterView::Uncontrolled(const client::Resource& resource, s
     if (!object.is_null()) list.push_back(object);
   }
   return list;
+}
+
+std::vector<api::PodView> ClusterView::PodsOn(std::string_view node) const {
+  std::vector<api::PodView> pods;
+  const auto keys = pods_on_.find(node);
+  if (keys == pods_on_.end()) return pods;
+  for (const std::string& key : keys->second) {
+    const Value& pod = Get(client::kPods, key);
+    if (!pod.is_null()) pods.emplace_back(pod);
+  }
+  return pods;
 }
 
 const ClusterView::Place* ClusterView::Find(std::string_view uid) const {

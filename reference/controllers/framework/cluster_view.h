@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "reference/api/views/metadata.h"
+#include "reference/api/views/pod.h"
 #include "reference/client/informer.h"
 
 namespace kp::controllers {
@@ -19,7 +20,7 @@ class ClusterView {
 
   // The copy of a resource; `objects` must outlive the view.
   void Set(const client::Resource& resource, const Objects* objects) { copies_[resource] = objects; }
-  // Updates the indexes by owner and by uid. To be called for each change, in order.
+  // Updates the indexes by owner, by uid and by node. To be called for each change, in order.
   void OnChange(const client::Resource& resource, const api::Value& old, const api::Value& now);
 
   // The present by the monotonic clock, for measuring how long something has been so. The wall clock, whose time goes
@@ -51,6 +52,8 @@ class ClusterView {
   std::vector<api::Value> ControlledBy(const client::Resource& resource, std::string_view uid) const;
   // The objects of a namespace that have no controller, in the order of their keys.
   std::vector<api::Value> Uncontrolled(const client::Resource& resource, std::string_view ns) const;
+  // The pods that are bound to a node, in the order of their keys.
+  std::vector<api::PodView> PodsOn(std::string_view node) const;
 
   struct Place {
     client::Resource resource;
@@ -63,6 +66,8 @@ class ClusterView {
   std::vector<client::Resource> resources() const;
 
  private:
+  void OnPodChange(const api::PodView& before, const api::PodView& after);
+
   template <typename Visit>
   void ForEach(const client::Resource& resource, std::string_view ns, const Visit& visit) const {
     const auto copy = copies_.find(resource);
@@ -81,6 +86,7 @@ class ClusterView {
   // Resource -> uid of an owner -> keys of the objects that it owns.
   std::map<client::Resource, std::map<std::string, std::set<std::string>, std::less<>>> owned_;
   std::map<client::Resource, std::set<std::string, std::less<>>> uncontrolled_;  // keys
+  std::map<std::string, std::set<std::string>, std::less<>> pods_on_;            // keys, by the name of their node
 };
 
 }  // namespace kp::controllers

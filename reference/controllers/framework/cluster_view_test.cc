@@ -53,6 +53,24 @@ TEST_F(ViewTest, ListsANamespaceAlone) {
   EXPECT_TRUE(view_.Get(kNodes, "p").is_null());
 }
 
+TEST_F(ViewTest, KnowsThePodsOfEachNode) {
+  const auto on = [this](std::string_view node) {
+    std::string names;
+    for (const api::PodView& pod : view_.PodsOn(node)) names += pod.Name();
+    return names;
+  };
+  Put(PodIn("b", "q").With({"spec", "nodeName"}, "one"));
+  Put(PodIn("a", "p"));
+  EXPECT_EQ(on("one"), "q");
+  EXPECT_EQ(on(""), "") << "a pod that waits is on none";
+  Put(PodIn("a", "p").With({"spec", "nodeName"}, "one"));
+  EXPECT_EQ(on("one"), "pq");
+  Remove("b/q");
+  Put(PodIn("b", "q").With({"spec", "nodeName"}, "two"));
+  EXPECT_EQ(on("one"), "p");
+  EXPECT_EQ(on("two"), "q");
+}
+
 TEST_F(ViewTest, KnowsWhoOwnsWhat) {
   const Value controller = Obj({{"uid", "c"}, {"controller", true}});
   const Value other = Obj({{"uid", "o"}});
