@@ -120,6 +120,8 @@ void Informer::Apply(const std::string& key, Value now) {
   const auto known = objects_.find(key);
   const Value old = known == objects_.end() ? Value() : known->second;
   if (old.is_null() && now.is_null()) return;
+  // No component reads them, and an update without them leaves them as they are.
+  now = now.Without({"metadata", "managedFields"});
   if (now.is_null()) {
     objects_.erase(known);
   } else if (known != objects_.end()) {

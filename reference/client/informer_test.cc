@@ -96,6 +96,14 @@ TEST_F(InformerTest, IsCompleteWhereTheServerDoesNotKnowTheResource) {
   EXPECT_THAT(Changes(), ElementsAre("added a"));
 }
 
+TEST_F(InformerTest, KeepsNoManagedFields) {
+  const Value entries = api::Arr({Obj({{"manager", "somebody"}})});
+  kube_.Answer(ListOf(7, {PodOf("a", 5).With({"metadata", "managedFields"}, entries)}));
+  Tell(EventType::kAdded, PodOf("b", 8).With({"metadata", "managedFields"}, entries));
+  EXPECT_EQ(informer_.Get("n/a"), PodOf("a", 5));
+  EXPECT_EQ(informer_.Get("n/b"), PodOf("b", 8));
+}
+
 TEST_F(InformerTest, TellsOfEachChangeOnce) {
   kube_.Answer(ListOf(7, {PodOf("a", 5), PodOf("b", 6)}));
   Changes();
