@@ -307,7 +307,7 @@
   in: reference/apiserver/storage/lister.cc
   changes:
     - replace: work->read_revision = std::max<int64_t>(0, options.from->revision);
-    - replace: if (options.limit > 0) work->read_revision = page.revision;
+    - replace: work->read_revision = page.revision;
 - name: apiserver-scales-below-zero
   breaks: a Scale of negative replicas is taken
   by: [api/subresource/scale-changes-replicas-only]

@@ -16,6 +16,9 @@ namespace {
 
 // Keys read at a time while a selector leaves few of them over.
 constexpr int64_t kMinimalRead = 500;
+// Keys read at a time for a list without a limit. All requests share the connection to the store, and would wait
+// behind one response with all pods of a large cluster.
+constexpr int64_t kPieceOfWhole = 2000;
 
 constexpr Duration kVersionPatience = 3s;
 constexpr Duration kVersionPoll = 100ms;
@@ -125,6 +128,8 @@ void Lister::ReadMore(const std::shared_ptr<Work>& work) {
   range.revision = work->read_revision;
   if (work->options.limit > 0) {
     range.limit = work->selection.narrowed() ? std::max(work->options.limit, kMinimalRead) : work->options.limit;
+  } else if (!work->end.empty()) {
+    range.limit = kPieceOfWhole;
   }
   storage_.store().Range(range, alive_.Wrap([this, work](Result<client::EtcdRangeResult> read) {
     if (read.ok()) return OnRead(work, *read);
@@ -132,6 +137,9 @@ void Lister::ReadMore(const std::shared_ptr<Work>& work) {
     if (read.status().message().find("future") != std::string::npos) {
       return work->done(TooLarge(work->of_one_state, work->read_revision, 0));
     }
+    const bool is_whole = work->options.limit == 0 && work->options.freshness != Freshness::kExact;
+    // The store was compacted between two pieces, and the client has not asked for that version.
+    if (!work->options.from && is_whole) return List(work->selection, work->options, std::move(work->done));
     if (!work->options.from) {
       return work->done(ApiStatus::Expired("The resourceVersion for the provided list is too old."));
     }
@@ -151,7 +159,7 @@ void Lister::OnRead(const std::shared_ptr<Work>& work, const client::EtcdRangeRe
   }
   if (page.revision == 0) page.revision = work->read_revision ? work->read_revision : read.revision;
   // All pages show one state of the store.
-  if (options.limit > 0) work->read_revision = page.revision;
+  work->read_revision = page.revision;
   const WatchCache& cache = storage_.Cache(*work->selection.kind);
   if (Conversion* conversion = ConversionOf(*work->selection.kind)) {
     std::vector<Value> objects;
@@ -174,7 +182,8 @@ void Lister::OnRead(const std::shared_ptr<Work>& work, const client::EtcdRangeRe
   }
   if (used == read.kvs.size() && !read.more) return work->done(std::move(page));
   const std::string next = read.kvs[used - 1].key + '\0';
-  if (static_cast<int64_t>(page.items.size()) < options.limit) {
+
+  if (options.limit == 0 || static_cast<int64_t>(page.items.size()) < options.limit) {
     work->key = next;
     return ReadMore(work);
   }

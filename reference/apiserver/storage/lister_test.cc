@@ -61,6 +61,37 @@ TEST_F(ListerTest, ManyObjectsAreReadInParts) {
   EXPECT_EQ(t_.store->ranges, before + 2);
 }
 
+class LongListTest : public ListerTest {
+ protected:
+  LongListTest() {
+    for (int i = 0; i < 2000; ++i) {
+      t_.store->Set("/registry/configmaps/default/b" + std::to_string(1000 + i), R"({"metadata":{"name":"x"}})");
+    }
+    t_.env.Run();
+  }
+  static constexpr char kLast[] = "/registry/configmaps/default/g";
+  static constexpr char kOdd[] = "?labelSelector=odd";
+};
+
+TEST_F(LongListTest, IsReadInPiecesOfOneState) {
+  const int before = t_.store->ranges;
+  const int64_t version = t_.store->revision;
+  const auto reply = t_.Send("GET", kMaps + kOdd);
+  t_.store->Erase(kLast);
+  t_.env.Run();
+  EXPECT_EQ(t_.store->ranges, before + 2);
+  EXPECT_EQ(Names(reply->Json()), "aceg");
+  EXPECT_EQ(reply->Json()["metadata"], api::Obj({{"resourceVersion", std::to_string(version)}}));
+}
+
+TEST_F(LongListTest, BeginsAgainWhenThatStateIsCompactedAway) {
+  const auto reply = t_.Send("GET", kMaps + kOdd);
+  t_.store->Erase(kLast);
+  t_.store->compacted = t_.store->revision;
+  t_.env.Run();
+  EXPECT_EQ(Names(reply->Json()), "ace");
+}
+
 // https://kubernetes.io/docs/reference/using-api/api-concepts/#retrieving-large-results-sets-in-chunks
 TEST_F(ListerTest, AnOldTokenGivesANewOneForTheRest) {
   const Value first = List("limit=2");

@@ -61,7 +61,8 @@ bool WatchStream::Full() const { return responder_->BufferedBytes() > kHighWater
 void WatchStream::Pump() {
   if (ended_ || learning_) return;
   live_ = SendInitial() && CatchUp();
-  if (!live_ && !learning_) pump_timer_.Start(kDrainCheck, [this] { Pump(); });
+  if (live_ || learning_) return pump_timer_.Stop();
+  pump_timer_.Start(kDrainCheck, [this] { Pump(); });
 }
 
 bool WatchStream::CanTell(const std::vector<SharedEvent>& changes) {
@@ -113,6 +114,8 @@ bool WatchStream::CatchUp() {
 }
 
 void WatchStream::OnChange(const SharedEvent& event) {
+  // A busy server gets to its timers seldom. A stream that waited for them would fall further behind with each.
+  if (!live_ && !Full()) return Pump();
   if (!live_ || event->revision <= request_.revision) return;
   if (event->revision > cursor_ && Full()) {
     live_ = false;

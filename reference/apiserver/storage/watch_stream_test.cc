@@ -84,6 +84,18 @@ TEST_F(WatchStreamTest, HoldsBackOnceAMebibyteIsUnread) {
   EXPECT_EQ(Heard(), "ADDED a ADDED b ");
 }
 
+TEST_F(WatchStreamTest, CatchesUpWithTheNextChangeWhenNoTimerRuns) {
+  Start(Request());
+  const int64_t next = cache_.revision() + 1;
+  client_->buffered = kFull;
+  cache_.OnEvents(next, {Created("a", next)});
+  client_->buffered = 0;
+  cache_.OnEvents(next + 1, {Created("b", next + 1), Created("c", next + 1)});
+  EXPECT_EQ(Heard(), "ADDED a ADDED b ADDED c ");
+  env_.Run(1s);
+  EXPECT_EQ(Heard(), "ADDED a ADDED b ADDED c ");
+}
+
 TEST_F(WatchStreamTest, NeverStopsWithinAVersion) {
   client_ = std::make_shared<SlowClient>();
   Start(Request());
