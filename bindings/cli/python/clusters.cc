@@ -98,6 +98,18 @@ api::Value RunFor(Session& session, const HeldCluster& held, double seconds) {
   return NowOf(*held);
 }
 
+api::Value SkipTime(Session&, const HeldCluster& held, double seconds) {
+  auto* simulated = dynamic_cast<fixtures::SimCluster*>(&held->cluster());
+  if (simulated == nullptr) Raise({Code::kUnimplemented, "only a simulated cluster can skip time"});
+  if (seconds < 0) Raise({Code::kInvalidArgument, "a time below 0"});
+  constexpr Duration kLongest = 9 * 365 * 24h;
+  if (seconds > Seconds(runtime::sim::kEpoch + kLongest - simulated->world().TrueWall())) {
+    Raise({Code::kInvalidArgument, "at most 9 years can be skipped: the cluster's certificates expire after 10"});
+  }
+  simulated->SkipTime(FromSeconds(seconds));
+  return nullptr;
+}
+
 // What was waited for, as OutcomeOf has it, or null.
 api::Value TakenFrom(Session& session, int64_t number, Awaited& awaited) {
   if (!awaited.ready()) return {};
@@ -181,6 +193,7 @@ void AddClusters(Methods& methods) {
   methods["cluster.connect_store"] = MethodOf(ConnectStore);
   methods["cluster.connect_control"] = MethodOf(ConnectControl);
   methods["cluster.run_for"] = MethodOf(RunFor);
+  methods["cluster.skip_time"] = MethodOf(SkipTime);
   methods["cluster.run_until"] = MethodOf(RunUntil);
   methods["cluster.when_ready"] = MethodOf(WhenReady);
   methods["cluster.when_passed"] = MethodOf(WhenPassed);

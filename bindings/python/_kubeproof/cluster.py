@@ -61,6 +61,10 @@ class Cluster(Held):
         """Lets time pass."""
         self._now = self._ask("cluster.run_for", seconds_of(seconds), runs=True)
 
+    def skip_time(self, seconds: float) -> None:
+        """Sets the date ahead."""
+        self._ask("cluster.skip_time", seconds_of(seconds), runs=True)
+
     def run_until(self, awaited: Awaited, seconds: float) -> bool:
         """Lets time pass until something is ready; False if it was not within so many seconds."""
         outcome, self._now = self._ask("cluster.run_until", awaited.number, seconds_of(seconds), runs=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import subprocess
+from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any, Callable, Optional, Sequence, TypeVar, Union
 
@@ -174,6 +175,22 @@ class Cluster(Kube):
             self._held.run_for(seconds)
         else:
             turn.give_up(lambda wake: self._held.when_passed(seconds, wake))
+
+    @property
+    def date(self) -> datetime:
+        """The cluster's date and time, in UTC. A simulated one begins on 1 January 2025."""
+        return datetime.fromtimestamp(self._held.wall, timezone.utc)
+
+    def skip_time(self, seconds: float) -> None:
+        """Sets the `date` of a simulated cluster ahead, which takes no time. `Unsupported` for other clusters.
+
+        Controllers restart, and do what is due by then: a CronJob starts one Job for the last time that it missed, and
+        finished Jobs reach their time to live. What is measured as a duration, such as a container's run time or the
+        silence of a node, does not get older, and `now` stays as it is.
+
+        >>> cluster.skip_time(7 * 24 * 3600)
+        """
+        self._held.skip_time(seconds)
 
     def eventually(self, holds: Callable[[], T], *, within: float = 30, what: str = "") -> T:
         """Waits until `holds()` is true, and returns what it gave. While an object is not there yet, or a server does not

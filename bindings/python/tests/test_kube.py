@@ -127,3 +127,18 @@ def test_simulated_time_costs_nothing(sim):
     before = sim.now
     sim.sleep(600)
     assert sim.now - before == pytest.approx(600)
+
+
+def test_skipped_time_passes_on_the_calendar_alone():
+    with kp.simulate(nodes=1, members=1) as cluster:
+        cluster.apply(WEB.replace("IMAGE", cluster.image))
+        cluster.wait_for("deployment", "web")
+        pods, now = cluster.list("pods").names, cluster.now
+        cluster.skip_time(366 * 24 * 3600)
+        assert (cluster.date.date().isoformat(), cluster.now) == ("2026-01-02", now)
+        assert cluster.create(config_map("late")).at("metadata.creationTimestamp").startswith("2026-01-02")
+        cluster.always(lambda: cluster.list("pods").names == pods and cluster.get("node", "node-1").condition("Ready")
+                       == "True", during=60)
+        for seconds, message in ((-1, "below 0"), (8 * 366 * 24 * 3600, "at most 9 years")):
+            with pytest.raises(ValueError, match=message):
+                cluster.skip_time(seconds)

@@ -152,3 +152,8 @@ def test_a_stock_etcd_is_judged_by_the_same_tests(tmp_path):
     finally:
         etcd.kill()
         etcd.wait()
+
+
+def test_real_time_cannot_be_skipped():
+    with kp.start_store(members=1) as cluster, pytest.raises(kp.errors.Unsupported):
+        cluster.skip_time(1)

@@ -20,6 +20,9 @@ class Scheduler {
   Scheduler& operator=(const Scheduler&) = delete;
 
   Time now() const { return now_; }
+  // What has passed on the calendar: the time of events, and what was skipped.
+  Duration wall_elapsed() const { return now_ - kStart + skipped_; }
+  void SkipWallTime(Duration time) { skipped_ += time; }
   uint64_t seed() const { return seed_; }
   DrawLog& log() { return log_; }
   Counters& counters() { return counters_; }
@@ -60,6 +63,7 @@ class Scheduler {
 
   uint64_t seed_;
   Time now_ = kStart;
+  Duration skipped_{};
   DrawLog log_;
   Counters counters_;
   std::deque<Event> posted_;

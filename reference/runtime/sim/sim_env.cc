@@ -68,7 +68,7 @@ SimEnv::~SimEnv() = default;
 
 WallTime SimEnv::Wall() const {
   if (machine_.wall_offset != Duration(0)) ++scheduler_.counters().skewed_clock_reads;
-  return kEpoch + (scheduler_.now() - kStart) + machine_.wall_offset;
+  return kEpoch + scheduler_.wall_elapsed() + machine_.wall_offset;
 }
 
 TimerId SimEnv::After(Duration delay, Task task) {
@@ -98,7 +98,7 @@ void SimEnv::Log(Severity severity, std::string_view component, std::string_view
   if (!state_.alive) return;
   scheduler_.log().Bytes(scheduler_.now(), "logged", state_.name, message);
   if (severity < log_.least) return;
-  WallTime stamp = kEpoch + (scheduler_.now() - kStart) + machine_.wall_offset;
+  WallTime stamp = kEpoch + scheduler_.wall_elapsed() + machine_.wall_offset;
   log_.sink(FormatLogLine(severity, stamp, state_.name, component, message));
 }
 

@@ -81,7 +81,9 @@ class World {
 
   Time Now() const { return scheduler_.now(); }
   Duration elapsed() const { return scheduler_.now() - kStart; }
-  WallTime TrueWall() const { return kEpoch + elapsed(); }
+  WallTime TrueWall() const { return kEpoch + scheduler_.wall_elapsed(); }
+  // Sets the true time ahead, and every wall clock with it. Monotonic clocks and timers do not notice.
+  void SkipWallTime(Duration time) { scheduler_.SkipWallTime(time); }
   // A step of the test's own plan, outside all processes.
   void Schedule(Duration delay, Task task) { scheduler_.After(delay, nullptr, EventKind::kWorld, std::move(task)); }
   bool Step();
