@@ -7,6 +7,20 @@
 #include "reference/transport/splice.h"
 
 namespace kp::apiserver {
+namespace {
+
+// Before 1.34, client-go reads a WebSocket while it still creates its streams, and discards what comes for the missing
+// ones: output and exit code of a short program. Other servers take long enough to start one.
+// Source: kubernetes/kubernetes pull request 131203.
+constexpr Duration kStreamCreation = 50ms;
+
+// The user agent of a program does not say which release of client-go it has.
+bool MayReadTooEarly(const transport::HttpRequest& request) {
+  return request.headers.Get("sec-websocket-protocol").find("v5.channel.k8s.io") != std::string_view::npos &&
+         request.headers.Get("user-agent").find(" kubernetes/") != std::string_view::npos;
+}
+
+}  // namespace
 
 bool IsUpgrade(const transport::HttpRequest& request) {
   return std::ranges::any_of(request.headers.All("connection"),
@@ -27,7 +41,7 @@ transport::Headers AboutUpgrade(const transport::Headers& all) {
 class Upgrades::Conversation {
  public:
   Conversation(runtime::Env& env, SharedCall call, runtime::Task done)
-      : env_(env), call_(std::move(call)), done_(std::move(done)) {}
+      : env_(env), call_(std::move(call)), done_(std::move(done)), start_(env) {}
   // A client that left before its answer is counted as answered all the same.
   ~Conversation() {
     if (call_ && call_->on_answered) call_->Answer(api::ApiStatus::ServiceUnavailable("the client disconnected"));
@@ -49,9 +63,10 @@ class Upgrades::Conversation {
     } else if (auto client = AcceptUpgrade(*call_->responder, AboutUpgrade(answer->response.headers))) {
       call_->Begin(101);
       audit_ = call_->audit;
+      const bool waits = MayReadTooEarly(call_->request);
       call_.reset();
       splice_ = std::make_unique<transport::Splice>(std::move(client), std::move(answer->stream), done_);
-      return splice_->Start();
+      return waits ? start_.Start(kStreamCreation, [this] { splice_->Start(); }) : splice_->Start();
     } else {
       call_->Answer(api::ApiStatus::BadRequest("unable to upgrade: the connection does not speak HTTP/1.1"));
     }
@@ -65,6 +80,7 @@ class Upgrades::Conversation {
   UpgradeTarget target_;
   std::unique_ptr<transport::HttpCall> dial_;
   std::unique_ptr<transport::Splice> splice_;
+  runtime::Timer start_;
 };
 
 Upgrades::Upgrades(runtime::Env& env) : env_(env) {}
