@@ -377,6 +377,7 @@ kp_folder(reference/wire DEPENDS reference/base LIBS ${KP_SSL} ${KP_CRYPTO} ${KP
 kp_folder(reference/runtime DEPENDS reference/base TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_folder(reference/runtime/posix DEPENDS reference/runtime LIBS Threads::Threads)
 kp_folder(reference/runtime/sim DEPENDS reference/runtime)
+kp_folder(reference/metrics DEPENDS reference/runtime TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/transport DEPENDS reference/wire reference/runtime TEST_DEPENDS reference/runtime/sim
           reference/runtime/posix)
 if(KP_GRPC_PEER)
@@ -393,11 +394,13 @@ foreach(service auth lock election)
   add_dependencies(kp_${service}_proto kp_etcd_proto)
   kp_light(kp_${service}_proto)
 endforeach()
-kp_folder(reference/store RECURSE DEPENDS reference/raft reference/transport
+kp_folder(reference/store RECURSE DEPENDS reference/metrics reference/raft reference/transport
           LIBS kp_auth_proto kp_lock_proto kp_election_proto kp_etcd_proto ${KP_CRYPT}
           TEST_DEPENDS reference/client reference/runtime/sim reference/runtime/posix)
-kp_folder(reference/client DEPENDS reference/api reference/transport LIBS kp_etcd_proto
+kp_folder(reference/client DEPENDS reference/api reference/metrics reference/transport LIBS kp_etcd_proto
           TEST_DEPENDS reference/store reference/runtime/sim reference/runtime/posix)
+kp_folder(reference/metrics/serving LIGHT DEPENDS reference/client)
+kp_folder(reference/metrics/state LIGHT DEPENDS reference/client)
 kp_proto(kp_csi_proto reference/client/csi/csi.proto)
 kp_proto(kp_csi_registration_proto reference/client/csi/registration.proto)
 kp_light(kp_csi_proto)
@@ -409,7 +412,7 @@ kp_folder(reference/apiserver RECURSE DEPENDS reference/custom reference/client 
 kp_folder(reference/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_proto(kp_dra_proto reference/kubelet/devices/dra.proto)
 kp_light(kp_dra_proto)
-kp_folder(reference/kubelet RECURSE DEPENDS reference/client/csi LIBS kp_dra_proto
+kp_folder(reference/kubelet RECURSE DEPENDS reference/client/csi reference/metrics/serving LIBS kp_dra_proto
           TEST_DEPENDS reference/apiserver reference/runtime/posix reference/runtime/sim)
 
 # The container runtime. Two programs travel inside of `kubeproof`: the supervisor that each pod has, and what the
@@ -453,6 +456,7 @@ endif()
 kp_folder(properties/controllers LIGHT DEPENDS reference/controllers reference/runtime/sim)
 kp_folder(fixtures LIGHT RECURSE DEPENDS reference/apiserver reference/containers/cri reference/controllers reference/dns
           reference/firewall reference/kubelet reference/proxy reference/proxy/kernel reference/scheduler reference/store
+          reference/metrics/state
           reference/runtime/posix reference/runtime/sim)
 file(GLOB expected CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} conformance/expected/*.yaml)
 kp_embed(generated/conformance_expected.cc kp::conformance EmbeddedDeviations ${expected})
@@ -502,7 +506,11 @@ kp_embed(generated/cli_upgrades.cc kp::cli EmbeddedUpgrades chaos/experiments/up
          chaos/experiments/upgrade/watched.yaml)
 kp_embed(generated/cli_cel_peer.cc kp::cli EmbeddedCelPeer bindings/cli/bench/cel_go/go.mod
          bindings/cli/bench/cel_go/go.sum bindings/cli/bench/cel_go/main.go)
+set(monitoring alerts.yml dashboard.json pods/prometheus.yaml pods/rsyslog.yaml prometheus-files.yml prometheus.yml rsyslog.conf)
+list(TRANSFORM monitoring PREPEND fixtures/monitoring/)
+kp_embed(generated/cli_monitoring.cc kp::cli EmbeddedMonitoring ${monitoring})
 kp_folder(bindings/cli LIGHT RECURSE SOURCES ${CMAKE_BINARY_DIR}/generated/cli_scenarios.cc
+                                             ${CMAKE_BINARY_DIR}/generated/cli_monitoring.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_upgrades.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_cel_peer.cc
           DEPENDS reference/containers/cri reference/proxy/kernel fixtures conformance chaos chaos/experiments/runner chaos/hunt chaos/operators chaos/shrink properties
@@ -626,6 +634,11 @@ set_tests_properties(storage_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RET
 add_test(NAME pressure COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/pressure_test.py
                                --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(pressure PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
+foreach(part Alerts Discovery StaticPods)
+  add_test(NAME monitoring/${part} COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/fixtures/monitoring/monitoring_test.py
+                                           --kubeproof $<TARGET_FILE:kubeproof> ${part})
+  set_tests_properties(monitoring/${part} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
 add_test(NAME device_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/device_driver_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(device_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)

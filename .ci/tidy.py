@@ -36,15 +36,16 @@ class Finding(NamedTuple):
 BASE = "reference/base"
 CORES = ["reference/api", "reference/api/policy", "reference/api/tables", "reference/cel", "reference/custom",
          "reference/raft", "reference/wire"]
-EFFECTS = ["reference/runtime", "reference/transport"]
-COMPONENT = [BASE, *CORES, *EFFECTS, "reference/client"]
+EFFECTS = ["reference/runtime", "reference/transport", "reference/metrics"]
+COMPONENT = [BASE, *CORES, *EFFECTS, "reference/client", "reference/metrics/serving"]
 CONTAINERS = ["reference/containers", "reference/containers/images", "reference/containers/kernel",
               "reference/containers/cri", "reference/containers/registry", "reference/containers/supervisor",
               "reference/containers/traced"]
 # The store's folders, each of which may include those before it.
 STORE = [f"reference/store/{part}"
          for part in ("metrics", "messages", "disk", "state", "cluster", "backup", "member", "services", "gateway")]
-REFERENCE = [*COMPONENT, "reference/store", *STORE, "reference/apiserver", "reference/scheduler",
+REFERENCE = [*COMPONENT, "reference/metrics/state",
+             "reference/store", *STORE, "reference/apiserver", "reference/scheduler",
              "reference/controllers", "reference/controllers/framework", "reference/kubelet", "reference/proxy",
              "reference/proxy/kernel", "reference/firewall", "reference/dns", "reference/runtime/posix", "reference/runtime/sim", *CONTAINERS]
 ARROWS: dict[str, list[str]] = {
@@ -60,6 +61,9 @@ ARROWS: dict[str, list[str]] = {
     "reference/runtime": [BASE],
     "reference/runtime/posix": [BASE, "reference/runtime"],
     "reference/runtime/sim": [BASE, "reference/runtime"],
+    "reference/metrics": [BASE, "reference/runtime"],
+    "reference/metrics/serving": COMPONENT,
+    "reference/metrics/state": COMPONENT,
     "reference/transport": [BASE, "reference/wire", "reference/runtime"],
     **{folder: [BASE, "reference/raft", "reference/wire", *EFFECTS, *STORE[:place]]
        for place, folder in enumerate(STORE)},

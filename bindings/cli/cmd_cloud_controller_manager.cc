@@ -3,6 +3,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/secure_port_flags.h"
 #include "reference/controllers/cloud/cloud.h"
 #include "reference/controllers/manager.h"
 
@@ -25,9 +26,8 @@ struct CloudFlags {
     flags.Boolean("configure-cloud-routes", &options.cloud.routes);
     flags.Boolean("leader-elect", &options.leader_elect);
     flags.Text("identity", &options.identity);
-    for (const char* ignored :
-         {"authentication-kubeconfig", "authorization-kubeconfig", "bind-address", "client-ca-file", "cluster-cidr",
-          "cluster-name", "concurrent-service-syncs", "requestheader-client-ca-file", "route-reconciliation-period"}) {
+    for (const char* ignored : {"cluster-cidr", "cluster-name", "concurrent-service-syncs",
+                                "requestheader-client-ca-file", "route-reconciliation-period"}) {
       flags.Ignored(ignored);
     }
     for (const char* ignored : {"allocate-node-cidrs", "allow-untagged-cloud", "use-service-account-credentials"}) {
@@ -57,8 +57,10 @@ int RunCloudControllerManager(int argc, char** argv) {
   controllers::ManagerOptions options;
   std::vector<std::string> controllers;
   CloudFlags cloud;
+  SecurePortFlags secure_port(10258);
   Flags flags;
   process.AddTo(flags);
+  secure_port.AddTo(flags);
   cloud.AddTo(flags, options);
   flags.Text("kubeconfig", &kubeconfig);
   flags.List("controllers", &controllers);
@@ -74,9 +76,9 @@ int RunCloudControllerManager(int argc, char** argv) {
     if (!local.ok()) return Status(local.status().code(), "--cloud-config: " + local.status().message());
     options.cloud.state = [state = *local] { return state->Now(); };
     if (options.identity.empty()) options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
-    auto made = controllers::Manager::Create(env, options, controllers::CloudControllers());
-    if (!made.ok()) return made.status();
-    return runtime::HoldActor<std::unique_ptr<controllers::Manager>>(std::move(*made));
+    const auto port = secure_port.Read(env);
+    if (!port.ok()) return port.status();
+    return metrics::WithPort(env, *port, controllers::Manager::Create(env, options, controllers::CloudControllers()));
   });
 }
 

@@ -4,6 +4,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/local_time_zone.h"
+#include "bindings/cli/secure_port_flags.h"
 #include "bindings/cli/signing_flags.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/controllers/manager.h"
@@ -30,8 +31,7 @@ Status CheckAutoscaler(const std::string& tolerance, controllers::AutoscalerOpti
 }
 
 void AddIgnored(Flags& flags) {
-  for (const char* name : {"authentication-kubeconfig", "authorization-kubeconfig", "bind-address", "client-ca-file",
-                           "cluster-name", "emulated-version", "requestheader-client-ca-file",
+  for (const char* name : {"cluster-name", "emulated-version", "requestheader-client-ca-file",
                            "service-cluster-ip-range", "concurrent-horizontal-pod-autoscaler-syncs"}) {
     flags.Ignored(name);
   }
@@ -76,8 +76,10 @@ int RunControllerManager(int argc, char** argv) {
       {"horizontal-pod-autoscaler-cpu-initialization-period", "", &options.autoscaler.start_periods.cpu},
       {"horizontal-pod-autoscaler-initial-readiness-delay", "", &options.autoscaler.start_periods.readiness},
   };
+  SecurePortFlags secure_port(10257);
   Flags flags;
   process.AddTo(flags);
+  secure_port.AddTo(flags);
   signing.AddTo(flags);
   flags.Text("kubeconfig", &kubeconfig);
   flags.Text("root-ca-file", &root_ca_file);
@@ -122,9 +124,9 @@ int RunControllerManager(int argc, char** argv) {
     options.time_zone =
         LocalTimeZone(std::getenv("TZ"), [&](const std::string& path) { return env.disk().ReadAll(path); });
     if (options.identity.empty()) options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
-    auto made = controllers::Manager::Create(env, options);
-    if (!made.ok()) return made.status();
-    return runtime::HoldActor<std::unique_ptr<controllers::Manager>>(std::move(*made));
+    const auto port = secure_port.Read(env);
+    if (!port.ok()) return port.status();
+    return metrics::WithPort(env, *port, controllers::Manager::Create(env, options));
   });
 }
 

@@ -3,6 +3,7 @@
 #include "bindings/cli/component.h"
 #include "reference/containers/network_visit.h"
 #include "reference/dns/server.h"
+#include "reference/metrics/serving/port.h"
 #include "reference/runtime/posix/datagrams.h"
 
 namespace kp::cli {
@@ -15,6 +16,7 @@ struct DnsFlags {
   std::string domain = "cluster.local";
   std::string resolv_conf = "/etc/resolv.conf";
   std::vector<std::string> forward;
+  std::string metrics_address;
 
   void AddTo(Flags& flags) {
     flags.Text("kubeconfig", &kubeconfig);
@@ -23,6 +25,7 @@ struct DnsFlags {
     flags.Text("cluster-domain", &domain);
     flags.Text("resolv-conf", &resolv_conf);
     flags.List("forward", &forward);
+    flags.Text("metrics-bind-address", &metrics_address);
   }
 };
 
@@ -31,6 +34,7 @@ struct Component : runtime::Actor {
   explicit Component(runtime::posix::EventLoop& loop) : datagrams(loop) {}
   runtime::posix::PosixDatagrams datagrams;
   std::unique_ptr<dns::Server> server;
+  std::unique_ptr<metrics::Port> port;
 };
 
 Result<std::unique_ptr<runtime::Actor>> Start(runtime::posix::PosixEnv& env, const DnsFlags& flags) {
@@ -49,6 +53,10 @@ Result<std::unique_ptr<runtime::Actor>> Start(runtime::posix::PosixEnv& env, con
   auto server = dns::Server::Create(env, &component->datagrams, options);
   if (!server.ok()) return server.status();
   component->server = std::move(*server);
+  auto port = metrics::Port::Open(env, {flags.metrics_address},
+                                  [source = component->server.get()](auto& page) { source->WriteMetrics(page); });
+  if (!port.ok()) return port.status();
+  component->port = std::move(*port);
   // Questions come from the node's pods; the apiserver and other resolvers are asked from here.
   containers::NetworkVisit visit(flags.network);
   if (!visit.status().ok()) return visit.status();

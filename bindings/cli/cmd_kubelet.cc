@@ -27,6 +27,7 @@
 #include "reference/kubelet/certificates/joining_node.h"
 #include "reference/kubelet/kubelet.h"
 #include "reference/kubelet/simulated/sim_runtime.h"
+#include "reference/metrics/serving/port.h"
 
 namespace kp::cli {
 namespace {
@@ -204,6 +205,7 @@ Status TakeConfigFile(const std::string& path, Flags& flags) {
 struct PacketRules {
   std::unique_ptr<proxy::Proxy> proxy;           // null: another process has it, or nobody
   std::unique_ptr<firewall::Firewall> firewall;  // likewise
+  std::unique_ptr<metrics::Port> proxy_metrics;
 
   Status Make(runtime::Env& env, const client::KubeClientOptions& client, const ProxyFlags& flags,
               const RuntimeFlags& runtime, kubelet::KubeletOptions& options) {
@@ -212,6 +214,9 @@ struct PacketRules {
       auto made = flags.Make(env, client, node, options.node.ip, runtime.process.network);
       if (!made.ok()) return made.status();
       proxy = std::move(*made);
+      auto port = metrics::Port::Open(env, {flags.metrics_address}, [this](auto& page) { proxy->WriteMetrics(page); });
+      if (!port.ok()) return port.status();
+      proxy_metrics = std::move(*port);
     }
     if (!runtime.has_network() || runtime.network_kubeconfig.empty()) return Status::Ok();
     auto made = MakeFirewall(env, runtime.network_kubeconfig, node, runtime.process.network, flags.mode);

@@ -4,6 +4,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/node_proxy.h"
+#include "bindings/cli/secure_port_flags.h"
 #include "reference/base/strings.h"
 #include "reference/proxy/iptables.h"
 #include "reference/proxy/ipvs.h"
@@ -12,9 +13,10 @@ namespace kp::cli {
 namespace {
 
 constexpr Duration kPatience = 10s;
+constexpr char kUsualMetricsAddress[] = "127.0.0.1:10249";
 
 struct CommandLine {
-  ProxyFlags proxy{.mode = "auto"};
+  ProxyFlags proxy{.mode = "auto", .metrics_address = kUsualMetricsAddress};
   std::string kubeconfig;
   std::string node;
   std::string node_ip;
@@ -79,9 +81,9 @@ int RunProxy(int argc, char** argv) {
   return RunComponent("proxy", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
     auto client = ReadKubeconfig(env.disk(), line.kubeconfig);
     if (!client.ok()) return client.status();
-    auto made = line.proxy.Make(env, *client, line.node, line.node_ip, line.network);
-    if (!made.ok()) return made.status();
-    return runtime::HoldActor<std::unique_ptr<proxy::Proxy>>(std::move(*made));
+    std::string address = line.proxy.metrics_address;
+    if (address == kUsualMetricsAddress) address = UsualAddressIfFree(env, address);
+    return metrics::WithPort(env, {address}, line.proxy.Make(env, *client, line.node, line.node_ip, line.network));
   });
 }
 

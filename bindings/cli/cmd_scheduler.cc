@@ -5,6 +5,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/run_folder.h"
 #include "bindings/cli/scheduler_config.h"
+#include "bindings/cli/secure_port_flags.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
@@ -35,18 +36,17 @@ int RunScheduler(int argc, char** argv) {
   std::string kubeconfig;
   std::string config;
   scheduler::SchedulerOptions options;
+  SecurePortFlags secure_port(10259);
   Flags flags;
   process.AddTo(flags);
+  secure_port.AddTo(flags);
   flags.Text("kubeconfig", &kubeconfig);
   flags.Boolean("leader-elect", &options.leader_elect);
   flags.Text("identity", &options.identity);
   flags.Text("scheduler-name", &options.scheduler_name);
   flags.Boolean("bind-by-patch", &options.bind_by_patch);
   flags.Text("config", &config);
-  for (const char* ignored :
-       {"authentication-kubeconfig", "authorization-kubeconfig", "bind-address", "emulated-version"}) {
-    flags.Ignored(ignored);
-  }
+  flags.Ignored("emulated-version");
   Status usable = flags.Parse(argc, argv);
   if (usable.ok() && !config.empty()) usable = TakeConfiguration(config, kubeconfig, options);
   if (!usable.ok()) return Complain("scheduler", usable.message(), kUsage);
@@ -56,9 +56,9 @@ int RunScheduler(int argc, char** argv) {
     if (!client.ok()) return client.status();
     options.client = *client;
     if (options.identity.empty()) options.identity = process.name + "_" + env.random().Fork("identity").Uuid();
-    auto made = scheduler::Scheduler::Create(env, options);
-    if (!made.ok()) return made.status();
-    return runtime::HoldActor<std::unique_ptr<scheduler::Scheduler>>(std::move(*made));
+    const auto port = secure_port.Read(env);
+    if (!port.ok()) return port.status();
+    return metrics::WithPort(env, *port, scheduler::Scheduler::Create(env, options));
   });
 }
 

@@ -9,6 +9,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/image_folder.h"
 #include "bindings/cli/kubeconfig_entry.h"
+#include "bindings/cli/monitoring_folder.h"
 #include "bindings/cli/node_rules.h"
 #include "bindings/cli/rootless.h"
 #include "bindings/cli/run_folder.h"
@@ -114,6 +115,7 @@ struct UpOptions {
   bool egress = false;
   std::string kubeconfig;
   std::string definitions;  // a folder of CustomResourceDefinitions
+  std::string monitoring;   // a folder for the files of Prometheus
   apiserver::AuditFlags audit;
   std::string timeout = "60s";
   bool die_with_parent = false;
@@ -131,6 +133,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Choice("log-level", kLogLevels, &up.cluster.log_level);
   flags.Text("timeout", &up.timeout);
   flags.Text("watch-crds", &up.definitions);
+  flags.Text("monitoring", &up.monitoring);
   flags.List("etcd-servers", &etcd_servers);
   flags.Boolean("store-only", &up.store_only);
   flags.Text("etcd", &up.cluster.etcd);
@@ -180,6 +183,7 @@ Status Check(const UpOptions& up) {
   if (!up.definitions.empty() && !std::filesystem::exists(up.definitions, error))
     return wrong("--watch-crds: there is no " + up.definitions);
   if (!up.definitions.empty() && up.store_only) return wrong("--watch-crds and --store-only cannot be used together");
+  if (!up.monitoring.empty() && up.store_only) return wrong("--monitoring and --store-only cannot be used together");
   if (up.store_only) return {};
   if (!up.cluster.scheduler_config.empty() && up.cluster.static_control_plane)
     return wrong("--scheduler-config and --static-pods cannot be used together");
@@ -225,6 +229,7 @@ Result<std::unique_ptr<WatchedDefinitions>> WatchDefinitions(fixtures::ProcessCl
 int RunCluster(const UpOptions& up, const std::string& outside, Duration budget) {
   fixtures::ProcessClusterOptions options = up.cluster;
   if (!outside.empty()) {
+    if (options.metrics) Tell("without root, only static pods can reach the ports of metrics");
     const Status prepared = OpenedCluster::Prepare(outside, options);
     if (!prepared.ok()) return Complain("up", prepared.message(), kEnvironment);
   }
@@ -254,6 +259,8 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (!ready.ok()) return Complain("up", ready.message(), kEnvironment);
   const auto definitions = WatchDefinitions(**cluster, up.definitions);
   if (!definitions.ok()) return Complain("up", definitions.status().message(), kEnvironment);
+  const auto monitoring = MonitoringFolder::Fill(**cluster, up.monitoring);
+  if (!monitoring.ok()) return Complain("up", "--monitoring: " + monitoring.status().message(), kEnvironment);
   std::unique_ptr<TracedCluster> traced;
   if (options.traced) traced = std::make_unique<TracedCluster>(**cluster, Tell);
   const auto entry = KubeconfigEntry::Add(up.kubeconfig, (*cluster)->kubeconfig());
@@ -315,6 +322,9 @@ int RunUp(int argc, char** argv) {
   options.data_dir = Absolute(options.data_dir);
   options.on_end = TellOfEnd;
   up.definitions = Absolute(up.definitions);
+  up.monitoring = Absolute(up.monitoring);
+  options.metrics = !up.monitoring.empty();
+  if (options.metrics) options.log_links = up.monitoring + "/containers";
   options.node_rules = Absolute(options.node_rules);
   options.scheduler_config = Absolute(options.scheduler_config);
   options.registry_hosts = Absolute(options.registry_hosts);

@@ -37,6 +37,7 @@ int RunRun(int argc, char** argv);
 int RunScenario(int argc, char** argv);
 int RunScheduler(int argc, char** argv);
 int RunServe(int argc, char** argv);
+int RunStateMetrics(int argc, char** argv);
 int RunStore(int argc, char** argv);
 int RunTorture(int argc, char** argv);
 int RunUp(int argc, char** argv);
@@ -75,6 +76,7 @@ const std::vector<Command>& Commands() {
       {"nodes", "simulate any number of nodes for any cluster", RunNodes},
       {"proxy", "maintain a node's rules for Services", RunProxy},
       {"dns", "resolve the DNS names of a cluster", RunDns},
+      {"state-metrics", "serve the state of nodes, pods and Deployments to Prometheus", RunStateMetrics},
       {"csi-driver", "serve a folder of this machine as a storage driver, to test with", RunCsiDriver},
       {"device-driver", "prepare devices that pods claim, to test with", RunDeviceDriver},
       {"store", "run a member of the etcd v3 store", RunStore},

@@ -2,30 +2,10 @@
 
 #include <tuple>
 
+#include "bindings/cli/self_signed.h"
 #include "reference/api/codecs/plain_text.h"
-#include "reference/wire/certificates.h"
 
 namespace kp::cli {
-namespace {
-
-// Source: kubernetes cmd/kubelet/app/server.go, InitializeTLS.
-Status VouchForItself(runtime::Env& env, const std::string& node, transport::TlsOptions& tls) {
-  constexpr auto kLife = 365 * 24h;
-  wire::CertificateRequest request;
-  request.common_name = node;
-  request.names = {node};
-  request.server = true;
-  request.not_before = env.Wall() - 1h;
-  request.not_after = env.Wall() + kLife;
-  const auto own =
-      wire::MakeCertificate(wire::MakeAuthority(node + "-ca", request.not_before, request.not_after), request);
-  if (!own.ok()) return own.status();
-  tls.certificate_pem = own->certificate_pem;
-  tls.key_pem = own->key_pem;
-  return Status::Ok();
-}
-
-}  // namespace
 
 void KubeletServerFlags::AddTo(Flags& flags) {
   flags.Text("address", &address);
@@ -50,7 +30,7 @@ Status KubeletServerFlags::Read(runtime::Env& env, const std::string& node, kube
   if (cadvisor_port != 0) options.container_metrics_address = address + ":" + std::to_string(cadvisor_port);
   options.tls.mode = transport::TlsOptions::Mode::kTls;
   const bool has_none = certificate.empty() && key.empty();
-  if (Status made = has_none ? VouchForItself(env, node, options.tls) : Status::Ok(); !made.ok()) return made;
+  if (Status made = has_none ? SignForItself(env, {node}, options.tls) : Status::Ok(); !made.ok()) return made;
   for (const auto& [flag, path, content] : {std::tuple("tls-cert-file", &certificate, &options.tls.certificate_pem),
                                             std::tuple("tls-private-key-file", &key, &options.tls.key_pem),
                                             std::tuple("client-ca-file", &client_ca, &options.tls.ca_pem)}) {

@@ -13,10 +13,12 @@ namespace kp::cli {
 struct ProxyFlags {
   std::string mode;  // "": no proxy
   std::string ipvs_scheduler = "rr";
+  std::string metrics_address = {};
 
   void AddTo(Flags& flags) {
     flags.Text("proxy-mode", &mode);
     flags.Text("ipvs-scheduler", &ipvs_scheduler);
+    flags.Text("metrics-bind-address", &metrics_address);
   }
   // `network` is the path of the node's network namespace.
   Result<std::unique_ptr<proxy::Proxy>> Make(runtime::Env& env, const client::KubeClientOptions& client,

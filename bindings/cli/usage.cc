@@ -37,6 +37,8 @@ With a command, the cluster runs as long as the command does: KUBECONFIG is set,
   --scheduler-config FILE    a KubeSchedulerConfiguration: profiles, plugins, extenders
   --audit-policy-file FILE   record the requests that this policy names, in --audit-log-path FILE or by
                              --audit-webhook-config-file FILE
+  --monitoring DIR           all components serve metrics; DIR gets what Prometheus needs to scrape them, alert rules, a
+                             dashboard and links to the logs of containers (fixtures/monitoring/README.md)
   --data-dir DIR             keep the cluster's data there; the next start with DIR continues the same cluster
   --kubeconfig FILE          add the cluster to this file, next to others, until it stops
   --port PORT                of the API server (any free one)
@@ -276,6 +278,21 @@ constexpr std::string_view kProcessFlags = R"(  --name NAME                used 
   --die-with-parent          exit when the parent process exits
 )";
 
+constexpr std::string_view kSecurePort =
+    R"(  --secure-port N            serve /metrics, /healthz, /livez and /readyz there, 0 for nowhere. Default, if it is free:
+                             10259 for the scheduler, 10257 for the controller manager, 10258 for that of a cloud
+  --bind-address IP          of this port (127.0.0.1)
+  --tls-cert-file, --tls-private-key-file FILE
+                             its certificate (a self-signed one)
+  --authentication-kubeconfig FILE
+                             the API server that checks tokens, and names the authorities of client certificates
+  --client-ca-file FILE      trust these authorities instead
+  --authorization-kubeconfig FILE
+                             the API server that says who may read a path; without it only system:masters may
+  --authorization-always-allow-paths PATH,...
+                             everybody may read these (/healthz,/readyz,/livez)
+)";
+
 constexpr std::string_view kApiserver = R"(usage: kubeproof apiserver --etcd-servers URL,... [flags]
 Serves the Kubernetes API, backed by an etcd v3 store. Flags are those of kube-apiserver; those without a meaning here
 are accepted and ignored.
@@ -443,7 +460,7 @@ Runs a node. Without --runtime process its containers are simulated: their comma
                              serve logs to the API server, at --address IP (127.0.0.1) and --port N (10250)
   --read-only-port N         also serve pods and /stats/summary to everybody, without encryption (0: no); --cadvisor-port
                              N for the metrics of containers alone
-  --proxy-mode MODE          also run the node's proxy; see kubeproof proxy
+  --proxy-mode MODE          also run the node's proxy, with --metrics-bind-address IP:PORT; see kubeproof proxy
   --network-kubeconfig FILE  credentials for NetworkPolicies, and for the network of simulated containers: a node may
                              not list all pods
 )";
@@ -457,6 +474,8 @@ Maintains a node's rules for Services: connections to a Service's address go to 
   --network-namespace FILE   the node's network namespace, if it is not the caller's
   --print                    print the rules in the syntax of the mode, and change nothing
   --ipvs-scheduler NAME      how ipvs balances connections: rr (default), wrr, lc, wlc, sh ...
+  --metrics-bind-address IP:PORT
+                             serve /metrics there, to everybody (127.0.0.1:10249, if it is free); empty for nowhere
 )";
 
 constexpr std::string_view kDns = R"(usage: kubeproof dns --kubeconfig FILE --listen IP:PORT,... [flags]
@@ -465,6 +484,14 @@ Resolves the names of a cluster's Services and pods over UDP and TCP, and forwar
   --cluster-domain NAME      cluster.local
   --forward IP:PORT,...      upstream resolvers; default: those in --resolv-conf FILE (/etc/resolv.conf)
   --network-namespace PATH   where to listen; queries are forwarded from the caller's network
+  --metrics-bind-address IP:PORT
+                             serve /metrics there, to everybody; CoreDNS uses the port 9153
+)";
+
+constexpr std::string_view kStateMetrics = R"(usage: kubeproof state-metrics --kubeconfig FILE [flags]
+Serves the state of any cluster's nodes, pods and Deployments at /metrics, under the names of kube-state-metrics.
+
+  --host IP, --port N        where everybody can read it (127.0.0.1, 8080)
 )";
 
 constexpr std::string_view kNodes = R"(usage: kubeproof nodes --kubeconfig FILE [flags]
@@ -537,6 +564,7 @@ std::string UsageOf(std::string_view subcommand) {
       {"kubelet", kKubelet},
       {"proxy", kProxy},
       {"dns", kDns},
+      {"state-metrics", kStateMetrics},
       {"nodes", kNodes},
       {"csi-driver", kCsiDriver},
       {"device-driver", kDeviceDriver},
@@ -544,7 +572,9 @@ std::string UsageOf(std::string_view subcommand) {
   if (const auto tool = kTools.find(subcommand); tool != kTools.end()) return std::string(tool->second);
   const auto component = kComponents.find(subcommand);
   if (component == kComponents.end()) return "";
-  return std::string(component->second) + std::string(kProcessFlags) + std::string(subcommand == "nodes" ? kRules : "");
+  const bool has_port = subcommand == "scheduler" || subcommand.ends_with("controller-manager");
+  return std::string(component->second) + std::string(has_port ? kSecurePort : "") + std::string(kProcessFlags) +
+         std::string(subcommand == "nodes" ? kRules : "");
 }
 
 }  // namespace kp::cli

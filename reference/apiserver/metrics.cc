@@ -1,69 +1,96 @@
 #include "reference/apiserver/metrics.h"
 
-#include <algorithm>
-#include <cctype>
+#include "reference/base/strings.h"
 
 namespace kp::apiserver {
-
 namespace {
 
-std::string UpperVerb(std::string verb) {
-  std::transform(verb.begin(), verb.end(), verb.begin(), [](unsigned char c) { return std::toupper(c); });
-  return verb;
+std::string_view ScopeOf(const RequestInfo& info) {
+  if (!info.name.empty() || info.verb == "create") return "resource";
+  if (!info.ns.empty()) return "namespace";
+  return info.is_resource ? "cluster" : "";
 }
 
-void Head(std::string& out, std::string_view name, std::string_view type, std::string_view help) {
-  out.append("# HELP ").append(name).append(" ").append(help).append("\n");
-  out.append("# TYPE ").append(name).append(" ").append(type).append("\n");
+std::string_view VerbOf(const Call& call) {
+  const RequestInfo& info = call.info;
+  if (info.verb == "watch") return "WATCH";
+  for (const std::string_view stream : {"log", "exec", "portforward", "attach", "proxy"}) {
+    if (info.subresource == stream) return "CONNECT";
+  }
+  if (info.verb == "list") return "LIST";
+  const std::string& method = call.request.method;
+  if (method == "PATCH" && call.request.headers.Get("content-type").starts_with("application/apply-patch+")) {
+    return "APPLY";
+  }
+  for (const std::string_view known : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {
+    if (method == known) return known;
+  }
+  return method == "HEAD" ? "GET" : "other";
+}
+
+std::string LabelsOfRequests(const std::string& key) {
+  const std::vector<std::string_view> values = Split(key, '\n');
+  return metrics::Labels({{"component", "apiserver"},
+                          {"dry_run", values[0]},
+                          {"group", values[1]},
+                          {"resource", values[2]},
+                          {"scope", values[3]},
+                          {"subresource", values[4]},
+                          {"verb", values[5]},
+                          {"version", values[6]}});
+}
+
+void AddCaches(metrics::Page& page, const Storage& storage) {
+  const auto add = [&](const auto& value_of) {
+    for (const auto& [name, cache] : storage.caches())
+      page.Add(value_of(*cache), metrics::Labels({{"resource", name}}));
+  };
+  page.Gauge("apiserver_registered_watchers", "Open watches by resource.");
+  add([](const auto& cache) { return cache.watchers(); });
+  page.Gauge("apiserver_store_watches", "Watches on the store by resource.");
+  add([](const auto& cache) { return cache.watching(); });
+  page.Gauge("apiserver_storage_objects", "Objects by resource. Its successor is apiserver_resource_objects.");
+  add([](const auto& cache) { return cache.objects().size(); });
+  page.Gauge("apiserver_resource_objects", "Objects by group and resource.");
+  for (const auto& [name, cache] : storage.caches()) {
+    const size_t dot = name.find('.');
+    const std::string group = dot == std::string::npos ? "" : name.substr(dot + 1);
+    page.Add(cache->objects().size(), metrics::Labels({{"group", group}, {"resource", name.substr(0, dot)}}));
+  }
 }
 
 }  // namespace
 
-void Metrics::OnAnswered(const RequestInfo& info, int code, Duration took) {
-  Request key{.verb = UpperVerb(info.verb)};
-  // Paths are unbounded in number; resources that are not served are refused before they are counted.
-  if (info.is_resource && code != 404) {
-    key = {key.verb, info.group, info.version, info.resource, info.subresource};
+void Metrics::OnAnswered(const Call& call, int code, Duration took) {
+  // Clients can name anything. Only what is served gets series of its own.
+  static const RequestInfo kUnknown;
+  const bool is_served = call.kind != nullptr && (call.info.subresource.empty() ||
+                                                  call.kind->FindSubresource(call.info.subresource) != nullptr);
+  const RequestInfo& info = is_served ? call.info : kUnknown;
+  const std::string_view dry_run = call.request.HasQuery("dryRun") ? "All" : "";
+  key_.clear();
+  for (const std::string_view value : std::initializer_list<std::string_view>{
+           dry_run, info.group, info.resource, ScopeOf(info), info.subresource, VerbOf(call), info.version}) {
+    key_.append(value).push_back('\n');
   }
-  key.code = code;
-  ++requests_[key];
-  if (info.verb == "watch") return;
-  key.code = 0;
-  Latency& latency = latencies_[key];
-  ++latency.count;
-  latency.sum += took;
+  Requests& requests = requests_[key_];
+  ++requests.by_code[code];
+  requests.times.Observe(took);
 }
 
-std::string Metrics::Text(const Storage& storage) const {
-  const auto labels = [](const Request& r) {
-    return "{group=\"" + r.group + "\",resource=\"" + r.resource + "\",subresource=\"" + r.subresource + "\",verb=\"" +
-           r.verb + "\",version=\"" + r.version + "\"";
-  };
-  std::string out;
-  Head(out, "apiserver_request_total", "counter", "Requests by what they asked for and how they were answered.");
-  for (const auto& [request, count] : requests_) {
-    out += "apiserver_request_total" + labels(request) + ",code=\"" + std::to_string(request.code) + "\"} " +
-           std::to_string(count) + "\n";
+void Metrics::Write(metrics::Page& page, const Storage& storage) const {
+  page.Counter("apiserver_request_total", "Requests by what they asked for and how they were answered.");
+  for (const auto& [key, requests] : requests_) {
+    const std::string labels = "," + LabelsOfRequests(key);
+    for (const auto& [code, count] : requests.by_code) {
+      page.Add(count, metrics::Labels({{"code", std::to_string(code)}}) + labels);
+    }
   }
-  Head(out, "apiserver_request_duration_seconds", "summary", "Time to answer, watches apart.");
-  for (const auto& [request, latency] : latencies_) {
-    out +=
-        "apiserver_request_duration_seconds_sum" + labels(request) + "} " + std::to_string(Seconds(latency.sum)) + "\n";
-    out += "apiserver_request_duration_seconds_count" + labels(request) + "} " + std::to_string(latency.count) + "\n";
+  page.Times("apiserver_request_duration_seconds", "Time to answer requests other than watches.");
+  for (const auto& [key, requests] : requests_) {
+    if (key.find("\nWATCH\n") == std::string::npos) page.Add(requests.times, LabelsOfRequests(key));
   }
-  Head(out, "apiserver_registered_watchers", "gauge", "Open watches by resource.");
-  for (const auto& [name, cache] : storage.caches()) {
-    out += "apiserver_registered_watchers{resource=\"" + name + "\"} " + std::to_string(cache->watchers()) + "\n";
-  }
-  Head(out, "apiserver_store_watches", "gauge", "Watches on the store by resource.");
-  for (const auto& [name, cache] : storage.caches()) {
-    out += "apiserver_store_watches{resource=\"" + name + "\"} " + (cache->watching() ? "1" : "0") + "\n";
-  }
-  Head(out, "apiserver_storage_objects", "gauge", "Objects by resource.");
-  for (const auto& [name, cache] : storage.caches()) {
-    out += "apiserver_storage_objects{resource=\"" + name + "\"} " + std::to_string(cache->objects().size()) + "\n";
-  }
-  return out;
+  AddCaches(page, storage);
 }
 
 }  // namespace kp::apiserver

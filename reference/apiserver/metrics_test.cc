@@ -14,7 +14,13 @@ using testing::HasSubstr;
 constexpr char kSecrets[] = "/api/v1/namespaces/default/secrets";
 
 std::string Labels(const std::string& verb) {
-  return R"({group="",resource="secrets",subresource="",verb=")" + verb + R"(",version="v1")";
+  const std::string scope = verb == "POST" || verb == "GET" ? "resource" : "namespace";
+  return R"(component="apiserver",dry_run="",group="",resource="secrets",scope=")" + scope +
+         R"(",subresource="",verb=")" + verb + R"(",version="v1"})";
+}
+
+std::string Total(const std::string& verb, int code) {
+  return "apiserver_request_total{code=\"" + std::to_string(code) + "\"," + Labels(verb);
 }
 
 // https://prometheus.io/docs/instrumenting/exposition_formats/#comments-help-text-and-type-information
@@ -32,8 +38,8 @@ TEST(Metrics, AreDescribedBeforeTheirValues) {
       EXPECT_TRUE((words[1] == "HELP" ? helped : typed).insert(name).second) << name << " is described twice";
       continue;
     }
-    std::string_view name = line.substr(0, line.find('{'));
-    for (std::string_view part : {"_sum", "_count"}) {
+    std::string_view name = line.substr(0, line.find_first_of("{ "));
+    for (std::string_view part : {"_sum", "_count", "_bucket"}) {
       if (name.ends_with(part)) name.remove_suffix(part.size());
     }
     EXPECT_TRUE(helped.contains(std::string(name)) && typed.contains(std::string(name))) << line;
@@ -49,14 +55,15 @@ TEST(Metrics, CountRequestsByWhatTheyAskedForAndTheirAnswer) {
   t.Do("GET", std::string(kSecrets) + "?resourceVersion=99999");
   t.env.Run(3s);  // the version may still come
   t.Do("GET", std::string(kSecrets) + "/of-any-name");
+  t.Do("GET", "/api/v1/namespaces/default/whatever");
+  t.Do("GET", std::string(kSecrets) + "/a/whatever");
   const std::string text = t.Do("GET", "/metrics")->body;
-  for (const auto& [verb, code] : {std::pair("CREATE", 201), {"CREATE", 409}, {"LIST", 200}, {"LIST", 504}}) {
-    EXPECT_THAT(text,
-                HasSubstr("apiserver_request_total" + Labels(verb) + ",code=\"" + std::to_string(code) + "\"} 1\n"));
+  for (const auto& [verb, code] : {std::pair("POST", 201), {"POST", 409}, {"LIST", 200}, {"LIST", 504}, {"GET", 404}}) {
+    EXPECT_THAT(text, HasSubstr(Total(verb, code) + " 1\n"));
   }
-  EXPECT_THAT(text, HasSubstr("apiserver_request_duration_seconds_count" + Labels("CREATE") + "} 2\n"));
-  EXPECT_THAT(text, HasSubstr("apiserver_request_duration_seconds_sum" + Labels("LIST") + "} 3.000000\n"));
-  EXPECT_THAT(text, Not(HasSubstr("apiserver_request_total" + Labels("GET")))) << "of what is not there";
+  EXPECT_THAT(text, HasSubstr("apiserver_request_duration_seconds_count{" + Labels("POST") + " 2\n"));
+  EXPECT_THAT(text, HasSubstr("apiserver_request_duration_seconds_sum{" + Labels("LIST") + " 3\n"));
+  EXPECT_THAT(text, Not(HasSubstr("whatever"))) << "what is not served has no series";
 }
 
 TEST(Metrics, HaveNothingOfWhatIsNotStored) {
@@ -79,12 +86,11 @@ TEST(Metrics, TellOfWatchesAndObjects) {
   EXPECT_EQ(line("apiserver_registered_watchers"), "0");
   t.Do("POST", kSecrets, R"({"metadata":{"name":"a"}})");
   const auto watch = t.Do("GET", std::string(kSecrets) + "?watch=true");
-  EXPECT_THAT(t.Do("GET", "/metrics")->body,
-              HasSubstr("apiserver_request_total" + Labels("WATCH") + ",code=\"200\"} 1\n"));
+  EXPECT_THAT(t.Do("GET", "/metrics")->body, HasSubstr(Total("WATCH", 200) + " 1\n"));
   EXPECT_EQ(line("apiserver_storage_objects"), "1");
   EXPECT_EQ(line("apiserver_registered_watchers"), "1");
   EXPECT_EQ(line("apiserver_store_watches"), "1");
-  EXPECT_THAT(t.Do("GET", "/metrics")->body, Not(HasSubstr("duration_seconds_count" + Labels("WATCH"))))
+  EXPECT_THAT(t.Do("GET", "/metrics")->body, Not(HasSubstr("duration_seconds_count{" + Labels("WATCH"))))
       << "a watch takes as long as its client likes";
   watch->Disconnect();
   t.env.Run();

@@ -33,6 +33,7 @@
 #include "reference/apiserver/webhooks/webhooks.h"
 #include "reference/base/strings.h"
 #include "reference/client/etcd_failover.h"
+#include "reference/metrics/common.h"
 
 namespace kp::apiserver {
 
@@ -266,7 +267,10 @@ void ServerImpl::ServePath(const SharedCall& call) {
   if (health_.Serve(call) || documents_->Serve(*call)) return;
   if (issuer_documents_ && issuer_documents_->Serve(*call)) return;
   if (call->info.path == "/metrics") {
-    return call->AnswerText(200, "text/plain; version=0.0.4; charset=utf-8", metrics_.Text(storage_));
+    metrics::Page page;
+    metrics_.Write(page, storage_);
+    metrics::AddProcess(page, env_.disk());
+    return call->AnswerText(200, metrics::kContentType, page.Take());
   }
   call->AnswerText(404, "text/plain; charset=utf-8", "404 page not found\n");
 }
@@ -277,7 +281,7 @@ void ServerImpl::Track(const SharedCall& call) {
     const SharedCall answered = weak.lock();
     if (!answered) return;
     const Duration took = env_.Now() - started;
-    metrics_.OnAnswered(answered->info, code, took);
+    metrics_.OnAnswered(*answered, code, took);
     env_.Log(
         runtime::Severity::kDebug, "apiserver",
         answered->Where() + " " + std::to_string(code) + " " + FormatDuration(took) + " user=" + answered->user.name);

@@ -14,6 +14,7 @@ void WorkQueue::Add(const std::string& key) {
   }
   if (!queued_.insert(key).second) return;
   queue_.push_back(key);
+  added_at_.push_back(env_.Now());
   Signal();
 }
 
@@ -43,6 +44,7 @@ std::string WorkQueue::Next() {
   CHECK(!queue_.empty()) << "Next() of an empty queue";
   std::string key = std::move(queue_.front());
   queue_.pop_front();
+  added_at_.pop_front();
   queued_.erase(key);
   working_.insert(key);
   return key;

@@ -31,6 +31,7 @@ class WorkQueue {
   void Forget(const std::string& key) { failures_.erase(key); }
 
   bool HasNext() const { return !queue_.empty(); }
+  Duration WaitOfNext() const { return env_.Now() - added_at_.front(); }
   std::string Next();
   void Done(const std::string& key);
   // Nothing waits, is delayed or is being worked on.
@@ -44,6 +45,7 @@ class WorkQueue {
   Options options_;
   std::function<void()> ready_;
   std::deque<std::string> queue_;
+  std::deque<Time> added_at_;  // of each key in it
   std::set<std::string> queued_;
   std::set<std::string> working_;
   std::set<std::string> dirty_;  // added while being worked on

@@ -9,6 +9,7 @@
 #include "reference/client/leader_election.h"
 #include "reference/controllers/framework/runner.h"
 #include "reference/controllers/options.h"
+#include "reference/metrics/page.h"
 
 namespace kp::controllers {
 
@@ -41,6 +42,7 @@ class Manager {
   bool leading() const { return informers_ != nullptr; }
   // All controllers have nothing to do.
   bool Idle() const;
+  void WriteMetrics(metrics::Page& page) const;
 
  private:
   Manager(runtime::Env& env, const ManagerOptions& options, const ControllerSet& set,

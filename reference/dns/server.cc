@@ -91,19 +91,24 @@ void Server::Accept(std::unique_ptr<runtime::Stream> stream) {
 }
 
 void Server::Serve(std::string_view query, Transport transport, Answered answered) {
+  const auto count = [this, transport, type = TypeLabelOf(query), began = env_.Now()](std::string answer) {
+    stats_.Count(type, transport, answer, env_.Now() - began);
+    return answer;
+  };
   const ResponderState state{names_.ready(), forwarder_.available(), turn_++};
   Reply reply = Respond(names_.zone(), state, query, transport);
-  if (reply.query.empty()) return answered(std::move(reply.bytes));
+  if (reply.query.empty()) return answered(count(std::move(reply.bytes)));
   const std::string asked = reply.query;
-  forwarder_.Ask(std::move(reply.query), transport,
-                 alive_.Wrap([this, asked, alias = std::move(reply.alias), transport,
-                              answered = std::move(answered)](const Result<std::string>& answer) {
-                   if (!answer.ok()) {
-                     env_.Log(runtime::Severity::kDebug, "dns", "forwarding: " + answer.status().message());
-                   }
-                   if (alias) return answered(Combine(*alias, answer, transport));
-                   answered(answer.ok() ? *answer : Failure(asked, Rcode::kServerFailure, answer.status().message()));
-                 }));
+  forwarder_.Ask(
+      std::move(reply.query), transport,
+      alive_.Wrap([this, asked, count, alias = std::move(reply.alias), transport,
+                   answered = std::move(answered)](const Result<std::string>& answer) {
+        if (!answer.ok()) {
+          env_.Log(runtime::Severity::kDebug, "dns", "forwarding: " + answer.status().message());
+        }
+        if (alias) return answered(count(Combine(*alias, answer, transport)));
+        answered(count(answer.ok() ? *answer : Failure(asked, Rcode::kServerFailure, answer.status().message())));
+      }));
 }
 
 }  // namespace kp::dns

@@ -11,6 +11,7 @@
 
 #include "reference/dns/cluster_names.h"
 #include "reference/dns/forwarder.h"
+#include "reference/dns/query_stats.h"
 
 namespace kp::dns {
 
@@ -32,6 +33,7 @@ class Server {
   // What the first one was really bound to.
   std::string Address() const { return listeners_.empty() ? "" : listeners_[0]->Address(); }
   bool ready() const { return names_.ready(); }
+  void WriteMetrics(metrics::Page& page) const { stats_.Write(page); }
 
  private:
   class Session;
@@ -48,6 +50,7 @@ class Server {
   std::unique_ptr<client::KubeClient> client_;
   ClusterNames names_;
   Forwarder forwarder_;
+  QueryStats stats_;
   size_t turn_ = 0;
   std::vector<std::unique_ptr<runtime::Listener>> listeners_;
   std::vector<std::unique_ptr<runtime::PacketSocket>> sockets_;

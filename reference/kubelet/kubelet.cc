@@ -97,13 +97,18 @@ Status Kubelet::Serve() {
   auto server = Server::Create(context_.env, options_.server, lookup_);
   if (!server.ok()) return server.status();
   server_ = std::move(*server);
+  server_->Delegate(*client_);
+  server_->NoteClientCertificate(options_.client.tls.certificate_pem);
   options_.node.port = server_->port();
   const std::string host = address.substr(0, address.rfind(':'));
   if (host != options_.node.ip) options_.node.server_host = host;
   return Status::Ok();
 }
 
-Status Kubelet::RenewCertificate(const transport::TlsOptions& tls) { return client::RenewCertificate(*client_, tls); }
+Status Kubelet::RenewCertificate(const transport::TlsOptions& tls) {
+  if (server_) server_->NoteClientCertificate(tls.certificate_pem);
+  return client::RenewCertificate(*client_, tls);
+}
 
 Status Kubelet::RenewServingCertificate(const wire::Credential& credential) {
   return server_ ? server_->RenewCertificate(credential) : Status::Ok();

@@ -37,7 +37,10 @@ Proxy::Proxy(runtime::Env& env, std::unique_ptr<client::KubeClient> client, Node
       pods_(env, *client_, client::kPods, {.field_selector = "spec.nodeName=" + node_.name}),
       own_node_(env, *client_, client::kNodes, {.field_selector = "metadata.name=" + node_.name}),
       retry_(env) {
-  services_.AddHandler([this](const Value& old, const Value& now) { Wake(client::KeyOf(now.is_null() ? old : now)); });
+  services_.AddHandler([this](const Value& old, const Value& now) {
+    ++stats_.service_changes;
+    Wake(client::KeyOf(now.is_null() ? old : now));
+  });
   slices_.AddHandler([this](const Value& old, const Value& now) { OnSlice(old, now); });
   pods_.AddHandler([this](const Value& old, const Value& now) {
     Wake(std::string(kPod) + client::KeyOf(now.is_null() ? old : now));
@@ -53,6 +56,7 @@ Proxy::Proxy(runtime::Env& env, std::unique_ptr<client::KubeClient> client, Node
 }
 
 void Proxy::OnSlice(const Value& old, const Value& now) {
+  ++stats_.endpoint_changes;
   const std::string before = api::EndpointSliceView(old).ServiceKey();
   const std::string after = api::EndpointSliceView(now).ServiceKey();
   slices_of_.erase({before, client::KeyOf(old)});
@@ -71,7 +75,10 @@ void Proxy::OnOwnNode(const Value& node) {
 
 // Once for all that comes in one turn.
 void Proxy::Wake(const std::string& claimant) {
-  if (!claimant.empty()) changed_.insert(claimant);
+  if (!claimant.empty()) {
+    changed_.insert(claimant);
+    stats_.queued_at = env_.Wall();
+  }
   if (posted_ || busy_ || retry_.pending()) return;
   posted_ = true;
   env_.Post(alive_.Wrap([this] {
@@ -96,9 +103,15 @@ void Proxy::Work() {
   if (!services_.synced() || !slices_.synced()) return;
   Difference difference;
   for (const std::string& claimant : std::exchange(changed_, {})) difference.Add(Update(claimant));
-  if (difference.empty() && !whole_) return;
+  if (difference.empty() && !whole_) {
+    stats_.synced_at = env_.Wall();
+    return;
+  }
   busy_ = true;
-  auto done = alive_.Wrap([this](const Status& status) { OnDone(status); });
+  auto done = alive_.Wrap([this, began = env_.Now()](const Status& status) {
+    stats_.times.Observe(env_.Now() - began);
+    OnDone(status);
+  });
   if (whole_) return backend_->Replace(book_.All(), std::move(done));
   backend_->Change(book_, difference, std::move(done));
 }

@@ -9,6 +9,7 @@
 
 #include "reference/client/informer.h"
 #include "reference/proxy/backend.h"
+#include "reference/proxy/sync_stats.h"
 
 namespace kp::proxy {
 
@@ -18,6 +19,7 @@ class Proxy {
                                                std::unique_ptr<Backend> backend);
 
   Status RenewCertificate(const transport::TlsOptions& tls);
+  void WriteMetrics(metrics::Page& page) const { stats_.Write(page); }
 
  private:
   Proxy(runtime::Env& env, std::unique_ptr<client::KubeClient> client, Node node, std::unique_ptr<Backend> backend);
@@ -42,6 +44,7 @@ class Proxy {
   bool whole_ = true;  // the kernel's rules are not known
   bool busy_ = false;
   bool posted_ = false;
+  SyncStats stats_;
   runtime::Timer retry_;
   Alive alive_;
 };

@@ -111,6 +111,25 @@ class ProxyTest : public testing::Test {
 constexpr char kPort[] = R"("port":8080)";
 const std::string kWeb = "tcp 10.96.0.10:80 -> 10.244.1.2:8080\n";
 
+TEST_F(ProxyTest, ReportsThatItsRulesAreBehindWhileTheKernelRefusesThem) {
+  const auto value = [this](const std::string& name) {
+    metrics::Page page;
+    proxy_->WriteMetrics(page);
+    const std::string text = page.Take();
+    return std::stod(text.substr(text.find(' ', text.find("\nkubeproxy_sync_proxy_rules_" + name))));
+  };
+  Start();
+  EXPECT_EQ(value("duration_seconds_count"), 1);
+  kernel_.answer = {Code::kUnavailable, "no"};
+  Tell("endpointslices", "MODIFIED", SliceOf("web", kPort, {{"10.244.1.3"}}));
+  EXPECT_EQ(value("endpoint_changes_total"), 2);
+  EXPECT_EQ(value("service_changes_total"), 1);
+  EXPECT_LT(value("last_timestamp_seconds"), value("last_queued_timestamp_seconds"));
+  kernel_.answer = {};
+  world_.RunFor(2s);
+  EXPECT_GT(value("last_timestamp_seconds"), value("last_queued_timestamp_seconds"));
+}
+
 class FirstRulesTest : public ProxyTest, public testing::WithParamInterface<const char*> {};
 
 // Else a node whose proxy starts again would refuse what works, until the last list is there.

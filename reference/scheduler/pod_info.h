@@ -9,6 +9,7 @@
 
 #include "reference/api/policy/host_port.h"
 #include "reference/api/value.h"
+#include "reference/base/time.h"
 #include "reference/scheduler/devices/pod_devices.h"
 #include "reference/scheduler/neighbours.h"
 #include "reference/scheduler/resources.h"
@@ -48,6 +49,7 @@ struct PodInfo : PodSummary {
   std::shared_ptr<const Neighbours> neighbours;  // null when it demands none
   std::vector<std::string> claims;               // of its volumes, by name
   std::shared_ptr<const PodDevices> devices;  // as of the decision that is being made; null without claims of devices
+  mutable Time attempted_at{};                // when that decision began
 };
 
 // A pod of a node. Its summary is kept with the pointer: to follow thousands of those costs more than all else that a

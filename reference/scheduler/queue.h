@@ -52,6 +52,8 @@ class Queue {
 
   // How many Pop gives now.
   size_t active() const { return active_.size() + backoff_.size(); }
+  size_t due() const { return active_.size(); }
+  size_t backing_off() const { return backoff_.size() + errors_.size(); }
   size_t unschedulable() const { return unschedulable_.size(); }
   bool empty() const { return entries_.empty(); }
   bool Has(const std::string& key) const { return entries_.contains(key); }

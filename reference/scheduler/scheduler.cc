@@ -69,7 +69,7 @@ Scheduler::Scheduler(runtime::Env& env, const SchedulerOptions& options, std::un
     Lead();
     return;
   }
-  client::LeaderElectionOptions election = options_.lease;
+  client::LeaderElectionOptions& election = options_.lease;
   const std::string& first = options_.profiles.front().scheduler_name;
   if (election.name.empty()) election.name = first == "default-scheduler" ? "kube-scheduler" : first;
   election.identity = options_.identity;
@@ -120,6 +120,7 @@ Scheduler::Pod Scheduler::WithDevices(const Pod& pod) const {
 // Filters rule out the nodes where the pod cannot run; of the others the one with the highest score is taken. Each
 // filter and score is a plugin: see profile.cc.
 void Scheduler::Decide(const Pod& pod) {
+  pod->attempted_at = env_.Now();
   if (awaiting_volumes_.erase(pod->key) > 0) cluster_.RemovePod(pod->key);
   const Profile& profile = DeskOf(*pod).profile;
   Feasible feasible = cycle_.Filter(*pod, cluster_, profile);
@@ -200,6 +201,7 @@ void Scheduler::FindRoom(const Pod& pod, Decision decision) {
 void Scheduler::GiveUp(const Pod& pod, Decision decision, std::vector<Room> rooms) {
   Desk& desk = DeskOf(*pod);
   if (!rooms.empty()) preemptor_.Preempt(*pod, desk.profile, desk.recorder, CheapestOf(rooms), decision);
+  CountAttempt(*pod, AttemptResult::kUnschedulable);
   Report(*pod, "Unschedulable", decision.message, decision.nomination);
   Refusers refusers;
   bool minds_arrivals = false;

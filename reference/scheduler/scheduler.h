@@ -13,6 +13,8 @@
 
 #include "reference/client/event_recorder.h"
 #include "reference/client/leader_election.h"
+#include "reference/metrics/page.h"
+#include "reference/scheduler/attempts.h"
 #include "reference/scheduler/cycle.h"
 #include "reference/scheduler/devices/device_claims.h"
 #include "reference/scheduler/extender.h"
@@ -47,6 +49,7 @@ class Scheduler {
 
   bool leading() const { return watches_ != nullptr; }
   uint64_t bound() const { return bound_; }
+  void WriteMetrics(metrics::Page& page) const;
 
  private:
   using Pod = std::shared_ptr<const PodInfo>;
@@ -54,6 +57,7 @@ class Scheduler {
   struct Desk {
     Profile profile;
     client::EventRecorder recorder;
+    Attempts attempts = {};
   };
   // A pod that extenders are asked about. Nodes may go meanwhile, so they are known by their names.
   struct Asked {
@@ -101,6 +105,10 @@ class Scheduler {
   void Report(const PodInfo& pod, std::string_view reason, const std::string& message,
               const std::optional<std::string>& nomination = {});
   void PatchStatus(const PodInfo& pod, const api::Value& status);
+
+  // scheduler_metrics.cc
+  void CountAttempt(const PodInfo& pod, AttemptResult result);
+  size_t CountGatedPods() const;
 
   runtime::Env& env_;
   SchedulerOptions options_;

@@ -73,6 +73,7 @@ void Scheduler::SendBinding(const Pod& pod, const std::string& node) {
 void Scheduler::OnBound(const Pod& pod, const std::string& node, const api::ApiResult<Value>& result) {
   if (result.ok()) {
     ++bound_;
+    CountAttempt(*pod, AttemptResult::kScheduled);
     DeskOf(*pod).recorder.Record(pod->pod, "Normal", "Scheduled", "Successfully assigned " + pod->key + " to " + node);
     return;
   }
@@ -92,6 +93,7 @@ void Scheduler::OnBound(const Pod& pod, const std::string& node, const api::ApiR
     }));
     return;
   }
+  CountAttempt(*pod, AttemptResult::kError);
   TakeBack(pod);
   const Value& current = watches_->pods.Get(pod->key);
   if (IsOurs(current)) queue_.AddAfterError(std::make_shared<const PodInfo>(current), env_.Now());
@@ -106,6 +108,7 @@ void Scheduler::TakeBack(const Pod& pod) {
 
 // The pod is tried again after a while.
 void Scheduler::OnError(const Pod& pod, const std::string& message) {
+  CountAttempt(*pod, AttemptResult::kError);
   Report(*pod, "SchedulerError", message);
   const Value& current = watches_->pods.Get(pod->key);
   if (IsOurs(current)) queue_.AddAfterError(std::make_shared<const PodInfo>(current), env_.Now());

@@ -51,6 +51,7 @@ class SimHost : public BackendHost {
             {"device-driver", 1},
             {"outside-identities", 1},
             {"audit-webhook", 1},
+            {"metrics-ports", 1},
             {"identities", 1},
             {"logs", 1},
             {"simulated-runtime", 1},
@@ -149,6 +150,7 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.device_driver = Needed(entry, "device-driver") > 0;
   options.outside_identities = Needed(entry, "outside-identities") > 0;
   options.audited = Needed(entry, "audit-webhook") > 0;
+  options.metrics_ports = Needed(entry, "metrics-ports") > 0;
   options.tls = options.tls && !options.outside_identities;
   options.store_only = entry.area() == kStoreArea;
   options.release = shape.release;

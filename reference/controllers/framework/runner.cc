@@ -102,11 +102,21 @@ void ControllerRunner::OnChange(const Wake& wake, const Change& change) {
 void ControllerRunner::Work() {
   // With a copy that is not filled yet, controllers would create what exists.
   if (!informers_.Synced()) return;
-  while (queue_.HasNext() && jobs_.size() < kMaxJobs) Begin(queue_.Next());
+  while (queue_.HasNext() && jobs_.size() < kMaxJobs) {
+    stats_.waits.Observe(queue_.WaitOfNext());
+    Begin(queue_.Next());
+  }
+}
+
+Duration ControllerRunner::LongestJob() const {
+  Duration longest{};
+  for (const auto& [key, job] : jobs_) longest = std::max(longest, env_.Now() - job.began);
+  return longest;
 }
 
 void ControllerRunner::Begin(const std::string& key) {
   Job& job = jobs_[key];
+  job.began = env_.Now();
   job.lists = CountLists();
   Decide(key);
 }
@@ -277,6 +287,8 @@ void ControllerRunner::End(const std::string& key) {
   waiting_.erase(key);
   const Job job = std::move(jobs_.at(key));
   jobs_.erase(key);
+  stats_.work.Observe(env_.Now() - job.began);
+  if (job.failed || job.plan.requeue_after) ++stats_.retries;
   if (job.failed) {
     env_.Log(runtime::Severity::kDebug, controller_->name(), key + ": " + job.error);
     queue_.Done(key);

@@ -14,6 +14,7 @@
 #include "reference/client/work_queue.h"
 #include "reference/controllers/framework/controller.h"
 #include "reference/controllers/framework/informers.h"
+#include "reference/controllers/framework/work_stats.h"
 
 namespace kp::controllers {
 
@@ -28,6 +29,9 @@ class ControllerRunner {
 
   const Controller& controller() const { return *controller_; }
   bool Idle() const { return queue_.Idle() && jobs_.empty(); }
+  size_t depth() const { return queue_.size(); }
+  const WorkStats& stats() const { return stats_; }
+  Duration LongestJob() const;  // of those that go on
 
  private:
   // The work on one key: its questions are asked, its guards are read, its writes are sent batch by batch, and the
@@ -52,6 +56,7 @@ class ControllerRunner {
     };
     std::vector<Deleted> deleted;
     uint64_t lists = 0;  // CountLists when the work began
+    Time began{};
   };
 
   void OnChange(const Wake& wake, const Change& change);
@@ -82,6 +87,7 @@ class ControllerRunner {
   client::WorkQueue queue_;
   std::map<std::string, Job> jobs_;  // by key
   std::set<std::string> waiting_;    // keys of jobs that only wait for the copies
+  WorkStats stats_;
   Alive alive_;
 };
 

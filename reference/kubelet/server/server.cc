@@ -5,7 +5,9 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reference/metrics/common.h"
 #include "reference/transport/renewable.h"
+#include "reference/wire/certificate_expiry.h"
 
 namespace kp::kubelet {
 
@@ -27,10 +29,24 @@ bool ShowsVolumes(const transport::HttpRequest& request) {
          (request.path == "/stats/summary" && request.Query("only_cpu_and_memory") != "true");
 }
 
+bool AsksForMetrics(const transport::HttpRequest& request) {
+  return request.method == "GET" &&
+         (request.path == "/metrics" || request.path == "/metrics/resource" || request.path == "/metrics/cadvisor");
+}
+
+void Refuse(transport::HttpResponder& responder, const ApiStatus& status) {
+  responder.Send(status.code(), {{"content-type", "application/json"}}, api::ToJson(status.ToValue()));
+}
+
 }  // namespace
 
 Server::Server(runtime::Env& env, const ServerOptions& options, ServedPods& pods)
-    : env_(env), options_(options), pods_(pods), streaming_(env, pods), stats_(env, pods, options.own_usage) {}
+    : env_(env),
+      options_(options),
+      pods_(pods),
+      streaming_(env, pods),
+      stats_(env, pods, options.own_usage),
+      serving_certificate_(options.tls.certificate_pem) {}
 
 Result<std::unique_ptr<Server>> Server::Create(runtime::Env& env, const ServerOptions& options, ServedPods& pods) {
   std::unique_ptr<Server> server(new Server(env, options, pods));
@@ -69,6 +85,7 @@ Status Server::RenewCertificate(const wire::Credential& credential) {
   transport::TlsOptions tls = options_.tls;
   tls.certificate_pem = credential.certificate_pem;
   tls.key_pem = credential.key_pem;
+  serving_certificate_ = credential.certificate_pem;
   return transport::RenewCertificate(*http_, tls);
 }
 
@@ -79,6 +96,7 @@ int Server::port() const {
 
 void Server::Handle(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder) {
   const bool known = request.peer.verified && request.peer.common_name == options_.client;
+  if (!known && access_ && AsksForMetrics(request)) return ServeMetrics(request, responder);
   ApiStatus status = ApiStatus::PathNotFound();
   bool in_words = false;
   if (!known) {
@@ -100,7 +118,36 @@ void Server::Handle(const transport::HttpRequest& request, const std::shared_ptr
   if (status.ok()) return;
   // API servers pass on what they read here as the reason.
   if (in_words) return responder->Send(status.code(), {{"content-type", "text/plain"}}, status.message());
-  responder->Send(status.code(), {{"content-type", "application/json"}}, api::ToJson(status.ToValue()));
+  Refuse(*responder, status);
+}
+
+void Server::ServeMetrics(const transport::HttpRequest& request,
+                          const std::shared_ptr<transport::HttpResponder>& responder) {
+  const bool is_anonymous = !request.peer.verified && request.headers.Get("authorization").empty();
+  if (is_anonymous) return Refuse(*responder, ApiStatus::Unauthorized());
+  const auto send = alive_.Wrap([this, path = request.path, responder] { (void)SendDocument(path, *responder); });
+  access_->Check(
+      request, metrics::ReadingNodeMetrics(pods_.NodeName()),
+      [this, send = std::function<void()>(send), measures = ShowsVolumes(request), responder](const ApiStatus& status) {
+        if (!status.ok()) return Refuse(*responder, status);
+        measures ? pods_.MeasureVolumes(send) : send();
+      });
+}
+
+// Source: kubernetes v1.37.0 cmd/kubelet/app/server.go and pkg/kubelet/certificate/kubelet.go, which have the times to
+// live only of certificates that are renewed.
+std::string Server::Metrics() const {
+  metrics::Page page;
+  const auto add_time_to_live = [&](const std::string& certificate) {
+    const Result<WallTime> expiry = wire::ExpiryOfCertificate(certificate);
+    if (expiry.ok()) page.Add(std::chrono::duration_cast<std::chrono::seconds>(*expiry - env_.Wall()).count());
+  };
+  page.Gauge("kubelet_certificate_manager_client_ttl_seconds", "Time until the client certificate expires.");
+  add_time_to_live(client_certificate_);
+  page.Gauge("kubelet_certificate_manager_server_ttl_seconds", "Time until the serving certificate expires.");
+  add_time_to_live(serving_certificate_);
+  metrics::AddProcess(page, env_.disk());
+  return stats_.Metrics() + page.Take();
 }
 
 bool Server::SendDocument(const std::string& path, transport::HttpResponder& responder) {
@@ -109,13 +156,13 @@ bool Server::SendDocument(const std::string& path, transport::HttpResponder& res
     return true;
   };
   constexpr char kJson[] = "application/json";
-  constexpr char kSamples[] = "text/plain; version=0.0.4; charset=utf-8";
   if (path == "/healthz") return send("text/plain; charset=utf-8", "ok");
   if (path == "/pods") return send(kJson, api::ToJson(PodListOf(pods_.ListPods())));
   if (path == "/stats/summary") return send(kJson, api::ToJson(stats_.Summary()));
-  if (path == "/metrics") return send(kSamples, stats_.Metrics());
+  if (path == "/metrics") return send(metrics::kContentType, Metrics());
   // The second has the containers' part of the first, and much more upstream.
-  if (path == "/metrics/resource" || path == "/metrics/cadvisor") return send(kSamples, stats_.ResourceMetrics());
+  if (path == "/metrics/resource" || path == "/metrics/cadvisor")
+    return send(metrics::kContentType, stats_.ResourceMetrics());
   return false;
 }
 

@@ -1,9 +1,10 @@
-// The port of a kubelet, for its apiserver alone: /healthz, /pods, /containerLogs/NAMESPACE/POD/CONTAINER, and what
-// streaming.h and stats.h know.
+// The port of a kubelet, for its apiserver: /healthz, /pods, /containerLogs/NAMESPACE/POD/CONTAINER, and what
+// streaming.h and stats.h know. Others get /metrics alone, if they may get nodes/metrics.
 #pragma once
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "reference/kubelet/server/served_pods.h"
 #include "reference/kubelet/server/stats.h"
 #include "reference/kubelet/server/streaming.h"
+#include "reference/metrics/serving/delegated_access.h"
 #include "reference/runtime/env.h"
 #include "reference/transport/http.h"
 #include "reference/wire/certificates.h"
@@ -36,12 +38,18 @@ class Server {
   int port() const;
   // Connections that are open go on.
   Status RenewCertificate(const wire::Credential& credential);
+  // `client` is asked about others who want metrics. Until then they are refused.
+  void Delegate(client::KubeClient& client) { access_.emplace(&client, &client); }
+  // For the metric of how long it is valid.
+  void NoteClientCertificate(std::string pem) { client_certificate_ = std::move(pem); }
 
  private:
   Server(runtime::Env& env, const ServerOptions& options, ServedPods& pods);
   enum class Shows : unsigned char { kAll, kContainers };
   Status Open(const std::string& address, Shows shows);
   void Handle(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
+  void ServeMetrics(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
+  std::string Metrics() const;
   // A document that is whole at once; false when the path is none of one.
   bool SendDocument(const std::string& path, transport::HttpResponder& responder);
   api::ApiStatus SendLog(const transport::HttpRequest& request,
@@ -52,6 +60,9 @@ class Server {
   ServedPods& pods_;
   Streaming streaming_;
   Stats stats_;
+  std::optional<metrics::DelegatedAccess> access_;
+  std::string client_certificate_;
+  std::string serving_certificate_;
   uint64_t last_stream_ = 0;
   std::map<uint64_t, std::unique_ptr<LogStream>> streams_;
   std::unique_ptr<transport::HttpServer> http_;

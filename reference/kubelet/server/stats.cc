@@ -1,18 +1,17 @@
 #include "reference/kubelet/server/stats.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <set>
 #include <tuple>
 #include <utility>
 
-#include "reference/base/strings.h"
 #include "reference/kubelet/runtime/served_metrics.h"
 
 namespace kp::kubelet {
 
 using api::Obj;
 using api::Value;
+using metrics::Labels;
 
 namespace {
 
@@ -41,20 +40,6 @@ Value With(const Value& object, const Sum& sum, const std::string& time) {
       .With("memory", Obj({{"time", time}, {"workingSetBytes", Number(sum.memory_bytes)}}));
 }
 
-// One metric in Prometheus' text form.
-class Family {
- public:
-  Family(const std::string& name, const char* type, const char* help)
-      : name_(name), text_("# HELP " + name + " " + help + "\n# TYPE " + name + " " + type + "\n") {}
-  // `labels`: "{pod=\"x\"}" or "".
-  void Add(const std::string& labels, const std::string& value) { text_ += name_ + labels + " " + value + "\n"; }
-  const std::string& text() const { return text_; }
-
- private:
-  std::string name_;
-  std::string text_;
-};
-
 // As UserDefinedMetric of the API of kubelets.
 Value UserMetrics(const std::map<std::string, double>& served, const std::string& time) {
   std::vector<Value> metrics;
@@ -64,11 +49,7 @@ Value UserMetrics(const std::map<std::string, double>& served, const std::string
   return Value::Array(std::move(metrics));
 }
 
-std::string TextInSeconds(uint64_t nanos) {
-  char text[40];
-  std::snprintf(text, sizeof text, "%.9g", static_cast<double>(nanos) / 1e9);
-  return text;
-}
+double InSeconds(uint64_t nanos) { return static_cast<double>(nanos) / 1e9; }
 
 }  // namespace
 
@@ -147,46 +128,49 @@ Value Stats::Summary() {
 }
 
 std::string Stats::ResourceMetrics() {
-  Family cpu("container_cpu_usage_seconds_total", "counter", "Processor time that the container has used.");
-  Family memory("container_memory_working_set_bytes", "gauge", "Memory that the container cannot do without.");
-  Family pod_cpu("pod_cpu_usage_seconds_total", "counter", "Processor time that the pod has used.");
-  Family pod_memory("pod_memory_working_set_bytes", "gauge", "Memory that the pod cannot do without.");
+  using Uses = std::vector<std::pair<std::string, Sum>>;  // by labels
+  Uses containers;
+  Uses pods;
   const ContainerUsage own = MeasureOwn().usage;
   Sum node{own.cpu_nanos, 0, own.memory_bytes};
   for (const MeasuredPod& each : Measure()) {
-    const std::string of_pod = "namespace=" + Quote(each.pod.ns) + ",pod=" + Quote(each.pod.name) + "}";
+    const std::string of_pod = Labels({{"namespace", each.pod.ns}, {"pod", each.pod.name}});
     Sum pod;
     for (const Measured& container : each.containers) {
-      const std::string labels = "{container=" + Quote(container.container.name) + "," + of_pod;
-      cpu.Add(labels, TextInSeconds(container.usage.cpu_nanos));
-      memory.Add(labels, std::to_string(container.usage.memory_bytes));
-      pod.Add({container.usage.cpu_nanos, 0, container.usage.memory_bytes});
+      const Sum use{container.usage.cpu_nanos, 0, container.usage.memory_bytes};
+      containers.emplace_back(Labels({{"container", container.container.name}}) + "," + of_pod, use);
+      pod.Add(use);
     }
-    pod_cpu.Add("{" + of_pod, TextInSeconds(pod.cpu_nanos));
-    pod_memory.Add("{" + of_pod, std::to_string(pod.memory_bytes));
+    pods.emplace_back(of_pod, pod);
     node.Add(pod);
   }
-  Family node_cpu("node_cpu_usage_seconds_total", "counter", "Processor time that the node has used.");
-  Family node_memory("node_memory_working_set_bytes", "gauge", "Memory that the node cannot do without.");
-  node_cpu.Add("", TextInSeconds(node.cpu_nanos + ended_nanos_));
-  node_memory.Add("", std::to_string(node.memory_bytes));
-  return cpu.text() + memory.text() + node_cpu.text() + node_memory.text() + pod_cpu.text() + pod_memory.text();
+  node.cpu_nanos += ended_nanos_;
+  metrics::Page page;
+  const auto add = [&page](const std::string& user, const Uses& uses) {
+    page.Counter(user + "_cpu_usage_seconds_total", "Processor time that the " + user + " has used.");
+    for (const auto& [labels, use] : uses) page.Add(InSeconds(use.cpu_nanos), labels);
+    page.Gauge(user + "_memory_working_set_bytes", "Memory that the " + user + " cannot do without.");
+    for (const auto& [labels, use] : uses) page.Add(use.memory_bytes, labels);
+  };
+  add("container", containers);
+  add("node", {{"", node}});
+  add("pod", pods);
+  return page.Take();
 }
 
 // Source: kubernetes pkg/kubelet/metrics/collectors/volume_stats.go.
-std::string Stats::VolumeMetrics(const std::vector<RunningPod>& running) const {
+void Stats::WriteVolumeMetrics(metrics::Page& page, const std::vector<RunningPod>& running) const {
   std::map<std::string, Value> claims;  // by their labels: several pods may have one
   for (const RunningPod& pod : running) {
     const Value volumes = pods_.VolumesOf(pod.uid);
     for (const Value& volume : volumes.items()) {
       const Value& claim = volume["pvcRef"];
       if (claim.is_null()) continue;
-      claims.emplace("{namespace=" + Quote(claim["namespace"].AsString()) +
-                         ",persistentvolumeclaim=" + Quote(claim["name"].AsString()) + "}",
-                     volume);
+      claims.emplace(
+          Labels({{"namespace", claim["namespace"].AsString()}, {"persistentvolumeclaim", claim["name"].AsString()}}),
+          volume);
     }
   }
-  std::string text;
   for (const auto& [name, field, help] :
        {std::tuple("available_bytes", "availableBytes", "Number of available bytes in the volume"),
         std::tuple("capacity_bytes", "capacityBytes", "Capacity in bytes of the volume"),
@@ -194,24 +178,23 @@ std::string Stats::VolumeMetrics(const std::vector<RunningPod>& running) const {
         std::tuple("inodes_free", "inodesFree", "Number of free inodes in the volume"),
         std::tuple("inodes_used", "inodesUsed", "Number of used inodes in the volume"),
         std::tuple("used_bytes", "usedBytes", "Number of used bytes in the volume")}) {
-    Family family(std::string("kubelet_volume_stats_") + name, "gauge", help);
-    for (const auto& [labels, volume] : claims) family.Add(labels, std::to_string(volume[field].AsInt()));
-    if (!claims.empty()) text += family.text();
+    page.Gauge(std::string("kubelet_volume_stats_") + name, help);
+    for (const auto& [labels, volume] : claims) page.Add(volume[field].AsInt(), labels);
   }
-  return text;
 }
 
 std::string Stats::Metrics() const {
+  metrics::Page page;
   const std::vector<RunningPod> running = pods_.ListRunning();
   size_t count = 0;
   for (const RunningPod& pod : running) count += pod.containers.size();
-  Family name("kubelet_node_name", "gauge", "The node's name; the value is always 1.");
-  Family pods("kubelet_running_pods", "gauge", "Pods with a running container.");
-  Family containers("kubelet_running_containers", "gauge", "Containers by their state.");
-  name.Add("{node=" + Quote(pods_.NodeName()) + "}", "1");
-  pods.Add("", std::to_string(running.size()));
-  containers.Add("{container_state=\"running\"}", std::to_string(count));
-  return name.text() + pods.text() + containers.text() + VolumeMetrics(running);
+  page.Gauge("kubelet_node_name", "The node's name; the value is always 1.")
+      .Add(1, Labels({{"node", pods_.NodeName()}}));
+  page.Gauge("kubelet_running_pods", "Pods with a running container.").Add(running.size());
+  page.Gauge("kubelet_running_containers", "Containers by their state.")
+      .Add(count, Labels({{"container_state", "running"}}));
+  WriteVolumeMetrics(page, running);
+  return page.Take();
 }
 
 }  // namespace kp::kubelet

@@ -10,6 +10,7 @@
 
 #include "reference/api/value.h"
 #include "reference/kubelet/server/served_pods.h"
+#include "reference/metrics/page.h"
 #include "reference/runtime/env.h"
 
 namespace kp::kubelet {
@@ -43,7 +44,7 @@ class Stats {
     std::vector<Measured> containers;
   };
   std::vector<MeasuredPod> Measure();
-  std::string VolumeMetrics(const std::vector<RunningPod>& running) const;
+  void WriteVolumeMetrics(metrics::Page& page, const std::vector<RunningPod>& running) const;
   // Counted as if they were a container.
   Measured MeasureOwn();
   // Since the sample before; since the container's start for the first one.

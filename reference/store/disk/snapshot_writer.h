@@ -5,9 +5,9 @@
 #include <memory>
 #include <string>
 
+#include "reference/metrics/histogram.h"
 #include "reference/raft/types.h"
 #include "reference/runtime/env.h"
-#include "reference/store/metrics/histogram.h"
 
 namespace kp::store {
 
@@ -28,7 +28,7 @@ class SnapshotWriter {
   void Save(const raft::SnapshotMeta& meta, SnapshotSource source, Completion<Status> done);
   bool busy() const { return file_ != nullptr; }
   uint64_t written_bytes() const { return written_bytes_; }
-  const Histogram& sync_times() const { return sync_times_; }
+  const metrics::Histogram& sync_times() const { return sync_times_; }
 
  private:
   void WritePiece();
@@ -49,7 +49,7 @@ class SnapshotWriter {
   uint32_t crc_ = 0;
   bool last_ = false;
   uint64_t written_bytes_ = 0;
-  Histogram sync_times_ = Histogram::Doubling(1ms, 14);
+  metrics::Histogram sync_times_ = metrics::Histogram::Doubling(1ms, 14);
   Alive alive_;
 };
 

@@ -15,12 +15,12 @@
 #include <string>
 #include <vector>
 
+#include "reference/metrics/histogram.h"
 #include "reference/raft/node.h"
 #include "reference/runtime/env.h"
 #include "reference/store/disk/snapshot_writer.h"
 #include "reference/store/disk/wal_recovery.h"
 #include "reference/store/disk/wal_spare.h"
-#include "reference/store/metrics/histogram.h"
 
 namespace kp::store {
 
@@ -64,8 +64,8 @@ class Wal {
   bool saving_snapshot() const { return snapshots_.busy(); }
 
   uint64_t syncs() const { return syncs_; }
-  const Histogram& sync_times() const { return sync_times_; }
-  const Histogram& snapshot_sync_times() const { return snapshots_.sync_times(); }
+  const metrics::Histogram& sync_times() const { return sync_times_; }
+  const metrics::Histogram& snapshot_sync_times() const { return snapshots_.sync_times(); }
   uint64_t written_bytes() const { return written_bytes_ + snapshots_.written_bytes(); }
   size_t segment_count() const { return segments_.size(); }
 
@@ -116,7 +116,7 @@ class Wal {
   uint64_t durable_segment_ = 0;    // the newest with a completed sync
   raft::Index snapshot_index_ = 0;  // the newest that is durable
   uint64_t syncs_ = 0;
-  Histogram sync_times_ = Histogram::Doubling(1ms, 14);
+  metrics::Histogram sync_times_ = metrics::Histogram::Doubling(1ms, 14);
   uint64_t written_bytes_ = 0;
   WalSpare spare_;
   SnapshotWriter snapshots_;

@@ -71,7 +71,7 @@ TEST_F(MemberCalls, ALeaderTellsHowFarTheOthersAre) {
     EXPECT_TRUE(says("etcd_network_peer_sent_bytes_total" + to + std::to_string(member.peers().sent_bytes()[id])));
     EXPECT_TRUE(says("etcd_network_peer_received_bytes_total{From=\"" + HexName(id) + "\"} " +
                      std::to_string(member.peers().received_bytes()[id])));
-    const Histogram times = member.round_trips().times().at(id);
+    const metrics::Histogram times = member.round_trips().times().at(id);
     uint64_t count = 0;
     for (const uint64_t more : times.counts()) count += more;
     EXPECT_GE(count, 55U) << "ten heartbeats a second";

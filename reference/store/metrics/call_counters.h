@@ -7,8 +7,8 @@
 #include <map>
 #include <string>
 
+#include "reference/metrics/histogram.h"
 #include "reference/runtime/env.h"
-#include "reference/store/metrics/histogram.h"
 #include "reference/transport/grpc.h"
 
 namespace kp::store {
@@ -18,7 +18,7 @@ struct CallCount {
   uint64_t started = 0;
   std::array<uint64_t, 17> handled{};  // by gRPC's codes
   // The buckets are those that Prometheus' libraries begin with.
-  Histogram seconds{{5ms, 10ms, 25ms, 50ms, 100ms, 250ms, 500ms, 1s, 2500ms, 5s, 10s}};
+  metrics::Histogram seconds{{5ms, 10ms, 25ms, 50ms, 100ms, 250ms, 500ms, 1s, 2500ms, 5s, 10s}};
 };
 
 class CallCounters {

@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "reference/store/metrics/histogram.h"
+#include "reference/metrics/histogram.h"
 
 namespace kp::store {
 
@@ -27,8 +27,8 @@ class RoundTrips {
     if (const auto peer = peers_.find(id); peer != peers_.end()) peer->second.asked.reset();
   }
 
-  std::map<uint64_t, Histogram> times() const {
-    std::map<uint64_t, Histogram> times;
+  std::map<uint64_t, metrics::Histogram> times() const {
+    std::map<uint64_t, metrics::Histogram> times;
     for (const auto& [id, peer] : peers_) times.emplace(id, peer.times);
     return times;
   }
@@ -36,7 +36,7 @@ class RoundTrips {
  private:
   struct Peer {
     std::optional<Time> asked;  // by the first heartbeat without an answer
-    Histogram times = Histogram::Doubling(100us, 16);
+    metrics::Histogram times = metrics::Histogram::Doubling(100us, 16);
   };
   std::map<uint64_t, Peer> peers_;
 };

@@ -8,7 +8,7 @@ namespace {
 const Time kStart{1h};
 
 TEST(Histogram, CountsInTheSmallestBucketThatHoldsIt) {
-  Histogram times = Histogram::Doubling(1ms, 3);
+  metrics::Histogram times = metrics::Histogram::Doubling(1ms, 3);
   EXPECT_EQ(times.bounds(), (std::vector<Duration>{1ms, 2ms, 4ms}));
   for (const Duration took : {Duration(0), Duration(1ms), Duration(1001us), Duration(4ms), Duration(5ms)}) {
     times.Observe(took);

@@ -180,17 +180,11 @@ TEST_F(Pages, TellWhatTheKernelCounts) {
   ASSERT_TRUE(env.disk().MakeDirectories("/proc/self/fd").ok());
   const auto file = env.disk().Open("/proc/self/stat", runtime::Disk::OpenMode::kCreate);
   ASSERT_TRUE((*file)->Write(0, "1 (a) S 3 4 5 6 7 8 9 10 11 12 100 23 16 17 18 19 20 21 22 9000000 2 25").ok());
-  EXPECT_THAT(Get("/metrics").body, HasSubstr(R"(# TYPE process_cpu_seconds_total counter
-process_cpu_seconds_total 1.23
-# TYPE process_resident_memory_bytes gauge
-process_resident_memory_bytes 8192
-# TYPE process_virtual_memory_bytes gauge
-process_virtual_memory_bytes 9000000
-# TYPE process_open_fds gauge
-process_open_fds 0
-# TYPE process_max_fds gauge
-process_max_fds 0
-)"));
+  const std::string page = Get("/metrics").body;
+  for (const char* sample : {"cpu_seconds_total 1.23", "resident_memory_bytes 8192", "virtual_memory_bytes 9000000",
+                             "open_fds 0", "max_fds 0"}) {
+    EXPECT_THAT(page, HasSubstr(std::string("\nprocess_") + sample + "\n"));
+  }
 }
 
 // Dashboards and alerts are made of these.

@@ -1,10 +1,10 @@
-#include "reference/store/services/process_stats.h"
+#include "reference/metrics/process_stats.h"
 
 #include <gtest/gtest.h>
 
 #include "reference/runtime/sim/world.h"
 
-namespace kp::store {
+namespace kp::metrics {
 namespace {
 
 class ProcessStatsTest : public testing::Test {
@@ -54,4 +54,4 @@ TEST_F(ProcessStatsTest, WhatIsCutShortCountsAsNothing) {
 }
 
 }  // namespace
-}  // namespace kp::store
+}  // namespace kp::metrics

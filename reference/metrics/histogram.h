@@ -4,11 +4,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <numeric>
 #include <vector>
 
 #include "reference/base/time.h"
 
-namespace kp::store {
+namespace kp::metrics {
 
 class Histogram {
  public:
@@ -29,6 +30,7 @@ class Histogram {
 
   const std::vector<Duration>& bounds() const { return bounds_; }
   const std::vector<uint64_t>& counts() const { return counts_; }  // of each bucket alone
+  uint64_t count() const { return std::accumulate(counts_.begin(), counts_.end(), uint64_t{0}); }
   Duration sum() const { return sum_; }
 
  private:
@@ -37,4 +39,4 @@ class Histogram {
   Duration sum_{};
 };
 
-}  // namespace kp::store
+}  // namespace kp::metrics

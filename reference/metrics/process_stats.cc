@@ -1,4 +1,4 @@
-#include "reference/store/services/process_stats.h"
+#include "reference/metrics/process_stats.h"
 
 #include <sys/auxv.h>
 
@@ -6,7 +6,7 @@
 
 #include "reference/base/strings.h"
 
-namespace kp::store {
+namespace kp::metrics {
 namespace {
 
 // Files of /proc have no size until they are read.
@@ -56,4 +56,4 @@ std::optional<ProcessStats> ReadProcessStats(runtime::Disk& disk) {
   return stats;
 }
 
-}  // namespace kp::store
+}  // namespace kp::metrics

@@ -6,7 +6,7 @@
 
 #include "reference/runtime/env.h"
 
-namespace kp::store {
+namespace kp::metrics {
 
 struct ProcessStats {
   double cpu_seconds = 0;
@@ -18,4 +18,4 @@ struct ProcessStats {
 
 std::optional<ProcessStats> ReadProcessStats(runtime::Disk& disk);
 
-}  // namespace kp::store
+}  // namespace kp::metrics
