@@ -189,3 +189,17 @@
   in: reference/apiserver/podmetrics/metric_value.cc
   replace: (series.value - start) / Seconds(window)
   with: series.value
+
+- name: autoscaler-averages-all-its-history
+  breaks: an autoscaler with a history goes by all five minutes of it
+  by: [autoscaling/metrics/averages-the-last-minute-with-a-history]
+  in: reference/controllers/autoscaler/usage_history.cc
+  replace: newest - kAveragedTime
+  with: newest - kKeptTime
+
+- name: autoscaler-ignores-its-history
+  breaks: an autoscaler with a history goes by the latest sample
+  by: [autoscaling/metrics/averages-the-last-minute-with-a-history]
+  in: reference/controllers/autoscaler/usage_history.cc
+  replace: newest - kAveragedTime
+  with: newest - 1s

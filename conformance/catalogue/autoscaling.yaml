@@ -340,3 +340,13 @@
   needs: [nodes>=1]
   runs_on: [sim, process]
   profile: roadmap
+
+- id: autoscaling/metrics/averages-the-last-minute-with-a-history
+  level: must
+  source: [RM-3.1-09]
+  given: "an autoscaler with the annotation kubeproof.test/metrics-history (those of Kubernetes take the latest sample)"
+  when: a metric of its pods has grown steadily for five minutes
+  then: it goes by the average of the last minute
+  needs: [nodes>=1, fast-time]
+  runs_on: [sim, process]
+  profile: roadmap

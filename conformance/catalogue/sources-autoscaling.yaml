@@ -89,3 +89,6 @@
 - id: "RM-3.1-07"
   words: "Metrics of pods can be read at the paths of Heapster."
   page: "roadmap 3.1"
+- id: "RM-3.1-09"
+  words: "An autoscaler has five minutes of metrics, and computes on the last minute."
+  page: "roadmap 3.1"

@@ -203,7 +203,8 @@ class AutoscalerController : public Controller {
             .current_replicas = look.target.CurrentReplicas(),
             .tolerance = ToleranceOf(look.scaler, options_.tolerance),
             .periods = options_.start_periods,
-            .now = look.now};
+            .now = look.now,
+            .history = look.scaler.Annotation(kMetricsHistory) == "true" ? &look.past.usages : nullptr};
   }
 
   // How far the proposal may be followed now.

@@ -8,6 +8,7 @@
 #include "reference/api/selectors/selector.h"
 #include "reference/controllers/autoscaler/scale_target.h"
 #include "reference/controllers/autoscaler/scaler_status.h"
+#include "reference/controllers/autoscaler/usage_history.h"
 
 namespace kp::controllers {
 
@@ -26,6 +27,7 @@ struct Past {
   Time next{};              // when the next one is due
   bool has_begun = false;
   ScalingHistory history;
+  UsageHistory usages;
   std::optional<PlannedChange> planned;
   std::optional<api::Selector> selector;  // of the pods that it scales
 };

@@ -8,6 +8,7 @@
 
 #include "reference/controllers/autoscaler/replica_count.h"
 #include "reference/controllers/autoscaler/scale_target.h"
+#include "reference/controllers/autoscaler/usage_history.h"
 
 namespace kp::controllers {
 
@@ -21,6 +22,11 @@ struct ScaledPods {
   Tolerance tolerance;
   StartPeriods periods;
   WallTime now{};
+  UsageHistory* history = nullptr;  // null: the latest samples count
+
+  PodUsages UsagesThatCount(const api::Value& metric, const PodUsages& latest) const {
+    return history == nullptr ? latest : history->Average(metric, pods, latest, now);
+  }
 };
 
 struct MetricProposal {

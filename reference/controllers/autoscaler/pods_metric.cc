@@ -21,7 +21,8 @@ Result<ReplicaCount> CountOfPods(const MetricSpecView& metric, const ScaledPods&
     return Status(Code::kUnavailable, unable + "no metrics returned from custom metrics API");
   }
   if (scaled.pods.empty()) return Status(Code::kNotFound, std::string(kNoPods));
-  MeasuredPods pods{scaled.replicas, CustomUsages(*answer), {}, scaled.tolerance};
+  MeasuredPods pods{
+      scaled.replicas, scaled.UsagesThatCount(metric.Metric(), CustomUsages(*answer)), {}, scaled.tolerance};
   pods.groups = GroupPods(scaled.pods, pods.usages, false, scaled.periods, scaled.now);
   return CountByAverage(pods, MilliOf(metric.TargetAverage()));
 }

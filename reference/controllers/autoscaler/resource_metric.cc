@@ -27,7 +27,8 @@ Result<ReplicaCount> CountOf(const MetricSpecView& metric, const ScaledPods& sca
   }
   if (scaled.pods.empty()) return Status(Code::kNotFound, std::string(kNoPods));
   MeasuredPods pods{.replicas = scaled.replicas,
-                    .usages = ResourceUsages(*answer, resource, metric.Container()),
+                    .usages = scaled.UsagesThatCount(api::Arr({resource, metric.Container()}),
+                                                     ResourceUsages(*answer, resource, metric.Container())),
                     .groups = {},
                     .tolerance = scaled.tolerance};
   pods.groups = GroupPods(scaled.pods, pods.usages, resource == "cpu", scaled.periods, scaled.now);
