@@ -410,6 +410,8 @@ kp_folder(reference/controllers RECURSE DEPENDS reference/client/csi reference/c
 kp_folder(reference/scheduler RECURSE WHOLE DEPENDS reference/cel reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/apiserver RECURSE DEPENDS reference/custom reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
+kp_embed(generated/federation_definition.cc kp::federation EmbeddedDefinition reference/federation/placements.yaml)
+kp_folder(reference/federation LIGHT DEPENDS reference/client SOURCES ${CMAKE_BINARY_DIR}/generated/federation_definition.cc)
 kp_proto(kp_dra_proto reference/kubelet/devices/dra.proto)
 kp_light(kp_dra_proto)
 kp_folder(reference/kubelet RECURSE DEPENDS reference/client/csi reference/metrics/serving LIBS kp_dra_proto
@@ -456,7 +458,7 @@ endif()
 kp_folder(properties/controllers LIGHT DEPENDS reference/controllers reference/runtime/sim)
 kp_folder(fixtures LIGHT RECURSE DEPENDS reference/apiserver reference/containers/cri reference/controllers reference/dns
           reference/firewall reference/kubelet reference/proxy reference/proxy/kernel reference/scheduler reference/store
-          reference/metrics/state
+          reference/federation reference/metrics/state
           reference/runtime/posix reference/runtime/sim)
 file(GLOB expected CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} conformance/expected/*.yaml)
 kp_embed(generated/conformance_expected.cc kp::conformance EmbeddedDeviations ${expected})
@@ -509,8 +511,10 @@ kp_embed(generated/cli_cel_peer.cc kp::cli EmbeddedCelPeer bindings/cli/bench/ce
 set(monitoring alerts.yml dashboard.json pods/prometheus.yaml pods/rsyslog.yaml prometheus-files.yml prometheus.yml rsyslog.conf)
 list(TRANSFORM monitoring PREPEND fixtures/monitoring/)
 kp_embed(generated/cli_monitoring.cc kp::cli EmbeddedMonitoring ${monitoring})
+kp_embed(generated/cli_uncited.cc kp::cli EmbeddedUncited conformance/uncited.yaml)
 kp_folder(bindings/cli LIGHT RECURSE SOURCES ${CMAKE_BINARY_DIR}/generated/cli_scenarios.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_monitoring.cc
+                                             ${CMAKE_BINARY_DIR}/generated/cli_uncited.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_upgrades.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_cel_peer.cc
           DEPENDS reference/containers/cri reference/proxy/kernel fixtures conformance chaos chaos/experiments/runner chaos/hunt chaos/operators chaos/shrink properties
@@ -634,6 +638,9 @@ set_tests_properties(storage_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RET
 add_test(NAME pressure COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/pressure_test.py
                                --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(pressure PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
+add_test(NAME federation COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/reference/federation/federation_test.py
+                                 --kubeproof $<TARGET_FILE:kubeproof>)
+set_tests_properties(federation PROPERTIES TIMEOUT 300)
 foreach(part Alerts Discovery StaticPods)
   add_test(NAME monitoring/${part} COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/fixtures/monitoring/monitoring_test.py
                                            --kubeproof $<TARGET_FILE:kubeproof> ${part})

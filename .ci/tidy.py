@@ -44,7 +44,7 @@ CONTAINERS = ["reference/containers", "reference/containers/images", "reference/
 # The store's folders, each of which may include those before it.
 STORE = [f"reference/store/{part}"
          for part in ("metrics", "messages", "disk", "state", "cluster", "backup", "member", "services", "gateway")]
-REFERENCE = [*COMPONENT, "reference/metrics/state",
+REFERENCE = [*COMPONENT, "reference/federation", "reference/metrics/state",
              "reference/store", *STORE, "reference/apiserver", "reference/scheduler",
              "reference/controllers", "reference/controllers/framework", "reference/kubelet", "reference/proxy",
              "reference/proxy/kernel", "reference/firewall", "reference/dns", "reference/runtime/posix", "reference/runtime/sim", *CONTAINERS]
@@ -91,6 +91,7 @@ ARROWS: dict[str, list[str]] = {
                                "reference/containers/traced"],
     "reference/firewall": [*COMPONENT, "reference/proxy"],
     "reference/dns": COMPONENT,
+    "reference/federation": COMPONENT,
     "fixtures": REFERENCE,
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.

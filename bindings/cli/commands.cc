@@ -23,6 +23,7 @@ int RunEnclosure(int argc, char** argv);
 int RunEnvtest(int argc, char** argv);
 int RunExplain(int argc, char** argv);
 int RunExplore(int argc, char** argv);
+int RunFederation(int argc, char** argv);
 int RunGuard(int argc, char** argv);
 int RunHunt(int argc, char** argv);
 int RunImage(int argc, char** argv);
@@ -77,6 +78,7 @@ const std::vector<Command>& Commands() {
       {"proxy", "maintain a node's rules for Services", RunProxy},
       {"dns", "resolve the DNS names of a cluster", RunDns},
       {"state-metrics", "serve the state of nodes, pods and Deployments to Prometheus", RunStateMetrics},
+      {"federation", "place manifests on several clusters, and gather their status", RunFederation},
       {"csi-driver", "serve a folder of this machine as a storage driver, to test with", RunCsiDriver},
       {"device-driver", "prepare devices that pods claim, to test with", RunDeviceDriver},
       {"store", "run a member of the etcd v3 store", RunStore},

@@ -59,6 +59,9 @@ Lists the behaviours of the catalogue with their tests and latest results (from 
 
 kubeproof behaviours --official [-o json]
 Lists the tests of Kubernetes' own conformance suite, with the behaviours that cover them, or what covering them needs.
+
+kubeproof behaviours --uncited [-o json]
+Lists the statements of the roadmap and of Kubernetes that no behaviour cites, with another test or with what is missing.
 )";
 
 constexpr std::string_view kMutants = R"(usage: kubeproof mutants [flags]
@@ -488,6 +491,16 @@ Resolves the names of a cluster's Services and pods over UDP and TCP, and forwar
                              serve /metrics there, to everybody; CoreDNS uses the port 9153
 )";
 
+constexpr std::string_view kFederation =
+    R"(usage: kubeproof federation --kubeconfig FILE --member NAME[=FILE],... [flags]
+Places the template of each Placement in the cluster of --kubeconfig on the members that it lists, and writes what these
+report into its status (reference/federation/README.md).
+
+  --member NAME[=FILE],...   clusters by the names that Placements use: contexts of --kubeconfig, or other kubeconfigs
+  --context NAME             of the cluster with the Placements (the current one)
+  --sync-period T            how often objects are applied again, and their status is read (10s)
+)";
+
 constexpr std::string_view kStateMetrics = R"(usage: kubeproof state-metrics --kubeconfig FILE [flags]
 Serves the state of any cluster's nodes, pods and Deployments at /metrics, under the names of kube-state-metrics.
 
@@ -565,6 +578,7 @@ std::string UsageOf(std::string_view subcommand) {
       {"proxy", kProxy},
       {"dns", kDns},
       {"state-metrics", kStateMetrics},
+      {"federation", kFederation},
       {"nodes", kNodes},
       {"csi-driver", kCsiDriver},
       {"device-driver", kDeviceDriver},
