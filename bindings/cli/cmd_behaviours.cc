@@ -10,6 +10,7 @@
 #include "bindings/cli/flags.h"
 #include "bindings/cli/official_tests.h"
 #include "bindings/cli/run_folder.h"
+#include "bindings/cli/uncited_ids.h"
 #include "conformance/behaviour.h"
 #include "conformance/catalogue.h"
 
@@ -155,15 +156,23 @@ int RunBehaviours(int argc, char** argv) {
   std::string output;
   std::string results;
   bool official = false;
+  bool uncited = false;
   Flags flags;
   flags.Text("output", &output);
   flags.Boolean("official", &official);
+  flags.Boolean("uncited", &uncited);
   flags.Text("results", &results);
   std::vector<char*> arguments = WithLongOutput(argc, argv);
   if (Status status = flags.Parse(static_cast<int>(arguments.size()), arguments.data()); !status.ok()) {
-    return complain(kUsage, status.message() + "; flags: -o json, --results FILE, --official");
+    return complain(kUsage, status.message() + "; flags: -o json, --results FILE, --official, --uncited");
   }
   if (!output.empty() && output != "json") return complain(kUsage, "-o: expected json");
+  if (official && uncited) return complain(kUsage, "--official and --uncited cannot be used together");
+  if (uncited) {
+    const std::vector<UncitedId> ids = UncitedIds(conformance::BuiltinCatalogue());
+    std::printf("%s", (output == "json" ? UncitedIdsAsJson(ids) : UncitedIdsAsText(ids)).c_str());
+    return kPass;
+  }
   if (official) {
     const std::vector<OfficialTest> tests = OfficialTests(conformance::BuiltinCatalogue());
     std::printf("%s", (output == "json" ? OfficialTestsAsJson(tests) : OfficialTestsAsText(tests)).c_str());
