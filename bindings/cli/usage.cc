@@ -1,3 +1,4 @@
+// tidy: data table
 #include "bindings/cli/usage.h"
 
 #include <map>

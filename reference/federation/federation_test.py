@@ -123,9 +123,11 @@ class Federation(unittest.TestCase):
     def test_reports_what_it_cannot_place_and_leaves_other_objects_alone(self) -> None:
         settings = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}}
         self.hub.call(CONFIG_MAPS, {**settings, "data": {"of": "somebody"}})
-        self.place("settings", {**settings, "data": {"of": "all"}}, {"name": "east"}, {"name": "west"}, {"name": "moon"})
+        self.place("settings", {**settings, "data": {"of": "all"}},
+                   {"name": "east"}, {"name": "west"}, {"name": "moon"})
         self.place("global", {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}}, {"name": "west"})
-        self.eventually(lambda: self.states("settings"), {"east": "Refused", "west": "Placed", "moon": "UnknownCluster"})
+        self.eventually(lambda: self.states("settings"),
+                        {"east": "Refused", "west": "Placed", "moon": "UnknownCluster"})
         self.eventually(lambda: self.states("global"), {"west": "Refused"})
         for wrong in ({**settings, "metadata": {"name": "other"}}, {**settings, "kind": "Secret"}):
             with self.assertRaisesRegex(urllib.error.HTTPError, "422"):
