@@ -26,6 +26,7 @@ std::string Total(const std::string& verb, int code) {
 // https://prometheus.io/docs/instrumenting/exposition_formats/#comments-help-text-and-type-information
 TEST(Metrics, AreDescribedBeforeTheirValues) {
   TestServer t;
+  t.Do("GET", kSecrets);  // metrics without samples are left out
   const auto reply = t.Do("GET", "/metrics");
   EXPECT_TRUE(reply->headers.Get("content-type").starts_with("text/plain; version=0.0.4"));
   std::set<std::string> helped;

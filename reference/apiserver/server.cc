@@ -269,7 +269,8 @@ void ServerImpl::ServePath(const SharedCall& call) {
   if (call->info.path == "/metrics") {
     metrics::Page page;
     metrics_.Write(page, storage_);
-    metrics::AddProcess(page, env_.disk());
+    // A server that does not listen is a part of some other program.
+    if (http_ != nullptr) metrics::AddProcess(page, env_.disk());
     return call->AnswerText(200, metrics::kContentType, page.Take());
   }
   call->AnswerText(404, "text/plain; charset=utf-8", "404 page not found\n");
