@@ -74,3 +74,29 @@
   in: reference/apiserver/aggregation/aggregator.cc
   replace: if (name.empty()) return false;
   with: if (name.empty() || name == "v1beta1.metrics.k8s.io") return false;
+- name: namespaces-leave-aggregated-objects
+  breaks: a deleted namespace leaves its objects of aggregated APIs
+  by: [namespaces/delete/takes-objects-of-aggregated-apis]
+  in: reference/controllers/namespace.cc
+  function: DeleteAggregated
+  insert: return;
+- name: aggregated-owners-are-unknown
+  breaks: an object stays when its owner in an aggregated API is deleted
+  by: [gc/owner/may-be-in-an-aggregated-api]
+  in: reference/controllers/garbage_collector.cc
+  replace: if (!resource) resource = AggregatedResourceOf(view, object, reference, plan);
+- name: aggregated-objects-are-not-collected
+  breaks: an object of an aggregated API stays when its owner is deleted
+  by: [gc/delete/takes-dependents-in-aggregated-apis]
+  in: reference/controllers/framework/aggregated_discovery.cc
+  replace: found_(each.resource);
+- name: gc-waits-for-unavailable-apis
+  breaks: one unavailable API blocks all deletions in the foreground
+  by: [gc/delete/goes-on-without-an-aggregated-api]
+  in: reference/controllers/garbage_collector.cc
+  replace: if (IsUnavailable(ApiServiceOf(view, other))) continue;
+- name: gc-waits-for-removed-apis
+  breaks: an owner waits for dependents in an API that was removed
+  by: [gc/delete/goes-on-without-an-aggregated-api]
+  in: reference/controllers/garbage_collector.cc
+  replace: '|| IsWithdrawn(view, resource)'

@@ -149,7 +149,7 @@
   breaks: a dependent goes with the first of its owners
   by: [gc/owner/another-living-owner-keeps-the-dependent]
   in: reference/controllers/garbage_collector.cc
-  after: Owners owners = Classify(view, object);
+  after: Owners owners = Classify(view, object, plan);
   insert: owners.solid = false;
 - name: gc-leaves-dependents
   breaks: dependents of an owner that is gone stay
@@ -486,7 +486,7 @@
   breaks: conditions of an ending namespace do not tell what holds it
   by: [namespaces/delete/foreign-finalizer-holds-it]
   in: reference/controllers/namespace.cc
-  replace: ++remains.by_finalizer[finalizer];
+  replace: ++by_finalizer[finalizer];
   with: '{}'
 - name: serviceaccount-gets-a-secret
   breaks: each ServiceAccount is given a token Secret

@@ -118,3 +118,30 @@
   when: their owner is deleted
   then: they go with it
   runs_on: [sim, process, remote]
+
+- id: gc/owner/may-be-in-an-aggregated-api
+  level: must
+  source: [UP:API-20, UP:AGG-03]
+  given: two objects whose owners are in an aggregated API
+  when: one of the owners is deleted
+  then: only its dependent is deleted
+  needs: [alone, fast-time]
+  runs_on: [sim]
+
+- id: gc/delete/takes-dependents-in-aggregated-apis
+  level: must
+  source: [UP:API-20, UP:AGG-03]
+  given: two owners whose dependents are in an aggregated API
+  when: one of the owners is deleted
+  then: only its dependent is deleted
+  needs: [alone, fast-time]
+  runs_on: [sim]
+
+- id: gc/delete/goes-on-without-an-aggregated-api
+  level: should
+  source: [UP:API-20, UP:AGG-09]
+  given: an aggregated API that has become unavailable
+  when: objects are deleted in the foreground
+  then: those without dependents in this API go at once, and the others when its APIService is deleted
+  needs: [alone, fast-time]
+  runs_on: [sim]

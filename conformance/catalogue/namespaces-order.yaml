@@ -32,3 +32,12 @@
   when: "its labels and its status are patched and replaced"
   then: "each write takes effect"
   runs_on: [sim, process, remote]
+
+- id: namespaces/delete/takes-objects-of-aggregated-apis
+  level: must
+  source: [UP:NS-04, UP:AGG-03]
+  given: objects of an aggregated API in a namespace, with and without the verbs watch and deletecollection
+  when: the namespace is deleted
+  then: they are deleted before it
+  needs: [alone, fast-time]
+  runs_on: [sim]

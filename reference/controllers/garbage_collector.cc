@@ -9,9 +9,13 @@
 #include <algorithm>
 #include <set>
 
+#include "reference/api/schema.h"
+#include "reference/client/resources.h"
 #include "reference/controllers/all.h"
+#include "reference/controllers/framework/aggregated_apis.h"
 #include "reference/controllers/framework/collected_resources.h"
 #include "reference/controllers/framework/finalizers.h"
+#include "reference/controllers/framework/questions.h"
 
 namespace kp::controllers {
 namespace {
@@ -23,17 +27,31 @@ using api::Value;
 
 constexpr std::string_view kForeground = "foregroundDeletion";
 constexpr std::string_view kOrphan = "orphan";
+// For what depends on an aggregated API, and changes without an event.
+constexpr Duration kRecheckPeriod = 10s;
 
 struct Dependent {
   client::Resource resource;
   MetadataView object;
 };
 
+const Value& ApiServiceOf(const ClusterView& view, const client::Resource& resource) {
+  return view.Get(client::kAPIServices, ApiServiceNameOf(resource.group, resource.version));
+}
+
+// An aggregated API that is removed takes its objects with it, and no event reports that to their copy.
+bool IsWithdrawn(const ClusterView& view, const client::Resource& resource) {
+  return std::ranges::find(CollectedResources(), resource) == CollectedResources().end() &&
+         view.Get(client::kCustomResourceDefinitions, resource.QualifiedName()).is_null() &&
+         ApiServiceOf(view, resource).is_null();
+}
+
 std::vector<Dependent> DependentsOf(const ClusterView& view, const MetadataView& owner) {
   std::vector<Dependent> dependents;
   for (const client::Resource& resource : view.resources()) {
-    for (const Value& object : view.OwnedBy(resource, owner.Uid()))
-      dependents.push_back({resource, MetadataView(object)});
+    const std::vector<Value> owned = view.OwnedBy(resource, owner.Uid());
+    if (owned.empty() || IsWithdrawn(view, resource)) continue;
+    for (const Value& object : owned) dependents.push_back({resource, MetadataView(object)});
   }
   return dependents;
 }
@@ -98,6 +116,8 @@ std::vector<Guard> NoDependents(const ClusterView& view, const client::Resource&
   for (const client::Resource& other : view.resources()) {
     // A cluster-scoped object cannot have an owner in a namespace.
     if (resource.namespaced && !other.namespaced) continue;
+    // Else one broken API would block such deletions in the whole cluster.
+    if (IsUnavailable(ApiServiceOf(view, other))) continue;
     const std::string ns(resource.namespaced ? object.Namespace() : "");
     guards.push_back(HasNoDependents{{other, ns, "", ""}, std::string(object.Uid()), which});
   }
@@ -122,10 +142,33 @@ struct Owners {
   std::vector<Guard> to_verify;   // that they do not
 };
 
-Owners Classify(const ClusterView& view, const MetadataView& object) {
+// The resource of an owner in an aggregated API, if a copy has this owner or its server says that it is gone.
+std::optional<client::Resource> AggregatedResourceOf(const ClusterView& view, const MetadataView& object,
+                                                     const OwnerReference& owner, Plan& plan) {
+  const auto [group, version] = api::GroupVersion::Parse(owner.api_version);
+  const Value& api_service = view.Get(client::kAPIServices, ApiServiceNameOf(group, version));
+  if (!IsAggregated(api_service)) return std::nullopt;
+  const ClusterView::Place* place = view.Find(owner.uid);
+  if (place != nullptr && place->resource.group == group) return place->resource;
+  plan.RequeueAfter(kRecheckPeriod);
+  Questions questions(view, plan);
+  const auto* list = questions.Ask(DiscoveryPathOf(api_service));
+  if (list == nullptr || !list->ok()) return std::nullopt;
+  for (const DiscoveredResource& found : ResourcesIn(api_service, **list)) {
+    if (found.kind != owner.kind) continue;
+    const std::string ns(found.resource.namespaced ? object.Namespace() : "");
+    const ObjectIsAbsent absent{{found.resource, ns, owner.name, ""}, owner.uid};
+    const auto* answer = questions.Ask(client::PathOf(absent.ref));
+    if (answer != nullptr && IsConfirmed(absent, *answer)) return found.resource;
+  }
+  return std::nullopt;
+}
+
+Owners Classify(const ClusterView& view, const MetadataView& object, Plan& plan) {
   Owners owners;
   for (const OwnerReference& reference : object.OwnerReferences()) {
-    const auto resource = ResourceOfKind(view, reference.api_version, reference.kind);
+    auto resource = ResourceOfKind(view, reference.api_version, reference.kind);
+    if (!resource) resource = AggregatedResourceOf(view, object, reference, plan);
     if (!resource || (resource->namespaced && object.Namespace().empty())) {
       // The kind is unknown, or the object cannot have such an owner: that is no reason to delete it.
       owners.solid = true;
@@ -200,12 +243,13 @@ class GarbageCollector : public Controller {
     for (const Dependent& dependent : DependentsOf(view, object)) {
       if (Blocks(dependent.object, object)) {
         blocked = true;
+        if (IsAggregated(ApiServiceOf(view, dependent.resource))) plan.RequeueAfter(kRecheckPeriod);
         // In a circle of owners each would wait for the next.
         if (WaitsFor(view, dependent.object, object)) plan.writes.push_back(Unblock(dependent));
       }
       if (dependent.object.IsBeingDeleted()) continue;
       // Another owner that stays keeps it; its own turn then removes the reference to this one.
-      if (Classify(view, dependent.object).solid) continue;
+      if (Classify(view, dependent.object, plan).solid) continue;
       plan.writes.push_back(Delete(dependent.resource, dependent.object, client::Propagation::kForeground));
     }
     if (blocked) return plan;
@@ -216,7 +260,7 @@ class GarbageCollector : public Controller {
 
   static Plan FollowOwners(const ClusterView& view, const client::Resource& resource, const MetadataView& object) {
     Plan plan;
-    Owners owners = Classify(view, object);
+    Owners owners = Classify(view, object, plan);
     if (owners.solid) {
       std::set<std::string> drop = owners.gone;
       drop.insert(owners.waiting.begin(), owners.waiting.end());

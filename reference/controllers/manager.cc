@@ -111,23 +111,26 @@ void Manager::Lead() {
   informers_->Start();
 }
 
-// Controllers that are about objects of all kinds follow those that are defined later, too.
+// Controllers that are about objects of all kinds follow those that are defined later, or that other servers have.
 void Manager::FollowCustomKinds() {
   const auto concerns = [](const auto& runner) { return runner->controller().custom_objects() != nullptr; };
   if (std::ranges::none_of(runners_, concerns)) return;
-  informers_->For(client::kCustomResourceDefinitions)
-      .AddHandler([this, concerns](const api::Value&, const api::Value& now) {
-        const auto resource = ResourceOfDefinition(now);
-        if (!resource || informers_->Find(*resource) != nullptr) return;
-        // Not within the handlers of the informer that calls this.
-        env_.Post(alive_.Wrap([this, concerns, resource = *resource] {
-          if (informers_->Find(resource) != nullptr) return;
-          for (const auto& runner : runners_) {
-            if (concerns(runner)) runner->Follow({resource, runner->controller().custom_objects()});
-          }
-          informers_->For(resource).Start();
-        }));
-      });
+  informers_->For(client::kCustomResourceDefinitions).AddHandler([this](const api::Value&, const api::Value& now) {
+    const auto resource = ResourceOfDefinition(now);
+    if (!resource || informers_->Find(*resource) != nullptr) return;
+    // Not within the handlers of the informer that calls this.
+    env_.Post(alive_.Wrap([this, resource = *resource] { Follow(resource); }));
+  });
+  discovery_ = std::make_unique<AggregatedDiscovery>(env_, *client_, informers_->For(client::kAPIServices),
+                                                     [this](const client::Resource& resource) { Follow(resource); });
+}
+
+void Manager::Follow(const client::Resource& resource) {
+  if (informers_->Find(resource) != nullptr) return;
+  for (const auto& runner : runners_) {
+    if (const Wake wake = runner->controller().custom_objects()) runner->Follow({resource, wake});
+  }
+  informers_->For(resource).Start();
 }
 
 bool Manager::Idle() const {

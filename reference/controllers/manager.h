@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "reference/client/leader_election.h"
+#include "reference/controllers/framework/aggregated_discovery.h"
 #include "reference/controllers/framework/runner.h"
 #include "reference/controllers/options.h"
 #include "reference/metrics/page.h"
@@ -49,6 +50,7 @@ class Manager {
           std::unique_ptr<client::KubeClient> client);
   void Lead();
   void FollowCustomKinds();
+  void Follow(const client::Resource& resource);
 
   runtime::Env& env_;
   ManagerOptions options_;
@@ -57,6 +59,7 @@ class Manager {
   std::unique_ptr<client::LeaderElector> elector_;
   std::unique_ptr<Informers> informers_;
   std::vector<std::unique_ptr<ControllerRunner>> runners_;
+  std::unique_ptr<AggregatedDiscovery> discovery_;
   Alive alive_;
 };
 

@@ -4,13 +4,15 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
-#include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/all.h"
+#include "reference/controllers/framework/aggregated_apis.h"
 #include "reference/controllers/framework/collected_resources.h"
 #include "reference/controllers/framework/conditions.h"
+#include "reference/controllers/framework/questions.h"
 
 namespace kp::controllers {
 namespace {
@@ -22,11 +24,27 @@ using client::kNamespaces;
 
 // Holds a namespace until it is empty.
 constexpr std::string_view kFinalizer = "kubernetes";
+// Nothing may report the changes of aggregated APIs, so they are asked again.
+constexpr Duration kAfterDeletes = 1s;
+constexpr Duration kWhileWaiting = 8s;
 
 // What a namespace still holds.
 struct Remains {
   std::map<std::string, size_t> by_kind;
   std::map<std::string, size_t> by_finalizer;
+  std::vector<std::string> undiscovered;  // "GROUP/VERSION: why"
+  std::vector<std::string> unlisted;      // why resources could not be listed
+
+  // Whether one of the objects is not being deleted yet.
+  bool Add(const client::Resource& resource, const std::vector<MetadataView>& objects) {
+    bool is_left = false;
+    for (const MetadataView& object : objects) {
+      ++by_kind[resource.plural + "." + resource.group];
+      is_left |= !object.IsBeingDeleted();
+      for (const std::string& finalizer : object.Finalizers()) ++by_finalizer[finalizer];
+    }
+    return is_left;
+  }
 };
 
 std::string Listed(const std::map<std::string, size_t>& counts, std::string_view verb) {
@@ -39,7 +57,8 @@ std::string Listed(const std::map<std::string, size_t>& counts, std::string_view
 
 // Texts: kubernetes pkg/controller/namespace/deletion/status_condition_utils.go.
 Value WithRemains(const Value& conditions, const Remains& remains, WallTime now) {
-  const auto& [kinds, finalizers] = remains;
+  const auto& kinds = remains.by_kind;
+  const auto& finalizers = remains.by_finalizer;
   const Value content = kinds.empty() ? NewCondition("NamespaceContentRemaining", "False", "ContentRemoved",
                                                      "All content successfully removed", now)
                                       : NewCondition("NamespaceContentRemaining", "True", "SomeResourcesRemain",
@@ -53,17 +72,9 @@ Value WithRemains(const Value& conditions, const Remains& remains, WallTime now)
   return WithCondition(WithCondition(conditions, content), held);
 }
 
-bool IsUnavailable(const Value& api_service) { return api::HasCondition(api_service, "Available", "False"); }
-
 // An API that does not answer may have objects in the namespace. Texts: as above.
-Value DiscoveryCondition(const ClusterView& view, WallTime now) {
+Value DiscoveryCondition(const std::vector<std::string>& failing, WallTime now) {
   constexpr char kType[] = "NamespaceDeletionDiscoveryFailure";
-  std::vector<std::string> failing;
-  for (const Value& api : view.List(client::kAPIServices, "")) {
-    if (!IsUnavailable(api)) continue;
-    const std::string version = api["spec"]["group"].str() + "/" + api["spec"]["version"].str();
-    failing.push_back(version + ": stale GroupVersion discovery: " + version);
-  }
   if (failing.empty()) {
     return NewCondition(kType, "False", "ResourcesDiscovered", "All resources successfully discovered", now);
   }
@@ -73,8 +84,71 @@ Value DiscoveryCondition(const ClusterView& view, WallTime now) {
                       now);
 }
 
+Value ContentCondition(const std::vector<std::string>& errors, WallTime now) {
+  constexpr char kType[] = "NamespaceDeletionContentFailure";
+  if (errors.empty()) {
+    return NewCondition(kType, "False", "ContentDeleted",
+                        "All content successfully deleted, may be waiting on finalization", now);
+  }
+  return NewCondition(
+      kType, "True", "ContentDeletionFailed",
+      "Failed to delete all resource types, " + std::to_string(errors.size()) + " remaining: " + Join(errors, ", "),
+      now);
+}
+
 Write DeleteAll(const client::Resource& resource, const std::string& ns) {
   return Write::Delete({resource, ns, "", ""}, {});
+}
+
+// The resources of aggregated APIs that can be deleted in a namespace, each in one version.
+std::vector<DiscoveredResource> Discover(const ClusterView& view, Remains& remains, Plan& plan) {
+  std::vector<DiscoveredResource> resources;
+  std::set<std::string> names;
+  for (const Value& api : view.List(client::kAPIServices, "")) {
+    const std::string version = api["spec"]["group"].str() + "/" + api["spec"]["version"].str();
+    if (IsUnavailable(api)) remains.undiscovered.push_back(version + ": stale GroupVersion discovery: " + version);
+    if (IsUnavailable(api) || !IsAggregated(api)) continue;
+    const auto* list = Questions(view, plan).Ask(DiscoveryPathOf(api));
+    if (list == nullptr) continue;
+    if (!list->ok()) {
+      remains.undiscovered.push_back(version + ": stale GroupVersion discovery: " + version);
+      plan.RequeueAfter(kWhileWaiting);
+      continue;
+    }
+    for (const DiscoveredResource& each : ResourcesIn(api, **list)) {
+      const bool is_content = each.resource.namespaced && each.Supports("delete");
+      if (is_content && names.insert(each.resource.QualifiedName()).second) resources.push_back(each);
+    }
+  }
+  return resources;
+}
+
+// By the verbs that its server has. Source: deleteAllContentForGroupVersionResource in
+// pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
+void DeleteAggregated(const ClusterView& view, const DiscoveredResource& found, const std::string& ns, Remains& remains,
+                      Plan& plan) {
+  const client::Resource& resource = found.resource;
+  if (!found.Supports("list")) {
+    if (!found.Supports("deletecollection")) return;
+    plan.writes.push_back(DeleteAll(resource, ns));
+    plan.writes.back().is_decisive = true;
+    return;
+  }
+  const auto* list = Questions(view, plan).Ask(client::PathOf({resource, ns, "", ""}));
+  if (list == nullptr || (!list->ok() && (list->error().code() == 404 || list->error().code() == 405))) return;
+  if (!list->ok()) {
+    remains.unlisted.push_back(resource.QualifiedName() + ": " + list->error().message());
+    return plan.RequeueAfter(kWhileWaiting);
+  }
+  std::vector<MetadataView> objects;
+  for (const Value& item : (**list)["items"].items()) objects.emplace_back(item);
+  if (objects.empty()) return;
+  const bool is_left = remains.Add(resource, objects);
+  plan.RequeueAfter(is_left ? kAfterDeletes : kWhileWaiting);
+  if (is_left && found.Supports("deletecollection")) return plan.writes.push_back(DeleteAll(resource, ns));
+  for (const MetadataView& object : objects) {
+    if (!object.IsBeingDeleted()) plan.writes.push_back(Write::DeleteThis(resource, object.object()));
+  }
 }
 
 class NamespaceController : public Controller {
@@ -98,15 +172,15 @@ class NamespaceController : public Controller {
     const bool is_first = ns.Condition("NamespaceContentRemaining").is_null();
     if (is_first) plan.writes.push_back(DeleteAll(client::kEvents, name));
     const Value& status = ns.NamespaceStatus();
-    const Value discovery = DiscoveryCondition(view, now);
-    const Value next =
-        status.With("conditions", WithCondition(WithRemains(status["conditions"], remains, now), discovery));
+    const Value discovery = DiscoveryCondition(remains.undiscovered, now);
+    const Value conditions = WithCondition(WithRemains(status["conditions"], remains, now), discovery);
+    const Value next = status.With("conditions", WithCondition(conditions, ContentCondition(remains.unlisted, now)));
     if (next != status) {
       plan.writes.push_back(Write::UpdateStatus(kNamespaces, ns.object(), next));
       return plan;
     }
     if (discovery["status"].AsString() == "True") return plan;
-    if (remains.by_kind.empty() && !is_first) {
+    if (remains.by_kind.empty() && remains.unlisted.empty() && !is_first) {
       plan.guards = NothingIn(view, name);
       plan.writes.push_back(Finalize(ns));
     }
@@ -134,13 +208,11 @@ class NamespaceController : public Controller {
     Remains remains;
     const bool has_pods = !view.List<MetadataView>(client::kPods, ns).empty();
     for (const client::Resource& resource : NamespacedResourcesOf(view)) {
-      bool is_left = false;
-      for (const auto& object : view.List<MetadataView>(resource, ns)) {
-        ++remains.by_kind[resource.plural + "." + resource.group];
-        is_left |= !object.IsBeingDeleted();
-        for (const std::string& finalizer : object.Finalizers()) ++remains.by_finalizer[finalizer];
-      }
+      const bool is_left = remains.Add(resource, view.List<MetadataView>(resource, ns));
       if (is_left && (!has_pods || resource == client::kPods)) plan.writes.push_back(DeleteAll(resource, ns));
+    }
+    for (const DiscoveredResource& found : Discover(view, remains, plan)) {
+      if (!has_pods) DeleteAggregated(view, found, ns, remains, plan);
     }
     // The copy of the pods may be behind the others.
     if (!has_pods && !plan.writes.empty()) plan.guards.push_back(HoldsOnly{{client::kPods, ns, "", ""}, {}});

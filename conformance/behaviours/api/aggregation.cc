@@ -1,8 +1,8 @@
 // APIs that other servers have: a test plays one of them.
 #include <algorithm>
-#include <map>
 
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/api/own_server.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "conformance/behaviours/exchange.h"
 #include "fixtures/audit_receiver.h"
@@ -21,101 +21,6 @@ using client::kServices;
 using client::PatchType;
 
 namespace {
-
-constexpr char kService[] = "dreams";
-
-// The server of one version of an API group, with its Service and its APIService.
-class OwnServer {
- public:
-  explicit OwnServer(Context& t, std::string group = "")
-      : t_(t), group_(group.empty() ? t.UniqueName("api") + ".example.com" : std::move(group)) {
-    const Value trust = t.Must(t.GetAt({kConfigMaps, "kube-system", "extension-apiserver-authentication", ""}),
-                               "how extension servers know the API server");
-    const std::string proxies = trust.At({"data", "requestheader-client-ca-file"}).str();
-    auto server = fixtures::ExtensionServer::Start(
-        t.cluster(), std::string(kService) + "." + t.ns() + ".svc", proxies,
-        [this](const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder) {
-          Answer(request, responder);
-        });
-    if (!server.ok()) t.Fail("the test's own server: " + server.status().ToString());
-    server_ = std::move(*server);
-  }
-
-  const std::string& group() const { return group_; }
-  std::string name() const { return "v1." + group_; }
-  std::string path() const { return "/apis/" + group_ + "/v1"; }
-  fixtures::ExtensionServer& server() { return *server_; }
-
-  void MakeService() {
-    const Value spec = Obj({{"type", "ExternalName"}, {"externalName", server_->host()}});
-    t_.MustCreate(kServices, Named(kService).With("spec", spec));
-  }
-  Value ApiService() const {
-    const Value service = Obj({{"namespace", t_.ns()}, {"name", kService}, {"port", server_->port()}});
-    return Named(name()).With("spec", Obj({{"group", group_},
-                                           {"version", "v1"},
-                                           {"groupPriorityMinimum", 100},
-                                           {"versionPriority", 10},
-                                           {"caBundle", Base64Encode(server_->ca_pem())},
-                                           {"service", service}}));
-  }
-  // Waits until the cluster finds it available.
-  void Install() {
-    MakeService();
-    t_.MustCreate(kAPIServices, ApiService());
-    AwaitCondition("True", "Passed");
-  }
-  Value AwaitCondition(std::string_view status, std::string_view reason) {
-    return t_.EventuallyObject(
-        kAPIServices, name(), "Available is " + std::string(status) + " (" + std::string(reason) + ")",
-        [&](const Value& api) {
-          const Value& condition = ConditionOf(api, "Available");
-          return condition["status"] == Value(status) && condition["reason"] == Value(reason);
-        },
-        45s);
-  }
-
-  // The last request of a path, as it arrived.
-  const transport::HttpRequest& Last(const std::string& path) {
-    const auto found = requests_.find(path);
-    if (found == requests_.end()) t_.Fail("the server behind was not asked for " + path);
-    return found->second;
-  }
-  // What it answers for a path, in place of a 404.
-  void Serve(const std::string& path, transport::HttpHandler handler) { handlers_[path] = std::move(handler); }
-
- private:
-  void Answer(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder) {
-    requests_[request.path] = request;
-    const auto found = handlers_.find(request.path);
-    if (found != handlers_.end()) return found->second(request, responder);
-    if (request.path == path()) return responder->Send(200, {{"content-type", "application/json"}}, Resources());
-    responder->Send(404, {{"content-type", "text/plain"}}, "no such page\n");
-  }
-  std::string Resources() const {
-    const Value dreams = Obj({{"name", "dreams"},
-                              {"singularName", "dream"},
-                              {"namespaced", true},
-                              {"kind", "Dream"},
-                              {"shortNames", Arr({"dr"})},
-                              {"verbs", Arr({"get", "list"})}});
-    const Value status = Obj({{"name", "dreams/status"},
-                              {"singularName", ""},
-                              {"namespaced", true},
-                              {"kind", "Dream"},
-                              {"verbs", Arr({"get"})}});
-    return api::ToJson(Obj({{"kind", "APIResourceList"},
-                            {"apiVersion", "v1"},
-                            {"groupVersion", group_ + "/v1"},
-                            {"resources", Arr({dreams, status})}}));
-  }
-
-  Context& t_;
-  const std::string group_;
-  std::map<std::string, transport::HttpRequest> requests_;
-  std::map<std::string, transport::HttpHandler> handlers_;
-  std::unique_ptr<fixtures::ExtensionServer> server_;
-};
 
 transport::HttpHandler Always(int status, const transport::Headers& headers, const std::string& body) {
   return [=](const transport::HttpRequest&, const std::shared_ptr<transport::HttpResponder>& responder) {
@@ -275,21 +180,21 @@ BEHAVIOUR("api/aggregation/says-why-it-is-unavailable") {
   dreams.AwaitCondition("False", "ServiceNotFound");
   t.Step("a Service with another port");
   const Value ports = Arr({Obj({{"name", "https"}, {"port", dreams.server().port() == 443 ? 444 : 443}})});
-  t.MustCreate(kServices, Named(kService).With("spec", Obj({{"ports", ports}})));
+  t.MustCreate(kServices, Named(OwnServer::kService).With("spec", Obj({{"ports", ports}})));
   dreams.AwaitCondition("False", "ServicePortError");
   t.Step("the right port, and no server");
   const Value port = Obj({{"name", "https"}, {"port", dreams.server().port()}, {"protocol", "TCP"}});
-  t.MustPatch(kServices, kService, PatchType::kMerge, Obj({{"spec", Obj({{"ports", Arr({port})}})}}));
+  t.MustPatch(kServices, OwnServer::kService, PatchType::kMerge, Obj({{"spec", Obj({{"ports", Arr({port})}})}}));
   dreams.AwaitCondition("False", "EndpointsNotFound");
   const Value slice = Named("s")
-                          .With({"metadata", "labels"}, Obj({{"kubernetes.io/service-name", kService}}))
+                          .With({"metadata", "labels"}, Obj({{"kubernetes.io/service-name", OwnServer::kService}}))
                           .With("addressType", "IPv4")
                           .With("endpoints", Value::EmptyArray())
                           .With("ports", Arr({Obj({{"name", "https"}, {"port", 443}})}));
   t.MustCreate(kEndpointSlices, slice);
   dreams.AwaitCondition("False", "MissingEndpoints");
   t.Step("a server that answers");
-  t.MustPatch(kServices, kService, PatchType::kMerge,
+  t.MustPatch(kServices, OwnServer::kService, PatchType::kMerge,
               Obj({{"spec", Obj({{"type", "ExternalName"},
                                  {"externalName", dreams.server().host()},
                                  {"clusterIP", ""},
