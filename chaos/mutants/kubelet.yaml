@@ -608,3 +608,13 @@
   by: [pods/environment/from-a-file-of-an-init-container]
   in: reference/kubelet/runner/pod_volumes.cc
   replace: if (text.ok()) all.volume_files[{volume, path}] = *text;
+- name: kubelet-keeps-the-old-image
+  breaks: a container whose image is changed runs on with the old one
+  by: [pods/image/a-new-one-restarts-its-container, pods/image/a-new-one-restarts-sidecars-and-no-init-containers]
+  in: reference/kubelet/pods/pod_worker.cc
+  replace: state.needs_restart |= RestartsForImage(spec, state);
+- name: kubelet-delays-a-new-image
+  breaks: a container with a new image waits for the back-off of the old one
+  by: [pods/image/a-new-one-ends-the-back-off]
+  in: reference/kubelet/pods/pod_worker_restart.cc
+  replace: '&& state.tried_image == spec.Image()'

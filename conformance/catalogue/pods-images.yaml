@@ -44,3 +44,31 @@
   then: the pod runs, and an event names the missing Secret
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/image/a-new-one-restarts-its-container
+  level: must
+  source: [UP:POD-06, UP:KUBELET-ACTIONS]
+  given: running pods with two containers, one pod for each restart policy
+  when: the image of one container is changed
+  then: this container restarts once, and the other one runs on
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
+- id: pods/image/a-new-one-restarts-sidecars-and-no-init-containers
+  level: must
+  source: [UP:POD-06, UP:KUBELET-INIT]
+  since: "1.33"
+  given: a running pod with an init container and a sidecar
+  when: the images of both are changed
+  then: only the sidecar restarts
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
+- id: pods/image/a-new-one-ends-the-back-off
+  level: should
+  source: [UP:POD-06, UP:KUBELET-BACKOFF]
+  given: a container that waits for minutes in CrashLoopBackOff
+  when: its image is changed
+  then: it starts again without this delay
+  needs: [nodes>=1, fast-time]
+  runs_on: [sim, process, remote]

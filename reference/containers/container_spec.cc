@@ -118,6 +118,7 @@ Result<ContainerSpec> SpecOf(const kubelet::ContainerConfig& config, const Image
   ContainerSpec spec;
   spec.name = config.name;
   spec.attempt = config.attempt;
+  spec.spec_image = config.spec_image;
   spec.layers = image.layers;
   spec.read_only_root = security.read_only_root;
   spec.privileged = security.privileged;

@@ -29,8 +29,8 @@ kubelet::FoundPod FoundPodOf(const PodReport& report) {
   const PodSpec& pod = report.pod;
   kubelet::FoundPod found{{pod.ns, pod.name, pod.uid, pod.hostname, pod.host_network}, {pod.id, pod.address}, {}};
   for (const ContainerReport& container : report.containers) {
-    found.containers.push_back(
-        {container.name, container.attempt, container.running, TimeOf(container.started_at), ExitOf(container)});
+    found.containers.push_back({container.name, container.attempt, container.running, TimeOf(container.started_at),
+                                ExitOf(container), container.spec_image});
   }
   return found;
 }

@@ -1,7 +1,10 @@
 // How the images of containers come to their nodes.
+#include <map>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/test_image.h"
 
 namespace kp::conformance {
 
@@ -17,6 +20,33 @@ void CreateWhereTheImageIs(Context& t, const std::string& policy) {
   const Value node = AwaitReadyPod(t, "first")["spec"]["nodeName"];
   const Value container = Pod("p")["spec"]["containers"][0].With("imagePullPolicy", policy);
   t.MustCreate(kPods, PodOf("p", {container}).With({"spec", "nodeName"}, node));
+}
+
+// Another name of the test image: nodes need no second one.
+std::string OtherImage(Context& t) {
+  const std::string& image = TestImage();
+  const size_t tag = image.find(':', image.rfind('/') + 1);
+  if (tag == std::string::npos) return image + ":latest";
+  if (image.substr(tag) == ":latest") return image.substr(0, tag);
+  if (image.starts_with("docker.io/")) return image.substr(image.find('/') + 1);
+  const std::string first = image.substr(0, image.find('/'));
+  const bool has_registry = first != image && (first.find_first_of(".:") != std::string::npos || first == "localhost");
+  if (has_registry) t.NotApplicable(image + " has no other name");
+  return "docker.io/" + image;
+}
+
+void SetImage(Context& t, const std::string& pod, std::string_view list, std::string_view container) {
+  const Value changed = Arr({Obj({{"name", container}, {"image", OtherImage(t)}})});
+  t.MustPatch(kPods, pod, client::PatchType::kStrategic, Obj({{"spec", Obj({{list, changed}})}}));
+}
+
+Value AwaitRestart(Context& t, const std::string& pod, const std::string& container) {
+  return t.EventuallyObject(
+      kPods, pod, container + " runs again",
+      [&](const Value& now) {
+        return RestartsOf(now, container) >= 1 && StatusOf(now, container)["state"].Has("running");
+      },
+      60s);
 }
 
 }  // namespace
@@ -62,6 +92,49 @@ BEHAVIOUR("pods/image/with-an-impossible-name") {
   t.MustCreate(kPods, PodOf("p", {Container("c").With("image", "Kubeproof/Testpod:v1")}));
   t.EventuallyObject(kPods, "p", "it waits with InvalidImageName",
                      [](const Value& p) { return WaitingOf(p)["reason"].AsString() == "InvalidImageName"; });
+}
+
+BEHAVIOUR("pods/image/a-new-one-restarts-its-container") {
+  t.KeepContainersAlive();
+  const std::map<std::string, std::string> policies = {
+      {"always", "Always"}, {"on-failure", "OnFailure"}, {"never", "Never"}};
+  for (const auto& [name, policy] : policies)
+    t.MustCreate(kPods, WithPolicy(PodOf(name, {Container("c"), Container("other")}), policy));
+  for (const auto& [name, policy] : policies) {
+    t.Step("set the image in a pod with the restart policy " + policy);
+    const Value before = AwaitReadyPod(t, name);
+    SetImage(t, name, "containers", "c");
+    const Value after = AwaitRestart(t, name, "c");
+    t.ExpectEq(RestartsOf(after, "c"), int64_t{1}, "its restarts");
+    t.ExpectEq(StatusOf(after, "other")["containerID"], StatusOf(before, "other")["containerID"],
+               "the other container");
+    t.ExpectEq(after["status"]["podIP"], before["status"]["podIP"], "the pod's address");
+  }
+}
+
+BEHAVIOUR("pods/image/a-new-one-restarts-sidecars-and-no-init-containers") {
+  t.KeepContainersAlive();
+  const Value init = Arr({Container("first", {"exit", "0"}), Container("side").With("restartPolicy", "Always")});
+  t.MustCreate(kPods, PodOf("p", {Container("c")}).With({"spec", "initContainers"}, init));
+  AwaitReadyPod(t, "p");
+  SetImage(t, "p", "initContainers", "first");
+  SetImage(t, "p", "initContainers", "side");
+  const Value pod = AwaitRestart(t, "p", "side");
+  t.ExpectEq(RestartsOf(pod, "first"), int64_t{0}, "restarts of the init container");
+  t.ExpectEq(RestartsOf(pod, "c"), int64_t{0}, "restarts of the main container");
+}
+
+BEHAVIOUR("pods/image/a-new-one-ends-the-back-off") {
+  t.KeepContainersAlive();
+  t.Once([&] {
+    t.MustCreate(kPods, Pod("p", Value(), {"exit", "1"}));
+    const Value waiting = t.EventuallyObject(
+        kPods, "p", "it waits for more than a minute",
+        [](const Value& p) { return WaitingOf(p)["message"].AsString().starts_with("back-off 2m40s"); }, 600s);
+    SetImage(t, "p", "containers", "c");
+    t.EventuallyObject(kPods, "p", "it starts again",
+                       [&](const Value& p) { return RestartsOf(p, "c") > RestartsOf(waiting, "c"); });
+  });
 }
 
 }  // namespace kp::conformance

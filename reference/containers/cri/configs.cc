@@ -164,6 +164,7 @@ cri::ContainerConfig ContainerMessageOf(const kubelet::ContainerConfig& config, 
   for (const std::string& device : config.cdi_devices) message.add_cdi_devices()->set_name(device);
   (*message.mutable_labels())[kNodeLabel] = node;
   (*message.mutable_labels())["io.kubernetes.container.name"] = config.name;
+  (*message.mutable_annotations())[kSpecImage] = config.spec_image;
   message.set_stdin(config.input);
   message.set_stdin_once(config.input_once);
   message.set_tty(config.terminal);

@@ -18,6 +18,8 @@ namespace kp::containers {
 inline constexpr char kNodeLabel[] = "node.kubeproof.dev/name";
 // An annotation: what a pod has in common with its node, and its name there, for a kubelet that finds it.
 inline constexpr char kShared[] = "node.kubeproof.dev/shared";
+// The annotation of a container with its image as the pod names it. Runtimes report other names.
+inline constexpr char kSpecImage[] = "node.kubeproof.dev/image";
 
 // `attempt` tells it from earlier sandboxes of the same pod.
 ::runtime::v1::PodSandboxConfig SandboxMessageOf(const kubelet::SandboxConfig& config, const std::string& node,

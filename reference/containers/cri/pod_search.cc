@@ -104,6 +104,8 @@ void PodSearch::FindStates() {
       container.running = status.state() == cri::CONTAINER_RUNNING;
       pod->containers.push_back({container.name, attempt, container.running, TimeOf(status.started_at()),
                                  ExitOf(status, container, context_.env.disk())});
+      const auto image = status.annotations().find(kSpecImage);
+      if (image != status.annotations().end()) pod->containers.back().spec_image = image->second;
     }
     FindStates();
   });

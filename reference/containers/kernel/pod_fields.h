@@ -60,6 +60,7 @@ void Fields(Visitor& visit, ContainerSpec& container) {
   visit("id", container.id);
   visit("name", container.name);
   visit("attempt", container.attempt);
+  visit("specImage", container.spec_image);
   visit("layers", container.layers);
   visit("readOnlyRoot", container.read_only_root);
   visit("privileged", container.privileged);
@@ -112,6 +113,7 @@ void Fields(Visitor& visit, ContainerReport& report) {
   visit("id", report.id);
   visit("name", report.name);
   visit("attempt", report.attempt);
+  visit("specImage", report.spec_image);
   visit("running", report.running);
   visit("startedAt", report.started_at);
   visit("finishedAt", report.finished_at);

@@ -63,6 +63,7 @@ struct ContainerSpec {
   std::string id;
   std::string name;
   int64_t attempt = 0;
+  std::string spec_image;           // only reported back
   std::vector<std::string> layers;  // folders, the lowest first
   bool read_only_root = false;
   bool privileged = false;
@@ -113,6 +114,7 @@ struct ContainerReport {
   std::string id;
   std::string name;
   int64_t attempt = 0;
+  std::string spec_image;
   bool running = false;
   int64_t started_at = 0;  // nanoseconds since 1970
   int64_t finished_at = 0;

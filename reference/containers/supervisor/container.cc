@@ -85,6 +85,7 @@ Container::Container(Loop& loop, ContainerSpec spec, std::string folder, const P
   report_.id = spec_.id;
   report_.name = spec_.name;
   report_.attempt = spec_.attempt;
+  report_.spec_image = spec_.spec_image;
 }
 
 Container::~Container() {

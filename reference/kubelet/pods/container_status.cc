@@ -94,7 +94,7 @@ Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container)
   const ContainerState& state = worker.state().containers.find(container.Name())->second;
   const Value now = StateValue(worker, container, state);
   Value status = Obj({{"name", container.Name()},
-                      {"image", container.Image()},
+                      {"image", state.started_image.empty() ? container.Image() : state.started_image},
                       {"imageID", ImageIdOf(worker, container, state)},
                       {"ready", state.ready},
                       {"started", state.started},

@@ -19,6 +19,12 @@ constexpr Duration kLeastGrace = 2s;
 std::string WhyToStop(const ContainerView& container, const ContainerState& state, const Value& pod_spec) {
   const std::string name(container.Name());
   if (!state.post_start_error.empty()) return "FailedPostStartHook";
+  if (state.needs_restart && state.started_image != container.Image()) {
+    const auto init = pod_spec["initContainers"].items();
+    return std::ranges::find(init, container.value()) != init.end()
+               ? "Init container " + name + " definition changed"
+               : "Container " + name + " definition changed, will be restarted";
+  }
   if (state.needs_restart) return "Container " + name + " resize requires restart";
   if (state.unhealthy.empty()) return "";
   return "Container " + name + " failed " + (state.unhealthy == "startupProbe" ? "startup" : "liveness") + " probe" +

@@ -49,6 +49,9 @@ struct ContainerState {
   std::string prepared_for;  // the sandbox that was there when its volumes and files were made
   std::string id;
   std::string image;  // that it runs from, by its digest; "" when that is not known
+  // The image as the pod's spec named it at the last attempt to start it, and at the last start; "" before these.
+  std::string tried_image;
+  std::string started_image;
   WallTime started_at{};
   int64_t restarts = 0;
   std::optional<Termination> exit;  // of this run
@@ -70,7 +73,7 @@ struct ContainerState {
   bool term_sent = false;
   bool kill_sent = false;
   std::string unhealthy;         // the probe that failed too often: the container is to be stopped
-  bool needs_restart = false;    // to get other resources
+  bool needs_restart = false;    // to get other resources or another image
   bool post_start_due = false;   // it has just started, and its hook has not
   std::string post_start_error;  // why that failed: it is to be stopped, too
   bool up = false;               // it runs, and its postStart hook is done

@@ -132,7 +132,7 @@ void PodWorker::Drive(const ContainerView& spec, Turn& turn) {
     case Phase::kPullFailed: return DrivePull(spec, state, turn);
     case Phase::kPulled:
       // What was prepared for an earlier sandbox has its address in it.
-      if (state.prepared_for != state_.sandbox_id) return Pull(spec, state, turn);
+      if (state.prepared_for != state_.sandbox_id || state.tried_image != spec.Image()) return Pull(spec, state, turn);
       state.phase = Phase::kStarting;
       return turn.Do(Action::Start(std::string(spec.Name())));
     case Phase::kStarting: return;
@@ -144,6 +144,7 @@ void PodWorker::Drive(const ContainerView& spec, Turn& turn) {
 void PodWorker::Pull(const ContainerView& spec, ContainerState& state, Turn& turn) {
   state.phase = Phase::kPulling;
   state.prepared_for = state_.sandbox_id;
+  if (std::exchange(state.tried_image, spec.Image()) != spec.Image()) ResetBackoff(state);
   state.stop_by.reset();
   state.in_pre_stop = state.waits_its_turn = state.term_sent = state.kill_sent = false;
   state.unhealthy.clear();
@@ -169,7 +170,7 @@ void PodWorker::OnNotCreated(const std::string& container, const std::string& wh
 
 // Waits for the next pull, and says so after a while.
 void PodWorker::DrivePull(const ContainerView& spec, ContainerState& state, Turn& turn) {
-  if (turn.clock.now >= state.retry_at) return Pull(spec, state, turn);
+  if (turn.clock.now >= state.retry_at || state.tried_image != spec.Image()) return Pull(spec, state, turn);
   if (state.waiting_reason == "ErrImagePull") {
     const Time shown_until = state.retry_at - state.pull_backoff + kPullErrorShown;
     if (turn.clock.now < shown_until) return turn.WakeAt(shown_until);
@@ -188,6 +189,7 @@ void PodWorker::OnStarted(const std::string& container, const std::string& id, c
   state.phase = Phase::kRunning;
   state.id = id;
   state.image = image;
+  state.started_image = state.tried_image;
   state.pull_backoff = Duration(0);
   state.started_at = clock.wall;
   state.waiting_reason.clear();
@@ -224,6 +226,7 @@ void PodWorker::OnPostStart(const std::string& container, const std::string& err
 
 void PodWorker::DriveRunning(const ContainerView& spec, ContainerState& state, Turn& turn) {
   if (state.stop_by) return StopContainer(spec, state, *state.stop_by, turn);
+  state.needs_restart |= RestartsForImage(spec, state);
   const std::string why = WhyToStop(spec, state, pod_.Spec());
   if (why.empty()) return RunProbes(spec, state, turn);
   const Value& own = spec.value()[state.unhealthy]["terminationGracePeriodSeconds"];

@@ -108,8 +108,9 @@ class PodWorker {
   void DriveRunning(const api::ContainerView& spec, ContainerState& state, Turn& turn);
   void Pull(const api::ContainerView& spec, ContainerState& state, Turn& turn);
 
-  // pod_worker_restart.cc: whether nothing runs any more, the last such restart is not too recent, and all are as
-  // before their first start.
+  // pod_worker_restart.cc
+  bool RestartsForImage(const api::ContainerView& spec, const ContainerState& state) const;
+  // Whether nothing runs any more, the last such restart is not too recent, and all are as before their first start.
   bool ClearForRestart(Turn& turn);
 
   // pod_worker_end.cc

@@ -49,13 +49,20 @@ bool PodWorker::WillRestart(const Value& spec, const ContainerState& state) cons
   return !done && AfterExitOf(spec, pod_.Spec(), state.exit->exit_code) != AfterExit::kNothing;
 }
 
-// A container that has ended starts again once its back-off is over.
+// Whatever its restart policy says. An init container runs to its end, and a sidecar until it has started.
+// Source: kubernetes pkg/kubelet/kuberuntime, computePodActions and computeInitContainerActions.
+bool PodWorker::RestartsForImage(const ContainerView& spec, const ContainerState& state) const {
+  if (state.started_image == spec.Image()) return false;
+  return Lists(pod_.InitContainers(), spec.value()) ? spec.IsSidecar() && state.started : state.up;
+}
+
+// A container that has ended starts again once its back-off is over, or at once with another image.
 void PodWorker::DriveRestart(const ContainerView& spec, ContainerState& state, Turn& turn) {
   if (!WillRestart(spec.value(), state)) return;
   if (!state.start_error.empty() && turn.clock.now < state.start_error_until)
     return turn.WakeAt(state.start_error_until);
   state.start_error.clear();
-  if (turn.clock.now < state.retry_at) {
+  if (turn.clock.now < state.retry_at && state.tried_image == spec.Image()) {
     if (!std::exchange(state.wait_told, true)) {
       turn.Do(Action::Warning("BackOff", "Back-off restarting failed container " + std::string(spec.Name()) +
                                              " in pod " + FullNameOf(pod())));

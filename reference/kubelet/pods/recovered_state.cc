@@ -36,6 +36,7 @@ bool WaitsAfterItsEnd(const Value& waiting) {
 
 void RecoverContainer(const ContainerStatusView& status, ContainerState& state) {
   state.restarts = status.RestartCount();
+  state.tried_image = state.started_image = status.Image();
   if (!status.LastTerminated().is_null()) state.last = TerminationOf(status.LastTerminated());
   if (!status.Waiting().is_null() && state.last) {
     if (!WaitsAfterItsEnd(status.Waiting())) return;
@@ -89,6 +90,10 @@ void AdoptPod(const PodView& pod, const FoundPod& found, PodState& state) {
     container.id = each.exit.id;
     container.restarts = each.attempt;
     container.started_at = each.started_at;
+    const ContainerView spec = SpecOf(pod, each.name);
+    if (!each.spec_image.empty()) container.started_image = each.spec_image;
+    if (container.started_image.empty()) container.started_image = spec.Image();
+    container.tried_image = container.started_image;
     if (!each.running) {
       container.phase = Phase::kExited;
       container.exit = Termination{each.exit.exit_code, each.exit.reason, each.exit.message,
@@ -106,7 +111,6 @@ void AdoptPod(const PodView& pod, const FoundPod& found, PodState& state) {
         container.ready = status.Ready();
       }
     }
-    const ContainerView spec = SpecOf(pod, each.name);
     container.started |= spec.StartupProbe().is_null();
     container.ready |= container.started && spec.ReadinessProbe().is_null();
   }

@@ -56,4 +56,9 @@ void RetryRun(const api::Value& pod, const std::string& name, ContainerState& co
   container.backoff = std::clamp(container.backoff * 2, kMinBackoff, kMaxBackoff);
 }
 
+void ResetBackoff(ContainerState& container) {
+  container.pull_backoff = Duration(0);
+  container.backoff = std::min(container.backoff, kMinBackoff);
+}
+
 }  // namespace kp::kubelet

@@ -15,6 +15,9 @@ void RetryVolumes(ContainerState& container, const Clock& clock);
 void RetryCreation(ContainerState& container, const std::string& why, const Clock& clock);
 // The first restart is immediate.
 void RetryRun(const api::Value& pod, const std::string& name, ContainerState& container, const Clock& clock);
+// For a container that is about to start with another image: the failures of the old one do not count.
+// Source: kubernetes pkg/kubelet/kuberuntime/helpers.go, GetBackoffKey.
+void ResetBackoff(ContainerState& container);
 
 // The status shows for this long why a container did not start, before it says that the next start is waited for.
 inline constexpr Duration kStartErrorShown = 1s;

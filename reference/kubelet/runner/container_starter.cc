@@ -162,6 +162,7 @@ void ContainerStarter::Start(const std::string& container) {
   // They may have changed while its image came.
   config.resources = ResourcesOf(worker.pod(), spec.value(), pod_.kubelet.node);
   if (config.image.empty()) config.image = spec.Image();
+  config.spec_image = spec.Image();
   config.attempt = state.containers.at(container).restarts;
   ShowDevices();
   if (const Status added = AddDevices(spec, config); !added.ok())

@@ -128,6 +128,8 @@ struct ContainerConfig {
   std::string message_path;       // the file in the container that it may write its termination message to
   bool message_from_log = false;  // that is the end of its log when it failed without any
   std::vector<std::string> cdi_devices = {};  // for runtimes that read the node's CDI files: "vendor.com/class=device"
+  std::string spec_image = {};  // as the pod names it, also of a stand-in; kept for a kubelet that starts again
+  bool is_task = false;         // something waits for its end: it is an init container, or one of a Job
 };
 
 struct ContainerExit {
@@ -144,7 +146,8 @@ struct FoundContainer {
   int64_t attempt = 0;
   bool running = false;
   WallTime started_at{};
-  ContainerExit exit;  // has the id in any case
+  ContainerExit exit;           // has the id in any case
+  std::string spec_image = {};  // "": an earlier release has started it
 };
 
 struct FoundPod {
