@@ -26,6 +26,15 @@ namespace {
 
 constexpr size_t kLongestHostname = 63;
 
+bool IsTask(const PodView& pod, const ContainerView& container) {
+  const auto is_it = [&](const ContainerView& other) { return other.Name() == container.Name(); };
+  const auto init = pod.InitContainers();
+  if (std::any_of(init.begin(), init.end(), is_it)) return !container.IsSidecar();
+  const auto owner = pod.ControllerOf();
+  const auto main = pod.Containers();
+  return owner && owner->kind == "Job" && std::any_of(main.begin(), main.end(), is_it);
+}
+
 std::vector<std::string> Words(const Value& list) {
   std::vector<std::string> words;
   for (const Value& word : list.items()) words.push_back(word.str());
@@ -173,6 +182,7 @@ Result<ContainerConfig> ContainerConfigOf(const Value& pod, const Value& contain
   config.folder = container["workingDir"].str();
   config.resources = ResourcesOf(pod, container, node);
   config.security = SecurityOf(whole, spec, node);
+  config.is_task = IsTask(whole, spec);
   config.terminal = container["tty"].AsBool();
   config.input = container["stdin"].AsBool();
   config.input_once = container["stdinOnce"].AsBool();

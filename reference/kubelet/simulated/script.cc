@@ -101,7 +101,10 @@ Script ReadShell(std::string_view line) {
     const std::string_view operand = words.size() > 1 ? std::string_view(words[1]) : "";
     if (program == "sleep" && operand == "infinity") return script;
     if (program == "sleep") elapsed += ParseTime(operand);
-    if (program == "exec" || program == "while") return script;
+    if (program == "exec" || program == "while") {
+      script.known = operand == "true" || operand == ":" || words.back() == "infinity";
+      return script;
+    }
     if (program == "echo") script.output += Join({words.begin() + 1, words.end()}, " ") + "\n";
     script.exit_code = program == "false" ? 1 : 0;
     if (program == "exit") {

@@ -4,8 +4,8 @@
 // [--after=T]`, `oom [--after=T]`, `sleep [T]`, `stubborn` (ignores SIGTERM), `burn [--cpu=N]`, `allocate
 // --megabytes=N [--after=T]`, `fill --megabytes=N [--after=T] [--deleted]`, `crowd --processes=N [--after=T]`, `http
 // [METRIC=VALUE]...`, `grpc`, `tcp`, `echo`; and of a shell `sh -c` with `sleep`, `exit`, `true`, `false`, `echo`
-// joined by `;` or `&&`. Anything else runs until it is stopped; of an image other than the test image it is taken for
-// a server.
+// joined by `;` or `&&`. Anything else runs until it is stopped. Of an image other than the test image it is taken for
+// a server, and in an init container or a Job for work that succeeds at once.
 #pragma once
 
 #include <cstdint>

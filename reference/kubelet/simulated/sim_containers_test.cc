@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "reference/kubelet/pods/container_config.h"
 #include "reference/kubelet/simulated/sim_runtime.h"
 #include "reference/runtime/sim/world.h"
 #include "reference/transport/http.h"
@@ -85,6 +86,34 @@ TEST_F(SimContainers, ContainersEndAsTheirCommandsSay) {
   StartContainer(sandbox, {"oom"});
   StartContainer(sandbox, {"true"});
   EXPECT_THAT(exits_, ElementsAre("Error 3 after 2s", "OOMKilled 137 after 0s", "Completed 0 after 0s"));
+}
+
+TEST_F(SimContainers, UnknownProgramsSucceedInInitContainersAndJobs) {
+  const std::string sandbox = RunSandbox("")->id;
+  const auto ends = [&](std::string_view owner, std::string_view list, const Value& container) {
+    const Value references = Arr({Obj({{"kind", owner}, {"controller", true}})});
+    const Value pod =
+        Obj({{"metadata", Obj({{"ownerReferences", references}})}, {"spec", Obj({{list, Arr({container})}})}});
+    ContainerConfig config = *ContainerConfigOf(pod, container, {}, {});
+    config.sandbox_id = sandbox;
+    config.image = container["image"].str();
+    exits_.clear();
+    EXPECT_TRUE(Start(config).ok());
+    return exits_ == std::vector<std::string>{"Completed 0 after 0s"};
+  };
+  const Value unknown = Obj({{"name", "c"}, {"image", "i"}});
+  const auto shell = [&](std::string_view line) { return unknown.With("command", Arr({"sh", "-c", line})); };
+  for (const Value& task : {unknown, unknown.With("command", Arr({"echo", "hello"})), shell("exec migrate up"),
+                            shell("while ! nc -z db 5432; do sleep 1; done")}) {
+    EXPECT_TRUE(ends("Job", "containers", task));
+    EXPECT_TRUE(ends("ReplicaSet", "initContainers", task));
+    EXPECT_FALSE(ends("ReplicaSet", "containers", task));
+    EXPECT_FALSE(ends("Job", "initContainers", task.With("restartPolicy", "Always")));
+    EXPECT_FALSE(ends("Job", "ephemeralContainers", task));
+  }
+  for (const Value& endless : {unknown.With("image", "kubeproof/testpod"), shell("exec sleep infinity"),
+                               unknown.With("command", Arr({"sleep", "infinity"})), shell("while true; do work; done")})
+    EXPECT_FALSE(ends("Job", "containers", endless));
 }
 
 TEST_F(SimContainers, ContainersAreStoppedWithinTheirGracePeriod) {

@@ -54,10 +54,21 @@ std::string ProcessStatus(const Security& security) {
          (security.may_gain_privileges ? "0" : "1") + "\n";
 }
 
+// In place of a server that would never end. Outside of the test image `echo` prints.
+Script TaskOf(const ContainerConfig& config, const Script& server) {
+  std::vector<std::string> words = config.command;
+  words.insert(words.end(), config.args.begin(), config.args.end());
+  Script task{.ends_after = Duration(0), .output = server.output};
+  if (server.known && words[0].ends_with("echo")) task.output = Join({words.begin() + 1, words.end()}, " ") + "\n";
+  return task;
+}
+
 // What its program does, until it takes more memory than the container may have.
 Script ScriptOf(const ContainerConfig& config) {
   Script script = ReadScript(config.command, config.args);
   script.serves |= !script.known && !IsTestImage(config.image);
+  // As in KWOK, whose stages pod-ready and pod-complete end init containers and the pods of Jobs.
+  if (config.is_task && script.serves && !IsTestImage(config.image)) script = TaskOf(config, script);
   const int64_t most = config.resources.memory_bytes;
   if (most > 0 && script.memory_bytes.value_or(0) > static_cast<uint64_t>(most)) {
     script.ends_after = script.starts_using;
