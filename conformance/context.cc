@@ -96,7 +96,7 @@ void Context::CheckOwn(std::string_view path) {
 
 // An administrator may do everything: on a cluster of somebody else's the kubeconfig's user need not be one.
 void Context::CheckRefusal(const ApiStatus& refusal) {
-  if (mark_.empty()) return;
+  if (mark_.empty() || IsOfOwnPolicy(refusal, id_, mark_)) return;
   if (auto end = EndOfGuest(refusal, identity_client_ != nullptr)) throw TestEnd(std::move(*end));
 }
 

@@ -25,6 +25,12 @@ bool IsPassing(const api::ApiStatus& status) {
          (code == 500 && (is_said("failed calling webhook") || is_said("etcdserver: ")));
 }
 
+bool IsOfOwnPolicy(const api::ApiStatus& refusal, std::string_view id, const std::string& mark) {
+  const std::string policy = PolicyIn(refusal.message());
+  return policy.starts_with("ValidatingAdmissionPolicy '" + mark) ||
+         (policy.starts_with("violates PodSecurity") && id.starts_with("pods/standards/"));
+}
+
 std::string PolicyIn(const std::string& message) {
   for (std::string_view words : kPolicies) {
     const size_t at = message.find(words);

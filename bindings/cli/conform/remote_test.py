@@ -355,6 +355,11 @@ class Stranger(Conform):
         for each in ids[1:]:
             self.assertIn('violates PodSecurity "restricted:latest"', results[each]["message"])
 
+    def test_the_policies_of_tests_are_not_taken_for_the_clusters(self):
+        ids = ["api/policy/refuses-what-breaks-a-rule", "pods/standards/refuse-what-their-level-forbids"]
+        results, _ = self.outcomes(self.file("config", self.stand_before(lambda *_: None)), ids)
+        self.assertEqual(["pass", "pass"], [results[each]["outcome"] for each in ids], results)
+
     def start(self):
         """A run whose tests have made something."""
         process = subprocess.Popen([PROGRAM, "conform", "--kubeconfig", self.cluster.kubeconfig, "--area=apps,storage"],

@@ -50,19 +50,20 @@ BEHAVIOUR("api/webhook/refuses-writes") {
 
 BEHAVIOUR("api/webhook/refuses-deletions") {
   const OwnWebhook webhook(t, DenyBad);
-  t.MustCreate(kConfigMaps, OfQuality("a", "bad").With({"metadata", "labels"}, Obj({{"old", "yes"}})));
+  t.MustCreate(kConfigMaps, OfQuality("z", "bad").With({"metadata", "labels"}, Obj({{"old", "yes"}})));
   t.MustCreate(kConfigMaps, OfQuality("b", "good").With({"metadata", "labels"}, Obj({{"old", "yes"}})));
   const std::string name =
       Configure(t, WebhookKind::kValidating, Arr({webhook.Hook("quality", kWrites, Arr({"configmaps"}))}));
   (void)AwaitWebhookRefusal(t, kConfigMaps, OfQuality("c", "bad"));
-  t.ExpectError(t.Delete(kConfigMaps, "a"), 403, "Forbidden", "it is bad");
+  t.ExpectError(t.Delete(kConfigMaps, "z"), 403, "Forbidden", "it is bad");
+  // Upstream stops at the first refusal, so that object is the last one.
   t.Step("a collection: each object is asked about");
   const Exchange answer = Send(t, "DELETE", PathTo(t, kConfigMaps) + "?labelSelector=old%3Dyes");
   t.ExpectEq(int64_t{answer.status}, int64_t{403}, "status");
   t.EventuallyGone(kConfigMaps, "b");
-  t.MustGet(kConfigMaps, "a");
+  t.MustGet(kConfigMaps, "z");
   t.MustDelete(kValidatingWebhookConfigurations, name);
-  t.Eventually("it can be deleted", [&] { return t.Delete(kConfigMaps, "a").ok(); });
+  t.Eventually("it can be deleted", [&] { return t.Delete(kConfigMaps, "z").ok(); });
 }
 
 BEHAVIOUR("api/webhook/receives-the-request") {
