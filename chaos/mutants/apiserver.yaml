@@ -111,7 +111,7 @@
   breaks: what is no longer applied stays
   by: [api/apply/removes-what-is-no-longer-applied]
   in: reference/apiserver/apply/field_managers.cc
-  replace: RemoveFields(type, MergeConfiguration(type, live, configuration), before, owned)
+  replace: Pruned(writer, MergeConfiguration(type, live, configuration), before, asked, entries)
   with: MergeConfiguration(type, live, configuration)
 - name: apply-never-rests
   breaks: an apply that changes nothing makes a new version

@@ -8,7 +8,7 @@
   breaks: who changes a field does not take it from its manager
   by: [api/managers/updates-and-patches-take-what-they-change]
   in: reference/apiserver/apply/field_managers.cc
-  replace: 'for (ManagerEntry& entry : entries) GiveUp(entry, changes);'
+  replace: 'for (ManagerEntry& entry : entries) GiveUp(entry, versioned);'
 - name: requests-own-the-spec-by-the-status
   breaks: a write of the status owns fields of the spec
   by: [api/managers/subresources-are-named]

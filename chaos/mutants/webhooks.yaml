@@ -166,3 +166,9 @@
   in: reference/apiserver/kinds/webhook_rules.cc
   function: 'void CheckAddress('
   insert: 'return;'
+- name: apply-ignores-versions-of-managers
+  breaks: the fields of managers are compared by name, whatever version they wrote in
+  by: [api/conversion/managers-conflict-across-versions, api/conversion/apply-removes-fields-across-versions]
+  in: reference/apiserver/rest/write_steps.cc
+  replace: if (call.conversions != nullptr)
+  with: if (false)

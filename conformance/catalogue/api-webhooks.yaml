@@ -226,6 +226,24 @@
   then: the events have the object in the version of the watch
   runs_on: [sim, process]
 
+- id: api/conversion/managers-conflict-across-versions
+  level: must
+  source: [UP:APPLY-VERSIONS]
+  since: "1.22"
+  given: an object with managers in two versions, between which a webhook moves fields
+  when: a write changes a field
+  then: it conflicts with, or takes the field from, exactly those managers for whose version an owned field changes
+  runs_on: [sim, process]
+
+- id: api/conversion/apply-removes-fields-across-versions
+  level: must
+  source: [UP:APPLY-VERSIONS]
+  since: "1.22"
+  given: a field that two appliers own, in versions in which it has different names
+  when: one after the other no longer applies it
+  then: it is removed with the last one, also if that one has moved to the other version
+  runs_on: [sim, process]
+
 - id: api/conversion/fails-with-its-webhook
   level: must
   source: ["UP:CONVERSION-WEBHOOK"]

@@ -77,3 +77,6 @@
 - id: "UP:WH-20"
   words: "Objects are changed first, then validated, and then judged by validating webhooks."
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
+- id: "UP:APPLY-VERSIONS"
+  words: The fields of each manager are compared and pruned in the version that it wrote in.
+  page: "https://github.com/kubernetes-sigs/structured-merge-diff/blob/v4.6.0/merge/update.go (update, prune)"

@@ -1,9 +1,12 @@
 // Webhooks that convert custom objects between the versions of their kind. Those of the tests have `host: "a:1"` in v1,
-// and `host: a`, `port: "1"` in v2.
+// and `host: a`, `port: "1"` in v2. What v1 calls `admin`, v2 calls `owner`.
+#include <set>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/webhooks.h"
 #include "conformance/behaviours/exchange.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/api/schema.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -12,12 +15,16 @@ using client::kCustomResourceDefinitions;
 
 namespace {
 
-constexpr char kFirst[] = "{type: object, properties: {host: {type: string}}}";
-constexpr char kSecond[] = "{type: object, properties: {host: {type: string}, port: {type: string}}}";
+constexpr char kFirst[] = "{type: object, properties: {host: {type: string}, admin: {type: string}}}";
+constexpr char kSecond[] =
+    "{type: object, properties: {host: {type: string}, port: {type: string}, owner: {type: string}}}";
 
 Value InVersion(const Value& object, const std::string& api_version) {
   const std::string host = object["host"].str();
-  const Value same = object.With("apiVersion", api_version);
+  Value same = object.With("apiVersion", api_version).Without("admin").Without("owner");
+  const Value& person = object.Has("admin") ? object["admin"] : object["owner"];
+  if (!person.is_null()) same = same.With(api_version.ends_with("/v1") ? "admin" : "owner", person);
+  if (!object.Has("host")) return same;
   if (api_version.ends_with("/v1")) return same.With("host", host + ":" + object["port"].str()).Without("port");
   const size_t colon = host.find(':');
   return same.With("host", host.substr(0, colon)).With("port", host.substr(colon + 1));
@@ -78,6 +85,25 @@ TwoVersions Define(Context& t, const OwnWebhook& webhook) {
 void Leave(Context& t, const TwoVersions& kind) {
   t.MustDelete(kCustomResourceDefinitions, kind.definition);
   t.EventuallyGone(kCustomResourceDefinitions, kind.definition);
+}
+
+Context::ApiResult Apply(Context& t, const client::Resource& version, const std::string& manager, const Value& fields,
+                         const client::WriteOptions& options = {}) {
+  Value object = Named("a").With("apiVersion", version.GroupVersion()).With("kind", "Site");
+  for (const api::Member& field : fields.members()) object = object.With(field.key.text(), field.value);
+  return t.Patch(version, "a", client::PatchType::kApply, object, "",
+                 {.field_manager = manager, .force = options.force});
+}
+
+// "manager v1: f:host", with those of each manager.
+std::string OwnersOf(const Value& object) {
+  std::set<std::string> owners;
+  for (const Value& entry : object["metadata"]["managedFields"].items()) {
+    std::string text = entry["manager"].str() + " " + api::GroupVersion::Parse(entry["apiVersion"].str()).version + ":";
+    for (const api::Member& field : entry["fieldsV1"].members()) text += " " + std::string(field.key.text());
+    owners.insert(text);
+  }
+  return Join(std::vector(owners.begin(), owners.end()), ", ");
 }
 
 }  // namespace
@@ -148,6 +174,40 @@ BEHAVIOUR("api/conversion/watches-tell-their-version") {
     t.ExpectEq(object["apiVersion"], kind.second.GroupVersion(), "apiVersion");
     t.ExpectEq(object["port"], "81", "port");
   }
+  Leave(t, kind);
+}
+
+BEHAVIOUR("api/conversion/managers-conflict-across-versions") {
+  const OwnWebhook webhook(t, Converted);
+  const TwoVersions kind = Define(t, webhook);
+  t.Must(Apply(t, kind.first, "old", Obj({{"host", "web:80"}, {"admin", "ann"}})), "apply in v1");
+  t.Step("another value for a field that has another name in v1");
+  t.ExpectError(Apply(t, kind.second, "new", Obj({{"owner", "bob"}})), 409, "Conflict", ": .admin");
+  const Value forced = t.Must(Apply(t, kind.second, "new", Obj({{"owner", "bob"}}), {.force = true}), "force it");
+  t.ExpectEq(OwnersOf(forced), "new v2: f:owner, old v1: f:host", "managers");
+  t.Step("an update in v2 takes a field from its manager in v1");
+  t.Must(t.Patch(kind.second, "a", client::PatchType::kMerge, Obj({{"port", "81"}}), "", {.field_manager = "edit"}),
+         "patch in v2");
+  t.ExpectEq(OwnersOf(t.MustGet(kind.first, "a")), "edit v2: f:port, new v2: f:owner", "managers");
+  t.Step("a field with the same name that does not change in v2");
+  t.Must(Apply(t, kind.second, "host", Obj({{"host", "web"}})), "share the host");
+  const api::ApiStatus conflict =
+      t.MustFail(Apply(t, kind.first, "old", Obj({{"host", "web:82"}})), 409, "Conflict", "with 1 conflict");
+  t.Expect(conflict.message().ends_with(": .port"), "only the port conflicts: " + conflict.message());
+  Leave(t, kind);
+}
+
+BEHAVIOUR("api/conversion/apply-removes-fields-across-versions") {
+  const OwnWebhook webhook(t, Converted);
+  const TwoVersions kind = Define(t, webhook);
+  const Value site = Obj({{"host", "web:80"}});
+  t.Must(Apply(t, kind.first, "one", site.With("admin", "ann")), "apply in v1");
+  t.Must(Apply(t, kind.second, "two", Obj({{"owner", "ann"}})), "share a field in v2");
+  t.ExpectEq(t.Must(Apply(t, kind.first, "one", site), "apply without it")["admin"], "ann", "the shared field");
+  t.Step("its last manager moves to v1, and leaves it out");
+  const Value left = t.Must(Apply(t, kind.first, "two", site), "apply in v1");
+  t.Expect(!left.Has("admin"), "the field is removed");
+  t.ExpectEq(OwnersOf(left), "one v1: f:host, two v1: f:host", "managers");
   Leave(t, kind);
 }
 

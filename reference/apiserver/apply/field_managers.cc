@@ -1,6 +1,7 @@
 #include "reference/apiserver/apply/field_managers.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -72,6 +73,57 @@ FieldChanges Changes(const FieldWriter& writer, const Value& old, const Value& n
   return Ownable(writer, CompareFields(*writer.kind->message, old, now));
 }
 
+const api::Kind& KindOf(const FieldWriter& writer, const ManagerEntry& entry) {
+  return writer.convert ? KindInVersion(*writer.kind, entry.api_version) : *writer.kind;
+}
+
+// What a write changes, as each manager sees it in its own version.
+class VersionedChanges {
+ public:
+  VersionedChanges(const FieldWriter& writer, const FieldChanges& own) : writer_(writer), own_(own) {}
+
+  // Compares the objects in the other versions of `entries`.
+  ApiStatus Compare(const ManagerEntries& entries, const Value& old, const Value& now) {
+    for (const ManagerEntry& entry : entries) {
+      const api::Kind& kind = KindOf(writer_, entry);
+      if (&kind == writer_.kind || old.is_null() || others_.contains(entry.api_version)) continue;
+      const ApiResult<Value> before = writer_.convert(old, *writer_.kind, kind);
+      if (!before.ok()) return before.error();
+      const ApiResult<Value> after = writer_.convert(now, *writer_.kind, kind);
+      if (!after.ok()) return after.error();
+      FieldWriter there = writer_;
+      there.kind = &kind;
+      others_[entry.api_version] = Changes(there, *before, *after);
+    }
+    return {};
+  }
+  const FieldChanges& For(const ManagerEntry& entry) const {
+    const auto found = others_.find(entry.api_version);
+    return found == others_.end() ? own_ : found->second;
+  }
+
+ private:
+  const FieldWriter& writer_;
+  const FieldChanges& own_;
+  std::map<std::string, FieldChanges> others_;
+};
+
+// `merged` without what the writer applied `before`, and what nobody owns now.
+ApiResult<Value> Pruned(const FieldWriter& writer, const Value& merged, const ManagerEntry& before, const Value& asked,
+                        const ManagerEntries& entries) {
+  // With the name, which nobody owns: the metadata stay for it when all else of them is given up.
+  Value owned = asked;
+  FieldsByVersion others;
+  for (const ManagerEntry& entry : entries) {
+    Value& fields = &KindOf(writer, entry) == writer.kind ? owned : others[entry.api_version];
+    fields = Union(fields, entry.fields);
+  }
+  const api::Kind& last = KindOf(writer, before);
+  if (others.empty() && &last == writer.kind) return RemoveFields(*last.message, merged, before.fields, owned);
+  others[writer.kind->api_version()] = owned;
+  return RemoveFieldsInAllVersions(*writer.kind, merged, {last, before.fields}, others, writer.convert);
+}
+
 struct Conflict {
   const ManagerEntry* entry;
   Value fields;
@@ -109,11 +161,11 @@ Value FieldsOfLastApplied(const FieldWriter& writer, const Value& live) {
 
 // 409 for fields of others that `changes` would write.
 ApiStatus CheckConflicts(const FieldWriter& writer, const Value& live, const ManagerEntries& entries,
-                         const ManagerEntry& own, const FieldChanges& changes) {
+                         const ManagerEntry& own, const VersionedChanges& changes) {
   std::vector<Conflict> conflicts;
   for (const ManagerEntry& entry : entries) {
     if (&entry == &own) continue;
-    Value fields = Intersection(entry.fields, changes.written);
+    Value fields = Intersection(entry.fields, changes.For(entry).written);
     if (!fields.is_null()) conflicts.push_back({&entry, std::move(fields)});
   }
   const Value kubectls = conflicts.empty() ? Value() : FieldsOfLastApplied(writer, live);
@@ -122,7 +174,8 @@ ApiStatus CheckConflicts(const FieldWriter& writer, const Value& live, const Man
   return conflicts.empty() ? ApiStatus() : ConflictsOf(std::move(conflicts));
 }
 
-void GiveUp(ManagerEntry& entry, const FieldChanges& changes) {
+void GiveUp(ManagerEntry& entry, const VersionedChanges& all) {
+  const FieldChanges& changes = all.For(entry);
   entry.fields = Difference(Difference(entry.fields, changes.written), changes.removed);
 }
 
@@ -170,18 +223,19 @@ ApiResult<Applied> ApplyConfiguration(const FieldWriter& writer, const Value& li
                        .time = FormatRfc3339(writer.now),
                        .fields = Changes(writer, Value(), live).written});
   }
-  const Value before = Own(entries, writer, kApplyOperation).fields;
+  const ManagerEntry before = Own(entries, writer, kApplyOperation);
   const Value asked = FieldsOf(type, configuration);
-  Own(entries, writer, kApplyOperation).fields = Ownable(writer, asked);
-  // With the name, which nobody owns: the metadata stay for it when all else of them is given up.
-  Value owned = asked;
-  for (const ManagerEntry& entry : entries) owned = Union(owned, entry.fields);
-  const Value merged = RemoveFields(type, MergeConfiguration(type, live, configuration), before, owned);
-  const ApiResult<Value> decoded = decode(merged);
-  const FieldChanges all = CompareFields(type, live, decoded.ok() ? *decoded : merged);
-  const FieldChanges changes = Ownable(writer, all);
-
   ManagerEntry& own = Own(entries, writer, kApplyOperation);
+  own.fields = Ownable(writer, asked);
+  own.api_version = writer.kind->api_version();
+  const ApiResult<Value> merged = Pruned(writer, MergeConfiguration(type, live, configuration), before, asked, entries);
+  if (!merged.ok()) return merged.error();
+  const ApiResult<Value> decoded = decode(*merged);
+  const Value& wanted = decoded.ok() ? *decoded : *merged;
+  const FieldChanges all = CompareFields(type, live, wanted);
+  const FieldChanges ownable = Ownable(writer, all);
+  VersionedChanges changes(writer, ownable);
+  if (ApiStatus status = changes.Compare(entries, live, wanted); !status.ok()) return status;
   if (!force) {
     if (ApiStatus status = CheckConflicts(writer, live, entries, own, changes); !status.ok()) return status;
   }
@@ -207,7 +261,10 @@ Value TrackUpdate(const FieldWriter& writer, const Value& live, const Value& req
   const FieldChanges changes = Changes(writer, live, requested);
   if (told == Told::kNothing && changes.written.is_null() && changes.removed.is_null()) return held;
   ManagerEntries entries = nobody ? ManagerEntries() : ReadManagers(told == Told::kManagers ? sent : held);
-  for (ManagerEntry& entry : entries) GiveUp(entry, changes);
+  VersionedChanges versioned(writer, changes);
+  // As upstream's UpdateNoErrors: a conversion that fails here does not fail the write.
+  if (!versioned.Compare(entries, live, requested).ok()) return held;
+  for (ManagerEntry& entry : entries) GiveUp(entry, versioned);
   if (!changes.written.is_null()) {
     ManagerEntry& own = Own(entries, writer, kUpdateOperation);
     own.fields = Union(own.fields, changes.written);

@@ -11,6 +11,7 @@
 #include "reference/api/api_status.h"
 #include "reference/api/schema.h"
 #include "reference/api/value.h"
+#include "reference/apiserver/apply/other_versions.h"
 #include "reference/base/time.h"
 
 namespace kp::apiserver {
@@ -21,6 +22,7 @@ struct FieldWriter {
   std::string subresource;  // "" for the object itself
   const api::Kind* kind = nullptr;
   WallTime now;
+  Convert convert = nullptr;  // null: all managers count as those of this version
 };
 
 struct Applied {

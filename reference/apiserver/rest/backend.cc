@@ -2,6 +2,9 @@
 
 #include <utility>
 
+#include "reference/api/custom_schema.h"
+#include "reference/apiserver/custom/write_conversions.h"
+
 namespace kp::apiserver {
 
 namespace {
@@ -19,8 +22,11 @@ std::shared_ptr<Reviews> Backend::ReviewsOf(const Call& call) {
 StoreOptions Backend::OptionsOf(const SharedCall& call) {
   if (call->reviews == nullptr) call->reviews = ReviewsOf(*call);
   StoreOptions options{.dry_run = call->dry_run()};
-  if (call->reviews != nullptr) {
-    options.wait = [call](runtime::Task again) { return call->reviews->WaitFor(std::move(again)); };
+  if (call->reviews != nullptr || call->conversions != nullptr) {
+    options.wait = [call](runtime::Task again) {
+      if (call->conversions != nullptr && call->conversions->WaitFor(again)) return true;
+      return call->reviews != nullptr && call->reviews->WaitFor(std::move(again));
+    };
   }
   return options;
 }
@@ -45,6 +51,8 @@ HookContext Backend::ContextOf(const SharedCall& call) {
 }
 
 void Backend::Modify(const SharedCall& call, Decide decide, std::function<void(const api::ApiResult<Outcome>&)> then) {
+  const api::CustomMessage* custom = api::CustomMessageOf(*call->kind);
+  if (custom != nullptr && custom->siblings.size() > 1) call->conversions = std::make_shared<WriteConversions>();
   storage.Modify(KeyOf(*call), std::move(decide), OptionsOf(call), alive.Wrap(std::move(then)));
 }
 

@@ -23,6 +23,7 @@ namespace kp::apiserver {
 
 class AuditRecord;
 class Reviews;
+class WriteConversions;
 
 // What clients of a kind that is on its way out are told with each answer; "" for the others.
 std::string_view DeprecationOf(const api::Kind& kind);
@@ -42,13 +43,14 @@ class Call {
   const api::Kind* kind = nullptr;  // of the resource, not of the subresource
   MediaForm form;
   std::vector<std::string> warnings;
-  std::optional<bool> dry_run_by_options;     // those of a deletion count instead of the query
-  std::map<std::string, api::Value> fetched;  // see HookContext
-  std::shared_ptr<Reviews> reviews;           // what webhooks say of the write; null where none has a say
-  std::string audit_id;                       // by which the request is known elsewhere; the answer tells it
-  std::shared_ptr<AuditRecord> audit;         // null: the request is not recorded
-  std::string flow_schema;                    // the uid of the one that sorted the request, which the answer tells too
-  std::string priority_level;                 // likewise
+  std::optional<bool> dry_run_by_options;         // those of a deletion count instead of the query
+  std::map<std::string, api::Value> fetched;      // see HookContext
+  std::shared_ptr<Reviews> reviews;               // what webhooks say of the write; null where none has a say
+  std::shared_ptr<WriteConversions> conversions;  // null but for changes of custom objects with several versions
+  std::string audit_id;                           // by which the request is known elsewhere; the answer tells it
+  std::shared_ptr<AuditRecord> audit;             // null: the request is not recorded
+  std::string flow_schema;     // the uid of the one that sorted the request, which the answer tells too
+  std::string priority_level;  // likewise
   // Told the status once the request is answered.
   std::function<void(int)> on_answered;
 

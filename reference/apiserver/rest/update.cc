@@ -13,6 +13,7 @@
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
 #include "reference/apiserver/custom/object_rules.h"
+#include "reference/apiserver/custom/write_conversions.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/create.h"
@@ -215,6 +216,9 @@ ApiResult<Value> BuildUpdate(const HookContext& context, const api::Kind& kind, 
   ApiResult<Value> admitted = AdmittedChange(context, kind, target, object, old);
   if (!admitted.ok()) return admitted;
   const Value tracked = managers ? managers(*admitted) : old["metadata"]["managedFields"];
+  if (context.call != nullptr && context.call->conversions != nullptr) {
+    if (ApiStatus status = context.call->conversions->Check(); !status.ok()) return status;
+  }
   const std::string_view subresource = context.request == nullptr ? "" : std::string_view(context.request->subresource);
   // Of a Scale others have been asked already.
   const bool is_asked = subresource == "scale";

@@ -1,12 +1,14 @@
 #include "reference/apiserver/rest/write_steps.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "reference/api/custom_schema.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/views/metadata.h"
 #include "reference/apiserver/apply/managed_fields.h"
 #include "reference/apiserver/custom/object_rules.h"
+#include "reference/apiserver/custom/write_conversions.h"
 #include "reference/apiserver/kinds/idle_fields.h"
 #include "reference/apiserver/kinds/no_effect.h"
 #include "reference/apiserver/kinds/older_rules.h"
@@ -44,7 +46,9 @@ WriteTarget TargetOf(const Call& call) {
 }
 
 FieldWriter WriterOf(const Call& call, WallTime now) {
-  return {.manager = ManagerOf(call), .subresource = call.info.subresource, .kind = call.kind, .now = now};
+  FieldWriter writer{.manager = ManagerOf(call), .subresource = call.info.subresource, .kind = call.kind, .now = now};
+  if (call.conversions != nullptr) writer.convert = std::bind_front(&WriteConversions::Convert, call.conversions);
+  return writer;
 }
 
 bool IsApply(const Call& call) {
