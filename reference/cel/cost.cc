@@ -5,6 +5,8 @@
 #include <initializer_list>
 #include <optional>
 
+#include "reference/base/strings.h"
+#include "reference/cel/library/formats.h"
 #include "reference/cel/source.h"
 
 namespace kp::cel {
@@ -27,9 +29,9 @@ uint64_t Scaled(double size, double factor) { return static_cast<uint64_t>(std::
 uint64_t Traversal(const Value& text, double times = 1) {
   return Scaled(static_cast<double>(SizeOf(text)) * times, kCostPerCharacter);
 }
-uint64_t Search(const Value& text, const Value& regex) {
+uint64_t Search(const Value& text, uint64_t regex_size) {
   return Scaled(1.0 + static_cast<double>(SizeOf(text)), kCostPerCharacter) *
-         Scaled(static_cast<double>(SizeOf(regex)), kCostPerCharacterOfRegex);
+         Scaled(static_cast<double>(regex_size), kCostPerCharacterOfRegex);
 }
 
 bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> names) {
@@ -38,12 +40,14 @@ bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> name
 
 bool AreTexts(Arguments a) { return a[0].kind() == a[1].kind() && (a[0].Is(Kind::kString) || a[0].Is(Kind::kBytes)); }
 
-// All of the first argument is looked at, however deep.
+// All of the first argument is looked at, however deep. Here upstream counts bytes, and rounds down.
 uint64_t WholeTraversal(const Value& value) {
-  if (value.Is(Kind::kString) || value.Is(Kind::kBytes)) return Traversal(value);
+  if (value.Is(Kind::kString) || value.Is(Kind::kBytes))
+    return static_cast<uint64_t>(static_cast<double>(value.text().size()) * kCostPerCharacter);
   if (!value.Is(Kind::kList) && !value.Is(Kind::kMap)) return 1;
   uint64_t cost = 0;
-  for (size_t i = 0; i < value.size(); ++i) cost += WholeTraversal(value.At(i));
+  for (size_t i = 0; i < value.size(); ++i)
+    cost += WholeTraversal(value.At(i)) + (value.Is(Kind::kMap) ? WholeTraversal(value.KeyAt(i)) : 0);
   return cost;
 }
 
@@ -69,6 +73,20 @@ std::optional<uint64_t> OfListFunction(std::string_view name, Arguments a, const
   return kCostOfList + 1 + static_cast<uint64_t>(pairs * (of_texts ? 2 + kCostPerCharacter : 2));
 }
 
+// The bytes of the prefix are compared, for a range also masked. A string is parsed first.
+uint64_t OfContainment(std::string_view name, Arguments a) {
+  const std::string range = a[0].ToString();
+  const double bytes = std::ceil(static_cast<double>(ParseInt(range.substr(range.rfind('/') + 1)).value_or(0)) / 8);
+  const uint64_t masking = name == "containsCIDR" ? Scaled(bytes, kCostPerCharacter) + 1 : 0;
+  return Scaled(2 * bytes, kCostPerCharacter) + masking + (a[1].Is(Kind::kString) ? Traversal(a[1]) : 0);
+}
+
+// Two characters may be a requirement, which is a struct with a list.
+uint64_t OfSelector(const Value& text) {
+  constexpr uint64_t kCostOfStruct = 40;
+  return kCostOfList + Traversal(text) + (SizeOf(text) + 1) / 2 * (kCostOfList + kCostOfStruct);
+}
+
 // So dear that an expression can ask twice.
 constexpr uint64_t kAccessCheck = 350'000;
 
@@ -89,7 +107,10 @@ uint64_t CostOfCall(std::string_view name, const Overload& overload, Arguments a
   if (name == "ip") return overload.member ? 1 : Traversal(a[0]);
   if (IsOneOf(name, {"replace", "split", "ip.isCanonical"})) return Traversal(a[0], 2);
   if (name == "join") return Traversal(result, 2);
-  if (IsOneOf(name, {"find", "findAll", "matches"})) return Search(a[0], a[1]);
+  if (IsOneOf(name, {"find", "findAll", "matches"})) return Search(a[0], SizeOf(a[1]));
+  if (name == "validate") return Search(a[1], RegexSizeOf(a[0]));
+  if (IsOneOf(name, {"containsIP", "containsCIDR"})) return OfContainment(name, a);
+  if (IsOneOf(name, {"fieldSelector", "labelSelector"})) return OfSelector(a[1]);
   if (IsOneOf(name, {"startsWith", "endsWith"})) return Traversal(a[1]);
   if (name == "contains") return Traversal(a[0]) * Traversal(a[1]);
   const bool converts = (name == "bytes" && a[0].Is(Kind::kString)) || (name == "string" && a[0].Is(Kind::kBytes));

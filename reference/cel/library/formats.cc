@@ -1,4 +1,6 @@
 // Named formats of texts. Source: kubernetes/apiserver pkg/cel/library/format.go.
+#include "reference/cel/library/formats.h"
+
 #include <algorithm>
 #include <array>
 #include <memory>
@@ -57,21 +59,22 @@ NameErrors CheckDateTime(std::string_view text) {
 struct NamedFormat {
   std::string_view name;
   NameErrors (*check)(std::string_view);
+  uint64_t regex_size;
 };
 
-constexpr std::array<NamedFormat, 13> kFormats = {{{"dns1123Label", api::CheckDns1123Label},
-                                                   {"dns1123Subdomain", api::CheckDns1123Subdomain},
-                                                   {"dns1035Label", api::CheckDns1035Label},
-                                                   {"qualifiedName", api::CheckQualifiedName},
-                                                   {"dns1123LabelPrefix", Prefix<api::CheckDns1123Label>},
-                                                   {"dns1123SubdomainPrefix", Prefix<api::CheckDns1123Subdomain>},
-                                                   {"dns1035LabelPrefix", Prefix<api::CheckDns1035Label>},
-                                                   {"labelValue", api::CheckLabelValue},
-                                                   {"uri", CheckUri},
-                                                   {"uuid", CheckUuid},
-                                                   {"byte", CheckByte},
-                                                   {"date", CheckDate},
-                                                   {"datetime", CheckDateTime}}};
+constexpr std::array<NamedFormat, 13> kFormats = {{{"dns1123Label", api::CheckDns1123Label, 30},
+                                                   {"dns1123Subdomain", api::CheckDns1123Subdomain, 60},
+                                                   {"dns1035Label", api::CheckDns1035Label, 30},
+                                                   {"qualifiedName", api::CheckQualifiedName, 60},
+                                                   {"dns1123LabelPrefix", Prefix<api::CheckDns1123Label>, 30},
+                                                   {"dns1123SubdomainPrefix", Prefix<api::CheckDns1123Subdomain>, 60},
+                                                   {"dns1035LabelPrefix", Prefix<api::CheckDns1035Label>, 30},
+                                                   {"labelValue", api::CheckLabelValue, 40},
+                                                   {"uri", CheckUri, 1103},
+                                                   {"uuid", CheckUuid, 70},
+                                                   {"byte", CheckByte, 84},
+                                                   {"date", CheckDate, 71},
+                                                   {"datetime", CheckDateTime, 71}}};
 
 class FormatValue : public Opaque {
  public:
@@ -105,6 +108,10 @@ Value Check(Arguments a) {
 }
 
 }  // namespace
+
+uint64_t RegexSizeOf(const Value& format) {
+  return static_cast<const FormatValue&>(format.opaque()).format().regex_size;
+}
 
 Library FormatFunctions() {
   return {{"format.dns1123Label() kubernetes.NamedFormat", Constant<0>},
