@@ -659,7 +659,7 @@ set_tests_properties(traced PROPERTIES PROCESSORS 2 TIMEOUT 120 SKIP_RETURN_CODE
 add_test(NAME conformance/clients COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/clients/clients_test.py
                                           --kubeproof $<TARGET_FILE:kubeproof> --folder ${CMAKE_BINARY_DIR}/clients)
 set_tests_properties(conformance/clients PROPERTIES PROCESSORS 2 TIMEOUT 480 SKIP_RETURN_CODE 77)
-foreach(name apiserver audit_webhook)
+foreach(name apiserver access_webhook audit_webhook)
   add_test(NAME conformance/clients/${name}
            COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/clients/apiserver/${name}_test.py
                    --kubeproof $<TARGET_FILE:kubeproof>)

@@ -48,10 +48,10 @@ void AddAccessFlags(Flags& flags, apiserver::AccessFlags& access) {
 }
 
 void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::string>& issuers) {
+  AddOtherApiserverFlags(flags);  // first: a later definition of a flag replaces an earlier one
   AddTokenFlags(flags, line.tokens);
   AddAccessFlags(flags, line.access);
   AddAuditFlags(flags, line.audit);
-  AddOtherApiserverFlags(flags);
   flags.List("etcd-servers", &line.etcd_servers);
   flags.Text("etcd-cafile", &line.etcd_ca);
   flags.Text("etcd-certfile", &line.etcd_certificate);
