@@ -22,6 +22,7 @@
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 #include "reference/containers/cri/cri_runtime.h"
+#include "reference/containers/network_visit.h"
 #include "reference/containers/process_runtime.h"
 #include "reference/containers/registry/access.h"
 #include "reference/kubelet/certificates/joining_node.h"
@@ -108,6 +109,15 @@ void DescribeMachine(const std::string& folder, kubelet::KubeletOptions& options
   options.server.own_usage = OwnUsage;
   options.csi.root = std::filesystem::absolute(folder);
   options.cdi_folders.push_back(options.csi.root + "/cdi");  // of this node alone, where a machine has several
+}
+
+// Pods find the kubelet at the node's address, also where it runs outside of the node's `network`.
+void ServeInNodeNetwork(const std::string& network, kubelet::KubeletOptions& options) {
+  if (network.empty()) return;
+  options.server.in_node_network = [network, ip = options.node.ip](const auto& listen) {
+    const containers::NetworkVisit visit(network);
+    return visit.status().ok() ? listen(ip) : visit.status();
+  };
 }
 
 // The runtime and where it lives.
@@ -303,6 +313,7 @@ int RunKubelet(int argc, char** argv) {
     return Complain("kubelet", "--hostname-override is required: the name of the node", kUsage);
   if (runtime_flags.kind == "process" || !runtime_flags.endpoint.empty()) {
     DescribeMachine(runtime_flags.process.folder, options);
+    ServeInNodeNetwork(runtime_flags.process.network, options);
   } else if (!options.csi.endpoints.empty()) {
     return Complain("kubelet", "--csi-driver needs real containers: --runtime process", kUsage);
   }

@@ -308,7 +308,10 @@ are accepted and ignored.
   --cert-dir DIR                                    apiserver.crt and apiserver.key in this folder
   --client-ca-file FILE, --token-auth-file FILE, --anonymous-auth=BOOL
   --enable-bootstrap-token-auth                     accept the tokens by which nodes join (Secrets in kube-system)
-  --authorization-mode MODE,...                     Node, RBAC, AlwaysAllow, AlwaysDeny
+  --authorization-mode MODE,...                     Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny
+  --authorization-webhook-config-file FILE          the webhook's kubeconfig; or all in --authorization-config
+  --oidc-issuer-url URL, --oidc-client-id ID        accept this issuer's tokens; or several in --authentication-config
+  --authentication-token-webhook-config-file FILE   a kubeconfig of a server that reviews tokens
   --service-account-issuer URL, --api-audiences NAME,...
   --service-account-key-file, --service-account-signing-key-file FILE
   --service-cluster-ip-range CIDR, --service-node-port-range FROM-TO

@@ -1,7 +1,9 @@
 """A client inside of a pod, which knows nothing but what every pod has: variables, a token, a certificate."""
 
+import re
 import time
 
+from cluster import wait_until
 from session import KubectlCase
 
 # The program itself stands in for a client library: without a kubeconfig it uses the same things.
@@ -18,6 +20,8 @@ spec:
     volumeMounts: [{{name: tools, mountPath: /tools/kubectl}}]
   volumes: [{{name: tools, hostPath: {{path: {program}}}}}]
 """
+
+ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
 
 ROLE = """
 apiVersion: rbac.authorization.k8s.io/v1
@@ -48,3 +52,27 @@ class Inside(KubectlCase):
         self.assertIn(account, self.run_pod("stranger"))
         self.k("create -f -", stdin=ROLE.format(namespace=self.namespace))
         self.assertEqual("pod/reader\n", self.run_pod("reader"))
+
+    def test_reads_the_metrics_of_its_kubelet_as_metrics_server_does(self):
+        node = self.k("get nodes -o jsonpath={.items[0].metadata.name}")
+        address = self.field(f"node/{node}", ".status.addresses[0].address")
+        port = self.field(f"node/{node}", ".status.daemonEndpoints.kubeletEndpoint.Port")
+        pod = POD.format(name="scraper", program=self.program.path)
+        self.k("create -f -", stdin=re.sub("command: .*", "command: [sleep, infinity]", pod))
+        self.k("wait --for=condition=Ready pod/scraper --timeout=30s")
+        own = self.k(f"exec scraper -- cat {ACCOUNT}/token")
+
+        def scrape(path, token=own):
+            answer = self.run_kubectl(f"exec scraper -- /tools/kubectl --cache-dir=/tmp --token={token} "
+                                      f"--server=https://{address}:{port} --certificate-authority={ACCOUNT}/ca.crt "
+                                      f"get --raw {path}")
+            return answer.out + answer.error
+
+        self.assertIn("Unauthorized", scrape("/metrics/resource", "forged"))
+        self.assertIn("Forbidden", scrape("/metrics/resource"))
+        name = f"scraper-{self.namespace}"
+        self.k(f"create clusterrole {name} --verb=get --resource=nodes/metrics")
+        self.addCleanup(self.k, f"delete clusterrole,clusterrolebinding {name}")
+        self.k(f"create clusterrolebinding {name} --clusterrole={name} --serviceaccount={self.namespace}:default")
+        self.assertTrue(wait_until(lambda: "\nnode_cpu_usage_seconds_total " in scrape("/metrics/resource"), 30))
+        self.assertIn("Unauthorized", scrape("/pods"))

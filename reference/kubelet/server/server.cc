@@ -50,19 +50,28 @@ Server::Server(runtime::Env& env, const ServerOptions& options, ServedPods& pods
 
 Result<std::unique_ptr<Server>> Server::Create(runtime::Env& env, const ServerOptions& options, ServedPods& pods) {
   std::unique_ptr<Server> server(new Server(env, options, pods));
-  auto http =
-      transport::HttpServer::Create(env, {.tls = options.tls},
-                                    [raw = server.get()](const transport::HttpRequest& request,
-                                                         const std::shared_ptr<transport::HttpResponder>& responder) {
-                                      raw->Handle(request, responder);
-                                    });
-  if (!http.ok()) return http.status();
-  server->http_ = std::move(*http);
-  Status listening = server->http_->Listen(options.address);
+  Status listening = server->Listen(options.address);
+  if (listening.ok() && options.in_node_network) {
+    const Status inside = options.in_node_network(
+        [&](const std::string& host) { return server->Listen(host + ":" + std::to_string(server->port())); });
+    // A pod with the node's network may have the port. The API server does not depend on this one.
+    if (!inside.ok()) env.Log(runtime::Severity::kWarning, "kubelet", "pods cannot reach it: " + inside.message());
+  }
   if (listening.ok()) listening = server->Open(options.open_address, Shows::kAll);
   if (listening.ok()) listening = server->Open(options.container_metrics_address, Shows::kContainers);
   if (!listening.ok()) return listening;
   return server;
+}
+
+Status Server::Listen(const std::string& address) {
+  auto http = transport::HttpServer::Create(
+      env_, {.tls = options_.tls},
+      [this](const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder) {
+        Handle(request, responder);
+      });
+  if (!http.ok()) return http.status();
+  http_.push_back(std::move(*http));
+  return http_.back()->Listen(address);
 }
 
 Status Server::Open(const std::string& address, Shows shows) {
@@ -86,11 +95,14 @@ Status Server::RenewCertificate(const wire::Credential& credential) {
   tls.certificate_pem = credential.certificate_pem;
   tls.key_pem = credential.key_pem;
   serving_certificate_ = credential.certificate_pem;
-  return transport::RenewCertificate(*http_, tls);
+  for (const auto& http : http_) {
+    if (Status renewed = transport::RenewCertificate(*http, tls); !renewed.ok()) return renewed;
+  }
+  return Status::Ok();
 }
 
 int Server::port() const {
-  const std::string address = http_->Address();
+  const std::string address = http_.front()->Address();
   return static_cast<int>(ParseInt(address.substr(address.rfind(':') + 1)).value_or(0));
 }
 

@@ -2,6 +2,7 @@
 // streaming.h and stats.h know. Others get /metrics alone, if they may get nodes/metrics.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -30,6 +31,9 @@ struct ServerOptions {
   std::string open_address = {};
   // The same for the metrics of containers alone, at /metrics, as cAdvisor's port 4194.
   std::string container_metrics_address = {};
+  // For a node whose pods are in another network than its kubelet: has `listen` called in that network, with the node's
+  // address there.
+  std::function<Status(const std::function<Status(const std::string& host)>& listen)> in_node_network = nullptr;
 };
 
 class Server {
@@ -46,6 +50,7 @@ class Server {
  private:
   Server(runtime::Env& env, const ServerOptions& options, ServedPods& pods);
   enum class Shows : unsigned char { kAll, kContainers };
+  Status Listen(const std::string& address);
   Status Open(const std::string& address, Shows shows);
   void Handle(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
   void ServeMetrics(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
@@ -65,7 +70,7 @@ class Server {
   std::string serving_certificate_;
   uint64_t last_stream_ = 0;
   std::map<uint64_t, std::unique_ptr<LogStream>> streams_;
-  std::unique_ptr<transport::HttpServer> http_;
+  std::vector<std::unique_ptr<transport::HttpServer>> http_;  // one for each network
   std::vector<std::unique_ptr<transport::HttpServer>> open_;  // those for anybody
   Alive alive_;
 };

@@ -131,6 +131,7 @@ std::string Stats::ResourceMetrics() {
   using Uses = std::vector<std::pair<std::string, Sum>>;  // by labels
   Uses containers;
   Uses pods;
+  std::vector<WallTime> starts;  // of `containers`
   const ContainerUsage own = MeasureOwn().usage;
   Sum node{own.cpu_nanos, 0, own.memory_bytes};
   for (const MeasuredPod& each : Measure()) {
@@ -139,6 +140,7 @@ std::string Stats::ResourceMetrics() {
     for (const Measured& container : each.containers) {
       const Sum use{container.usage.cpu_nanos, 0, container.usage.memory_bytes};
       containers.emplace_back(Labels({{"container", container.container.name}}) + "," + of_pod, use);
+      starts.push_back(container.container.started_at);
       pod.Add(use);
     }
     pods.emplace_back(of_pod, pod);
@@ -153,6 +155,9 @@ std::string Stats::ResourceMetrics() {
     for (const auto& [labels, use] : uses) page.Add(use.memory_bytes, labels);
   };
   add("container", containers);
+  page.Gauge("container_start_time_seconds", "When the container started, in seconds since 1970.");
+  for (size_t i = 0; i < starts.size(); ++i)
+    page.Add(std::chrono::floor<std::chrono::seconds>(starts[i].time_since_epoch()).count(), containers[i].first);
   add("node", {{"", node}});
   add("pod", pods);
   return page.Take();

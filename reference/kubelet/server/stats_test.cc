@@ -107,14 +107,17 @@ std::vector<std::string> Samples(const std::string& text) {
 
 TEST_F(StatsTest, HasSamplesOfContainersPodsAndNode) {
   runtime_.usage = {{"a", {2'500'000'000, 1000}}, {"b", {1'000'000'000, 24}}};
-  EXPECT_THAT(Samples(stats_.ResourceMetrics()),
-              testing::ElementsAre(R"(container_cpu_usage_seconds_total{container="main",namespace="n",pod="p"} 2.5)",
-                                   R"(container_cpu_usage_seconds_total{container="other",namespace="n",pod="p"} 1)",
-                                   R"(container_memory_working_set_bytes{container="main",namespace="n",pod="p"} 1000)",
-                                   R"(container_memory_working_set_bytes{container="other",namespace="n",pod="p"} 24)",
-                                   "node_cpu_usage_seconds_total 3.5", "node_memory_working_set_bytes 1024",
-                                   R"(pod_cpu_usage_seconds_total{namespace="n",pod="p"} 3.5)",
-                                   R"(pod_memory_working_set_bytes{namespace="n",pod="p"} 1024)"));
+  EXPECT_THAT(
+      Samples(stats_.ResourceMetrics()),
+      testing::ElementsAre(R"(container_cpu_usage_seconds_total{container="main",namespace="n",pod="p"} 2.5)",
+                           R"(container_cpu_usage_seconds_total{container="other",namespace="n",pod="p"} 1)",
+                           R"(container_memory_working_set_bytes{container="main",namespace="n",pod="p"} 1000)",
+                           R"(container_memory_working_set_bytes{container="other",namespace="n",pod="p"} 24)",
+                           R"(container_start_time_seconds{container="main",namespace="n",pod="p"} 1735689600)",
+                           R"(container_start_time_seconds{container="other",namespace="n",pod="p"} 1735689600)",
+                           "node_cpu_usage_seconds_total 3.5", "node_memory_working_set_bytes 1024",
+                           R"(pod_cpu_usage_seconds_total{namespace="n",pod="p"} 3.5)",
+                           R"(pod_memory_working_set_bytes{namespace="n",pod="p"} 1024)"));
   EXPECT_THAT(Samples(stats_.Metrics()),
               testing::ElementsAre(R"(kubelet_node_name{node="n1"} 1)", "kubelet_running_pods 1",
                                    R"(kubelet_running_containers{container_state="running"} 2)"));
