@@ -496,7 +496,7 @@ kp_folder(chaos/operators LIGHT DEPENDS fixtures)
 file(GLOB experiments CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} chaos/experiments/*.yaml)
 kp_embed(generated/chaos_experiments.cc kp::chaos EmbeddedExperiments ${experiments})
 kp_embed(generated/chaos_experiment_schema.cc kp::chaos EmbeddedSchema chaos/experiments/runner/schema.yaml)
-kp_folder(chaos/agent LIGHT RECURSE DEPENDS reference/containers reference/proxy/kernel TEST_DEPENDS reference/runtime/posix)
+kp_folder(chaos/agent LIGHT RECURSE DEPENDS reference/containers reference/dns reference/proxy/kernel TEST_DEPENDS reference/runtime/posix)
 kp_folder(chaos/experiments/api LIGHT DEPENDS chaos/operators fixtures)
 kp_folder(chaos/experiments/runner LIGHT DEPENDS chaos/agent chaos/experiments/api chaos/operators chaos/run reference/custom reports
           SOURCES ${CMAKE_BINARY_DIR}/generated/chaos_experiments.cc ${CMAKE_BINARY_DIR}/generated/chaos_experiment_schema.cc)

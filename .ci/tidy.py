@@ -98,12 +98,13 @@ ARROWS: dict[str, list[str]] = {
     "chaos/operators": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/runtime/posix",
                         "reference/transport", "reference/client"],
     # It breaks a machine, for the cluster that it is a node of.
-    "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/runtime"],
+    "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/dns",
+                    "reference/runtime"],
     "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
-                         "reference/proxy", "reference/proxy/kernel"],
+                         "reference/containers/traced", "reference/dns", "reference/proxy", "reference/proxy/kernel"],
     # It reads files by a schema and conditions in CEL, and uses what else is in chaos.
-    "chaos/experiments": ["chaos", "chaos/agent", "chaos/operators", "fixtures", "properties", "reports", BASE, "reference/api",
-                          "reference/cel", "reference/client", "reference/custom", "reference/runtime",
+    "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties", "reports",
+                          BASE, "reference/api", "reference/cel", "reference/client", "reference/custom", "reference/runtime",
                           "reference/transport"],
     "chaos": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     "properties": ["fixtures", *REFERENCE],

@@ -8,7 +8,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/kubeconfig_login.h"
 #include "chaos/agent/agent.h"
-#include "chaos/agent/host/packet_rules.h"
+#include "chaos/agent/host/packet_selection.h"
 #include "chaos/agent/manifest.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -41,6 +41,7 @@ Status Parse(int argc, char** argv, AgentFlags& agent) {
   flags.Text("context", &agent.context);
   flags.Text("node", &agent.place.node);
   flags.Text("network", &agent.place.network);
+  flags.Text("iptables", &agent.place.iptables);
   flags.Text("journal", &agent.journal);
   flags.Boolean("manifest", &agent.manifest);
   flags.Text("image", &agent.image);

@@ -13,6 +13,7 @@
 #include "chaos/experiments/runner/experiment_library.h"
 #include "chaos/experiments/runner/experiment_plan.h"
 #include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/fault_support.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -55,6 +56,7 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   Flags parser;
   parser.Choice("backend", {"sim", "process"}, &flags.trial.ground.backend);
   parser.Text("kubeconfig", &flags.trial.ground.kubeconfig);
+  parser.Text("etcd", &flags.trial.ground.etcd);
   parser.Text("context", &flags.trial.ground.context);
   parser.Boolean("allow-disruptive", &flags.allow_disruptive);
   parser.Boolean("json", &flags.json);
@@ -65,6 +67,11 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   parser.Text("output", &flags.trial.output);
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
+  const Ground& ground = flags.trial.ground;
+  if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
+    return Status(Code::kInvalidArgument,
+                  "--etcd needs --backend process, and works without --kubeconfig and --conform");
+  }
   flags.trial.seed = static_cast<uint64_t>(seed);
   return flags;
 }
@@ -79,6 +86,7 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
   std::puts("faults:");
   for (const chaos::PlannedStep& step : steps) {
     std::printf("  %s, %s\n    %s\n", step.fault.c_str(), step.when.c_str(), step.effect.c_str());
+    std::printf("    %s\n", step.mechanism.c_str());
     if (!step.targets.empty()) std::printf("    chosen among: %s\n", Join(step.targets, ", ").c_str());
     std::printf("    undone: %s\n", step.undone.c_str());
     if (!step.needs.empty()) std::printf("    agents need: %s\n", step.needs.c_str());
@@ -121,8 +129,8 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
                                     "--backend=" + trial.ground.backend, "--seeds=" + std::to_string(trial.seeds)};
   if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
   if (!trial.output.empty()) words.push_back("--out=" + trial.output);
-  // Each test has a cluster of its own, with several members and nodes.
-  if (trial.ground.backend == "process") words.emplace_back("--jobs=2");
+  // Each test has a cluster of its own, which waits for the faults most of the time.
+  if (trial.ground.backend == "process") words.emplace_back("--jobs=8");
   return RunSubcommand(std::move(words));
 }
 
@@ -167,18 +175,22 @@ int ListLibrary() {
 }
 
 int ListFaults() {
-  const auto show = [](const auto& faults) {
-    for (const auto& fault : faults) {
-      std::printf("%-14s %s\n", std::string(fault.name).c_str(), std::string(fault.summary).c_str());
+  std::printf("%-15s %-12s %-12s %-12s\n", "", "sim", "process", "--kubeconfig");
+  size_t cells = 0;
+  size_t working = 0;
+  for (const chaos::SupportRow& row : chaos::SupportTable()) {
+    std::printf("%-15s", std::string(row.fault).c_str());
+    for (const chaos::Fidelity fidelity : row.on) {
+      const bool works = fidelity != chaos::Fidelity::kRefused;
+      std::printf(" %-12s", works ? std::string(NameOf(fidelity)).c_str() : "-");
+      ++cells;
+      working += works ? 1 : 0;
     }
-  };
-  show(fixtures::AllFaults());
-  show(chaos::ObjectFaults());
-  show(chaos::ApiBreaks());
-  std::puts("\nof pods and nodes that have agents (objects):");
-  for (const chaos::NodeFaultInfo& fault : chaos::NodeFaults()) {
-    const std::string_view text = fault.refusal.empty() ? fault.summary : fault.refusal;
-    std::printf("%-14s %s\n", std::string(fault.name).c_str(), std::string(text).c_str());
+    std::printf(" %s\n", std::string(row.summary).c_str());
+  }
+  std::printf("\n%zu of %zu work; `chaos plan` refuses the others, and these:\n", working, cells);
+  for (const auto& [name, why] : chaos::RefusedFaults()) {
+    std::printf("%-15s %s\n", std::string(name).c_str(), std::string(why).c_str());
   }
   return kPass;
 }

@@ -119,6 +119,7 @@ Carries out experiments: what must hold while a cluster is being broken. An expe
   --backend sim|process      the bundled cluster, in the simulator (default) or as local processes
   --kubeconfig FILE, --context NAME
                              a cluster of yours, which needs --allow-disruptive, or the context in the experiment
+  --etcd BINARY              with --backend process: a stock etcd in place of the bundled store
   --seed N                   decides targets and times that are drawn (default: that of the file)
   --seeds N                  up to N runs with consecutive seeds; stops at the first that does not pass
   --output DIR               folder for the report (default: runs/TIME)
@@ -141,7 +142,7 @@ kubeproof chaos coverage [--json] [FILE|NAME...]
 Shows which faults of which components the library covers, or these experiments.
 
 kubeproof chaos library|faults|schema
-Prints the experiments of the library, the faults, or a JSON schema of the files for editors.
+Prints the experiments of the library, the faults that each back end has, or a JSON schema of the files for editors.
 
 exit code: 0 pass, 1 fail, 2 usage error, 3 problem of the environment, 4 no verdict
 )";
@@ -185,6 +186,7 @@ Carries out the faults that experiments order for this node. It speaks with the 
   --kubeconfig FILE, --context NAME
                              the cluster; in a pod, its service account is the default
   --network PATH             network namespace of the node, if it is not that of the agent
+  --iptables PROGRAM         make rules with this, such as iptables-legacy (default: only where nf_tables is lacking)
   --journal DIR              remembers what has to be undone (/run/kubeproof-agent)
   --log-level LEVEL          debug, info (default), warning or error
 

@@ -26,8 +26,11 @@ Agent::Agent(runtime::Env& env, std::unique_ptr<client::KubeClient> client, std:
       orders_(env, *client_, client::kConfigMaps,
               {.ns = kAgentNamespace, .label_selector = kOrderLabel, .max_backoff = kRetry}),
       next_(env) {
+  std::map<Means, Status> abilities;
   for (const NodeFaultInfo& fault : NodeFaults()) {
-    const Status able = fault.refusal.empty() ? CanBreakHost(fault.kind) : Status::Ok();
+    const Means means = fault.mechanism.means;
+    if (!abilities.contains(means)) abilities[means] = CanBreakHost(means, injectors_->place());
+    const Status& able = abilities[means];
     if (!able.ok()) report_.lacks[std::string(fault.name)] = able.message();
   }
   orders_.AddHandler([this](const Value& old, const Value& now) { OnOrder(old, now); });

@@ -112,13 +112,14 @@ class Agents(unittest.TestCase):
             "run", {**pods, "fault": "partition", "port": 8080}, {**pods, "fault": "pause", "at": "3s"},
             {**pods, "fault": "full-disk", "folder": "/data"}, {**pods, "fault": "memory", "size": "16Mi"},
             {**node, "fault": "partition", "at": "6s"}, {**node, "fault": "pause", "component": "kubelet", "at": "9s"},
-            {**node, "fault": "kill", "component": "kubelet", "at": "12s"}, {**node, "fault": "cpu", "size": 1})
+            {**node, "fault": "kill", "component": "kubelet", "at": "12s"},
+            {**pods, "fault": "cpu", "size": 1})
         self.assertEqual(code, 0, said)
         for effect in ("partition all of the pods: node-. hit [0-9]+ packet", "pause all of the pods: .*stood still",
                        "full-disk all of the pods: .*took 8 MiB, left 0 KiB",
                        "memory all of the pods: .*used [12]. MiB",
                        "partition 1 of the nodes: node-1 hit [0-9]+ packet", "pause 1 of the nodes: .*stood still",
-                       "kill 1 of the nodes: node-1 killed", "cpu 1 of the nodes: node-1 used .* of CPU time"):
+                       "kill 1 of the nodes: node-1 killed", "cpu all of the pods: node-. used .* of CPU time"):
             self.assertRegex(said, effect)
         self.assertIn("nothing is left of the experiment", said)
         self.assertEqual(self.admin.call(NAMESPACE + "/configmaps?labelSelector=chaos.kubeproof/run")["items"], [])
@@ -136,10 +137,11 @@ class Agents(unittest.TestCase):
         code, said = self.chaos("plan", nodes)
         self.assertEqual(code, 0, said)
         self.assertIn("chosen among: node-1, node-2", said)
+        self.assertIn("exact: packet filter rules", said)
         self.assertIn("agents need: NET_ADMIN, SETGID, SYS_ADMIN, SYS_PTRACE", said)
-        code, said = self.chaos("plan", {"objects": {"selector": "app=web"}, "fault": "clock-skew"})
+        code, said = self.chaos("plan", {"objects": {"selector": "app=web"}, "fault": "jvm"})
         self.assertEqual(code, 2, said)
-        self.assertIn("the clock of a running program cannot be shifted", said)
+        self.assertIn("jvm is not supported: ", said)
 
     def test_ends_when_the_controller_is_killed(self) -> None:
         path = self.folder + "/killed.yaml"
@@ -163,6 +165,42 @@ class Agents(unittest.TestCase):
                 if " kubelet " in line and file.read().rpartition(") ")[2].startswith("t"):
                     found.append(pid)
         return found
+
+
+class OnThisMachine(unittest.TestCase):
+    """`--backend process` starts real containers and agents by itself."""
+
+    def chaos(self, action: str, file: dict[str, Any]) -> tuple[int, str]:
+        with tempfile.TemporaryDirectory(prefix="kp-agents-") as folder:
+            with open(folder + "/own.yaml", "w", encoding="utf-8") as output:
+                json.dump(file, output)
+            done = subprocess.run([program, "chaos", action, "own.yaml", "--backend=process"], cwd=folder,
+                                  capture_output=True, text=True, check=False, timeout=200)
+        return done.returncode, done.stdout + done.stderr
+
+    def test_breaks_requests_calls_and_memory(self) -> None:
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": {"app": "web"}},
+               "spec": {"terminationGracePeriodSeconds": 1, "containers": [
+                   {"name": "web", "image": "busybox",
+                    "command": ["sh", "-c", "mkdir -p /www; echo open > /www/door; exec httpd -f -p 8080 -h /www"]}]}}
+        web = {"objects": {"selector": "app=web"}, "for": "1s"}
+        file = experiment({**web, "fault": "http-error", "port": 8080, "status": 418},
+                          {**web, "fault": "io-error", "folder": "/www", "at": "2s"},
+                          {**web, "fault": "oom-kill", "at": "4s"})
+        file["spec"].update(cluster={"members": 1, "nodes": 1}, objects=[pod], steadyState=[
+            {"name": "the door", "path": "/api/v1/namespaces/default/pods/web:8080/proxy/door", "mayFailFor": "60s"}])
+        code, said = self.chaos("run", file)
+        self.assertEqual(code, 0, said)
+        for effect in ("answers 418", "http-error .*hit [0-9]+ connection", "io-error .*hit [0-9]+ call",
+                       "ran 1 container out of memory"):
+            self.assertRegex(said, effect)
+
+    def test_spares_what_nodes_share_with_this_machine(self) -> None:
+        file = experiment({"objects": {"kind": "Node"}, "fault": "cpu"})
+        file["spec"]["cluster"] = {"members": 1, "nodes": 1}
+        code, said = self.chaos("plan", file)
+        self.assertEqual(code, 2, said)
+        self.assertIn("cpu of a node would hit this machine", said)
 
 
 if __name__ == "__main__":

@@ -8,6 +8,7 @@ import argparse
 import contextlib
 import json
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -34,6 +35,9 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"fault": "full-disk", "folder": "/small"}, "node-1 took 64 KiB, left 0 KiB"),
     ({"fault": "read-only-disk", "folder": "/small"}, "node-1 /small is read-only"),
     ({"fault": "stall-disk", "size": "1Mi"}, "node-1 slowed down "),
+    ({"fault": "http-delay", "port": 8080, "amount": "10ms"}, " connection"),
+    ({"fault": "short-write", "folder": "/v"}, " call"),
+    *([({"fault": "clock-skew"}, "node-1 shifted the clock of ")] if platform.machine() == "x86_64" else []),
     ({"fault": "kill"}, "node-1 killed ")]
 
 

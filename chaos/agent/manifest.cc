@@ -87,9 +87,9 @@ std::string Fill(std::string_view text, std::string_view word, const std::string
 std::vector<std::string> CapabilitiesFor(const std::vector<NodeFaultKind>& faults) {
   std::set<std::string> needed;
   for (const NodeFaultKind fault : faults) {
-    for (const std::string_view capability : InfoOf(fault).capabilities) needed.emplace(capability);
+    for (const std::string_view capability : InfoOf(fault).mechanism.capabilities) needed.emplace(capability);
   }
-  // Spares the agent's own packets, see packet_rules.h.
+  // Spares the agent's own packets, see packet_selection.h.
   if (needed.contains("NET_ADMIN")) needed.emplace("SETGID");
   return {needed.begin(), needed.end()};
 }

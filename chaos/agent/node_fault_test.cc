@@ -11,12 +11,15 @@ namespace kp::chaos {
 namespace {
 
 TEST(NodeFault, SurvivesTheWayToAnAgent) {
-  const NodeFault fault{.kind = NodeFaultKind::kLoss,
+  const NodeFault fault{.kind = NodeFaultKind::kHttpError,
                         .containers = {"a1", "b2"},
                         .peer = "10.0.0.0/8",
                         .port = 80,
                         .probability = 0.25,
-                        .lasts = 1500ms};
+                        .lasts = 1500ms,
+                        .path = "/cart/*",
+                        .status = 429,
+                        .headers = {{"Retry-After", "1"}}};
   const Order order{.name = "fault-1", .run = "x", .faults = {{"node-1", fault}}};
   const auto received = OrderFor("node-1", order.ToObject());
   ASSERT_TRUE(received.ok()) << received.status().message();
@@ -37,8 +40,19 @@ TEST(NodeFault, IsRefusedWithTheReason) {
        "partition needs a port between 1 and 65535"},
       {{.kind = NodeFaultKind::kFullDisk, .containers = pod, .folder = "/data", .size = -1},
        "full-disk needs a size that is not negative"},
-      {{.kind = NodeFaultKind::kClockSkew, .containers = pod},
-       "clock-skew: the clock of a running program cannot be shifted without that of its node"},
+      {{.kind = NodeFaultKind::kClockSkew, .containers = pod}, "clock-skew needs an amount"},
+      {{.kind = NodeFaultKind::kSyscallError, .containers = pod, .calls = {"conect"}},
+       "syscall-error knows no system call \"conect\""},
+      {{.kind = NodeFaultKind::kSyscallError, .containers = pod, .calls = {"exit_group"}},
+       "syscall-error cannot hit exit_group, which never fails"},
+      {{.kind = NodeFaultKind::kIoError, .containers = pod, .calls = {"connect"}},
+       "io-error needs calls among open, read, write and sync"},
+      {{.kind = NodeFaultKind::kIoError, .containers = pod, .error = "EOI"}, "io-error knows no error \"EOI\""},
+      {{.kind = NodeFaultKind::kHttpError, .port = 80}, "http-error needs pods"},
+      {{.kind = NodeFaultKind::kHttpRewrite, .containers = pod, .port = 80},
+       "http-rewrite needs a status, headers or a body"},
+      {{.kind = NodeFaultKind::kWrongDns, .answer = "shop"},
+       "wrong-dns needs an answer that is an address, NXDOMAIN or SERVFAIL"},
   };
   for (const auto& [fault, message] : wrong) EXPECT_EQ(CheckNodeFault(fault).message(), message);
 }

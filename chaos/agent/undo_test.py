@@ -5,8 +5,10 @@ The faults hit a process in a network, files and control groups that this test m
 """
 
 import argparse
+import hashlib
 import json
 import os
+import platform
 import random
 import shutil
 import signal
@@ -33,10 +35,15 @@ for _ in range(3): threading.Thread(target=lambda: [time.sleep(0.01) for _ in it
 time.sleep(3600)
 """
 FAULTS: list[dict[str, Any]] = [
-    {"fault": "pause"}, {"fault": "cpu", "size": 1}, {"fault": "memory", "size": 8 << 20},
+    {"fault": "cpu", "size": 1}, {"fault": "memory", "size": 8 << 20},
     {"fault": "full-disk", "folder": "/mnt"}, {"fault": "stall-disk", "size": 1 << 20},
     {"fault": "read-only-disk", "folder": "/mnt"}, {"fault": "partition"}, {"fault": "loss", "probability": 0.5},
-    {"fault": "reset", "port": 80}, {"fault": "bandwidth", "size": 100000}, {"fault": "dns"}]
+    {"fault": "reset", "port": 80}, {"fault": "bandwidth", "size": 100000}, {"fault": "dns"},
+    {"fault": "duplicate", "probability": 0.5}, {"fault": "http-error", "port": 80}]
+# A process has one tracer at a time.
+TRACING: list[dict[str, Any]] = [{"fault": "pause"}, {"fault": "io-delay", "amount": "1ms"}]
+if platform.machine() == "x86_64":
+    TRACING.append({"fault": "clock-skew", "amount": "1h"})
 
 
 def read(path: str) -> str:
@@ -101,7 +108,15 @@ class Victim:
                   if name in ("cgroup.procs", "io.max") or name.endswith("_bps_device")}
         return {"threads": len(states), "stopped": [state for state in states if state in "tTX"],
                 "mounts": read(at + "/mountinfo"), "free": disk.f_bavail, "files": os.listdir(at + "/root/mnt"),
-                "tables": tables, "limits": limits}
+                "tables": tables, "limits": limits, "clock": self.clock(),
+                "tracer": read(at + "/status").partition("TracerPid:")[2].split()[0]}
+
+    def clock(self) -> bytes:
+        """The vDSO, but for the functions that a patch leaves in its unused end."""
+        line = next(line for line in read(f"/proc/{self.pid}/maps").splitlines() if line.endswith("[vdso]"))
+        start, end = (int(address, 16) for address in line.split()[0].split("-"))
+        with open(f"/proc/{self.pid}/mem", "rb", buffering=0) as memory:
+            return hashlib.sha256(os.pread(memory.fileno(), end - start - 224, start)).digest()
 
     def end(self) -> None:
         for process in (self.network, self.process):
@@ -158,7 +173,7 @@ class Trial:
 
     def begin(self, number: int) -> list[str]:
         names = []
-        for fault in self.draw.sample(FAULTS, 3):
+        for fault in [*self.draw.sample(FAULTS, 2), self.draw.choice(TRACING)]:
             names.append(f"{fault['fault']}-{number}")
             text = json.dumps({**fault, "containers": [self.victim.name], "for": "60s"})
             self.admin.call(ORDERS, {"metadata": {"name": names[-1], "labels": {"chaos.kubeproof/run": "test"}},
@@ -200,7 +215,7 @@ class Trial:
 
     def each_fault_works(self) -> None:
         """Else there would be nothing to undo."""
-        for fault in FAULTS:
+        for fault in FAULTS + TRACING:
             name = fault["fault"]
             text = json.dumps({**fault, "containers": [self.victim.name], "for": "60s"})
             self.admin.call(ORDERS, {"metadata": {"name": name, "labels": {"chaos.kubeproof/run": "test"}},

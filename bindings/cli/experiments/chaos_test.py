@@ -25,7 +25,8 @@ from cluster import Admin, Cluster, wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
 # Each hits another part of a cluster. The simulator runs them all.
-ON_PROCESSES = ["api-server-errors", "api-server-loss", "node-drain", "pod-loss", "store-leader-loss"]
+ON_PROCESSES = ["api-connections-reset", "api-server-errors", "api-server-loss", "dns-failure", "leader-loss-at-entry",
+                "node-drain", "pod-loss", "store-leader-loss"]
 # Asks the API again and again, as a controller does, and writes down the status of each answer.
 CLIENT = """
 import os, re, ssl, base64, time, urllib.request, urllib.error

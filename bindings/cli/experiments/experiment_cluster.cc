@@ -25,6 +25,8 @@ Status Simulate(const chaos::Experiment& experiment, const Ground& wanted, uint6
                                       .apiservers = wanted.apiservers,
                                       .nodes = experiment.nodes,
                                       .release = wanted.release};
+  options.store_only = experiment.store_only;
+  options.dns = experiment.NeedsDns();
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/false);
   auto cluster = std::make_unique<fixtures::SimCluster>(options);
   if (!cluster->AwaitReady(kPatience)) return {Code::kUnavailable, "the simulated cluster does not get ready"};
@@ -38,14 +40,22 @@ Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted,
                                           .nodes = experiment.nodes,
                                           .mutant = ActiveMutant(),
                                           .breakable_store = true,
+                                          .etcd = wanted.etcd,
                                           .release = wanted.release};
+  options.store_only = experiment.store_only;
+  options.real_containers = experiment.NeedsAgents(fixtures::Backend::kProcess) && !experiment.store_only;
+  if (Status able = CanRunAgents(); options.real_containers && !able.ok()) return able;
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/true);
   auto cluster = fixtures::ProcessCluster::Start(options);
   if (!cluster.ok()) return cluster.status();
   if (Status ready = (*cluster)->AwaitReady(kPatience); !ready.ok()) return ready;
   ground.kubeconfig = (*cluster)->KubeconfigPath();
+  fixtures::ProcessCluster& started = **cluster;
   ground.cluster = *std::move(cluster);
-  return Status::Ok();
+  if (!options.real_containers) return Status::Ok();
+  auto agents = StartAgents(started);
+  if (agents.ok()) ground.agents = std::move(*agents);
+  return agents.status();
 }
 
 // Programs meet the same API as the components.
@@ -93,6 +103,7 @@ Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
 }  // namespace
 
 std::vector<std::string> Ground::Flags() const {
+  if (!etcd.empty()) return {"--backend", backend, "--etcd", etcd};
   if (!foreign()) return {"--backend", backend};
   std::vector<std::string> flags;
   if (!kubeconfig.empty()) flags = {"--kubeconfig", kubeconfig};
@@ -145,7 +156,7 @@ Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Gro
         ground.backend == "sim" ? Simulate(experiment, ground, seed, made) : StartProcesses(experiment, ground, made);
   }
   const bool has_programs = ground.foreign() || ground.backend != "sim";
-  if (ready.ok() && made.api && has_programs) ready = LeadPrograms(made);
+  if (ready.ok() && made.api && has_programs && !experiment.store_only) ready = LeadPrograms(made);
   if (!ready.ok()) return ready;
   return made;
 }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "bindings/cli/experiments/local_agents.h"
 #include "bindings/cli/experiments/program_door.h"
 #include "chaos/experiments/api/broken_api.h"
 #include "chaos/experiments/runner/experiment.h"
@@ -20,6 +21,7 @@ struct Ground {
   int release = kNewestRelease;  // that the bundled one plays
   int apiservers = 1;            // in the simulator
   bool for_commands = false;     // others than those of the experiment need a kubeconfig
+  std::string etcd = {};         // a stock etcd's binary, in place of the bundled store
 
   bool foreign() const { return !kubeconfig.empty() || !context.empty(); }
   std::vector<std::string> Flags() const;  // as they are given
@@ -31,6 +33,7 @@ struct GroundCluster {
   std::string kubeconfig;                           // a file that leads straight to it; "": there is none
   std::unique_ptr<fixtures::GuardedFolder> folder;  // of this file, on somebody else's cluster
   std::unique_ptr<ProgramDoor> door;                // only where an experiment breaks the API for programs
+  LocalAgents agents;                               // only where it breaks real pods and nodes of the bundled cluster
 
   std::string KubeconfigOfPrograms() const { return door ? door->kubeconfig() : kubeconfig; }
 };

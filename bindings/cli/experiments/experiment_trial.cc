@@ -79,6 +79,7 @@ class Trial {
     const ExperimentResult result = Play(*made, seed, quiet);
     record.server = made->cluster->ServerIdentity();
     made->door.reset();
+    made->agents.clear();
     made->cluster.reset();
     record.duration = clock.Now() - begun;
     if (quiet && result.outcome == Outcome::kPass) return kPass;

@@ -11,8 +11,9 @@ namespace kp::chaos {
 
 // What this machine is to the cluster.
 struct HostPlace {
-  std::string node;     // its name
-  std::string network;  // path of the node's network; "": that of the caller
+  std::string node;           // its name
+  std::string network;        // path of the node's network; "": that of the caller
+  std::string iptables = {};  // a program that makes rules for packets; "": nf_tables, where it works
 };
 
 // Undone by destruction; what outlives this process is undone by its record.
@@ -28,7 +29,7 @@ class HostFault {
 // `name` tells it from others of this machine.
 Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const HostPlace& place,
                                                   const std::string& name, UndoRecord& record);
-// kUnimplemented says what this machine lacks for it.
-Status CanBreakHost(NodeFaultKind kind);
+// An error says what this machine lacks for the faults that are done so.
+Status CanBreakHost(Means means, const HostPlace& place);
 
 }  // namespace kp::chaos

@@ -1,88 +1,17 @@
+// tidy: allow-file clock, because the clock of another process is what is tested
 #include "chaos/agent/host/host_fault.h"
 
-#include <gtest/gtest.h>
-#include <signal.h>
-#include <sys/mount.h>
-#include <sys/prctl.h>
-#include <sys/stat.h>
-#include <sys/statvfs.h>
-#include <sys/wait.h>
-#include <unistd.h>
+#include <poll.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
 
-#include <filesystem>
+#include <cmath>
 
-#include "chaos/agent/host/processes.h"
-#include "reference/containers/kernel/cgroup.h"
+#include "chaos/agent/host/clock_patch.h"
+#include "chaos/agent/host/test_victim.h"
 
 namespace kp::chaos {
 namespace {
-
-// A process in a control group and files of its own, as one of a container.
-class HostFaultTest : public testing::Test {
- protected:
-  void SetUp() override {
-    if (geteuid() != 0) GTEST_SKIP() << "needs root";
-    folder_ = testing::TempDir() + id_;
-    std::filesystem::create_directories(folder_);
-    group_.emplace(containers::FindWritableHierarchies(), id_);
-    if (!group_->Create().ok()) GTEST_SKIP() << "needs control groups";
-    int ready[2];
-    ASSERT_EQ(pipe(ready), 0);
-    victim_ = fork();
-    if (victim_ == 0) Live(ready[1]);
-    char byte = 0;
-    ASSERT_EQ(read(ready[0], &byte, 1), 1) << "the victim does not start";
-    close(ready[0]);
-    close(ready[1]);
-  }
-
-  void TearDown() override {
-    if (victim_ > 0) {
-      kill(victim_, SIGKILL);
-      waitpid(victim_, nullptr, 0);
-    }
-    EXPECT_TRUE(!group_ || group_->Remove().ok());
-    std::filesystem::remove_all(folder_);
-  }
-
-  [[noreturn]] void Live(int ready) {
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    const bool is_alone = group_->Join().ok() && unshare(CLONE_NEWNS | CLONE_NEWNET) == 0 &&
-                          mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0 &&
-                          mount("tmpfs", folder_.c_str(), "tmpfs", 0, "size=1m") == 0;
-    if (!is_alone || write(ready, "", 1) != 1) _exit(1);
-    for (;;) pause();
-  }
-
-  // While it is on, `holds` says what it does to the victim; afterwards that is over.
-  void ExpectWhileOn(NodeFault fault, const std::function<bool()>& holds) {
-    fault.containers = {id_};
-    EXPECT_FALSE(holds());
-    {
-      auto record = UndoRecord::Open(folder_ + ".journal", "test");
-      ASSERT_TRUE(record.ok()) << record.status().message();
-      const auto begun = BeginHostFault(fault, {.node = "here"}, "test", *record);
-      ASSERT_TRUE(begun.ok()) << begun.status().message();
-      for (int turn = 0; turn < 1000 && !holds(); ++turn) ASSERT_TRUE((*begun)->Renew().ok());
-      EXPECT_TRUE(holds());
-      EXPECT_NE((*begun)->Effect(), "");
-    }
-    EXPECT_FALSE(holds());
-    EXPECT_TRUE(containers::NamesIn(folder_ + ".journal").empty());
-    std::filesystem::remove_all(folder_ + ".journal");
-  }
-
-  struct statvfs Disk() const {
-    struct statvfs disk {};
-    EXPECT_EQ(statvfs(("/proc/" + std::to_string(victim_) + "/root" + folder_).c_str(), &disk), 0);
-    return disk;
-  }
-
-  const std::string id_ = "kubeproof-host-fault-" + std::to_string(getpid());
-  std::string folder_;
-  std::optional<containers::Cgroup> group_;
-  pid_t victim_ = 0;
-};
 
 TEST_F(HostFaultTest, PausesAndLetsGo) {
   ExpectWhileOn({.kind = NodeFaultKind::kPause}, [&] { return StatOf(victim_).state == 't'; });
@@ -128,6 +57,48 @@ TEST_F(HostFaultTest, UndoesWhatAnAgentInAContainerHasLeft) {
   }
   EXPECT_EQ(*containers::ReadFile(setting), "0\n");
   std::filesystem::remove_all(folder_ + ".journal");
+}
+
+TEST_F(HostFaultTest, RunsAContainerOutOfMemory) {
+  auto record = UndoRecord::Open(folder_ + "/journal", "test");
+  const auto begun = BeginHostFault({.kind = NodeFaultKind::kOomKill, .containers = {id_}}, {}, "test", *record);
+  ASSERT_TRUE(begun.ok()) << begun.status().message();
+  ASSERT_GT(waitpid(std::exchange(victim_, 0), nullptr, 0), 0);
+  EXPECT_GE(group_->OomKills(), 1);
+  EXPECT_TRUE((*begun)->Renew().ok());
+  EXPECT_EQ((*begun)->Effect(), "ran 1 container out of memory");
+}
+
+TEST_F(HostFaultTest, KeepsADiskBusy) {
+  const auto free = Disk().f_bavail;
+  ExpectWhileOn({.kind = NodeFaultKind::kIoLoad, .folder = folder_}, [&] { return Disk().f_bavail < free / 2; });
+}
+
+// Each of the three functions, to the minute.
+int64_t MinutesAhead(const std::string&) {
+  timespec real{};
+  timespec told{};
+  timeval day{};
+  syscall(SYS_clock_gettime, CLOCK_REALTIME, &real);
+  clock_gettime(CLOCK_REALTIME, &told);
+  gettimeofday(&day, nullptr);
+  const auto minutes = [&](int64_t seconds) { return std::lround(static_cast<double>(seconds - real.tv_sec) / 60); };
+  const bool agree = minutes(day.tv_sec) == minutes(told.tv_sec) && minutes(time(nullptr)) == minutes(told.tv_sec);
+  return agree && told.tv_nsec < 1'000'000'000 && day.tv_usec < 1'000'000 ? minutes(told.tv_sec) : INT64_MAX;
+}
+
+TEST_F(HostFaultTest, ShiftsTheClockOfARunningProgram) {
+  if (!CanPatchClocks().ok()) GTEST_SKIP() << CanPatchClocks().message();
+  ExpectWhileOn({.kind = NodeFaultKind::kClockSkew, .amount = 1h + 999ms}, [&] { return Ask(MinutesAhead) == 60; });
+  ExpectWhileOn({.kind = NodeFaultKind::kClockStrobe, .amount = -2h - 1ms}, [&] { return Ask(MinutesAhead) == -120; });
+  EXPECT_EQ(Ask(MinutesAhead), 0);
+}
+
+TEST_F(HostFaultTest, AShiftedClockBecomesRightByItself) {
+  if (!CanPatchClocks().ok()) GTEST_SKIP() << CanPatchClocks().message();
+  ASSERT_TRUE(ShiftClock(victim_, 1, 1h).ok());
+  for (int turn = 0; turn < 600 && Ask(MinutesAhead) != 0; ++turn) poll(nullptr, 0, 50);
+  EXPECT_EQ(Ask(MinutesAhead), 0);
 }
 
 TEST_F(HostFaultTest, Kills) {

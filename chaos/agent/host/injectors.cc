@@ -59,16 +59,19 @@ Result<std::unique_ptr<Injectors>> Injectors::Open(const InjectorsOptions& optio
     return Status(Code::kAlreadyExists, "another agent has " + options.journal);
   (void)Clean(options.journal, Running::kSpare);
   const std::string folder = options.journal + "/" + std::to_string(getpid());
-  std::unique_ptr<Injectors> made(new Injectors(options, std::move(lock), folder));
-  if (Status guarded = made->StartGuard(); !guarded.ok()) return guarded;
-  return made;
+  return std::unique_ptr<Injectors>(new Injectors(options, std::move(lock), folder));
 }
 
 Injectors::~Injectors() {
   for (auto& [name, child] : running_) child.input.Reset();
+  EndGuard();
+  for (const auto& [name, child] : running_) (void)HasEnded(child);
+}
+
+void Injectors::EndGuard() {
   guard_.input.Reset();
   for (int step = 0; step < kPatientSteps && !HasEnded(guard_); ++step) poll(nullptr, 0, kStepMs);
-  for (const auto& [name, child] : running_) (void)HasEnded(child);
+  guard_ = {};
 }
 
 Result<Injectors::Child> Injectors::Start(const std::vector<std::string>& words) const {
@@ -84,19 +87,24 @@ Result<Injectors::Child> Injectors::Start(const std::vector<std::string>& words)
   return child;
 }
 
-Status Injectors::StartGuard() {
+Status Injectors::KeepGuard() {
+  if (!HasEnded(guard_)) return Status::Ok();
+  guard_ = {};
   auto guard = Start({"kubeproof", "agent", "guard", "--journal=" + folder_});
   if (!guard.ok()) return guard.status();
   guard_ = std::move(*guard);
   return Status::Ok();
 }
 
-bool Injectors::HasEnded(const Child& child) { return waitpid(child.pid, nullptr, WNOHANG) != 0; }
+bool Injectors::HasEnded(const Child& child) { return child.pid == 0 || waitpid(child.pid, nullptr, WNOHANG) != 0; }
 
 void Injectors::Begin(const std::string& name, const NodeFault& fault) {
-  auto child = Start({"kubeproof", "agent", "inject", "--await-signs", "--journal=" + folder_, "--name=" + name,
-                      "--node=" + options_.place.node, "--network=" + options_.place.network,
-                      "--fault=" + api::ToJson(ToValue(fault))});
+  const Status guarded = KeepGuard();
+  auto child = !guarded.ok()
+                   ? guarded
+                   : Start({"kubeproof", "agent", "inject", "--await-signs", "--journal=" + folder_, "--name=" + name,
+                            "--node=" + options_.place.node, "--network=" + options_.place.network,
+                            "--iptables=" + options_.place.iptables, "--fault=" + api::ToJson(ToValue(fault))});
   if (!child.ok()) {
     reports_[name] = {FaultState::kFailed, child.status().message()};
     return;
@@ -115,7 +123,7 @@ void Injectors::Forget(const std::string& name) {
 }
 
 const std::map<std::string, FaultReport>& Injectors::Look() {
-  if (HasEnded(guard_)) (void)StartGuard();
+  if (!idle()) (void)KeepGuard();
   bool was_killed = false;
   for (auto child = running_.begin(); child != running_.end();) {
     FaultReport& report = reports_[child->first];
@@ -129,6 +137,7 @@ const std::map<std::string, FaultReport>& Injectors::Look() {
     child = has_ended ? running_.erase(child) : std::next(child);
   }
   if (was_killed) UndoAll(folder_, Running::kSpare);
+  if (idle()) EndGuard();
   return reports_;
 }
 

@@ -30,6 +30,7 @@ class Injectors {
   void Forget(const std::string& name);  // one that is over
   // What became of them up to now. Replaces a guard that was killed, and undoes what a killed injector has left.
   const std::map<std::string, FaultReport>& Look();
+  const HostPlace& place() const { return options_.place; }
   bool idle() const { return running_.empty(); }
 
  private:
@@ -42,7 +43,9 @@ class Injectors {
   Injectors(InjectorsOptions options, containers::Fd lock, std::string folder)
       : options_(std::move(options)), lock_(std::move(lock)), folder_(std::move(folder)) {}
   Result<Child> Start(const std::vector<std::string>& words) const;
-  Status StartGuard();
+  // There is one while there are faults.
+  Status KeepGuard();
+  void EndGuard();
   static bool HasEnded(const Child& child);
 
   const InjectorsOptions options_;

@@ -69,6 +69,13 @@ void UseMemory(int64_t bytes) {
   for (;;) pause();
 }
 
+void FillFileInMemory(int64_t bytes) {
+  const int file = memfd_create("load", 0);
+  const char block[65536] = {};
+  for (int64_t written = 0; written < bytes && write(file, block, sizeof block) > 0;) written += std::ssize(block);
+  for (;;) pause();
+}
+
 }  // namespace
 
 Result<HostLoad> HostLoad::BusyCpus(int count, int beside) {
@@ -83,6 +90,12 @@ Result<HostLoad> HostLoad::BusyCpus(int count, int beside) {
 
 Result<HostLoad> HostLoad::UsedMemory(int64_t bytes, int beside) {
   const Result<int> worker = StartWorker(beside, [bytes] { UseMemory(bytes); });
+  if (!worker.ok()) return worker.status();
+  return HostLoad({*worker});
+}
+
+Result<HostLoad> HostLoad::UnmappedMemory(int64_t bytes, int beside) {
+  const Result<int> worker = StartWorker(beside, [bytes] { FillFileInMemory(bytes); });
   if (!worker.ok()) return worker.status();
   return HostLoad({*worker});
 }

@@ -15,6 +15,8 @@ class HostLoad {
   // In the control groups of process `beside`, whose limits are then theirs as well; 0: in those of the caller.
   static Result<HostLoad> BusyCpus(int count, int beside);
   static Result<HostLoad> UsedMemory(int64_t bytes, int beside);
+  // The same in a file in memory, which does not count when the kernel looks for the largest process to kill.
+  static Result<HostLoad> UnmappedMemory(int64_t bytes, int beside);
   HostLoad(HostLoad&& other) noexcept : processes_(std::exchange(other.processes_, {})) {}
   HostLoad& operator=(HostLoad&&) = delete;
   ~HostLoad() { End(); }

@@ -4,16 +4,18 @@
 
 #include <set>
 
-#include "chaos/agent/host/late_packets.h"
+#include "chaos/agent/host/iptables_rules.h"
+#include "chaos/agent/host/packet_queue.h"
 #include "chaos/agent/host/packet_rules.h"
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/processes.h"
+#include "chaos/agent/host/stream_proxy.h"
+#include "reference/containers/network_visit.h"
 
 namespace kp::chaos {
 namespace {
 
 constexpr int kDnsPort = 53;
-constexpr char kPodLink[] = "eth0";
 
 std::string NetworkOf(int pid) { return "/proc/" + std::to_string(pid) + "/ns/net"; }
 
@@ -37,67 +39,113 @@ Result<std::vector<int>> OneOfEachNetwork(const NodeFault& fault, const HostPlac
   return found;
 }
 
-PacketFault PacketsOf(const NodeFault& fault) {
-  PacketFault packets{.peer = fault.peer, .port = static_cast<int>(fault.port), .of_a_node = fault.containers.empty()};
-  if (fault.kind == NodeFaultKind::kLoss) packets.share = fault.probability;
-  if (fault.kind == NodeFaultKind::kReset) packets.reset = true;
-  if (fault.kind == NodeFaultKind::kBandwidth) packets.bytes_a_second = fault.size;
-  if (fault.kind == NodeFaultKind::kDns) packets.port = kDnsPort;
-  return packets;
+// By default, packets are queued when they leave, so that none is late twice.
+Direction DirectionOf(const NodeFault& fault) {
+  if (!fault.direction.empty()) return fault.direction == "in" ? Direction::kIn : Direction::kOut;
+  const Means means = InfoOf(fault.kind).mechanism.means;
+  if (means == Means::kProxy || fault.kind == NodeFaultKind::kWrongDns) return Direction::kIn;
+  return means == Means::kPacketQueue ? Direction::kOut : Direction::kBoth;
 }
+
+PacketFault PacketsOf(const NodeFault& fault) {
+  const bool is_dns = fault.kind == NodeFaultKind::kDns || fault.kind == NodeFaultKind::kWrongDns;
+  return {.peer = fault.peer,
+          .port = is_dns ? kDnsPort : static_cast<int>(fault.port),
+          .reset = fault.kind == NodeFaultKind::kReset,
+          .of_a_node = fault.containers.empty(),
+          .direction = DirectionOf(fault)};
+}
+
+// The program that makes the rules; "": nf_tables does.
+Result<std::string> IptablesFor(const std::string& network, const HostPlace& place, const std::string& name) {
+  if (!place.iptables.empty()) return place.iptables;
+  const PacketFault nothing = {.peer = "0.0.0.0/32", .direction = Direction::kIn};
+  return PacketRules::Make(network, name + "-probe", nothing).ok() ? std::string() : FindIptables(network);
+}
+
+Status NeedsNfTables() { return {Code::kUnimplemented, "connections are redirected by nf_tables of Linux 5.12"}; }
 
 class HitNetworks : public HostFault {
  public:
-  HitNetworks(std::vector<LatePackets> late, std::vector<PacketRules> rules)
-      : late_(std::move(late)), rules_(std::move(rules)) {}
+  HitNetworks(NodeFault fault, std::string name) : fault_(std::move(fault)), name_(std::move(name)) {}
+
+  Status Add(const IptablesPlace& place, UndoRecord& record) {
+    const bool by_iptables = !place.program.empty();
+    if (by_iptables && means() == Means::kProxy) return NeedsNfTables();
+    PacketFault packets = PacketsOf(fault_);
+    if (by_iptables || means() != Means::kPacketRules) {
+      auto helper = (means() == Means::kProxy ? StartStreamProxy : StartPacketQueue)(place.network, fault_);
+      if (!helper.ok()) return helper.status();
+      (means() == Means::kProxy ? packets.redirect : packets.queue) = helper->number();
+      helpers_.push_back(std::move(*helper));
+    } else {
+      packets.share = fault_.probability == 0 ? 1 : fault_.probability;
+      packets.bytes_a_second = fault_.size;
+    }
+    if (by_iptables) return AddIptablesRules(place, name_, packets, record);
+    auto made = PacketRules::Make(place.network, name_, packets);
+    if (made.ok()) rules_.push_back(std::move(*made));
+    return made.status();
+  }
+
+  Status Renew() override {
+    for (const HelperProcess& helper : helpers_) {
+      if (Status runs = helper.Check(); !runs.ok()) return runs;
+    }
+    return Status::Ok();
+  }
 
   std::string Effect() override {
-    uint64_t packets = 0;
+    uint64_t hits = 0;
+    for (const HelperProcess& helper : helpers_) hits += helper.hits();
     for (const PacketRules& rules : rules_) {
-      const auto hits = rules.Hits();
-      if (hits.ok()) packets += *hits;
+      const auto counted = helpers_.empty() ? rules.Hits() : uint64_t{0};
+      if (counted.ok()) hits += *counted;
     }
-    most_ = std::max(most_, packets);
-    return most_ == 0 ? "" : "hit " + std::to_string(most_) + (most_ == 1 ? " packet" : " packets");
+    most_ = std::max(most_, hits);
+    return most_ == 0 ? "" : "hit " + Counted(most_, means() == Means::kProxy ? "connection" : "packet");
   }
 
  private:
-  std::vector<LatePackets> late_;  // the rules end before them
+  Means means() const { return InfoOf(fault_.kind).mechanism.means; }
+
+  const NodeFault fault_;
+  const std::string name_;
   std::vector<PacketRules> rules_;
+  std::vector<HelperProcess> helpers_;  // end first: clients of a proxy learn of its end through the rules
   uint64_t most_ = 0;
 };
 
-bool IsLate(const NodeFault& fault) {
-  return fault.kind == NodeFaultKind::kDelay || fault.kind == NodeFaultKind::kJitter;
-}
-
 }  // namespace
 
-Result<std::unique_ptr<HostFault>> HitPackets(const NodeFault& fault, const HostPlace& place, const std::string& name) {
-  std::vector<std::string> networks = {place.network};
-  if (!fault.containers.empty()) {
-    const auto pids = OneOfEachNetwork(fault, place);
-    if (!pids.ok()) return pids.status();
-    networks.clear();
-    for (const int pid : *pids) networks.push_back(NetworkOf(pid));
+Result<std::unique_ptr<HostFault>> HitPackets(const NodeFault& fault, const HostPlace& place, const std::string& name,
+                                              UndoRecord& record) {
+  const auto pids = fault.containers.empty() ? std::vector<int>{0} : OneOfEachNetwork(fault, place);
+  if (!pids.ok()) return pids.status();
+  auto hit = std::make_unique<HitNetworks>(fault, "kubeproof-" + name);
+  for (const int pid : *pids) {
+    const std::string network = pid == 0 ? place.network : NetworkOf(pid);
+    const auto iptables = IptablesFor(network, place, "kubeproof-" + name);
+    if (!iptables.ok()) return iptables.status();
+    if (Status added = hit->Add({*iptables, network, pid}, record); !added.ok()) return added;
   }
-  std::vector<PacketRules> rules;
-  std::vector<LatePackets> late;
-  PacketFault packets = PacketsOf(fault);
-  for (const std::string& network : networks) {
-    if (IsLate(fault)) {
-      const bool is_jitter = fault.kind == NodeFaultKind::kJitter;
-      auto started =
-          LatePackets::Start(network, is_jitter ? Lateness{.jitter = fault.amount} : Lateness{.delay = fault.amount});
-      if (!started.ok()) return started.status();
-      packets.queue = started->queue();
-      late.push_back(std::move(*started));
-    }
-    auto made = PacketRules::Make(network, "kubeproof-" + name, packets);
-    if (!made.ok()) return made.status();
-    rules.push_back(std::move(*made));
+  return std::unique_ptr<HostFault>(std::move(hit));
+}
+
+Status CanHitPackets(Means means, const HostPlace& place) {
+  const auto made = containers::MakeNetwork();
+  if (!made.ok()) return made.status();
+  const std::string network = "/proc/self/fd/" + std::to_string(made->get());
+  const std::string name = "kubeproof";
+  const auto iptables = IptablesFor(network, place, name);
+  if (!iptables.ok()) return iptables.status();
+  if (means == Means::kProxy) {
+    return iptables->empty() ? PacketRules::Make(network, name, {.port = 1, .redirect = 2}).status() : NeedsNfTables();
   }
-  return std::unique_ptr<HostFault>(std::make_unique<HitNetworks>(std::move(late), std::move(rules)));
+  if (means == Means::kPacketRules && iptables->empty()) return Status::Ok();
+  const auto queue = StartPacketQueue(network, {.kind = NodeFaultKind::kDelay});
+  if (!queue.ok() || !iptables->empty()) return queue.status();
+  return PacketRules::Make(network, name, {.queue = queue->number()}).status();
 }
 
 }  // namespace kp::chaos

@@ -1,10 +1,13 @@
-// Packets of pods and nodes that are lost, refused or late.
+// Packets and connections of pods and nodes that are lost, refused, changed or late.
 #pragma once
 
 #include "chaos/agent/host/host_fault.h"
 
 namespace kp::chaos {
 
-Result<std::unique_ptr<HostFault>> HitPackets(const NodeFault& fault, const HostPlace& place, const std::string& name);
+Result<std::unique_ptr<HostFault>> HitPackets(const NodeFault& fault, const HostPlace& place, const std::string& name,
+                                              UndoRecord& record);
+// Tried in a network that ends with the call. An error says what this machine lacks.
+Status CanHitPackets(Means means, const HostPlace& place);
 
 }  // namespace kp::chaos

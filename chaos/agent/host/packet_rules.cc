@@ -11,7 +11,6 @@
 #include <cmath>
 #include <vector>
 
-#include "reference/base/strings.h"
 #include "reference/containers/kernel/netlink_socket.h"
 #include "reference/containers/network_visit.h"
 #include "reference/proxy/nft_batch.h"
@@ -24,41 +23,10 @@ using proxy::NftKey;
 namespace {
 
 constexpr char kCounter[] = "hits";
-constexpr uint32_t kOf = 1'000'000;  // shares are drawn in such parts
+constexpr const char* kChains[] = {"prerouting", "input", "forward", "output"};  // by hook
+constexpr uint32_t kOf = 1'000'000;                                              // shares are drawn in such parts
 
-// Of each packet that passes here, what is the far end.
-struct Hook {
-  const char* name;
-  uint32_t number;
-  bool from_peer;
-  bool to_peer;
-};
-constexpr Hook kHooks[] = {{"input", 1, true, false}, {"forward", 2, true, true}, {"output", 3, false, true}};
-
-struct Peer {
-  std::string address;  // 4 or 16 bytes
-  std::string mask;
-  bool is_v6() const { return address.size() == 16; }
-};
-
-Result<Peer> ParsePeer(const std::string& text) {
-  const Status wrong(Code::kInvalidArgument, "expected an address or a range of them, got " + Quote(text));
-  const size_t slash = text.find('/');
-  const std::string address = text.substr(0, slash);
-  const bool is_v6 = address.find(':') != std::string::npos;
-  Peer peer{std::string(is_v6 ? 16 : 4, '\0'), std::string(is_v6 ? 16 : 4, '\0')};
-  if (inet_pton(is_v6 ? AF_INET6 : AF_INET, address.c_str(), peer.address.data()) != 1) return wrong;
-  const auto bits = static_cast<int64_t>(peer.address.size() * 8);
-  const auto prefix = slash == std::string::npos ? bits : ParseInt(text.substr(slash + 1)).value_or(-1);
-  if (prefix < 0 || prefix > bits) return wrong;
-  for (size_t byte = 0; byte < peer.mask.size(); ++byte) {
-    const auto ones = std::clamp<int64_t>(prefix - static_cast<int64_t>(byte) * 8, 0, 8);
-    const auto mask = static_cast<unsigned char>(0xff00U >> ones);
-    peer.mask[byte] = static_cast<char>(mask);
-    peer.address[byte] = static_cast<char>(static_cast<unsigned char>(peer.address[byte]) & mask);
-  }
-  return peer;
-}
+std::string PortBytes(int port) { return NftKey().Port(static_cast<uint16_t>(port)).bytes().substr(0, 2); }
 
 // Some kernels have only the iptables way.
 enum class QueueBy : unsigned char { kExpression, kIptablesTarget };
@@ -151,6 +119,15 @@ class Rule {
     }
     Close();
   }
+  void RedirectTo(int port) {
+    Open("immediate");
+    batch_.Number(NFTA_IMMEDIATE_DREG, NFT_REG_1);
+    Data(NFTA_IMMEDIATE_DATA, PortBytes(port));
+    Close();
+    Open("redir");
+    batch_.Number(NFTA_REDIR_REG_PROTO_MIN, NFT_REG_1);
+    Close();
+  }
   void Drop() { Decide(0); }
   void Accept() { Decide(1); }
 
@@ -200,49 +177,40 @@ class Rule {
   NftBatch& batch_;
 };
 
-void MakeChain(NftBatch& batch, const std::string& table, const Hook& hook) {
+void MakeChain(NftBatch& batch, const std::string& table, const char* type, uint32_t hook, int priority) {
   batch.Begin(NFT_MSG_NEWCHAIN, NLM_F_CREATE);
   batch.Text(NFTA_CHAIN_TABLE, table);
-  batch.Text(NFTA_CHAIN_NAME, hook.name);
-  batch.Text(NFTA_CHAIN_TYPE, "filter");
+  batch.Text(NFTA_CHAIN_NAME, kChains[hook]);
+  batch.Text(NFTA_CHAIN_TYPE, type);
   batch.Open(NFTA_CHAIN_HOOK);
-  batch.Number(NFTA_HOOK_HOOKNUM, hook.number);
-  batch.Number(NFTA_HOOK_PRIORITY, 0);  // after a Service's address has become an endpoint's
+  batch.Number(NFTA_HOOK_HOOKNUM, hook);
+  batch.Number(NFTA_HOOK_PRIORITY, static_cast<uint32_t>(priority));
   batch.Close();
 }
 
-// What programs of one network say to each other there goes on, and what the agent says.
-void SpareOthers(NftBatch& batch, const std::string& table, const Hook& hook, bool of_a_node) {
-  const std::string loopback = NftKey().Number(1).bytes();
-  Rule(batch, table, hook.name).MetaIs(hook.to_peer ? NFT_META_OIF : NFT_META_IIF, loopback).Accept();
-  if (!of_a_node || (hook.from_peer && hook.to_peer)) return;
-  Rule(batch, table, hook.name).MetaIs(NFT_META_SKGID, NftKey().Number(kSparedGroup).bytes()).Accept();
-}
-
-constexpr char kTcp = 6;
-constexpr char kUdp = 17;
-constexpr char kAnyProtocol = 0;
-
-std::vector<char> ProtocolsOf(const PacketFault& fault) {
-  if (fault.reset) return {kTcp};
-  return fault.port != 0 ? std::vector<char>{kTcp, kUdp} : std::vector<char>{kAnyProtocol};
-}
-
-// Whether the peer is the source or the destination, and whose port is meant.
-struct Way {
-  char protocol;
-  bool from_peer;
-  bool source_port;
-};
-
-void HitPackets(NftBatch& batch, const std::string& table, const Hook& hook, const PacketFault& fault, const Peer& peer,
-                const Way& way, QueueBy by) {
-  Rule rule(batch, table, hook.name);
-  if (way.protocol != kAnyProtocol) rule.MetaIs(NFT_META_L4PROTO, std::string(1, way.protocol));
-  if (fault.port != 0) {
-    const std::string port = NftKey().Port(static_cast<uint16_t>(fault.port)).bytes().substr(0, 2);
-    rule.PayloadIs(NFT_PAYLOAD_TRANSPORT_HEADER, way.source_port ? 0 : 2, port);
+// What programs of one network say to each other there goes on, and what the agent and its faults say.
+void SpareOthers(NftBatch& batch, const std::string& table, uint32_t hook, const PacketFault& fault) {
+  const char* chain = kChains[hook];
+  const bool leaves = hook >= static_cast<uint32_t>(Hook::kForward);
+  Rule(batch, table, chain).MetaIs(leaves ? NFT_META_OIF : NFT_META_IIF, NftKey().Number(1).bytes()).Accept();
+  if (fault.queue != 0 || fault.redirect != 0) {
+    Rule(batch, table, chain).MetaIs(NFT_META_MARK, NftKey().Number(kOwnMark).bytes()).Accept();
   }
+  if (fault.reset) {
+    constexpr uint32_t kFlags = 13;
+    const std::string reset = "\x04";
+    Rule(batch, table, chain)
+        .MetaIs(NFT_META_L4PROTO, std::string(1, kTcp))
+        .PayloadIs(NFT_PAYLOAD_TRANSPORT_HEADER, kFlags, reset, reset)
+        .Accept();
+  }
+  if (!fault.of_a_node || hook == static_cast<uint32_t>(Hook::kForward)) return;
+  Rule(batch, table, chain).MetaIs(NFT_META_SKGID, NftKey().Number(kSparedGroup).bytes()).Accept();
+}
+
+void Select(Rule& rule, const PacketFault& fault, const Peer& peer, const PacketWay& way) {
+  if (way.protocol != kAnyProtocol) rule.MetaIs(NFT_META_L4PROTO, std::string(1, way.protocol));
+  if (fault.port != 0) rule.PayloadIs(NFT_PAYLOAD_TRANSPORT_HEADER, way.source_port ? 0 : 2, PortBytes(fault.port));
   if (!fault.peer.empty()) {
     rule.MetaIs(NFT_META_NFPROTO, std::string(1, peer.is_v6() ? 10 : 2));
     const uint32_t source = peer.is_v6() ? 8 : 12;
@@ -250,27 +218,35 @@ void HitPackets(NftBatch& batch, const std::string& table, const Hook& hook, con
     rule.PayloadIs(NFT_PAYLOAD_NETWORK_HEADER, way.from_peer ? source : destination, peer.address, peer.mask);
   }
   rule.OneIn(fault.share).Exceeds(fault.bytes_a_second).Count();
-  if (fault.queue != 0) return rule.HandTo(fault.queue, by);
-  fault.reset ? rule.Reset() : rule.Drop();
 }
 
-void HitPackets(NftBatch& batch, const std::string& table, const Hook& hook, const PacketFault& fault, const Peer& peer,
-                QueueBy by) {
-  for (const char protocol : ProtocolsOf(fault)) {
-    for (const bool from_peer : {true, false}) {
-      if (fault.peer.empty() ? from_peer : !(from_peer ? hook.from_peer : hook.to_peer)) continue;
-      for (const bool source_port : {true, false}) {
-        if (fault.port == 0 && source_port) continue;
-        HitPackets(batch, table, hook, fault, peer, {protocol, from_peer, source_port}, by);
-      }
+void Filter(NftBatch& batch, const std::string& table, Hook hook, const PacketFault& fault, const Peer& peer,
+            QueueBy by) {
+  const std::vector<PacketWay> ways = WaysAt(hook, fault);
+  if (ways.empty()) return;
+  const auto number = static_cast<uint32_t>(hook);
+  MakeChain(batch, table, "filter", number, 0);  // after a Service's address has become an endpoint's
+  SpareOthers(batch, table, number, fault);
+  for (const PacketWay& way : ways) {
+    Rule rule(batch, table, kChains[number]);
+    Select(rule, fault, peer, way);
+    if (fault.queue != 0) {
+      rule.HandTo(fault.queue, by);
+    } else {
+      fault.reset ? rule.Reset() : rule.Drop();
     }
   }
 }
 
-// Packets are handed on when they leave: none is late twice.
-bool IsHit(const Hook& hook, const PacketFault& fault) {
-  if (hook.from_peer && hook.to_peer) return fault.of_a_node;
-  return hook.to_peer || fault.queue == 0;
+void Redirect(NftBatch& batch, const std::string& table, const PacketFault& fault, const Peer& peer) {
+  constexpr int kBeforeOtherNat = -101;
+  const bool comes = fault.direction != Direction::kOut;
+  const uint32_t hook = comes ? 0 : static_cast<uint32_t>(Hook::kOutput);
+  MakeChain(batch, table, "nat", hook, kBeforeOtherNat);
+  SpareOthers(batch, table, hook, fault);
+  Rule rule(batch, table, kChains[hook]);
+  Select(rule, fault, peer, {kTcp, comes, false});
+  rule.RedirectTo(fault.redirect);
 }
 
 std::string TableOf(const std::string& name, const PacketFault& fault, const Peer& peer, QueueBy by) {
@@ -284,11 +260,10 @@ std::string TableOf(const std::string& name, const PacketFault& fault, const Pee
   batch.Number(NFTA_OBJ_TYPE, NFT_OBJECT_COUNTER);
   batch.Open(NFTA_OBJ_DATA);
   batch.Close();
-  for (const Hook& hook : kHooks) {
-    if (!IsHit(hook, fault)) continue;
-    MakeChain(batch, name, hook);
-    SpareOthers(batch, name, hook, fault.of_a_node);
-    HitPackets(batch, name, hook, fault, peer, by);
+  if (fault.redirect != 0) {
+    Redirect(batch, name, fault, peer);
+  } else {
+    for (const Hook hook : {Hook::kInput, Hook::kForward, Hook::kOutput}) Filter(batch, name, hook, fault, peer, by);
   }
   return batch.Finish();
 }
@@ -296,16 +271,12 @@ std::string TableOf(const std::string& name, const PacketFault& fault, const Pee
 }  // namespace
 
 Result<PacketRules> PacketRules::Make(const std::string& network, const std::string& name, const PacketFault& fault) {
-  Peer peer;
-  if (!fault.peer.empty()) {
-    const auto parsed = ParsePeer(fault.peer);
-    if (!parsed.ok()) return parsed.status();
-    peer = *parsed;
-  }
+  const auto peer = ParsePeer(fault.peer);
+  if (!peer.ok()) return peer.status();
   auto socket = proxy::NftSocket::Open(network);
   if (!socket.ok()) return socket.status();
-  Status made = socket->Send(TableOf(name, fault, peer, QueueBy::kExpression));
-  if (!made.ok() && fault.queue != 0) made = socket->Send(TableOf(name, fault, peer, QueueBy::kIptablesTarget));
+  Status made = socket->Send(TableOf(name, fault, *peer, QueueBy::kExpression));
+  if (!made.ok() && fault.queue != 0) made = socket->Send(TableOf(name, fault, *peer, QueueBy::kIptablesTarget));
   if (!made.ok()) return made;
   return PacketRules(network, name, std::move(*socket));
 }

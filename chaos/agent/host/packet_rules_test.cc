@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 #include <sys/fsuid.h>
 
-#include "chaos/agent/host/late_packets.h"
 #include "reference/proxy/kernel/test_network.h"
 
 namespace kp::chaos {
@@ -73,14 +72,9 @@ TEST_F(PacketRulesTest, SpareTheAgentOfANode) {
   EXPECT_EQ(connected, "10.244.2.2 saw 10.244.1.2");
 }
 
-TEST_F(PacketRulesTest, DelayWhatLeaves) {
-  const std::string client = network_->PathOfPod(kClient);
-  const auto late = LatePackets::Start(client, {.delay = 50ms});
-  if (late.status().code() == Code::kUnimplemented) GTEST_SKIP() << late.status().message();
-  ASSERT_TRUE(late.ok()) << late.status().message();
-  const PacketRules rules = Hit(client, {.peer = kServer, .queue = late->queue()});
-  EXPECT_EQ(network_->Connect(kClient, kServer, 80), "10.244.2.2 saw 10.244.1.2");
-  EXPECT_GE(rules.Hits().value(), 2U);  // that of the client, and its answer to the server's
+TEST_F(PacketRulesTest, RefuseWhatComes) {
+  const PacketRules rules = Hit(network_->PathOfPod(kServer), {.reset = true});
+  EXPECT_EQ(network_->Connect(kClient, kServer, 80), kRefused);
 }
 
 // Datagrams that are sent at once to nobody in particular.

@@ -1,7 +1,12 @@
 #include "chaos/agent/host/process_faults.h"
 
 #include <signal.h>
+#include <unistd.h>
 
+#include <set>
+
+#include "chaos/agent/host/clock_patch.h"
+#include "chaos/agent/host/helper_process.h"
 #include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/stopped_threads.h"
 
@@ -10,7 +15,7 @@ namespace {
 
 std::vector<int> Search(const NodeFault& fault, const HostPlace& place) {
   return fault.component.empty() ? ProcessesOfContainers(fault.containers)
-                                 : ProcessesOfComponent(fault.component, place.node);
+                                 : ProcessesOfComponent(fault.component, place.node, place.network);
 }
 
 // Of a component: whoever replaces what was killed is killed as well, so that it stays down.
@@ -29,14 +34,12 @@ class Killed : public HostFault {
     return Status::Ok();
   }
 
-  std::string Effect() override {
-    return killed_ == 0 ? "" : "killed " + std::to_string(killed_) + (killed_ == 1 ? " process" : " processes");
-  }
+  std::string Effect() override { return killed_ == 0 ? "" : "killed " + Counted(killed_, "process"); }
 
  private:
   const NodeFault fault_;
   const HostPlace place_;
-  int killed_ = 0;
+  uint64_t killed_ = 0;
 };
 
 class Paused : public HostFault {
@@ -59,6 +62,32 @@ class Paused : public HostFault {
   const HostPlace place_;
   StoppedThreads threads_;
   size_t most_ = 0;
+};
+
+// Programs that start meanwhile have the true time until the next renewal.
+class Shifted : public HostFault {
+ public:
+  Shifted(NodeFault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
+
+  Status Renew() override {
+    is_off_ = fault_.kind == NodeFaultKind::kClockSkew || !is_off_;
+    for (const int pid : Search(fault_, place_)) {
+      const Status shifted = ShiftClock(pid, getpid(), is_off_ ? fault_.amount : Duration(0));
+      if (shifted.ok()) patched_.insert(pid);
+      if (!shifted.ok() && shifted.code() != Code::kNotFound) return shifted;
+    }
+    return Status::Ok();
+  }
+
+  std::string Effect() override {
+    return patched_.empty() ? "" : "shifted the clock of " + Counted(patched_.size(), "process");
+  }
+
+ private:
+  const NodeFault fault_;
+  const HostPlace place_;
+  bool is_off_ = false;
+  std::set<int> patched_;
 };
 
 template <typename Kind>
@@ -85,6 +114,12 @@ Result<std::unique_ptr<HostFault>> KillProcesses(const NodeFault& fault, const H
 
 Result<std::unique_ptr<HostFault>> PauseProcesses(const NodeFault& fault, const HostPlace& place) {
   return Begin<Paused>(fault, place);
+}
+
+Result<std::unique_ptr<HostFault>> ShiftClocks(const NodeFault& fault, const HostPlace& place, UndoRecord& record) {
+  const api::Value undo = RestoreClocks(getpid(), fault.containers, fault.component);
+  if (Status noted = record.Add(undo); !noted.ok()) return noted;
+  return Begin<Shifted>(fault, place);
 }
 
 }  // namespace kp::chaos

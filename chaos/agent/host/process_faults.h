@@ -1,4 +1,4 @@
-// Processes of containers, and of the node's components, that are killed or stand still.
+// Processes of containers, and of the node's components, that are killed, stand still or have a wrong time.
 #pragma once
 
 #include "chaos/agent/host/host_fault.h"
@@ -7,6 +7,7 @@ namespace kp::chaos {
 
 Result<std::unique_ptr<HostFault>> KillProcesses(const NodeFault& fault, const HostPlace& place);
 Result<std::unique_ptr<HostFault>> PauseProcesses(const NodeFault& fault, const HostPlace& place);
+Result<std::unique_ptr<HostFault>> ShiftClocks(const NodeFault& fault, const HostPlace& place, UndoRecord& record);
 
 // kNotFound when there are none.
 Result<std::vector<int>> VictimsOf(const NodeFault& fault, const HostPlace& place);

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -60,7 +61,17 @@ bool IsKubelet(const std::vector<std::string>& words, const std::string& node) {
   const bool is_bundled = words.size() > 1 && words[1] == "kubelet";
   if (NameIn(words[0]) != "kubelet" && !is_bundled) return false;
   const std::string name = FlagIn(words, "--hostname-override");
-  return name.empty() || name == node;
+  return name.empty() || node.empty() || name == node;
+}
+
+// The bundled kubelet visits the network of its node, which a flag names.
+bool IsOfNetwork(int pid, const std::vector<std::string>& words, const std::string& network) {
+  if (network.empty()) return true;
+  const std::string flag = FlagIn(words, "--network-namespace");
+  struct stat own {};
+  struct stat wanted {};
+  return stat((flag.empty() ? FileOf(pid, "ns/net") : flag).c_str(), &own) == 0 &&
+         stat(network.c_str(), &wanted) == 0 && own.st_ino == wanted.st_ino;
 }
 
 }  // namespace
@@ -74,12 +85,12 @@ std::vector<int> ProcessesOfContainers(const std::vector<std::string>& ids) {
   });
 }
 
-std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node) {
+std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node, const std::string& network) {
   return ProcessesWith([&](int pid) {
     const std::vector<std::string> words = WordsOf(pid);
-    if (component == "kubelet") return IsKubelet(words, node);
     const std::string_view name = words.empty() ? "" : NameIn(words[0]);
-    return name == "containerd" || name == "crio" || name == "dockerd";
+    const bool is_runtime = name == "containerd" || name == "crio" || name == "dockerd";
+    return (component == "kubelet" ? IsKubelet(words, node) : is_runtime) && IsOfNetwork(pid, words, network);
   });
 }
 

@@ -13,7 +13,8 @@ namespace kp::chaos {
 // Of any process whose control group names the container, sorted. Container runtimes name groups by container IDs.
 std::vector<int> ProcessesOfContainers(const std::vector<std::string>& ids);
 // `component` is kubelet or runtime. Where a kubelet says which node it is (--hostname-override), it must be `node`.
-std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node);
+// Where several nodes share a machine, `network` is the path of this one's. "" for either: any.
+std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node, const std::string& network);
 
 struct ProcessStat {
   char state = 'X';          // as proc(5) has it; X: there is none

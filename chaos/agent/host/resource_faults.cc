@@ -1,12 +1,15 @@
 #include "chaos/agent/host/resource_faults.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <map>
 
 #include "chaos/agent/host/container_mount.h"
 #include "chaos/agent/host/full_disk.h"
+#include "chaos/agent/host/helper_process.h"
 #include "chaos/agent/host/load.h"
+#include "chaos/agent/host/out_of_memory.h"
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/slow_disk.h"
@@ -129,7 +132,80 @@ class ReadOnly : public HostFault {
   const std::string folder_;
 };
 
+// An agent in a container has other files than its node.
+int ProcessOfNode() { return access("/proc/1/root/.", F_OK) == 0 ? 1 : getpid(); }
+
+Status WriteAgainAndAgain(int pid, const std::string& folder, HelperLink& link) {
+  constexpr off_t kFileSize = 16 * kKib * kKib;
+  const auto opened = OpenFolderOf(pid, folder);
+  if (!opened.ok()) return opened.status();
+  const containers::Fd file(openat(opened->get(), ".", O_TMPFILE | O_WRONLY | O_DSYNC, 0600));
+  if (!file) return containers::SystemError("make a file in " + folder);
+  link.Ready(0);
+  const std::string block(256 * kKib, 'x');
+  for (off_t at = 0;;) {
+    const ssize_t written = pwrite(file.get(), block.data(), block.size(), at);
+    if (written > 0) link.Count(static_cast<uint64_t>(written));
+    at = written > 0 ? (at + written) % kFileSize : 0;
+  }
+}
+
+class BusyDisk : public HostFault {
+ public:
+  explicit BusyDisk(std::vector<HelperProcess> writers) : writers_(std::move(writers)) {}
+
+  std::string Effect() override {
+    uint64_t bytes = 0;
+    for (const HelperProcess& writer : writers_) bytes += writer.hits();
+    return bytes == 0 ? "" : "wrote " + Size(static_cast<int64_t>(bytes));
+  }
+
+ private:
+  std::vector<HelperProcess> writers_;
+};
+
+class OutOfMemory : public HostFault {
+ public:
+  explicit OutOfMemory(std::vector<MemorySqueeze> squeezes) : squeezes_(std::move(squeezes)) {}
+
+  Status Renew() override {
+    for (MemorySqueeze& squeeze : squeezes_) squeeze.Look();
+    return Status::Ok();
+  }
+
+  std::string Effect() override {
+    const auto killed = static_cast<uint64_t>(std::ranges::count_if(squeezes_, &MemorySqueeze::has_killed));
+    return killed == 0 ? "" : "ran " + Counted(killed, "container") + " out of memory";
+  }
+
+ private:
+  std::vector<MemorySqueeze> squeezes_;
+};
+
 }  // namespace
+
+Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRecord& record) {
+  std::vector<MemorySqueeze> squeezes;
+  for (const int pid : FirstOfEach(fault)) {
+    auto squeeze = MemorySqueeze::Begin(pid, record);
+    if (!squeeze.ok()) return squeeze.status();
+    squeezes.push_back(std::move(*squeeze));
+  }
+  if (squeezes.empty()) return NothingRuns();
+  return std::unique_ptr<HostFault>(std::make_unique<OutOfMemory>(std::move(squeezes)));
+}
+
+Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
+  std::vector<HelperProcess> writers;
+  for (const int pid : fault.containers.empty() ? std::vector{ProcessOfNode()} : FirstOfEach(fault)) {
+    auto writer =
+        HelperProcess::Start("", [&](HelperLink& link) { return WriteAgainAndAgain(pid, fault.folder, link); });
+    if (!writer.ok()) return writer.status();
+    writers.push_back(std::move(*writer));
+  }
+  if (writers.empty()) return NothingRuns();
+  return std::unique_ptr<HostFault>(std::make_unique<BusyDisk>(std::move(writers)));
+}
 
 Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
   std::vector<int> beside = fault.containers.empty() ? std::vector<int>{0} : FirstOfEach(fault);
@@ -147,8 +223,7 @@ Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
 
 Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault) {
   std::vector<int> pids = FirstOfEach(fault);
-  // An agent in a container has other files than its node.
-  if (fault.containers.empty()) pids.push_back(access("/proc/1/root/.", F_OK) == 0 ? 1 : getpid());
+  if (fault.containers.empty()) pids.push_back(ProcessOfNode());
   if (pids.empty()) return NothingRuns();
   std::vector<FullDisk> disks;
   for (const int pid : pids) {

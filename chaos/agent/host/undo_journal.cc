@@ -10,10 +10,12 @@
 #include <cerrno>
 #include <utility>
 
+#include "chaos/agent/host/clock_patch.h"
 #include "chaos/agent/host/container_mount.h"
 #include "chaos/agent/host/processes.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reference/proxy/kernel/command.h"
 
 namespace kp::chaos {
 
@@ -45,9 +47,32 @@ Status WriteBack(const Value& step) {
   return status;
 }
 
+std::vector<std::string> TextsOf(const Value& list) {
+  std::vector<std::string> texts;
+  for (const Value& text : list.items()) texts.push_back(text.str());
+  return texts;
+}
+
+// iptables cannot tell a rule that was never added from other errors. One that stays hands packets to nobody.
+Status TakeRuleBack(const Value& step) {
+  if (step["pid"].AsInt() != 0 && !StillRuns(step)) return Status::Ok();
+  (void)proxy::RunCommandNow(step["network"].str(), TextsOf(step["command"]), "");
+  return Status::Ok();
+}
+
+Status SetClocksRight(const Value& step) {
+  const std::string component = step["component"].str();
+  const std::vector<int> pids =
+      component.empty() ? ProcessesOfContainers(TextsOf(step["containers"])) : ProcessesOfComponent(component, "", "");
+  for (const int pid : pids) RestoreClock(pid, step["clocks"].AsInt());
+  return Status::Ok();
+}
+
 // What is gone needs no undo.
 Status UndoStep(const Value& step) {
   if (step.Has("setting")) return WriteBack(step);
+  if (step.Has("network")) return TakeRuleBack(step);
+  if (step.Has("clocks")) return SetClocksRight(step);
   if (!step.Has("mount") || !StillRuns(step)) return Status::Ok();
   Status status = SetMountAccess(static_cast<int>(step["pid"].AsInt()), step["mount"].str(), Access::kWritable);
   return status.code() == Code::kNotFound || !StillRuns(step) ? Status::Ok() : status;
@@ -169,6 +194,15 @@ Value RestoreSetting(const std::string& path, const std::string& text) {
 }
 
 Value RestoreMount(int pid, const std::string& folder) { return OfProcess(pid, "mount", folder); }
+
+Value RemoveRule(int pid, const std::string& network, const std::vector<std::string>& command) {
+  return OfProcess(pid, "network", network).With("command", Value::Array({command.begin(), command.end()}));
+}
+
+Value RestoreClocks(int owner, const std::vector<std::string>& containers, const std::string& component) {
+  const Value ids = Value::Array({containers.begin(), containers.end()});
+  return api::Obj({{"clocks", owner}, {"containers", ids}, {"component", component}});
+}
 
 std::vector<UndoneFault> UndoAll(const std::string& folder, Running running) {
   std::vector<UndoneFault> undone;

@@ -38,6 +38,10 @@ class UndoRecord {
 api::Value RestoreSetting(const std::string& path, const std::string& text);
 // Makes a mount of the process writable again, if it still runs.
 api::Value RestoreMount(int pid, const std::string& folder);
+// Runs a command that removes a rule in a network, if that is still there. `pid` is the process whose it is; 0: none.
+api::Value RemoveRule(int pid, const std::string& network, const std::vector<std::string>& command);
+// Removes this owner's patch (clock_patch.h) from all processes of the containers, or of the component.
+api::Value RestoreClocks(int owner, const std::vector<std::string>& containers, const std::string& component);
 
 struct UndoneFault {
   std::string name;

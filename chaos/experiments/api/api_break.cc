@@ -42,6 +42,23 @@ const std::vector<ApiBreakInfo>& ApiBreaks() {
        .summary = "requests take longer (amount)",
        .by_request = true,
        .amount = 1s},
+      {.kind = ApiBreakKind::kExpiredList,
+       .name = "expired-list",
+       .summary = "the next page of a list is refused with 410",
+       .by_request = true},
+      {.kind = ApiBreakKind::kDroppedWrite,
+       .name = "dropped-write",
+       .summary = "writes are answered with success, and not carried out",
+       .by_request = true},
+      {.kind = ApiBreakKind::kTamperedWrite,
+       .name = "tampered-write",
+       .summary = "objects that are created or replaced as JSON are changed on their way, for good (resource, patch)",
+       .by_request = true,
+       .tampers = true},
+      {.kind = ApiBreakKind::kTamperedRead,
+       .name = "tampered-read",
+       .summary = "objects that are read or watched as JSON arrive changed (resource, patch)",
+       .tampers = true},
   };
   return kBreaks;
 }

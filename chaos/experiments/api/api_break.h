@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reference/api/value.h"
 #include "reference/base/time.h"
 
 namespace kp::chaos {
@@ -21,6 +22,10 @@ enum class ApiBreakKind : unsigned char {
   kServerError,
   kLostAnswer,
   kSlowApi,
+  kExpiredList,
+  kDroppedWrite,
+  kTamperedWrite,
+  kTamperedRead,
 };
 
 struct ApiBreakInfo {
@@ -30,6 +35,7 @@ struct ApiBreakInfo {
   bool lasts = true;
   bool by_request = false;  // may hit a part of the requests only
   Duration amount{};        // of delay, where none is given; 0: it has none
+  bool tampers = false;     // needs a patch
 };
 
 const std::vector<ApiBreakInfo>& ApiBreaks();
@@ -41,6 +47,7 @@ struct ApiBreak {
   std::string resource;        // "pods"; "": all
   Duration amount{};
   double probability = 1;  // of each request
+  api::Value patch = {};   // a merge patch
 };
 
 }  // namespace kp::chaos

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "chaos/experiments/api/tampering.h"
 #include "chaos/operators/relayed_request.h"
 #include "fixtures/credentials.h"
 #include "reference/base/sha.h"
@@ -84,10 +85,27 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
       dropped_ = true;
       return Refuse(*call_.responder, 504, "Timeout", "request did not complete within the allotted timeout");
     }
+    reads_json_ =
+        status == 200 && call_.request.method == "GET" && headers.Get("content-type").starts_with("application/json");
+    collects_ = !call_.watches && Tampering() != nullptr;
     call_.responder->Start(status, PassedOn(headers));
   }
 
+  BrokenApi::Entry* Tampering() { return reads_json_ ? door_.Find(ApiBreakKind::kTamperedRead, call_) : nullptr; }
+
+  // Objects are changed whole. The events of a watch are lines.
   void OnData(std::string_view bytes) override {
+    BrokenApi::Entry* tampering = call_.watches ? Tampering() : nullptr;
+    if (!collects_ && tampering == nullptr && partial_.empty()) return Pass(bytes);
+    partial_ += bytes;
+    if (collects_) return;
+    if (tampering == nullptr) return Pass(std::exchange(partial_, {}));
+    for (size_t end = 0; (end = partial_.find('\n')) != std::string::npos; partial_.erase(0, end + 1)) {
+      Pass(Tamper(tampering, partial_.substr(0, end)) + "\n");
+    }
+  }
+
+  void Pass(std::string_view bytes) {
     if (dropped_) return;
     if (call_.responder->BufferedBytes() > kMostWaiting) {
       dropped_ = true;
@@ -104,6 +122,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
   // A watch that ends with events in its hands is resumed before them.
   void OnEnd(const Status& status) override {
+    if (collects_ && status.ok()) Pass(Tamper(Tampering(), std::move(partial_)));
     if (!dropped_ && status.ok()) call_.responder->End();
     Leave();
   }
@@ -120,6 +139,9 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
   std::deque<std::pair<Time, std::string>> late_;
   runtime::Timer next_;
   bool dropped_ = false;
+  bool reads_json_ = false;
+  bool collects_ = false;  // the whole answer, to change it
+  std::string partial_;
   Alive alive_;
 };
 
@@ -231,6 +253,8 @@ bool ApiDoor::Refuses(const Call& call) {
   } else if (is_update && Hit(ApiBreakKind::kConflict, call) != nullptr) {
     Refuse(*call.responder, 409, "Conflict",
            "the object has been modified; please apply your changes to the latest version and try again");
+  } else if (!call.request.Query("continue").empty() && Hit(ApiBreakKind::kExpiredList, call) != nullptr) {
+    Refuse(*call.responder, 410, "Expired", "the provided continue parameter is too old to display a consistent list");
   } else if (call.streams_list &&
              (Find(ApiBreakKind::kStaleReads, call) != nullptr || Find(ApiBreakKind::kNoBookmarks, call) != nullptr)) {
     // Its client lists then.
@@ -241,8 +265,24 @@ bool ApiDoor::Refuses(const Call& call) {
   return true;
 }
 
+std::string ApiDoor::Tamper(BrokenApi::Entry* fault, std::string json) {
+  std::optional<std::string> changed = fault == nullptr ? std::nullopt : Tampered(json, fault->what.patch);
+  if (!changed) return json;
+  ++fault->effects;
+  return *std::move(changed);
+}
+
 void ApiDoor::Forward(Call call) {
+  if (call.request.method == "POST" || call.request.method == "PUT") {
+    BrokenApi::Entry* fault = Find(ApiBreakKind::kTamperedWrite, call);
+    const bool is_hit = fault != nullptr && random_.Chance(fault->what.probability);
+    if (is_hit) call.request.body = Tamper(fault, std::move(call.request.body));
+  }
   std::string target = TargetOf(call);
+  if (IsWrite(call.request) && Hit(ApiBreakKind::kDroppedWrite, call) != nullptr) {
+    target += target.find('?') == std::string::npos ? "?dryRun=All" : "&dryRun=All";
+    if (call.request.method == "DELETE") call.request.body.clear();  // options there replace those of the query
+  }
   const uint64_t id = ++last_relay_;
   auto& relay = relays_[id] = std::make_unique<Relay>(*this, id, std::move(call));
   relay->Begin(std::move(target));

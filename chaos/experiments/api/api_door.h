@@ -57,6 +57,8 @@ class ApiDoor final : private BrokenApi::Observer {
   BrokenApi::Entry* Find(ApiBreakKind kind, const Call& call);
   void Handle(Call call);
   bool Refuses(const Call& call);
+  // Counts it as an effect if the text changes.
+  static std::string Tamper(BrokenApi::Entry* fault, std::string json);
   void Forward(Call call);
   std::string TargetOf(const Call& call);
 

@@ -120,6 +120,49 @@ TEST_F(ApiDoorTest, LosesAnswersOfWritesThatAreCarriedOut) {
   EXPECT_EQ(broken_.End(lost), 1U);
 }
 
+TEST_F(ApiDoorTest, DropsWritesThatItCallsDone) {
+  ASSERT_TRUE(Make(*client_, "own-1").ok());
+  const uint64_t dropped = broken_.Begin({.kind = ApiBreakKind::kDroppedWrite}, "");
+  EXPECT_TRUE(Make(*client_, "own-2").ok());
+  EXPECT_EQ(Listed(""), 1U);
+  const client::ObjectRef own = {client::kConfigMaps, "default", "own-1", ""};
+  EXPECT_TRUE(
+      Await([&](client::ObjectDone done) { client_->Delete(own, {.grace_period_seconds = 0}, std::move(done)); }).ok());
+  EXPECT_EQ(Listed(""), 1U);
+  EXPECT_EQ(broken_.End(dropped), 2U);
+}
+
+TEST_F(ApiDoorTest, LetsListsExpireBetweenPages) {
+  ASSERT_TRUE(Make(*client_, "own-1").ok() && Make(*client_, "own-2").ok());
+  broken_.Begin({.kind = ApiBreakKind::kExpiredList}, "");
+  client::ListOptions page{.limit = 1};
+  const auto list = [&] {
+    return Await([&](client::ObjectDone done) { client_->List(kMaps, page, std::move(done)); });
+  };
+  page.continue_token = list().value()["metadata"]["continue"].str();
+  EXPECT_EQ(list().error().code(), 410);
+}
+
+TEST_F(ApiDoorTest, TampersWithWhatIsReadOrWritten) {
+  const Value patch = api::Obj({{"metadata", api::Obj({{"name", "own-other"}})}});
+  Seen seen;
+  const auto watch = client_->Watch(kMaps, {.resource_version = Revision()}, &seen);
+  Wait(1s);
+  const uint64_t read =
+      broken_.Begin({.kind = ApiBreakKind::kTamperedRead, .resource = "configmaps", .patch = patch}, "");
+  ASSERT_TRUE(Make(cluster_.client(), "plain").ok());
+  EXPECT_GE(Listed(""), 1U);
+  Wait(1s);
+  EXPECT_EQ(broken_.End(read), 2U);
+  EXPECT_EQ(Listed(""), 0U) << "the store has what was written";
+  EXPECT_THAT(seen.names, ::testing::Contains("own-other"));
+  const uint64_t write =
+      broken_.Begin({.kind = ApiBreakKind::kTamperedWrite, .resource = "configmaps", .patch = patch}, "");
+  ASSERT_TRUE(Make(*client_, "another").ok());
+  EXPECT_EQ(broken_.End(write), 1U);
+  EXPECT_EQ(Listed(""), 1U);
+}
+
 TEST_F(ApiDoorTest, HitsOnlyTheClientsAndResourcesThatAreMeant) {
   for (const ApiBreak& other : {ApiBreak{.kind = ApiBreakKind::kThrottle, .client = "scheduler"},
                                 ApiBreak{.kind = ApiBreakKind::kThrottle, .resource = "pods"}}) {

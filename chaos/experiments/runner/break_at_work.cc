@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "chaos/experiments/runner/component_break.h"
 #include "chaos/faults/injector.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -59,8 +60,13 @@ class ProcessBreak : public BreakAtWork {
   }
 
   void End(std::function<void()> done) override {
+    // What a real disk has lost may be counted only when its member starts again.
+    const auto lost = [this] {
+      return spec_.kind == FaultKind::kPowerCut ? fixtures::CountEffects(*port_, spec_.kind) : 0;
+    };
+    const uint64_t before = lost();
     injector_.End(spec_.kind);
-    had_effect_ = EffectOf(injector_, port_, spec_.kind);
+    had_effect_ = lost() > before ? true : EffectOf(injector_, port_, spec_.kind);
     done();
   }
 
@@ -142,6 +148,9 @@ std::unique_ptr<BreakAtWork> MakeBreak(const ExperimentGround& ground, const Pla
   if (plan.node) return MakeNodeBreak(ground, *plan.node, targets);
   if (plan.api) return std::make_unique<ClientBreak>(ground, plan);
   if (plan.object) return std::make_unique<ObjectBreak>(ground, *plan.object, targets);
+  if (IsComponentBreak(*plan.process, ground.cluster.backend())) {
+    return MakeComponentBreak(ground.cluster, *plan.process, targets);
+  }
   return std::make_unique<ProcessBreak>(ground.cluster, *plan.process, targets.Next());
 }
 

@@ -8,7 +8,7 @@ namespace {
 
 using Names = std::vector<std::string_view>;
 
-const Names kProcesses = {"store", "apiserver", "controller-manager", "scheduler", "kubelet"};
+const Names kProcesses = {"store", "apiserver", "controller-manager", "scheduler", "kubelet", "dns"};
 const Names kClients = {"controller-manager", "scheduler", "kubelet", "programs"};
 
 struct Row {
@@ -22,14 +22,17 @@ Names PossibleFor(const fixtures::FaultInfo& fault) {
   return of_store ? Names{"store"} : kProcesses;
 }
 
+std::string_view ObjectsOf(const ObjectFaultInfo& fault) {
+  return fault.of_one ? "objects" : fault.on_nodes ? "nodes" : "pods";
+}
+
 // Agents have many faults that processes have, too.
 void AddNodeFaults(std::vector<Row>& rows) {
   for (const NodeFaultInfo& fault : NodeFaults()) {
-    if (!fault.refusal.empty()) continue;
     auto row = std::ranges::find(rows, fault.name, &Row::fault);
     if (row == rows.end()) row = rows.insert(rows.end(), {fault.name, {}});
-    if ((fault.victims & (kNodeItself | kComponentOf)) != 0) row->possible.emplace_back("nodes");
-    if ((fault.victims & kPodsOf) != 0) row->possible.emplace_back("pods");
+    if ((fault.mechanism.victims & (kNodeItself | kComponentOf)) != 0) row->possible.emplace_back("nodes");
+    if ((fault.mechanism.victims & kPodsOf) != 0) row->possible.emplace_back("pods");
   }
 }
 
@@ -37,7 +40,7 @@ std::vector<Row> Rows() {
   std::vector<Row> rows;
   for (const fixtures::FaultInfo& fault : fixtures::AllFaults()) rows.push_back({fault.name, PossibleFor(fault)});
   for (const ObjectFaultInfo& fault : ObjectFaults()) {
-    rows.push_back({fault.name, {fault.on_nodes ? "nodes" : "pods"}});
+    rows.push_back({fault.name, {ObjectsOf(fault)}});
   }
   for (const ApiBreakInfo& fault : ApiBreaks()) rows.push_back({fault.name, kClients});
   AddNodeFaults(rows);
@@ -46,7 +49,7 @@ std::vector<Row> Rows() {
 
 // Words such as `leader` stand for members of the store.
 Names HitBy(const PlannedBreak& fault) {
-  if (fault.object) return {InfoOf(fault.object->kind).on_nodes ? "nodes" : "pods"};
+  if (fault.object) return {ObjectsOf(InfoOf(fault.object->kind))};
   if (fault.node) return {fault.node->on_nodes ? "nodes" : "pods"};
   const std::string& target = fault.api ? fault.api->client : fault.process->target;
   const Names& known = fault.api ? kClients : kProcesses;
@@ -60,8 +63,9 @@ Names HitBy(const PlannedBreak& fault) {
 }  // namespace
 
 const std::vector<std::string_view>& CoveredComponents() {
-  static const Names kAll = {"store", "apiserver", "controller-manager", "scheduler", "kubelet", "nodes",
-                             "pods",  "programs"};
+  static const Names kAll = {
+      "store",   "apiserver", "controller-manager", "scheduler", "kubelet", "dns", "nodes", "pods",
+      "objects", "programs"};
   return kAll;
 }
 

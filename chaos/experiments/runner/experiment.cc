@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "chaos/experiments/runner/fault_support.h"
+#include "fixtures/dns_client.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/custom_schema.h"
 #include "reference/base/strings.h"
@@ -56,6 +58,12 @@ Result<Probe> ParseProbe(const Value& text, const std::string& path) {
     (url.starts_with('/') ? probe.path : probe.url) = url;
     probe.metrics = prometheus["query"].str();
   }
+  probe.key = text["key"].str();
+  probe.dns_name = text["dns"]["name"].str();
+  probe.dns_server = text["dns"]["server"].str();
+  if (const auto query = fixtures::DnsQuery(probe.dns_name, "A"); !probe.dns_name.empty() && !query.ok()) {
+    return Wrong(path + ".dns.name", query.status().message());
+  }
   probe.command = WordsOf(text["command"]);
   auto expected = Expectation::Parse(text["expect"].str());
   if (!expected.ok()) return Wrong(path + ".expect", expected.status().message());
@@ -66,23 +74,31 @@ Result<Probe> ParseProbe(const Value& text, const std::string& path) {
 Result<Trigger> ParseTrigger(const Value& text, const std::string& path) {
   auto expected = Expectation::Parse(text["expect"].str());
   if (!expected.ok()) return Wrong(path + ".expect", expected.status().message());
-  return Trigger{ObjectOf(text), *std::move(expected), text["times"].AsInt()};
+  return Trigger{ObjectOf(text), *std::move(expected), text["times"].AsInt(), text["entry"].AsInt()};
 }
 
 Status NoSuchFault(const std::string& path, std::string_view name) {
-  std::vector<std::string> names;
-  for (const fixtures::FaultInfo& fault : fixtures::AllFaults()) names.emplace_back(fault.name);
-  for (const ObjectFaultInfo& fault : ObjectFaults()) names.emplace_back(fault.name);
-  for (const NodeFaultInfo& fault : NodeFaults()) {
-    if (fixtures::FindFault(fault.name) == nullptr) names.emplace_back(fault.name);
+  const auto refused = std::ranges::find(RefusedFaults(), name, &RefusedFault::name);
+  if (refused != RefusedFaults().end()) {
+    return Wrong(path + ".fault", std::string(name) + " is not supported: " + std::string(refused->why));
   }
-  for (const ApiBreakInfo& fault : ApiBreaks()) names.emplace_back(fault.name);
+  std::vector<std::string> names;
+  for (const SupportRow& row : SupportTable()) names.emplace_back(row.fault);
   return Wrong(path + ".fault", "no fault " + Quote(name) + "; there are " + Join(names, ", "));
+}
+
+// A field that a fault has no use for must not seem to limit it.
+Status Without(const Value& text, const std::string& path, std::initializer_list<const char*> fields) {
+  for (const char* field : fields) {
+    if (!text[field].is_null()) return Wrong(path + "." + field, text["fault"].str() + " has none here");
+  }
+  return Status::Ok();
 }
 
 Status TakeNodeBreak(const Value& text, const std::string& path, const NodeFaultInfo& info, PlannedBreak& fault) {
   if (text["objects"].is_null()) return Wrong(path + ".objects", std::string(info.name) + " needs pods or nodes");
   if (!text["target"].is_null()) return Wrong(path + ".target", "use either objects or target");
+  if (Status good = Without(text, path, {"patch"}); !good.ok()) return good;
   const auto plan = ParseNodeBreak(text, info);
   if (!plan.ok()) return Wrong(path, plan.status().message());
   fault.node = *plan;
@@ -94,54 +110,105 @@ Status TakeApiBreak(const Value& text, const std::string& path, const ApiBreakIn
   if (!text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use target and resource");
   if (info.amount == Duration(0) && !text["amount"].is_null()) return Wrong(path + ".amount", name + " has none");
   if (!info.by_request && !text["probability"].is_null()) return Wrong(path + ".probability", name + " has none");
+  if (info.tampers == text["patch"].is_null())
+    return Wrong(path + ".patch", name + (info.tampers ? " needs one" : " has none"));
+  if (info.tampers && text["resource"].is_null()) return Wrong(path + ".resource", name + " needs one");
   fault.api = ApiBreak{.kind = info.kind,
                        .resource = text["resource"].str(),
                        .amount = DurationOf(text["amount"], info.amount),
-                       .probability = text["probability"].AsDouble(1)};
+                       .probability = text["probability"].AsDouble(1),
+                       .patch = text["patch"]};
   if (!text["target"].is_null()) fault.api->client = text["target"].str();
   return Status::Ok();
 }
 
-Status TakeKind(const Value& text, const std::string& path, PlannedBreak& fault) {
-  const std::string_view name = text["fault"].AsString();
-  const auto of_api = std::ranges::find(ApiBreaks(), name, &ApiBreakInfo::name);
-  if (of_api != ApiBreaks().end()) return TakeApiBreak(text, path, *of_api, fault);
-  if (!text["resource"].is_null()) return Wrong(path + ".resource", "only faults of the API have one");
-  // Many names are those of faults of processes as well.
-  if (const NodeFaultInfo* info = FindNodeFault(name);
-      info != nullptr && (!text["objects"].is_null() || fixtures::FindFault(name) == nullptr)) {
-    return TakeNodeBreak(text, path, *info, fault);
-  }
-  if (const fixtures::FaultInfo* known = fixtures::FindFault(name)) {
-    if (!text["objects"].is_null())
-      return Wrong(path + ".objects", std::string(name) + " breaks processes: use target");
-    FaultSpec spec{.kind = known->kind, .target = text["target"].str()};
-    if (spec.target.empty()) spec.target = known->target;
-    spec.amount = DurationOf(text["amount"], known->amount);
-    spec.probability = text["probability"].AsDouble(known->probability);
-    fault.process = spec;
-    return Status::Ok();
-  }
-  const auto known = std::ranges::find(ObjectFaults(), name, &ObjectFaultInfo::name);
-  if (known == ObjectFaults().end()) return NoSuchFault(path, name);
-  for (const char* field : {"target", "amount", "probability"}) {
-    if (!text[field].is_null()) {
-      return Wrong(path + "." + field, std::string(name) + " has no " + field + ": use objects and count");
-    }
-  }
-  const auto share = Share::Parse(text["count"]);
-  if (!share.ok()) return Wrong(path + ".count", share.status().message());
-  const Value& objects = text["objects"];
-  fault.object = ObjectFault{known->kind, objects["namespace"].str(), objects["selector"].str(), *share};
-  if (fault.object->ns.empty()) fault.object->ns = "default";
-  return Status::Ok();
+Status TakeProcessBreak(const Value& text, const std::string& path, const fixtures::FaultInfo& info,
+                        PlannedBreak& fault) {
+  if (!text["objects"].is_null())
+    return Wrong(path + ".objects", std::string(info.name) + " breaks processes: use target");
+  FaultSpec spec{.kind = info.kind, .target = text["target"].str()};
+  if (spec.target.empty()) spec.target = info.target;
+  spec.amount = DurationOf(text["amount"], info.amount);
+  spec.probability = text["probability"].AsDouble(info.probability);
+  fault.process = spec;
+  return Without(text, path, {"patch"});
 }
 
-Result<PlannedBreak> ParseBreak(const Value& text, size_t index) {
+// Of those that the experiment creates, the one that is named, and those in it if it is a namespace.
+std::vector<Value> OwnObjects(const Value& named, const Value& objects) {
+  const auto namespace_of = [](const Value& object) { return object["metadata"]["namespace"].AsString("default"); };
+  const Value& name = named["metadata"]["name"];
+  std::vector<Value> own;
+  for (const Value& object : objects.items()) {
+    const bool is_it = object["kind"] == named["kind"] && object["metadata"]["name"] == name &&
+                       namespace_of(object) == namespace_of(named);
+    const bool is_in_it =
+        !own.empty() && named["kind"].AsString() == "Namespace" && namespace_of(object) == name.AsString();
+    if (is_it || is_in_it) own.push_back(object);
+  }
+  return own;
+}
+
+Status TakeObjectFault(const Value& text, const std::string& path, const ObjectFaultInfo& info, const Value& own,
+                       PlannedBreak& fault) {
+  const std::string name(info.name);
+  for (const char* field : {"target", "amount", "probability"}) {
+    if (!text[field].is_null()) return Wrong(path + "." + field, name + " has no " + field + ": use objects and count");
+  }
+  for (const auto& [field, needed] :
+       {std::pair("object", info.of_one), std::pair("patch", info.kind == ObjectFaultKind::kChangeObject)}) {
+    if (needed == text[field].is_null()) return Wrong(path + "." + field, name + (needed ? " needs one" : " has none"));
+  }
+  if (info.of_one && !text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use object");
+  if (info.kind != ObjectFaultKind::kTaint && !text["effect"].is_null())
+    return Wrong(path + ".effect", name + " has none");
+  const auto share = Share::Parse(text["count"]);
+  if (!share.ok()) return Wrong(path + ".count", share.status().message());
+  const Value& objects = text[info.of_one ? "object" : "objects"];
+  ObjectFault& taken =
+      fault.object.emplace(ObjectFault{info.kind, objects["namespace"].str(), objects["selector"].str(), *share});
+  if (taken.ns.empty()) taken.ns = "default";
+  taken.effect = text["effect"].AsString("NoExecute");
+  taken.patch = text["patch"];
+  if (info.of_one) taken.object = ObjectOf(objects);
+  if (objects["kind"].AsString() == "Namespace") taken.ns = objects["name"].str();
+  if (info.kind != ObjectFaultKind::kDeleteObject) return Status::Ok();
+  taken.recreated = OwnObjects(taken.object, own);
+  if (!taken.recreated.empty()) return Status::Ok();
+  return Wrong(path + ".object", "only one of spec.objects can be deleted and created again; see change-object");
+}
+
+// `own` are the objects of the experiment.
+Status TakeKind(const Value& text, const std::string& path, const Value& own, PlannedBreak& fault) {
+  const std::string_view name = text["fault"].AsString();
+  const auto of_api = std::ranges::find(ApiBreaks(), name, &ApiBreakInfo::name);
+  const auto of_objects = std::ranges::find(ObjectFaults(), name, &ObjectFaultInfo::name);
+  const fixtures::FaultInfo* of_processes = fixtures::FindFault(name);
+  const NodeFaultInfo* of_nodes = FindNodeFault(name);
+  const bool is_of_api = of_api != ApiBreaks().end();
+  const bool is_of_objects = of_objects != ObjectFaults().end();
+  if (!is_of_api && !is_of_objects && of_processes == nullptr && of_nodes == nullptr) return NoSuchFault(path, name);
+  if (!is_of_api && !text["resource"].is_null()) return Wrong(path + ".resource", "only faults of the API have one");
+  if (Status good = Without(text, path, {"object", "effect"}); !is_of_objects && !good.ok()) return good;
+  // Many names are those of faults of processes as well.
+  if (of_nodes != nullptr && (!text["objects"].is_null() || of_processes == nullptr)) {
+    return TakeNodeBreak(text, path, *of_nodes, fault);
+  }
+  Status good = Without(text, path,
+                        {"component", "peer", "port", "direction", "folder", "size", "host", "answer", "path", "method",
+                         "status", "headers", "body", "calls", "error", "after"});
+  if (!good.ok()) return good;
+  if (is_of_api) return TakeApiBreak(text, path, *of_api, fault);
+  return is_of_objects ? TakeObjectFault(text, path, *of_objects, own, fault)
+                       : TakeProcessBreak(text, path, *of_processes, fault);
+}
+
+Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
+  const Value& text = spec["faults"][index];
   const std::string path = "spec.faults[" + std::to_string(index) + "]";
   PlannedBreak fault{.name = text["name"].str()};
   if (fault.name.empty()) fault.name = std::to_string(index + 1);
-  if (Status taken = TakeKind(text, path, fault); !taken.ok()) return taken;
+  if (Status taken = TakeKind(text, path, spec["objects"], fault); !taken.ok()) return taken;
   for (const auto& [field, range] : {std::pair("at", &fault.at), std::pair("for", &fault.lasts)}) {
     const auto time = TimeRange::Parse(text[field].AsString());
     if (!time.ok()) return Wrong(path + "." + field, time.status().message());
@@ -214,7 +281,9 @@ bool PlannedBreak::has_duration() const {
 std::string PlannedBreak::ToString() const {
   std::string text(fault());
   if (process && !process->target.empty()) text += " " + process->target;
-  if (object) text += " " + object->share.ToString();
+  if (object && object->object.is_null()) text += " " + object->share.ToString();
+  if (object && !object->object.is_null())
+    text += " " + object->object["kind"].str() + " " + object->object["metadata"]["name"].str();
   if (node) text += " " + node->share.ToString() + (node->on_nodes ? " of the nodes" : " of the pods");
   if (api) text += " " + api->client + (api->resource.empty() ? "" : " " + api->resource);
   return text;
@@ -222,6 +291,20 @@ std::string PlannedBreak::ToString() const {
 
 bool Experiment::BreaksApi() const {
   return std::ranges::any_of(faults, [](const PlannedBreak& fault) { return fault.api.has_value(); });
+}
+
+bool Experiment::NeedsDns() const {
+  const auto asks = [](const Probe& probe) { return !probe.dns_name.empty(); };
+  const auto breaks = [](const PlannedBreak& fault) {
+    return fault.process && fault.process->target.starts_with("dns");
+  };
+  return std::ranges::any_of(steady_state, asks) || std::ranges::any_of(abort_if, asks) ||
+         std::ranges::any_of(faults, breaks);
+}
+
+bool Experiment::NeedsAgents(fixtures::Backend backend) const {
+  return std::ranges::any_of(
+      faults, [backend](const PlannedBreak& fault) { return fault.node && !WithoutAgents(*fault.node, backend); });
 }
 
 Result<Experiment> Experiment::Parse(std::string_view text) {
@@ -243,6 +326,7 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
                         .seed = static_cast<uint64_t>(spec["seed"].AsInt()),
                         .members = static_cast<int>(spec["cluster"]["members"].AsInt()),
                         .nodes = static_cast<int>(spec["cluster"]["nodes"].AsInt()),
+                        .store_only = spec["cluster"]["storeOnly"].AsBool(),
                         .recover_within = DurationOf(spec["recoverWithin"]),
                         .source = *checked};
   if (experiment.name.empty()) return Wrong("metadata.name", "Required value");
@@ -270,7 +354,7 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
   }
   std::set<std::string> names;
   for (size_t i = 0; i < spec["faults"].size(); ++i) {
-    auto fault = ParseBreak(spec["faults"][i], i);
+    auto fault = ParseBreak(spec, i);
     if (!fault.ok()) return fault.status();
     if (!names.insert(fault->name).second) {
       return Wrong("spec.faults[" + std::to_string(i) + "].name", Quote(fault->name) + " occurs twice");

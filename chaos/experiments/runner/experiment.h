@@ -43,22 +43,26 @@ struct Expectation {
 
 struct Probe {
   std::string name;
-  api::Value object;     // its type and name; without a name all of the kind
-  std::string selector;  // labels of these
-  std::string path;      // instead of an object: of the API server
-  std::string url;       // the same: of any server
-  int64_t status = 0;    // with which these have to answer; 0: any that tells of success
-  std::string metrics;   // a query in PromQL: then `path` or `url` is that of Prometheus
+  api::Value object;       // its type and name; without a name all of the kind
+  std::string selector;    // labels of these
+  std::string path;        // instead of an object: of the API server
+  std::string url;         // the same: of any server
+  int64_t status = 0;      // with which these have to answer; 0: any that tells of success
+  std::string metrics;     // a query in PromQL: then `path` or `url` is that of Prometheus
+  std::string dns_name;    // that has to have an address
+  std::string dns_server;  // "": that of the cluster
+  std::string key;         // of the store, which has to answer a linearizable read of it
   std::vector<std::string> command;
   Expectation expected;
   Duration may_fail_for{};
 };
 
-// A moment in the life of an object.
+// A moment in the life of an object, or of the store.
 struct Trigger {
   api::Value object;
   Expectation expected;
   int64_t times = 1;
+  int64_t entry = 0;  // instead: of the leader's log, counted from the beginning of the faults
 };
 
 struct PlannedBreak {
@@ -97,6 +101,7 @@ struct Experiment {
   uint64_t seed = 1;
   int members = 3;
   int nodes = 3;
+  bool store_only = false;
   std::vector<api::Value> objects;
   std::optional<Load> load;
   std::vector<Program> programs;
@@ -110,6 +115,10 @@ struct Experiment {
 
   // Whether clients of the API have to go through its doors, see api/api_door.h.
   bool BreaksApi() const;
+  // Whether a probe or a fault is about the cluster's DNS.
+  bool NeedsDns() const;
+  // Whether it has faults that the bundled cluster can do on this back end only with agents.
+  bool NeedsAgents(fixtures::Backend backend) const;
 
   // kInvalidArgument names the field and what is wrong with it.
   static Result<Experiment> Parse(std::string_view text);

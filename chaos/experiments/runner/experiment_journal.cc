@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "chaos/agent/orders.h"
+#include "chaos/experiments/runner/object_edits.h"
 #include "chaos/operators/world.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/client/resources.h"
@@ -60,6 +61,43 @@ Status UncordonNodes(fixtures::Cluster& cluster, const std::string& number) {
                              std::move(done));
     });
     if (!opened.ok() && opened.status().code() != Code::kNotFound) return opened.status();
+  }
+  return Status::Ok();
+}
+
+// What a fault may have changed: the object that it names, or all that it chooses from.
+Result<std::vector<client::ObjectRef>> EditedBy(fixtures::Cluster& cluster, const ObjectFault& fault,
+                                                const std::string& owner) {
+  std::vector<client::ObjectRef> refs;
+  if (fault.kind == ObjectFaultKind::kChangeObject) {
+    const auto ref = World(cluster).RefTo(fault.object);
+    if (ref.ok()) refs.push_back(*ref);
+    return refs;
+  }
+  if (fault.kind != ObjectFaultKind::kTaint && fault.kind != ObjectFaultKind::kFailPods) return refs;
+  const bool on_nodes = InfoOf(fault.kind).on_nodes;
+  const client::ObjectRef all = {on_nodes ? client::kNodes : client::kPods, on_nodes ? "" : fault.ns, "", ""};
+  const auto list = Await(cluster, [&](client::ObjectDone done) { cluster.client().List(all, {}, std::move(done)); });
+  if (!list.ok()) return list.status();
+  for (const Value& object : (*list)["items"].items()) {
+    if (IsEditedBy(object, owner)) refs.push_back(client::RefTo(all.resource, object));
+  }
+  return refs;
+}
+
+Status UndoEdits(fixtures::Cluster& cluster, const OpenRun& run) {
+  const std::string owner = run.number + "/";
+  for (const PlannedBreak& fault : run.experiment.faults) {
+    if (!fault.object) continue;
+    const auto refs = EditedBy(cluster, *fault.object, owner);
+    if (!refs.ok()) return refs.status();
+    for (const client::ObjectRef& ref : *refs) {
+      const auto undone = std::make_shared<std::optional<Status>>();
+      UndoEdit(cluster.client(), ref, owner, [undone](const Status& status) { *undone = status; });
+      cluster.Pump([undone] { return undone->has_value(); }, kAnswerTime);
+      Status status = undone->value_or(Status(Code::kUnavailable, "the API server does not answer"));
+      if (!status.ok()) return status;
+    }
   }
   return Status::Ok();
 }
@@ -143,6 +181,7 @@ Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
   if (std::ranges::any_of(run.experiment.faults, marks_nodes)) {
     if (Status opened = UncordonNodes(cluster, run.number); !opened.ok()) return opened;
   }
+  if (Status restored = UndoEdits(cluster, run); !restored.ok()) return restored;
   World world(cluster);
   const std::vector<Value>& objects = run.experiment.objects;
   for (size_t left = objects.size(); left > 0; --left) {

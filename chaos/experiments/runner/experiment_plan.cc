@@ -4,6 +4,8 @@
 
 #include "chaos/agent/manifest.h"
 #include "chaos/experiments/api/broken_api.h"
+#include "chaos/experiments/runner/component_break.h"
+#include "chaos/experiments/runner/fault_support.h"
 #include "chaos/faults/targets.h"
 #include "fixtures/fault_port.h"
 #include "reference/api/selectors/selector.h"
@@ -14,10 +16,13 @@ namespace kp::chaos {
 namespace {
 
 constexpr Duration kAnswerTime = 20s;
+constexpr char kByAnnotation[] = "at its end, by an annotation that is written with the change";
 
 std::string WhenOf(const PlannedBreak& fault, bool lasts) {
   std::string text = "after " + fault.at.ToString();
-  if (fault.trigger) {
+  if (fault.trigger && fault.trigger->entry > 0) {
+    text += " from entry " + std::to_string(fault.trigger->entry) + " of the leader's log";
+  } else if (fault.trigger) {
     const api::Value& object = fault.trigger->object;
     text += " from " + (fault.trigger->times > 1 ? "change " + std::to_string(fault.trigger->times) + " of " : "") +
             object["kind"].str() + " " + object["metadata"]["name"].str() + " with " + fault.trigger->expected.text;
@@ -30,7 +35,8 @@ std::vector<std::string> ProcessTargets(const FaultSpec& fault, fixtures::Cluste
   fixtures::FaultPort* port = cluster.faults();
   if (port == nullptr || fault.target.empty()) return {};
   const std::optional<FaultKind> need = NeedOf(fault.kind);
-  const std::vector<std::string> able = need ? fixtures::TargetsOf(*port, *need) : port->Processes();
+  const bool is_some = need && !IsComponentBreak(fault, cluster.backend());
+  const std::vector<std::string> able = is_some ? fixtures::TargetsOf(*port, *need) : port->Processes();
   std::vector<std::string> named;
   std::ranges::copy_if(able, std::back_inserter(named), [&](const std::string& process) {
     return process == fault.target || process.starts_with(fault.target + "-");
@@ -91,23 +97,29 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
   for (const PlannedBreak& fault : experiment.faults) {
     const bool lasts = fault.has_duration();
     PlannedStep step{.fault = fault.ToString(), .when = WhenOf(fault, lasts), .effect = std::string(fault.summary())};
+    const Support support = SupportOf(fault, cluster.backend());
+    step.mechanism = std::string(NameOf(support.fidelity)) + ": " + support.how;
     if (fault.node) {
       const NodeFaultInfo& info = InfoOf(fault.node->fault.kind);
       const NodeBreakPlan& plan = *fault.node;
       auto targets =
           ObjectTargets({plan.on_nodes, plan.ns, plan.selector, plan.share, plan.of_control_plane}, safety, cluster);
       if (!targets.ok()) return targets.status();
-      step.effect += ": " + std::string(info.mechanism);
       step.targets = *std::move(targets);
-      step.undone = info.undone;
-      step.needs = Join(CapabilitiesFor({info.kind}), ", ");
+      const bool by_agents = !WithoutAgents(plan, cluster.backend());
+      step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";
+      if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");
+    } else if (fault.object && InfoOf(fault.object->kind).of_one) {
+      step.undone = fault.object->recreated.empty() ? kByAnnotation : "at its end: it is created again";
     } else if (fault.object) {
       const bool on_nodes = InfoOf(fault.object->kind).on_nodes;
       auto targets =
           ObjectTargets({on_nodes, fault.object->ns, fault.object->selector, fault.object->share}, safety, cluster);
       if (!targets.ok()) return targets.status();
       step.targets = *std::move(targets);
-      step.undone = lasts ? "at its end: the nodes take pods again" : "by whoever owns the pods";
+      step.undone = !lasts     ? "by whoever owns the pods"
+                    : on_nodes ? "at its end: the nodes take pods again"
+                               : kByAnnotation;
     } else {
       step.targets = fault.api ? ClientTargets(*fault.api, cluster) : ProcessTargets(*fault.process, cluster);
       step.undone = !lasts ? "nothing to undo" : fault.api ? "at its end" : "at its end, and with the cluster";

@@ -13,6 +13,7 @@ struct PlannedStep {
   std::string fault;                 // "kill leader"
   std::string when;                  // "after 1s-3s, for 5s"
   std::string effect;                // of such a fault, for people
+  std::string mechanism;             // "exact: SIGKILL"
   std::vector<std::string> targets;  // among which it chooses
   std::string undone;                // how
   std::string needs;                 // privileges of agents; "": none

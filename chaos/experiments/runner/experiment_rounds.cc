@@ -18,6 +18,9 @@ ExperimentRounds::ExperimentRounds(fixtures::Cluster& cluster, const Experiment&
       seed_(seed) {}
 
 void ExperimentRounds::Start() {
+  constexpr Duration kLastRound = 30s;
+  if (round_ == 0) first_round_ = cluster_.env().Now();
+  if (!cluster_.Has("fast-time") && cluster_.env().Now() - first_round_ > kLastRound) return;
   const Random random = Random(seed_).Fork("round/" + std::to_string(++round_));
   for (const PlannedBreak& fault : experiment_.faults) {
     // Its object belongs to the experiment, and is not there.

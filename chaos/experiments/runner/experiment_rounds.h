@@ -16,7 +16,7 @@ class ExperimentRounds {
   // All must outlive it. `api` is null where no client goes through doors.
   ExperimentRounds(fixtures::Cluster& cluster, const Experiment& experiment, BrokenApi* api, uint64_t seed);
 
-  // Begins a round.
+  // Begins a round. Where waiting takes real time, none begins later than 30 seconds after the first.
   void Start();
   // Pumps until its faults are over, undoes what is left, and waits until the cluster is healthy. False if it does not
   // recover in time.
@@ -35,6 +35,7 @@ class ExperimentRounds {
   BlastRadius radius_;
   const ExperimentGround ground_;
   const uint64_t seed_;
+  Time first_round_{};
   int round_ = 0;
   int effects_ = 0;
   std::vector<std::unique_ptr<FaultCourse>> courses_;  // of this round

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/disruption.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
@@ -85,6 +86,7 @@ class Runner {
       stop_.ReadJournal(run_);
       Remember("");
     }
+    if (cluster_.Has("apiserver")) timeline_.WatchWarnings(cluster_);
     for (const api::Value& object : experiment_.objects) {
       if (Status applied = world_.Apply(object); !applied.ok()) return applied;
     }
@@ -147,7 +149,7 @@ class Runner {
                                                        random.Fork("fault/" + fault.name),
                                                        [this](const std::string& text, bool ok) { Say(text, ok); }));
       client::ObjectRef where;
-      if (fault.trigger) {
+      if (fault.trigger && fault.trigger->entry == 0) {
         const auto found = world_.RefTo(fault.trigger->object);
         if (!found.ok()) return End(Outcome::kInconclusive, found.status().message());
         where = *found;
@@ -345,8 +347,33 @@ Status CheckIsSimulated(const Experiment& experiment) {
   if (!experiment.programs.empty()) return refuse(experiment.programs.front().name);
   for (const std::vector<Probe>* probes : {&experiment.steady_state, &experiment.abort_if}) {
     for (const Probe& probe : *probes) {
-      if (!probe.command.empty() || !probe.url.empty()) return refuse(probe.name);
+      if (!probe.command.empty() || !probe.url.empty() || !probe.dns_server.empty()) return refuse(probe.name);
     }
+  }
+  return Status::Ok();
+}
+
+// What it asks for, beside its faults.
+Status CheckReach(const Experiment& experiment, fixtures::Cluster& cluster) {
+  std::string of_api = experiment.objects.empty() ? "" : "spec.objects";
+  std::string of_store;
+  for (const std::vector<Probe>* probes : {&experiment.steady_state, &experiment.abort_if}) {
+    for (const Probe& probe : *probes) {
+      if (!probe.object.is_null() || !probe.path.empty()) of_api = probe.name;
+      if (!probe.key.empty()) of_store = probe.name;
+      if (!probe.dns_name.empty() && probe.dns_server.empty() && !cluster.Has("dns")) {
+        return {Code::kUnimplemented, probe.name + ": this cluster's DNS cannot be asked from here; name a server"};
+      }
+    }
+  }
+  for (const PlannedBreak& fault : experiment.faults) {
+    if (!fault.process) of_api = fault.ToString();
+    if (fault.trigger)
+      (fault.trigger->entry > 0 ? of_store : of_api) = "the event that " + fault.ToString() + " waits for";
+  }
+  for (const auto& [what, part] : {std::pair(of_api, "apiserver"), std::pair(of_store, "store")}) {
+    if (what.empty() || cluster.Has(part)) continue;
+    return {Code::kUnimplemented, what + " needs the " + part + ", which cannot be reached in this cluster"};
   }
   return Status::Ok();
 }
@@ -355,10 +382,15 @@ Status CheckIsSimulated(const Experiment& experiment) {
 
 Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster) {
   const Safety safety = experiment.safety.On(cluster.backend());
+  if (Status able = CheckReach(experiment, cluster); !able.ok()) return able;
   std::vector<FaultSpec> faults;
   std::vector<NodeBreakPlan> of_nodes;
   for (const PlannedBreak& fault : experiment.faults) {
-    if (fault.process) faults.push_back(*fault.process);
+    if (fault.process && IsComponentBreak(*fault.process, cluster.backend())) {
+      if (Status able = CheckComponentBreak(*fault.process, cluster); !able.ok()) return able;
+    } else if (fault.process) {
+      faults.push_back(*fault.process);
+    }
     if (fault.node) of_nodes.push_back(*fault.node);
     if (fault.object && !InfoOf(fault.object->kind).on_nodes && safety.ProtectsNamespace(fault.object->ns)) {
       return {Code::kFailedPrecondition, fault.ToString() + ": " + fault.object->ns + " is protected"};

@@ -4,6 +4,11 @@
 #include <gtest/gtest.h>
 
 #include "chaos/experiments/api/component_doors.h"
+#include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/fault_support.h"
+#include "chaos/experiments/runner/log_entries.h"
+#include "chaos/experiments/runner/object_edits.h"
+#include "chaos/operators/world.h"
 #include "fixtures/simulated/sim_cluster.h"
 
 namespace kp::chaos {
@@ -157,6 +162,76 @@ TEST(ExperimentRun, CanBeStoppedBeforeItBegins) {
   const ExperimentResult result = RunExperiment(*experiment, cluster, {.stopped = [] { return "by jane"; }});
   EXPECT_EQ(result.outcome, Outcome::kInconclusive);
   EXPECT_EQ(result.message, "stopped by jane");
+}
+
+// Each takes both pods away while it lasts, and only so long.
+TEST(ExperimentRun, ChangesObjectsAndChangesThemBack) {
+  const std::string web = "object: {apiVersion: apps/v1, kind: Deployment, name: web}";
+  for (const std::string& fault : {"change-object, patch: {spec: {replicas: 0}}, " + web, "delete-object, " + web,
+                                   std::string("taint, count: all"), std::string("fail-pods, count: all")}) {
+    const ExperimentResult result =
+        RunText(std::string(kTwoPods) + "    mayFailFor: 60s\n  faults: [{for: 10s, fault: " + fault + "}]\n");
+    EXPECT_EQ(result.outcome, Outcome::kPass) << fault << TextOf(result);
+    EXPECT_THAT(TextOf(result), ::testing::ContainsRegex("two pods: failed for [1-9][0-9][.s]")) << fault;
+  }
+}
+
+TEST(ExperimentRun, HasTheWarningsOfTheClusterOnItsTimeline) {
+  const ExperimentResult result =
+      RunText(std::string(kTwoPods) + "    mayFailFor: 60s\n  faults: [{fault: fail-pods}]\n");
+  const auto warning = std::ranges::find(result.timeline, "warnings", &reports::TimelineEntry::object);
+  ASSERT_NE(warning, result.timeline.end());
+  EXPECT_THAT(warning->detail, HasSubstr("Pod web-"));
+}
+
+TEST(ExperimentRun, AChangeIsUndoneAfterItsProcessIsGone) {
+  const auto experiment =
+      Experiment::Parse(std::string(kHead) + std::string(kTwoPods) + "  faults: [{fault: taint}]\n");
+  fixtures::SimCluster cluster({.seed = 1, .members = 1, .nodes = 1});
+  ASSERT_TRUE(cluster.AwaitReady());
+  const auto node = [&] { return World(cluster).At("/api/v1/nodes/node-1"); };
+  std::optional<Status> edited;
+  EditObject(cluster.client(), {{"", "v1", "nodes", false}, "", "node-1", ""}, *experiment->faults[0].object, "own/1",
+             [&](const Status& status) { edited = status; });
+  ASSERT_TRUE(cluster.Pump([&] { return edited.has_value(); }, 10s));
+  ASSERT_TRUE(Undo(cluster, {"other", "", *experiment}).ok());
+  EXPECT_EQ(node()["spec"]["taints"].size(), 1U) << "it is another run's";
+  ASSERT_TRUE(Undo(cluster, {"own", "", *experiment}).ok());
+  EXPECT_TRUE(node()["spec"]["taints"].empty());
+  EXPECT_FALSE(node()["metadata"]["annotations"].Has(kUndoAnnotation));
+}
+
+TEST(ExperimentRun, BreaksSelectedNodesWithoutAgents) {
+  const ExperimentResult result = RunText(
+      "  steadyState:\n  - {name: ready, object: {apiVersion: v1, kind: Node}, mayFailFor: 2m, expect: "
+      "'self.items.exists(node, "
+      "!has(node.spec.taints))'}\n  faults: [{fault: partition, objects: {kind: Node}, count: all, for: 70s}]\n");
+  EXPECT_EQ(result.outcome, Outcome::kPass) << TextOf(result);
+  EXPECT_THAT(TextOf(result), HasSubstr("partition node-1, node-2"));
+  EXPECT_THAT(TextOf(result), HasSubstr("ready: failed for "));
+}
+
+TEST(ExperimentRun, WaitsForAnEntryOfTheLeader) {
+  fixtures::SimCluster cluster({.seed = 1, .members = 3, .store_only = true});
+  ASSERT_TRUE(cluster.AwaitReady());
+  const auto store = cluster.StoreClient();
+  bool is_reached = false;
+  const LogEntries entries(cluster, 40, [&] { is_reached = true; });
+  int puts = 0;
+  for (; !cluster.Pump([&] { return is_reached; }, 50ms) && puts < 100; ++puts) {
+    (*store)->Put("key", "value", 0, [](const Result<int64_t>&) {});
+  }
+  EXPECT_EQ(puts, 40);
+}
+
+TEST(ExperimentRun, TheSimulatorHasTheFaultsThatThePlanPromises) {
+  fixtures::SimCluster cluster({.seed = 1, .members = 3, .store_only = true});
+  for (const fixtures::FaultInfo& info : fixtures::AllFaults()) {
+    const PlannedBreak fault{.process = FaultSpec{.kind = info.kind, .target = "one"}};
+    EXPECT_EQ(SupportOf(fault, cluster.backend()).fidelity != Fidelity::kRefused,
+              CheckFaults({*fault.process}, cluster).ok())
+        << info.name;
+  }
 }
 
 TEST(ExperimentRun, WaitsForAnEvent) {

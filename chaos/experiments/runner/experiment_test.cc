@@ -45,7 +45,7 @@ TEST(Experiment, SaysWhatIsWrongAndWhere) {
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: drain, target: leader}")),
             "spec.faults[0].target: drain has no target: use objects and count");
   EXPECT_THAT(ErrorOf(Spec("{name: a}", "{fault: kill}")),
-              HasSubstr("needs one of object, path, http, prometheus and command"));
+              HasSubstr("needs one of object, path, http, prometheus, dns, key and command"));
   EXPECT_THAT(ErrorOf(Spec("{name: a, object: {apiVersion: v1, kind: Pod}, expect: self.}", "{fault: kill}")),
               HasSubstr("spec.steadyState[0].expect: ERROR: <input>:1:6: Syntax error"));
   EXPECT_THAT(ErrorOf(Spec("{name: a, command: [a], expect: self}", "{fault: kill}")),
@@ -56,6 +56,25 @@ TEST(Experiment, SaysWhatIsWrongAndWhere) {
             "spec.faults[0].resource: only faults of the API have one");
   EXPECT_THAT(ErrorOf("apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"), HasSubstr("spec"));
   EXPECT_EQ(ErrorOf("- a\n- b\n"), "expected one experiment in the file");
+}
+
+TEST(Experiment, RefusesWhatNoBackEndHasByName) {
+  for (const char* name : {"jvm", "gpu", "kernel", "block-device", "cloud"}) {
+    EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: " + std::string(name) + "}")),
+                HasSubstr(std::string(name) + " is not supported: "));
+  }
+}
+
+TEST(Experiment, RefusesFieldsThatWouldLimitNothing) {
+  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: partition, port: 80}")), "spec.faults[0].port: partition has none here");
+  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: tampered-read, resource: pods}")),
+            "spec.faults[0].patch: tampered-read needs one");
+  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: change-object, patch: {a: b}}")),
+            "spec.faults[0].object: change-object needs one");
+  EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: delete-object, object: {apiVersion: v1, kind: Namespace, name: shop}}")),
+              HasSubstr("only one of spec.objects can be deleted"));
+  EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: kill, when: {entry: 4, kind: Pod}}")), HasSubstr("needs either entry, or"));
+  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: clock-skew, objects: {}, amount: -1h}")), "");
 }
 
 TEST(Experiment, KeepsTheDrawsOfFaultsThatStay) {

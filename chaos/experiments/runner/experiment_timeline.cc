@@ -50,7 +50,22 @@ void ExperimentTimeline::AddLoad(const std::string& name, const std::vector<hist
   }
 }
 
+void ExperimentTimeline::WatchWarnings(fixtures::Cluster& cluster) {
+  constexpr size_t kMostEntries = 500;
+  warnings_ = std::make_unique<client::Informer>(cluster.env(), cluster.client(), client::Resource{"", "v1", "events"},
+                                                 client::InformerOptions{.field_selector = "type=Warning"});
+  warnings_->AddHandler([this, &env = cluster.env()](const api::Value&, const api::Value& event) {
+    // Those of a list are old.
+    if (event.is_null() || !warnings_->watching() || entries_.size() >= kMostEntries) return;
+    const api::Value& about = event["involvedObject"];
+    Add(env.Now(), "warnings", event["reason"].str(),
+        about["kind"].str() + " " + about["name"].str() + ": " + event["message"].str());
+  });
+  warnings_->Start();
+}
+
 std::vector<reports::TimelineEntry> ExperimentTimeline::Take() {
+  warnings_.reset();
   std::ranges::stable_sort(entries_, {}, &reports::TimelineEntry::at);
   return std::move(entries_);
 }

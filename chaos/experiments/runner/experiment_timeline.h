@@ -1,5 +1,5 @@
-// What happened in a run on one clock, for its report: a lane for each fault, each part of the steady state, and the
-// load.
+// What happened in a run on one clock, for its report: a lane for each fault, each part of the steady state, the load,
+// and the cluster's warnings.
 #pragma once
 
 #include <memory>
@@ -9,6 +9,7 @@
 #include "chaos/experiments/runner/fault_course.h"
 #include "chaos/experiments/runner/steady_state.h"
 #include "properties/history/operation.h"
+#include "reference/client/informer.h"
 #include "reports/results.h"
 
 namespace kp::chaos {
@@ -30,12 +31,15 @@ class ExperimentTimeline {
   void AddFailures(const std::vector<SteadyState::Failure>& failures);
   // A summary of each second. Their clock began at `since`.
   void AddLoad(const std::string& name, const std::vector<history::Event>& events, Time since);
+  // From now on, as they come: the first few hundred Events of type Warning.
+  void WatchWarnings(fixtures::Cluster& cluster);
   // In order.
   std::vector<reports::TimelineEntry> Take();
 
  private:
   const Time start_;
   std::vector<reports::TimelineEntry> entries_;
+  std::unique_ptr<client::Informer> warnings_;
 };
 
 }  // namespace kp::chaos

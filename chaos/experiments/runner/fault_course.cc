@@ -29,6 +29,10 @@ FaultCourse::FaultCourse(const ExperimentGround& ground, const PlannedBreak& pla
 void FaultCourse::Start(const client::ObjectRef& where) {
   const auto wait = [this] { next_.Start(at_, [this] { Begin(); }); };
   if (!plan_.trigger) return wait();
+  if (plan_.trigger->entry > 0) {
+    entries_ = std::make_unique<LogEntries>(cluster_, plan_.trigger->entry, wait);
+    return;
+  }
   changes_ = std::make_unique<ObjectChanges>(cluster_.env(), cluster_.client(), where, *plan_.trigger, wait);
 }
 
@@ -61,6 +65,7 @@ void FaultCourse::End() {
 void FaultCourse::Stop() {
   stopped_ = true;
   changes_.reset();
+  entries_.reset();
   if (stage_ != Stage::kWaiting && stage_ != Stage::kOn) return;
   next_.Stop();
   if (stage_ == Stage::kOn) return End();

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "chaos/experiments/runner/break_at_work.h"
+#include "chaos/experiments/runner/log_entries.h"
 #include "chaos/experiments/runner/object_changes.h"
 
 namespace kp::chaos {
@@ -51,6 +52,7 @@ class FaultCourse {
   const std::function<void(const std::string&, bool)> tell_;
   std::unique_ptr<BreakAtWork> work_;
   std::unique_ptr<ObjectChanges> changes_;
+  std::unique_ptr<LogEntries> entries_;
   runtime::Timer next_;
   Stage stage_ = Stage::kWaiting;
   bool stopped_ = false;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "chaos/operators/world.h"
+#include "fixtures/dns_client.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/cel/library/url.h"
@@ -54,6 +55,16 @@ Inquiry::Inquiry(fixtures::Cluster& cluster, const Probe& probe, const ProbeReac
       limit_(cluster.env()) {}
 
 Status Inquiry::Prepare() {
+  if (!probe_.key.empty()) {
+    auto store = cluster_.StoreClient();
+    if (store.ok()) store_ = std::move(*store);
+    return store.status();
+  }
+  if (!probe_.dns_name.empty()) {
+    const auto server = probe_.dns_server.empty() ? fixtures::DnsServerAddress(cluster_) : probe_.dns_server;
+    if (server.ok()) target_ = *server;
+    return server.status();
+  }
   if (!probe_.object.is_null()) {
     const auto ref = World(cluster_).RefTo(probe_.object);
     if (!ref.ok()) return {ref.status().code(), probe_.name + ": " + ref.status().message()};
@@ -64,7 +75,7 @@ Status Inquiry::Prepare() {
 }
 
 Status Inquiry::Connect() {
-  server_ = &cluster_.client();
+  if (probe_.url.empty() && probe_.command.empty()) server_ = &cluster_.client();
   if (!probe_.path.empty()) target_ = probe_.path;
   if (!probe_.url.empty()) {
     cel::Url url;
@@ -98,9 +109,31 @@ void Inquiry::Ask() {
     alive_.Reset();
     Take(Unanswered("no answer within " + FormatDuration(kAnswerTime)));
   });
+  if (!probe_.key.empty()) return ReadKey();
+  if (!probe_.dns_name.empty()) return Resolve();
   const char* accept = probe_.url.empty() ? "application/json" : "*/*";
   server_->Raw("GET", target_, "", accept, "", alive_.Wrap([this](const auto& answer) {
     Take(answer.ok() ? Judge(*answer) : Unanswered(answer.error().message()));
+  }));
+}
+
+void Inquiry::Resolve() {
+  const auto judge = [this](const Result<std::string>& bytes) {
+    const auto answer = bytes.ok() ? fixtures::ReadDnsAnswer(*bytes) : bytes.status();
+    if (!answer.ok()) return Take(Unanswered(answer.status().message()));
+    if (answer->records.empty()) {
+      return Take({Code::kFailedPrecondition, probe_.dns_name + " has no address: " + answer->outcome});
+    }
+    Take(probe_.expected.Check(Value::Array({answer->records.begin(), answer->records.end()})));
+  };
+  question_ = std::make_unique<fixtures::DnsQuestion>(cluster_.env(), target_,
+                                                      *fixtures::DnsQuery(probe_.dns_name, "A"), alive_.Wrap(judge));
+}
+
+void Inquiry::ReadKey() {
+  store_->Range({.key = probe_.key}, alive_.Wrap([this](const Result<client::EtcdRangeResult>& read) {
+    if (!read.ok()) return Take(Unanswered(read.status().message()));
+    Take(probe_.expected.Check(read->kvs.empty() ? Value() : Value(read->kvs.front().value)));
   }));
 }
 

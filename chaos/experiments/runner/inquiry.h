@@ -8,6 +8,7 @@
 
 #include "chaos/experiments/runner/experiment.h"
 #include "fixtures/cluster.h"
+#include "fixtures/dns_question.h"
 #include "fixtures/processes/process_child.h"
 
 namespace kp::chaos {
@@ -39,6 +40,8 @@ class Inquiry {
   Status Judge(const transport::HttpResponse& answer) const;
   Status JudgeMetrics(const transport::HttpResponse& answer) const;
   Status Unanswered(const std::string& why) const;
+  void Resolve();
+  void ReadKey();
   void Run();
   void AwaitEnd();
   void Take(Status result);
@@ -50,6 +53,8 @@ class Inquiry {
   std::string target_;                             // of `server_`
   client::KubeClient* server_ = nullptr;           // the API server, or that of a URL
   std::unique_ptr<client::KubeClient> elsewhere_;  // for a URL
+  std::unique_ptr<client::EtcdClient> store_;      // for a key
+  std::unique_ptr<fixtures::DnsQuestion> question_;
   runtime::Timer next_;
   runtime::Timer limit_;
   std::unique_ptr<fixtures::ChildProcess> child_;

@@ -7,6 +7,7 @@
 
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/break_at_work.h"
+#include "chaos/experiments/runner/kubelet_break.h"
 #include "reference/api/quantity.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
@@ -42,12 +43,6 @@ std::vector<std::string> ContainersOf(const Value& pod, const std::string& name)
   }
   return containers;
 }
-
-// What of the cluster it hits, as names and as what each node has to do.
-struct Victims {
-  std::vector<std::string> names;
-  std::map<std::string, NodeFault> faults;
-};
 
 Victims Choose(const NodeBreakPlan& plan, const api::Selector& selector, const Safety& safety, const Value& objects,
                Random& random) {
@@ -128,20 +123,11 @@ class NodeBreak : public BreakAtWork {
   }
 
   void Send(const Value& objects) {
-    const auto selector = api::Selector::Parse(plan_.selector);
-    if (!selector.ok()) return Answer(selector.status());
-    const Victims victims = Choose(plan_, *selector, radius_.safety(), objects, random_);
-    if (victims.names.empty()) {
-      const std::string what = plan_.on_nodes ? "nodes" : "running pods in " + plan_.ns;
-      return Answer(
-          Status(Code::kNotFound, "there are no " + what + (plan_.selector.empty() ? "" : " with ") + plan_.selector));
-    }
-    const Status allowed = plan_.on_nodes ? radius_.TakeNodes(victims.names, objects.size())
-                                          : radius_.TakePods(victims.names.size(), objects.size());
-    if (!allowed.ok()) return Answer(allowed);
-    if (plan_.on_nodes) nodes_ = victims.names;
-    order_.faults = victims.faults;
-    names_ = Join(victims.names, ", ");
+    const auto victims = TakeVictims(plan_, radius_, objects, random_);
+    if (!victims.ok()) return Answer(victims.status());
+    if (plan_.on_nodes) nodes_ = victims->names;
+    order_.faults = victims->faults;
+    names_ = Join(victims->names, ", ");
     client_.Create(OrderRef(""), order_.ToObject(), {}, alive_.Wrap([this](const ApiResult<Value>& made) {
       if (!made.ok()) return GiveUp(StatusOf(made.error()));
       Renew();
@@ -240,7 +226,28 @@ class NodeBreak : public BreakAtWork {
   Alive alive_;
 };
 
+// The nodes of the bundled cluster have networks of their own, and share all else with their user.
+Status CheckSparesThisMachine(const NodeBreakPlan& plan) {
+  const NodeFaultInfo& info = InfoOf(plan.fault.kind);
+  const bool of_network = info.mechanism.means == Means::kPacketRules || info.mechanism.means == Means::kPacketQueue;
+  if (!plan.on_nodes || of_network || plan.fault.component == "kubelet") return Status::Ok();
+  return {Code::kUnimplemented, std::string(info.name) + " of a node would hit this machine: select pods instead"};
+}
+
 }  // namespace
+
+Result<Victims> TakeVictims(const NodeBreakPlan& plan, BlastRadius& radius, const Value& objects, Random& random) {
+  const auto selector = api::Selector::Parse(plan.selector);
+  if (!selector.ok()) return selector.status();
+  const Victims victims = Choose(plan, *selector, radius.safety(), objects, random);
+  if (victims.names.empty()) {
+    const std::string what = plan.on_nodes ? "nodes" : "running pods in " + plan.ns;
+    return Status(Code::kNotFound, "there are no " + what + (plan.selector.empty() ? "" : " with ") + plan.selector);
+  }
+  const Status allowed = plan.on_nodes ? radius.TakeNodes(victims.names, objects.size())
+                                       : radius.TakePods(victims.names.size(), objects.size());
+  return allowed.ok() ? Result<Victims>(victims) : allowed;
+}
 
 Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& info) {
   const Value& objects = text["objects"];
@@ -254,16 +261,12 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& inf
                      .container = objects["container"].str(),
                      .share = *share};
   if (plan.ns.empty()) plan.ns = "default";
-  const bool is_late = info.kind == NodeFaultKind::kDelay || info.kind == NodeFaultKind::kJitter;
-  const auto amount = ParseDuration(text["amount"].AsString(is_late ? "100ms" : "0s"));
-  plan.fault = {.kind = info.kind,
-                .component = text["component"].str(),
-                .peer = text["peer"].str(),
-                .port = text["port"].AsInt(),
-                .folder = text["folder"].str(),
-                .size = text["size"].is_null() ? 0 : size->Value(),
-                .probability = text["probability"].AsDouble(info.kind == NodeFaultKind::kLoss ? 0.2 : 0),
-                .amount = *amount};
+  // How long it lasts is drawn later.
+  auto fault = ReadNodeFault(text.Without("for").With("size", text["size"].is_null() ? 0 : size->Value()));
+  if (!fault.ok()) return fault.status();
+  plan.fault = *std::move(fault);
+  if (text["amount"].is_null()) plan.fault.amount = info.amount;
+  if (text["probability"].is_null()) plan.fault.probability = info.probability;
   NodeFault tried = plan.fault;
   if (!plan.on_nodes) tried.containers = {"any"};
   if (!plan.on_nodes && !plan.fault.component.empty())
@@ -280,25 +283,50 @@ std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault) {
   if (ConsumePrefix(target, "kubelet-")) {
     plan.on_nodes = true;
     plan.selector = "kubernetes.io/hostname=" + std::string(target);
-    if ((info->victims & kComponentOf) != 0) plan.fault.component = "kubelet";
+    if ((info->mechanism.victims & kComponentOf) != 0) plan.fault.component = "kubelet";
   } else {
     const bool is_store = target == "store" || target == "one" || target == "any";
-    if (!is_store && target != "apiserver" && target != "scheduler" && target != "controller-manager")
+    if (!is_store && target != "apiserver" && target != "scheduler" && target != "controller-manager" &&
+        target != "dns")
       return std::nullopt;
     plan.ns = "kube-system";
     plan.of_control_plane = true;
     plan.selector = "component=" + (is_store ? "etcd" : "kube-" + std::string(target));
+    if (target == "dns") plan.selector = "k8s-app=kube-dns";
   }
   NodeFault tried = plan.fault;
   if (!plan.on_nodes) tried.containers = {"any"};
   return CheckNodeFault(tried).ok() ? std::optional(plan) : std::nullopt;
 }
 
-Status CheckNodeBreaks(const std::vector<NodeBreakPlan>& plans, fixtures::Cluster& cluster) {
+std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Backend backend) {
+  using enum NodeFaultKind;
+  const NodeFault& fault = plan.fault;
+  const NodeFaultKind kind = fault.kind;
+  const bool of_kubelet = (kind == kKill || kind == kPause) && fault.component == "kubelet";
+  const bool of_all_packets =
+      fault.peer.empty() && fault.port == 0 && fault.direction.empty() &&
+      (kind == kPartition || kind == kLoss || ((kind == kDelay || kind == kJitter) && fault.probability == 0));
+  const bool is_able = backend == fixtures::Backend::kSim ? of_kubelet || of_all_packets
+                                                          : of_kubelet && backend == fixtures::Backend::kProcess;
+  if (!plan.on_nodes || !is_able) return std::nullopt;
+  FaultSpec spec{.kind = fixtures::FindFault(InfoOf(kind).name)->kind};
+  spec.amount = fault.amount;
+  spec.probability = fault.probability;
+  return spec;
+}
+
+Status CheckNodeBreaks(std::vector<NodeBreakPlan> plans, fixtures::Cluster& cluster) {
+  const fixtures::Backend backend = cluster.backend();
+  std::erase_if(plans, [backend](const NodeBreakPlan& plan) { return WithoutAgents(plan, backend).has_value(); });
   if (plans.empty()) return Status::Ok();
   const std::string name(InfoOf(plans.front().fault.kind).name);
-  if (cluster.backend() != fixtures::Backend::kRemote)
-    return {Code::kUnimplemented, name + " of pods and nodes needs agents on real nodes: see --kubeconfig"};
+  if (backend == fixtures::Backend::kSim)
+    return {Code::kUnimplemented, name + " of pods and nodes needs real ones: see --backend process and --kubeconfig"};
+  for (const NodeBreakPlan& plan : plans) {
+    if (Status spares = CheckSparesThisMachine(plan); !spares.ok() && backend != fixtures::Backend::kRemote)
+      return spares;
+  }
   const auto agents = std::make_shared<std::optional<ApiResult<Value>>>();
   cluster.client().List(AgentRef(""), {}, [agents](const ApiResult<Value>& list) { *agents = list; });
   cluster.Pump([agents] { return agents->has_value(); }, kAnswerTime);
@@ -320,6 +348,8 @@ Status CheckNodeBreaks(const std::vector<NodeBreakPlan>& plans, fixtures::Cluste
 
 std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                            const Random& random) {
+  const std::optional<FaultSpec> of_kubelets = WithoutAgents(plan, ground.cluster.backend());
+  if (of_kubelets) return MakeKubeletBreak(ground, plan, *of_kubelets, random);
   return std::make_unique<NodeBreak>(ground, plan, random);
 }
 

@@ -1,6 +1,7 @@
 // Faults of real nodes and their pods, as an experiment has them. Agents carry them out (chaos/agent).
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -33,8 +34,20 @@ Result<NodeBreakPlan> ParseNodeBreak(const api::Value& text, const NodeFaultInfo
 // that is possible: "kill apiserver" hits what runs in kube-system with the label that kubeadm gives it.
 std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault);
 
+// The other way round: in the bundled cluster, some faults of nodes are faults of their kubelets' processes. It has no
+// target yet.
+std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Backend backend);
+
+// What of the cluster it hits, as names and as what each node has to do.
+struct Victims {
+  std::vector<std::string> names;
+  std::map<std::string, NodeFault> faults;
+};
+// Draws them among the pods or nodes, as far as the limits allow it. Nodes are to be given back.
+Result<Victims> TakeVictims(const NodeBreakPlan& plan, BlastRadius& radius, const api::Value& objects, Random& random);
+
 // kUnimplemented: the cluster has no agents, or one of them cannot do it.
-Status CheckNodeBreaks(const std::vector<NodeBreakPlan>& plans, fixtures::Cluster& cluster);
+Status CheckNodeBreaks(std::vector<NodeBreakPlan> plans, fixtures::Cluster& cluster);
 
 std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                            const Random& random);

@@ -6,6 +6,8 @@
 
 #include "chaos/experiments/runner/break_at_work.h"
 #include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/object_edits.h"
+#include "chaos/operators/world.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -27,6 +29,25 @@ const std::vector<ObjectFaultInfo> kFaults = {
     {ObjectFaultKind::kCordon, "cordon", "lets no new pods onto nodes", /*on_nodes=*/true, /*lasts=*/true},
     {ObjectFaultKind::kDrain, "drain", "the same, and evicts their pods but for those of DaemonSets", /*on_nodes=*/true,
      /*lasts=*/true},
+    {.kind = ObjectFaultKind::kTaint,
+     .name = "taint",
+     .summary = "taints nodes (effect), which by default evicts their pods",
+     .on_nodes = true,
+     .lasts = true},
+    {.kind = ObjectFaultKind::kFailPods,
+     .name = "fail-pods",
+     .summary = "pods stay, and cannot run: they get an image that does not exist",
+     .lasts = true},
+    {.kind = ObjectFaultKind::kChangeObject,
+     .name = "change-object",
+     .summary = "changes any object, and changes it back (object, patch)",
+     .lasts = true,
+     .of_one = true},
+    {.kind = ObjectFaultKind::kDeleteObject,
+     .name = "delete-object",
+     .summary = "deletes an object of the experiment, and creates it again (object)",
+     .lasts = true,
+     .of_one = true},
 };
 
 Status StatusOf(const api::ApiStatus& status) { return {Code::kUnavailable, status.message()}; }
@@ -59,7 +80,14 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
         fault_(std::move(fault)),
         random_(random),
         run_(ground.run),
-        retry_(ground.cluster.env()) {}
+        retry_(ground.cluster.env()) {
+    if (!InfoOf(fault_.kind).of_one) return;
+    // Nothing may pump once the fault begins.
+    World world(cluster_);
+    for (const Value& object : fault_.recreated.empty() ? std::vector{fault_.object} : fault_.recreated) {
+      refs_.push_back(world.RefTo(object));
+    }
+  }
 
   void Begin(Completion<Result<std::vector<std::string>>> done) {
     const bool on_nodes = InfoOf(fault_.kind).on_nodes;
@@ -70,6 +98,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
       // What was done without an answer is undone first.
       self->End([done, hit] { done(hit); });
     };
+    if (!refs_.empty()) return ChooseNamed(begun);
     cluster_.client().List(all, {}, [self = shared_from_this(), begun](const ApiResult<Value>& list) {
       if (!list.ok()) return begun(StatusOf(list.error()));
       self->Choose((*list)["items"], begun);
@@ -79,6 +108,13 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   // Until it has worked: whatever else is broken, nodes are not left cordoned.
   void End(const std::function<void()>& done) {
     ended_ = true;
+    if (!undos_.empty()) {
+      return undos_.back()([self = shared_from_this(), done](const Status& undone) {
+        if (!undone.ok()) return self->retry_.Start(kRetry, [self = self.get(), done] { self->End(done); });
+        self->undos_.pop_back();
+        self->End(done);
+      });
+    }
     if (cordoned_.empty()) {
       radius_.GiveBackNodes(std::exchange(nodes_, {}));
       return done();
@@ -102,6 +138,43 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
 
  private:
   using Names = std::vector<std::string>;
+
+  void ChooseNamed(const Completion<Result<Names>>& done) {
+    for (const auto& ref : refs_) {
+      if (!ref.ok()) return done(ref.status());
+    }
+    cluster_.client().Get(*refs_.front(), [self = shared_from_this(), done](const ApiResult<Value>& object) {
+      if (!object.ok()) return done(StatusOf(object.error()));
+      if (!self->radius_.safety().Protects(*object)) return self->HitAll({*object}, done);
+      done(Status(Code::kFailedPrecondition, (*object)["metadata"]["name"].str() + " is protected"));
+    });
+  }
+
+  void Edit(const client::ObjectRef& ref, const Completion<Status>& done) {
+    client::KubeClient& client = cluster_.client();
+    const std::string owner = run_ + "/" + random_.NameSuffix(8);
+    undos_.emplace_back(
+        [&client, ref, owner](Completion<Status> undone) { UndoEdit(client, ref, owner, std::move(undone)); });
+    EditObject(client, ref, fault_, owner, done);
+  }
+
+  // One that is still being deleted has to be gone first.
+  void DeleteNamed(Completion<Status> done) {
+    client::KubeClient& client = cluster_.client();
+    for (size_t left = refs_.size(); left > 0; --left) {
+      undos_.emplace_back(
+          [&client, ref = *refs_[left - 1], object = fault_.recreated[left - 1]](const Completion<Status>& undone) {
+            client.Patch(ref, client::PatchType::kApply, object, {.field_manager = "kubeproof-chaos", .force = true},
+                         [undone](const ApiResult<Value>& made) {
+                           const bool is_back = made.ok() && (*made)["metadata"]["deletionTimestamp"].is_null();
+                           undone(is_back ? Status::Ok() : Status(Code::kUnavailable, "not yet"));
+                         });
+          });
+    }
+    client.Delete(*refs_.front(), {}, [done = std::move(done)](const ApiResult<Value>& result) {
+      done(result.ok() ? Status::Ok() : StatusOf(result.error()));
+    });
+  }
 
   void Choose(const Value& objects, const Completion<Result<Names>>& done) {
     const bool on_nodes = InfoOf(fault_.kind).on_nodes;
@@ -192,6 +265,10 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
         return Evict(object, [done = std::move(done)](const ApiResult<Value>& result) {
           done(result.ok() ? Status::Ok() : StatusOf(result.error()));
         });
+      case ObjectFaultKind::kTaint: return Edit(client::RefTo(client::kNodes, object), done);
+      case ObjectFaultKind::kFailPods: return Edit(client::RefTo(client::kPods, object), done);
+      case ObjectFaultKind::kChangeObject: return Edit(*refs_.front(), done);
+      case ObjectFaultKind::kDeleteObject: return DeleteNamed(std::move(done));
       case ObjectFaultKind::kCordon:
       case ObjectFaultKind::kDrain: break;
     }
@@ -243,6 +320,8 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   Random random_;
   const std::string run_;
   runtime::Timer retry_;
+  std::vector<Result<client::ObjectRef>> refs_;  // of the one that it names, and of what is created again with it
+  std::vector<std::function<void(Completion<Status>)>> undos_;  // the last one first
   Names cordoned_;
   Names nodes_;                    // that count as broken
   std::set<std::string> drained_;  // the same for pods: their UIDs

@@ -15,7 +15,17 @@
 
 namespace kp::chaos {
 
-enum class ObjectFaultKind : unsigned char { kDeletePods, kEvictPods, kCordon, kDrain };
+enum class ObjectFaultKind : unsigned char {
+  kDeletePods,
+  kEvictPods,
+  kCordon,
+  kDrain,
+  kTaint,
+  kFailPods,
+
+  kChangeObject,
+  kDeleteObject
+};
 
 struct ObjectFaultInfo {
   ObjectFaultKind kind;
@@ -23,6 +33,7 @@ struct ObjectFaultInfo {
   std::string_view summary;
   bool on_nodes = false;  // else on pods
   bool lasts = false;
+  bool of_one = false;  // hits one object of any kind, by its name
 };
 
 const std::vector<ObjectFaultInfo>& ObjectFaults();
@@ -33,6 +44,10 @@ struct ObjectFault {
   std::string ns;
   std::string selector;
   Share share;
+  std::string effect = {};  // of a taint
+  api::Value object = {};   // the type and name of one
+  api::Value patch = {};
+  std::vector<api::Value> recreated = {};  // after its deletion, in this order
 };
 
 // Whether `kubectl drain --ignore-daemonsets` leaves the pod where it is.
@@ -50,7 +65,7 @@ class ActiveObjectFault {
 
   // Draws its targets, and tells their names. An error if there are none, or if the cluster refuses.
   void Begin(Completion<Result<std::vector<std::string>>> done);
-  // Undoes what can be undone, however often it takes: nodes take pods again.
+  // Undoes what can be undone, however often it takes: nodes take pods again, and objects are as they were.
   void End(const std::function<void()>& done);
 
  private:

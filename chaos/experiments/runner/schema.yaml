@@ -39,6 +39,9 @@ properties:
             minimum: 0
             maximum: 1000
             default: 3
+          storeOnly:
+            type: boolean
+            description: The members of the store, and nothing else.
       objects:
         type: array
         description: Objects that are created before the experiment, and deleted afterwards.
@@ -136,6 +139,23 @@ properties:
                 query:
                   type: string
                   minLength: 1
+            dns: &dns
+              type: object
+              required: [name]
+              description: A name that must have an IPv4 address. `expect` calls the list of its addresses self.
+              properties:
+                name:
+                  type: string
+                  minLength: 1
+                  description: A whole one, such as kubernetes.default.svc.cluster.local.
+                server:
+                  type: string
+                  pattern: :[0-9]+$
+                  description: Such as 10.96.0.10:53, asked over TCP. By default, the DNS of the bundled cluster.
+            key: &key
+              type: string
+              minLength: 1
+              description: A key whose linearizable read the store must answer. `expect` calls its value self, or null.
             command: &command
               type: array
               minItems: 1
@@ -153,9 +173,9 @@ properties:
               description: For how long it may fail during the faults.
           x-kubernetes-validations: &probeRules
           - rule: >-
-              [has(self.object), has(self.path), has(self.http), has(self.prometheus), has(self.command)]
-              .filter(given, given).size() == 1
-            message: needs one of object, path, http, prometheus and command
+              [has(self.object), has(self.path), has(self.http), has(self.prometheus), has(self.dns), has(self.key),
+              has(self.command)].filter(given, given).size() == 1
+            message: needs one of object, path, http, prometheus, dns, key and command
           - rule: "!has(self.command) || !has(self.expect)"
             message: expect needs something that answers
           - rule: "!has(self.prometheus) || has(self.expect)"
@@ -175,6 +195,8 @@ properties:
             path: *path
             http: *http
             prometheus: *prometheus
+            dns: *dns
+            key: *key
             command: *command
             expect: *expect
           x-kubernetes-validations: *probeRules
@@ -271,6 +293,31 @@ properties:
                 selector:
                   type: string
                   default: ""
+            object:
+              type: object
+              required: [apiVersion, kind, name]
+              description: The one that change-object or delete-object hits.
+              properties:
+                apiVersion:
+                  type: string
+                  minLength: 1
+                kind:
+                  type: string
+                  minLength: 1
+                name:
+                  type: string
+                  minLength: 1
+                namespace:
+                  type: string
+                  default: default
+            patch:
+              type: object
+              x-kubernetes-preserve-unknown-fields: true
+              description: A JSON merge patch, for change-object, tampered-read and tampered-write.
+            effect:
+              type: string
+              enum: [NoSchedule, PreferNoSchedule, NoExecute]
+              description: Of a taint. NoExecute by default.
             count:
               x-kubernetes-int-or-string: true
               description: How many of the objects, such as 1, 50% or all.
@@ -290,7 +337,7 @@ properties:
             component:
               type: string
               enum: [kubelet, runtime]
-              description: What of a node is killed or paused.
+              description: The program of a node that is hit.
             peer:
               type: string
               description: An address or a range of them, such as 10.0.0.0/8, whose packets are hit. By default, all.
@@ -299,6 +346,53 @@ properties:
               minimum: 1
               maximum: 65535
               description: At either end of a connection.
+            direction:
+              type: string
+              enum: [in, out]
+              description: Only packets or connections that come to the target, or only those that leave it.
+            host:
+              type: string
+              minLength: 1
+              description: The names that wrong-dns hits, such as *.example.com. By default, all.
+            answer:
+              type: string
+              minLength: 1
+              description: What they get. An address, SERVFAIL, or by default NXDOMAIN.
+            path:
+              type: string
+              minLength: 1
+              description: Of the HTTP requests that are hit, such as /cart/*. By default, all.
+            method:
+              type: string
+              pattern: ^[A-Z]+$
+              description: Of the HTTP requests that are hit, such as POST. By default, all.
+            status:
+              type: integer
+              minimum: 200
+              maximum: 599
+              description: Of their responses. 503 by default for http-error.
+            headers:
+              type: object
+              description: Set in their responses.
+              additionalProperties:
+                type: string
+            body:
+              type: string
+              description: Of their responses.
+            calls:
+              type: array
+              minItems: 1
+              description: System calls, such as connect. For io-error and io-delay, some of open, read, write and sync.
+              items:
+                type: string
+            error:
+              type: string
+              minLength: 1
+              description: With which calls fail, such as ENOSPC. EIO by default.
+            after:
+              type: integer
+              minimum: 0
+              description: So many of the calls pass before the first one is hit.
             folder:
               type: string
               pattern: ^/
@@ -311,12 +405,20 @@ properties:
               exclusiveMinimum: true
               minimum: 0
               maximum: 1
-              description: Of each packet to be lost, doubled or overtaken, or of each request to fail.
+              description: Of each packet, request or call to be hit.
             when:
               type: object
-              required: [apiVersion, kind, name, expect]
               description: Begins with an event, and `at` counts from there.
+              x-kubernetes-validations:
+              - rule: >-
+                  [has(self.apiVersion), has(self.kind), has(self.name), has(self.expect)]
+                  .all(given, given != has(self.entry))
+                message: needs either entry, or apiVersion, kind, name and expect
               properties:
+                entry:
+                  type: integer
+                  minimum: 1
+                  description: The leader of the store has committed so many entries of its log since the faults began.
                 apiVersion:
                   type: string
                   minLength: 1

@@ -8,7 +8,7 @@ namespace kp::chaos {
 namespace {
 
 constexpr Duration kBetweenLooks = 100ms;
-constexpr Duration kBetweenReads = 1s;
+constexpr Duration kBetweenReads = 200ms;
 
 }  // namespace
 

@@ -1,0 +1,22 @@
+// Agents for the nodes of a bundled cluster with real containers.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "fixtures/processes/process_child.h"
+
+namespace kp::fixtures {
+class ProcessCluster;
+}  // namespace kp::fixtures
+
+namespace kp::cli {
+
+using LocalAgents = std::vector<std::unique_ptr<fixtures::ChildProcess>>;
+
+// An error says what this machine lacks.
+Status CanRunAgents();
+// One for each node. They have all reported when this returns.
+Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster);
+
+}  // namespace kp::cli

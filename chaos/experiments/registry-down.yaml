@@ -1,0 +1,39 @@
+apiVersion: chaos.kubeproof/v1
+kind: Experiment
+metadata: {name: registry-down}
+spec:
+  about: A rollout whose image cannot be pulled takes no pod away.
+  objects:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 3
+      selector:
+        matchLabels: {app: web}
+      template:
+        metadata:
+          labels: {app: web}
+        spec:
+          terminationGracePeriodSeconds: 1
+          containers:
+          - name: web
+            image: busybox
+            command: [sleep, "1000000"]
+  steadyState:
+  - name: three pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= 3
+  - name: no pod waits for its image
+    object: {apiVersion: v1, kind: Pod, selector: app=web}
+    expect: >-
+      !self.items.exists(pod, has(pod.status.containerStatuses) && pod.status.containerStatuses.exists(each,
+      has(each.state.waiting) && each.state.waiting.reason in ['ErrImagePull', 'ImagePullBackOff']))
+    mayFailFor: 30s
+  faults:
+  # No registry has this name. To cut nodes off from yours: {fault: partition, objects: {kind: Node}, peer: ADDRESS}
+  - fault: change-object
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    patch: {spec: {template: {spec: {containers: [{name: web, image: registry.invalid/missing}]}}}}
+    at: 1s
+    for: 5s

@@ -1,0 +1,17 @@
+// Faults of local processes that their cluster has for members of the store only. For its other components they are
+// done from outside, as an agent would do them.
+#pragma once
+
+#include <memory>
+
+#include "chaos/experiments/runner/break_at_work.h"
+
+namespace kp::chaos {
+
+// Whether it is such a fault: clock-skew or reset, of a component by its name.
+bool IsComponentBreak(const FaultSpec& fault, fixtures::Backend backend);
+// kInvalidArgument for a target that there is not; kUnimplemented says what this machine lacks.
+Status CheckComponentBreak(const FaultSpec& fault, fixtures::Cluster& cluster);
+std::unique_ptr<BreakAtWork> MakeComponentBreak(fixtures::Cluster& cluster, const FaultSpec& fault, Random random);
+
+}  // namespace kp::chaos
