@@ -116,6 +116,16 @@ Event Watch(const Turn& turn) {
   return Do("watch", turn.random.Chance(0.5) ? from : from.With("revision", 2));
 }
 
+// As the holders of locks use them. Any client renews any lease, so that none expires while one member is away.
+Event HeldLease(const Turn& turn) {
+  constexpr int64_t kLeases = 8;
+  if (turn.number < kLeases) return Do("grant", Obj({{"lease", turn.number + 1}, {"ttl", 3}}));
+  const int64_t lease = turn.random.Between(1, kLeases);
+  const Value key = Obj({{"key", "lease/" + std::to_string(lease)}});
+  if (turn.random.Chance(0.5)) return Do("keep-alive", Obj({{"lease", lease}}));
+  return turn.random.Chance(0.3) ? Do("put", key.With("lease", lease).With("value", turn.number)) : Do("range", key);
+}
+
 Event Lease(const Turn& turn) {
   constexpr int64_t kEach = 8;  // operations on a lease, more or less
   if (turn.number % kEach == 0)
@@ -247,6 +257,7 @@ std::vector<Workload> OnStores() {
        {Do("range", AllKeys())},
        {"watch", "revisions"}},
       {"lease", "leases with keys, renewed, revoked and left to expire", false, OpenStore, Lease, {}, {"lease"}},
+      {"held-lease", "a few leases with keys, renewed all the time", false, OpenStore, HeldLease, {}, {"lease"}},
   };
 }
 

@@ -1,0 +1,17 @@
+# etcd-io/etcd#15247. It fails with `--backend process --etcd /usr/bin/etcd`, and passes with the bundled store.
+apiVersion: chaos.kubeproof/v1
+kind: Experiment
+metadata: {name: old-leader-revokes-leases}
+spec:
+  about: A leader that wakes up from a pause revokes no lease that was renewed at its successor.
+  cluster: {storeOnly: true}
+  load: {workload: held-lease, clients: 9, rate: 100}
+  steadyState:
+  - {name: the store answers, key: any, mayFailFor: 15s}
+  faults:
+  - {fault: pause, target: leader, at: 3s, for: 4s}
+  - {fault: pause, target: leader, at: 10s, for: 4s}
+  - {fault: pause, target: leader, at: 17s, for: 4s}
+  - {fault: pause, target: leader, at: 24s, for: 4s}
+  - {fault: pause, target: leader, at: 31s, for: 4s}
+  - {fault: pause, target: leader, at: 38s, for: 4s}
