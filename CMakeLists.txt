@@ -534,7 +534,7 @@ set_source_files_properties(bindings/cli/cmd_version.cc ${woven}/bindings/cli/cm
 include(bindings/python/module.cmake)
 include(.ci/one_file.cmake)
 # That it works, not how fast it is.
-add_test(NAME bench COMMAND kubeproof bench generators custom envtest jobs nodes scheduler sim run store --quick --rounds=1)
+add_test(NAME bench COMMAND kubeproof bench chaos generators custom envtest jobs nodes scheduler sim run store --quick --rounds=1)
 
 # Faults on real processes; the simulated ones are tested beside the code.
 add_test(NAME run COMMAND kubeproof run --backend process --workload cas-register --clients 5 --rate 200 --time 3s

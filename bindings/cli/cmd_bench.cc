@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "bindings/cli/bench/bench.h"
+#include "bindings/cli/bench/bench_chaos.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conform/kill_matrix.h"
@@ -64,7 +65,8 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"custom", BenchCustom},
                               {"envtest", BenchEnvtest},
                               {"cel", BenchCel},
-                              {"generators", BenchGenerators}};
+                              {"generators", BenchGenerators},
+                              {"chaos", BenchChaos}};
 
 #ifdef __OPTIMIZE__
 constexpr bool kOptimised = true;

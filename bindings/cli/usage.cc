@@ -93,7 +93,7 @@ constexpr std::string_view kBench =
     R"(usage: kubeproof bench [BENCH...] [flags]
 Measures the project against its own targets and prints a table; the exit code does not depend on the figures. BENCH is
 one of up, sim, deployment, statefulset, jobs, nodes, scale, conform, scheduler, node, proxy, dns, run, store, check,
-custom, envtest, cel, generators; default: all of them.
+custom, envtest, cel, generators, chaos; default: all of them.
 
   --rounds N                 measure each N times
   --quick                    a short run: shows that the benchmark works, not how fast the code is
