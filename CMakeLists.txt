@@ -500,6 +500,8 @@ kp_folder(chaos/agent LIGHT RECURSE DEPENDS reference/containers reference/dns r
 kp_folder(chaos/experiments/api LIGHT DEPENDS chaos/operators fixtures)
 kp_folder(chaos/experiments/runner LIGHT DEPENDS chaos/agent chaos/experiments/api chaos/operators chaos/run reference/custom reports
           SOURCES ${CMAKE_BINARY_DIR}/generated/chaos_experiments.cc ${CMAKE_BINARY_DIR}/generated/chaos_experiment_schema.cc)
+kp_folder(chaos/experiments/interop LIGHT DEPENDS chaos/experiments/runner)
+kp_folder(chaos/experiments/schedule LIGHT DEPENDS chaos/experiments/runner)
 kp_folder(chaos/experiments/upgrade LIGHT DEPENDS chaos/experiments/runner)
 kp_folder(chaos/hunt LIGHT DEPENDS chaos/faults fixtures properties/history LIBS kp_auth_proto kp_etcd_proto)
 file(GLOB scenarios CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} fixtures/scenarios/*.yaml)
@@ -518,7 +520,7 @@ kp_folder(bindings/cli LIGHT RECURSE SOURCES ${CMAKE_BINARY_DIR}/generated/cli_s
                                              ${CMAKE_BINARY_DIR}/generated/cli_upgrades.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_cel_peer.cc
           DEPENDS reference/containers/cri reference/proxy/kernel fixtures conformance chaos chaos/experiments/runner chaos/hunt chaos/operators chaos/shrink properties
-                                 chaos/experiments/upgrade
+                                 chaos/experiments/interop chaos/experiments/schedule chaos/experiments/upgrade
                                  properties/checkers properties/generators properties/requests reports
           TEST_DEPENDS conformance/behaviours)
 add_executable(kubeproof bindings/cli/main.cc)
@@ -624,7 +626,9 @@ add_test(NAME experiments COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindin
 set_tests_properties(experiments PROPERTIES PROCESSORS 2 TIMEOUT 400)
 add_test(NAME upgrade COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/upgrade/upgrade_test.py
                               --kubeproof $<TARGET_FILE:kubeproof>)
-set_tests_properties(upgrade PROPERTIES PROCESSORS 2 TIMEOUT 300)
+add_test(NAME experiments/schedule COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/experiments/schedule_test.py
+                                           --kubeproof $<TARGET_FILE:kubeproof>)
+set_tests_properties(upgrade experiments/schedule PROPERTIES PROCESSORS 2 TIMEOUT 300)
 add_test(NAME agent COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chaos/agent/agent_test.py
                             --kubeproof $<TARGET_FILE:kubeproof>)
 add_test(NAME agent/undo COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chaos/agent/undo_test.py

@@ -8,6 +8,7 @@
 #include "bindings/cli/experiments/experiment_file.h"
 #include "bindings/cli/experiments/experiment_trial.h"
 #include "bindings/cli/experiments/open_runs.h"
+#include "bindings/cli/experiments/write_objects.h"
 #include "bindings/cli/subcommand.h"
 #include "chaos/experiments/runner/coverage.h"
 #include "chaos/experiments/runner/experiment_library.h"
@@ -28,6 +29,8 @@ struct ChaosFlags {
   bool allow_disruptive = false;
   bool json = false;
   std::string conform;  // an area of the catalogue
+  bool new_seed = false;
+  chaos::CronJobOptions schedule;
 };
 
 // Somebody else's cluster is broken by the agents of its nodes.
@@ -35,6 +38,14 @@ Result<Experiment> ReadFor(const Ground& ground, const std::string& name) {
   Result<Experiment> experiment = ReadExperiment(name);
   if (experiment.ok() && ground.foreign()) experiment->UseAgents();
   return experiment;
+}
+
+// One that --seed takes.
+uint64_t DrawSeed() {
+  runtime::posix::PosixEnv env({.name = "chaos"});
+  const uint64_t seed = 1 + env.random().Below(1'000'000'000);
+  std::printf("seed %s\n", std::to_string(seed).c_str());
+  return seed;
 }
 
 Result<ChaosFlags> ParseFlags(int argc, char** argv) {
@@ -45,7 +56,7 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     const bool is_name = i > 0 && argv[i][0] != '-';
     const std::string_view before = i > 1 ? argv[i - 1] : "";
     const bool is_value = before.starts_with("--") && before.find('=') == std::string_view::npos &&
-                          before != "--allow-disruptive" && before != "--json";
+                          before != "--allow-disruptive" && before != "--json" && before != "--new-seed";
     if (is_name && !is_value) {
       flags.experiments.emplace_back(argv[i]);
     } else {
@@ -65,8 +76,16 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   parser.Integer("seeds", &flags.trial.seeds);
   parser.Text("run-id", &flags.trial.run_id);
   parser.Text("output", &flags.trial.output);
+  parser.Boolean("new-seed", &flags.new_seed);
+  if (std::string_view(argv[0]) == "schedule") {
+    parser.Text("cron", &flags.schedule.cron);
+    parser.Text("time-zone", &flags.schedule.time_zone);
+    parser.Text("image", &flags.schedule.image);
+    parser.Text("namespace", &flags.schedule.ns);
+  }
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
+  if (flags.new_seed && seed != 0) return Status(Code::kInvalidArgument, "--seed and --new-seed exclude each other");
   const Ground& ground = flags.trial.ground;
   if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
     return Status(Code::kInvalidArgument,
@@ -205,12 +224,12 @@ int RunChaos(int argc, char** argv) {
     std::printf("%s\n", api::ToPrettyJson(chaos::ExperimentSchema()).c_str());
     return kPass;
   }
-  static constexpr std::string_view kActions[] = {"run",  "plan",    "list",    "clean",
-                                                  "stop", "history", "compare", "coverage"};
+  static constexpr std::string_view kActions[] = {"run",     "plan",    "list",     "clean",   "stop",
+                                                  "history", "compare", "coverage", "convert", "schedule"};
   if (std::ranges::find(kActions, action) == std::end(kActions)) {
     return Complain("chaos",
-                    "expected run, plan, list, clean, stop, history, compare, coverage, library, faults or schema; see "
-                    "kubeproof chaos --help",
+                    "expected run, plan, schedule, convert, list, clean, stop, history, compare, coverage, library, "
+                    "faults or schema; see kubeproof chaos --help",
                     kUsage);
   }
   auto flags = ParseFlags(argc - 1, argv + 1);
@@ -226,6 +245,12 @@ int RunChaos(int argc, char** argv) {
     return CompareRuns(names[0], names.size() == 2 ? names[1] : "runs/latest");
   }
   if (names.empty()) return Complain("chaos", "expected a file, or a name of `chaos library`", kUsage);
+  if (action == "convert" || action == "schedule") {
+    if (names.size() > 1) return Complain("chaos", "expected one file", kUsage);
+    return action == "convert" ? PrintConverted(names[0])
+                               : PrintSchedule(names[0], flags->schedule, flags->trial.ground);
+  }
+  if (flags->new_seed) flags->trial.seed = DrawSeed();
   return action == "plan" ? Plan(*flags) : Run(*flags);
 }
 

@@ -115,19 +115,33 @@ lost.
 
 constexpr std::string_view kChaos = R"(usage: kubeproof chaos run FILE|NAME... [flags]
 Carries out experiments: what must hold while a cluster is being broken. An experiment is a file, or one of the library.
+Files of Chaos Mesh and Litmus are read as well.
 
   --backend sim|process      the bundled cluster, in the simulator (default) or as local processes
   --kubeconfig FILE, --context NAME
                              a cluster of yours, which needs --allow-disruptive, or the context in the experiment
   --etcd BINARY              with --backend process: a stock etcd in place of the bundled store
   --seed N                   decides targets and times that are drawn (default: that of the file)
+  --new-seed                 draw a seed, and print it
   --seeds N                  up to N runs with consecutive seeds; stops at the first that does not pass
+  --run-id NAME              of the run on a cluster of yours; `chaos clean` with it undoes this run alone
   --output DIR               folder for the report (default: runs/TIME)
   --conform AREA             instead of the steady state, check the behaviours of this area of the catalogue
                              (see kubeproof conform --help) while the faults come
 
 kubeproof chaos plan FILE|NAME... [flags]
 Shows what would be broken, and how it is undone. Changes nothing.
+
+kubeproof chaos schedule FILE|NAME --cron SCHEDULE --image IMAGE [flags]
+Prints a CronJob that runs the experiment inside a cluster, with the rights that it needs.
+
+  --cron SCHEDULE            such as "0 10 * * mon-fri" (default: that of a Schedule of Chaos Mesh)
+  --image IMAGE              one that has the program kubeproof
+  --time-zone ZONE           such as Europe/Paris (default: that of the cluster)
+  --namespace NAME           one that exists (default: a new one)
+
+kubeproof chaos convert FILE
+Prints the experiment that a file of Chaos Mesh or Litmus is read as.
 
 kubeproof chaos list|clean|history [--kubeconfig FILE] [--context NAME]
 Lists the experiments that have not ended on a cluster of yours, undoes what they did, or shows who has run what there.

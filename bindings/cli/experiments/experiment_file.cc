@@ -10,25 +10,42 @@ namespace kp::cli {
 
 using chaos::Experiment;
 
-Result<Experiment> ReadExperiment(const std::string& name) {
-  Result<Experiment> experiment = ReadSteadyState(name);
-  if (!experiment.ok() || !experiment->faults.empty()) return experiment;
-  return Status(Code::kInvalidArgument, name + ": spec.faults: Required value");
+namespace {
+
+Result<ExperimentFile> ParseExperimentFile(std::string_view text) {
+  const auto translation = chaos::interop::Translate(text);
+  if (!translation.ok()) return translation.status();
+  Result<Experiment> experiment =
+      *translation ? Experiment::FromValue((*translation)->experiment) : Experiment::Parse(text);
+  if (!experiment.ok()) return experiment.status();
+  if (*translation) {
+    for (const std::string& line : (*translation)->differences) experiment->about += "\n  differs: " + line;
+  }
+  return ExperimentFile{*std::move(experiment), *translation};
 }
 
-Result<Experiment> ReadSteadyState(const std::string& name) {
+}  // namespace
+
+Result<ExperimentFile> ReadExperimentFile(const std::string& name) {
   std::error_code error;
   if (!std::filesystem::exists(name, error)) {
     const std::string_view text = chaos::LibraryText(name);
-    if (!text.empty()) return Experiment::Parse(text);
+    if (!text.empty()) return ParseExperimentFile(text);
     return Status(Code::kNotFound,
                   "no file " + Quote(name) + ", and no experiment of the library: see `chaos library`");
   }
   const Result<std::string> text = ReadText(name);
   if (!text.ok()) return text.status();
-  auto experiment = Experiment::Parse(*text);
-  if (!experiment.ok()) return Status(experiment.status().code(), name + ": " + experiment.status().message());
-  return experiment;
+  Result<ExperimentFile> file = ParseExperimentFile(*text);
+  if (!file.ok()) return Status(file.status().code(), name + ": " + file.status().message());
+  return file;
+}
+
+Result<Experiment> ReadExperiment(const std::string& name) {
+  Result<ExperimentFile> file = ReadExperimentFile(name);
+  if (!file.ok()) return file.status();
+  if (file->experiment.faults.empty()) return Status(Code::kInvalidArgument, name + ": spec.faults: Required value");
+  return std::move(file->experiment);
 }
 
 }  // namespace kp::cli

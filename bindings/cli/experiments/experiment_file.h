@@ -1,15 +1,23 @@
 // Experiments as people name them.
 #pragma once
 
+#include <optional>
 #include <string>
 
+#include "chaos/experiments/interop/translation.h"
 #include "chaos/experiments/runner/experiment.h"
 
 namespace kp::cli {
 
+struct ExperimentFile {
+  chaos::Experiment experiment;  // it need not have faults
+  // Of a file of Chaos Mesh or Litmus. The experiment's `about` has its differences, too.
+  std::optional<chaos::interop::Translation> translation;
+};
+
 // A file, or the name of one in the library. The error says what is wrong, and where.
+Result<ExperimentFile> ReadExperimentFile(const std::string& name);
+// The same for one that must have faults.
 Result<chaos::Experiment> ReadExperiment(const std::string& name);
-// The same, but it need not have faults.
-Result<chaos::Experiment> ReadSteadyState(const std::string& name);
 
 }  // namespace kp::cli

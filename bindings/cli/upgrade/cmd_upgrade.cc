@@ -41,12 +41,17 @@ Result<Value> WithManifests(Value objects, const std::vector<std::string>& paths
   return objects;
 }
 
+Result<Experiment> NamedOrDefault(const UpgradeFlags& flags) {
+  if (flags.experiment.empty())
+    return Experiment::Parse(EmbeddedUpgrades().at(flags.trial.ground.foreign() ? 1 : 0).second);
+  const Result<ExperimentFile> file = ReadExperimentFile(flags.experiment);
+  return file.ok() ? Result<Experiment>(file->experiment) : file.status();
+}
+
 Result<Experiment> ExperimentFor(const UpgradeFlags& flags) {
-  const auto files = EmbeddedUpgrades();
-  const Result<Experiment> read = !flags.experiment.empty()
-                                      ? ReadSteadyState(flags.experiment)
-                                      : Experiment::Parse(files.at(flags.trial.ground.foreign() ? 1 : 0).second);
-  if (!read.ok()) return read;
+  const Result<Experiment> read = NamedOrDefault(flags);
+  if (!read.ok()) return read.status();
+  if (read->store_only) return Status(Code::kInvalidArgument, read->name + " has only a store, which is not upgraded");
   if (!read->faults.empty()) std::printf("the upgrade takes the place of the faults of %s\n", read->name.c_str());
   Value source = read->source.Without({"spec", "faults"});
   if (flags.nodes > 0) source = source.With({"spec", "cluster", "nodes"}, flags.nodes);

@@ -170,6 +170,8 @@ Status TakeObjectFault(const Value& text, const std::string& path, const ObjectF
   if (taken.ns.empty()) taken.ns = "default";
   taken.effect = text["effect"].AsString("NoExecute");
   taken.patch = text["patch"];
+  taken.names = WordsOf(objects["names"]);
+  taken.grace_period_seconds = std::chrono::ceil<std::chrono::seconds>(DurationOf(text["gracePeriod"], -1s)).count();
   if (info.of_one) taken.object = ObjectOf(objects);
   if (objects["kind"].AsString() == "Namespace") taken.ns = objects["name"].str();
   if (info.kind != ObjectFaultKind::kDeleteObject) return Status::Ok();
@@ -208,6 +210,10 @@ Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
   const std::string path = "spec.faults[" + std::to_string(index) + "]";
   PlannedBreak fault{.name = text["name"].str()};
   if (fault.name.empty()) fault.name = std::to_string(index + 1);
+  fault.draw = text["draw"].AsString(fault.name);
+  if (text.Has("gracePeriod") && text["fault"].AsString() != "delete-pods") {
+    return Wrong(path + ".gracePeriod", "only delete-pods has one");
+  }
   if (Status taken = TakeKind(text, path, spec["objects"], fault); !taken.ok()) return taken;
   for (const auto& [field, range] : {std::pair("at", &fault.at), std::pair("for", &fault.lasts)}) {
     const auto time = TimeRange::Parse(text[field].AsString());
@@ -247,14 +253,17 @@ Result<Expectation> Expectation::Parse(const std::string& text) {
   if (text.empty()) return Expectation();
   cel::Environment environment;
   environment.variables["self"] = cel::Type();
+  environment.variables["before"] = cel::Type();
   auto program = cel::Program::Compile(text, environment);
   if (!program.ok()) return program.status();
   return Expectation{text, std::make_shared<const cel::Program>(*std::move(program))};
 }
 
-Status Expectation::Check(const Value& object) const {
+Status Expectation::Check(const Value& object, const Value& before) const {
   if (program == nullptr) return Status::Ok();
-  const cel::Value holds = program->Evaluate({{"self", cel::Value::FromJson(object)}}, kMostCost).value;
+  const cel::Value holds =
+      program->Evaluate({{"self", cel::Value::FromJson(object)}, {"before", cel::Value::FromJson(before)}}, kMostCost)
+          .value;
   if (holds.IsTrue()) return Status::Ok();
   if (holds.is_error()) return {Code::kFailedPrecondition, text + ": " + std::string(holds.text())};
   return {Code::kFailedPrecondition, text + " is false"};

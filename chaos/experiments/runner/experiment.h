@@ -38,7 +38,9 @@ struct Expectation {
 
   static Result<Expectation> Parse(const std::string& text);
   // OK, or what is wrong.
-  Status Check(const api::Value& object) const;
+  Status Check(const api::Value& object) const { return Check(object, object); }
+  // `before` is what the object was when the faults began.
+  Status Check(const api::Value& object, const api::Value& before) const;
 };
 
 struct Probe {
@@ -67,6 +69,7 @@ struct Trigger {
 
 struct PlannedBreak {
   std::string name;
+  std::string draw;  // decides its targets and times, with the seed
   // One of these:
   std::optional<FaultSpec> process;
   std::optional<ObjectFault> object;

@@ -13,7 +13,6 @@ using api::Value;
 namespace {
 
 constexpr size_t kMostEntries = 500;
-const client::ObjectRef kHistory = {client::kConfigMaps, "default", "kubeproof-chaos-history", ""};
 
 // Keys of a ConfigMap have no colons.
 std::string KeyOf(const HistoryEntry& entry) {
@@ -23,6 +22,8 @@ std::string KeyOf(const HistoryEntry& entry) {
 }
 
 }  // namespace
+
+client::ObjectRef HistoryRef() { return {client::kConfigMaps, "default", "kubeproof-chaos-history", ""}; }
 
 std::string WhoAmI(fixtures::Cluster& cluster) {
   const client::Resource reviews = {"authentication.k8s.io", "v1", "selfsubjectreviews", false};
@@ -41,11 +42,11 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry) {
                                          {"outcome", entry.outcome}})));
   Value data = Value::EmptyObject().With(KeyOf(entry), text);
   const auto old =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(kHistory, std::move(done)); });
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(), std::move(done)); });
   if (old.status().code() == Code::kNotFound) {
-    const Value history = api::Obj({{"metadata", api::Obj({{"name", kHistory.name}})}, {"data", data}});
+    const Value history = api::Obj({{"metadata", api::Obj({{"name", HistoryRef().name}})}, {"data", data}});
     const auto made = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Create({client::kConfigMaps, kHistory.ns, "", ""}, history, {}, std::move(done));
+      cluster.client().Create({client::kConfigMaps, HistoryRef().ns, "", ""}, history, {}, std::move(done));
     });
     // Somebody else's run may have made it meanwhile.
     if (made.status().code() != Code::kAlreadyExists) return made.status();
@@ -57,7 +58,7 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry) {
   }
   return AwaitCall(cluster,
                    [&](client::ObjectDone done) {
-                     cluster.client().Patch(kHistory, client::PatchType::kMerge, api::Obj({{"data", data}}), {},
+                     cluster.client().Patch(HistoryRef(), client::PatchType::kMerge, api::Obj({{"data", data}}), {},
                                             std::move(done));
                    })
       .status();
@@ -65,7 +66,7 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry) {
 
 Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster) {
   const auto found =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(kHistory, std::move(done)); });
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(), std::move(done)); });
   if (found.status().code() == Code::kNotFound) return std::vector<HistoryEntry>();
   if (!found.ok()) return found.status();
   std::vector<HistoryEntry> entries;

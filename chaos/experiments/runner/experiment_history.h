@@ -25,4 +25,7 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry);
 // In the order in which they started.
 Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster);
 
+// The ConfigMap that has the history.
+client::ObjectRef HistoryRef();
+
 }  // namespace kp::chaos

@@ -60,6 +60,7 @@ struct Selection {
   bool on_nodes = false;  // else pods
   std::string ns;
   std::string selector;
+  std::vector<std::string> names;
   Share share;
   bool of_control_plane = false;  // see NodeBreakPlan
 };
@@ -78,6 +79,7 @@ Result<std::vector<std::string>> ObjectTargets(const Selection& fault, const Saf
   std::vector<std::string> names;
   const api::Value& objects = (***answer)["items"];
   for (const api::Value& object : objects.items()) {
+    if (!IsNamedIn(fault.names, object)) continue;
     const bool is_safe = fault.of_control_plane ? safety.ProtectsComponent(object) : safety.Protects(object);
     if (!is_safe && selector->Matches(object["metadata"]["labels"])) names.push_back(object["metadata"]["name"].str());
   }
@@ -102,8 +104,8 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
     if (fault.node) {
       const NodeFaultInfo& info = InfoOf(fault.node->fault.kind);
       const NodeBreakPlan& plan = *fault.node;
-      auto targets =
-          ObjectTargets({plan.on_nodes, plan.ns, plan.selector, plan.share, plan.of_control_plane}, safety, cluster);
+      auto targets = ObjectTargets(
+          {plan.on_nodes, plan.ns, plan.selector, plan.names, plan.share, plan.of_control_plane}, safety, cluster);
       if (!targets.ok()) return targets.status();
       step.targets = *std::move(targets);
       const bool by_agents = !WithoutAgents(plan, cluster.backend());
@@ -114,7 +116,8 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
     } else if (fault.object) {
       const bool on_nodes = InfoOf(fault.object->kind).on_nodes;
       auto targets =
-          ObjectTargets({on_nodes, fault.object->ns, fault.object->selector, fault.object->share}, safety, cluster);
+          ObjectTargets({on_nodes, fault.object->ns, fault.object->selector, fault.object->names, fault.object->share},
+                        safety, cluster);
       if (!targets.ok()) return targets.status();
       step.targets = *std::move(targets);
       step.undone = !lasts     ? "by whoever owns the pods"

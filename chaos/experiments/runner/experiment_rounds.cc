@@ -26,7 +26,7 @@ void ExperimentRounds::Start() {
     // Its object belongs to the experiment, and is not there.
     if (fault.trigger) continue;
     courses_.push_back(
-        std::make_unique<FaultCourse>(ground_, fault, random.Fork("fault/" + fault.name), [](const auto&, bool) {}));
+        std::make_unique<FaultCourse>(ground_, fault, random.Fork("fault/" + fault.draw), [](const auto&, bool) {}));
     courses_.back()->Start({});
   }
 }

@@ -146,7 +146,7 @@ class Runner {
     Duration longest{};
     for (const PlannedBreak& fault : experiment_.faults) {
       courses_.push_back(std::make_unique<FaultCourse>(ExperimentGround{cluster_, radius_, run_, options_.api}, fault,
-                                                       random.Fork("fault/" + fault.name),
+                                                       random.Fork("fault/" + fault.draw),
                                                        [this](const std::string& text, bool ok) { Say(text, ok); }));
       client::ObjectRef where;
       if (fault.trigger && fault.trigger->entry == 0) {

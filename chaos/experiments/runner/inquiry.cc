@@ -124,7 +124,7 @@ void Inquiry::Resolve() {
     if (answer->records.empty()) {
       return Take({Code::kFailedPrecondition, probe_.dns_name + " has no address: " + answer->outcome});
     }
-    Take(probe_.expected.Check(Value::Array({answer->records.begin(), answer->records.end()})));
+    Take(Meets(Value::Array({answer->records.begin(), answer->records.end()})));
   };
   question_ = std::make_unique<fixtures::DnsQuestion>(cluster_.env(), target_,
                                                       *fixtures::DnsQuery(probe_.dns_name, "A"), alive_.Wrap(judge));
@@ -133,7 +133,7 @@ void Inquiry::Resolve() {
 void Inquiry::ReadKey() {
   store_->Range({.key = probe_.key}, alive_.Wrap([this](const Result<client::EtcdRangeResult>& read) {
     if (!read.ok()) return Take(Unanswered(read.status().message()));
-    Take(probe_.expected.Check(read->kvs.empty() ? Value() : Value(read->kvs.front().value)));
+    Take(Meets(read->kvs.empty() ? Value() : Value(read->kvs.front().value)));
   }));
 }
 
@@ -143,7 +143,12 @@ Status Inquiry::Unanswered(const std::string& why) const {
   return {about_itself ? Code::kFailedPrecondition : Code::kUnavailable, why};
 }
 
-Status Inquiry::Judge(const transport::HttpResponse& answer) const {
+Status Inquiry::Meets(const Value& answer) {
+  if (!keeps_before_ || before_.is_null()) before_ = answer;
+  return probe_.expected.Check(answer, before_);
+}
+
+Status Inquiry::Judge(const transport::HttpResponse& answer) {
   if (!probe_.metrics.empty()) return JudgeMetrics(answer);
   if (probe_.object.is_null()) {
     const bool good = probe_.status == 0 ? answer.status / 100 == 2 : answer.status == probe_.status;
@@ -152,7 +157,7 @@ Status Inquiry::Judge(const transport::HttpResponse& answer) const {
               (probe_.url.empty() ? probe_.path : probe_.url) + " answers " + std::to_string(answer.status)};
     }
     const auto body = api::ParseJson(answer.body);
-    return probe_.expected.Check(body.ok() ? *body : Value(answer.body));
+    return Meets(body.ok() ? *body : Value(answer.body));
   }
   if (answer.status == 404) return {Code::kFailedPrecondition, "there is no " + NameOf(probe_.object)};
   if (answer.status != 200) return {Code::kUnavailable, target_ + " answers " + std::to_string(answer.status)};
@@ -162,11 +167,11 @@ Status Inquiry::Judge(const transport::HttpResponse& answer) const {
   if (is_list && probe_.expected.text.empty() && (*object)["items"].empty()) {
     return {Code::kFailedPrecondition, "there is no " + NameOf(probe_.object)};
   }
-  return probe_.expected.Check(*object);
+  return Meets(*object);
 }
 
 // Source: https://prometheus.io/docs/prometheus/latest/querying/api/
-Status Inquiry::JudgeMetrics(const transport::HttpResponse& answer) const {
+Status Inquiry::JudgeMetrics(const transport::HttpResponse& answer) {
   const auto body = api::ParseJson(answer.body);
   if (!body.ok()) return {Code::kUnavailable, "Prometheus answers " + std::to_string(answer.status)};
   if ((*body)["status"].AsString() != "success") {
@@ -176,7 +181,7 @@ Status Inquiry::JudgeMetrics(const transport::HttpResponse& answer) const {
   if (data["resultType"].AsString() == "matrix") {
     return {Code::kFailedPrecondition, "the query gives ranges, not values"};
   }
-  return probe_.expected.Check(SamplesOf(data));
+  return Meets(SamplesOf(data));
 }
 
 void Inquiry::Run() {

@@ -28,6 +28,8 @@ class Inquiry {
   // Finds out whom to ask. kNotFound for a kind that is not served.
   Status Prepare();
   void Ask();
+  // The latest answer is `before` to all that follow.
+  void KeepBefore() { keeps_before_ = true; }
 
   const Probe& probe() const { return probe_; }
   // OK, kFailedPrecondition for what does not hold, kUnavailable where that cannot be told.
@@ -37,8 +39,9 @@ class Inquiry {
 
  private:
   Status Connect();
-  Status Judge(const transport::HttpResponse& answer) const;
-  Status JudgeMetrics(const transport::HttpResponse& answer) const;
+  Status Meets(const api::Value& answer);
+  Status Judge(const transport::HttpResponse& answer);
+  Status JudgeMetrics(const transport::HttpResponse& answer);
   Status Unanswered(const std::string& why) const;
   void Resolve();
   void ReadKey();
@@ -58,6 +61,8 @@ class Inquiry {
   runtime::Timer next_;
   runtime::Timer limit_;
   std::unique_ptr<fixtures::ChildProcess> child_;
+  api::Value before_;
+  bool keeps_before_ = false;
   Time asked_{};
   Time answered_for_{};
   Status result_{Code::kUnavailable, "no answer yet"};

@@ -35,7 +35,8 @@ std::string IdOf(const Value& status) {
   return start == std::string::npos ? "" : id.substr(start + 3);
 }
 
-std::vector<std::string> ContainersOf(const Value& pod, const std::string& name) {
+std::vector<std::string> ContainersOf(const Value& pod, const std::string& wanted) {
+  const std::string name = wanted == kFirstContainer ? pod["spec"]["containers"][0]["name"].str() : wanted;
   std::vector<std::string> containers;
   for (const Value& status : pod["status"]["containerStatuses"].items()) {
     if (!name.empty() && status["name"].AsString() != name) continue;
@@ -48,7 +49,7 @@ Victims Choose(const NodeBreakPlan& plan, const api::Selector& selector, const S
                Random& random) {
   std::vector<Value> able;
   for (const Value& object : objects.items()) {
-    if (!selector.Matches(object["metadata"]["labels"])) continue;
+    if (!selector.Matches(object["metadata"]["labels"]) || !IsNamedIn(plan.names, object)) continue;
     const bool is_over = !object["metadata"]["deletionTimestamp"].is_null();
     const bool is_safe = plan.of_control_plane ? safety.ProtectsComponent(object) : safety.Protects(object);
     if (!is_over && !is_safe && (plan.on_nodes || !ContainersOf(object, plan.container).empty()))
@@ -261,6 +262,7 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& inf
                      .container = objects["container"].str(),
                      .share = *share};
   if (plan.ns.empty()) plan.ns = "default";
+  for (const Value& name : objects["names"].items()) plan.names.push_back(name.str());
   // How long it lasts is drawn later.
   auto fault = ReadNodeFault(text.Without("for").With("size", text["size"].is_null() ? 0 : size->Value()));
   if (!fault.ok()) return fault.status();

@@ -17,6 +17,9 @@ namespace kp::chaos {
 class BreakAtWork;
 struct ExperimentGround;
 
+// In place of the name of a container: the first one of each pod.
+inline constexpr char kFirstContainer[] = ".first";
+
 struct NodeBreakPlan {
   NodeFault fault;        // without its containers
   bool on_nodes = false;  // else on pods
@@ -24,7 +27,8 @@ struct NodeBreakPlan {
   std::string selector;
   std::string container;  // of the pods; "": all
   Share share;
-  bool of_control_plane = false;  // its target was a component, by name
+  bool of_control_plane = false;        // its target was a component, by name
+  std::vector<std::string> names = {};  // of the only objects that it may hit; none: any
 };
 
 // Of one fault in a file, whose fields the schema has checked.

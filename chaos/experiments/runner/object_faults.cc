@@ -59,6 +59,10 @@ bool IsOver(const Value& pod) {
 
 }  // namespace
 
+bool IsNamedIn(const std::vector<std::string>& names, const Value& object) {
+  return names.empty() || std::ranges::find(names, object["metadata"]["name"].AsString()) != names.end();
+}
+
 bool StaysOnNode(const Value& pod) {
   if (pod["metadata"]["annotations"].Has("kubernetes.io/config.mirror")) return true;
   const auto owners = pod["metadata"]["ownerReferences"].items();
@@ -183,7 +187,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     std::vector<Value> able;
     for (const Value& object : objects.items()) {
       const bool is_out = (on_nodes ? object["spec"]["unschedulable"].AsBool() : IsOver(object)) ||
-                          !selector->Matches(object["metadata"]["labels"]);
+                          !selector->Matches(object["metadata"]["labels"]) || !IsNamedIn(fault_.names, object);
       if (!is_out && !radius_.safety().Protects(object)) able.push_back(object);
     }
     if (able.empty()) {
@@ -256,11 +260,12 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     const std::string name = object["metadata"]["name"].str();
     switch (fault_.kind) {
       case ObjectFaultKind::kDeletePods:
-        return cluster_.client().Delete(client::RefTo(client::kPods, object),
-                                        {.precondition_uid = object["metadata"]["uid"].str()},
-                                        [done = std::move(done)](const ApiResult<Value>& result) {
-                                          done(result.ok() ? Status::Ok() : StatusOf(result.error()));
-                                        });
+        return cluster_.client().Delete(
+            client::RefTo(client::kPods, object),
+            {.grace_period_seconds = fault_.grace_period_seconds, .precondition_uid = object["metadata"]["uid"].str()},
+            [done = std::move(done)](const ApiResult<Value>& result) {
+              done(result.ok() ? Status::Ok() : StatusOf(result.error()));
+            });
       case ObjectFaultKind::kEvictPods:
         return Evict(object, [done = std::move(done)](const ApiResult<Value>& result) {
           done(result.ok() ? Status::Ok() : StatusOf(result.error()));

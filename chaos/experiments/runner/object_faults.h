@@ -48,7 +48,12 @@ struct ObjectFault {
   api::Value object = {};   // the type and name of one
   api::Value patch = {};
   std::vector<api::Value> recreated = {};  // after its deletion, in this order
+  std::vector<std::string> names = {};     // of the only pods or nodes that it may hit; none: any
+  int64_t grace_period_seconds = -1;       // of a deletion; -1: that of the pod
 };
+
+// True of every object if there are no names.
+bool IsNamedIn(const std::vector<std::string>& names, const api::Value& object);
 
 // Whether `kubectl drain --ignore-daemonsets` leaves the pod where it is.
 bool StaysOnNode(const api::Value& pod);

@@ -165,7 +165,7 @@ properties:
             expect: &expect
               type: string
               minLength: 1
-              description: An expression in CEL, such as self.status.availableReplicas >= 2.
+              description: An expression in CEL, such as self.status.availableReplicas >= 2. before is what self was when the faults began.
             mayFailFor:
               type: string
               format: duration
@@ -286,7 +286,13 @@ properties:
                   description: Of faults that agents carry out. Pod by default.
                 container:
                   type: string
-                  description: The one that such a fault hits. By default, all containers of the pods.
+                  description: The one that such a fault hits. By default, all containers of the pods. .first is the first of each.
+                names:
+                  type: array
+                  minItems: 1
+                  description: Only those with one of these names.
+                  items:
+                    type: string
                 namespace:
                   type: string
                   default: default
@@ -318,6 +324,14 @@ properties:
               type: string
               enum: [NoSchedule, PreferNoSchedule, NoExecute]
               description: Of a taint. NoExecute by default.
+            gracePeriod:
+              type: string
+              format: duration
+              description: Of delete-pods, such as 0s. By default, that of each pod.
+            draw:
+              type: string
+              minLength: 1
+              description: Faults that have the same word here draw the same targets and times. By default, its name.
             count:
               x-kubernetes-int-or-string: true
               description: How many of the objects, such as 1, 50% or all.

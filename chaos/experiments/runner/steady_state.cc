@@ -44,7 +44,15 @@ std::vector<std::pair<const Probe*, std::string>> SteadyState::NotHolding(Time s
   return probes;
 }
 
-void SteadyState::Watch(std::function<void(const Failure&)> on_broken) { on_broken_ = std::move(on_broken); }
+void SteadyState::Watch(std::function<void(const Failure&)> on_broken) {
+  on_broken_ = std::move(on_broken);
+  for (const auto& inquiry : inquiries_) inquiry->KeepBefore();
+}
+
+void SteadyState::Expect(std::function<void(const Probe&)> on_holds) {
+  on_holds_ = std::move(on_holds);
+  for (const auto& inquiry : inquiries_) inquiry->KeepBefore();
+}
 
 void SteadyState::OnAnswer(size_t number) {
   const Inquiry& inquiry = *inquiries_[number];

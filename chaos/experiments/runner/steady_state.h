@@ -37,7 +37,7 @@ class SteadyState {
   // From now on failures are noted, and this is called when one lasts longer than its probe allows.
   void Watch(std::function<void(const Failure&)> on_broken);
   // The opposite: calls this when a probe holds.
-  void Expect(std::function<void(const Probe&)> on_holds) { on_holds_ = std::move(on_holds); }
+  void Expect(std::function<void(const Probe&)> on_holds);
   // In the order of their beginnings.
   const std::vector<Failure>& failures() const { return failures_; }
 

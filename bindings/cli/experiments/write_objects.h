@@ -1,0 +1,17 @@
+// `chaos convert` and `chaos schedule`, which print YAML. Both return an exit code.
+#pragma once
+
+#include <string>
+
+#include "bindings/cli/experiments/experiment_cluster.h"
+#include "chaos/experiments/schedule/schedule.h"
+
+namespace kp::cli {
+
+// The experiment that a file of Chaos Mesh or Litmus is read as.
+int PrintConverted(const std::string& name);
+
+// The cluster is asked only about kinds that nobody else knows.
+int PrintSchedule(const std::string& name, chaos::CronJobOptions options, const Ground& ground);
+
+}  // namespace kp::cli

@@ -1,0 +1,317 @@
+#include "chaos/experiments/interop/litmus_faults.h"
+
+#include <algorithm>
+#include <map>
+
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos::interop {
+
+using api::Obj;
+using api::Value;
+
+namespace {
+
+constexpr int64_t kMostSeconds = int64_t{7} * 86'400;
+constexpr int64_t kMebibyte = 1 << 20;
+
+using Faults = std::vector<Value>;
+
+enum class Hits : unsigned char { kPods, kAllPods, kContainer, kOneNode, kNodes };
+
+struct LitmusFault {
+  Faults (*read)(const Field& variables);
+  Hits hits = Hits::kPods;
+  int64_t seconds = 60;  // TOTAL_CHAOS_DURATION
+  int64_t interval = 0;  // CHAOS_INTERVAL, of one that is over at once and comes again
+};
+
+Faults PodDelete(const Field& env) {
+  env["RANDOMNESS"].RefuseUnless("false", "the interval is not drawn");
+  env["POD_TERMINATION_ORDER"].RefuseUnless("random", "pods are deleted at the same time");
+  env["INTER_POD_KILL_INTERVAL_SECONDS"].RefuseUnless("0", "pods are deleted at the same time");
+  const Value fault = Obj({{"fault", "delete-pods"}});
+  return {env["FORCE"].Boolean(true) ? fault.With("gracePeriod", "0s") : fault};
+}
+
+Faults ContainerKill(const Field& env) {
+  env["SIGNAL"].RefuseUnless("SIGKILL", "containers are killed with SIGKILL");
+  return {Obj({{"fault", "kill"}})};
+}
+
+Faults BusyCpus(const Field& cores, const Field& load) {
+  const int64_t percent = cores.Integer(1, 1, 4096) * load.Integer(100, 1, 100);
+  if (percent % 100 != 0) load.Differs("it is rounded up to whole CPUs");
+  return {Obj({{"fault", "cpu"}, {"size", (percent + 99) / 100}})};
+}
+
+Faults PodCpuHog(const Field& env) { return BusyCpus(env["CPU_CORES"], env["CPU_LOAD"]); }
+
+Faults NodeCpuHog(const Field& env) {
+  env["NODE_CPU_CORE"].Required();
+  return BusyCpus(env["NODE_CPU_CORE"], env["CPU_LOAD"]);
+}
+
+Faults UsedMemory(const Field& env, const Field& mebibytes) {
+  if (env["NUMBER_OF_WORKERS"].Integer(1, 1, 4096) > 1)
+    env["NUMBER_OF_WORKERS"].Differs("one process takes the memory, once");
+  return {Obj({{"fault", "memory"}, {"size", mebibytes.Integer(500, 1, kMebibyte * 16) * kMebibyte}})};
+}
+
+Faults PodMemoryHog(const Field& env) { return UsedMemory(env, env["MEMORY_CONSUMPTION"]); }
+
+Faults NodeMemoryHog(const Field& env) {
+  env["MEMORY_CONSUMPTION_PERCENTAGE"].RefuseUnless("0", "give MEMORY_CONSUMPTION_MEBIBYTES");
+  env["MEMORY_CONSUMPTION_MEBIBYTES"].Required();
+  return UsedMemory(env, env["MEMORY_CONSUMPTION_MEBIBYTES"]);
+}
+
+// One for each peer and each port that is named: Litmus hits a packet that has any of them.
+Faults OfPackets(const Field& env, const Value& fault) {
+  env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
+  env["DESTINATION_HOSTS"].RefuseIfGiven("names are not resolved: give DESTINATION_IPS");
+  if (env["CORRELATION"].Text("0") != "0") env["CORRELATION"].Differs("each packet is drawn on its own");
+  Faults faults;
+  for (const std::string& peer : Listed(env["DESTINATION_IPS"].Text())) {
+    faults.push_back(WithPeer(fault, env["DESTINATION_IPS"], peer));
+  }
+  for (const char* key : {"SOURCE_PORTS", "DESTINATION_PORTS"}) {
+    for (const std::string& text : Listed(env[key].Text())) {
+      const int64_t port = ParseInt(text).value_or(0);
+      if (port < 1 || port > 65535) env[key].Refuse("expected ports that are hit; none can be spared");
+      env[key].Differs("the port may be at either end of a connection");
+      const Value narrowed = fault.With("port", port);
+      if (std::ranges::find(faults, narrowed) == faults.end()) faults.push_back(narrowed);
+    }
+  }
+  return faults.empty() ? Faults{fault} : faults;
+}
+
+Faults NetworkLatency(const Field& env) {
+  const std::string latency = std::to_string(env["NETWORK_LATENCY"].Integer(2000, 1, 600'000)) + "ms";
+  if (env["JITTER"].Integer(0, 0, 600'000) > 0)
+    env["JITTER"].Differs("has no effect: each packet is " + latency + " late");
+  return OfPackets(env, Obj({{"fault", "delay"}, {"amount", latency}}));
+}
+
+Faults NetworkLoss(const Field& env) {
+  const double share = env["NETWORK_PACKET_LOSS_PERCENTAGE"].Share(1);
+  return OfPackets(env, Obj({{"fault", "loss"}, {"direction", "out"}, {"probability", share}}));
+}
+
+Faults NetworkCorruption(const Field& env) {
+  return OfPackets(env,
+                   Obj({{"fault", "corrupt"}, {"probability", env["NETWORK_PACKET_CORRUPTION_PERCENTAGE"].Share(1)}}));
+}
+
+Faults NetworkDuplication(const Field& env) {
+  const double share = env["NETWORK_PACKET_DUPLICATION_PERCENTAGE"].Share(1);
+  return OfPackets(env, Obj({{"fault", "duplicate"}, {"probability", share}}));
+}
+
+Faults NetworkRateLimit(const Field& env) {
+  const int64_t rate = RateOf(env["NETWORK_BANDWIDTH"], "1mbit");
+  env["NETWORK_BANDWIDTH"].Differs("packets beyond it are dropped, not queued");
+  env.WithoutEffect({"BURST", "LIMIT", "MIN_BURST", "PEAK_RATE"}, "there is no queue");
+  return OfPackets(env, Obj({{"fault", "bandwidth"}, {"direction", "out"}, {"size", rate}}));
+}
+
+Faults NetworkPartition(const Field& env) {
+  env["POLICY_TYPES"].RefuseUnless("all", "a partition drops packets, whoever has opened their connection");
+  for (const char* key : {"DESTINATION_IPS", "DESTINATION_HOSTS", "POD_SELECTOR", "NAMESPACE_SELECTOR", "PORTS"}) {
+    env[key].RefuseIfGiven("this partition cuts the pods off from everything");
+  }
+  return {Obj({{"fault", "partition"}})};
+}
+
+Faults DnsError(const Field& env) {
+  const std::string scheme = env["MATCH_SCHEME"].Text("exact");
+  if (scheme != "exact" && scheme != "substring") env["MATCH_SCHEME"].Refuse("expected exact or substring");
+  const Value fault = Obj({{"fault", "wrong-dns"}, {"answer", "NXDOMAIN"}});
+  const auto hosts = api::ParseJson(env["TARGET_HOSTNAMES"].Text("[]"));
+  const auto is_name = [](const Value& host) { return !host.AsString().empty(); };
+  if (!hosts.ok() || !hosts->is_array() || !std::ranges::all_of(hosts->items(), is_name)) {
+    env["TARGET_HOSTNAMES"].Refuse("expected a list of names in JSON");
+    return {};
+  }
+  Faults faults;
+  for (const Value& host : hosts->items()) {
+    faults.push_back(fault.With("host", scheme == "exact" ? host.str() : "*" + host.str() + "*"));
+  }
+  return faults.empty() ? Faults{fault} : faults;
+}
+
+Value OfRequests(const Field& env, const char* name) {
+  env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
+  env.WithoutEffect({"PROXY_PORT"}, "the proxy takes a free port");
+  return Obj({{"fault", name},
+              {"port", env["TARGET_SERVICE_PORT"].Integer(80, 1, 65535)},
+              {"probability", env["TOXICITY"].Share(1)}});
+}
+
+Faults HttpLatency(const Field& env) {
+  return {
+      OfRequests(env, "http-delay").With("amount", std::to_string(env["LATENCY"].Integer(2000, 1, 600'000)) + "ms")};
+}
+
+Faults HttpResetPeer(const Field& env) {
+  env["RESET_TIMEOUT"].RefuseUnless("0", "connections are reset at once");
+  return {OfRequests(env, "http-abort")};
+}
+
+Value WithBody(const Field& env, const Value& fault) {
+  env["CONTENT_ENCODING"].RefuseIfGiven("the body is sent as it is");
+  return fault.With("body", env["RESPONSE_BODY"].Required())
+      .With({"headers", "Content-Type"}, env["CONTENT_TYPE"].Text("text/plain"));
+}
+
+Faults HttpModifyBody(const Field& env) { return {WithBody(env, OfRequests(env, "http-rewrite"))}; }
+
+Faults HttpStatusCode(const Field& env) {
+  env["STATUS_CODE"].Required();
+  const Value fault = OfRequests(env, "http-rewrite").With("status", env["STATUS_CODE"].Integer(500, 200, 599));
+  const bool changes_body = env["MODIFY_RESPONSE_BODY"].Boolean(true);
+  if (changes_body && env["RESPONSE_BODY"].given()) return {WithBody(env, fault)};
+  if (changes_body) env["MODIFY_RESPONSE_BODY"].Differs("without RESPONSE_BODY, the body stays");
+  env.WithoutEffect({"RESPONSE_BODY", "CONTENT_TYPE", "CONTENT_ENCODING"}, "the body stays");
+  return {fault};
+}
+
+Faults HttpModifyHeader(const Field& env) {
+  env["HEADER_MODE"].RefuseUnless("response", "only responses are changed");
+  const auto headers = api::ParseJson(env["HEADERS_MAP"].Text());
+  if (headers.ok() && headers->is_object() && !headers->empty())
+    return {OfRequests(env, "http-rewrite").With("headers", *headers)};
+  env["HEADERS_MAP"].Refuse("expected headers in JSON");
+  return {OfRequests(env, "http-rewrite")};
+}
+
+Faults NodeTaint(const Field& env) {
+  const std::string taint = env["TAINTS"].Required();
+  const size_t colon = taint.find(':');
+  const std::string effect = colon == std::string::npos ? "NoExecute" : taint.substr(colon + 1);
+  if (effect != "NoExecute" && effect != "NoSchedule" && effect != "PreferNoSchedule") {
+    env["TAINTS"].Refuse("expected one taint, as KEY=VALUE:EFFECT");
+  }
+  env["TAINTS"].Differs("the key is chaos.kubeproof/taint, so tolerations of another key do not count");
+  return {Obj({{"fault", "taint"}, {"effect", effect}})};
+}
+
+Faults NodeDrain(const Field&) { return {Obj({{"fault", "drain"}})}; }
+Faults KubeletKill(const Field&) { return {Obj({{"fault", "kill"}, {"component", "kubelet"}})}; }
+Faults RuntimeKill(const Field&) { return {Obj({{"fault", "kill"}, {"component", "runtime"}})}; }
+
+const std::map<std::string, LitmusFault>& LitmusFaults() {
+  static const std::map<std::string, LitmusFault> kFaults = {
+      {"pod-delete", {PodDelete, Hits::kPods, 15, 5}},
+      {"container-kill", {ContainerKill, Hits::kContainer, 20, 10}},
+      {"pod-cpu-hog", {PodCpuHog, Hits::kContainer}},
+      {"pod-cpu-hog-exec", {PodCpuHog, Hits::kContainer}},
+      {"pod-memory-hog", {PodMemoryHog, Hits::kContainer}},
+      {"pod-memory-hog-exec", {PodMemoryHog, Hits::kContainer}},
+      {"pod-network-latency", {NetworkLatency}},
+      {"pod-network-loss", {NetworkLoss}},
+      {"pod-network-corruption", {NetworkCorruption}},
+      {"pod-network-duplication", {NetworkDuplication}},
+      {"pod-network-rate-limit", {NetworkRateLimit}},
+      {"pod-network-partition", {NetworkPartition, Hits::kAllPods}},
+      {"pod-dns-error", {DnsError}},
+      {"pod-http-latency", {HttpLatency}},
+      {"pod-http-reset-peer", {HttpResetPeer}},
+      {"pod-http-status-code", {HttpStatusCode}},
+      {"pod-http-modify-body", {HttpModifyBody}},
+      {"pod-http-modify-header", {HttpModifyHeader}},
+      {"node-drain", {NodeDrain, Hits::kOneNode}},
+      {"node-taint", {NodeTaint, Hits::kOneNode}},
+      {"kubelet-service-kill", {KubeletKill, Hits::kOneNode}},
+      {"docker-service-kill", {RuntimeKill, Hits::kOneNode, 90}},
+      {"node-cpu-hog", {NodeCpuHog, Hits::kNodes}},
+      {"node-memory-hog", {NodeMemoryHog, Hits::kNodes, 120}}};
+  return kFaults;
+}
+
+Value AffectedOf(const Field& percentage) {
+  const int64_t percent = percentage.Integer(0, 0, 100);
+  return percent == 0 ? Value(1) : Value(std::to_string(percent) + "%");
+}
+
+Targets LitmusNodes(const Field& env, Hits hits) {
+  const Field named = env[hits == Hits::kOneNode ? "TARGET_NODE" : "TARGET_NODES"];
+  Targets nodes{.are_nodes = true, .names = Listed(named.Text())};
+  if (!nodes.names.empty()) {
+    env.WithoutEffect({"NODE_LABEL", "NODES_AFFECTED_PERC"}, "the nodes are named");
+    if (hits == Hits::kNodes && nodes.names.size() > 1) nodes.count = "all";
+    return nodes;
+  }
+  nodes.selector = env["NODE_LABEL"].Text();
+  if (hits == Hits::kNodes) nodes.count = AffectedOf(env["NODES_AFFECTED_PERC"]);
+  if (hits == Hits::kOneNode && nodes.selector.empty()) named.Refuse("is required, or NODE_LABEL");
+  return nodes;
+}
+
+Targets LitmusPods(const Field& env, Hits hits, const LitmusPlace& place) {
+  Targets pods = place.application.value_or(Targets{.ns = place.ns});
+  if (hits == Hits::kAllPods) {
+    pods.count = "all";
+  } else if (env["TARGET_PODS"].given()) {
+    pods.names = Listed(env["TARGET_PODS"].Text());
+    if (pods.names.empty()) env["TARGET_PODS"].Refuse("names no pod");
+  }
+  if (!place.application && pods.names.empty()) env["TARGET_PODS"].Refuse("is required, or spec.appinfo");
+  if (!pods.names.empty()) {
+    env.WithoutEffect({"PODS_AFFECTED_PERC"}, "the pods are named");
+    if (pods.names.size() > 1) pods.count = "all";
+  } else if (hits != Hits::kAllPods) {
+    pods.count = AffectedOf(env["PODS_AFFECTED_PERC"]);
+  }
+  env["NODE_LABEL"].RefuseIfGiven("pods are selected by namespace, labels and names only");
+  if (hits != Hits::kContainer) {
+    env.WithoutEffect({"TARGET_CONTAINER"}, "this fault hits whole pods");
+    return pods;
+  }
+  const std::string container = env["TARGET_CONTAINER"].Text(kFirstContainer);
+  if (Listed(container).size() > 1) env["TARGET_CONTAINER"].Refuse("a fault hits one container, or all");
+  pods.container = container == "all" ? "" : container;
+  return pods;
+}
+
+}  // namespace
+
+Duration ReadLitmusFault(const Field& name, const Field& env, const LitmusPlace& place, Draft& draft) {
+  const auto found = LitmusFaults().find(name.Required());
+  if (found == LitmusFaults().end()) {
+    name.RefuseIfGiven(Quote(name.Text()) + " has no counterpart here");
+    return {};
+  }
+  const LitmusFault& known = found->second;
+  const Faults faults = known.read(env);
+  const bool on_nodes = known.hits == Hits::kOneNode || known.hits == Hits::kNodes;
+  const Targets targets = on_nodes ? LitmusNodes(env, known.hits) : LitmusPods(env, known.hits, place);
+  const std::string sequence = Lower(env["SEQUENCE"].Text("parallel"));
+  if (sequence != "parallel" && (sequence != "serial" || targets.count != Value(1))) {
+    env["SEQUENCE"].Refuse("all targets are hit at the same time");
+  }
+  env.WithoutEffect({"LIB", "LIB_IMAGE", "LIB_IMAGE_PULL_POLICY", "TC_IMAGE", "STRESS_IMAGE", "CONTAINER_RUNTIME",
+                     "SOCKET_PATH", "SET_HELPER_DATA", "INSTANCE_ID", "CHAOS_INJECT_COMMAND", "CHAOS_KILL_COMMAND"},
+                    "there are no helper pods");
+  env.WithoutEffect({"DEFAULT_HEALTH_CHECK"}, "the steady state is always checked");
+  const Duration ramp = std::chrono::seconds(env["RAMP_TIME"].Integer(0, 0, kMostSeconds));
+  const Duration lasts = std::chrono::seconds(env["TOTAL_CHAOS_DURATION"].Integer(known.seconds, 1, kMostSeconds));
+  if (known.interval == 0) {
+    draft.AddFaults(faults, targets, place.at + ramp, lasts);
+  } else {
+    const Duration interval = std::chrono::seconds(env["CHAOS_INTERVAL"].Integer(known.interval, 1, kMostSeconds));
+    if (interval < lasts) env["CHAOS_INTERVAL"].Differs("the next round does not wait until the pods are ready again");
+    const std::optional<Duration> moment = known.hits == Hits::kContainer ? std::optional(kOneKill) : std::nullopt;
+    for (Duration next{}; next < lasts && !draft.is_full(); next += interval) {
+      draft.AddFaults(faults, targets, place.at + ramp + next, moment);
+    }
+    if (draft.is_full()) env["CHAOS_INTERVAL"].Refuse("makes too many faults");
+  }
+  draft.ExpectReady(targets);
+  env.RefuseRest();
+  return ramp + lasts + ramp;
+}
+
+}  // namespace kp::chaos::interop

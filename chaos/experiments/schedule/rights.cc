@@ -1,0 +1,158 @@
+#include "chaos/experiments/schedule/rights.h"
+
+#include <algorithm>
+
+#include "chaos/agent/orders.h"
+#include "chaos/experiments/runner/experiment_history.h"
+#include "chaos/experiments/runner/experiment_journal.h"
+#include "reference/api/schema.h"
+#include "reference/base/strings.h"
+#include "reference/client/resources.h"
+
+namespace kp::chaos {
+
+using api::Value;
+using client::ObjectRef;
+
+namespace {
+
+Status NotOnSchedule(const std::string& why) { return {Code::kInvalidArgument, why}; }
+
+class RightsBuilder {
+ public:
+  RightsBuilder(const Experiment& experiment, const FindResource& find) : experiment_(experiment), find_(find) {}
+
+  Result<Rights> Build(const std::string& run) {
+    // RBAC cannot limit `create` to a name.
+    Allow({client::kConfigMaps, JournalOf(run).ns, "", ""}, {"create"});
+    Allow(JournalOf(run), {"get", "list", "delete"});
+    Allow(HistoryRef(), {"get", "patch"});
+    for (const Value& object : experiment_.objects) {
+      if (Status allowed = AllowOwn(object); !allowed.ok()) return allowed;
+    }
+    for (const std::vector<Probe>* probes : {&experiment_.steady_state, &experiment_.abort_if}) {
+      for (const Probe& probe : *probes) {
+        if (Status allowed = AllowProbe(probe); !allowed.ok()) return allowed;
+      }
+    }
+    for (const PlannedBreak& fault : experiment_.faults) {
+      if (Status allowed = AllowFault(fault); !allowed.ok()) return allowed;
+    }
+    return rights_;
+  }
+
+ private:
+  void Allow(const ObjectRef& ref, std::initializer_list<const char*> verbs) {
+    const std::string resource = ref.resource.plural + (ref.subresource.empty() ? "" : "/" + ref.subresource);
+    rights_[ref.ns][{ref.resource.group, resource, ref.name}].insert(verbs.begin(), verbs.end());
+  }
+
+  Result<client::Resource> ResourceOf(const Value& object) const {
+    const std::vector<std::string_view> parts = Split(object["apiVersion"].AsString(), '/');
+    const std::string group(parts.size() > 1 ? parts.front() : "");
+    const std::string version(parts.back());
+    if (const api::Kind* kind = api::BuiltinRegistry().FindKind({group, version, object["kind"].str()})) {
+      return client::Resource{group, version, kind->plural, kind->namespaced};
+    }
+    for (const Value& own : experiment_.objects) {
+      const Value& spec = own["spec"];
+      const bool defines = own["kind"].AsString() == "CustomResourceDefinition" && spec["group"].AsString() == group &&
+                           spec["names"]["kind"] == object["kind"];
+      if (defines)
+        return client::Resource{group, version, spec["names"]["plural"].str(),
+                                spec["scope"].AsString() == "Namespaced"};
+    }
+    return find_(object);
+  }
+
+  Status AllowOn(const Value& object, std::initializer_list<const char*> verbs) {
+    const Result<client::Resource> resource = ResourceOf(object);
+    if (!resource.ok()) return resource.status();
+    const std::string ns = object["metadata"]["namespace"].empty() ? "default" : object["metadata"]["namespace"].str();
+    Allow({*resource, resource->namespaced ? ns : "", object["metadata"]["name"].str(), ""}, verbs);
+    return Status::Ok();
+  }
+
+  // Server-side apply creates an object by its name.
+  Status AllowOwn(const Value& object) {
+    const std::string name = object["kind"].str() + " " + object["metadata"]["name"].str();
+    if (object["kind"].AsString() == "Namespace") {
+      return NotOnSchedule(name + " would need rights in all namespaces: create it once, and take it out of objects");
+    }
+    if (object["apiVersion"].AsString().starts_with("rbac.authorization.k8s.io/")) {
+      return NotOnSchedule(name + " would need the right to grant rights: create it once, and take it out of objects");
+    }
+    return AllowOn(object, {"get", "create", "patch", "delete"});
+  }
+
+  Status AllowProbe(const Probe& probe) {
+    if (!probe.path.empty()) AllowPath(probe.path.substr(0, probe.path.find('?')));
+    if (probe.object.is_null()) return Status::Ok();
+    return AllowOn(probe.object, {probe.object["metadata"]["name"].empty() ? "list" : "get"});
+  }
+
+  // /api/v1/[namespaces/NS/]RESOURCE[/NAME[/SUBRESOURCE...]], or the same below /apis/GROUP/VERSION.
+  void AllowPath(const std::string& path) {
+    std::vector<std::string_view> parts = Split(path, '/');
+    std::erase(parts, "");
+    const size_t prefix = parts.empty() ? 0 : parts[0] == "api" ? 2 : parts[0] == "apis" ? 3 : 0;
+    if (prefix == 0 || parts.size() <= prefix) return void(rights_[""][{"", path, ""}].insert("get"));
+    const auto part = [&](size_t index) { return index < parts.size() ? std::string(parts[index]) : ""; };
+    const bool has_namespace = part(prefix) == "namespaces" && parts.size() > prefix + 2;
+    const size_t first = prefix + (has_namespace ? 2 : 0);
+    Allow({{prefix == 3 ? part(1) : "", "", part(first)},
+           has_namespace ? part(prefix + 1) : "",
+           part(first + 1),
+           part(first + 2)},
+          {part(first + 1).empty() ? "list" : "get"});
+  }
+
+  Status AllowFault(const PlannedBreak& fault) {
+    if (fault.process) return NotOnSchedule(fault.ToString() + " works only on the bundled cluster's own processes");
+    if (fault.trigger) {
+      if (fault.trigger->object.is_null()) return NotOnSchedule(fault.ToString() + " waits for the bundled store");
+      if (Status allowed = AllowOn(fault.trigger->object, {"get", "watch"}); !allowed.ok()) return allowed;
+    }
+    if (fault.node) {
+      Allow(fault.node->on_nodes ? kNodes : ObjectRef{client::kPods, fault.node->ns, "", ""}, {"list"});
+      Allow(AgentRef(""), {"list", "watch"});
+      Allow(OrderRef(""), {"create", "list", "patch", "delete"});
+    }
+    // Stale reads begin at the latest revision, which any list has.
+    if (fault.api && fault.api->kind == ApiBreakKind::kStaleReads) Allow({client::kNamespaces, "", "", ""}, {"list"});
+    return fault.object ? AllowObjectFault(*fault.object) : Status::Ok();
+  }
+
+  Status AllowObjectFault(const ObjectFault& fault) {
+    using enum ObjectFaultKind;
+    if (fault.kind == kChangeObject) return AllowOn(fault.object, {"get", "patch"});
+    if (fault.kind == kDeleteObject) return Status::Ok();  // one of the experiment's own
+    const ObjectRef all = InfoOf(fault.kind).on_nodes ? kNodes : ObjectRef{client::kPods, fault.ns, "", ""};
+    Allow(all, {"list"});
+    for (const std::string& name : fault.names.empty() ? std::vector<std::string>{""} : fault.names) {
+      const ObjectRef each{all.resource, all.ns, name, fault.kind == kEvictPods ? "eviction" : ""};
+      Allow(each, {fault.kind == kDeletePods ? "delete" : fault.kind == kEvictPods ? "create" : "patch"});
+      if (fault.kind == kTaint || fault.kind == kFailPods) Allow(each, {"get"});
+    }
+    if (fault.kind == kDrain) {
+      Allow({client::kPods, "", "", ""}, {"list"});
+      Allow({client::kPods, "", "", "eviction"}, {"create"});
+    }
+    return Status::Ok();
+  }
+
+  inline static const ObjectRef kNodes = {{"", "v1", "nodes", false}, "", "", ""};
+
+  const Experiment& experiment_;
+  const FindResource& find_;
+  Rights rights_;
+};
+
+}  // namespace
+
+Result<Rights> RightsFor(const Experiment& experiment, const std::string& run, const FindResource& find) {
+  if (experiment.load) return NotOnSchedule("spec.load: a run would find the objects that the run before has written");
+  return RightsBuilder(experiment, find).Build(run);
+}
+
+}  // namespace kp::chaos
