@@ -180,6 +180,17 @@ Status TakeObjectFault(const Value& text, const std::string& path, const ObjectF
   return Wrong(path + ".object", "only one of spec.objects can be deleted and created again; see change-object");
 }
 
+// Files of earlier releases may have these with any fault, and must still run. Plans and reports say that they limit
+// nothing.
+std::string IgnoredFields(const Value& text, size_t index) {
+  std::string lines;
+  for (const char* field : {"component", "peer", "port", "folder", "size"}) {
+    if (text[field].is_null()) continue;
+    lines += "\n  ignored: spec.faults[" + std::to_string(index) + "]." + field + ": only faults of agents have one";
+  }
+  return lines;
+}
+
 // `own` are the objects of the experiment.
 Status TakeKind(const Value& text, const std::string& path, const Value& own, PlannedBreak& fault) {
   const std::string_view name = text["fault"].AsString();
@@ -197,8 +208,7 @@ Status TakeKind(const Value& text, const std::string& path, const Value& own, Pl
     return TakeNodeBreak(text, path, *of_nodes, fault);
   }
   Status good = Without(text, path,
-                        {"component", "peer", "port", "direction", "folder", "size", "host", "answer", "path", "method",
-                         "status", "headers", "body", "calls", "error", "after"});
+                        {"direction", "host", "answer", "path", "method", "status", "headers", "body", "calls", "error", "after"});
   if (!good.ok()) return good;
   if (is_of_api) return TakeApiBreak(text, path, *of_api, fault);
   return is_of_objects ? TakeObjectFault(text, path, *of_objects, own, fault)
@@ -365,6 +375,7 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
   for (size_t i = 0; i < spec["faults"].size(); ++i) {
     auto fault = ParseBreak(spec, i);
     if (!fault.ok()) return fault.status();
+    if (!fault->node) experiment.about += IgnoredFields(spec["faults"][i], i);
     if (!names.insert(fault->name).second) {
       return Wrong("spec.faults[" + std::to_string(i) + "].name", Quote(fault->name) + " occurs twice");
     }

@@ -66,7 +66,7 @@ TEST(Experiment, RefusesWhatNoBackEndHasByName) {
 }
 
 TEST(Experiment, RefusesFieldsThatWouldLimitNothing) {
-  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: partition, port: 80}")), "spec.faults[0].port: partition has none here");
+  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: partition, direction: in}")), "spec.faults[0].direction: partition has none here");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: tampered-read, resource: pods}")),
             "spec.faults[0].patch: tampered-read needs one");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: change-object, patch: {a: b}}")),
@@ -75,6 +75,15 @@ TEST(Experiment, RefusesFieldsThatWouldLimitNothing) {
               HasSubstr("only one of spec.objects can be deleted"));
   EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: kill, when: {entry: 4, kind: Pod}}")), HasSubstr("needs either entry, or"));
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: clock-skew, objects: {}, amount: -1h}")), "");
+}
+
+TEST(Experiment, RunsWithUnusedFieldsThatEarlierReleasesTook) {
+  for (const std::string fault : {"partition", "delete-pods", "stale-reads"}) {
+    const auto experiment = Experiment::Parse(Spec(kProbe, "{fault: " + fault + ", port: 80}"));
+    ASSERT_TRUE(experiment.ok()) << experiment.status().message();
+    EXPECT_THAT(experiment->about, HasSubstr("ignored: spec.faults[0].port"));
+  }
+  EXPECT_EQ(Experiment::Parse(Spec(kProbe, "{fault: partition, objects: {}, port: 80}"))->about, "");
 }
 
 TEST(Experiment, KeepsTheDrawsOfFaultsThatStay) {
