@@ -34,6 +34,46 @@ WEB: dict[str, Any] = {
                                                    "volumeMounts": [{"name": "data", "mountPath": "/data"}],
                                                    "readinessProbe": {"httpGet": {"port": 8080, "path": "/"},
                                                                       "periodSeconds": 1}}]}}}}
+CLIENT = """
+  - apiVersion: v1
+    kind: Pod
+    metadata: {name: NAME, labels: {app: NAME}}
+    spec:
+      terminationGracePeriodSeconds: 0
+      containers:
+      - name: client
+        image: busybox
+        command: [sleep, infinity]
+        readinessProbe: {exec: {command: [wget, -qO-, "http://shop"]}, periodSeconds: 1, failureThreshold: 2,
+                         successThreshold: 2}"""
+BETWEEN_PODS = """
+apiVersion: chaos-mesh.org/v1alpha1
+kind: NetworkChaos
+metadata: {name: between}
+spec:
+  action: partition
+  direction: from
+  duration: 8s
+  mode: all
+  selector: {labelSelectors: {app: shop}}
+  target: {mode: all, selector: {labelSelectors: {app: chosen}}}
+---
+apiVersion: chaos.kubeproof/v1
+kind: Experiment
+metadata: {name: between}
+spec:
+  steadyState:
+  - {name: the chosen client is served, object: {apiVersion: v1, kind: Pod, name: chosen}, mayFailFor: 30s,
+     expect: "self.status.containerStatuses[0].ready"}
+  - {name: the other client is served, object: {apiVersion: v1, kind: Pod, name: other},
+     expect: "self.status.containerStatuses[0].ready"}
+  objects:
+  - {apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: {app: shop}, ports: [{port: 80}]}}
+  - apiVersion: v1
+    kind: Pod
+    metadata: {name: shop, labels: {app: shop}}
+    spec: {terminationGracePeriodSeconds: 0, containers: [{name: web, image: kubeproof/testpod, args: [http]}]}
+""" + CLIENT.replace("NAME", "chosen") + CLIENT.replace("NAME", "other")
 program = ""
 
 
@@ -97,13 +137,21 @@ class Agents(unittest.TestCase):
              f"--journal={cls.folder}/{node}", "--log-level=warning", "--die-with-parent"])
 
     def chaos(self, action: str, *faults: dict[str, Any]) -> tuple[int, str]:
+        return self.chaos_of_file(action, json.dumps(experiment(*faults)))
+
+    def chaos_of_file(self, action: str, text: str) -> tuple[int, str]:
         path = self.folder + "/own.yaml"
         with open(path, "w", encoding="utf-8") as file:
-            json.dump(experiment(*faults), file)
+            file.write(text)
         flags = ["--allow-disruptive", f"--output={self.folder}/out"] if action == "run" else []
         done = subprocess.run([program, "chaos", action, path, "--kubeconfig=" + self.cluster.kubeconfig, *flags],
                               capture_output=True, text=True, check=False, timeout=200)
         return done.returncode, done.stdout + done.stderr
+
+    def test_runs_a_partition_of_chaos_mesh_between_pods(self) -> None:
+        code, said = self.chaos_of_file("run", BETWEEN_PODS)
+        self.assertEqual(code, 0, said)
+        self.assertRegex(said, "the chosen client is served: failed for")
 
     def test_breaks_pods_and_nodes_and_tells_what_it_did(self) -> None:
         pods = {"objects": {"selector": "app=web"}, "count": "all", "for": "2s"}

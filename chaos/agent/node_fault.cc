@@ -81,7 +81,7 @@ Status CheckWords(const NodeFault& fault, const NodeFaultInfo& info) {
   if (!fault.direction.empty() && fault.direction != "in" && fault.direction != "out") {
     return Wrong(info, "needs the direction in or out");
   }
-  if (const auto peer = ParsePeer(fault.peer); !peer.ok()) return Wrong(info, "peer: " + peer.status().message());
+  if (const auto peer = ParsePeers(fault.peer); !peer.ok()) return Wrong(info, "peer: " + peer.status().message());
   const bool is_error = fault.answer.empty() || fault.answer == "NXDOMAIN" || fault.answer == "SERVFAIL";
   if (!is_error && dns::ParseAddress(fault.answer).empty()) {
     return Wrong(info, "needs an answer that is an address, NXDOMAIN or SERVFAIL");

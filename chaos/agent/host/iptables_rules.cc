@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "reference/base/strings.h"
 #include "reference/proxy/kernel/command.h"
 
 namespace kp::chaos {
@@ -62,6 +63,19 @@ Status AddRules(const IptablesPlace& place, const std::string& name, const Packe
   return Status::Ok();
 }
 
+enum class IpVersion : unsigned char { k4, k6 };
+
+// iptables makes a rule for each address of a list, and takes those of one version only.
+Status AddRulesForPeers(const IptablesPlace& place, IpVersion version, const std::string& name, PacketFault fault,
+                        UndoRecord& record) {
+  std::vector<std::string> peers;
+  for (const std::string_view peer : Split(fault.peer, ',')) {
+    if ((peer.find(':') != std::string_view::npos) == (version == IpVersion::k6)) peers.emplace_back(peer);
+  }
+  fault.peer = Join(peers, ",");
+  return peers.empty() ? Status::Ok() : AddRules(place, name, fault, record);
+}
+
 }  // namespace
 
 Result<std::string> FindIptables(const std::string& network) {
@@ -78,8 +92,11 @@ Result<std::string> FindIptables(const std::string& network) {
 Status AddIptablesRules(const IptablesPlace& place, const std::string& name, const PacketFault& fault,
                         UndoRecord& record) {
   const IptablesPlace of_v6 = {ForVersion6(place.program), place.network, place.pid};
-  if (fault.peer.find(':') != std::string::npos) return AddRules(of_v6, name, fault, record);
-  if (Status added = AddRules(place, name, fault, record); !added.ok() || !fault.peer.empty()) return added;
+  if (!fault.peer.empty()) {
+    const Status added = AddRulesForPeers(place, IpVersion::k4, name, fault, record);
+    return added.ok() ? AddRulesForPeers(of_v6, IpVersion::k6, name, fault, record) : added;
+  }
+  if (Status added = AddRules(place, name, fault, record); !added.ok()) return added;
   const bool has_v6 =
       proxy::RunCommandNow(place.network, {of_v6.program, "-w", "-t", "mangle", "-S", "INPUT"}, "").ok();
   return has_v6 ? AddRules(of_v6, name, fault, record) : Status::Ok();

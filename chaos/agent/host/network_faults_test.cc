@@ -123,6 +123,19 @@ TEST_P(PacketFaultsTest, DropOrReset) {
   EXPECT_THAT(rules.value(), testing::Not(HasSubstr("kubeproof")));
 }
 
+TEST_P(PacketFaultsTest, HitEachOfSeveralPeersAndNoOther) {
+  const std::string others = "192.0.2.1,2001:db8::1,198.51.100.0/24";
+  Begin(kShop, {.kind = kPartition, .peer = others});
+  Send("passes");
+  EXPECT_EQ(Receive(server_), "passes");
+  Begin(kShop, {.kind = kPartition, .peer = others + "," + kCustomer});
+  Send("lost");
+  EXPECT_EQ(AwaitEffect(), "hit 1 packet");
+  End();
+  Send("healed");
+  EXPECT_EQ(Receive(server_), "healed");
+}
+
 TEST_P(PacketFaultsTest, PassOnceTheirProcessHasEnded) {
   Begin(kCustomer, {.kind = kPartition});
   fault_.reset();  // and nobody reads the journal

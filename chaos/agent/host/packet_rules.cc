@@ -208,6 +208,8 @@ void SpareOthers(NftBatch& batch, const std::string& table, uint32_t hook, const
   Rule(batch, table, chain).MetaIs(NFT_META_SKGID, NftKey().Number(kSparedGroup).bytes()).Accept();
 }
 
+using Peers = std::vector<Peer>;
+
 void Select(Rule& rule, const PacketFault& fault, const Peer& peer, const PacketWay& way) {
   if (way.protocol != kAnyProtocol) rule.MetaIs(NFT_META_L4PROTO, std::string(1, way.protocol));
   if (fault.port != 0) rule.PayloadIs(NFT_PAYLOAD_TRANSPORT_HEADER, way.source_port ? 0 : 2, PortBytes(fault.port));
@@ -220,36 +222,40 @@ void Select(Rule& rule, const PacketFault& fault, const Peer& peer, const Packet
   rule.OneIn(fault.share).Exceeds(fault.bytes_a_second).Count();
 }
 
-void Filter(NftBatch& batch, const std::string& table, Hook hook, const PacketFault& fault, const Peer& peer,
+void Filter(NftBatch& batch, const std::string& table, Hook hook, const PacketFault& fault, const Peers& peers,
             QueueBy by) {
   const std::vector<PacketWay> ways = WaysAt(hook, fault);
   if (ways.empty()) return;
   const auto number = static_cast<uint32_t>(hook);
   MakeChain(batch, table, "filter", number, 0);  // after a Service's address has become an endpoint's
   SpareOthers(batch, table, number, fault);
-  for (const PacketWay& way : ways) {
-    Rule rule(batch, table, kChains[number]);
-    Select(rule, fault, peer, way);
-    if (fault.queue != 0) {
-      rule.HandTo(fault.queue, by);
-    } else {
-      fault.reset ? rule.Reset() : rule.Drop();
+  for (const Peer& peer : peers) {
+    for (const PacketWay& way : ways) {
+      Rule rule(batch, table, kChains[number]);
+      Select(rule, fault, peer, way);
+      if (fault.queue != 0) {
+        rule.HandTo(fault.queue, by);
+      } else {
+        fault.reset ? rule.Reset() : rule.Drop();
+      }
     }
   }
 }
 
-void Redirect(NftBatch& batch, const std::string& table, const PacketFault& fault, const Peer& peer) {
+void Redirect(NftBatch& batch, const std::string& table, const PacketFault& fault, const Peers& peers) {
   constexpr int kBeforeOtherNat = -101;
   const bool comes = fault.direction != Direction::kOut;
   const uint32_t hook = comes ? 0 : static_cast<uint32_t>(Hook::kOutput);
   MakeChain(batch, table, "nat", hook, kBeforeOtherNat);
   SpareOthers(batch, table, hook, fault);
-  Rule rule(batch, table, kChains[hook]);
-  Select(rule, fault, peer, {kTcp, comes, false});
-  rule.RedirectTo(fault.redirect);
+  for (const Peer& peer : peers) {
+    Rule rule(batch, table, kChains[hook]);
+    Select(rule, fault, peer, {kTcp, comes, false});
+    rule.RedirectTo(fault.redirect);
+  }
 }
 
-std::string TableOf(const std::string& name, const PacketFault& fault, const Peer& peer, QueueBy by) {
+std::string TableOf(const std::string& name, const PacketFault& fault, const Peers& peers, QueueBy by) {
   NftBatch batch(NftBatch::kBothVersions);
   batch.Begin(NFT_MSG_NEWTABLE, NLM_F_CREATE | NLM_F_EXCL);
   batch.Text(NFTA_TABLE_NAME, name);
@@ -261,9 +267,9 @@ std::string TableOf(const std::string& name, const PacketFault& fault, const Pee
   batch.Open(NFTA_OBJ_DATA);
   batch.Close();
   if (fault.redirect != 0) {
-    Redirect(batch, name, fault, peer);
+    Redirect(batch, name, fault, peers);
   } else {
-    for (const Hook hook : {Hook::kInput, Hook::kForward, Hook::kOutput}) Filter(batch, name, hook, fault, peer, by);
+    for (const Hook hook : {Hook::kInput, Hook::kForward, Hook::kOutput}) Filter(batch, name, hook, fault, peers, by);
   }
   return batch.Finish();
 }
@@ -271,12 +277,12 @@ std::string TableOf(const std::string& name, const PacketFault& fault, const Pee
 }  // namespace
 
 Result<PacketRules> PacketRules::Make(const std::string& network, const std::string& name, const PacketFault& fault) {
-  const auto peer = ParsePeer(fault.peer);
-  if (!peer.ok()) return peer.status();
+  const auto peers = ParsePeers(fault.peer);
+  if (!peers.ok()) return peers.status();
   auto socket = proxy::NftSocket::Open(network);
   if (!socket.ok()) return socket.status();
-  Status made = socket->Send(TableOf(name, fault, *peer, QueueBy::kExpression));
-  if (!made.ok() && fault.queue != 0) made = socket->Send(TableOf(name, fault, *peer, QueueBy::kIptablesTarget));
+  Status made = socket->Send(TableOf(name, fault, *peers, QueueBy::kExpression));
+  if (!made.ok() && fault.queue != 0) made = socket->Send(TableOf(name, fault, *peers, QueueBy::kIptablesTarget));
   if (!made.ok()) return made;
   return PacketRules(network, name, std::move(*socket));
 }

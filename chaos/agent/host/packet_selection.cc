@@ -28,6 +28,18 @@ Result<Peer> ParsePeer(const std::string& text) {
   return peer;
 }
 
+Result<std::vector<Peer>> ParsePeers(const std::string& list) {
+  if (list.empty()) return std::vector<Peer>(1);
+  std::vector<Peer> peers;
+  for (const std::string_view text : Split(list, ',')) {
+    if (text.empty()) return Status(Code::kInvalidArgument, "an address is missing in " + Quote(list));
+    Result<Peer> peer = ParsePeer(std::string(text));
+    if (!peer.ok()) return peer.status();
+    peers.push_back(*std::move(peer));
+  }
+  return peers;
+}
+
 std::vector<PacketWay> WaysAt(Hook hook, const PacketFault& fault) {
   const bool comes = hook != Hook::kOutput && fault.direction != Direction::kOut;
   const bool leaves = hook != Hook::kInput && fault.direction != Direction::kIn;

@@ -18,7 +18,7 @@ inline constexpr uint32_t kResetMark = 0x6c;  // to be answered with a reset
 enum class Direction : unsigned char { kBoth, kIn, kOut };
 
 struct PacketFault {
-  std::string peer;            // an address or a range of version 4 or 6; "": all
+  std::string peer;            // addresses or ranges of version 4 or 6, with commas between them; "": all
   int port = 0;                // at either end; 0: all
   double share = 1;            // of the packets
   int64_t bytes_a_second = 0;  // what exceeds this alone; 0: all
@@ -36,6 +36,8 @@ struct Peer {
   bool is_v6() const { return address.size() == 16; }
 };
 Result<Peer> ParsePeer(const std::string& text);
+// At least one: "" is the peer without an address.
+Result<std::vector<Peer>> ParsePeers(const std::string& list);
 
 enum class Hook : unsigned char { kInput = 1, kForward = 2, kOutput = 3 };  // as netfilter numbers them
 inline constexpr char kTcp = 6;

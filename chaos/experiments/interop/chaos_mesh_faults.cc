@@ -20,7 +20,8 @@ constexpr int64_t kMostWorkers = 8192;
 struct MeshFaults {
   std::vector<Value> faults;
   bool is_over_at_once = false;
-  bool hits_container = false;  // else whole pods
+  bool hits_container = false;        // else whole pods
+  std::vector<Value> to_target = {};  // of the packets of the pods in spec.target
 };
 
 std::string RequirementOf(const Field& expression) {
@@ -143,8 +144,7 @@ std::vector<Value> PacketFaults(const Field& spec) {
 }
 
 MeshFaults NetworkChaos(const Field& spec) {
-  spec["target"].RefuseIfGiven("the other end is given by addresses, in externalTargets, and not by pods");
-  spec["targetDevice"].RefuseIfGiven("there is no target");
+  spec["targetDevice"].RefuseUnless("eth0", "faults hit all network devices of a pod");
   spec["device"].RefuseUnless("eth0", "faults hit all network devices of a pod");
   const std::string direction = spec["direction"].Text("to");
   const bool is_partition = spec["action"].Text() == "partition";
@@ -158,7 +158,8 @@ MeshFaults NetworkChaos(const Field& spec) {
       fault = fault.With("direction", direction == "to" ? "out" : "in");
     }
     const std::vector<Field> peers = spec["externalTargets"].Items();
-    if (peers.empty()) all.faults.push_back(fault);
+    if (peers.empty() && !spec["target"].given()) all.faults.push_back(fault);
+    if (spec["target"].given()) all.to_target.push_back(fault);
     for (const Field& peer : peers) all.faults.push_back(WithPeer(fault, peer, peer.Text()));
   }
   return all;
@@ -307,7 +308,11 @@ Duration ReadMeshFault(const Field& kind, const Field& spec, const MeshPlace& pl
     return {};
   }
   spec["remoteCluster"].RefuseIfGiven("name the cluster with --kubeconfig");
-  const MeshFaults read = reader->second(spec);
+  MeshFaults read = reader->second(spec);
+  if (!read.to_target.empty()) {
+    const Targets peers = MeshTargets(spec["target"], place.ns);
+    for (const Value& fault : read.to_target) read.faults.push_back(WithPeers(fault, peers));
+  }
   Targets targets = MeshTargets(spec, place.ns);
   const std::vector<Field> containers = spec["containerNames"].Items();
   if (read.hits_container) targets.container = containers.empty() ? kFirstContainer : containers.front().Required();

@@ -100,6 +100,10 @@ Value WithPeer(const Value& fault, const Field& field, std::string_view peer) {
   return narrowed.With("peer", peer);
 }
 
+Value WithPeers(const Value& fault, const Targets& peers) {
+  return fault.With("peers", ObjectsOf(peers).With("count", peers.count));
+}
+
 std::vector<std::string> Listed(std::string_view text) {
   std::vector<std::string> parts;
   for (const std::string_view part : Split(text, ',')) {

@@ -52,6 +52,8 @@ int64_t RateOf(const Field& field, std::string_view otherwise);
 // `fault` for the packets of an address or a range, perhaps with a port: "10.0.0.0/8:22". `field` is refused if it is
 // none.
 api::Value WithPeer(const api::Value& fault, const Field& field, std::string_view peer);
+// The same for the packets of pods.
+api::Value WithPeers(const api::Value& fault, const Targets& peers);
 // The parts of "a, b".
 std::vector<std::string> Listed(std::string_view text);
 

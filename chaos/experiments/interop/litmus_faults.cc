@@ -67,6 +67,19 @@ Faults NodeMemoryHog(const Field& env) {
   return UsedMemory(env, env["MEMORY_CONSUMPTION_MEBIBYTES"]);
 }
 
+Value BusyDisk(const Field& env, const std::string& folder) {
+  env.WithoutEffect({"FILESYSTEM_UTILIZATION_PERCENTAGE", "FILESYSTEM_UTILIZATION_BYTES", "NUMBER_OF_WORKERS"},
+                    "one process overwrites one small file");
+  return Obj({{"fault", "io-load"}, {"folder", folder}});
+}
+
+Faults PodIoStress(const Field& env) { return {BusyDisk(env, env["VOLUME_MOUNT_PATH"].Text("/"))}; }
+
+Faults NodeIoStress(const Field& env) {
+  env.WithoutEffect({"CPU", "VM_WORKERS"}, "only the disk is kept busy");
+  return {BusyDisk(env, "/var/lib")};
+}
+
 // One for each peer and each port that is named: Litmus hits a packet that has any of them.
 Faults OfPackets(const Field& env, const Value& fault) {
   env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
@@ -210,6 +223,7 @@ const std::map<std::string, LitmusFault>& LitmusFaults() {
       {"pod-cpu-hog-exec", {PodCpuHog, Hits::kContainer}},
       {"pod-memory-hog", {PodMemoryHog, Hits::kContainer}},
       {"pod-memory-hog-exec", {PodMemoryHog, Hits::kContainer}},
+      {"pod-io-stress", {PodIoStress, Hits::kContainer, 120}},
       {"pod-network-latency", {NetworkLatency}},
       {"pod-network-loss", {NetworkLoss}},
       {"pod-network-corruption", {NetworkCorruption}},
@@ -226,6 +240,7 @@ const std::map<std::string, LitmusFault>& LitmusFaults() {
       {"node-taint", {NodeTaint, Hits::kOneNode}},
       {"kubelet-service-kill", {KubeletKill, Hits::kOneNode}},
       {"docker-service-kill", {RuntimeKill, Hits::kOneNode, 90}},
+      {"node-io-stress", {NodeIoStress, Hits::kNodes, 120}},
       {"node-cpu-hog", {NodeCpuHog, Hits::kNodes}},
       {"node-memory-hog", {NodeMemoryHog, Hits::kNodes, 120}}};
   return kFaults;

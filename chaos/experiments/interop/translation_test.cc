@@ -78,6 +78,8 @@ TEST(Translation, HasTheFaultsOfChaosMesh) {
            {OfOnePod("NetworkChaos", "action: partition, direction: both"), "[{fault: partition}]"},
            {OfOnePod("NetworkChaos", "action: partition, direction: from, externalTargets: ['10.0.0.0/8:22']"),
             "[{fault: partition, direction: in, peer: 10.0.0.0/8, port: 22}]"},
+           {OfOnePod("NetworkChaos", "action: partition, target: {mode: all, selector: {labelSelectors: {app: db}}}"),
+            "[{fault: partition, direction: out, peers: {namespace: shop, selector: app=db, count: all}}]"},
            {OfOnePod("NetworkChaos", "action: netem, delay: {latency: 90ms}, loss: {loss: '12.5'}"),
             "[{fault: delay, amount: 90ms, direction: out, draw: together-1},"
             " {fault: loss, probability: 0.125, direction: out, draw: together-1}]"},
@@ -186,7 +188,7 @@ TEST(Translation, RefusesByName) {
              {OfOnePod("NetworkChaos", "action: delay, delay: {latency: 1s}, loss: {loss: '1'}"),
               "spec.loss: is not known"},
              {OfOnePod("NetworkChaos", "action: loss, loss: {loss: '0'}"), "spec.loss.loss: expected a percentage"},
-             {OfOnePod("NetworkChaos", "action: partition, target: {mode: all}"), "spec.target: the other end"},
+             {OfOnePod("NetworkChaos", "action: partition, target: {mode: all}"), "spec.target.selector: is required"},
              {OfOnePod("NetworkChaos", "action: partition, externalTargets: [db]"),
               "spec.externalTargets[0]: \"db\" is no"},
              {Mesh("Workflow", "entry: a, templates: [{name: a, templateType: Serial, children: [a]}]"),

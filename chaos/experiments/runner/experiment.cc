@@ -208,7 +208,8 @@ Status TakeKind(const Value& text, const std::string& path, const Value& own, Pl
     return TakeNodeBreak(text, path, *of_nodes, fault);
   }
   Status good = Without(text, path,
-                        {"direction", "host", "answer", "path", "method", "status", "headers", "body", "calls", "error", "after"});
+                        {"peers", "direction", "host", "answer", "path", "method", "status", "headers", "body", "calls",
+                         "error", "after"});
   if (!good.ok()) return good;
   if (is_of_api) return TakeApiBreak(text, path, *of_api, fault);
   return is_of_objects ? TakeObjectFault(text, path, *of_objects, own, fault)

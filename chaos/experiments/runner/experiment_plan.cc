@@ -108,6 +108,7 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
           {plan.on_nodes, plan.ns, plan.selector, plan.names, plan.share, plan.of_control_plane}, safety, cluster);
       if (!targets.ok()) return targets.status();
       step.targets = *std::move(targets);
+      if (plan.peers) step.effect += "; the other end is " + plan.peers->ToString();
       const bool by_agents = !WithoutAgents(plan, cluster.backend());
       step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";
       if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");

@@ -66,7 +66,8 @@ TEST(Experiment, RefusesWhatNoBackEndHasByName) {
 }
 
 TEST(Experiment, RefusesFieldsThatWouldLimitNothing) {
-  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: partition, direction: in}")), "spec.faults[0].direction: partition has none here");
+  EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: partition, direction: in}")),
+            "spec.faults[0].direction: partition has none here");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: tampered-read, resource: pods}")),
             "spec.faults[0].patch: tampered-read needs one");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: change-object, patch: {a: b}}")),

@@ -89,10 +89,14 @@ class NodeBreak : public BreakAtWork {
   void Begin(Duration lasts, Completion<Result<std::string>> done) override {
     plan_.fault.lasts = lasts;
     begun_ = std::move(done);
-    const client::ObjectRef all = plan_.on_nodes ? client::ObjectRef{client::kNodes, "", "", ""}
-                                                 : client::ObjectRef{client::kPods, plan_.ns, "", ""};
-    client_.List(all, {}, alive_.Wrap([this](const ApiResult<Value>& list) {
-      list.ok() ? Send((*list)["items"]) : Answer(StatusOf(list.error()));
+    if (!plan_.peers) return FindVictims();
+    client_.List(plan_.peers->Collection(), {}, alive_.Wrap([this](const ApiResult<Value>& list) {
+      if (!list.ok()) return Answer(StatusOf(list.error()));
+      Random of_peers = random_.Fork("peers");
+      const Result<std::string> addresses = plan_.peers->Draw((*list)["items"], of_peers);
+      if (!addresses.ok()) return Answer(addresses);
+      plan_.fault.peer = *addresses;
+      FindVictims();
     }));
   }
 
@@ -123,12 +127,21 @@ class NodeBreak : public BreakAtWork {
     if (begun_) std::exchange(begun_, nullptr)(what);
   }
 
+  void FindVictims() {
+    const client::ObjectRef all = plan_.on_nodes ? client::ObjectRef{client::kNodes, "", "", ""}
+                                                 : client::ObjectRef{client::kPods, plan_.ns, "", ""};
+    client_.List(all, {}, alive_.Wrap([this](const ApiResult<Value>& list) {
+      list.ok() ? Send((*list)["items"]) : Answer(StatusOf(list.error()));
+    }));
+  }
+
   void Send(const Value& objects) {
     const auto victims = TakeVictims(plan_, radius_, objects, random_);
     if (!victims.ok()) return Answer(victims.status());
     if (plan_.on_nodes) nodes_ = victims->names;
     order_.faults = victims->faults;
     names_ = Join(victims->names, ", ");
+    if (plan_.peers) names_ += " with " + plan_.fault.peer;
     client_.Create(OrderRef(""), order_.ToObject(), {}, alive_.Wrap([this](const ApiResult<Value>& made) {
       if (!made.ok()) return GiveUp(StatusOf(made.error()));
       Renew();
@@ -270,6 +283,13 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& inf
   if (text["amount"].is_null()) plan.fault.amount = info.amount;
   if (text["probability"].is_null()) plan.fault.probability = info.probability;
   NodeFault tried = plan.fault;
+  if (text.Has("peers")) {
+    if (text.Has("peer")) return Status(Code::kInvalidArgument, "use either peer or peers");
+    auto peers = PeerChoice::Parse(text["peers"]);
+    if (!peers.ok()) return peers.status();
+    plan.peers = *std::move(peers);
+    tried.peer = "0.0.0.0";
+  }
   if (!plan.on_nodes) tried.containers = {"any"};
   if (!plan.on_nodes && !plan.fault.component.empty())
     return Status(Code::kInvalidArgument, "component: is one of a node: add kind: Node to objects");
@@ -307,7 +327,7 @@ std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Back
   const NodeFaultKind kind = fault.kind;
   const bool of_kubelet = (kind == kKill || kind == kPause) && fault.component == "kubelet";
   const bool of_all_packets =
-      fault.peer.empty() && fault.port == 0 && fault.direction.empty() &&
+      fault.peer.empty() && !plan.peers && fault.port == 0 && fault.direction.empty() &&
       (kind == kPartition || kind == kLoss || ((kind == kDelay || kind == kJitter) && fault.probability == 0));
   const bool is_able = backend == fixtures::Backend::kSim ? of_kubelet || of_all_packets
                                                           : of_kubelet && backend == fixtures::Backend::kProcess;

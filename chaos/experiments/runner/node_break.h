@@ -9,6 +9,7 @@
 
 #include "chaos/agent/node_fault.h"
 #include "chaos/experiments/runner/object_faults.h"
+#include "chaos/experiments/runner/peer_choice.h"
 #include "chaos/faults/fault_spec.h"
 #include "fixtures/cluster.h"
 
@@ -27,8 +28,9 @@ struct NodeBreakPlan {
   std::string selector;
   std::string container;  // of the pods; "": all
   Share share;
-  bool of_control_plane = false;        // its target was a component, by name
-  std::vector<std::string> names = {};  // of the only objects that it may hit; none: any
+  bool of_control_plane = false;         // its target was a component, by name
+  std::vector<std::string> names = {};   // of the only objects that it may hit; none: any
+  std::optional<PeerChoice> peers = {};  // become the fault's `peer` when it begins
 };
 
 // Of one fault in a file, whose fields the schema has checked.

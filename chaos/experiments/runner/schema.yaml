@@ -354,7 +354,30 @@ properties:
               description: The program of a node that is hit.
             peer:
               type: string
-              description: An address or a range of them, such as 10.0.0.0/8, whose packets are hit. By default, all.
+              description: Addresses or ranges, such as 10.0.0.0/8,192.0.2.1, whose packets are hit. By default, all.
+            peers:
+              type: object
+              description: Instead of peer, the pods or nodes whose addresses are meant, as they are when the fault begins.
+              properties:
+                kind:
+                  type: string
+                  enum: [Pod, Node]
+                  default: Pod
+                namespace:
+                  type: string
+                  minLength: 1
+                  default: default
+                selector:
+                  type: string
+                  default: ""
+                names:
+                  type: array
+                  minItems: 1
+                  items:
+                    type: string
+                count:
+                  x-kubernetes-int-or-string: true
+                  default: all
             port:
               type: integer
               minimum: 1

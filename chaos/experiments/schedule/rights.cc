@@ -115,6 +115,7 @@ class RightsBuilder {
     }
     if (fault.node) {
       Allow(fault.node->on_nodes ? kNodes : ObjectRef{client::kPods, fault.node->ns, "", ""}, {"list"});
+      if (fault.node->peers) Allow(fault.node->peers->Collection(), {"list"});
       Allow(AgentRef(""), {"list", "watch"});
       Allow(OrderRef(""), {"create", "list", "patch", "delete"});
     }
