@@ -33,10 +33,27 @@ struct ChaosFlags {
   chaos::CronJobOptions schedule;
 };
 
+// Among processes, only the store's members have links that the cluster itself can break.
+void GiveLinksOfKubeletsToAgents(Experiment& experiment) {
+  using enum fixtures::FaultKind;
+  for (chaos::PlannedBreak& fault : experiment.faults) {
+    if (!fault.process || !fault.process->target.starts_with("kubelet-")) continue;
+    const fixtures::FaultKind kind = fault.process->kind;
+    if (kind != kPartition && kind != kLoss && kind != kDelay && kind != kJitter) continue;
+    fault.node = chaos::OnRealNodes(*fault.process);
+    if (fault.node) fault.process.reset();
+  }
+}
+
 // Somebody else's cluster is broken by the agents of its nodes.
 Result<Experiment> ReadFor(const Ground& ground, const std::string& name) {
   Result<Experiment> experiment = ReadExperiment(name);
-  if (experiment.ok() && ground.foreign()) experiment->UseAgents();
+  if (!experiment.ok()) return experiment;
+  if (ground.foreign()) {
+    experiment->UseAgents();
+  } else if (ground.backend == "process") {
+    GiveLinksOfKubeletsToAgents(*experiment);
+  }
   return experiment;
 }
 
