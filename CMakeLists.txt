@@ -623,7 +623,7 @@ add_test(NAME hunt/operator COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chao
 set_tests_properties(hunt/operator PROPERTIES PROCESSORS 2 TIMEOUT 600)
 add_test(NAME experiments COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/experiments/chaos_test.py
                             --kubeproof $<TARGET_FILE:kubeproof>)
-set_tests_properties(experiments PROPERTIES PROCESSORS 2 TIMEOUT 400)
+set_tests_properties(experiments PROPERTIES PROCESSORS 2 TIMEOUT 600)
 add_test(NAME upgrade COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/upgrade/upgrade_test.py
                               --kubeproof $<TARGET_FILE:kubeproof>)
 add_test(NAME experiments/schedule COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/experiments/schedule_test.py

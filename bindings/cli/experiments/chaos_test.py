@@ -24,9 +24,9 @@ sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
 from cluster import Admin, Cluster, wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
-# Each hits another part of a cluster. The simulator runs them all.
-ON_PROCESSES = ["api-connections-reset", "api-server-errors", "api-server-loss", "dns-failure", "leader-loss-at-entry",
-                "node-drain", "pod-loss", "store-leader-loss"]
+# That one needs agents there, and is run by their test.
+ON_PROCESSES = [name for name in LIBRARY if name != "node-unreachable"]
+AT_ONCE = 6  # they mostly wait
 # Asks the API again and again, as a controller does, and writes down the status of each answer.
 CLIENT = """
 import os, re, ssl, base64, time, urllib.request, urllib.error
@@ -95,8 +95,8 @@ class Chaos(ChaosCase):
             with self.subTest(name):
                 self.passes(name)
 
-    def test_some_of_it_on_processes(self) -> None:
-        with ThreadPoolExecutor(len(ON_PROCESSES)) as threads:
+    def test_the_library_on_processes(self) -> None:
+        with ThreadPoolExecutor(AT_ONCE) as threads:
             list(threads.map(lambda name: self.passes(name, "--backend=process"), ON_PROCESSES))
 
     def test_a_failure_is_told_with_the_faults_that_it_takes(self) -> None:
