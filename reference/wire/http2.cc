@@ -22,6 +22,8 @@ struct Stream {
   Http2Head head;
   size_t header_bytes = 0;
   bool head_seen = false;
+  bool paused = false;
+  size_t withheld = 0;  // of the window, while it is paused
   // What goes out.
   std::vector<SharedBytes> chunks;  // from `front` on
   size_t front = 0;
@@ -212,9 +214,19 @@ struct Http2Session::Callbacks {
     if (self.control_tokens < 0) self.calm_down = true;
   }
 
+  static void GiveWindowBack(State& self, int32_t id, size_t size) {
+    nghttp2_session_consume_connection(self.session, size);
+    if (Stream* stream = self.Find(id); stream && stream->paused) {
+      stream->withheld += size;
+    } else {
+      nghttp2_session_consume_stream(self.session, id, size);
+    }
+  }
+
   static int OnDataChunk(nghttp2_session* session, uint8_t, int32_t id, const uint8_t* data, size_t size, void* user) {
     State& self = Self(user);
     self.moved_data = true;
+    if (self.limits.pausable) GiveWindowBack(self, id, size);
     if (Stream* stream = self.Find(id); stream && stream->answered) {
       stream->unread += size;
       // By then it has seen a window update that came behind the response.
@@ -331,6 +343,7 @@ Http2Session::Http2Session(Role role, const Http2Limits& limits, Http2Events* ev
   // nghttp2's own limit reads the system's clock; ours is in Charge.
   nghttp2_option_set_stream_reset_rate_limit(option, uint64_t{1} << 40, uint64_t{1} << 40);
   if (limits.any_authority) nghttp2_option_set_no_http_messaging(option, 1);
+  if (limits.pausable) nghttp2_option_set_no_auto_window_update(option, 1);
   const int made = role == Role::kServer
                        ? nghttp2_session_server_new2(&state_->session, callbacks, state_.get(), option)
                        : nghttp2_session_client_new2(&state_->session, callbacks, state_.get(), option);
@@ -457,6 +470,14 @@ void Http2Session::SubmitTrailers(int32_t id, std::shared_ptr<const Headers> tra
 
 void Http2Session::Reset(int32_t id, uint32_t error_code) {
   if (state_->Find(id)) nghttp2_submit_rst_stream(state_->session, NGHTTP2_FLAG_NONE, id, error_code);
+}
+
+void Http2Session::PauseReading(int32_t id, bool paused) {
+  CHECK(state_->limits.pausable);
+  Stream* stream = state_->Find(id);
+  if (!stream) return;
+  stream->paused = paused;
+  if (!paused) nghttp2_session_consume_stream(state_->session, id, std::exchange(stream->withheld, 0));
 }
 
 void Http2Session::Ping() { nghttp2_submit_ping(state_->session, NGHTTP2_FLAG_NONE, nullptr); }

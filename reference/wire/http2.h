@@ -60,6 +60,7 @@ struct Http2Limits {
   // Servers: takes an :authority that is none. etcd's Go clients send the whole endpoint URL there
   // ("http://10.0.0.1:2379") when a call names its endpoint. The other rules of RFC 9113 8 on requests hold.
   bool any_authority = false;
+  bool pausable = false;  // see Http2Session::PauseReading
 };
 
 class Http2Session {
@@ -89,6 +90,9 @@ class Http2Session {
   void SubmitEnd(int32_t stream);
   void SubmitTrailers(int32_t stream, std::shared_ptr<const Headers> trailers);
   void Reset(int32_t stream, uint32_t error_code);
+  // While a stream is paused, the peer can send only what is left of its window; other streams go on. Needs
+  // Http2Limits::pausable.
+  void PauseReading(int32_t stream, bool paused);
   void Ping();
   // The last word: send what Pull still gives, and close.
   void Goaway(uint32_t error_code);
