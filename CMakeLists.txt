@@ -412,6 +412,7 @@ kp_folder(reference/apiserver RECURSE DEPENDS reference/custom reference/client 
 kp_folder(reference/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_embed(generated/federation_definition.cc kp::federation EmbeddedDefinition reference/federation/placements.yaml)
 kp_folder(reference/federation LIGHT DEPENDS reference/client SOURCES ${CMAKE_BINARY_DIR}/generated/federation_definition.cc)
+kp_folder(reference/ingress DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_proto(kp_dra_proto reference/kubelet/devices/dra.proto)
 kp_light(kp_dra_proto)
 kp_folder(reference/kubelet RECURSE DEPENDS reference/client/csi reference/metrics/serving LIBS kp_dra_proto
@@ -458,7 +459,7 @@ endif()
 kp_folder(properties/controllers LIGHT DEPENDS reference/controllers reference/runtime/sim)
 kp_folder(fixtures LIGHT RECURSE DEPENDS reference/apiserver reference/containers/cri reference/controllers reference/dns
           reference/firewall reference/kubelet reference/proxy reference/proxy/kernel reference/scheduler reference/store
-          reference/federation reference/metrics/state
+          reference/federation reference/ingress reference/metrics/state
           reference/runtime/posix reference/runtime/sim)
 file(GLOB expected CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} conformance/expected/*.yaml)
 kp_embed(generated/conformance_expected.cc kp::conformance EmbeddedDeviations ${expected})
@@ -650,6 +651,9 @@ foreach(part Alerts ByHand Discovery StaticPods)
                                            --kubeproof $<TARGET_FILE:kubeproof> ${part})
   set_tests_properties(monitoring/${part} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
+add_test(NAME ingress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/ingress_test.py
+                              --kubeproof $<TARGET_FILE:kubeproof>)
+set_tests_properties(ingress PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
 add_test(NAME device_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/device_driver_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(device_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)

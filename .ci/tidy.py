@@ -47,7 +47,8 @@ STORE = [f"reference/store/{part}"
 REFERENCE = [*COMPONENT, "reference/federation", "reference/metrics/state",
              "reference/store", *STORE, "reference/apiserver", "reference/scheduler",
              "reference/controllers", "reference/controllers/framework", "reference/kubelet", "reference/proxy",
-             "reference/proxy/kernel", "reference/firewall", "reference/dns", "reference/runtime/posix", "reference/runtime/sim", *CONTAINERS]
+             "reference/proxy/kernel", "reference/firewall", "reference/dns", "reference/ingress",
+             "reference/runtime/posix", "reference/runtime/sim", *CONTAINERS]
 ARROWS: dict[str, list[str]] = {
     "reference/base": [],
     "reference/api": [BASE],
@@ -92,6 +93,7 @@ ARROWS: dict[str, list[str]] = {
     "reference/firewall": [*COMPONENT, "reference/proxy"],
     "reference/dns": COMPONENT,
     "reference/federation": COMPONENT,
+    "reference/ingress": COMPONENT,
     "fixtures": REFERENCE,
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.

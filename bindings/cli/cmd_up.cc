@@ -22,6 +22,7 @@
 #include "fixtures/default_storage.h"
 #include "fixtures/network/way_out.h"
 #include "fixtures/processes/process_cluster.h"
+#include "fixtures/processes/process_ingress.h"
 #include "reference/apiserver/audit_flags.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/mutant.h"
@@ -85,12 +86,12 @@ Status ChooseRuntime(const std::string& wanted, const Status& no_own_root, fixtu
   return Status::Ok();
 }
 
-// A machine whose own runtime has the pods is their node.
-void OpenToMachine(fixtures::ProcessCluster& cluster, const fixtures::ProcessClusterOptions& options) {
-  if (!options.real_containers || !options.runtime_endpoint.empty()) return;
+// Whether this process reaches the nodes' addresses. A machine whose own runtime has the pods is their node.
+bool OpenToMachine(fixtures::ProcessCluster& cluster, const fixtures::ProcessClusterOptions& options) {
+  if (!options.real_containers || !options.runtime_endpoint.empty()) return options.real_containers;
   const Status opened = cluster.OpenToMachine();
-  if (opened.ok()) return;
-  std::fprintf(stderr, "kubeproof up: only pods can reach node ports: %s\n", opened.message().c_str());
+  if (!opened.ok()) Tell("only pods can reach node ports: " + opened.message());
+  return opened.ok() && !options.traced;
 }
 
 // Without it pods reach the cluster alone.
@@ -113,6 +114,8 @@ struct UpOptions {
   bool store_only = false;
   std::string runtime;
   bool egress = false;
+  bool ingress = true;
+  std::vector<int> ingress_ports;
   std::string kubeconfig;
   std::string definitions;  // a folder of CustomResourceDefinitions
   std::string monitoring;   // a folder for the files of Prometheus
@@ -124,6 +127,7 @@ struct UpOptions {
 Status ParseFlags(int argc, char** argv, UpOptions& up) {
   std::vector<std::string> etcd_servers;
   std::vector<std::string> versions;
+  std::vector<std::string> ingress_ports;
   Flags flags;
   flags.Integer("nodes", &up.cluster.nodes);
   flags.Integer("members", &up.cluster.members);
@@ -142,6 +146,8 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Boolean("die-with-parent", &up.die_with_parent);
   flags.Text("runtime", &up.runtime);
   flags.Boolean("egress", &up.egress);
+  flags.Boolean("ingress", &up.ingress);
+  flags.List("ingress-ports", &ingress_ports);
   flags.Text("rules", &up.cluster.node_rules);
   flags.Text("container-runtime-endpoint", &up.cluster.runtime_endpoint);
   flags.List("allowed-unsafe-sysctls", &up.cluster.allowed_sysctls);
@@ -159,6 +165,9 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   const Result<int> release = EmulatedRelease(versions);
   if (!release.ok()) return release.status();
   up.cluster.release = *release;
+  for (const std::string& port : ingress_ports) {
+    up.ingress_ports.push_back(static_cast<int>(std::clamp<int64_t>(ParseInt(port).value_or(0), 0, 65536)));
+  }
   for (std::string_view server : etcd_servers) {
     if (server.starts_with("https://"))
       return {Code::kInvalidArgument, "--etcd-servers: servers with TLS are not supported"};
@@ -179,6 +188,12 @@ Status Check(const UpOptions& up) {
     return wrong("--csi-driver works only with real containers, and not with --static-pods");
   if (up.cluster.members < 1 || up.cluster.members > 9) return wrong("--members: expected 1 to 9");
   if (up.cluster.apiserver_port < 0 || up.cluster.apiserver_port > 65535) return wrong("--port: expected 1 to 65535");
+  if (const std::vector<int>& ports = up.ingress_ports; !ports.empty()) {
+    if (ports.size() != 2 || ports[0] == ports[1] || std::ranges::min(ports) < 1 || std::ranges::max(ports) > 65535)
+      return wrong("--ingress-ports: expected two different ports, for HTTP and HTTPS, such as 8080,8443");
+    if (!up.ingress || up.store_only)
+      return wrong("--ingress-ports cannot be used with --ingress=false or --store-only");
+  }
   std::error_code error;
   if (!up.definitions.empty() && !std::filesystem::exists(up.definitions, error))
     return wrong("--watch-crds: there is no " + up.definitions);
@@ -225,6 +240,21 @@ Result<std::unique_ptr<WatchedDefinitions>> WatchDefinitions(fixtures::ProcessCl
   return Status(Code::kDeadlineExceeded, "--watch-crds: the API server does not answer");
 }
 
+// The default classes of claims and of Ingresses. Null with --ingress=false. `opened` may be null.
+Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::ProcessCluster& cluster, const UpOptions& up,
+                                                               bool reaches_nodes, OpenedCluster* opened) {
+  fixtures::ProcessIngressOptions options{
+      .ports = up.ingress_ports, .is_open_to_machine = reaches_nodes && opened == nullptr, .report = Tell};
+  if (opened != nullptr) options.open_port = std::bind_front(&OpenedCluster::OpenLoopbackPort, opened);
+  Result<std::unique_ptr<fixtures::ProcessIngress>> ingress = std::unique_ptr<fixtures::ProcessIngress>();
+  if (up.ingress) ingress = fixtures::ProcessIngress::Offer(cluster, std::move(options));
+  if (!ingress.ok()) return Status(ingress.status().code(), "--ingress-ports: " + ingress.status().message());
+  Status offered = fixtures::OfferStorage(cluster);
+  if (offered.ok() && up.ingress) offered = (*ingress)->AwaitClass();
+  if (!offered.ok()) return offered;
+  return ingress;
+}
+
 // `outside`: of a cluster in namespaces of its own, see rootless.h.
 int RunCluster(const UpOptions& up, const std::string& outside, Duration budget) {
   fixtures::ProcessClusterOptions options = up.cluster;
@@ -235,7 +265,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   }
   auto cluster = fixtures::ProcessCluster::Start(options);
   if (!cluster.ok()) return Complain("up", cluster.status().message(), kEnvironment);
-  OpenToMachine(**cluster, options);
+  const bool reaches_nodes = OpenToMachine(**cluster, options);
   std::unique_ptr<OpenedCluster> opened;
   if (!outside.empty()) {
     auto open = OpenedCluster::Open(**cluster, outside, Tell);
@@ -255,8 +285,9 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (ready.code() == Code::kAborted) return kAborted;
   if (ready.code() == Code::kDeadlineExceeded)
     return Complain("up", ready.message() + "; --timeout allows more time", kEnvironment);
-  if (ready.ok()) ready = fixtures::OfferStorage(**cluster);
   if (!ready.ok()) return Complain("up", ready.message(), kEnvironment);
+  const auto ingress = OfferClasses(**cluster, up, reaches_nodes, opened.get());
+  if (!ingress.ok()) return Complain("up", ingress.status().message(), kEnvironment);
   const auto definitions = WatchDefinitions(**cluster, up.definitions);
   if (!definitions.ok()) return Complain("up", definitions.status().message(), kEnvironment);
   const auto monitoring = MonitoringFolder::Fill(**cluster, up.monitoring);

@@ -18,6 +18,7 @@ int RunControllerManager(int argc, char** argv);
 int RunCsiDriver(int argc, char** argv);
 int RunDeviceDriver(int argc, char** argv);
 int RunDns(int argc, char** argv);
+int RunIngress(int argc, char** argv);
 int RunDoctor(int argc, char** argv);
 int RunEnclosure(int argc, char** argv);
 int RunEnvtest(int argc, char** argv);
@@ -79,6 +80,7 @@ const std::vector<Command>& Commands() {
       {"dns", "resolve the DNS names of a cluster", RunDns},
       {"state-metrics", "serve the state of nodes, pods and Deployments to Prometheus", RunStateMetrics},
       {"federation", "place manifests on several clusters, and gather their status", RunFederation},
+      {"ingress", "run an Ingress controller", RunIngress},
       {"csi-driver", "serve a folder of this machine as a storage driver, to test with", RunCsiDriver},
       {"device-driver", "prepare devices that pods claim, to test with", RunDeviceDriver},
       {"store", "run a member of the etcd v3 store", RunStore},

@@ -151,4 +151,11 @@ Result<std::unique_ptr<OpenedCluster>> OpenedCluster::Open(fixtures::ProcessClus
   return opened;
 }
 
+Result<int> OpenedCluster::OpenLoopbackPort(int wanted) {
+  Result<int> port = wanted == 0 ? line_->ChoosePort() : wanted;
+  if (!port.ok()) return port;
+  const Status opened = OpenPort(*line_, *port);
+  return opened.ok() ? port : opened;
+}
+
 }  // namespace kp::cli

@@ -28,6 +28,9 @@ class OpenedCluster {
   static Result<std::unique_ptr<OpenedCluster>> Open(fixtures::ProcessCluster& cluster, const std::string& outside,
                                                      const Tell& tell);
 
+  // Makes this TCP port of the machine's loopback, or a free one for 0, lead to the same one in here.
+  Result<int> OpenLoopbackPort(int wanted);
+
  private:
   std::unique_ptr<fixtures::OutsideLine> line_;
   std::unique_ptr<fixtures::OpenNodePorts> node_ports_;

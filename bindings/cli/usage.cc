@@ -17,6 +17,9 @@ With a command, the cluster runs as long as the command does: KUBECONFIG is set,
                              nodes --help
   --egress                   pods reach everything that this machine reaches, through slirp4netns; without root they
                              always do
+  --ingress-ports HTTP,HTTPS
+                             ports of 127.0.0.1 at which Ingresses are served (any free ones)
+  --ingress=false            no default IngressClass, and no Ingress controller
   --container-runtime-endpoint unix:///PATH
                              run the pods of a single node with this machine's containerd, in its network
   --allowed-unsafe-sysctls A,B
@@ -92,8 +95,8 @@ Checks invariants of the core components (Raft, write-ahead log, store, HTTP/2) 
 constexpr std::string_view kBench =
     R"(usage: kubeproof bench [BENCH...] [flags]
 Measures the project against its own targets and prints a table; the exit code does not depend on the figures. BENCH is
-one of up, sim, deployment, statefulset, jobs, nodes, scale, conform, scheduler, node, proxy, dns, run, store, check,
-custom, envtest, cel, generators, chaos; default: all of them.
+one of up, sim, deployment, statefulset, jobs, nodes, scale, conform, scheduler, node, proxy, dns, network, run, store,
+check, custom, envtest, cel, generators, chaos; default: all of them.
 
   --rounds N                 measure each N times
   --quick                    a short run: shows that the benchmark works, not how fast the code is
@@ -527,6 +530,20 @@ Serves the state of any cluster's nodes, pods and Deployments at /metrics, under
   --host IP, --port N        where everybody can read it (127.0.0.1, 8080)
 )";
 
+constexpr std::string_view kIngress = R"(usage: kubeproof ingress --kubeconfig FILE [flags]
+Serves the Ingresses whose class has the controller kubeproof.dev/ingress, and writes its address into their status.
+kubeproof up starts it for the first Ingress.
+
+  --proxy KIND               bundled (default), or haproxy, which serves the controller kubeproof.dev/haproxy
+  --bind-address IP          where to listen (127.0.0.1)
+  --http-port PORT           80
+  --https-port PORT          443
+  --advertise-address IP     the address in the status; default: --bind-address
+  --network-namespace PATH   from where endpoints are reached; default: the caller's network
+  --network-address IP       also listen at the ports 80 and 443 of this address in that network
+  --simulated-pods           connect to no endpoint, because the addresses of the pods do not exist
+)";
+
 constexpr std::string_view kNodes = R"(usage: kubeproof nodes --kubeconfig FILE [flags]
 Simulates nodes and their pods for any cluster, to test schedulers, autoscalers and operators at scale. It also
 simulates existing nodes that have KWOK's annotation kwok.x-k8s.io/node: fake. For their pods, only warning events are
@@ -599,6 +616,7 @@ std::string UsageOf(std::string_view subcommand) {
       {"dns", kDns},
       {"state-metrics", kStateMetrics},
       {"federation", kFederation},
+      {"ingress", kIngress},
       {"nodes", kNodes},
       {"csi-driver", kCsiDriver},
       {"device-driver", kDeviceDriver},

@@ -6,6 +6,7 @@
 #include "chaos/experiments/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
 #include "fixtures/processes/process_cluster.h"
+#include "fixtures/processes/process_ingress.h"
 #include "fixtures/remote_cluster.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
@@ -40,6 +41,16 @@ TestResult RunConnected(const Job& job, fixtures::RemoteClusterOptions options) 
   return conformance::RunJob(salted, **cluster);
 }
 
+// Null for a behaviour that does not need it.
+Result<std::unique_ptr<fixtures::ProcessIngress>> OfferIngressFor(const Entry& entry,
+                                                                  fixtures::ProcessCluster& cluster) {
+  if (Needed(entry, "ingress") == 0) return std::unique_ptr<fixtures::ProcessIngress>();
+  auto offer = fixtures::ProcessIngress::Offer(cluster, {});
+  const Status status = offer.ok() ? (*offer)->AwaitClass() : offer.status();
+  if (!status.ok()) return status;
+  return offer;
+}
+
 class ProcessHost : public BackendHost {
  public:
   explicit ProcessHost(const ClusterShape& shape) : shape_(shape) {}
@@ -65,6 +76,7 @@ class ProcessHost : public BackendHost {
     if (shape_.slow) offers["fast-time"] = 1;
     if (shape_.real_containers) offers.erase("simulated-runtime");
     if (shape_.real_containers) offers["logs"] = 1;
+    if (shape_.real_containers && shape_.etcd_servers.empty()) offers["ingress"] = 1;
     if (!shape_.etcd_servers.empty()) {
       offers.erase("alone");
     } else {
@@ -79,7 +91,7 @@ class ProcessHost : public BackendHost {
     const int nodes = static_cast<int>(std::max<int64_t>(shape_.nodes, NeededNodes(entry)));
     const int members = static_cast<int>(std::max<int64_t>(shape_.members, Needed(entry, "members")));
     const bool larger = nodes > shape_.nodes || members > shape_.members;
-    if (shape_.faults || larger || BreaksByItself(entry) || Needed(entry, "alone") > 0) {
+    if (shape_.faults || larger || BreaksByItself(entry) || Needed(entry, "alone") + Needed(entry, "ingress") > 0) {
       fixtures::ProcessClusterOptions alone = OptionsFor(members, nodes);
       alone.store_only = entry.area() == kStoreArea;
       return RunAlone(job, entry, std::move(alone));
@@ -138,6 +150,8 @@ class ProcessHost : public BackendHost {
     if (!started.ok()) return SetupFailed(job, started.status());
     fixtures::ProcessCluster& cluster = **started;
     if (Status ready = cluster.AwaitReady(kStartBudget); !ready.ok()) return SetupFailed(job, ready);
+    const auto ingress = OfferIngressFor(entry, cluster);
+    if (!ingress.ok()) return SetupFailed(job, ingress.status());
     if (!shape_.faults || BreaksByItself(entry)) return conformance::RunJob(job, cluster);
     chaos::NemesisOptions nemesis_options{.seed = StableHash(job.behaviour.name(), job.seed)};
     nemesis_options.schedule.choices = {{FaultKind::kKill}, {FaultKind::kPause}};
@@ -156,6 +170,8 @@ class ProcessHost : public BackendHost {
     auto started = fixtures::ProcessCluster::Start(std::move(options));
     if (!started.ok()) return SetupFailed(job, started.status());
     if (Status ready = (*started)->AwaitReady(kStartBudget); !ready.ok()) return SetupFailed(job, ready);
+    const auto ingress = OfferIngressFor(entry, **started);
+    if (!ingress.ok()) return SetupFailed(job, ingress.status());
     return cli::RunUnderExperiment(*experiment_, **started, api.get(), job);
   }
 

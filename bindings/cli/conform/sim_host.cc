@@ -44,6 +44,7 @@ class SimHost : public BackendHost {
             {"alone", 1},
             {"disruption", 1},
             {"dns", 1},
+            {"ingress", 1},
             {"static-pods", 1},
             {"joining-node", 1},
             {"cloud", 1},
@@ -143,6 +144,7 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.nodes = static_cast<int>(std::max<int64_t>(shape.nodes, NeededNodes(entry)));
   options.apiservers = static_cast<int>(std::max<int64_t>(1, Needed(entry, "apiservers")));
   options.dns = Needed(entry, "dns") > 0;
+  options.ingress = Needed(entry, "ingress") > 0;
   options.static_pods = Needed(entry, "static-pods") > 0;
   options.joining = Needed(entry, "joining-node") > 0;
   options.cloud = Needed(entry, "cloud") > 0;

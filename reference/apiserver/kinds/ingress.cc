@@ -1,9 +1,11 @@
 // Ingresses and their classes. Source: kubernetes pkg/apis/networking/validation, ValidateIngressSpec,
-// ValidateIngressClass.
+// ValidateIngressClass; plugin/pkg/admission/network/defaultingressclass.
 #include "reference/api/ip_address.h"
+#include "reference/api/policy/default_ingress_class.h"
 #include "reference/apiserver/kinds/domain_path.h"
 #include "reference/apiserver/kinds/hooks.h"
 #include "reference/apiserver/kinds/network_checks.h"
+#include "reference/apiserver/storage/storage.h"
 
 namespace kp::apiserver {
 
@@ -116,14 +118,31 @@ FieldCauses Validate(const Value& object) {
   return causes;
 }
 
+Value WithDefaultIngressClass(const HookContext& context, const Value& object) {
+  const WatchCache& cache = context.storage->Cache(api::BuiltinKind("networking.k8s.io", "v1", "IngressClass"));
+  std::vector<Value> classes;
+  for (const auto& [key, entry] : cache.objects()) classes.push_back(entry.object);
+  const std::string name = api::DefaultIngressClassOf(classes);
+  return name.empty() ? object : object.With({"spec", "ingressClassName"}, name);
+}
+
 // The annotation is older than the field.
-ApiResult<Value> AdmitCreate(const HookContext& /*context*/, const Value& object) {
+ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   const Value& annotation = object["metadata"]["annotations"][kClassAnnotation];
   const Value& name = object["spec"]["ingressClassName"];
+  if (annotation.is_null() && name.is_null()) return WithDefaultIngressClass(context, object);
   if (annotation.is_null() || name.is_null() || annotation == name) return object;
   return ApiStatus::Invalid("networking.k8s.io", "Ingress", object["metadata"]["name"].AsString(),
                             {api::InvalidCause("annotations." + std::string(kClassAnnotation), annotation,
                                                "must match `ingressClassName` when both are specified")});
+}
+
+// Source: pkg/registry/networking/ingress/strategy.go.
+std::vector<std::string> WarnOfClassAnnotation(const Value& object, const Value& old) {
+  const bool is_annotated = object["metadata"]["annotations"].Has(kClassAnnotation);
+  if (!old.is_null() || !is_annotated || object["spec"].Has("ingressClassName")) return {};
+  return {"annotation \"" + std::string(kClassAnnotation) +
+          "\" is deprecated, please use 'spec.ingressClassName' instead"};
 }
 
 FieldCauses ValidateStatus(const Value& object, const Value& /*old*/) {
@@ -166,7 +185,10 @@ FieldCauses ValidateClass(const Value& object) {
 }  // namespace
 
 KindHooks IngressHooks() {
-  return {.admit_create = AdmitCreate, .validate = Validate, .validate_status = ValidateStatus};
+  return {.admit_create = AdmitCreate,
+          .validate = Validate,
+          .validate_status = ValidateStatus,
+          .warn = WarnOfClassAnnotation};
 }
 
 KindHooks IngressClassHooks() { return {.validate = ValidateClass}; }

@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 
 #include "reference/apiserver/kinds/test_rules.h"
-#include "reference/apiserver/test_server.h"
 
 namespace kp::apiserver {
 namespace {
@@ -127,15 +126,6 @@ TEST(IpAddress, IsNamedForItsAddress) {
   EXPECT_TRUE(check("2001:db8::1").empty());
   EXPECT_FALSE(check("2001:db8:0::1").empty());
   EXPECT_FALSE(check("web").empty());
-}
-
-TEST(NoEffect, IsToldToWhoeverMakesAnObject) {
-  TestServer t;
-  const auto made =
-      t.Do("POST", "/apis/networking.k8s.io/v1/namespaces/default/ingresses",
-           R"({"metadata":{"name":"none"},"spec":{"defaultBackend":{"service":{"name":"s","port":{"number":80}}}}})");
-  EXPECT_EQ(made->status, 201) << made->body;
-  EXPECT_EQ(made->headers.Get("warning"), R"(299 - "Ingress none is stored, but has no effect in this cluster yet")");
 }
 
 }  // namespace

@@ -10,7 +10,6 @@
 #include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/custom/write_conversions.h"
 #include "reference/apiserver/kinds/idle_fields.h"
-#include "reference/apiserver/kinds/no_effect.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/metadata_rules.h"
 #include "reference/apiserver/rest/object_patch.h"
@@ -106,10 +105,6 @@ ApiStatus Invalid(const api::Kind& kind, const Value& object, FieldCauses causes
 void Warn(const HookContext& context, const api::Kind& kind, const Value& object, const Value& old) {
   const KindHooks& hooks = HooksOf(kind);
   if (context.warnings == nullptr) return;
-  if (old.is_null() && HasNoEffect(kind)) {
-    context.warnings->push_back(kind.gvk.kind + " " + std::string(MetadataView(object).Name()) +
-                                " is stored, but has no effect in this cluster yet");
-  }
   for (std::string& warning : WarnOfIdleFields(kind, object, old)) context.warnings->push_back(std::move(warning));
   if (!hooks.warn) return;
   for (std::string& warning : hooks.warn(object, old)) {

@@ -1,0 +1,105 @@
+#include "bindings/cli/haproxy.h"
+
+#include <sys/socket.h>
+
+#include "reference/base/ipv4.h"
+#include "reference/base/strings.h"
+#include "reference/containers/kernel/loopback_network.h"
+#include "reference/containers/network_visit.h"
+#include "reference/ingress/certificates.h"
+#include "reference/runtime/posix/address.h"
+
+namespace kp::cli {
+namespace {
+
+constexpr Duration kPollWhileStarting = 10ms;
+constexpr Duration kPollWhileRunning = 1s;
+
+// Without SOCK_CLOEXEC, so that children inherit it.
+Result<containers::Fd> ListenForChildren(const std::string& address) {
+  const auto parsed = runtime::posix::ParseAddress(address);
+  if (!parsed.ok()) return parsed.status();
+  containers::Fd listener(socket(parsed->family(), SOCK_STREAM | SOCK_NONBLOCK, 0));
+  const int on = 1;
+  if (!listener || setsockopt(listener.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+      bind(listener.get(), parsed->get(), parsed->size) != 0 || listen(listener.get(), SOMAXCONN) != 0) {
+    return containers::SystemError("listen " + address);
+  }
+  return {std::move(listener)};
+}
+
+// HAProxy does not know that the cluster's addresses are played on the loopback range.
+void MapToMachine(const containers::LoopbackNetwork& network, ingress::Table& table) {
+  for (auto& [backend, addresses] : table.backends) {
+    for (std::string& address : addresses) {
+      const size_t colon = address.rfind(':');
+      const auto ip = ParseIpv4(address.substr(0, colon));
+      const auto port = static_cast<uint16_t>(ParseInt(address.substr(colon + 1)).value_or(0));
+      if (ip) address = Text(network.ToMachine({*ip, port}));
+    }
+  }
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Haproxy>> Haproxy::Create(runtime::Env& env, const HaproxyOptions& options) {
+  if (!env.disk().Exists(ingress::kHaproxyProgram)) {
+    return Status(Code::kNotFound, std::string(ingress::kHaproxyProgram) + " is missing: install the package haproxy");
+  }
+  std::unique_ptr<Haproxy> haproxy(new Haproxy(env, options.network));
+  // Before the sockets, which its guard must not inherit.
+  auto folder = fixtures::GuardedFolder::Make("/proc/self/exe");
+  if (!folder.ok()) return folder.status();
+  auto http = ListenForChildren(options.http_address);
+  if (!http.ok()) return http.status();
+  auto https = ListenForChildren(options.https_address);
+  if (!https.ok()) return https.status();
+  haproxy->setup_ = {http->get(), https->get(), ingress::MakeFallbackCredential(env.Wall())};
+  haproxy->folder_ = std::move(*folder);
+  haproxy->http_ = std::move(*http);
+  haproxy->https_ = std::move(*https);
+  return haproxy;
+}
+
+void Haproxy::Apply(ingress::Table table) {
+  if (const auto played = containers::LoopbackNetwork::At(network_)) MapToMachine(*played, table);
+  wanted_ = ingress::HaproxyFiles(table, setup_);
+  Step();
+}
+
+// One process starts at a time: the files must not change while it reads them.
+void Haproxy::Step() {
+  if (!processes_.empty() && !processes_.back()->Running()) {
+    return env_.Fail("ingress", "haproxy ended with exit status " + std::to_string(processes_.back()->ExitCode()));
+  }
+  const fixtures::ChildProcess* newest = processes_.empty() ? nullptr : processes_.back().get();
+  std::erase_if(processes_, [newest](const auto& each) { return each.get() != newest && !each->Running(); });
+  if (starting_ && env_.disk().Exists(folder_->path() + "/" + ingress::kHaproxySocket)) {
+    starting_ = false;
+    for (size_t i = 0; i + 1 < processes_.size(); ++i) processes_[i]->Signal(SIGUSR1);  // a soft stop
+  }
+  if (!starting_ && wanted_ != launched_) {
+    if (const Status launched = Launch(); !launched.ok()) return env_.Fail("ingress", launched.message());
+  }
+  timer_.Start(starting_ ? kPollWhileStarting : kPollWhileRunning, [this] { Step(); });
+}
+
+Status Haproxy::Launch() {
+  const std::string folder = folder_->path() + "/";
+  (void)env_.disk().Remove(folder + ingress::kHaproxySocket);  // the first process finds none
+  for (const auto& [name, content] : launched_) (void)env_.disk().Remove(folder + name);
+  for (const auto& [name, content] : wanted_) {
+    if (Status written = containers::WriteFile(folder + name, content); !written.ok()) return written;
+  }
+  const containers::NetworkVisit visit(network_);
+  if (!visit.status().ok()) return visit.status();
+  auto process =
+      fixtures::ChildProcess::Start(ingress::kHaproxyProgram, {"-db", "-C", folder, "-f", ingress::kHaproxyConfig}, {});
+  if (!process.ok()) return process.status();
+  processes_.push_back(std::move(*process));
+  launched_ = wanted_;
+  starting_ = true;
+  return Status::Ok();
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,245 @@
+#!/usr/bin/python3
+"""Real containers behind Ingresses of `kubeproof up`, reached from this machine by curl and Chromium."""
+
+import argparse
+import base64
+import http.client
+import os
+import shutil
+import socket
+import subprocess
+import sys
+import threading
+import unittest
+from typing import Any
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
+from cluster import Admin, RealCluster, wait_until  # noqa: E402
+
+Object = dict[str, Any]
+CORE = "/api/v1/namespaces/default"
+NETWORKING = "/apis/networking.k8s.io/v1"
+INGRESSES = NETWORKING + "/namespaces/default/ingresses"
+DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
+HAS_HAPROXY = os.path.exists("/usr/sbin/haproxy")
+program = ""
+
+# Writes to the console what it got from its WebSocket, and how the page itself came.
+PAGE = """<script>
+const socket = new WebSocket(`wss://${location.host}/socket`);
+socket.onmessage = (event) => console.log(
+    `ingress page: ${event.data} over ${performance.getEntriesByType("navigation")[0].nextHopProtocol}`);
+</script>"""
+# The server's side of a WebSocket handshake, and one text frame.
+SOCKET = r"""key=$(awk '/^\r$/ { exit } tolower($1) == "sec-websocket-key:" { print $2 }' | tr -d '\r')
+accept=$(printf %s258EAFA5-E914-47DA-95CA-C5AB0DC85B11 "$key" | sha1sum | cut -c1-40 | xxd -r -p | base64)
+printf 'HTTP/1.1 101 OK\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: %s\r\n\r\n' "$accept"
+printf '\201\005hello'
+sleep 1
+"""
+SITE = """mkdir -p /tmp/www; cd /tmp; echo "$PAGE" > www/index.html; echo "$SOCKET" > socket
+head -c 20000000 /dev/zero > www/large; httpd -p 80 -h www; exec nc -ll -p 81 -e sh socket"""
+
+
+def path(kind: str, text: str, service: str, port: int = 80) -> Object:
+    return {"pathType": kind, "path": text, "backend": {"service": {"name": service, "port": {"number": port}}}}
+
+
+def web(version: str) -> Object:
+    container = {"name": "c", "image": "kubeproof/testpod", "args": ["http"],
+                 "readinessProbe": {"httpGet": {"path": "/readyz", "port": 80}, "periodSeconds": 1}}
+    return {"metadata": {"name": "web"}, "spec": {
+        "replicas": 2, "selector": {"matchLabels": {"app": "web"}},
+        "template": {"metadata": {"labels": {"app": "web", "version": version}}, "spec": {"containers": [container]}}}}
+
+
+class Ingresses(unittest.TestCase):
+    cluster: RealCluster
+    admin: Admin
+    idle: list[str]  # the processes before the first Ingress
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.cluster = RealCluster(program, "--nodes=2")
+        cls.addClassCleanup(cls.end)
+        cls.admin = Admin(cls.cluster.kubeconfig)
+        cls.idle = list(cls.cluster.processes().values())
+        cls.admin.call(DEPLOYMENTS, web("1"))
+        variables = [{"name": "PAGE", "value": PAGE}, {"name": "SOCKET", "value": SOCKET}]
+        cls.admin.call(CORE + "/pods", {"metadata": {"name": "site", "labels": {"app": "site"}}, "spec": {
+            "containers": [{"name": "c", "image": "busybox", "command": ["sh", "-c", SITE], "env": variables}]}})
+        for name in ("web", "site"):
+            cls.admin.call(CORE + "/services", {"metadata": {"name": name}, "spec": {
+                "selector": {"app": name}, "ports": [{"name": "page", "port": 80}, {"name": "socket", "port": 81}]}})
+        cls.admin.call(CORE + "/secrets", cls.secret("first"))
+        cls.expose("bundled", {})
+        if HAS_HAPROXY:
+            cls.admin.call(NETWORKING + "/ingressclasses",
+                           {"metadata": {"name": "haproxy"}, "spec": {"controller": "kubeproof.dev/haproxy"}})
+            cls.expose("haproxy", {"ingressClassName": "haproxy"})
+
+    @classmethod
+    def end(cls) -> None:
+        left = cls.cluster.end()
+        assert not left, left
+
+    @classmethod
+    def secret(cls, name: str) -> Object:
+        """A new certificate, which is also in the file `name`.crt."""
+        files = {kind: os.path.join(cls.cluster.home, f"{name}.{kind}") for kind in ("crt", "key")}
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                        "-subj", "/CN=" + name, "-addext", "subjectAltName=DNS:*.shop.localhost",
+                        "-out", files["crt"], "-keyout", files["key"]], check=True, capture_output=True)
+        data = {}
+        for kind, file_name in files.items():
+            with open(file_name, "rb") as file:
+                data["tls." + kind] = base64.b64encode(file.read()).decode()
+        return {"metadata": {"name": "tls"}, "type": "kubernetes.io/tls", "data": data}
+
+    @classmethod
+    def expose(cls, name: str, spec: Object) -> None:
+        rules = [{"host": "*.shop.localhost", "http": {"paths": [path("Prefix", "/", "web")]}},
+                 {"host": "www.shop.localhost", "http": {"paths": [
+                     path("Prefix", "/", "site"), path("Exact", "/socket", "site", 81),
+                     path("Prefix", "/api", "web")]}}]
+        tls = [{"hosts": ["*.shop.localhost"], "secretName": "tls"}]
+        cls.admin.call(INGRESSES, {"metadata": {"name": name}, "spec": {**spec, "rules": rules, "tls": tls}})
+
+        def answers() -> bool:
+            return bool(cls.addresses(name)) and cls.curl(name, "any", "/").startswith("web-") \
+                and "<script>" in cls.curl(name, "www", "/")
+        assert wait_until(answers, 60), cls.cluster.words() + cls.cluster.logs()
+
+    @classmethod
+    def addresses(cls, ingress: str) -> list[Object]:
+        return list(cls.admin.call(f"{INGRESSES}/{ingress}")["status"].get("loadBalancer", {}).get("ingress", []))
+
+    @classmethod
+    def port(cls, ingress: str, tls: bool = False) -> int:
+        """Of 127.0.0.1."""
+        return int(cls.addresses(ingress)[-1]["ports"][tls]["port"])
+
+    @classmethod
+    def curl(cls, ingress: str, label: str, target: str, *flags: str, trusts: str = "") -> str:
+        host = f"{label}.shop.localhost:{cls.port(ingress, bool(trusts))}"
+        url = f"https://{host}{target}" if trusts else f"http://{host}{target}"
+        trust = ["--cacert", os.path.join(cls.cluster.home, trusts + ".crt")] if trusts else []
+        done = subprocess.run(["curl", "-sS", "-m", "30", "--noproxy", "*", "--resolve", host + ":127.0.0.1", *trust,
+                               *flags, url], capture_output=True, text=True, check=False)
+        return done.stdout + done.stderr
+
+    def each_proxy(self) -> list[str]:
+        return ["bundled", "haproxy"] if HAS_HAPROXY else ["bundled"]
+
+    def test_the_controller_starts_with_the_first_ingress(self) -> None:
+        self.assertFalse([line for line in self.idle if " ingress " in line])
+        self.assertIn(f"Ingresses are served at http://127.0.0.1:{self.port('bundled')}", self.cluster.words())
+        self.assertEqual(self.admin.call(INGRESSES + "/bundled")["spec"]["ingressClassName"], "kubeproof")
+
+    def test_every_address_in_the_status_answers(self) -> None:
+        for address in self.addresses("bundled"):
+            to = f"::{address['ip']}:{address['ports'][0]['port']}"
+            self.assertRegex(self.curl("bundled", "any", "/", "--connect-to", to), "^web-")
+
+    def test_routes(self) -> None:
+        status = ("-o", "/dev/null", "-w", "%{http_code}")
+        for ingress in self.each_proxy():
+            with self.subTest(ingress):
+                self.assertRegex(self.curl(ingress, "www", "/api/items"), "^web-")
+                self.assertRegex(self.curl(ingress, "www", "/other/../%61pi", "--path-as-is"), "^web-")
+                self.assertEqual(self.curl(ingress, "www", "/apiary", *status), "404")
+                self.assertEqual(self.curl(ingress, "two.labels", "/", *status), "404")
+                head = self.curl(ingress, "any", "/request", "-H", "X-Forwarded-For: 192.0.2.9").lower()
+                self.assertIn("x-forwarded-for: 127.0.0.1\n", head)
+                self.assertNotIn("192.0.2.9", head)
+
+    def test_tls_with_a_certificate_that_is_renewed(self) -> None:
+        summary = ("-o", "/dev/null", "-w", "%{http_version} %{size_download}")
+        for ingress in self.each_proxy():
+            self.assertEqual(self.curl(ingress, "www", "/large", *summary, trusts="first"), "2 20000000")
+            self.assertEqual(self.curl(ingress, "www", "/large", *summary, "--http1.1", trusts="first"), "1.1 20000000")
+            self.assertIn("SSL", self.curl(ingress, "two.labels", "/", trusts="first"))
+        self.admin.call(CORE + "/secrets/tls", self.secret("second"), "PUT")
+        for ingress in self.each_proxy():
+            self.assertTrue(wait_until(lambda: self.curl(ingress, "any", "/", trusts="second").startswith("web-"), 30))
+
+    def test_a_mistake_is_an_event(self) -> None:
+        self.admin.call(INGRESSES, {"metadata": {"name": "typo"}, "spec": {"rules": [
+            {"host": "typo.shop.localhost", "http": {"paths": [path("Prefix", "/", "wbe")]}}]}})
+        events = CORE + "/events?fieldSelector=involvedObject.name%3Dtypo"
+        self.assertTrue(wait_until(lambda: self.admin.call(events)["items"], 30))
+        self.assertEqual(self.admin.call(events)["items"][0]["message"], 'Service "wbe" does not exist')
+        self.assertIn("503", self.curl("bundled", "typo", "/"))
+
+    def test_a_rolling_update_loses_no_request(self) -> None:
+        def pods() -> set[str]:
+            listed = self.admin.call(CORE + "/pods?labelSelector=app%3Dweb")["items"]
+            return {pod["metadata"]["name"] for pod in listed}
+        answers: list[str] = []
+        over = threading.Event()
+
+        def ask(port: int) -> None:
+            connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+            while not over.wait(0.002):
+                try:
+                    connection.request("GET", "/", headers={"Host": "any.shop.localhost"})
+                    answers.append(connection.getresponse().read().decode().strip())
+                except (OSError, http.client.HTTPException) as error:
+                    answers.append(repr(error))
+                    connection.close()
+            connection.close()
+        old = pods()
+        clients = [threading.Thread(target=ask, args=(self.port(ingress),)) for ingress in self.each_proxy()]
+        for client in clients:
+            client.start()
+        try:
+            wait_until(lambda: answers, 30)
+            self.admin.call(DEPLOYMENTS + "/web", web("2"), "PUT")
+            self.assertTrue(wait_until(lambda: not pods() & old, 120))
+        finally:
+            over.set()
+            for client in clients:
+                client.join()
+        self.assertEqual([answer for answer in answers if not answer.startswith("web-")], [])
+        self.assertTrue(set(answers) & old and set(answers) - old)
+
+    @unittest.skipUnless(shutil.which("chromium"), "there is no Chromium")
+    def test_a_browser_opens_a_page_and_its_websocket(self) -> None:
+        log = os.path.join(self.cluster.home, "chromium.log")
+        url = f"https://www.shop.localhost:{self.port('bundled', True)}/"
+
+        def said() -> str:
+            with open(log, encoding="utf-8", errors="replace") as file:
+                return file.read()
+        with open(log, "wb") as output, subprocess.Popen(
+                ["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--ignore-certificate-errors",
+                 "--no-proxy-server", "--host-resolver-rules=MAP *.localhost 127.0.0.1, MAP * ~NOTFOUND",
+                 "--enable-logging=stderr", "--remote-debugging-port=0",
+                 f"--user-data-dir={self.cluster.home}/chromium", url], stdout=output, stderr=output) as browser:
+            wait_until(lambda: "ingress page:" in said() or "WebSocket connection" in said(), 90)
+            browser.terminate()
+        self.assertIn("ingress page: hello over h2", said())
+
+    def test_a_port_that_is_taken_stops_up(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as taken:
+            flag = f"--ingress-ports={taken.getsockname()[1]},{self.port('bundled')}"
+            done = subprocess.run([program, "up", "--nodes=0", flag, "--", "true"], capture_output=True, text=True,
+                                  check=False)
+        self.assertEqual(done.returncode, 3)
+        self.assertRegex(done.stderr, "--ingress-ports: .*address already in use")
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--kubeproof", required=True)
+    options, rest = parser.parse_known_args()
+    program = os.path.abspath(options.kubeproof)
+    if subprocess.run([program, "doctor"], capture_output=True, check=False).returncode != 0 \
+            or not shutil.which("curl") or not shutil.which("openssl"):
+        print("this needs real containers, curl and openssl")
+        sys.exit(77)
+    if not HAS_HAPROXY:
+        print("not run: the tests of HAProxy (package haproxy)")
+    unittest.main(argv=[sys.argv[0], *rest])

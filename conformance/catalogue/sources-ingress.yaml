@@ -1,0 +1,34 @@
+# What Ingresses do to requests.
+- id: "UP:ING-04"
+  words: An Ingress without a class and without the class annotation gets the default class when it is created. If it has both, they must agree.
+  page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#default-ingress-class; https://github.com/kubernetes/kubernetes/blob/v1.37.0/plugin/pkg/admission/network/defaultingressclass/admission.go"
+- id: "UP:ING-05"
+  words: Of several default classes the newest counts. The documentation says that the Ingress is refused.
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/plugin/pkg/admission/network/defaultingressclass/admission.go"
+- id: "UP:ING-09"
+  words: How paths match, by their type, and which of several matches counts.
+  page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#path-types"
+- id: "UP:ING-10"
+  words: How hosts and wildcards match, and what the default backend gets.
+  page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#hostname-wildcards"
+- id: "UP:ING-11"
+  words: TLS ends at the Ingress, with the certificate of the Secret for the name that the client asks for.
+  page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#tls"
+- id: "UP:INGRESS"
+  words: What an Ingress controller does with the fields of an Ingress.
+  page: "https://kubernetes.io/docs/concepts/services-networking/ingress/"
+- id: "UP:INGRESS-CONFORMANCE"
+  words: What the scenarios of SIG Network expect of every Ingress controller.
+  page: "https://github.com/kubernetes-sigs/ingress-controller-conformance/tree/master/features"
+- id: "RFC-9113-COOKIES"
+  words: The cookie headers of an HTTP/2 request become one before it is passed on in HTTP/1.1.
+  page: "https://www.rfc-editor.org/rfc/rfc9113#section-8.2.3"
+- id: "RM-1.2-12"
+  words: An Ingress controller gives HTTP and HTTPS access from outside, by the rules of Ingresses.
+  page: "roadmap 1.2"
+- id: "RM-2.3-09"
+  words: An Ingress controller balances requests over the pods of a Service.
+  page: "roadmap 2.3"
+- id: "RM-2.5-01"
+  words: One address routes by host and path, with TLS from a Secret, a default backend and classes.
+  page: "roadmap 2.5"
