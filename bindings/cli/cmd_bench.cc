@@ -8,6 +8,7 @@
 
 #include "bindings/cli/bench/bench.h"
 #include "bindings/cli/bench/bench_chaos.h"
+#include "bindings/cli/bench/bench_network.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conform/kill_matrix.h"
@@ -59,6 +60,7 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"node", BenchNode},
                               {"proxy", BenchProxy},
                               {"dns", BenchDns},
+                              {"network", BenchNetwork},
                               {"run", BenchRun},
                               {"store", BenchStore, 7},
                               {"check", BenchCheck, 5},
