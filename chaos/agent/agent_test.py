@@ -2,14 +2,17 @@
 """An experiment on the bundled cluster as if it were somebody else's: by its kubeconfig and by agents on its nodes."""
 
 import argparse
+import contextlib
 import json
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import yaml
@@ -75,6 +78,12 @@ spec:
     spec: {terminationGracePeriodSeconds: 0, containers: [{name: web, image: kubeproof/testpod, args: [http]}]}
 """ + CLIENT.replace("NAME", "chosen") + CLIENT.replace("NAME", "other")
 program = ""
+
+
+def command_line(pid: str) -> bytes:
+    with contextlib.suppress(OSError), open(f"/proc/{pid}/cmdline", "rb") as file:
+        return file.read()
+    return b""
 
 
 def experiment(*faults: dict[str, Any]) -> dict[str, Any]:
@@ -147,6 +156,27 @@ class Agents(unittest.TestCase):
         done = subprocess.run([program, "chaos", action, path, "--kubeconfig=" + self.cluster.kubeconfig, *flags],
                               capture_output=True, text=True, check=False, timeout=200)
         return done.returncode, done.stdout + done.stderr
+
+    def test_a_fault_that_breaks_off_gives_no_verdict(self) -> None:
+        def injectors() -> list[str]:
+            found = []
+            for agent in self.agents.values():
+                with open(f"/proc/{agent.pid}/task/{agent.pid}/children", encoding="utf-8") as children:
+                    found += [pid for pid in children.read().split() if b"\0inject\0" in command_line(pid)]
+            return found
+
+        def is_on() -> bool:
+            leases = self.admin.call("/apis/coordination.k8s.io/v1/namespaces/kubeproof-agents/leases")
+            return "stood still" in json.dumps(leases)
+
+        with ThreadPoolExecutor(1) as thread:
+            run = thread.submit(self.chaos, "run", {"fault": "pause", "objects": {"selector": "app=web"}, "for": "8s"})
+            self.assertTrue(wait_until(lambda: injectors() and is_on(), 60))
+            for pid in injectors():
+                os.kill(int(pid), signal.SIGKILL)
+            code, said = run.result()
+        self.assertEqual(code, 4, said)
+        self.assertRegex(said, "did not (go as planned|happen)")
 
     def test_runs_a_partition_of_chaos_mesh_between_pods(self) -> None:
         code, said = self.chaos_of_file("run", BETWEEN_PODS)

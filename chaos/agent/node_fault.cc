@@ -64,6 +64,9 @@ Status CheckRanges(const NodeFault& fault, const NodeFaultInfo& info) {
   constexpr int64_t kLastPort = 65535;
   if (fault.port < 0 || fault.port > kLastPort) return Wrong(info, "needs a port between 1 and 65535");
   if (fault.size < 0) return Wrong(info, "needs a size that is not negative");
+  constexpr int64_t kMostCpus = 8192;
+  if (fault.kind == NodeFaultKind::kCpu && fault.size > kMostCpus)
+    return Wrong(info, "needs a number of CPUs as its size");
   if (fault.after < 0) return Wrong(info, "needs a number of calls that is not negative");
   if (!(fault.probability >= 0 && fault.probability <= 1)) return Wrong(info, "needs a probability between 0 and 1");
   if (fault.amount < Duration(0) && info.mechanism.means != Means::kClockPatch) {

@@ -5,6 +5,7 @@ The faults hit a process in a network, files and control groups that this test m
 """
 
 import argparse
+import contextlib
 import hashlib
 import json
 import os
@@ -250,7 +251,8 @@ class Trial:
         for pid in others:  # or they would undo it
             os.kill(pid, signal.SIGSTOP)
         for pid in [*self.node.processes("inject"), *others]:
-            os.kill(pid, signal.SIGKILL)
+            with contextlib.suppress(ProcessLookupError):  # a helper ends with its injector
+                os.kill(pid, signal.SIGKILL)
         self.node.process.wait()
         said = subprocess.run([program, "agent", "clean", "--journal=" + self.node.journal], capture_output=True,
                               text=True, check=True).stdout

@@ -81,7 +81,7 @@ Result<chaos::HelperProcess> TraceThisProcess() {
   return chaos::HelperProcess::Start("", [self = getpid()](chaos::HelperLink& link) {
     FailingSyncs handler;
     chaos::CallTracer tracer(handler);
-    Status attached = tracer.Attach({self});
+    Status attached = tracer.Attach({self}, chaos::CallTracer::Children::kTraced);
     if (!attached.ok()) return attached;
     link.Ready(0);
     tracer.Run();

@@ -196,7 +196,9 @@ Result<std::unique_ptr<HostFault>> HitCalls(const NodeFault& fault, const HostPl
   auto helper = HelperProcess::Start("", [&](HelperLink& link) {
     CallBreaker breaker(fault, link);
     CallTracer tracer(breaker);
-    Status attached = tracer.Attach(*victims);
+    // The children of a node's runtime become the containers of any pod.
+    using enum CallTracer::Children;
+    Status attached = tracer.Attach(*victims, fault.component.empty() ? kTraced : kSpared);
     if (!attached.ok()) return attached;
     link.Ready(0);
     tracer.Run();

@@ -18,7 +18,8 @@
 namespace kp::chaos {
 namespace {
 
-constexpr long kTraceOptions = PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK;
+constexpr long kTraceOptions = PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE;
+constexpr long kWithChildren = PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK;
 constexpr int kAtCall = SIGTRAP | 0x80;
 
 // One that a traced thread has just started is.
@@ -42,7 +43,8 @@ sigset_t ChildSignal() {
 }  // namespace
 
 // A thread that runs may begin others, so that it takes a look at all until there is no new one.
-Status CallTracer::Attach(const std::vector<int>& processes) {
+Status CallTracer::Attach(const std::vector<int>& processes, Children children) {
+  const long options = kTraceOptions | (children == Children::kTraced ? kWithChildren : 0);
   const sigset_t child = ChildSignal();
   sigprocmask(SIG_BLOCK, &child, nullptr);
   std::set<int> seen;
@@ -51,7 +53,7 @@ Status CallTracer::Attach(const std::vector<int>& processes) {
       for (const int thread : ThreadsOf(process)) {
         if (!seen.insert(thread).second) continue;
         is_new = true;
-        if (ptrace(PTRACE_SEIZE, thread, nullptr, kTraceOptions) == 0) {
+        if (ptrace(PTRACE_SEIZE, thread, nullptr, options) == 0) {
           ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
         } else if (errno != ESRCH && StatOf(thread).state != 'Z' && !IsTracedByUs(thread)) {
           return {Code::kFailedPrecondition, "a process is traced already, or may not be traced"};

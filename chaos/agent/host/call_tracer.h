@@ -38,8 +38,9 @@ class CallTracer {
 
   explicit CallTracer(Handler& handler) : handler_(handler) {}
 
-  // With all threads and children that they start. kFailedPrecondition: one is traced already.
-  Status Attach(const std::vector<int>& processes);
+  enum class Children : unsigned char { kTraced, kSpared };
+  // With all threads that they start. kFailedPrecondition: one is traced already.
+  Status Attach(const std::vector<int>& processes, Children children);
   [[noreturn]] void Run();
 
  private:

@@ -59,6 +59,17 @@ TEST_F(HostFaultTest, UndoesWhatAnAgentInAContainerHasLeft) {
   std::filesystem::remove_all(folder_ + ".journal");
 }
 
+TEST_F(HostFaultTest, LeavesTheSettingOfAnotherProcessWithTheSameNumber) {
+  const std::string setting = "/proc/" + std::to_string(victim_) + "/oom_score_adj";
+  const api::Value step = RestoreSetting(setting, "900", victim_);
+  for (const auto& [noted, is_written] : {std::pair(step.With("started", 1), false), std::pair(step, true)}) {
+    auto record = UndoRecord::Open(folder_ + ".journal", "test");
+    ASSERT_TRUE(record.ok() && record->Add(noted).ok() && record->Undo().ok());
+    EXPECT_EQ(*containers::ReadFile(setting) == "900\n", is_written);
+  }
+  std::filesystem::remove_all(folder_ + ".journal");
+}
+
 TEST_F(HostFaultTest, RunsAContainerOutOfMemory) {
   auto record = UndoRecord::Open(folder_ + "/journal", "test");
   const auto begun = BeginHostFault({.kind = NodeFaultKind::kOomKill, .containers = {id_}}, {}, "test", *record);
@@ -113,6 +124,8 @@ TEST_F(HostFaultTest, Kills) {
   victim_ = 0;
   EXPECT_EQ(BeginHostFault(fault, {.node = "here"}, "test", *record).status().message(),
             "no process of the container runs on here");
+  EXPECT_TRUE(record->Undo().ok());
+  std::filesystem::remove_all(folder_ + ".journal");
 }
 
 }  // namespace

@@ -63,6 +63,8 @@ Result<int> StartWorker(int beside, const Work& work) {
 }
 
 void UseMemory(int64_t bytes) {
+  // An agent is among the last that the kernel kills for memory. Its load must not cost other pods their lives.
+  (void)containers::WriteSetting("/proc/self/oom_score_adj", "1000");
   const auto size = static_cast<size_t>(bytes);
   void* memory = mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
   if (memory == MAP_FAILED) return;

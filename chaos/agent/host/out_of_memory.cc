@@ -46,10 +46,11 @@ int64_t OomKillsIn(const std::string& events) {
   return 0;
 }
 
-Status ChangeSetting(const std::string& path, const std::string& text, UndoRecord& record) {
+// `owner` is the process whose setting it is; 0: none.
+Status ChangeSetting(const std::string& path, const std::string& text, int owner, UndoRecord& record) {
   const auto before = ReadFile(path);
   if (!before.ok()) return before.status();
-  if (Status noted = record.Add(RestoreSetting(path, std::string(Trim(*before)))); !noted.ok()) return noted;
+  if (Status noted = record.Add(RestoreSetting(path, std::string(Trim(*before)), owner)); !noted.ok()) return noted;
   return containers::WriteSetting(path, text);
 }
 
@@ -63,10 +64,10 @@ Result<MemorySqueeze> MemorySqueeze::Begin(int pid, UndoRecord& record) {
   const int64_t limit = ParseInt(Trim(*usage)).value_or(0) + kSpareBytes;
   const int64_t kills = OomKillsIn(files->events);
   // The kernel is to choose it, and not the process that takes the memory.
-  Status changed = ChangeSetting("/proc/" + std::to_string(pid) + "/oom_score_adj", "1000", record);
+  Status changed = ChangeSetting("/proc/" + std::to_string(pid) + "/oom_score_adj", "1000", pid, record);
   const auto before = ReadFile(files->limit);
   const bool is_lower = before.ok() && limit < ParseInt(Trim(*before)).value_or(INT64_MAX);
-  if (changed.ok() && is_lower) changed = ChangeSetting(files->limit, std::to_string(limit), record);
+  if (changed.ok() && is_lower) changed = ChangeSetting(files->limit, std::to_string(limit), 0, record);
   if (!changed.ok()) return changed;
   auto load = HostLoad::UnmappedMemory(limit, pid);
   if (!load.ok()) return load.status();

@@ -14,17 +14,23 @@ namespace kp::chaos {
 namespace {
 
 std::vector<int> Search(const NodeFault& fault, const HostPlace& place) {
-  return fault.component.empty() ? ProcessesOfContainers(fault.containers)
-                                 : ProcessesOfComponent(fault.component, place.node, place.network);
+  if (fault.component.empty()) return ProcessesOfContainers(fault.containers);
+  std::vector<int> found = ProcessesOfComponent(fault.component, place.node, place.network);
+  // Pods may run a Docker or a kubelet of their own.
+  if (place.network.empty()) std::erase_if(found, HasOwnProcessIds);
+  return found;
 }
 
-// Of a component: whoever replaces what was killed is killed as well, so that it stays down.
+// Of a component: whoever replaces what was killed is killed as well, so that it stays down. A new runtime is held
+// still instead, if that is allowed: systemd gives a service up that ends too often.
 class Killed : public HostFault {
  public:
   Killed(NodeFault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
 
   Status Renew() override {
-    for (const int pid : Search(fault_, place_)) {
+    const std::vector<int> found = Search(fault_, place_);
+    if (fault_.component == "runtime" && killed_ > 0 && replacements_.Stop(found).ok()) return Status::Ok();
+    for (const int pid : found) {
       const char state = StatOf(pid).state;
       if (state == 'Z' || state == 'X') continue;
       const Status killed = SignalTo(pid, SIGKILL);
@@ -40,6 +46,7 @@ class Killed : public HostFault {
   const NodeFault fault_;
   const HostPlace place_;
   uint64_t killed_ = 0;
+  StoppedThreads replacements_;
 };
 
 class Paused : public HostFault {

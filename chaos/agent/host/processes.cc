@@ -58,7 +58,8 @@ std::string FlagIn(const std::vector<std::string>& words, std::string_view flag)
 
 bool IsKubelet(const std::vector<std::string>& words, const std::string& node) {
   if (words.empty()) return false;
-  const bool is_bundled = words.size() > 1 && words[1] == "kubelet";
+  const bool is_kubeproof = words[0] == "/proc/self/exe" || NameIn(words[0]).starts_with("kubeproof");
+  const bool is_bundled = is_kubeproof && words.size() > 1 && words[1] == "kubelet";
   if (NameIn(words[0]) != "kubelet" && !is_bundled) return false;
   const std::string name = FlagIn(words, "--hostname-override");
   return name.empty() || node.empty() || name == node;
@@ -79,9 +80,10 @@ bool IsOfNetwork(int pid, const std::vector<std::string>& words, const std::stri
 std::vector<int> ProcessesOfContainers(const std::vector<std::string>& ids) {
   return ProcessesWith([&](int pid) {
     const auto groups = ReadFile(FileOf(pid, "cgroup"));
-    return groups.ok() && std::ranges::any_of(ids, [&](const std::string& id) {
-             return !id.empty() && groups->find(id) != std::string::npos;
-           });
+    // CRI-O's monitor of a container runs on the host, in a group with the container's ID.
+    if (!groups.ok() || groups->find("crio-conmon-") != std::string::npos) return false;
+    return std::ranges::any_of(
+        ids, [&](const std::string& id) { return !id.empty() && groups->find(id) != std::string::npos; });
   });
 }
 
@@ -92,6 +94,25 @@ std::vector<int> ProcessesOfComponent(std::string_view component, const std::str
     const bool is_runtime = name == "containerd" || name == "crio" || name == "dockerd";
     return (component == "kubelet" ? IsKubelet(words, node) : is_runtime) && IsOfNetwork(pid, words, network);
   });
+}
+
+bool HasOwnProcessIds(int pid) {
+  const auto status = ReadFile(FileOf(pid, "status"));
+  for (std::string_view line : Split(status.ok() ? std::string_view(*status) : "", '\n')) {
+    if (ConsumePrefix(line, "NSpid:\t")) return line.find('\t') != std::string_view::npos;
+  }
+  return false;
+}
+
+uint64_t NetworkInode(const std::string& path) {
+  struct stat network {};
+  return stat(path.c_str(), &network) == 0 ? network.st_ino : 0;
+}
+
+std::string PathOfNetwork(uint64_t inode) {
+  const auto inside =
+      ProcessesWith([&](int pid) { return inode != 0 && NetworkInode(FileOf(pid, "ns/net")) == inode; });
+  return inside.empty() ? "" : FileOf(OldestOf(inside), "ns/net");
 }
 
 // The name, which may hold anything, is in parentheses.

@@ -15,6 +15,13 @@ std::vector<int> ProcessesOfContainers(const std::vector<std::string>& ids);
 // `component` is kubelet or runtime. Where a kubelet says which node it is (--hostname-override), it must be `node`.
 // Where several nodes share a machine, `network` is the path of this one's. "" for either: any.
 std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node, const std::string& network);
+// Whether it is in a PID namespace below the one that this process sees, as the processes of containers are.
+bool HasOwnProcessIds(int pid);
+
+// What identifies the network namespace at `path`; 0: there is none.
+uint64_t NetworkInode(const std::string& path);
+// By any process that is in it; "": none is.
+std::string PathOfNetwork(uint64_t inode);
 
 struct ProcessStat {
   char state = 'X';          // as proc(5) has it; X: there is none

@@ -35,6 +35,7 @@ bool StillRuns(const Value& step) {
 // A file that is nowhere is gone with its control group.
 Status WriteBack(const Value& step) {
   Status status;
+  if (step.Has("pid") && !StillRuns(step)) return status;
   for (const std::string& place : PlacesInGroups(step["setting"].AsString())) {
     if (access(place.c_str(), F_OK) != 0) continue;
     if (access(place.c_str(), W_OK) == 0) {
@@ -55,8 +56,13 @@ std::vector<std::string> TextsOf(const Value& list) {
 
 // iptables cannot tell a rule that was never added from other errors. One that stays hands packets to nobody.
 Status TakeRuleBack(const Value& step) {
-  if (step["pid"].AsInt() != 0 && !StillRuns(step)) return Status::Ok();
-  (void)proxy::RunCommandNow(step["network"].str(), TextsOf(step["command"]), "");
+  std::string network = step["network"].str();
+  if (step["pid"].AsInt() != 0 && !StillRuns(step)) {
+    // A pod keeps its network when a container restarts.
+    network = PathOfNetwork(static_cast<uint64_t>(step["inode"].AsInt()));
+    if (network.empty()) return Status::Ok();
+  }
+  (void)proxy::RunCommandNow(network, TextsOf(step["command"]), "");
   return Status::Ok();
 }
 
@@ -189,14 +195,16 @@ std::string UndoRecord::OtherFaultOn(const std::string& path, const std::string&
   return "";
 }
 
-Value RestoreSetting(const std::string& path, const std::string& text) {
-  return api::Obj({{"setting", path}, {"text", text}});
+Value RestoreSetting(const std::string& path, const std::string& text, int owner) {
+  return (owner == 0 ? api::Obj({{"setting", path}}) : OfProcess(owner, "setting", path)).With("text", text);
 }
 
 Value RestoreMount(int pid, const std::string& folder) { return OfProcess(pid, "mount", folder); }
 
 Value RemoveRule(int pid, const std::string& network, const std::vector<std::string>& command) {
-  return OfProcess(pid, "network", network).With("command", Value::Array({command.begin(), command.end()}));
+  return OfProcess(pid, "network", network)
+      .With("inode", NetworkInode(network))
+      .With("command", Value::Array({command.begin(), command.end()}));
 }
 
 Value RestoreClocks(int owner, const std::vector<std::string>& containers, const std::string& component) {

@@ -34,8 +34,8 @@ class UndoRecord {
 };
 
 // Writes the text into a file of the kernel, unless that is gone. One of a control group is also found from a container
-// or from the node, whichever did not write the record.
-api::Value RestoreSetting(const std::string& path, const std::string& text);
+// or from the node, whichever did not write the record. One of the process `owner` is left alone once that has ended.
+api::Value RestoreSetting(const std::string& path, const std::string& text, int owner = 0);
 // Makes a mount of the process writable again, if it still runs.
 api::Value RestoreMount(int pid, const std::string& folder);
 // Runs a command that removes a rule in a network, if that is still there. `pid` is the process whose it is; 0: none.

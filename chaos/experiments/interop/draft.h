@@ -9,8 +9,8 @@
 
 namespace kp::chaos::interop {
 
-// Of a fault that kills containers once.
-inline constexpr Duration kOneKill = 100ms;
+// Of a fault that kills containers once. By its end a kubelet has noticed that, so that ready pods mean a recovery.
+inline constexpr Duration kOneKill = 3s;
 
 // What a fault chooses from, and how many.
 struct Targets {

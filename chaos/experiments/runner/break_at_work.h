@@ -33,6 +33,8 @@ class BreakAtWork {
   virtual std::optional<bool> had_effect() const = 0;
   // What was measured, for people; "": nothing.
   virtual std::string effect() const { return ""; }
+  // Why it did not go as planned after it had begun; "": it did.
+  virtual std::string problem() const { return ""; }
 };
 
 std::unique_ptr<BreakAtWork> MakeBreak(const ExperimentGround& ground, const PlannedBreak& plan, const Random& random);

@@ -160,6 +160,9 @@ Status TakeObjectFault(const Value& text, const std::string& path, const ObjectF
     if (needed == text[field].is_null()) return Wrong(path + "." + field, name + (needed ? " needs one" : " has none"));
   }
   if (info.of_one && !text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use object");
+  if (!info.on_nodes && text["objects"]["kind"].AsString() == "Node") {
+    return Wrong(path + ".objects.kind", name + " hits pods, and cannot select them by their nodes");
+  }
   if (info.kind != ObjectFaultKind::kTaint && !text["effect"].is_null())
     return Wrong(path + ".effect", name + " has none");
   const auto share = Share::Parse(text["count"]);

@@ -288,6 +288,7 @@ class Runner {
         End(Outcome::kInconclusive, name + " did not happen: " + course.begun().message());
         continue;
       }
+      if (!course.problem().empty()) End(Outcome::kInconclusive, name + " did not go as planned: " + course.problem());
       if (!course.effect().empty()) Say(name + ": " + course.effect());
       const bool noticed = course.had_effect().value_or(true);
       if (!noticed) Say(name + " had no effect: nothing came by that it could break");

@@ -176,6 +176,27 @@ TEST(ExperimentRun, ChangesObjectsAndChangesThemBack) {
   }
 }
 
+TEST(ExperimentRun, ATaintKeepsToWhatIsProtectedAndToLimits) {
+  const auto run = [](const std::string& safety, const std::string& effect) {
+    return RunText(std::string(kTwoPods) + "  " + safety + "\n  faults: [{fault: taint, count: all, effect: " + effect +
+                   "}]\n");
+  };
+  EXPECT_THAT(run("protected: {selector: app=web}", "NoExecute").message,
+              HasSubstr("would evict the protected pod default/web-"));
+  EXPECT_THAT(run("limits: {pods: 1}", "NoExecute").message, HasSubstr("more than limits.pods allows"));
+  EXPECT_EQ(run("protected: {selector: app=web}", "NoSchedule").outcome, Outcome::kPass);
+}
+
+TEST(ExperimentRun, APatchThatTheServerDropsProvesNothing) {
+  for (const std::string patch : {"{spec: {replica: 0}}", "{status: {replicas: 7}}"}) {
+    const ExperimentResult result =
+        RunText(std::string(kTwoPods) + "  faults: [{fault: change-object, patch: " + patch +
+                ", object: {apiVersion: apps/v1, kind: Deployment, name: web}}]\n");
+    EXPECT_EQ(result.outcome, Outcome::kInconclusive) << TextOf(result);
+    EXPECT_THAT(result.message, HasSubstr("the server keeps nothing of the patch"));
+  }
+}
+
 TEST(ExperimentRun, HasTheWarningsOfTheClusterOnItsTimeline) {
   const ExperimentResult result =
       RunText(std::string(kTwoPods) + "    mayFailFor: 60s\n  faults: [{fault: fail-pods}]\n");

@@ -37,6 +37,7 @@ class FaultCourse {
   // Whether anybody noticed; nothing where the cluster does not count that.
   std::optional<bool> had_effect() const { return work_->had_effect(); }
   std::string effect() const { return work_->effect(); }
+  std::string problem() const { return work_->problem(); }
 
  private:
   enum class Stage : unsigned char { kWaiting, kBeginning, kOn, kEnding, kOver };

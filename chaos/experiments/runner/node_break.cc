@@ -24,6 +24,7 @@ namespace {
 constexpr Duration kAnswerTime = 20s;
 constexpr Duration kToBegin = 15s;  // for agents
 constexpr Duration kRetry = 500ms;
+constexpr Duration kTolerance = 1s;
 constexpr char kHowToInstall[] = "`kubeproof agent --manifest --image IMAGE` prints what installs them";
 
 Status StatusOf(const api::ApiStatus& status) { return {Code::kUnavailable, status.message()}; }
@@ -103,6 +104,7 @@ class NodeBreak : public BreakAtWork {
   // Agents say then what it did. Until it has worked; without a renewal, the fault ends by itself as well.
   void End(std::function<void()> done) override {
     ended_ = std::move(done);
+    cancelled_ = true;
     renewal_.Stop();
     Cancel();
   }
@@ -120,6 +122,8 @@ class NodeBreak : public BreakAtWork {
     }
     return Join(effects, ", ");
   }
+
+  std::string problem() const override { return problem_; }
 
  private:
   void Answer(const Result<std::string>& what) {
@@ -140,6 +144,7 @@ class NodeBreak : public BreakAtWork {
     if (!victims.ok()) return Answer(victims.status());
     if (plan_.on_nodes) nodes_ = victims->names;
     order_.faults = victims->faults;
+    due_ = env_.Now() + plan_.fault.lasts;
     names_ = Join(victims->names, ", ");
     if (plan_.peers) names_ += " with " + plan_.fault.peer;
     client_.Create(OrderRef(""), order_.ToObject(), {}, alive_.Wrap([this](const ApiResult<Value>& made) {
@@ -165,6 +170,10 @@ class NodeBreak : public BreakAtWork {
     const auto own = report.faults.find(order_.name);
     if (own == report.faults.end()) return;
     reports_[node] = own->second;
+    if (own->second.state == FaultState::kFailed) problem_ = node + ": " + own->second.text;
+    // An agent ends a fault when its order is not renewed, as while the API server is paused.
+    const bool is_early = own->second.state == FaultState::kOver && !cancelled_ && env_.Now() + kTolerance < due_;
+    if (is_early) problem_ = node + " ended it early";
     LookAtReports();
   }
 
@@ -206,12 +215,17 @@ class NodeBreak : public BreakAtWork {
     client_.Patch(OrderRef(order_.name), client::PatchType::kMerge, EndOf(order_), {},
                   alive_.Wrap([this](const ApiResult<Value>& ended) {
                     const bool is_gone = !ended.ok() && ended.error().code() == 404;
-                    // An agent that is gone has nobody left who breaks anything.
-                    if (ended.ok()) deadline_.Start(kForgetOrder, [this] { Delete(); });
+                    if (ended.ok()) deadline_.Start(kForgetOrder, [this] { Forget(); });
                     if (ended.ok()) return LookAtReports();
                     if (is_gone) return Finish();
                     renewal_.Start(kRetry, [this] { Cancel(); });
                   }));
+  }
+
+  // An agent that is gone has nobody left who breaks anything, but nobody knows how long the fault has lasted.
+  void Forget() {
+    if (problem_.empty()) problem_ = "an agent has not confirmed its end";
+    Delete();
   }
 
   void Delete() {
@@ -219,6 +233,7 @@ class NodeBreak : public BreakAtWork {
   }
 
   void Finish() {
+    deadline_.Stop();
     radius_.GiveBackNodes(std::exchange(nodes_, {}));
     if (ended_) std::exchange(ended_, nullptr)();
   }
@@ -230,6 +245,9 @@ class NodeBreak : public BreakAtWork {
   Random random_;
   Order order_;
   std::string names_;
+  Time due_;  // no agent ends it before
+  bool cancelled_ = false;
+  std::string problem_;
   std::vector<std::string> nodes_;  // that count as broken
   client::Informer agents_;
   std::map<std::string, FaultReport> reports_;  // by node

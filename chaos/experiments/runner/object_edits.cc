@@ -26,6 +26,12 @@ Status EditError(const api::ApiStatus& error) {
   return {code, error.message()};
 }
 
+Value WithoutBookkeeping(const Value& object) {
+  Value metadata = object["metadata"].Without({"annotations", kUndoAnnotation});
+  if (metadata["annotations"].empty()) metadata = metadata.Without("annotations");
+  return object.With("metadata", metadata.Without("resourceVersion").Without("generation").Without("managedFields"));
+}
+
 // Reads and writes until nobody else has written in between.
 void Rewrite(client::KubeClient& client, const client::ObjectRef& ref, const Rewriting& change, int attempts,
              const Completion<Status>& done) {
@@ -36,6 +42,11 @@ void Rewrite(client::KubeClient& client, const client::ObjectRef& ref, const Rew
     const Value patch = api::DiffMergePatch(*object, *wanted)
                             .With({"metadata", "resourceVersion"}, (*object)["metadata"]["resourceVersion"]);
     client.Patch(ref, client::PatchType::kMerge, patch, {}, [=, &client](const ApiResult<Value>& written) {
+      // The server drops unknown fields and a status, and a webhook may set a field back.
+      const bool is_dropped = written.ok() && (*written)["metadata"]["annotations"].Has(kUndoAnnotation) &&
+                              WithoutBookkeeping(*written) == WithoutBookkeeping(*object);
+      if (is_dropped)
+        return done(Status(Code::kFailedPrecondition, "the server keeps nothing of the patch of " + ref.name));
       if (written.ok()) return done(Status::Ok());
       if (written.error().code() == 409 && attempts > 1) return Rewrite(client, ref, change, attempts - 1, done);
       done(EditError(written.error()));

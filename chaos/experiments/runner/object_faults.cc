@@ -10,6 +10,7 @@
 #include "chaos/operators/world.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
+#include "reference/client/object_key.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos {
@@ -51,6 +52,14 @@ const std::vector<ObjectFaultInfo> kFaults = {
 };
 
 Status StatusOf(const api::ApiStatus& status) { return {Code::kUnavailable, status.message()}; }
+
+bool ToleratesOurTaint(const Value& pod) {
+  return std::ranges::any_of(pod["spec"]["tolerations"].items(), [](const Value& toleration) {
+    const bool has_key = toleration["key"].empty() || toleration["key"].AsString() == kTaintKey;
+    const bool has_effect = toleration["effect"].empty() || toleration["effect"].AsString() == "NoExecute";
+    return has_key && has_effect && toleration["value"].empty() && !toleration.Has("tolerationSeconds");
+  });
+}
 
 bool IsOver(const Value& pod) {
   const std::string_view phase = pod["status"]["phase"].AsString();
@@ -198,13 +207,17 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     random_.Shuffle(able);
     able.resize(fault_.share.Of(able.size()));
     if (Status allowed = Take(able, objects.size()); !allowed.ok()) return done(allowed);
-    if (fault_.kind != ObjectFaultKind::kDrain) return HitAll(able, done);
-    cluster_.client().List(kAllPods, {}, [self = shared_from_this(), able, done](const ApiResult<Value>& pods) {
-      if (!pods.ok()) return done(StatusOf(pods.error()));
-      const Value& all = (*pods)["items"];
-      const Status allowed = self->TakeDrained(self->PodsOn(self->nodes_, all), all.size());
-      allowed.ok() ? self->HitAll(able, done) : done(allowed);
-    });
+    const bool is_taint = fault_.kind == ObjectFaultKind::kTaint;
+    if (fault_.kind != ObjectFaultKind::kDrain && !(is_taint && fault_.effect == "NoExecute"))
+      return HitAll(able, done);
+    cluster_.client().List(
+        kAllPods, {}, [self = shared_from_this(), able, is_taint, done](const ApiResult<Value>& pods) {
+          if (!pods.ok()) return done(StatusOf(pods.error()));
+          const Value& all = (*pods)["items"];
+          const Status allowed =
+              is_taint ? self->TakeTainted(all) : self->TakeDrained(self->PodsOn(self->nodes_, all), all.size());
+          allowed.ok() ? self->HitAll(able, done) : done(allowed);
+        });
   }
 
   void HitAll(const std::vector<Value>& able, const Completion<Result<Names>>& done) {
@@ -254,6 +267,20 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     const Status taken = radius_.TakePods(added.size(), all);
     if (taken.ok()) drained_.merge(added);
     return taken;
+  }
+
+  // Unlike a drain, a taint cannot spare a pod.
+  Status TakeTainted(const Value& pods) {
+    std::vector<Value> evicted;
+    for (const Value& pod : pods.items()) {
+      const std::string node = pod["spec"]["nodeName"].str();
+      if (std::ranges::find(nodes_, node) == nodes_.end() || IsOver(pod) || ToleratesOurTaint(pod)) continue;
+      if (radius_.safety().Protects(pod)) {
+        return {Code::kFailedPrecondition, "it would evict the protected pod " + client::KeyOf(pod) + " from " + node};
+      }
+      evicted.push_back(pod);
+    }
+    return TakeDrained(evicted, pods.size());
   }
 
   void Hit(const Value& object, Completion<Status> done) {
