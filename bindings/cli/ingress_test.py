@@ -47,9 +47,9 @@ def path(kind: str, text: str, service: str, port: int = 80) -> Object:
     return {"pathType": kind, "path": text, "backend": {"service": {"name": service, "port": {"number": port}}}}
 
 
-def web(version: str) -> Object:
+def web(version: str, **more: Object) -> Object:
     container = {"name": "c", "image": "kubeproof/testpod", "args": ["http"],
-                 "readinessProbe": {"httpGet": {"path": "/readyz", "port": 80}, "periodSeconds": 1}}
+                 "readinessProbe": {"httpGet": {"path": "/readyz", "port": 80}, "periodSeconds": 1}, **more}
     return {"metadata": {"name": "web"}, "spec": {
         "replicas": 2, "selector": {"matchLabels": {"app": "web"}},
         "template": {"metadata": {"labels": {"app": "web", "version": version}}, "spec": {"containers": [container]}}}}
@@ -174,34 +174,38 @@ class Ingresses(unittest.TestCase):
         self.assertIn("503", self.curl("bundled", "typo", "/"))
 
     def test_a_rolling_update_loses_no_request(self) -> None:
+        self.roll("bundled", web("2", lifecycle={"preStop": {"sleep": {"seconds": 4}}}))
+        # A process of HAProxy knows the endpoints of its start only, so the old pods must outlast the reload.
+        if HAS_HAPROXY:
+            self.roll("haproxy", web("3"))
+
+    def roll(self, ingress: str, deployment: Object) -> None:
         def pods() -> set[str]:
             listed = self.admin.call(CORE + "/pods?labelSelector=app%3Dweb")["items"]
             return {pod["metadata"]["name"] for pod in listed}
         answers: list[str] = []
         over = threading.Event()
 
-        def ask(port: int) -> None:
-            connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+        def ask() -> None:
+            connection = http.client.HTTPConnection("127.0.0.1", self.port(ingress), timeout=30)
             while not over.wait(0.002):
                 try:
                     connection.request("GET", "/", headers={"Host": "any.shop.localhost"})
                     answers.append(connection.getresponse().read().decode().strip())
                 except (OSError, http.client.HTTPException) as error:
-                    answers.append(repr(error))
+                    answers.append(f"{ingress}: {error!r}")
                     connection.close()
             connection.close()
         old = pods()
-        clients = [threading.Thread(target=ask, args=(self.port(ingress),)) for ingress in self.each_proxy()]
-        for client in clients:
-            client.start()
+        client = threading.Thread(target=ask)
+        client.start()
         try:
             wait_until(lambda: answers, 30)
-            self.admin.call(DEPLOYMENTS + "/web", web("2"), "PUT")
-            self.assertTrue(wait_until(lambda: not pods() & old, 120))
+            self.admin.call(DEPLOYMENTS + "/web", deployment, "PUT")
+            self.assertTrue(wait_until(lambda: not pods() & old and set(answers) - old, 120))
         finally:
             over.set()
-            for client in clients:
-                client.join()
+            client.join()
         self.assertEqual([answer for answer in answers if not answer.startswith("web-")], [])
         self.assertTrue(set(answers) & old and set(answers) - old)
 
