@@ -10,6 +10,7 @@ using client::kPods;
 using client::kReplicaSets;
 
 BEHAVIOUR("autoscaling/replicas/take-unready-pods-for-idle") {
+  t.KeepContainersAlive();  // one that has just started has used little
   constexpr int kReplicas = 4;
   const Value labels = Obj({{"app", "web"}});
   const Value gate = Obj({{"conditionType", "kubeproof.test/gate"}});

@@ -1,13 +1,13 @@
 // ResourceQuotas of some objects only: claims of one storage class, pods of one priority.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/config/bounds.h"
+#include "conformance/behaviours/scheduling/priority_class.h"
 #include "conformance/behaviours/storage/storage.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance {
 
 using client::kPods;
-using client::kPriorityClasses;
 
 BEHAVIOUR("config/quota/counts-storage-by-its-class") {
   const std::string group = t.UniqueName("class");
@@ -22,8 +22,7 @@ BEHAVIOUR("config/quota/counts-storage-by-its-class") {
 }
 
 BEHAVIOUR("config/quota/selects-pods-by-their-priority") {
-  const std::string priority = t.UniqueName("class");
-  t.MustCreate(kPriorityClasses, Named(priority).With("value", 1000));
+  const std::string priority = MustCreatePriorityClass(t, 1000);
   const auto important = [&](const char* name) { return Pod(name).With({"spec", "priorityClassName"}, priority); };
   t.Eventually("pods of the class can be created",
                [&] { return t.Create(kPods, important("try"), {.dry_run = true}).ok(); });

@@ -3,6 +3,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/scheduling/priority_class.h"
 #include "reference/api/quantity.h"
 
 namespace kp::conformance {
@@ -92,8 +93,7 @@ BEHAVIOUR("nodes/pressure/who-keeps-to-its-requests-stays") {
 
 BEHAVIOUR("nodes/pressure/who-matters-less-goes-first") {
   const std::string node = SomeNode(t);
-  const std::string high = t.UniqueName("high");
-  t.MustCreate(client::kPriorityClasses, Named(high).With("value", 1000));
+  const std::string high = MustCreatePriorityClass(t, 1000);
   const int64_t all = MegabytesOf(t, node, "memory");
   t.MustCreate(kPods, User("dear", node, "allocate", all * 2 / 3).With({"spec", "priorityClassName"}, high));
   t.MustCreate(kPods, User("cheap", node, "allocate", all / 3 - 20));

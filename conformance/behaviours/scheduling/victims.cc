@@ -4,6 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/scheduling/priority_class.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance {
@@ -11,15 +12,6 @@ namespace kp::conformance {
 using client::kPods;
 
 namespace {
-
-// Pods of this class have the priority `value`.
-std::string ClassOf(Context& t, int value) {
-  const std::string name = t.UniqueName("class");
-  t.MustCreate(client::kPriorityClasses, Named(name).With("value", value));
-  const Value pod = Pod(name).With({"spec", "priorityClassName"}, name);
-  t.Eventually("pods of the class can be created", [&] { return t.Create(kPods, pod, {.dry_run = true}).ok(); });
-  return name;
-}
 
 Value OfClass(const Value& pod, const std::string& priority_class) {
   return pod.With({"spec", "priorityClassName"}, priority_class);
@@ -54,13 +46,13 @@ void RemovePod(Context& t, const std::string& name) {
 
 BEHAVIOUR("scheduling/preemption/the-least-important-leave") {
   const std::string mark = t.UniqueName("m");
-  const auto class_of_ten = ClassOf(t, 10);
+  const auto class_of_ten = MustCreatePriorityClass(t, 10);
   t.MustCreate(kPods, OfClass(LargeOn("ten", SmallNode(t, mark)), class_of_ten));
-  const auto class_of_five = ClassOf(t, 5);
+  const auto class_of_five = MustCreatePriorityClass(t, 5);
   t.MustCreate(kPods, OfClass(LargeOn("five", SmallNode(t, mark)), class_of_five));
   AwaitBound(t, "ten");
   AwaitBound(t, "five");
-  t.MustCreate(kPods, OfClass(Large("high", mark), ClassOf(t, 1000)));
+  t.MustCreate(kPods, OfClass(Large("high", mark), MustCreatePriorityClass(t, 1000)));
   AwaitLeaving(t, "five");
   ExpectStays(t, "ten");
 }
@@ -71,14 +63,14 @@ BEHAVIOUR("scheduling/preemption/spares-pods-of-a-disruption-budget") {
   t.MustCreate(client::kPodDisruptionBudgets,
                Named("keep").With("spec", Obj({{"minAvailable", 1}, {"selector", Obj({{"matchLabels", labels}})}})));
   t.MustCreate(kPods, WithLabels(LargeOn("kept", SmallNode(t, mark)), labels));
-  const auto class_of_free = ClassOf(t, 5);
+  const auto class_of_free = MustCreatePriorityClass(t, 5);
   t.MustCreate(kPods, OfClass(LargeOn("free", SmallNode(t, mark)), class_of_free));
   AwaitBound(t, "kept");
   AwaitBound(t, "free");
   t.EventuallyObject(client::kPodDisruptionBudgets, "keep", "allows no disruption", [](const Value& budget) {
     return budget["status"]["observedGeneration"].AsInt() > 0 && budget["status"]["expectedPods"].AsInt() == 1;
   });
-  t.MustCreate(kPods, OfClass(Large("high", mark), ClassOf(t, 1000)));
+  t.MustCreate(kPods, OfClass(Large("high", mark), MustCreatePriorityClass(t, 1000)));
   AwaitLeaving(t, "free");
   ExpectStays(t, "kept");
 }
@@ -89,7 +81,7 @@ BEHAVIOUR("scheduling/preemption/nobody-else-while-victims-end") {
     t.MustCreate(kPods, WithRequest(PodFor(name, node), "cpu", "500m"));
     AwaitBound(t, name);
   }
-  t.MustCreate(kPods, OfClass(WithRequest(PodFor("high", node), "cpu", "500m"), ClassOf(t, 1000)));
+  t.MustCreate(kPods, OfClass(WithRequest(PodFor("high", node), "cpu", "500m"), MustCreatePriorityClass(t, 1000)));
   t.Eventually("one pod is to leave",
                [&] { return IsTerminating(t.MustGet(kPods, "a")) != IsTerminating(t.MustGet(kPods, "b")); });
   t.Step("another pod leaves somewhere, so that the pod is tried again");
@@ -105,7 +97,7 @@ BEHAVIOUR("scheduling/preemption/tells-whom-it-was-for") {
   const std::string node = BareNode(t, {.cpu = "1"});
   const Value victim = t.MustCreate(kPods, LargeOn("low", node));
   AwaitBound(t, "low");
-  const Value high = t.MustCreate(kPods, OfClass(LargeOn("high", node), ClassOf(t, 1000)));
+  const Value high = t.MustCreate(kPods, OfClass(LargeOn("high", node), MustCreatePriorityClass(t, 1000)));
   AwaitLeaving(t, "low");
   const Value condition = ConditionOf(t.MustGet(kPods, "low"), "DisruptionTarget");
   t.ExpectEq(condition["message"], "default-scheduler: preempting to accommodate a higher priority pod",
@@ -122,9 +114,9 @@ BEHAVIOUR("scheduling/preemption/the-most-important-gets-the-room") {
   t.MustCreate(kPods, LargeOn("low", node));
   AwaitBound(t, "low");
   const auto nominated = [&](const char* name) { return t.MustGet(kPods, name)["status"]["nominatedNodeName"].str(); };
-  t.MustCreate(kPods, OfClass(LargeOn("middle", node), ClassOf(t, 10)));
+  t.MustCreate(kPods, OfClass(LargeOn("middle", node), MustCreatePriorityClass(t, 10)));
   t.Eventually("the node is nominated for the first", [&] { return nominated("middle") == node; });
-  t.MustCreate(kPods, OfClass(LargeOn("high", node), ClassOf(t, 1000)));
+  t.MustCreate(kPods, OfClass(LargeOn("high", node), MustCreatePriorityClass(t, 1000)));
   t.Eventually("the node is nominated for the second alone",
                [&] { return nominated("high") == node && nominated("middle").empty(); });
   RemovePod(t, "low");
@@ -143,7 +135,7 @@ BEHAVIOUR("scheduling/preemption/of-replicas-takes-the-least-and-once") {
   const std::pair<int, const char*> levels[] = {{1, "200m"}, {2, "300m"}, {3, "450m"}};
   const auto selector = [](int level) { return "level=" + std::to_string(level); };
   for (const auto& [level, cpu] : levels) {
-    const Value pod = OfClass(WithRequest(PodFor("any", node), "cpu", cpu), ClassOf(t, level));
+    const Value pod = OfClass(WithRequest(PodFor("any", node), "cpu", cpu), MustCreatePriorityClass(t, level));
     const Value labels = Obj({{"level", std::to_string(level)}});
     const Value set = ReplicaSet("level-" + std::to_string(level), 1, labels);
     t.MustCreate(client::kReplicaSets, set.With({"spec", "template", "spec"}, pod["spec"]));
@@ -153,7 +145,7 @@ BEHAVIOUR("scheduling/preemption/of-replicas-takes-the-least-and-once") {
       return pods.size() == 1 && IsBound(pods[0]);
     });
   }
-  t.MustCreate(kPods, OfClass(WithRequest(PodFor("high", node), "cpu", "500m"), ClassOf(t, 4)));
+  t.MustCreate(kPods, OfClass(WithRequest(PodFor("high", node), "cpu", "500m"), MustCreatePriorityClass(t, 4)));
   for (const int level : {1, 2}) {
     t.Eventually("a pod of level " + std::to_string(level) + " is to leave", [&] {
       const std::vector<Value> pods = t.MustList(kPods, {.label_selector = selector(level)});
