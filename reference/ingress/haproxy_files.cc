@@ -1,5 +1,6 @@
 #include "reference/ingress/haproxy_files.h"
 
+#include <ranges>
 #include <vector>
 
 #include "reference/base/strings.h"
@@ -69,8 +70,8 @@ std::string RoutingRules(const Table& table) {
     for (const auto& [path, backend] : site.exact) {
       paths[rank] += rule(backend, " { var(txn.path) -i -m str " + HexEncode(path) + " }");
     }
-    for (auto prefix = site.prefixes.rbegin(); prefix != site.prefixes.rend(); ++prefix) {
-      paths[rank] += rule(prefix->second, " { var(txn.folder) -i -m beg " + HexEncode(prefix->first + "/") + " }");
+    for (const auto& [prefix, backend] : std::views::reverse(site.prefixes)) {
+      paths[rank] += rule(backend, " { var(txn.folder) -i -m beg " + HexEncode(prefix + "/") + " }");
     }
     if (!site.fallback.empty()) fallbacks[rank] += rule(site.fallback, "");
   }

@@ -40,7 +40,7 @@ size_t PortAt(std::string_view authority) {
 
 bool IsAuthority(std::string_view text) {
   const auto is_plain = [](unsigned char c) {
-    return std::isalnum(c) != 0 || std::string_view(".-:_[]").find(c) != kNowhere;
+    return std::isalnum(c) != 0 || std::string_view(".-:_[]").find(static_cast<char>(c)) != kNowhere;
   };
   return std::ranges::all_of(text, is_plain) && text.find_first_not_of(":0123456789", PortAt(text)) == kNowhere;
 }

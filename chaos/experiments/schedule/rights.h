@@ -14,9 +14,9 @@ namespace kp::chaos {
 // What verbs are about.
 struct RightSubject {
   std::string group;
-  std::string resource;  // "pods/eviction", or a path that is no resource: "/readyz"
-  std::string name;      // "": all
-  auto operator<=>(const RightSubject&) const = default;
+  std::string resource;                                   // "pods/eviction", or a path that is no resource: "/readyz"
+  std::string name;                                       // "": all
+  auto operator<=>(const RightSubject&) const = default;  // NOLINT: takes it for a null pointer
 };
 // Verbs by their subject, by namespace. The namespace "" is the whole cluster.
 using Rights = std::map<std::string, std::map<RightSubject, std::set<std::string>>>;
