@@ -1,6 +1,6 @@
 #include "reference/ingress/haproxy_files.h"
 
-#include <ranges>
+#include <algorithm>
 #include <vector>
 
 #include "reference/base/strings.h"
@@ -70,9 +70,9 @@ std::string RoutingRules(const Table& table) {
     for (const auto& [path, backend] : site.exact) {
       paths[rank] += rule(backend, " { var(txn.path) -i -m str " + HexEncode(path) + " }");
     }
-    for (const auto& [prefix, backend] : std::views::reverse(site.prefixes)) {
-      paths[rank] += rule(backend, " { var(txn.folder) -i -m beg " + HexEncode(prefix + "/") + " }");
-    }
+    std::for_each(site.prefixes.rbegin(), site.prefixes.rend(), [&](const auto& prefix) {
+      paths[rank] += rule(prefix.second, " { var(txn.folder) -i -m beg " + HexEncode(prefix.first + "/") + " }");
+    });
     if (!site.fallback.empty()) fallbacks[rank] += rule(site.fallback, "");
   }
   return paths[0] + paths[1] + paths[2] + fallbacks[0] + fallbacks[1] + fallbacks[2];
