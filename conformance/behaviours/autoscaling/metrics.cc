@@ -75,6 +75,7 @@ BEHAVIOUR("autoscaling/metrics/of-one-container") {
 }
 
 BEHAVIOUR("autoscaling/metrics/can-be-read-by-clients") {
+  t.KeepContainersAlive();
   ServeMetrics(t, "one", {"jobs=1.5", "jobs{queue=\"night\"}=2"});
   ServeMetrics(t, "two", {"jobs=4"});
   const std::string custom = "/apis/custom.metrics.k8s.io/v1beta2/namespaces/" + t.ns() + "/";

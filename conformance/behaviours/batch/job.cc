@@ -77,8 +77,11 @@ BEHAVIOUR("batch/job/gives-up-at-its-backoff-limit") {
 
 BEHAVIOUR("batch/job/waits-before-it-tries-again") {
   t.KeepContainersAlive();
-  t.MustCreate(kJobs, Job({"exit", "1"}).With({"spec", "backoffLimit"}, 1));
-  ExpectFailure(t, "BackoffLimitExceeded");
+  // A controller that restarts forgets how long it has to wait.
+  t.Once([&] {
+    t.MustCreate(kJobs, Job({"exit", "1"}).With({"spec", "backoffLimit"}, 1));
+    ExpectFailure(t, "BackoffLimitExceeded");
+  });
   std::vector<Value> pods = t.MustList(kPods, {.label_selector = kSelector});
   t.ExpectEq(pods.size(), size_t{2}, "number of pods");
   const auto created = [](const Value& pod) { return pod["metadata"]["creationTimestamp"]; };

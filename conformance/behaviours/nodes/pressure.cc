@@ -60,6 +60,7 @@ Value AwaitCondition(Context& t, const std::string& node, std::string_view type,
 }  // namespace
 
 BEHAVIOUR("nodes/pressure/a-node-short-of-memory-says-so-for-a-while") {
+  t.KeepContainersAlive();  // a new kubelet does not remember the pressure
   const std::string node = SomeNode(t);
   t.Step("use nearly all memory of " + node);
   t.MustCreate(kPods, User("large", node, "allocate", MegabytesOf(t, node, "memory") - 50));
