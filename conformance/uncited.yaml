@@ -4,7 +4,6 @@
 - {id: RM-1.1-01, test: conformance/kubectl/by_hand_test.py, words: "The API server reports each mistake of the roadmap's command line, and runs with the corrected one."}
 - {id: RM-1.1-02, test: conformance/kubectl/by_hand_test.py, words: The API server accepts the documented flags.}
 - {id: RM-1.2-01, test: conformance/kubectl/by_hand_test.py, words: Each controller can be switched on and off.}
-- {id: RM-1.2-12, missing: an ingress controller, words: The controller manager has an ingress controller.}
 - {id: RM-1.4-13, test: conformance/kubectl/static_pods.py, words: The store runs as a static pod.}
 - {id: RM-1.6-03, test: conformance/kubectl/static_pods.py, words: The control plane starts from a folder of manifests.}
 - id: RM-1.6-05
@@ -21,10 +20,8 @@
   test: reference/proxy/kernel/modes_test.cc
   missing: the health check node port
 - {id: RM-2.3-07, test: reference/proxy/kernel/modes_test.cc, words: The proxy has an IPVS mode.}
-- {id: RM-2.3-09, missing: an ingress controller, words: A load balancer leads through an ingress controller to a Service.}
 - {id: RM-2.4-01, missing: a load balancer with algorithms to choose from, words: Load balancers have several algorithms.}
-- {id: RM-2.5-01, missing: an ingress controller, words: Ingresses route by host and path.}
-- {id: RM-2.5-02, missing: a test with nginx or HAProxy as the controller, words: An IngressClass chooses another controller.}
+- {id: RM-2.5-02, test: bindings/cli/ingress_test.py, words: An IngressClass chooses another controller.}
 - {id: RM-2.6-02, missing: such rules in policies, words: Egress can be allowed by domain name.}
 - {id: RM-2.8-07, missing: "basic authentication, which Kubernetes has removed", words: Users can log in with a password.}
 - {id: RM-3.1-08, test: conformance/kubectl/by_hand_test.py, words: The kubelet can serve metrics at the port of cAdvisor.}
@@ -36,11 +33,6 @@
 - {id: RM-12-01, test: bindings/cli/compare/compare_test.py, words: The tools work with several clusters and compare them.}
 - {id: RM-12-02, test: reference/federation/federation_test.py, words: A controller places one manifest on several clusters.}
 
-- {id: "UP:ING-04", missing: the admission plugin DefaultIngressClass, words: An Ingress without a class gets the default one.}
-- {id: "UP:ING-05", missing: the admission plugin DefaultIngressClass, words: Of several default classes the newest counts.}
-- {id: "UP:ING-09", missing: an ingress controller, words: Which path of an Ingress matches.}
-- {id: "UP:ING-10", missing: an ingress controller, words: Which host of an Ingress matches.}
-- {id: "UP:ING-11", missing: an ingress controller, words: The name that a client asks for chooses the certificate.}
 - {id: "UP:NP-08", missing: a behaviour, words: Replies to allowed connections pass.}
 - {id: "UP:NP-11", missing: "nothing can be required, for Kubernetes leaves it open", words: Policies and pods in the host's network.}
 - {id: "UP:NP-12", missing: a behaviour, words: A policy is in force before a pod's first packet.}

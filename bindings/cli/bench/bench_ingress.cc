@@ -37,9 +37,11 @@ proxy_set_header X-Forwarded-Proto $scheme; } } }
 )";
 }
 
-Result<std::unique_ptr<ChildProcess>> StartOnWire(ProcessCluster& cluster, const std::string& program,
-                                                  const std::vector<std::string>& arguments, const std::string& log) {
-  const containers::NetworkVisit visit(cluster.WireNetwork());
+Result<std::unique_ptr<ChildProcess>> StartInNetwork(ProcessCluster& cluster, const std::string& network,
+                                                     const std::string& program,
+                                                     const std::vector<std::string>& arguments,
+                                                     const std::string& log) {
+  const containers::NetworkVisit visit(network);
   if (!visit.status().ok()) return visit.status();
   (void)cluster.env().disk().Remove(log);  // of an earlier round
   return ChildProcess::Start(program, arguments, {.output_file = log});
@@ -49,9 +51,10 @@ Result<std::unique_ptr<ChildProcess>> StartOnWire(ProcessCluster& cluster, const
 Result<double> RequestsPerCore(ProcessCluster& cluster, int pid, const std::string& port, int seconds) {
   const std::string log = cluster.folder() + "/wrk.log";
   const double before = CpuSecondsOf(pid);
-  const auto wrk = StartOnWire(
-      cluster, kWrk, {"-t1", "-c32", "-d" + std::to_string(seconds), "-HHost: single", "http://" + WireAddress(port)},
-      log);
+  // The network of the proxies has no loopback device.
+  const auto wrk = StartInNetwork(
+      cluster, cluster.NetworkOf(1), kWrk,
+      {"-t1", "-c32", "-d" + std::to_string(seconds), "-HHost: single", "http://" + WireAddress(port)}, log);
   if (!wrk.ok()) return wrk.status();
   while ((*wrk)->Running()) cluster.Pump([] { return false; }, 100ms);
   const double used = CpuSecondsOf(pid) - before;
@@ -163,8 +166,8 @@ Result<Measures> MeasureIngress(ProcessCluster& cluster, const BenchOptions& opt
   if (Status written = fixtures::WriteWhole(cluster.env().disk(), folder + "/nginx.conf", NginxSettings(*pod));
       !written.ok())
     return written;
-  const auto nginx =
-      StartOnWire(cluster, kNginx, {"-p", folder, "-c", "nginx.conf", "-e", "stderr"}, folder + "/nginx.log");
+  const auto nginx = StartInNetwork(cluster, cluster.WireNetwork(), kNginx,
+                                    {"-p", folder, "-c", "nginx.conf", "-e", "stderr"}, folder + "/nginx.log");
   if (!nginx.ok()) return nginx.status();
   if (const auto exposed = ExposeApp(cluster, "single"); !exposed.ok()) return exposed.status();
   Measure own{"Ingress: requests per core", "/s", Target::kNone, 0, {}};
