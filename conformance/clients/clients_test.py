@@ -37,7 +37,6 @@ class Language:
     needs = ()
     programs = {}  # by name
     operators = {}  # likewise; operators.py looks at what they do
-    webhooks = True  # of the operators
     built = ""  # the file in `folder` that minutes of compiling end in
 
     def __init__(self, folder):
@@ -100,8 +99,7 @@ class JavaScript(Language):
 
 
 class Rust(Language):
-    needs = ("cargo",)
-    webhooks = False  # kube-rs serves none
+    needs = ("cargo", "openssl")
     programs = {"kube": "target/debug/clients"}
     operators = {"operator": "target/debug/operator"}
     built = "target/debug/operator"
@@ -184,7 +182,7 @@ class Clients:
         started = time.monotonic()
         watcher = []
         if source in language.operators.values():
-            watcher = [sys.executable, "-B", OPERATORS, *([] if language.webhooks else ["--no-webhooks"])]
+            watcher = [sys.executable, "-B", OPERATORS]
         code, output = run([*watcher, *language.command(source), name, POD], PROGRAM_SECONDS, self.environment(),
                            language.folder)
         print(f"{'passed' if code == 0 else 'FAILED'}: {name} ({time.monotonic() - started:.1f} s)", flush=True)

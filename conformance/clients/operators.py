@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Sees whether an operator does its work: operators.py [--no-webhooks] COMMAND [ARGUMENT...] NAMESPACE POD.json
+"""Sees whether an operator does its work: operators.py COMMAND [ARGUMENT...] NAMESPACE POD.json
 
 The command gets $KUBECONFIG, and the namespace as $WATCH_NAMESPACE. For each Site (site.json) there, it keeps
 
@@ -31,19 +31,18 @@ GROUP = "clients.kubeproof.dev"
 
 
 class Trial:
-    def __init__(self, command: list[str], namespace: str, with_webhooks: bool) -> None:
+    def __init__(self, command: list[str], namespace: str) -> None:
         self.command = command
         self.namespace = namespace
         self.admin = Admin(os.environ["KUBECONFIG"])
         folder = os.environ.get("TMPDIR", "/tmp")
         self.log = os.path.join(folder, namespace + ".operator.log")
-        self.webhooks = Webhooks(self.admin, GROUP, namespace, folder) if with_webhooks else None
+        self.webhooks = Webhooks(self.admin, GROUP, namespace, folder)
         self.deadline = time.monotonic() + SECONDS
         self.operator = self.start()
 
     def start(self) -> "subprocess.Popen[bytes]":
-        environment = {**os.environ, "WATCH_NAMESPACE": self.namespace,
-                       **(self.webhooks.environment() if self.webhooks else {})}
+        environment = {**os.environ, "WATCH_NAMESPACE": self.namespace, **self.webhooks.environment()}
         with open(self.log, "ab") as log:
             return subprocess.Popen(self.command, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                                     env=environment, preexec_fn=die_with_parent)
@@ -130,11 +129,9 @@ class Trial:
         print("webhooks give a default, and refuse a change", flush=True)
 
     def run(self) -> None:
-        if self.webhooks:
-            self.webhooks.register()
+        self.webhooks.register()
         self.expect("a new object is admitted", self.create)
-        if self.webhooks:
-            self.try_webhooks()
+        self.try_webhooks()
         self.expect("a new object gets what it needs", self.follows)
         self.change(title="second", replicas=1)
         self.expect("changes are followed", self.follows)
@@ -175,9 +172,8 @@ def install(admin: Admin, namespace: str) -> None:
 
 def main() -> int:
     *command, namespace, _ = sys.argv[1:]
-    with_webhooks = command[0] != "--no-webhooks"
     install(Admin(os.environ["KUBECONFIG"]), namespace)
-    trial = Trial(command if with_webhooks else command[1:], namespace, with_webhooks)
+    trial = Trial(command, namespace)
     try:
         trial.run()
     except (AssertionError, subprocess.TimeoutExpired) as error:
@@ -187,8 +183,7 @@ def main() -> int:
     finally:
         trial.operator.kill()
         trial.operator.wait()
-        if trial.webhooks:
-            trial.webhooks.remove()
+        trial.webhooks.remove()
     return 0
 
 

@@ -1,4 +1,6 @@
 //! The operator that ../../operators.py describes, on kube-rs.
+mod webhooks;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -78,6 +80,7 @@ async fn reconcile(site: Arc<DynamicObject>, operator: Arc<Operator>) -> Result<
 async fn main() -> Result<(), Failure> {
     let kind = ApiResource::from_gvk_with_plural(&GroupVersionKind::gvk("clients.kubeproof.dev", "v1", "Site"), "sites");
     let operator = Operator { client: Client::try_default().await?, kind, namespace: std::env::var("WATCH_NAMESPACE")? };
+    webhooks::start().await?;
     let deployments: Api<Deployment> = Api::namespaced(operator.client.clone(), &operator.namespace);
     Controller::new_with(operator.sites(), watcher::Config::default(), operator.kind.clone())
         .owns(deployments, watcher::Config::default())
