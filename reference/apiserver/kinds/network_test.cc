@@ -1,6 +1,7 @@
 // The rules of NetworkPolicies, Ingresses and the addresses of services.
 #include <gtest/gtest.h>
 
+#include "reference/api/codecs/json.h"
 #include "reference/apiserver/kinds/test_rules.h"
 
 namespace kp::apiserver {
