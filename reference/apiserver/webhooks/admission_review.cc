@@ -36,10 +36,21 @@ Status CheckPatchFields(const Value& response, ReviewPurpose purpose) {
   return {};
 }
 
+// Go reads bytes from base64 and from a list of numbers. kube-rs sends the list.
+std::optional<std::string> BytesOfPatch(const Value& encoded) {
+  if (!encoded.is_array()) return Base64Decode(encoded.AsString());
+  std::string bytes;
+  for (const Value& byte : encoded.items()) {
+    if (!byte.is_int() || byte.AsInt() < 0 || byte.AsInt() > 255) return std::nullopt;
+    bytes += static_cast<char>(byte.AsInt());
+  }
+  return bytes;
+}
+
 Result<Value> ReadPatch(const Value& response) {
   const Value& encoded = response["patch"];
   if (encoded.empty()) return Value();
-  const std::optional<std::string> text = Base64Decode(encoded.AsString());
+  const std::optional<std::string> text = BytesOfPatch(encoded);
   if (!text) return Status(Code::kInvalidArgument, "failed to call webhook: illegal base64 data in response.patch");
   Result<Value> patch = api::ParseJson(*text);
   if (!patch.ok() || !patch->is_array()) {

@@ -58,6 +58,20 @@ TEST(AdmissionReview, HasAPatchWithItsTypeOrNone) {
   EXPECT_TRUE(answer->patch.is_null()) << "an empty patch is none";
 }
 
+TEST(AdmissionReview, HasItsPatchInBase64OrAsAListOfBytes) {
+  const auto read = [](const Value& patch) {
+    const Value response = Obj({{"uid", "1-2"}, {"allowed", true}, {"patchType", "JSONPatch"}, {"patch", patch}});
+    return ReadReview(AnswerTo(Question("v1"), response), Question("v1"), ReviewPurpose::kMutate);
+  };
+  for (const Value& patch : {Value(Base64Encode("[1]")), Arr({91, 49, 93})}) {
+    const auto answer = read(patch);
+    ASSERT_TRUE(answer.ok()) << answer.status().ToString();
+    EXPECT_EQ(answer->patch, Arr({1}));
+  }
+  EXPECT_FALSE(read(Arr({91, 256 + 49, 93})).ok());
+  EXPECT_FALSE(read(Arr({91, "1", 93})).ok());
+}
+
 TEST(AdmissionReview, RefusesWithTheWordsOfTheWebhook) {
   const std::string denied = "admission webhook \"a.b.c\" denied the request";
   EXPECT_EQ(Refused("a.b.c", Value()).message(), denied + " without explanation");
