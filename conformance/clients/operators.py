@@ -38,6 +38,7 @@ class Trial:
         folder = os.environ.get("TMPDIR", "/tmp")
         self.log = os.path.join(folder, namespace + ".operator.log")
         self.webhooks = Webhooks(self.admin, GROUP, namespace, folder)
+        self.refusal = ""  # the last one for a webhook that could not be called
         self.deadline = time.monotonic() + SECONDS
         self.operator = self.start()
 
@@ -67,7 +68,7 @@ class Trial:
 
     def expect(self, what: str, condition: Any) -> None:
         if not wait_until(condition, self.deadline - time.monotonic()):
-            raise AssertionError(f"not within {SECONDS} s of the start: {what}\n{self.state()}")
+            raise AssertionError(f"not within {SECONDS} s of the start: {what}\n{self.refusal}\n{self.state()}")
         print(what, flush=True)
 
     def state(self) -> str:
@@ -111,6 +112,7 @@ class Trial:
             text = error.read().decode()
             if "failed calling webhook" not in text:
                 raise AssertionError(f"a new site: {error.code} {text}") from error
+            self.refusal = text
             return False
         return True
 
@@ -164,7 +166,8 @@ def install(admin: Admin, namespace: str) -> None:
 
     def served() -> bool:
         status = admin.call(f"{path}/{definition['metadata']['name']}").get("status", {})
-        return any(each["type"] == "Established" and each["status"] == "True" for each in status.get("conditions", []))
+        conditions = status.get("conditions") or []  # null at first
+        return any(each["type"] == "Established" and each["status"] == "True" for each in conditions)
     if not wait_until(served, SECONDS):
         raise AssertionError("the custom kind is not served")
     admin.call("/api/v1/namespaces", {"metadata": {"name": namespace}})

@@ -1,5 +1,6 @@
 """Objects of a kind that the cluster defines itself."""
 
+from processes import wait_until
 from session import KubectlCase
 
 DEFINITION = """
@@ -42,6 +43,8 @@ class CustomKind(KubectlCase):
         super().setUp()
         self.k("apply -f -", stdin=DEFINITION)
         self.addCleanup(self.k, "delete crd kites.shop.example.com")
+        # `kubectl wait` fails while the conditions are still null.
+        self.assertTrue(wait_until(lambda: self.json("get crd kites.shop.example.com")["status"]["conditions"], 30))
         self.k("wait --for=condition=Established crd/kites.shop.example.com --timeout=30s")
 
     def test_is_used_like_others(self):
