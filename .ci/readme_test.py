@@ -41,7 +41,7 @@ def run(program: str, line: str, shown: list[str], folder: str) -> str:
     words = shlex.split(line, comments=True)
     if words[0] != "./kubeproof":
         return "only ./kubeproof is known here"
-    in_clone = ("fixtures/", "bindings/")
+    in_clone = ("bindings/", "chaos/", "fixtures/")
     words = [program, *(str(ROOT / word) if word.startswith(in_clone) else word for word in words[1:])]
     started = subprocess.Popen(words, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     try:
