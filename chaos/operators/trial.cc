@@ -111,6 +111,7 @@ class Trial {
 
  private:
   Status Begin();
+  Status AwaitDefaultObjects();
   Status MakeBystanders();
   Status Do(int step);
   Status Change(int step);
@@ -148,6 +149,7 @@ Status Trial::Begin() {
   cluster_ = std::move(*cluster);
   if (Status ready = cluster_->AwaitReady(kClusterTime); !ready.ok()) return ready;
   world_ = std::make_unique<World>(*cluster_);
+  if (Status there = AwaitDefaultObjects(); !there.ok()) return there;
   for (const Value& definition : hunted_.definitions) {
     if (Status applied = world_->Apply(definition); !applied.ok()) return applied;
   }
@@ -166,6 +168,22 @@ Status Trial::Begin() {
   if (!state.ok()) return state.status();
   end_.before = std::move(*state);
   return operator_->Start(api_->Address());
+}
+
+// Nodes can be ready before the controllers have begun. What those make later would be taken for the operator's.
+Status Trial::AwaitDefaultObjects() {
+  const auto is_complete = [this](const Value& space) {
+    const std::string path = "/api/v1/namespaces/" + space["metadata"]["name"].str();
+    return !world_->At(path + "/serviceaccounts/default").is_null() &&
+           !world_->At(path + "/configmaps/kube-root-ca.crt").is_null();
+  };
+  const Time deadline = cluster_->env().Now() + kClusterTime;
+  while (cluster_->env().Now() < deadline) {
+    const Value spaces = world_->At("/api/v1/namespaces")["items"];
+    if (!spaces.empty() && std::ranges::all_of(spaces.items(), is_complete)) return Status::Ok();
+    cluster_->Pump([] { return false; }, kBetweenLives);
+  }
+  return {Code::kDeadlineExceeded, "the cluster's controllers have not begun"};
 }
 
 // A kind that cannot be copied in this way has none.
