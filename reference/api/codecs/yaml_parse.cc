@@ -46,11 +46,12 @@ class Builder : public YAML::EventHandler {
   Value Take() { return std::exchange(root_, Value()); }
 
   void OnDocumentStart(const YAML::Mark& mark) override {
-    // The library takes what it cannot make sense of behind a document for another one, and a stray
-    // "]" for endless ones.
+    // The library takes what it cannot make sense of behind a document for another one. It does not consume a stray
+    // "]" or ",", and so finds endless documents in one place.
     auto at = std::min(static_cast<size_t>(mark.pos), text_.size());
     bool marked = text_.substr(at, 3) == "---" || Trim(text_.substr(0, at)).ends_with("...");
-    if (std::exchange(begun_, true) && !marked) {
+    const std::optional<size_t> previous = std::exchange(document_start_, at);
+    if (previous && (!marked || at <= *previous)) {
       throw YAML::ParserException(mark, "did not find expected <document start>");
     }
     anchors_.clear();
@@ -217,7 +218,7 @@ class Builder : public YAML::EventHandler {
 
   std::string_view text_;
   const YamlOptions& options_;
-  bool begun_ = false;
+  std::optional<size_t> document_start_;
   std::vector<Frame> frames_;
   std::map<YAML::anchor_t, Anchored> anchors_;
   Value root_;

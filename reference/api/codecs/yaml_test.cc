@@ -245,6 +245,12 @@ TEST(Yaml, DocumentsNeedAMarkBetweenThem) {
     EXPECT_FALSE(ParseYamlDocuments(text).ok()) << text;
 }
 
+TEST(Yaml, StrayTextBehindTheEndOfADocumentIsRefused) {
+  for (const char* text : {"a: 1\n...\n,", "...\n,", "# more ...\n,"}) {
+    EXPECT_FALSE(ParseYamlDocuments(text).ok()) << text;
+  }
+}
+
 TEST(Yaml, PrintsAsKubectl) {
   Value pod = *ParseJson(
       R"({"apiVersion":"v1","kind":"Pod","metadata":{"annotations":{},"creationTimestamp":"2025-01-01T00:00:00Z",
