@@ -23,7 +23,7 @@
 - {id: RM-2.4-01, missing: a load balancer with algorithms to choose from, words: Load balancers have several algorithms.}
 - {id: RM-2.5-02, test: bindings/cli/ingress_test.py, words: An IngressClass chooses another controller.}
 - {id: RM-2.6-02, missing: such rules in policies, words: Egress can be allowed by domain name.}
-- {id: RM-2.8-07, missing: "basic authentication, which Kubernetes has removed", words: Users can log in with a password.}
+- {id: RM-2.8-07, test: reference/apiserver/auth/authn_test.cc, words: Users can log in with a password.}
 - {id: RM-3.1-08, test: conformance/kubectl/by_hand_test.py, words: The kubelet can serve metrics at the port of cAdvisor.}
 - {id: RM-5-03, test: conformance/kubectl/workloads.py, words: "The roadmap's commands, as written and as corrected."}
 - {id: RM-7-01, missing: CNI plugins for the bundled runtime, words: CNI plugins connect pods.}

@@ -90,6 +90,7 @@ void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::strin
   flags.Text("encryption-provider-config", &line.encryption_configuration);
   flags.Boolean("encryption-provider-config-automatic-reload", &line.reload_encryption);
   flags.Text("token-auth-file", &line.token_file);
+  flags.Text("basic-auth-file", &line.password_file);
   flags.Boolean("anonymous-auth", &line.anonymous);
   flags.Boolean("enable-bootstrap-token-auth", &line.bootstrap_tokens);
   flags.Integer("max-requests-inflight", &line.max_in_flight);

@@ -100,6 +100,20 @@ Status ReadKubeletClient(const CommandLine& line, runtime::Disk& disk, transport
   return ReadFile(disk, "kubelet-client-key", line.kubelet_key, tls.key_pem);
 }
 
+using Users = std::map<std::string, User>;
+
+Status ReadUsers(runtime::Disk& disk, const char* flag, const std::string& path,
+                 Result<Users> (*parse)(std::string_view), Users& users) {
+  if (path.empty()) return Status::Ok();
+  std::string text;
+  if (Status s = ReadFile(disk, flag, path, text); !s.ok()) return s;
+  const Result<std::string> plain = api::PlainText(text, path);
+  Result<Users> parsed = plain.ok() ? parse(*plain) : plain.status();
+  if (!parsed.ok()) return Wrong(flag, parsed.status().message());
+  users = std::move(*parsed);
+  return Status::Ok();
+}
+
 Status ReadAuthentication(const CommandLine& line, runtime::Disk& disk, ServerOptions& options) {
   AuthenticationOptions& authentication = options.authentication;
   if (line.issuer.empty()) return Wrong("service-account-issuer", "an issuer of service account tokens is needed");
@@ -129,14 +143,10 @@ Status ReadAuthentication(const CommandLine& line, runtime::Disk& disk, ServerOp
     authentication.service_account_keys.push_back(options.service_account_signing_key);
   }
   if (Status s = ReadTokenFlags(line.tokens, disk, authentication); !s.ok()) return s;
-  if (line.token_file.empty()) return Status::Ok();
-  std::string text;
-  if (Status s = ReadFile(disk, "token-auth-file", line.token_file, text); !s.ok()) return s;
-  const Result<std::string> plain = api::PlainText(text, line.token_file);
-  auto tokens = plain.ok() ? ParseTokenFile(*plain) : plain.status();
-  if (!tokens.ok()) return Wrong("token-auth-file", tokens.status().message());
-  authentication.tokens = std::move(*tokens);
-  return Status::Ok();
+  if (Status s = ReadUsers(disk, "token-auth-file", line.token_file, ParseTokenFile, authentication.tokens); !s.ok()) {
+    return s;
+  }
+  return ReadUsers(disk, "basic-auth-file", line.password_file, ParsePasswordFile, authentication.passwords);
 }
 
 Status ReadRanges(const CommandLine& line, ServerOptions& options) {

@@ -51,6 +51,7 @@ struct CommandLine {
   std::string encryption_configuration;
   bool reload_encryption = false;
   std::string token_file;
+  std::string password_file;
   TokenFlags tokens;
   AccessFlags access;
   AuditFlags audit;

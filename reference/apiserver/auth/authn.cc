@@ -62,15 +62,19 @@ User ServiceAccountUser(std::string_view ns, std::string_view name, std::string_
 
 User AnonymousUser() { return {.name = std::string(kAnonymousUser), .groups = {std::string(kUnauthenticatedGroup)}}; }
 
-Result<std::map<std::string, User>> ParseTokenFile(std::string_view text) {
-  std::map<std::string, User> tokens;
+namespace {
+
+// The users of a file, each with the secret of its line.
+Result<std::vector<std::pair<std::string, User>>> ParseUsers(std::string_view text, const std::string& secret) {
+  std::vector<std::pair<std::string, User>> users;
   size_t number = 0;
   for (std::string_view line : Split(text, '\n')) {
     ++number;
     if (Trim(line).empty()) continue;
     const std::vector<std::string> fields = CsvFields(Trim(line));
     if (fields.size() < 3 || fields[0].empty() || fields[1].empty()) {
-      return Status(Code::kInvalidArgument, "line " + std::to_string(number) + ": expected token,user,uid[,groups]");
+      return Status(Code::kInvalidArgument,
+                    "line " + std::to_string(number) + ": expected " + secret + ",user,uid[,groups]");
     }
     User user{.name = fields[1], .uid = fields[2]};
     if (fields.size() > 3) {
@@ -79,21 +83,41 @@ Result<std::map<std::string, User>> ParseTokenFile(std::string_view text) {
       }
     }
     user.groups.emplace_back(kAuthenticatedGroup);
-    tokens[fields[0]] = std::move(user);
+    users.emplace_back(fields[0], std::move(user));
   }
-  return tokens;
+  return users;
 }
 
-namespace {
-
-// Any other way to say who one is says nothing here.
+// Empty if the header has another scheme.
 // Source: k8s.io/apiserver/pkg/authentication/request/bearertoken.
-std::string_view BearerToken(std::string_view header) {
+std::string_view Credentials(std::string_view header, std::string_view scheme) {
   const std::vector<std::string_view> parts = Split(Trim(header), ' ');
-  return parts.size() > 1 && Lower(parts[0]) == "bearer" ? parts[1] : std::string_view();
+  return parts.size() > 1 && Lower(parts[0]) == scheme ? parts[1] : std::string_view();
 }
 
 }  // namespace
+
+Result<std::map<std::string, User>> ParseTokenFile(std::string_view text) {
+  auto users = ParseUsers(text, "token");
+  if (!users.ok()) return users.status();
+  std::map<std::string, User> tokens;
+  for (auto& [token, user] : *users) tokens[token] = std::move(user);
+  return tokens;
+}
+
+Result<std::map<std::string, User>> ParsePasswordFile(std::string_view text) {
+  auto users = ParseUsers(text, "password");
+  if (!users.ok()) return users.status();
+  std::map<std::string, User> passwords;
+  for (const auto& [password, user] : *users) {
+    if (user.name.find(':') != std::string::npos) {
+      return Status(Code::kInvalidArgument, "the user " + Quote(user.name) + " cannot log in: the name has a colon");
+    }
+    std::erase_if(passwords, [&name = user.name](const auto& known) { return known.second.name == name; });
+    passwords[user.name + ":" + password] = user;
+  }
+  return passwords;
+}
 
 Authenticator::Authenticator(runtime::Env& env, Storage& storage, AuthenticationOptions options)
     : env_(env), storage_(storage), options_(std::move(options)) {
@@ -128,7 +152,9 @@ void Authenticator::Authenticate(const transport::HttpRequest& request, Completi
     user.groups.emplace_back(kAuthenticatedGroup);
     return done(std::move(user));
   }
-  const std::string token(BearerToken(request.headers.Get("authorization")));
+  const std::string_view password = Credentials(request.headers.Get("authorization"), "basic");
+  if (!password.empty() && !options_.passwords.empty()) return done(CheckPassword(password));
+  const std::string token(Credentials(request.headers.Get("authorization"), "bearer"));
   if (token.empty()) {
     const std::vector<std::string>& open = options_.anonymous_paths;
     const bool is_open = open.empty() || std::ranges::count(open, request.path) > 0;
@@ -139,6 +165,16 @@ void Authenticator::Authenticate(const transport::HttpRequest& request, Completi
     if (!verdict.ok()) return done(ApiStatus::Unauthorized());
     done(std::move(verdict->user));
   });
+}
+
+// Hashes are compared, so that the time says nothing about the password.
+ApiResult<User> Authenticator::CheckPassword(std::string_view encoded) const {
+  const std::string given = Base64Decode(encoded).value_or("");
+  const std::string name = given.substr(0, given.find(':'));
+  for (const auto& [known, user] : options_.passwords) {
+    if (user.name == name && HmacSha256(name, known) == HmacSha256(name, given)) return user;
+  }
+  return ApiStatus::Unauthorized();
 }
 
 void Authenticator::CheckToken(std::string_view token, const std::vector<std::string>& audiences,

@@ -1,4 +1,4 @@
-// Who is asking: a client certificate, a bearer token (service account, bootstrap or static), or nobody.
+// Who is asking: a client certificate, a bearer token (service account, bootstrap or static), a password, or nobody.
 #pragma once
 
 #include <functional>
@@ -25,6 +25,7 @@ namespace kp::apiserver {
 
 struct AuthenticationOptions {
   std::map<std::string, User> tokens;             // static ones
+  std::map<std::string, User> passwords;          // by "user:password"
   std::vector<std::string> service_account_keys;  // PEM, for verification
   std::string issuer = "https://kubernetes.default.svc.cluster.local";
   std::vector<std::string> audiences;  // of this server; the issuer when empty
@@ -39,6 +40,8 @@ struct AuthenticationOptions {
 
 // Lines of --token-auth-file: token,user,uid[,"group,group"]. kInvalidArgument names the line.
 Result<std::map<std::string, User>> ParseTokenFile(std::string_view text);
+// The same for --basic-auth-file, where a password takes the token's place. The last line for a user counts.
+Result<std::map<std::string, User>> ParsePasswordFile(std::string_view text);
 
 // The answer about one token, as TokenReview gives it.
 struct TokenVerdict {
@@ -58,6 +61,7 @@ class Authenticator {
                   const Completion<api::ApiResult<TokenVerdict>>& done);
 
  private:
+  api::ApiResult<User> CheckPassword(std::string_view encoded) const;
   void CheckKnownToken(std::string_view token, const std::vector<std::string>& audiences,
                        const Completion<api::ApiResult<TokenVerdict>>& done);
   void CheckForeignToken(const std::string& token, const std::vector<std::string>& audiences,

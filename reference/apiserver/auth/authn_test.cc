@@ -6,6 +6,7 @@
 
 #include "reference/api/policy/account_token.h"
 #include "reference/apiserver/test_server.h"
+#include "reference/base/strings.h"
 #include "reference/wire/certificates.h"
 
 namespace kp::apiserver {
@@ -55,6 +56,32 @@ class OwnTokens : public testing::Test {
   TestServer t_{WithKey()};
   Value account_;
 };
+
+int LogIn(const std::string& file, const std::string& header) {
+  ServerOptions options;
+  options.authentication.passwords = *ParsePasswordFile(file);
+  TestServer server(options);
+  server.peer = {};
+  return server.Do("GET", "/api/v1/nodes", "", {{"authorization", header}})->status;
+}
+
+TEST(Passwords, LetTheirUserInWithItsGroups) {
+  const std::string file = "old,jane,1\nse:cret,jane,1,system:masters\nse:cret,ann,2\n";
+  EXPECT_EQ(LogIn(file, "Basic " + Base64Encode("jane:se:cret")), 200);
+  EXPECT_EQ(LogIn(file, "basic " + Base64Encode("ann:se:cret")), 403);
+  for (const char* wrong : {"jane:old", "jane:se", "jane:", "jane", "joe:se:cret"}) {
+    EXPECT_EQ(LogIn(file, "Basic " + Base64Encode(wrong)), 401) << wrong;
+  }
+  EXPECT_EQ(LogIn(file, "Basic ?"), 401);
+  EXPECT_EQ(LogIn(file, "Bearer se:cret"), 401);
+}
+
+TEST(Passwords, AreIgnoredWithoutAFile) { EXPECT_EQ(LogIn("", "Basic " + Base64Encode("jane:secret")), 403); }
+
+TEST(Passwords, FilesWithMistakesAreRefused) {
+  EXPECT_EQ(ParsePasswordFile(",jane,1").status().message(), "line 1: expected password,user,uid[,groups]");
+  EXPECT_EQ(ParsePasswordFile("p,a:b,1").status().message(), "the user \"a:b\" cannot log in: the name has a colon");
+}
 
 // https://datatracker.ietf.org/doc/html/rfc7519#section-4.1
 TEST_F(OwnTokens, AreGoodForThoseTheyNameWhileTheyLast) {
