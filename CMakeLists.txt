@@ -646,7 +646,7 @@ set_tests_properties(pressure PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CO
 add_test(NAME federation COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/reference/federation/federation_test.py
                                  --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(federation PROPERTIES TIMEOUT 300)
-foreach(part Alerts ByHand Discovery StaticPods)
+foreach(part Alerts ByHand Discovery Logs StaticPods)
   add_test(NAME monitoring/${part} COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/fixtures/monitoring/monitoring_test.py
                                            --kubeproof $<TARGET_FILE:kubeproof> ${part})
   set_tests_properties(monitoring/${part} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)

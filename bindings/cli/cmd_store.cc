@@ -121,6 +121,7 @@ runtime::posix::PosixOptions PosixOptionsOf(const StoreFlags& store) {
           .least_severity = store.log_level == "debug"  ? runtime::Severity::kDebug
                             : store.log_level == "info" ? runtime::Severity::kInfo
                                                         : runtime::Severity::kWarning,
+          .json_log = store.log_format == "json",
           .volatile_disk = store.volatile_disk};
 }
 

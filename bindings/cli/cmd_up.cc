@@ -135,6 +135,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Text("data-dir", &up.cluster.data_dir);
   flags.Text("kubeconfig", &up.kubeconfig);
   flags.Choice("log-level", kLogLevels, &up.cluster.log_level);
+  flags.Choice("logging-format", kLogFormats, &up.cluster.log_format);
   flags.Text("timeout", &up.timeout);
   flags.Text("watch-crds", &up.definitions);
   flags.Text("monitoring", &up.monitoring);

@@ -15,6 +15,7 @@ namespace kp::cli {
 void ProcessFlags::AddTo(Flags& flags) {
   flags.Text("name", &name);
   flags.Choice("log-level", kLogLevels, &log_level);
+  flags.Choice("logging-format", kLogFormats, &log_format);
   flags.Integer("ready-fd", &ready_fd);
   flags.Boolean("die-with-parent", &die_with_parent);
   flags.Ignored("v");
@@ -29,6 +30,7 @@ int Complain(std::string_view subcommand, std::string_view message, int code) {
 runtime::posix::PosixOptions PosixOptionsOf(const ProcessFlags& flags) {
   runtime::posix::PosixOptions options;
   options.name = flags.name;
+  options.json_log = flags.log_format == "json";
   options.least_severity = flags.log_level == "debug"     ? runtime::Severity::kDebug
                            : flags.log_level == "info"    ? runtime::Severity::kInfo
                            : flags.log_level == "warning" ? runtime::Severity::kWarning

@@ -15,11 +15,13 @@
 namespace kp::cli {
 
 inline const std::vector<std::string> kLogLevels = {"debug", "info", "warning", "error"};
+inline const std::vector<std::string> kLogFormats = {"text", "json"};
 
-// Flags that every component takes: --name, --log-level, --ready-fd, --die-with-parent.
+// Flags that every component takes: --name, --log-level, --logging-format, --ready-fd, --die-with-parent.
 struct ProcessFlags {
   std::string name;
   std::string log_level = "info";
+  std::string log_format = "text";
   int ready_fd = -1;
   bool die_with_parent = false;
 

@@ -8,6 +8,7 @@ namespace {
 // Flags that components share.
 constexpr std::string_view kProcessFlags = R"(  --name NAME                used in logs and leases
   --log-level LEVEL          debug, info (default), warning or error
+  --logging-format FORMAT    text (default) or json
   --ready-fd FD              file descriptor that receives {"pid": ..., "port": ...} when the server is ready
   --die-with-parent          exit when the parent process exits
 )";
@@ -37,6 +38,7 @@ are accepted and ignored.
   --tls-cert-file, --tls-private-key-file FILE      without them the server speaks cleartext, or uses
   --cert-dir DIR                                    apiserver.crt and apiserver.key in this folder
   --client-ca-file FILE, --token-auth-file FILE, --anonymous-auth=BOOL
+  --basic-auth-file FILE                            lines of password,user,uid[,"groups"]; Kubernetes has removed it
   --enable-bootstrap-token-auth                     accept the tokens by which nodes join (Secrets in kube-system)
   --authorization-mode MODE,...                     Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny
   --authorization-webhook-config-file FILE          the webhook's kubeconfig; or all in --authorization-config

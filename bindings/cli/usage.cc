@@ -54,6 +54,7 @@ With a command, the cluster runs as long as the command does: KUBECONFIG is set,
   --timeout T                how long the nodes may take to become ready (60s)
   --log-level LEVEL          of the components, which log to DIR/<component>.log: debug, info, warning (default) or
                              error
+  --logging-format FORMAT    of these logs: text (default) or json
 
 With --store-only, --etcd or --control, each member of the store listens on a port of 127.0.0.1 for etcdctl and other
 clients, also while faults are injected.

@@ -13,4 +13,9 @@ namespace kp::runtime {
 std::string FormatLogLine(Severity severity, WallTime time, std::string_view process, std::string_view component,
                           std::string_view message);
 
+// The same as a JSON object, with the keys of Kubernetes' --logging-format=json: `ts` in milliseconds, `logger`, `msg`,
+// and the verbosity `v` for all but errors. `level` and `process` are additions.
+std::string FormatJsonLogLine(Severity severity, WallTime time, std::string_view process, std::string_view component,
+                              std::string_view message);
+
 }  // namespace kp::runtime

@@ -15,5 +15,14 @@ TEST(LogLine, IsOneLineWhateverTheMessageHolds) {
   }
 }
 
+TEST(LogLine, AsJsonIsOneObject) {
+  const WallTime time = *ParseRfc3339("2025-01-01T00:00:00Z") + std::chrono::microseconds(1050);
+  EXPECT_EQ(FormatJsonLogLine(Severity::kWarning, time, "store-0", "raft", "\"é\"\n\\"),
+            R"({"ts":1735689600001.050,"level":"warning","process":"store-0","logger":"raft",)"
+            R"("msg":"\"é\"\u000a\\","v":0})");
+  EXPECT_TRUE(FormatJsonLogLine(Severity::kDebug, time, "p", "c", "m").ends_with(R"("msg":"m","v":4})"));
+  EXPECT_TRUE(FormatJsonLogLine(Severity::kError, time, "p", "c", "m").ends_with(R"("msg":"m"})"));
+}
+
 }  // namespace
 }  // namespace kp::runtime

@@ -35,7 +35,6 @@ constexpr const char* kApiserverSettings[] = {
     "log-flush-frequency",
     "log-json-info-buffer-size",
     "log-text-info-buffer-size",
-    "logging-format",
     "max-connection-bytes-per-sec",
     "max-mutating-requests-inflight",
     "min-compatibility-version",

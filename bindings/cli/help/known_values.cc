@@ -124,6 +124,10 @@ std::vector<Candidate> KnownValues(const std::string& subcommand, const std::str
       {"format", Formats},
       {"convert", Formats},
       {"log-level", LogLevels},
+      {"logging-format",
+       [] {
+         return Words({"text", "json"});
+       }},
   };
   if (const auto found = kSpecial.find({subcommand, flag}); found != kSpecial.end()) return found->second();
   const auto found = kUsual.find(flag);

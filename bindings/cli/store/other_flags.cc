@@ -45,7 +45,6 @@ constexpr const char* kSettings[] = {
     "grpc-keepalive-interval",
     "grpc-keepalive-min-time",
     "grpc-keepalive-timeout",
-    "log-format",
     "log-output",
     "log-outputs",
     "log-package-levels",

@@ -111,6 +111,7 @@ void StoreFlags::AddTo(Flags& flags) {
   flags.Text("auto-compaction-retention", &compaction_retention_);
   flags.Integer("ready-fd", &ready_fd);
   flags.Text("log-level", &log_level);
+  flags.Text("log-format", &log_format);
   flags.Boolean("die-with-parent", &die_with_parent);
   flags.Boolean("volatile-disk", &volatile_disk);
   flags.Boolean("unsafe-no-fsync", &without_syncs);
@@ -354,7 +355,7 @@ security:
   --auth-token-ttl S, --bcrypt-cost N  for users with a password                                     (300, 10)
 
 process:
-  --log-level debug|info|warn   --ready-fd FD   --die-with-parent
+  --log-level debug|info|warn   --log-format console|json   --ready-fd FD   --die-with-parent
 
 tools for a member's data folder, while the member is stopped:
   kubeproof store verify --data-dir DIR       check snapshot and log as at a start, and report damage

@@ -12,6 +12,7 @@ namespace kp::cli {
 struct StoreFlags {
   store::ServerOptions options;
   std::string log_level = "info";
+  std::string log_format = "console";
   int ready_fd = -1;
   bool die_with_parent = false;
   // For torture runs: see runtime::posix::VolatileDisk. SIGUSR2 then is the power cut.

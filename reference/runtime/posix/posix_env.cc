@@ -82,7 +82,8 @@ WallTime PosixEnv::Wall() const {
 
 void PosixEnv::Log(Severity severity, std::string_view component, std::string_view message) {
   if (severity < options_.least_severity) return;
-  std::string line = FormatLogLine(severity, Wall(), options_.name, component, message) + "\n";
+  const auto format = options_.json_log ? FormatJsonLogLine : FormatLogLine;
+  std::string line = format(severity, Wall(), options_.name, component, message) + "\n";
   // One call a line, so that lines of processes that share the descriptor do not mix. A log that
   // cannot be written is lost: there is nowhere to say so.
   ssize_t written = write(options_.log_fd, line.data(), line.size());

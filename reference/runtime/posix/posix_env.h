@@ -25,6 +25,7 @@ struct PosixOptions {
   std::optional<uint64_t> seed;  // none: the kernel's randomness
   Severity least_severity = Severity::kInfo;
   int log_fd = 2;
+  bool json_log = false;
   bool volatile_disk = false;  // see VolatileDisk
 };
 
