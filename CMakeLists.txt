@@ -440,6 +440,9 @@ kp_folder(reference/containers/cri LIGHT DEPENDS reference/containers LIBS kp_cr
 kp_folder(reference/proxy LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/proxy/kernel LIGHT DEPENDS reference/proxy reference/containers
           TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
+kp_folder(reference/balancer LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
+kp_folder(reference/balancer/kernel LIGHT DEPENDS reference/balancer reference/containers)
+kp_folder(reference/bgp LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/firewall LIGHT DEPENDS reference/proxy TEST_DEPENDS reference/runtime/sim reference/proxy/kernel)
 file(GLOB testpod CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} fixtures/testpod/*.cc)
 kp_static_program(testpod SOURCES ${testpod})
@@ -459,7 +462,7 @@ endif()
 kp_folder(properties/controllers LIGHT DEPENDS reference/controllers reference/runtime/sim)
 kp_folder(fixtures LIGHT RECURSE DEPENDS reference/apiserver reference/containers/cri reference/controllers reference/dns
           reference/firewall reference/kubelet reference/proxy reference/proxy/kernel reference/scheduler reference/store
-          reference/federation reference/ingress reference/metrics/state
+          reference/balancer/kernel reference/bgp reference/federation reference/ingress reference/metrics/state
           reference/runtime/posix reference/runtime/sim)
 file(GLOB expected CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} conformance/expected/*.yaml)
 kp_embed(generated/conformance_expected.cc kp::conformance EmbeddedDeviations ${expected})
@@ -654,6 +657,9 @@ endforeach()
 add_test(NAME ingress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/ingress_test.py
                               --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(ingress PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
+add_test(NAME load_balancer COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/load_balancer_test.py
+                                    --kubeproof $<TARGET_FILE:kubeproof>)
+set_tests_properties(load_balancer PROPERTIES TIMEOUT 400 SKIP_RETURN_CODE 77)
 add_test(NAME device_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/device_driver_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(device_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)

@@ -48,6 +48,7 @@ REFERENCE = [*COMPONENT, "reference/federation", "reference/metrics/state",
              "reference/store", *STORE, "reference/apiserver", "reference/scheduler",
              "reference/controllers", "reference/controllers/framework", "reference/kubelet", "reference/proxy",
              "reference/proxy/kernel", "reference/firewall", "reference/dns", "reference/ingress",
+             "reference/balancer", "reference/balancer/kernel", "reference/bgp",
              "reference/runtime/posix", "reference/runtime/sim", *CONTAINERS]
 ARROWS: dict[str, list[str]] = {
     "reference/base": [],
@@ -91,6 +92,9 @@ ARROWS: dict[str, list[str]] = {
     "reference/proxy/kernel": [*COMPONENT, "reference/proxy", "reference/containers", "reference/containers/kernel",
                                "reference/containers/traced"],
     "reference/firewall": [*COMPONENT, "reference/proxy"],
+    "reference/balancer": COMPONENT,
+    "reference/balancer/kernel": [BASE, "reference/balancer", "reference/containers", "reference/containers/kernel"],
+    "reference/bgp": COMPONENT,
     "reference/dns": COMPONENT,
     "reference/federation": COMPONENT,
     "reference/ingress": COMPONENT,
@@ -122,7 +126,8 @@ POSIX = ["reference/runtime/posix"]
 ROOTS = [*POSIX, "bindings", "fixtures/process", "fixtures/remote"]
 # Containers are processes, mounts and kernel interfaces. Time and chance come from Env there, too, but for the
 # supervisor, which has none.
-KERNEL = ["chaos/agent/host", "reference/containers", "reference/proxy/kernel", "fixtures/testpod"]
+KERNEL = ["chaos/agent/host", "reference/containers", "reference/proxy/kernel", "reference/balancer/kernel",
+          "fixtures/testpod"]
 BANNED: dict[str, tuple[str, str, list[str]]] = {
     "clock": (r"\b(system|steady|high_resolution)_clock\b"
               r"|\b(clock_gettime|gettimeofday|timespec_get|localtime(_r)?)\s*\("

@@ -15,12 +15,7 @@
 - {id: RM-2.1-16, test: fixtures/monitoring/monitoring_test.py, words: A stock collector finds the logs of containers.}
 - {id: RM-2.2-04, test: reference/containers/process_runtime_test.cc, words: The steps by which a pod is created.}
 - {id: RM-2.2-05, test: conformance/kubectl/by_hand_test.py, words: Each pod has one supervisor process.}
-- id: RM-2.3-04
-  words: The address of a load balancer leads to pods.
-  test: reference/proxy/kernel/modes_test.cc
-  missing: the health check node port
 - {id: RM-2.3-07, test: reference/proxy/kernel/modes_test.cc, words: The proxy has an IPVS mode.}
-- {id: RM-2.4-01, missing: a load balancer with algorithms to choose from, words: Load balancers have several algorithms.}
 - {id: RM-2.5-02, test: bindings/cli/ingress_test.py, words: An IngressClass chooses another controller.}
 - {id: RM-2.6-02, missing: such rules in policies, words: Egress can be allowed by domain name.}
 - {id: RM-2.8-07, test: reference/apiserver/auth/authn_test.cc, words: Users can log in with a password.}
@@ -28,6 +23,7 @@
 - {id: RM-5-03, test: conformance/kubectl/workloads.py, words: "The roadmap's commands, as written and as corrected."}
 - {id: RM-7-01, missing: CNI plugins for the bundled runtime, words: CNI plugins connect pods.}
 - {id: RM-7-02, missing: further interfaces, words: A pod can have a second network interface.}
+- {id: RM-N-04, test: bindings/cli/load_balancer_test.py, words: Nodes announce the external addresses of Services by BGP.}
 - {id: RM-9-02, test: fixtures/monitoring/monitoring_test.py, words: Alert rules fire when their faults are injected.}
 - {id: RM-9-03, test: fixtures/monitoring/monitoring_test.py, words: "There is a dashboard, and logs reach a stock collector."}
 - {id: RM-12-01, test: bindings/cli/compare/compare_test.py, words: The tools work with several clusters and compare them.}
@@ -39,5 +35,3 @@
 - {id: "UP:NP-13", missing: a behaviour, words: An ipBlock is about addresses outside the cluster.}
 - {id: "UP:SEC-12", test: reference/apiserver/encryption/encryption_test.cc, words: Secrets can be encrypted in the store.}
 - {id: "UP:SVC-20", test: reference/proxy/kernel/modes_test.cc, words: An endpoint that was removed gets no new connections.}
-- {id: "UP:SVC-23", missing: a behaviour, words: "External IPs lead to pods, and the address of a load balancer has a mode."}
-- {id: "UP:SVC-26", missing: a behaviour that sees the finalizer's name, words: A Service with a load balancer has a finalizer.}

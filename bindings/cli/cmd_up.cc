@@ -16,6 +16,7 @@
 #include "bindings/cli/scheduler_config.h"
 #include "bindings/cli/store/up_store.h"
 #include "bindings/cli/traced_cluster.h"
+#include "bindings/cli/up_load_balancers.h"
 #include "bindings/cli/watched_definitions.h"
 #include "bindings/cli/with_cluster.h"
 #include "fixtures/control/control.h"
@@ -116,6 +117,7 @@ struct UpOptions {
   bool egress = false;
   bool ingress = true;
   std::vector<int> ingress_ports;
+  UpLoadBalancers load_balancers;
   std::string kubeconfig;
   std::string definitions;  // a folder of CustomResourceDefinitions
   std::string monitoring;   // a folder for the files of Prometheus
@@ -149,6 +151,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Boolean("egress", &up.egress);
   flags.Boolean("ingress", &up.ingress);
   flags.List("ingress-ports", &ingress_ports);
+  up.load_balancers.AddTo(flags);
   flags.Text("rules", &up.cluster.node_rules);
   flags.Text("container-runtime-endpoint", &up.cluster.runtime_endpoint);
   flags.List("allowed-unsafe-sysctls", &up.cluster.allowed_sysctls);
@@ -200,6 +203,9 @@ Status Check(const UpOptions& up) {
     return wrong("--watch-crds: there is no " + up.definitions);
   if (!up.definitions.empty() && up.store_only) return wrong("--watch-crds and --store-only cannot be used together");
   if (!up.monitoring.empty() && up.store_only) return wrong("--monitoring and --store-only cannot be used together");
+  if (up.load_balancers.enabled && up.store_only)
+    return wrong("--load-balancers and --store-only cannot be used together");
+  if (Status balancers = up.load_balancers.Check(up.cluster); !balancers.ok()) return balancers;
   if (up.store_only) return {};
   if (!up.cluster.scheduler_config.empty() && up.cluster.static_control_plane)
     return wrong("--scheduler-config and --static-pods cannot be used together");
@@ -289,6 +295,8 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (!ready.ok()) return Complain("up", ready.message(), kEnvironment);
   const auto ingress = OfferClasses(**cluster, up, reaches_nodes, opened.get());
   if (!ingress.ok()) return Complain("up", ingress.status().message(), kEnvironment);
+  const Status balancers = up.load_balancers.Start(**cluster, options, reaches_nodes && opened == nullptr, Tell);
+  if (!balancers.ok()) return Complain("up", "--load-balancers: " + balancers.message(), kEnvironment);
   const auto definitions = WatchDefinitions(**cluster, up.definitions);
   if (!definitions.ok()) return Complain("up", definitions.status().message(), kEnvironment);
   const auto monitoring = MonitoringFolder::Fill(**cluster, up.monitoring);

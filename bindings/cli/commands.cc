@@ -12,6 +12,8 @@ int RunCheck(int argc, char** argv);
 int RunChild(int argc, char** argv);
 int RunCompare(int argc, char** argv);
 int RunCompletion(int argc, char** argv);
+int RunBgpSpeaker(int argc, char** argv);
+int RunLoadBalancer(int argc, char** argv);
 int RunConform(int argc, char** argv);
 int RunCloudControllerManager(int argc, char** argv);
 int RunControllerManager(int argc, char** argv);
@@ -81,6 +83,8 @@ const std::vector<Command>& Commands() {
       {"state-metrics", "serve the state of nodes, pods and Deployments to Prometheus", RunStateMetrics},
       {"federation", "place manifests on several clusters, and gather their status", RunFederation},
       {"ingress", "run an Ingress controller", RunIngress},
+      {"load-balancer", "serve the addresses of Services of type LoadBalancer", RunLoadBalancer},
+      {"bgp-speaker", "announce the external addresses of Services to routers", RunBgpSpeaker},
       {"csi-driver", "serve a folder of this machine as a storage driver, to test with", RunCsiDriver},
       {"device-driver", "prepare devices that pods claim, to test with", RunDeviceDriver},
       {"store", "run a member of the etcd v3 store", RunStore},

@@ -257,6 +257,26 @@ kubeproof up starts it for the first Ingress.
   --simulated-pods           connect to no endpoint, because the addresses of the pods do not exist
 )";
 
+constexpr std::string_view kLoadBalancer =
+    R"(usage: kubeproof load-balancer --kubeconfig FILE --addresses CIDR --network-namespace PATH [flags]
+Serves the addresses that kubeproof cloud-controller-manager gives to Services. It routes them to nodes, or connects
+their clients with pods by the algorithm that a Service names. kubeproof up --load-balancers starts it.
+
+  --addresses CIDR           the range that it serves
+  --network-namespace PATH   where packets for this range arrive, and from where nodes and pods are reached; forwarding
+                             is switched on there, and routes are added
+)";
+
+constexpr std::string_view kBgpSpeaker =
+    R"(usage: kubeproof bgp-speaker --kubeconfig FILE --hostname-override NODE --bgp-peer IP [flags]
+Announces the load balancer addresses and external IPs of those Services for which a node can take traffic.
+
+  --bgp-peer IP[:PORT],...   the routers (port 179)
+  --bgp-as N                 the node's AS number (64512)
+  --bgp-peer-as N            that of the routers (64513)
+  --network-namespace PATH   the node's network; default: the caller's
+)";
+
 constexpr std::string_view kNodes = R"(usage: kubeproof nodes --kubeconfig FILE [flags]
 Simulates nodes and their pods for any cluster, to test schedulers, autoscalers and operators at scale. It also
 simulates existing nodes that have KWOK's annotation kwok.x-k8s.io/node: fake. For their pods, only warning events are
@@ -300,6 +320,8 @@ std::string UsageOfComponent(std::string_view subcommand) {
       {"state-metrics", kStateMetrics},
       {"federation", kFederation},
       {"ingress", kIngress},
+      {"load-balancer", kLoadBalancer},
+      {"bgp-speaker", kBgpSpeaker},
       {"nodes", kNodes},
       {"csi-driver", kCsiDriver},
       {"device-driver", kDeviceDriver},

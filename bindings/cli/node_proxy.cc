@@ -1,6 +1,7 @@
 #include "bindings/cli/node_proxy.h"
 
 #include "reference/base/strings.h"
+#include "reference/containers/network_visit.h"
 #include "reference/proxy/kernel/modes.h"
 
 namespace kp::cli {
@@ -10,7 +11,13 @@ Result<std::unique_ptr<proxy::Proxy>> ProxyFlags::Make(runtime::Env& env, const 
                                                        const std::string& network) const {
   auto backend = proxy::MakeBackend(env, mode, network, ipvs_scheduler);
   if (!backend.ok()) return backend.status();
-  return MakeWith(env, client, node, node_ip, std::move(*backend));
+  auto made = MakeWith(env, client, node, node_ip, std::move(*backend));
+  if (!made.ok()) return made;
+  (*made)->ServeHealthChecks([node_ip, network](transport::HttpServer& server, int port) {
+    const containers::NetworkVisit visit(network);
+    return visit.status().ok() ? server.Listen(node_ip + ":" + std::to_string(port)) : visit.status();
+  });
+  return made;
 }
 
 Result<std::unique_ptr<proxy::Proxy>> ProxyFlags::MakeWith(runtime::Env& env, const client::KubeClientOptions& client,

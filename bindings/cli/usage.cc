@@ -21,6 +21,10 @@ With a command, the cluster runs as long as the command does: KUBECONFIG is set,
   --ingress-ports HTTP,HTTPS
                              ports of 127.0.0.1 at which Ingresses are served (any free ones)
   --ingress=false            no default IngressClass, and no Ingress controller
+  --load-balancers           Services of type LoadBalancer get an address of 10.242.0.128/25, which this machine reaches
+  --bgp-peer IP[:PORT],...   then: nodes announce such addresses to these routers; this machine is 10.243.0.253
+  --bgp-as N, --bgp-peer-as N
+                             the AS numbers of the nodes (64512) and of the routers (64513)
   --container-runtime-endpoint unix:///PATH
                              run the pods of a single node with this machine's containerd, in its network
   --allowed-unsafe-sysctls A,B

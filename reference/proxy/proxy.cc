@@ -91,12 +91,12 @@ Difference Proxy::Update(const std::string& claimant) {
   std::string_view pod = claimant;
   if (ConsumePrefix(pod, kPod)) return book_.Set(claimant, HostPortsOf(pods_.Get(pod), node_));
   const Value& object = services_.Get(claimant);
-  if (object.is_null()) return book_.Set(claimant, {});
   std::vector<Value> slices;
   for (auto own = slices_of_.lower_bound({claimant, ""}); own != slices_of_.end() && own->first == claimant; ++own) {
     slices.push_back(slices_.Get(own->second));
   }
-  return book_.Set(claimant, RulesOf(object, slices, node_));
+  if (health_) health_->Set(claimant, object, slices);
+  return book_.Set(claimant, object.is_null() ? Rules() : RulesOf(object, slices, node_));
 }
 
 void Proxy::Work() {
@@ -105,6 +105,7 @@ void Proxy::Work() {
   for (const std::string& claimant : std::exchange(changed_, {})) difference.Add(Update(claimant));
   if (difference.empty() && !whole_) {
     stats_.synced_at = env_.Wall();
+    if (health_) health_->OnRulesSet(Status::Ok());
     return;
   }
   busy_ = true;
@@ -119,6 +120,7 @@ void Proxy::Work() {
 void Proxy::OnDone(const Status& status) {
   busy_ = false;
   whole_ = !status.ok();
+  if (health_) health_->OnRulesSet(status);
   if (status.ok()) return Wake("");
   env_.Log(runtime::Severity::kError, "proxy", status.message());
   retry_.Start(kRetry, [this] { Wake(""); });

@@ -9,6 +9,7 @@
 
 #include "reference/client/informer.h"
 #include "reference/proxy/backend.h"
+#include "reference/proxy/health_ports.h"
 #include "reference/proxy/sync_stats.h"
 
 namespace kp::proxy {
@@ -18,6 +19,8 @@ class Proxy {
   static Result<std::unique_ptr<Proxy>> Create(runtime::Env& env, const client::KubeClientOptions& client, Node node,
                                                std::unique_ptr<Backend> backend);
 
+  // Before the first turn of the loop. Without this call, health check node ports stay closed.
+  void ServeHealthChecks(HealthPorts::Listen listen) { health_.emplace(env_, node_.name, std::move(listen)); }
   Status RenewCertificate(const transport::TlsOptions& tls);
   void WriteMetrics(metrics::Page& page) const { stats_.Write(page); }
 
@@ -41,6 +44,7 @@ class Proxy {
   std::set<std::pair<std::string, std::string>> slices_of_;  // Service and slice, by key
   std::set<std::string> changed_;                            // Services and pods, as the book calls them
   RuleBook book_;
+  std::optional<HealthPorts> health_;
   bool whole_ = true;  // the kernel's rules are not known
   bool busy_ = false;
   bool posted_ = false;

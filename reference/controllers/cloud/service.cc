@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "reference/api/policy/load_balancing.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/cloud/all.h"
 #include "reference/controllers/framework/finalizers.h"
@@ -28,6 +29,8 @@ std::string AddressOf(const ServiceView& service) {
   const auto ingress = service.LoadBalancerIngress();
   return ingress.empty() ? "" : ingress[0]["ip"].str();
 }
+
+bool HasIpv4(const ServiceView& service) { return service.Spec()["ipFamilies"] != Arr({"IPv6"}); }
 
 Write WithBalancer(const ServiceView& service, const Value& balancer) {
   return Write::Update(client::RefTo(kServices, service.object(), "status"),
@@ -75,19 +78,27 @@ class CloudService : public Controller {
                                           service.object().With({"metadata", "finalizers"}, finalizers)));
       return;
     }
+    const auto algorithm = api::BalancingAlgorithmOf(service);
+    if (!algorithm.ok()) return Fail(service, algorithm.status().message(), plan);
+    if (!HasIpv4(service)) return Fail(service, "the cloud has no addresses of IPv6", plan);
+    const std::string mode = algorithm->has_value() ? "Proxy" : "VIP";
     const std::string wanted = service.Spec()["loadBalancerIP"].str();
     const std::string has = AddressOf(service);
-    if (!has.empty() && (wanted.empty() || wanted == has)) return;
-    const std::string address = Choose(cloud, wanted, used);
+    const bool keeps = !has.empty() && (wanted.empty() || wanted == has);
+    if (keeps && service.LoadBalancerIngress()[0]["ipMode"].str() == mode) return;
+    const std::string address = keeps ? has : Choose(cloud, wanted, used);
     if (address.empty()) {
-      plan.Record(service.object(), "Warning", "SyncLoadBalancerFailed",
-                  "Error syncing load balancer: failed to ensure load balancer: no address is free");
       plan.RequeueAfter(options_.monitor_period);
-      return;
+      return Fail(service, "no address is free", plan);
     }
     used.insert(address);
-    plan.writes.push_back(WithBalancer(service, Obj({{"ingress", Arr({Obj({{"ip", address}, {"ipMode", "VIP"}})})}})));
+    plan.writes.push_back(WithBalancer(service, Obj({{"ingress", Arr({Obj({{"ip", address}, {"ipMode", mode}})})}})));
     plan.writes.back().event = EventNote{service.object(), "Normal", "EnsuredLoadBalancer", "Ensured load balancer"};
+  }
+
+  static void Fail(const ServiceView& service, const std::string& why, Plan& plan) {
+    plan.Record(service.object(), "Warning", "SyncLoadBalancerFailed",
+                "Error syncing load balancer: failed to ensure load balancer: " + why);
   }
 
   static std::string Choose(const Cloud& cloud, const std::string& wanted, const std::set<std::string>& used) {
