@@ -10,6 +10,7 @@
 
 #include "reference/base/ipv4.h"
 #include "reference/base/strings.h"
+#include "reference/runtime/env_with_network.h"
 #include "reference/transport/handshake.h"
 #include "reference/transport/tls_stream.h"
 
@@ -243,31 +244,6 @@ class ProxiedNetwork final : public runtime::Network {
   std::map<uint64_t, std::unique_ptr<Tunnel>> tunnels_;
 };
 
-class ProxiedEnv final : public runtime::Env {
- public:
-  ProxiedEnv(runtime::Env& env, ProxyPlace proxy, std::shared_ptr<TlsContext> tls)
-      : env_(env), network_(env, std::move(proxy), std::move(tls)) {}
-
-  const std::string& name() const override { return env_.name(); }
-  Time Now() const override { return env_.Now(); }
-  WallTime Wall() const override { return env_.Wall(); }
-  runtime::TimerId After(Duration delay, runtime::Task task) override { return env_.After(delay, std::move(task)); }
-  void Cancel(runtime::TimerId timer) override { env_.Cancel(timer); }
-  void Post(runtime::Task task) override { env_.Post(std::move(task)); }
-  void Compute(runtime::Task work, runtime::Task done) override { env_.Compute(std::move(work), std::move(done)); }
-  runtime::Network& network() override { return network_; }
-  runtime::Disk& disk() override { return env_.disk(); }
-  Random& random() override { return env_.random(); }
-  void Log(runtime::Severity severity, std::string_view component, std::string_view message) override {
-    env_.Log(severity, component, message);
-  }
-  void Fail(std::string_view component, std::string_view reason) override { env_.Fail(component, reason); }
-
- private:
-  runtime::Env& env_;
-  ProxiedNetwork network_;
-};
-
 std::string_view PortOf(std::string_view scheme) {
   if (scheme == "http") return ":80";
   return scheme == "https" ? ":443" : ":1080";
@@ -305,7 +281,8 @@ Result<std::unique_ptr<runtime::Env>> MakeProxiedEnv(runtime::Env& env, const st
   if (proxy->scheme == "https") own.mode = TlsOptions::Mode::kTls;
   auto context = TlsContext::Client(own);
   if (!context.ok()) return context.status();
-  return std::unique_ptr<runtime::Env>(std::make_unique<ProxiedEnv>(env, std::move(*proxy), std::move(*context)));
+  auto network = std::make_unique<ProxiedNetwork>(env, std::move(*proxy), std::move(*context));
+  return std::unique_ptr<runtime::Env>(std::make_unique<runtime::EnvWithNetwork>(env, std::move(network)));
 }
 
 }  // namespace kp::transport

@@ -19,18 +19,12 @@ std::string HeadOf(const transport::HttpRequest& request) {
 
 }  // namespace
 
-std::unique_ptr<SimPages> SimPages::Serve(runtime::Env& env, const std::string& address, std::string hostname) {
+std::unique_ptr<SimPages> SimPages::Serve(runtime::Env& env, const std::string& address, std::string hostname,
+                                          const PodFaults& faults, const PodPort& port) {
   auto pages = std::unique_ptr<SimPages>(new SimPages(std::move(hostname)));
-  // The server goes with this object, and with it its handler.
-  auto server =
-      transport::HttpServer::Create(env, {},
-                                    [self = pages.get()](const transport::HttpRequest& request,
-                                                         const std::shared_ptr<transport::HttpResponder>& responder) {
-                                      self->Answer(request, *responder);
-                                    });
-  if (!server.ok() || !(*server)->Listen(address).ok()) return nullptr;
-  pages->server_ = std::move(*server);
-  return pages;
+  pages->server_ = std::make_unique<PodServer>(
+      env, faults, port, [self = pages.get()](const transport::HttpRequest& request) { return self->Answer(request); });
+  return pages->server_->http().Listen(address).ok() ? std::move(pages) : nullptr;
 }
 
 int SimPages::StatusOf(const std::string& path) {
@@ -46,15 +40,15 @@ int SimPages::StatusOf(const std::string& path) {
   return told == told_.end() ? 200 : told->second;
 }
 
-void SimPages::Answer(const transport::HttpRequest& request, transport::HttpResponder& responder) {
+transport::HttpResponse SimPages::Answer(const transport::HttpRequest& request) {
   std::string_view target = request.target;
   if (ConsumePrefix(target, "/redirect?loc=")) {
-    return responder.Send(302, {{"content-type", "text/plain"}, {"location", std::string(target)}}, hostname_ + "\n");
+    return {302, {{"content-type", "text/plain"}, {"location", std::string(target)}}, hostname_ + "\n"};
   }
   const int status = StatusOf(request.path);
-  if (request.path == "/links") return responder.Send(status, {{"content-type", "text/html"}}, kLinks);
+  if (request.path == "/links") return {status, {{"content-type", "text/html"}}, kLinks};
   const std::string body = request.path == "/request" ? HeadOf(request) + "\n" : hostname_ + "\n";
-  responder.Send(status, {{"content-type", "text/plain"}}, body);
+  return {status, {{"content-type", "text/plain"}}, body};
 }
 
 std::string PageOfHook(const api::Value& handler) {

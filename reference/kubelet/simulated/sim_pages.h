@@ -10,6 +10,7 @@
 
 #include "reference/api/value.h"
 #include "reference/base/completion.h"
+#include "reference/kubelet/simulated/pod_server.h"
 #include "reference/runtime/env.h"
 #include "reference/transport/http.h"
 
@@ -18,16 +19,17 @@ namespace kp::kubelet {
 class SimPages {
  public:
   // Null where the address is taken, as by another pod of the node's own network.
-  static std::unique_ptr<SimPages> Serve(runtime::Env& env, const std::string& address, std::string hostname);
+  static std::unique_ptr<SimPages> Serve(runtime::Env& env, const std::string& address, std::string hostname,
+                                         const PodFaults& faults, const PodPort& port);
 
  private:
   explicit SimPages(std::string hostname) : hostname_(std::move(hostname)) {}
-  void Answer(const transport::HttpRequest& request, transport::HttpResponder& responder);
+  transport::HttpResponse Answer(const transport::HttpRequest& request);
   int StatusOf(const std::string& path);
 
   const std::string hostname_;
   std::map<std::string, int> told_;  // statuses by /set/PATH/STATUS
-  std::unique_ptr<transport::HttpServer> server_;
+  std::unique_ptr<PodServer> server_;
 };
 
 // "10.244.1.7:80/path" of a lifecycle handler that asks a named host, or runs the test image's `get`; "" for others.

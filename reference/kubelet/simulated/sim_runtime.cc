@@ -14,6 +14,7 @@ namespace {
 constexpr Duration kSandboxTime = 2ms;
 constexpr Duration kStartTime = 1ms;
 constexpr Duration kStopTime = 1ms;
+constexpr Duration kWhilePaused = 100ms;
 constexpr uint64_t kNanosPerCpuNano = 1000;  // one millicore
 constexpr uint64_t kMemory = 4 << 20;
 constexpr int64_t kDiskBytes = int64_t{100} << 30;
@@ -160,6 +161,8 @@ NodeRoom SimRuntime::MeasureNode(const NodeSize& size) const {
     disk += uses ? static_cast<int64_t>(script.disk_bytes) : 0;
     processes += uses ? static_cast<int64_t>(script.processes) : 1;
   }
+  memory += TakenOfNode(PodFault::Kind::kMemory, size.memory - memory);
+  disk += TakenOfNode(PodFault::Kind::kDisk, size.disk - disk);
   const auto left = [](int64_t capacity, int64_t used) {
     return Room{capacity, std::max<int64_t>(capacity - used, 0)};
   };
@@ -309,7 +312,8 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
     }
     if (visits_ && container.script.web) {
       const std::string address = sandbox->second.address + ":" + std::to_string(container.script.port);
-      container.pages = SimPages::Serve(env_, address, sandbox->second.name);
+      container.pages = SimPages::Serve(env_, address, sandbox->second.name, *faults_,
+                                        {id, config.sandbox_id, container.script.port});
     }
     const std::string host = AskedHost(config);
     if (host.empty()) {
@@ -393,6 +397,7 @@ void SimRuntime::StopContainer(const std::string& id, Duration grace) {
     env_.After(std::max(grace, Duration(0)), kill);
     return;
   }
+  if (IsPaused(id)) env_.After(grace, kill);
   env_.After(kStopTime, alive_.Wrap([this, id] { Exit(id, 0, ""); }));
 }
 
@@ -409,6 +414,10 @@ std::string SimRuntime::LastWordsOf(const Container& container, int code) const 
 void SimRuntime::Exit(const std::string& id, int code, std::string reason) {
   auto at = containers_.find(id);
   if (at == containers_.end()) return;
+  if (code != 137 && IsPaused(id)) {
+    env_.After(kWhilePaused, alive_.Wrap([this, id, code, reason] { Exit(id, code, reason); }));
+    return;
+  }
   EndPrograms(at->second);
   std::string message = LastWordsOf(at->second, code);
   containers_.erase(at);
@@ -430,6 +439,10 @@ void SimRuntime::Probe(const std::string& id, const api::Value& probe, Completio
     } else if (at->second.script.serves && ListensTo(at->second.script, probe)) {
       result = IsTestImage(at->second.config.image) ? AskSimPage(probe["httpGet"]["path"].AsString()) : ProbeResult();
     }
+  }
+  if (result.status.ok() && !faults_->all().empty()) {
+    const auto answered = [done](const Status& status) { done({status}); };
+    if (probes_.Make(*faults_, {id, at->second.sandbox_id}, probe, answered)) return;
   }
   env_.Post(alive_.Wrap([result, done = std::move(done)] { done(result); }));
 }
@@ -496,14 +509,15 @@ Result<ContainerUsage> SimRuntime::Usage(const std::string& id) {
       plan.nano_cpus ? static_cast<uint64_t>(static_cast<double>(age) * 1e-9 * static_cast<double>(*plan.nano_cpus))
                      : age / kNanosPerCpuNano;
   const auto& share = at->second.share;
-  return ContainerUsage{.cpu_nanos = share == nullptr ? used : share->Nanos(),
+  CountBusyCpus(id, at->second);
+  return ContainerUsage{.cpu_nanos = (share == nullptr ? used : share->Nanos()) + at->second.busy_nanos,
                         .memory_bytes = MemoryOf(at->second),
                         .processes = IsUsing(at->second) ? at->second.script.processes : 1};
 }
 
 uint64_t SimRuntime::MemoryOf(const Container& container) const {
-  if (container.plan.memory_bytes) return *container.plan.memory_bytes;
-  return IsUsing(container) ? container.script.memory_bytes.value_or(kMemory) : kMemory;
+  if (container.plan.memory_bytes) return *container.plan.memory_bytes + container.taken_bytes;
+  return (IsUsing(container) ? container.script.memory_bytes.value_or(kMemory) : kMemory) + container.taken_bytes;
 }
 
 std::map<std::string, double> SimRuntime::MetricsOf(const std::string& container_id) const {

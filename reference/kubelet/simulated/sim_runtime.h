@@ -46,6 +46,9 @@ class SimRuntime : public ContainerRuntime,
   // lifecycle handlers ask them.
   void UseNetwork() { visits_ = std::make_unique<SimVisits>(env_); }
 
+  // Lets its containers meet these faults. Call it before any of them runs.
+  void MeetFaults(std::shared_ptr<PodFaults> faults);
+
   // For whoever mounts volumes.
   const std::shared_ptr<SimFolders>& folders() const { return folders_; }
 
@@ -109,6 +112,9 @@ class SimRuntime : public ContainerRuntime,
     std::string message;
     std::unique_ptr<SimPages> pages;
     Time started_at;
+    uint64_t taken_bytes = 0;  // by faults
+    uint64_t busy_nanos = 0;   // the same, counted until this time
+    Time busy_until{};
     std::vector<std::weak_ptr<const runtime::Task>> programs;  // kill those that others run in it
   };
 
@@ -126,6 +132,12 @@ class SimRuntime : public ContainerRuntime,
   void Exit(const std::string& id, int code, std::string reason);
   std::unique_ptr<Program> RunIn(Container& container, const ProgramConfig& config, ProgramHandler& handler);
   static void EndPrograms(const Container& container);
+  // In sim_runtime_faults.cc.
+  void ApplyFaults();
+  void Apply(const std::shared_ptr<PodFault>& fault);
+  void CountBusyCpus(const std::string& id, Container& container);
+  int64_t TakenOfNode(PodFault::Kind kind, int64_t free) const;
+  bool IsPaused(const std::string& id) const;
 
   runtime::Env& env_;
   std::string node_ip_;
@@ -146,6 +158,8 @@ class SimRuntime : public ContainerRuntime,
   SimFiles files_;
   const std::shared_ptr<SimFolders> folders_ = std::make_shared<SimFolders>();
   std::string log_folder_;
+  std::shared_ptr<PodFaults> faults_ = std::make_shared<PodFaults>();
+  FaultyProbes probes_{env_};
   std::unique_ptr<SimVisits> visits_;        // null: pods have no network
   std::map<std::string, std::string> logs_;  // by path, of those that have said something
   std::set<std::string> addresses_;
