@@ -74,6 +74,8 @@ int Inject(const AgentFlags& agent) {
   if (!value.ok()) return Complain(kName, "--fault: " + value.status().message(), kUsage);
   const auto fault = chaos::ToNodeFault(*value);
   if (!fault.ok()) return Complain(kName, "--fault: " + fault.status().message(), kUsage);
+  const Status exact = chaos::CheckNothingIsEmpty(*value);
+  if (!exact.ok()) return Complain(kName, "--fault: " + exact.message(), kUsage);
   const std::string name = agent.name.empty() ? "by-hand-" + std::to_string(getpid()) : agent.name;
   return chaos::RunInjector({name, agent.journal, agent.place, *fault, agent.awaits_signs});
 }

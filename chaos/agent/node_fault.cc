@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/agent/host/call_names.h"
+#include "chaos/agent/host/host_names.h"
 #include "chaos/agent/host/packet_selection.h"
 #include "reference/base/strings.h"
 #include "reference/dns/address.h"
@@ -79,7 +80,9 @@ Status CheckRanges(const NodeFault& fault, const NodeFaultInfo& info) {
   return Status::Ok();
 }
 
-Status CheckWords(const NodeFault& fault, const NodeFaultInfo& info) {
+Status CheckWords(const NodeFault& named, const NodeFaultInfo& info) {
+  const auto any_address = [](const std::string&) { return std::vector<std::string>{"0.0.0.0"}; };
+  const NodeFault fault = *WithHostsResolved(named, any_address);
   if (!fault.folder.empty() && !fault.folder.starts_with('/')) return Wrong(info, "needs a folder that begins with /");
   if (!fault.direction.empty() && fault.direction != "in" && fault.direction != "out") {
     return Wrong(info, "needs the direction in or out");
@@ -203,6 +206,18 @@ Result<NodeFault> ToNodeFault(const Value& value) {
   if (!fault.ok()) return fault;
   if (Status good = CheckNodeFault(*fault); !good.ok()) return good;
   return fault;
+}
+
+Status CheckNothingIsEmpty(const Value& value) {
+  for (const char* key : {"component", "containers", "peer", "port", "folder", "size", "probability", "direction",
+                          "host", "path", "method", "calls", "for"}) {
+    const Value& field = value[key];
+    const auto time = ParseDuration(std::string_view(key) == "for" ? field.AsString() : "");
+    if (value.Has(key) && (field.empty() || field.AsDouble(1) == 0 || (time.ok() && *time == Duration(0)))) {
+      return {Code::kInvalidArgument, std::string(key) + " must not be 0 or empty: leave it out for no limit"};
+    }
+  }
+  return Status::Ok();
 }
 
 }  // namespace kp::chaos

@@ -61,7 +61,7 @@ struct NodeFault {
   // the node itself.
   std::string component;
   std::vector<std::string> containers;
-  std::string peer;        // an address or a range of them, "10.0.0.0/8"; "": all
+  std::string peer;        // addresses, ranges or hosts: "10.0.0.0/8,db.example.com"; "": all
   int64_t port = 0;        // at either end; 0: all
   std::string folder;      // on the disk, as the container or the node sees it
   int64_t size = 0;        // CPUs, bytes, or bytes a second; 0: as much as there is
@@ -70,7 +70,7 @@ struct NodeFault {
   Duration lasts{};
   std::string direction;  // "in" or "out", as the target sees it; "": as the fault has it by default
   std::string host;       // a name in the DNS, with * for any text; "": all
-  std::string answer;     // to a query for it: an address, NXDOMAIN or SERVFAIL
+  std::string answer;     // to a query for it: an address, a host, NXDOMAIN or SERVFAIL
   std::string path;       // of HTTP requests, with * for any text; "": all
   std::string method;     // the same
   int64_t status = 0;     // of HTTP responses; 0: it stays
@@ -88,6 +88,8 @@ api::Value ToValue(const NodeFault& fault);
 Result<NodeFault> ReadNodeFault(const api::Value& value);
 // kInvalidArgument names what is wrong.
 Result<NodeFault> ToNodeFault(const api::Value& value);
+// For faults that people write: a zero or an empty value would mean all. Orders of older controllers have such values.
+Status CheckNothingIsEmpty(const api::Value& value);
 
 // What a fault can hit.
 enum Victim : unsigned {

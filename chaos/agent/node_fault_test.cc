@@ -72,6 +72,14 @@ TEST(NodeFault, WithAWrongFieldHitsNothing) {
     EXPECT_EQ(ToNodeFault(*api::ParseJson(text)).status().message(), message) << text;
 }
 
+TEST(NodeFault, ByHandHasNoEmptyValueThatMeansAll) {
+  for (const char* field :
+       {R"("size":0)", R"("containers":[])", R"("peer":"")", R"("probability":0.0)", R"("for":"0s")"}) {
+    EXPECT_FALSE(CheckNothingIsEmpty(*api::ParseJson("{" + std::string(field) + "}")).ok()) << field;
+  }
+  EXPECT_TRUE(CheckNothingIsEmpty(*api::ParseJson(R"({"size":1,"after":0,"for":"1s","peer":"10.0.0.1"})")).ok());
+}
+
 TEST(NodeFault, ReportSurvivesTheWayToTheController) {
   const AgentReport report{.faults = {{"fault-1", {FaultState::kOver, "hit 3 packets"}}},
                            .lacks = {{"delay", "the node's kernel has no netem"}}};

@@ -2,6 +2,7 @@
 
 #include "chaos/agent/host/call_faults.h"
 #include "chaos/agent/host/clock_patch.h"
+#include "chaos/agent/host/host_names.h"
 #include "chaos/agent/host/network_faults.h"
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/resource_faults.h"
@@ -14,7 +15,11 @@ Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const 
   switch (InfoOf(fault.kind).mechanism.means) {
     case Means::kPacketRules:
     case Means::kPacketQueue:
-    case Means::kProxy: return HitPackets(fault, place, name, record);
+    case Means::kProxy: {
+      const Result<NodeFault> resolved = WithHostsResolved(fault, AddressesOfHost);
+      if (!resolved.ok()) return resolved.status();
+      return HitPackets(*resolved, place, name, record);
+    }
     case Means::kTracer: return HitCalls(fault, place);
     case Means::kClockPatch: return ShiftClocks(fault, place, record);
     case Means::kOther: break;
