@@ -108,10 +108,10 @@ ARROWS: dict[str, list[str]] = {
                     "reference/runtime"],
     "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
                          "reference/containers/traced", "reference/dns", "reference/proxy", "reference/proxy/kernel"],
-    # It reads files by a schema and conditions in CEL, and uses what else is in chaos.
+    # It reads files by a schema and conditions in CEL, breaks simulated containers, and uses what else is in chaos.
     "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties",
                           "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
-                          "reference/custom", "reference/runtime", "reference/transport"],
+                          "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport"],
     "chaos": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     "properties": ["fixtures", *REFERENCE],
     # Of properties the histories and what a verdict is: a report reads records.

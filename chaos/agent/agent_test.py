@@ -262,6 +262,12 @@ class OnThisMachine(unittest.TestCase):
         self.assertEqual(code, 0, said)
         self.assertRegex(said, "node-1 hit [0-9]+ packet")
 
+    def test_cuts_a_pod_off_as_the_simulator_does(self) -> None:
+        with open(os.path.join(os.path.dirname(__file__), "../experiments/pod-partition.yaml"), "rb") as file:
+            code, said = self.chaos("run", yaml.safe_load(file))
+        self.assertEqual(code, 0, said)
+        self.assertRegex(said, "node-. hit [0-9]+ packet")
+
     def test_breaks_requests_calls_and_memory(self) -> None:
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": {"app": "web"}},
                "spec": {"terminationGracePeriodSeconds": 1, "containers": [

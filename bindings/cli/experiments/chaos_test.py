@@ -24,8 +24,8 @@ sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
 from cluster import Admin, Cluster, wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
-# That one needs agents there, and is run by their test.
-ON_PROCESSES = [name for name in LIBRARY if name != "node-unreachable"]
+# These need agents there, and are run by their test.
+ON_PROCESSES = [name for name in LIBRARY if name not in ("node-unreachable", "pod-partition")]
 AT_ONCE = 6  # they mostly wait
 # Asks the API again and again, as a controller does, and writes down the status of each answer.
 CLIENT = """
@@ -127,6 +127,7 @@ class Chaos(ChaosCase):
         self.assertEqual(code, 2)
         self.assertIn('no file "nothing", and no experiment of the library', said)
         self.assertEqual(self.chaos("run")[0], 2)
+        self.assertEqual(self.chaos("clean", "--run-id="), (2, "kubeproof chaos: --run-id must not be empty\n"))
 
     def test_asks_servers_and_ends_when_told_to(self) -> None:
         server = ThreadingHTTPServer(("127.0.0.1", 0), Shop)
@@ -207,6 +208,18 @@ class Chaos(ChaosCase):
             held = [result["id"] for result in json.load(results)["results"] if result["outcome"] == "pass"]
         self.assertTrue(held, said)
 
+    def test_checks_behaviours_meanwhile_on_processes(self) -> None:
+        path = self.write("killed", steadyState=[{"name": "the API answers", "path": "/version"}],
+                          faults=[{"fault": "kill", "target": "apiserver", "for": "100ms"}])
+        code, said = self.chaos("run", path, "--conform=manifests", "--backend=process", "--output=out")
+        self.assertEqual(code, 0, said)
+        with open(self.folder + "/out/results.json", encoding="utf-8") as results:
+            held = [result for result in json.load(results)["results"] if result["outcome"] == "pass"]
+        self.assertTrue(held, said)
+        for result in held:
+            self.assertEqual(result["backend"], "process")
+            self.assertIn("fault kill apiserver-0", json.dumps(result))
+
 
 class OnSomebodysCluster(ChaosCase):
     def setUp(self) -> None:
@@ -260,6 +273,11 @@ class OnSomebodysCluster(ChaosCase):
         code, said = self.chaos("run", path, self.where, "--allow-disruptive")
         self.assertEqual(code, 2, said)
         self.assertIn("kube-system is protected", said)
+        path = self.write("one-container", steadyState=steady,
+                          faults=[{"fault": "delete-pods", "objects": {"container": "proxy"}}])
+        code, said = self.chaos("run", path, self.where, "--allow-disruptive")
+        self.assertEqual(code, 2, said)
+        self.assertIn("would hit more than its file says: spec.faults[0].objects.container", said)
 
     def test_breaks_the_api_for_a_program(self) -> None:
         with open(self.folder + "/client.py", "w", encoding="utf-8") as file:

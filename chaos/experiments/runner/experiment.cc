@@ -183,17 +183,6 @@ Status TakeObjectFault(const Value& text, const std::string& path, const ObjectF
   return Wrong(path + ".object", "only one of spec.objects can be deleted and created again; see change-object");
 }
 
-// Files of earlier releases may have these with any fault, and must still run. Plans and reports say that they limit
-// nothing.
-std::string IgnoredFields(const Value& text, size_t index) {
-  std::string lines;
-  for (const char* field : {"component", "peer", "port", "folder", "size"}) {
-    if (text[field].is_null()) continue;
-    lines += "\n  ignored: spec.faults[" + std::to_string(index) + "]." + field + ": only faults of agents have one";
-  }
-  return lines;
-}
-
 // `own` are the objects of the experiment.
 Status TakeKind(const Value& text, const std::string& path, const Value& own, PlannedBreak& fault) {
   const std::string_view name = text["fault"].AsString();
@@ -376,10 +365,16 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
         Load{*workload, static_cast<int>(load["clients"].AsInt()), static_cast<int>(load["rate"].AsInt())};
   }
   std::set<std::string> names;
+  const bool has_all_defaults = value == *checked;  // kubeproof has written it
   for (size_t i = 0; i < spec["faults"].size(); ++i) {
     auto fault = ParseBreak(spec, i);
     if (!fault.ok()) return fault.status();
-    if (!fault->node) experiment.about += IgnoredFields(spec["faults"][i], i);
+    const Value& written = value["spec"]["faults"][i];
+    for (IdleField& field : IdleFieldsOf(has_all_defaults ? WithoutDefaults(written) : written,
+                                         "spec.faults[" + std::to_string(i) + "]", *fault)) {
+      if (!field.is_empty) experiment.about += "\n  ignored: " + field.text;
+      experiment.idle_fields.push_back(std::move(field));
+    }
     if (!names.insert(fault->name).second) {
       return Wrong("spec.faults[" + std::to_string(i) + "].name", Quote(fault->name) + " occurs twice");
     }

@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "chaos/experiments/api/api_break.h"
+#include "chaos/experiments/runner/idle_fields.h"
 #include "chaos/experiments/runner/node_break.h"
 #include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/runner/safety.h"
@@ -111,6 +112,8 @@ struct Experiment {
   std::vector<Probe> steady_state;
   std::vector<Probe> abort_if;  // each ends it when it holds
   std::vector<PlannedBreak> faults;
+  // CheckExperiment refuses them, and not Parse: an experiment that is open must stay readable for its undo.
+  std::vector<IdleField> idle_fields;
   Safety safety;
   std::vector<std::string> contexts;  // of kubeconfigs: the only clusters of others where it may run
   Duration recover_within{};

@@ -109,7 +109,7 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
       if (!targets.ok()) return targets.status();
       step.targets = *std::move(targets);
       if (plan.peers) step.effect += "; the other end is " + plan.peers->ToString();
-      const bool by_agents = !WithoutAgents(plan, cluster.backend());
+      const bool by_agents = cluster.backend() != fixtures::Backend::kSim && !WithoutAgents(plan, cluster.backend());
       step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";
       if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");
     } else if (fault.object && InfoOf(fault.object->kind).of_one) {

@@ -383,6 +383,7 @@ Status CheckReach(const Experiment& experiment, fixtures::Cluster& cluster) {
 
 Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster) {
   const Safety safety = experiment.safety.On(cluster.backend());
+  if (Status good = CheckIdleFields(experiment.idle_fields, cluster.backend()); !good.ok()) return good;
   if (Status able = CheckReach(experiment, cluster); !able.ok()) return able;
   std::vector<FaultSpec> faults;
   std::vector<NodeBreakPlan> of_nodes;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/experiments/runner/component_break.h"
+#include "chaos/experiments/runner/simulated_faults.h"
 
 namespace kp::chaos {
 namespace {
@@ -52,7 +53,10 @@ Support OfProcessFault(const fixtures::FaultInfo& fault, Backend backend) {
 }
 
 Support OfNodeFault(const NodeFaultInfo& fault, Backend backend) {
-  if (backend == Backend::kSim) return {};
+  if (backend == Backend::kSim) {
+    const std::string_view how = HowSimulated(fault.kind);
+    return how.empty() ? Support() : Support{Fidelity::kApproximate, std::string(how)};
+  }
   return fault.approximate.empty() ? Exactly(fault.mechanism.text) : Roughly(fault.mechanism.text, fault.approximate);
 }
 

@@ -8,6 +8,8 @@
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/break_at_work.h"
 #include "chaos/experiments/runner/kubelet_break.h"
+#include "chaos/experiments/runner/simulated_break.h"
+#include "chaos/experiments/runner/simulated_faults.h"
 #include "reference/api/quantity.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
@@ -36,8 +38,12 @@ std::string IdOf(const Value& status) {
   return start == std::string::npos ? "" : id.substr(start + 3);
 }
 
+std::string NameOfContainer(const Value& pod, const std::string& wanted) {
+  return wanted == kFirstContainer ? pod["spec"]["containers"][0]["name"].str() : wanted;
+}
+
 std::vector<std::string> ContainersOf(const Value& pod, const std::string& wanted) {
-  const std::string name = wanted == kFirstContainer ? pod["spec"]["containers"][0]["name"].str() : wanted;
+  const std::string name = NameOfContainer(pod, wanted);
   std::vector<std::string> containers;
   for (const Value& status : pod["status"]["containerStatuses"].items()) {
     if (!name.empty() && status["name"].AsString() != name) continue;
@@ -46,8 +52,23 @@ std::vector<std::string> ContainersOf(const Value& pod, const std::string& wante
   return containers;
 }
 
-Victims Choose(const NodeBreakPlan& plan, const api::Selector& selector, const Safety& safety, const Value& objects,
-               Random& random) {
+// Of its containers that are hit, the least.
+Result<int64_t> SizeFor(const NodeBreakPlan& plan, const Value& object) {
+  const std::string resource = plan.fault.kind == NodeFaultKind::kMemory ? "memory" : "ephemeral-storage";
+  int64_t whole = plan.on_nodes ? api::Quantity::OrZero(object["status"]["capacity"][resource]).Value() : INT64_MAX;
+  for (const Value& container : object["spec"]["containers"].items()) {
+    const std::string name = NameOfContainer(object, plan.container);
+    if (!name.empty() && container["name"].AsString() != name) continue;
+    whole = std::min(whole, api::Quantity::OrZero(container["resources"]["limits"][resource]).Value());
+  }
+  if (whole >= 100 && whole < INT64_MAX) return whole / 100 * plan.size_percent;
+  return Status(Code::kFailedPrecondition, "size is a share of " + resource + ", and " +
+                                               object["metadata"]["name"].str() + " has no " +
+                                               (plan.on_nodes ? "capacity" : "limit") + " of it");
+}
+
+Result<Victims> Choose(const NodeBreakPlan& plan, const api::Selector& selector, const Safety& safety,
+                       const Value& objects, Random& random) {
   std::vector<Value> able;
   for (const Value& object : objects.items()) {
     if (!selector.Matches(object["metadata"]["labels"]) || !IsNamedIn(plan.names, object)) continue;
@@ -63,6 +84,11 @@ Victims Choose(const NodeBreakPlan& plan, const api::Selector& selector, const S
     victims.names.push_back(object["metadata"]["name"].str());
     const std::string node = plan.on_nodes ? victims.names.back() : object["spec"]["nodeName"].str();
     NodeFault& fault = victims.faults.try_emplace(node, plan.fault).first->second;
+    if (plan.size_percent > 0) {
+      const Result<int64_t> size = SizeFor(plan, object);
+      if (!size.ok()) return size.status();
+      fault.size = fault.size == 0 ? *size : std::min(fault.size, *size);  // a node has one fault for all its pods
+    }
     if (plan.on_nodes) continue;
     for (std::string& id : ContainersOf(object, plan.container)) fault.containers.push_back(std::move(id));
   }
@@ -132,9 +158,7 @@ class NodeBreak : public BreakAtWork {
   }
 
   void FindVictims() {
-    const client::ObjectRef all = plan_.on_nodes ? client::ObjectRef{client::kNodes, "", "", ""}
-                                                 : client::ObjectRef{client::kPods, plan_.ns, "", ""};
-    client_.List(all, {}, alive_.Wrap([this](const ApiResult<Value>& list) {
+    client_.List(CollectionOf(plan_), {}, alive_.Wrap([this](const ApiResult<Value>& list) {
       list.ok() ? Send((*list)["items"]) : Answer(StatusOf(list.error()));
     }));
   }
@@ -258,6 +282,15 @@ class NodeBreak : public BreakAtWork {
   Alive alive_;
 };
 
+// 0 for a size that is no share.
+Result<int64_t> PercentOf(const Value& size, const NodeFaultInfo& info) {
+  if (!size.AsString().ends_with('%')) return int64_t{0};
+  const auto share = Share::Parse(size);
+  if (!share.ok()) return Status(Code::kInvalidArgument, "size: expected a share from 1% to 100%");
+  if (info.kind == NodeFaultKind::kMemory || info.kind == NodeFaultKind::kFullDisk) return share->count;
+  return Status(Code::kInvalidArgument, "size: only that of memory and full-disk can be a share");
+}
+
 // The nodes of the bundled cluster have networks of their own, and share all else with their user.
 Status CheckSparesThisMachine(const NodeBreakPlan& plan) {
   const NodeFaultInfo& info = InfoOf(plan.fault.kind);
@@ -268,39 +301,49 @@ Status CheckSparesThisMachine(const NodeBreakPlan& plan) {
 
 }  // namespace
 
+client::ObjectRef CollectionOf(const NodeBreakPlan& plan) {
+  return plan.on_nodes ? client::ObjectRef{client::kNodes, "", "", ""}
+                       : client::ObjectRef{client::kPods, plan.ns, "", ""};
+}
+
 Result<Victims> TakeVictims(const NodeBreakPlan& plan, BlastRadius& radius, const Value& objects, Random& random) {
   const auto selector = api::Selector::Parse(plan.selector);
   if (!selector.ok()) return selector.status();
-  const Victims victims = Choose(plan, *selector, radius.safety(), objects, random);
-  if (victims.names.empty()) {
+  Result<Victims> victims = Choose(plan, *selector, radius.safety(), objects, random);
+  if (!victims.ok()) return victims;
+  if (victims->names.empty()) {
     const std::string what = plan.on_nodes ? "nodes" : "running pods in " + plan.ns;
     return Status(Code::kNotFound, "there are no " + what + (plan.selector.empty() ? "" : " with ") + plan.selector);
   }
-  const Status allowed = plan.on_nodes ? radius.TakeNodes(victims.names, objects.size())
-                                       : radius.TakePods(victims.names.size(), objects.size());
-  return allowed.ok() ? Result<Victims>(victims) : allowed;
+  const Status allowed = plan.on_nodes ? radius.TakeNodes(victims->names, objects.size())
+                                       : radius.TakePods(victims->names.size(), objects.size());
+  return allowed.ok() ? victims : Result<Victims>(allowed);
 }
 
 Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& info) {
   const Value& objects = text["objects"];
   const auto share = Share::Parse(text["count"]);
   if (!share.ok()) return Status(Code::kInvalidArgument, "count: " + share.status().message());
-  const auto size = api::Quantity::Of(text["size"]);
-  if (!text["size"].is_null() && !size.ok()) return Status(Code::kInvalidArgument, "size: " + size.status().message());
+  const auto percent = PercentOf(text["size"], info);
+  if (!percent.ok()) return percent.status();
+  const auto size = api::Quantity::Of(text["size"].is_null() || *percent > 0 ? Value(0) : text["size"]);
+  if (!size.ok()) return Status(Code::kInvalidArgument, "size: " + size.status().message());
   NodeBreakPlan plan{.on_nodes = objects["kind"].AsString() == "Node",
                      .ns = objects["namespace"].str(),
                      .selector = objects["selector"].str(),
                      .container = objects["container"].str(),
-                     .share = *share};
+                     .share = *share,
+                     .size_percent = *percent};
   if (plan.ns.empty()) plan.ns = "default";
   for (const Value& name : objects["names"].items()) plan.names.push_back(name.str());
   // How long it lasts is drawn later.
-  auto fault = ReadNodeFault(text.Without("for").With("size", text["size"].is_null() ? 0 : size->Value()));
+  auto fault = ReadNodeFault(text.Without("for").With("size", size->Value()));
   if (!fault.ok()) return fault.status();
   plan.fault = *std::move(fault);
   if (text["amount"].is_null()) plan.fault.amount = info.amount;
   if (text["probability"].is_null()) plan.fault.probability = info.probability;
   NodeFault tried = plan.fault;
+  if (plan.size_percent > 0) tried.size = 1;
   if (text.Has("peers")) {
     if (text.Has("peer")) return Status(Code::kInvalidArgument, "use either peer or peers");
     auto peers = PeerChoice::Parse(text["peers"]);
@@ -361,12 +404,12 @@ Status CheckNodeBreaks(std::vector<NodeBreakPlan> plans, fixtures::Cluster& clus
   std::erase_if(plans, [backend](const NodeBreakPlan& plan) { return WithoutAgents(plan, backend).has_value(); });
   if (plans.empty()) return Status::Ok();
   const std::string name(InfoOf(plans.front().fault.kind).name);
-  if (backend == fixtures::Backend::kSim)
-    return {Code::kUnimplemented, name + " of pods and nodes needs real ones: see --backend process and --kubeconfig"};
+  const bool is_simulated = backend == fixtures::Backend::kSim;
   for (const NodeBreakPlan& plan : plans) {
-    if (Status spares = CheckSparesThisMachine(plan); !spares.ok() && backend != fixtures::Backend::kRemote)
-      return spares;
+    const Status able = is_simulated ? CheckSimulated(plan) : CheckSparesThisMachine(plan);
+    if (!able.ok() && backend != fixtures::Backend::kRemote) return able;
   }
+  if (is_simulated) return Status::Ok();
   const auto agents = std::make_shared<std::optional<ApiResult<Value>>>();
   cluster.client().List(AgentRef(""), {}, [agents](const ApiResult<Value>& list) { *agents = list; });
   cluster.Pump([agents] { return agents->has_value(); }, kAnswerTime);
@@ -390,6 +433,7 @@ std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const
                                            const Random& random) {
   const std::optional<FaultSpec> of_kubelets = WithoutAgents(plan, ground.cluster.backend());
   if (of_kubelets) return MakeKubeletBreak(ground, plan, *of_kubelets, random);
+  if (ground.cluster.backend() == fixtures::Backend::kSim) return MakeSimulatedBreak(ground, plan, random);
   return std::make_unique<NodeBreak>(ground, plan, random);
 }
 

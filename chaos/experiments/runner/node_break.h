@@ -31,6 +31,7 @@ struct NodeBreakPlan {
   bool of_control_plane = false;         // its target was a component, by name
   std::vector<std::string> names = {};   // of the only objects that it may hit; none: any
   std::optional<PeerChoice> peers = {};  // become the fault's `peer` when it begins
+  int64_t size_percent = 0;  // of a container's limit or a node's capacity, which becomes its `size`; 0: it has one
 };
 
 // Of one fault in a file, whose fields the schema has checked.
@@ -49,10 +50,12 @@ struct Victims {
   std::vector<std::string> names;
   std::map<std::string, NodeFault> faults;
 };
+// All pods or nodes that it chooses from.
+client::ObjectRef CollectionOf(const NodeBreakPlan& plan);
 // Draws them among the pods or nodes, as far as the limits allow it. Nodes are to be given back.
 Result<Victims> TakeVictims(const NodeBreakPlan& plan, BlastRadius& radius, const api::Value& objects, Random& random);
 
-// kUnimplemented: the cluster has no agents, or one of them cannot do it.
+// kUnimplemented: the cluster has no agents, or one of them or the simulator cannot do it.
 Status CheckNodeBreaks(std::vector<NodeBreakPlan> plans, fixtures::Cluster& cluster);
 
 std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,

@@ -354,7 +354,7 @@ properties:
               description: The program of a node that is hit.
             peer:
               type: string
-              description: Addresses or ranges, such as 10.0.0.0/8,192.0.2.1, whose packets are hit. By default, all.
+              description: Addresses, ranges or hosts, such as 10.0.0.0/8,db.example.com, whose packets are hit. By default, all.
             peers:
               type: object
               description: Instead of peer, the pods or nodes whose addresses are meant, as they are when the fault begins.
@@ -394,7 +394,7 @@ properties:
             answer:
               type: string
               minLength: 1
-              description: What they get. An address, SERVFAIL, or by default NXDOMAIN.
+              description: What they get. An address, that of another host, SERVFAIL, or by default NXDOMAIN.
             path:
               type: string
               minLength: 1
@@ -436,7 +436,9 @@ properties:
               description: On the disk that is hit, as the container sees it.
             size:
               x-kubernetes-int-or-string: true
-              description: How many CPUs, how many bytes such as 200Mi, or how many bytes a second.
+              description: >-
+                How many CPUs, how many bytes such as 200Mi, or how many bytes a second. For memory and full-disk also a
+                share, such as 80%, of the container's limit or the node's capacity.
             probability:
               type: number
               exclusiveMinimum: true

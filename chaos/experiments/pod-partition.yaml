@@ -1,0 +1,34 @@
+apiVersion: chaos.kubeproof/v1
+kind: Experiment
+metadata: {name: pod-partition}
+spec:
+  about: A pod that nothing reaches is no longer ready, and the others stay available.
+  objects:
+  - apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 3
+      selector:
+        matchLabels: {app: web}
+      template:
+        metadata:
+          labels: {app: web}
+        spec:
+          terminationGracePeriodSeconds: 1
+          containers:
+          - name: web
+            image: kubeproof/testpod
+            args: [http]
+            readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}
+  steadyState:
+  - name: two pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= 2
+    mayFailFor: 2s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas == 3
+    mayFailFor: 30s
+  faults:
+  - {fault: partition, objects: {selector: app=web}, at: 0s-1s, for: 6s}

@@ -1,0 +1,131 @@
+#include "chaos/experiments/runner/simulated_break.h"
+
+#include <map>
+#include <utility>
+
+#include "chaos/agent/host/helper_process.h"
+#include "chaos/experiments/runner/simulated_faults.h"
+#include "fixtures/simulated/sim_cluster.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos {
+namespace {
+
+constexpr Duration kStrobe = 100ms;
+
+// In the words of agents. `amount` is PodFault::effect.
+std::string EffectText(NodeFaultKind kind, uint64_t amount) {
+  using enum NodeFaultKind;
+  switch (kind) {
+    case kKill: return "killed " + Counted(amount, "container");
+    case kOomKill: return "ran " + Counted(amount, "container") + " out of memory";
+    case kPause: return Counted(amount, "container") + " stood still";
+    case kCpu: return "used " + FormatDuration(std::chrono::milliseconds(amount / 1'000'000)) + " of CPU time";
+    case kMemory: return "used " + std::to_string(amount >> 20) + " MiB";
+    case kFullDisk: return "took " + std::to_string(amount >> 20) + " MiB";
+    case kCutStream:
+    case kSliceStream:
+    case kSlowClose: return "hit " + Counted(amount, "connection");
+    default: break;
+  }
+  const Means means = InfoOf(kind).mechanism.means;
+  return "hit " + Counted(amount, means == Means::kProxy ? "request" : means == Means::kTracer ? "call" : "packet");
+}
+
+class SimulatedBreak : public BreakAtWork {
+ public:
+  SimulatedBreak(const ExperimentGround& ground, NodeBreakPlan plan, const Random& random)
+      : cluster_(dynamic_cast<fixtures::SimCluster&>(ground.cluster)),
+        radius_(ground.radius),
+        plan_(std::move(plan)),
+        random_(random),
+        strobe_(cluster_.env()) {}
+
+  void Begin(Duration, Completion<Result<std::string>> done) override {
+    cluster_.client().List(CollectionOf(plan_), {}, alive_.Wrap([this, done](const api::ApiResult<api::Value>& list) {
+      done(list.ok() ? Hit((*list)["items"]) : Status(Code::kUnavailable, list.error().message()));
+    }));
+  }
+
+  void End(std::function<void()> done) override {
+    for (const auto& [node, fault] : faults_) cluster_.FaultsOfNode(node)->End(fault);
+    if (is_of_clocks()) {
+      strobe_.Stop();
+      SetClocks(Duration(0));
+      skewed_reads_ = SkewedReads() - skewed_reads_;
+    }
+    radius_.GiveBackNodes(std::exchange(nodes_, {}));
+    done();
+  }
+
+  std::optional<bool> had_effect() const override { return !effect().empty(); }
+
+  std::string effect() const override {
+    if (is_of_clocks()) return skewed_reads_ == 0 ? "" : "hit " + Counted(skewed_reads_, "reading") + " of a clock";
+    std::map<std::string, uint64_t> by_node;
+    for (const auto& [node, fault] : faults_) by_node[node] += fault->effect;
+    std::vector<std::string> effects;
+    for (const auto& [node, amount] : by_node) {
+      if (amount > 0) effects.push_back(node + " " + EffectText(plan_.fault.kind, amount));
+    }
+    return Join(effects, ", ");
+  }
+
+ private:
+  bool is_of_clocks() const { return InfoOf(plan_.fault.kind).mechanism.means == Means::kClockPatch; }
+  uint64_t SkewedReads() const { return fixtures::CountEffects(*cluster_.faults(), FaultKind::kClockSkew); }
+
+  Result<std::string> Hit(const api::Value& objects) {
+    const auto victims = TakeVictims(plan_, radius_, objects, random_);
+    if (!victims.ok()) return victims.status();
+    if (plan_.on_nodes) nodes_ = victims->names;
+    for (const auto& [node, fault] : victims->faults) {
+      if (cluster_.FaultsOfNode(node) != nullptr) continue;
+      radius_.GiveBackNodes(std::exchange(nodes_, {}));
+      return Status(Code::kNotFound, "no simulated kubelet runs " + node);
+    }
+    for (const auto& [node, fault] : victims->faults) {
+      for (kubelet::PodFault& part : ToPodFaults(fault)) {
+        part.random = Random(random_.Next());
+        faults_.emplace_back(node, std::make_shared<kubelet::PodFault>(std::move(part)));
+        cluster_.FaultsOfNode(node)->Begin(faults_.back().second);
+      }
+    }
+    if (is_of_clocks()) {
+      skewed_reads_ = SkewedReads();
+      Shift(plan_.fault.amount);
+    }
+    return std::string(InfoOf(plan_.fault.kind).name) + " " + Join(victims->names, ", ");
+  }
+
+  void Shift(Duration offset) {
+    SetClocks(offset);
+    if (plan_.fault.kind != NodeFaultKind::kClockStrobe) return;
+    strobe_.Start(kStrobe, [this, offset] { Shift(plan_.fault.amount - offset); });
+  }
+
+  void SetClocks(Duration offset) {
+    for (const std::string& node : nodes_) {
+      (void)cluster_.faults()->Begin({.kind = FaultKind::kClockSkew, .process = "kubelet-" + node, .amount = offset});
+    }
+  }
+
+  fixtures::SimCluster& cluster_;
+  BlastRadius& radius_;
+  const NodeBreakPlan plan_;
+  Random random_;
+  std::vector<std::string> nodes_;                                                  // that count as broken
+  std::vector<std::pair<std::string, std::shared_ptr<kubelet::PodFault>>> faults_;  // with their nodes
+  uint64_t skewed_reads_ = 0;  // before it began; after its end, meanwhile
+  runtime::Timer strobe_;
+  Alive alive_;
+};
+
+}  // namespace
+
+std::unique_ptr<BreakAtWork> MakeSimulatedBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+                                                const Random& random) {
+  return std::make_unique<SimulatedBreak>(ground, plan, random);
+}
+
+}  // namespace kp::chaos

@@ -1,0 +1,145 @@
+#include "chaos/experiments/runner/simulated_faults.h"
+
+#include <algorithm>
+#include <map>
+
+namespace kp::chaos {
+namespace {
+
+using kubelet::PodFault;
+using Kind = PodFault::Kind;
+using enum NodeFaultKind;
+
+constexpr unsigned kAllStages = PodFault::kAccept | PodFault::kIn | PodFault::kOut;
+constexpr int kUnavailable = 503;
+
+struct Counterpart {
+  NodeFaultKind of;
+  Kind kind;
+  unsigned stages;
+  unsigned victims;
+  std::string_view how;
+};
+
+constexpr std::string_view kLost = "what the pod's servers and probes exchange comes 200 ms later each time it is hit";
+constexpr std::string_view kLate = "what the pod's servers and probes exchange is late, and stays in order";
+constexpr std::string_view kRequests = "requests to the pod's servers, and its probes, meet it";
+constexpr std::string_view kStreams = "connections to the pod's servers, and its probes, meet it";
+constexpr std::string_view kCalls = "the container's servers meet it when they accept, read or write";
+constexpr std::string_view kClock = "the simulated clock of a kubelet; containers have none";
+
+constexpr Counterpart kCounterparts[] = {
+    {kKill, Kind::kKill, 0, kPodsOf, "the simulated container ends with 137"},
+    {kOomKill, Kind::kOomKill, 0, kPodsOf, "the simulated container ends as OOMKilled"},
+    {kPause, Kind::kPause, kAllStages, kPodsOf, "the container's servers do not answer, and only SIGKILL ends it"},
+    {kCpu, Kind::kCpu, 0, kPodsOf, "the container's usage rises up to its limit; nothing becomes slower"},
+    {kMemory, Kind::kMemory, 0, kPodsOf | kNodeItself, "the usage rises, and a container beyond its limit is killed"},
+    {kFullDisk, Kind::kDisk, 0, kNodeItself, "the kubelet measures less room on the node's one disk; no write fails"},
+    {kPartition, Kind::kDrop, kAllStages, kPodsOf, "nothing reaches the pod's servers, and its probes fail"},
+    {kLoss, Kind::kDrop, kAllStages, kPodsOf, kLost},
+    {kCorrupt, Kind::kDrop, kAllStages, kPodsOf, kLost},
+    {kReset, Kind::kReset, kAllStages, kPodsOf, kStreams},
+    {kBandwidth, Kind::kThrottle, PodFault::kIn | PodFault::kOut, kPodsOf, kLate},
+    {kDelay, Kind::kDelay, kAllStages, kPodsOf, kLate},
+    {kJitter, Kind::kDelay, kAllStages, kPodsOf, kLate},
+    {kReorder, Kind::kDelay, kAllStages, kPodsOf, kLate},
+    {kHttpAbort, Kind::kAbort, PodFault::kRequest, kPodsOf,
+     "the pod's servers close the connection without a response"},
+    {kHttpDelay, Kind::kLateRequest, PodFault::kRequest, kPodsOf, kRequests},
+    {kHttpError, Kind::kAnswer, PodFault::kRequest, kPodsOf, kRequests},
+    {kHttpRewrite, Kind::kRewrite, PodFault::kRequest, kPodsOf, kRequests},
+    {kCutStream, Kind::kCut, PodFault::kOut, kPodsOf, kStreams},
+    {kSliceStream, Kind::kSlice, PodFault::kOut, kPodsOf, kStreams},
+    {kSlowClose, Kind::kSlowClose, PodFault::kOut, kPodsOf, kStreams},
+    {kSyscallError, Kind::kReset, 0, kPodsOf, kCalls},
+    {kSyscallDelay, Kind::kDelay, 0, kPodsOf, kCalls},
+    {kNoDescriptors, Kind::kDrop, PodFault::kAccept, kPodsOf, "the container's servers accept no connection"},
+    {kClockSkew, {}, 0, kComponentOf, kClock},
+    {kClockStrobe, {}, 0, kComponentOf, kClock},
+};
+
+const Counterpart* CounterpartOf(NodeFaultKind kind) {
+  const auto* found = std::ranges::find(kCounterparts, kind, &Counterpart::of);
+  return found == std::end(kCounterparts) ? nullptr : found;
+}
+
+// 0 for a call that no simulated server makes.
+unsigned StageOfCall(const std::string& call) {
+  static const std::map<std::string, unsigned> kStages = {{"accept", PodFault::kAccept}, {"accept4", PodFault::kAccept},
+                                                          {"read", PodFault::kIn},       {"recvfrom", PodFault::kIn},
+                                                          {"write", PodFault::kOut},     {"sendto", PodFault::kOut}};
+  const auto found = kStages.find(call);
+  return found == kStages.end() ? 0 : found->second;
+}
+
+// A handshake has packets in both directions.
+unsigned StagesOfPackets(const NodeFault& fault, unsigned stages) {
+  const bool leaves_by_default = InfoOf(fault.kind).mechanism.means == Means::kPacketQueue;
+  if (fault.direction == "in") return stages & ~unsigned{PodFault::kOut};
+  return fault.direction == "out" || leaves_by_default ? stages & ~unsigned{PodFault::kIn} : stages;
+}
+
+// "": nothing.
+std::string WhatIsLacking(const NodeBreakPlan& plan) {
+  const NodeFault& fault = plan.fault;
+  const Counterpart* counterpart = CounterpartOf(fault.kind);
+  if (counterpart == nullptr) return "of pods and nodes";
+  const unsigned victim = !fault.component.empty() ? kComponentOf : plan.on_nodes ? kNodeItself : kPodsOf;
+  if ((counterpart->victims & victim) == 0 || fault.component == "runtime") {
+    return victim == kPodsOf ? "of pods" : victim == kNodeItself ? "of nodes in this form" : "of a " + fault.component;
+  }
+  if (plan.peers || !fault.peer.empty()) return "with peers";
+  if (fault.direction == "out" && InfoOf(fault.kind).mechanism.means == Means::kProxy) return "with direction: out";
+  // A real server would try again.
+  if (fault.error == "EINTR" || fault.error == "EAGAIN") return "with " + fault.error;
+  const auto other = std::ranges::find(fault.calls, 0U, StageOfCall);
+  return other == fault.calls.end() ? "" : "of the call " + *other;
+}
+
+}  // namespace
+
+std::string_view HowSimulated(NodeFaultKind kind) {
+  const Counterpart* counterpart = CounterpartOf(kind);
+  return counterpart == nullptr ? "" : counterpart->how;
+}
+
+Status CheckSimulated(const NodeBreakPlan& plan) {
+  const std::string lacking = WhatIsLacking(plan);
+  if (lacking.empty()) return Status::Ok();
+  return {Code::kUnimplemented, "the simulator has no " + std::string(InfoOf(plan.fault.kind).name) + " " + lacking +
+                                    ": see --backend process and --kubeconfig"};
+}
+
+std::vector<PodFault> ToPodFaults(const NodeFault& fault) {
+  const Means means = InfoOf(fault.kind).mechanism.means;
+  if (means == Means::kClockPatch) return {};
+  const Counterpart& counterpart = *CounterpartOf(fault.kind);
+  const bool of_packets = means == Means::kPacketRules || means == Means::kPacketQueue;
+  PodFault made{.kind = counterpart.kind,
+                .layer = of_packets               ? PodFault::Layer::kPackets
+                         : means == Means::kProxy ? PodFault::Layer::kProxy
+                                                  : PodFault::Layer::kProgram,
+                .stages = of_packets ? StagesOfPackets(fault, counterpart.stages) : counterpart.stages,
+                .containers = fault.containers,
+                .port = fault.port,
+                .probability = fault.probability == 0 ? 1 : fault.probability,
+                .spared = fault.after,
+                .size = fault.size,
+                .least = fault.kind == kJitter ? Duration(0) : fault.amount,
+                .amount = fault.amount,
+                .path = fault.path,
+                .method = fault.method,
+                .status = fault.status == 0 && fault.kind == kHttpError ? kUnavailable : static_cast<int>(fault.status),
+                .headers = fault.headers,
+                .body = fault.body};
+  for (const std::string& call : fault.calls) made.stages |= StageOfCall(call);
+  if (fault.kind != kSyscallError) return {made};
+  // A connection that cannot be accepted waits. One that cannot be read or written is given up.
+  PodFault waits = made;
+  waits.kind = Kind::kDrop;
+  waits.stages &= PodFault::kAccept;
+  made.stages &= ~unsigned{PodFault::kAccept};
+  return {waits, made};
+}
+
+}  // namespace kp::chaos
