@@ -31,6 +31,7 @@ struct ChaosFlags {
   std::string conform;  // an area of the catalogue
   bool new_seed = false;
   chaos::CronJobOptions schedule;
+  chaos::interop::GivenTargets targets;
 };
 
 // Among processes, only the store's members have links that the cluster itself can break.
@@ -46,8 +47,9 @@ void GiveLinksOfKubeletsToAgents(Experiment& experiment) {
 }
 
 // Somebody else's cluster is broken by the agents of its nodes.
-Result<Experiment> ReadFor(const Ground& ground, const std::string& name) {
-  Result<Experiment> experiment = ReadExperiment(name);
+Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
+  const Ground& ground = flags.trial.ground;
+  Result<Experiment> experiment = ReadExperiment(name, flags.targets);
   if (!experiment.ok()) return experiment;
   if (ground.foreign()) {
     experiment->UseAgents();
@@ -63,6 +65,18 @@ uint64_t DrawSeed() {
   const uint64_t seed = 1 + env.random().Below(1'000'000'000);
   std::printf("seed %s\n", std::to_string(seed).c_str());
   return seed;
+}
+
+// A variable of a script that is not set must not mean the current context, all runs or any node.
+Status CheckValuesAreGiven(const std::vector<char*>& words) {
+  for (size_t i = 0; i < words.size(); ++i) {
+    for (const std::string flag : {"--context", "--run-id", "--pods", "--nodes"}) {
+      const bool is_empty =
+          Trim(words[i]) == flag + "=" || (words[i] == flag && i + 1 < words.size() && Trim(words[i + 1]).empty());
+      if (is_empty) return {Code::kInvalidArgument, flag + " must not be empty"};
+    }
+  }
+  return Status::Ok();
 }
 
 Result<ChaosFlags> ParseFlags(int argc, char** argv) {
@@ -94,19 +108,28 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   parser.Text("run-id", &flags.trial.run_id);
   parser.Text("output", &flags.trial.output);
   parser.Boolean("new-seed", &flags.new_seed);
-  if (std::string_view(argv[0]) == "schedule") {
+  const std::string_view action = argv[0];
+  if (action != "clean" && action != "stop") {  // they would seem to narrow these
+    parser.Text("pods", &flags.targets.pods);
+    parser.Text("nodes", &flags.targets.nodes);
+  }
+  if (action == "schedule") {
     parser.Text("cron", &flags.schedule.cron);
     parser.Text("time-zone", &flags.schedule.time_zone);
     parser.Text("image", &flags.schedule.image);
     parser.Text("namespace", &flags.schedule.ns);
   }
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
+  if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
   if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
   if (flags.new_seed && seed != 0) return Status(Code::kInvalidArgument, "--seed and --new-seed exclude each other");
   const Ground& ground = flags.trial.ground;
   if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
     return Status(Code::kInvalidArgument,
                   "--etcd needs --backend process, and works without --kubeconfig and --conform");
+  }
+  if (!flags.conform.empty() && !flags.targets.empty()) {
+    return Status(Code::kInvalidArgument, "--conform works without --pods and --nodes: see `chaos convert`");
   }
   flags.trial.seed = static_cast<uint64_t>(seed);
   return flags;
@@ -131,7 +154,7 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
 
 int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
-    const auto experiment = ReadFor(flags.trial.ground, name);
+    const auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
     auto made = MakeCluster(*experiment, flags.trial.ground, experiment->seed);
     if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);
@@ -173,7 +196,7 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
 int Run(const ChaosFlags& flags) {
   int worst = kPass;
   for (const std::string& name : flags.experiments) {
-    const auto experiment = ReadFor(flags.trial.ground, name);
+    const auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
     if (!flags.conform.empty()) {
       worst = std::max(worst, RunConformUnder(name, flags));
@@ -191,7 +214,7 @@ int Run(const ChaosFlags& flags) {
 int ShowCoverage(const ChaosFlags& flags) {
   std::vector<Experiment> experiments;
   for (const std::string& name : flags.experiments) {
-    auto experiment = ReadExperiment(name);
+    auto experiment = ReadExperiment(name, flags.targets);
     if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
     experiments.push_back(*std::move(experiment));
   }
@@ -264,8 +287,8 @@ int RunChaos(int argc, char** argv) {
   if (names.empty()) return Complain("chaos", "expected a file, or a name of `chaos library`", kUsage);
   if (action == "convert" || action == "schedule") {
     if (names.size() > 1) return Complain("chaos", "expected one file", kUsage);
-    return action == "convert" ? PrintConverted(names[0])
-                               : PrintSchedule(names[0], flags->schedule, flags->trial.ground);
+    return action == "convert" ? PrintConverted(names[0], flags->targets)
+                               : PrintSchedule(names[0], flags->targets, flags->schedule, flags->trial.ground);
   }
   if (flags->new_seed) flags->trial.seed = DrawSeed();
   return action == "plan" ? Plan(*flags) : Run(*flags);

@@ -137,6 +137,8 @@ Files of Chaos Mesh and Litmus are read as well.
   --output DIR               folder for the report (default: runs/TIME)
   --conform AREA             instead of the steady state, check the behaviours of this area of the catalogue
                              (see kubeproof conform --help) while the faults come
+  --pods [NAMESPACE:]LABELS, --nodes LABELS
+                             the targets of a ChaosEngine of Litmus that names none, such as shop:app=web
 
 kubeproof chaos plan FILE|NAME... [flags]
 Shows what would be broken, and how it is undone. Changes nothing.
@@ -149,7 +151,7 @@ Prints a CronJob that runs the experiment inside a cluster, with the rights that
   --time-zone ZONE           such as Europe/Paris (default: that of the cluster)
   --namespace NAME           one that exists (default: a new one)
 
-kubeproof chaos convert FILE
+kubeproof chaos convert FILE [--pods [NAMESPACE:]LABELS] [--nodes LABELS]
 Prints the experiment that a file of Chaos Mesh or Litmus is read as.
 
 kubeproof chaos list|clean|history [--kubeconfig FILE] [--context NAME]

@@ -16,8 +16,8 @@ struct ExperimentFile {
 };
 
 // A file, or the name of one in the library. The error says what is wrong, and where.
-Result<ExperimentFile> ReadExperimentFile(const std::string& name);
+Result<ExperimentFile> ReadExperimentFile(const std::string& name, const chaos::interop::GivenTargets& given = {});
 // The same for one that must have faults.
-Result<chaos::Experiment> ReadExperiment(const std::string& name);
+Result<chaos::Experiment> ReadExperiment(const std::string& name, const chaos::interop::GivenTargets& given = {});
 
 }  // namespace kp::cli

@@ -46,8 +46,8 @@ std::vector<std::string> NeedsOf(const chaos::Experiment& experiment, const chao
 
 }  // namespace
 
-int PrintConverted(const std::string& name) {
-  const Result<ExperimentFile> file = ReadExperimentFile(name);
+int PrintConverted(const std::string& name, const chaos::interop::GivenTargets& given) {
+  const Result<ExperimentFile> file = ReadExperimentFile(name, given);
   if (!file.ok()) return Complain("chaos", file.status().message(), kUsage);
   if (!file->translation) return Complain("chaos", name + " has no object of Chaos Mesh or Litmus", kUsage);
   for (const std::string& difference : file->translation->differences) PrintComment(difference);
@@ -55,11 +55,14 @@ int PrintConverted(const std::string& name) {
   return kPass;
 }
 
-int PrintSchedule(const std::string& name, chaos::CronJobOptions options, const Ground& ground) {
-  Result<ExperimentFile> file = ReadExperimentFile(name);
+int PrintSchedule(const std::string& name, const chaos::interop::GivenTargets& given, chaos::CronJobOptions options,
+                  const Ground& ground) {
+  Result<ExperimentFile> file = ReadExperimentFile(name, given);
   if (!file.ok()) return Complain("chaos", file.status().message(), kUsage);
   chaos::Experiment& experiment = file->experiment;
   if (experiment.faults.empty()) return Complain("chaos", name + ": spec.faults: Required value", kUsage);
+  const Status exact = chaos::CheckIdleFields(experiment.idle_fields, fixtures::Backend::kRemote);
+  if (!exact.ok()) return Complain("chaos", exact.message(), kUsage);
   experiment.UseAgents();
   if (options.cron.empty() && file->translation) options.cron = file->translation->schedule;
   options.context = ground.context;

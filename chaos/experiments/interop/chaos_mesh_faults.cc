@@ -4,6 +4,7 @@
 #include <cstring>
 #include <map>
 
+#include "chaos/experiments/interop/stress_ng.h"
 #include "reference/api/quantity.h"
 #include "reference/base/strings.h"
 
@@ -14,14 +15,13 @@ using api::Value;
 
 namespace {
 
-constexpr int64_t kMostWorkers = 8192;
-
 // The faults of one object.
 struct MeshFaults {
   std::vector<Value> faults;
   bool is_over_at_once = false;
-  bool hits_container = false;        // else whole pods
-  std::vector<Value> to_target = {};  // of the packets of the pods in spec.target
+  bool hits_container = false;           // else whole pods
+  std::vector<Value> to_target = {};     // of the packets of the pods in spec.target
+  std::optional<Duration> longest = {};  // they end after this, whatever the duration is
 };
 
 std::string RequirementOf(const Field& expression) {
@@ -165,9 +165,13 @@ MeshFaults NetworkChaos(const Field& spec) {
   return all;
 }
 
-// "256MB" and "1GiB".
-int64_t MeshBytes(const Field& size) {
+// "256MB", "1GiB" and "25%".
+Value MeshSize(const Field& size) {
   std::string text = size.Required();
+  if (text.ends_with('%')) {
+    size.Differs("it is a share of the container's limit");
+    return text;
+  }
   if (text.ends_with('B') || text.ends_with('b')) text.pop_back();
   if (text.ends_with('K')) text.back() = 'k';
   if (text.ends_with('m') || text.ends_with('g')) text.back() = text.ends_with('m') ? 'M' : 'G';
@@ -178,21 +182,25 @@ int64_t MeshBytes(const Field& size) {
 }
 
 MeshFaults StressChaos(const Field& spec) {
-  constexpr char kNoStressNg[] = "stress-ng is not used here";
-  spec["stressngStressors"].RefuseIfGiven(kNoStressNg);
+  StressNg stress;
   MeshFaults all{.hits_container = true};
   if (const Field cpu = spec["stressors"]["cpu"]; cpu.given()) {
     cpu["workers"].Required();
-    const int64_t percent = cpu["workers"].Integer(1, 1, kMostWorkers) * cpu["load"].Integer(100, 1, 100);
-    if (percent % 100 != 0) cpu["load"].Differs("it is rounded up to whole CPUs");
-    cpu["options"].RefuseIfGiven(kNoStressNg);
-    all.faults.push_back(Obj({{"fault", "cpu"}, {"size", (percent + 99) / 100}}));
+    stress.cpu_workers = cpu["workers"].Integer(1, 1, kMostWorkers);
+    stress.cpu_load = cpu["load"].Integer(100, 1, 100);
+    stress.Read(cpu["options"], cpu["options"].Items());
+    if (stress.cpu_workers * stress.cpu_load % 100 != 0) cpu["load"].Differs("it is rounded up to whole CPUs");
   }
+  const Field own_options = spec["stressngStressors"];
+  if (own_options.given() && spec["stressors"].given()) own_options.Refuse("use either it or stressors");
+  if (own_options.given()) stress.Read(own_options, {own_options});
+  all.faults = stress.Faults();
+  all.longest = stress.timeout;
   if (const Field memory = spec["stressors"]["memory"]; memory.given()) {
     if (memory["workers"].Integer(1, 1, kMostWorkers) > 1) memory["workers"].Differs("one process takes all of it");
-    memory["options"].RefuseIfGiven(kNoStressNg);
+    memory["options"].RefuseIfGiven("give the size alone");
     memory["oomScoreAdj"].RefuseUnless("0", "the process that takes the memory gets no score of its own");
-    all.faults.push_back(Obj({{"fault", "memory"}, {"size", MeshBytes(memory["size"])}}));
+    all.faults.push_back(Obj({{"fault", "memory"}, {"size", MeshSize(memory["size"])}}));
   }
   if (all.faults.empty()) spec["stressors"].Refuse("needs cpu or memory");
   return all;
@@ -206,7 +214,7 @@ MeshFaults DnsChaos(const Field& spec) {
   if (action == "random") spec["action"].Differs("the wrong address is always 192.0.2.1");
   MeshFaults all;
   for (const Field& pattern : spec["patterns"].Items()) {
-    if (pattern.Required().find('?') != std::string::npos) pattern.Refuse("* is the only wildcard here");
+    if (pattern.Required().find('[') != std::string::npos) pattern.Refuse("* and ? are the only wildcards");
     all.faults.push_back(fault.With("host", pattern.Text()));
   }
   if (all.faults.empty()) all.faults = {fault};
@@ -326,7 +334,8 @@ Duration ReadMeshFault(const Field& kind, const Field& spec, const MeshPlace& pl
     if (!lasts) spec["duration"].Refuse("is required: every fault here ends by itself");
   }
   const std::optional<Duration> moment = read.hits_container ? std::optional(kOneKill) : std::nullopt;
-  draft.AddFaults(read.faults, targets, place.at, read.is_over_at_once ? moment : lasts);
+  const bool ends_early = lasts && read.longest && *read.longest < *lasts;
+  draft.AddFaults(read.faults, targets, place.at, read.is_over_at_once ? moment : ends_early ? read.longest : lasts);
   draft.ExpectReady(targets);
   return lasts.value_or(Duration(0));
 }

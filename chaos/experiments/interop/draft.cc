@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "chaos/agent/host/host_names.h"
 #include "reference/api/ip_address.h"
 #include "reference/base/strings.h"
 
@@ -94,8 +95,12 @@ Value WithPeer(const Value& fault, const Field& field, std::string_view peer) {
     narrowed = narrowed.With("port", port);
     peer = peer.substr(0, colon);
   }
-  if (api::AddressBytes(peer.substr(0, peer.find('/'))).empty()) {
-    field.Refuse(Quote(peer) + " is no address or range of addresses, and names are not resolved");
+  if (peer.ends_with(".svc") || peer.find(".svc.") != peer.npos) {
+    field.Refuse(Quote(peer) + " is a Service, whose name nodes cannot look up: give its address");
+  } else if (IsHostName(peer)) {
+    field.Differs("each node looks names up once, when the fault begins");
+  } else if (api::AddressBytes(peer.substr(0, peer.find('/'))).empty()) {
+    field.Refuse(Quote(peer) + " is no address, range of addresses or full name of a host");
   }
   return narrowed.With("peer", peer);
 }

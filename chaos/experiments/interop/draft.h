@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "chaos/experiments/interop/field.h"
+#include "chaos/experiments/interop/translation.h"
 #include "chaos/experiments/runner/node_break.h"
 
 namespace kp::chaos::interop {
@@ -37,6 +38,8 @@ class Draft {
   // Adds all of it to an experiment. Where that has a steady state, nothing is expected to be ready.
   api::Value AddedTo(const api::Value& experiment) const;
 
+  GivenTargets given;
+  GivenTargets unused;  // of these
   std::optional<Duration> recover_within;
   std::string schedule;  // in the syntax of cron
 
@@ -49,8 +52,8 @@ class Draft {
 
 // Bytes a second of a rate as tc has it, such as 1mbit.
 int64_t RateOf(const Field& field, std::string_view otherwise);
-// `fault` for the packets of an address or a range, perhaps with a port: "10.0.0.0/8:22". `field` is refused if it is
-// none.
+// `fault` for the packets of an address, a range or a host, perhaps with a port: "10.0.0.0/8:22". `field` is refused if
+// it is none.
 api::Value WithPeer(const api::Value& fault, const Field& field, std::string_view peer);
 // The same for the packets of pods.
 api::Value WithPeers(const api::Value& fault, const Targets& peers);

@@ -45,6 +45,13 @@ std::optional<Targets> ApplicationOf(const Field& spec, const std::string& ns) {
   return Targets{.ns = info["appns"].Text(ns), .selector = info["applabel"].Text()};
 }
 
+// In the form that Litmus has for other applications: NAMESPACE:LABELS.
+Targets GivenPods(const std::string& text, const std::string& ns) {
+  const size_t colon = text.find(':');
+  if (colon == std::string::npos) return {.ns = ns, .selector = text};
+  return {.ns = text.substr(0, colon), .selector = text.substr(colon + 1)};
+}
+
 // A Service is reached through the API server, because the probe does not run in a pod.
 // "/api/v1/namespaces/shop/services/web:80/proxy/health" of "http://web.shop.svc.cluster.local/health"; else "".
 std::string ProxyPathOf(std::string_view url) {
@@ -171,6 +178,13 @@ void ReadLitmus(const Field& object, const std::string& ns, Draft& draft) {
   spec.WithoutEffect({"components", "jobCleanUpPolicy", "terminationGracePeriodSeconds", "monitoring"}, kNoRunner);
   spec.WithoutEffect({"defaultHealthCheck"}, "the steady state is always checked");
   LitmusPlace place{ns, ApplicationOf(spec, ns)};
+  if (!draft.given.pods.empty()) {
+    if (place.application) spec["appinfo"].Refuse("the engine names its own pods: leave --pods out");
+    place.application = GivenPods(draft.given.pods, ns);
+    if (place.application->ns.empty() || Trim(place.application->selector).empty()) {
+      spec["appinfo"].Refuse("--pods: expected labels like app=web, or shop:app=web");
+    }
+  }
   if (place.application) draft.ExpectReady(*place.application);
   ReadOtherApplications(spec["auxiliaryAppInfo"], draft);
   const std::vector<Field> experiments = spec["experiments"].Items();

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "chaos/agent/host/host_names.h"
 #include "reference/api/codecs/json.h"
+#include "reference/api/ip_address.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::interop {
@@ -27,6 +29,13 @@ struct LitmusFault {
   int64_t interval = 0;  // CHAOS_INTERVAL, of one that is over at once and comes again
 };
 
+// A list of nothing must not mean all.
+std::vector<std::string> PartsOf(const Field& list) {
+  std::vector<std::string> parts = Listed(list.Text());
+  if (parts.empty()) list.RefuseIfGiven("names nothing");
+  return parts;
+}
+
 Faults PodDelete(const Field& env) {
   env["RANDOMNESS"].RefuseUnless("false", "the interval is not drawn");
   env["POD_TERMINATION_ORDER"].RefuseUnless("random", "pods are deleted at the same time");
@@ -41,6 +50,10 @@ Faults ContainerKill(const Field& env) {
 }
 
 Faults BusyCpus(const Field& cores, const Field& load) {
+  if (load.Text() == "0") {
+    load.Refuse("0 is no load at all, also in Litmus: give a percentage");
+    return {};
+  }
   const int64_t percent = cores.Integer(1, 1, 4096) * load.Integer(100, 1, 100);
   if (percent % 100 != 0) load.Differs("it is rounded up to whole CPUs");
   return {Obj({{"fault", "cpu"}, {"size", (percent + 99) / 100}})};
@@ -53,18 +66,40 @@ Faults NodeCpuHog(const Field& env) {
   return BusyCpus(env["NODE_CPU_CORE"], env["CPU_LOAD"]);
 }
 
-Faults UsedMemory(const Field& env, const Field& mebibytes) {
+Value SizeOf(const Field& mebibytes) { return mebibytes.Integer(500, 1, kMebibyte * 16) * kMebibyte; }
+
+Faults UsedMemory(const Field& env, const Value& size) {
   if (env["NUMBER_OF_WORKERS"].Integer(1, 1, 4096) > 1)
     env["NUMBER_OF_WORKERS"].Differs("one process takes the memory, once");
-  return {Obj({{"fault", "memory"}, {"size", mebibytes.Integer(500, 1, kMebibyte * 16) * kMebibyte}})};
+  return {Obj({{"fault", "memory"}, {"size", size}})};
 }
 
-Faults PodMemoryHog(const Field& env) { return UsedMemory(env, env["MEMORY_CONSUMPTION"]); }
+Faults PodMemoryHog(const Field& env) { return UsedMemory(env, SizeOf(env["MEMORY_CONSUMPTION"])); }
 
+// 0 stands for a variable that is not set, and the percentage comes first.
 Faults NodeMemoryHog(const Field& env) {
-  env["MEMORY_CONSUMPTION_PERCENTAGE"].RefuseUnless("0", "give MEMORY_CONSUMPTION_MEBIBYTES");
-  env["MEMORY_CONSUMPTION_MEBIBYTES"].Required();
-  return UsedMemory(env, env["MEMORY_CONSUMPTION_MEBIBYTES"]);
+  constexpr int64_t kDefaultPercent = 30;
+  const int64_t percent = env["MEMORY_CONSUMPTION_PERCENTAGE"].Integer(0, 0, 100);
+  const Field mebibytes = env["MEMORY_CONSUMPTION_MEBIBYTES"];
+  const bool has_bytes = mebibytes.Text("0") != "0";
+  if (percent == 0 && has_bytes) return UsedMemory(env, SizeOf(mebibytes));
+  if (has_bytes) mebibytes.Differs("has no effect: there is a percentage");
+  if (percent == 0) mebibytes.Differs("without a size, 30% of the node's capacity is taken");
+  return UsedMemory(env, std::to_string(percent == 0 ? kDefaultPercent : percent) + "%");
+}
+
+Faults DiskFill(const Field& env) {
+  env.WithoutEffect({"DATA_BLOCK_SIZE"}, "the room is taken at once");
+  const Value fault = Obj({{"fault", "full-disk"}, {"folder", "/"}});
+  const Field mebibytes = env["EPHEMERAL_STORAGE_MEBIBYTES"];
+  constexpr char kUnseen[] = "so much more is taken, by a file without a name, for which no pod is evicted";
+  if (mebibytes.Text("0") == "0") {
+    env["FILL_PERCENTAGE"].Differs(kUnseen);
+    return {fault.With("size", std::to_string(env["FILL_PERCENTAGE"].Integer(80, 1, 100)) + "%")};
+  }
+  mebibytes.Differs(kUnseen);
+  env.WithoutEffect({"FILL_PERCENTAGE"}, "EPHEMERAL_STORAGE_MEBIBYTES counts, also for a container with a limit");
+  return {fault.With("size", SizeOf(mebibytes))};
 }
 
 Value BusyDisk(const Field& env, const std::string& folder) {
@@ -83,14 +118,13 @@ Faults NodeIoStress(const Field& env) {
 // One for each peer and each port that is named: Litmus hits a packet that has any of them.
 Faults OfPackets(const Field& env, const Value& fault) {
   env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
-  env["DESTINATION_HOSTS"].RefuseIfGiven("names are not resolved: give DESTINATION_IPS");
   if (env["CORRELATION"].Text("0") != "0") env["CORRELATION"].Differs("each packet is drawn on its own");
   Faults faults;
-  for (const std::string& peer : Listed(env["DESTINATION_IPS"].Text())) {
-    faults.push_back(WithPeer(fault, env["DESTINATION_IPS"], peer));
+  for (const char* key : {"DESTINATION_IPS", "DESTINATION_HOSTS"}) {
+    for (const std::string& peer : PartsOf(env[key])) faults.push_back(WithPeer(fault, env[key], peer));
   }
   for (const char* key : {"SOURCE_PORTS", "DESTINATION_PORTS"}) {
-    for (const std::string& text : Listed(env[key].Text())) {
+    for (const std::string& text : PartsOf(env[key])) {
       const int64_t port = ParseInt(text).value_or(0);
       if (port < 1 || port > 65535) env[key].Refuse("expected ports that are hit; none can be spared");
       env[key].Differs("the port may be at either end of a connection");
@@ -155,9 +189,27 @@ Faults DnsError(const Field& env) {
   return faults.empty() ? Faults{fault} : faults;
 }
 
+Faults DnsSpoof(const Field& env) {
+  const Field field = env["SPOOF_MAP"];
+  const auto map = api::ParseJson(field.Text("{}"));
+  const Value hosts = map.ok() ? *map : Value();
+  Faults faults;
+  for (const auto& [host, other] : hosts.members()) {
+    const bool is_name = IsHostName(other.AsString());
+    if (is_name) field.Differs("each node looks the other name up once, when the fault begins");
+    if (host.text().empty() || (!is_name && api::AddressBytes(other.AsString()).empty())) {
+      field.Refuse("expected an address or the full name of a host for " + Quote(host.text()));
+    }
+    faults.push_back(Obj({{"fault", "wrong-dns"}, {"host", host.text()}, {"answer", other}}));
+  }
+  if (faults.empty()) field.Refuse("expected a map of names in JSON");
+  return faults;
+}
+
 Value OfRequests(const Field& env, const char* name) {
   env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
   env.WithoutEffect({"PROXY_PORT"}, "the proxy takes a free port");
+  env.WithoutEffect({"CHAOS_INTERVAL"}, "the fault comes once");
   return Obj({{"fault", name},
               {"port", env["TARGET_SERVICE_PORT"].Integer(80, 1, 65535)},
               {"probability", env["TOXICITY"].Share(1)}});
@@ -182,7 +234,7 @@ Value WithBody(const Field& env, const Value& fault) {
 Faults HttpModifyBody(const Field& env) { return {WithBody(env, OfRequests(env, "http-rewrite"))}; }
 
 Faults HttpStatusCode(const Field& env) {
-  env["STATUS_CODE"].Required();
+  if (!env["STATUS_CODE"].given()) env["STATUS_CODE"].Differs("it is 500, and not drawn");
   const Value fault = OfRequests(env, "http-rewrite").With("status", env["STATUS_CODE"].Integer(500, 200, 599));
   const bool changes_body = env["MODIFY_RESPONSE_BODY"].Boolean(true);
   if (changes_body && env["RESPONSE_BODY"].given()) return {WithBody(env, fault)};
@@ -231,6 +283,8 @@ const std::map<std::string, LitmusFault>& LitmusFaults() {
       {"pod-network-rate-limit", {NetworkRateLimit}},
       {"pod-network-partition", {NetworkPartition, Hits::kAllPods}},
       {"pod-dns-error", {DnsError}},
+      {"pod-dns-spoof", {DnsSpoof}},
+      {"disk-fill", {DiskFill, Hits::kContainer}},
       {"pod-http-latency", {HttpLatency}},
       {"pod-http-reset-peer", {HttpResetPeer}},
       {"pod-http-status-code", {HttpStatusCode}},
@@ -251,17 +305,20 @@ Value AffectedOf(const Field& percentage) {
   return percent == 0 ? Value(1) : Value(std::to_string(percent) + "%");
 }
 
-Targets LitmusNodes(const Field& env, Hits hits) {
+Targets LitmusNodes(const Field& env, Hits hits, const std::string& given) {
   const Field named = env[hits == Hits::kOneNode ? "TARGET_NODE" : "TARGET_NODES"];
-  Targets nodes{.are_nodes = true, .names = Listed(named.Text())};
+  Targets nodes{.are_nodes = true, .names = PartsOf(named)};
+  if (!given.empty() && (named.given() || env["NODE_LABEL"].given())) {
+    named.Refuse("the engine names its own nodes: leave --nodes out");
+  }
   if (!nodes.names.empty()) {
     env.WithoutEffect({"NODE_LABEL", "NODES_AFFECTED_PERC"}, "the nodes are named");
     if (hits == Hits::kNodes && nodes.names.size() > 1) nodes.count = "all";
     return nodes;
   }
-  nodes.selector = env["NODE_LABEL"].Text();
+  nodes.selector = env["NODE_LABEL"].Text(given);
   if (hits == Hits::kNodes) nodes.count = AffectedOf(env["NODES_AFFECTED_PERC"]);
-  if (hits == Hits::kOneNode && nodes.selector.empty()) named.Refuse("is required, or NODE_LABEL");
+  if (hits == Hits::kOneNode && nodes.selector.empty()) named.Refuse("is required, or NODE_LABEL, or the flag --nodes");
   return nodes;
 }
 
@@ -270,10 +327,10 @@ Targets LitmusPods(const Field& env, Hits hits, const LitmusPlace& place) {
   if (hits == Hits::kAllPods) {
     pods.count = "all";
   } else if (env["TARGET_PODS"].given()) {
-    pods.names = Listed(env["TARGET_PODS"].Text());
-    if (pods.names.empty()) env["TARGET_PODS"].Refuse("names no pod");
+    pods.names = PartsOf(env["TARGET_PODS"]);
   }
-  if (!place.application && pods.names.empty()) env["TARGET_PODS"].Refuse("is required, or spec.appinfo");
+  if (!place.application && pods.names.empty())
+    env["TARGET_PODS"].Refuse("is required, or spec.appinfo, or the flag --pods");
   if (!pods.names.empty()) {
     env.WithoutEffect({"PODS_AFFECTED_PERC"}, "the pods are named");
     if (pods.names.size() > 1) pods.count = "all";
@@ -302,7 +359,9 @@ Duration ReadLitmusFault(const Field& name, const Field& env, const LitmusPlace&
   const LitmusFault& known = found->second;
   const Faults faults = known.read(env);
   const bool on_nodes = known.hits == Hits::kOneNode || known.hits == Hits::kNodes;
-  const Targets targets = on_nodes ? LitmusNodes(env, known.hits) : LitmusPods(env, known.hits, place);
+  const Targets targets =
+      on_nodes ? LitmusNodes(env, known.hits, draft.given.nodes) : LitmusPods(env, known.hits, place);
+  (on_nodes ? draft.unused.nodes : draft.unused.pods).clear();
   const std::string sequence = Lower(env["SEQUENCE"].Text("parallel"));
   if (sequence != "parallel" && (sequence != "serial" || targets.count != Value(1))) {
     env["SEQUENCE"].Refuse("all targets are hit at the same time");

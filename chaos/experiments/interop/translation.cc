@@ -64,6 +64,9 @@ Reading ReadObject(const Value& object, Draft& draft) {
     metadata[key].Skip();
   }
   root["status"].Skip();
+  if (GroupOf(object) == kMeshGroup && !draft.given.empty()) {
+    root["kind"].Refuse("names its own targets: --pods and --nodes are for Litmus");
+  }
   (GroupOf(object) == kMeshGroup ? ReadChaosMesh : ReadLitmus)(root, ns, draft);
   root.RefuseRest();
   return reading;
@@ -90,7 +93,7 @@ Result<Value> FrameOf(const std::vector<Value>& objects) {
 
 }  // namespace
 
-Result<std::optional<Translation>> Translate(std::string_view text) {
+Result<std::optional<Translation>> Translate(std::string_view text, const GivenTargets& given) {
   std::vector<std::string> repeated;
   const auto documents = api::ParseYamlDocuments(text, {.duplicate_keys = &repeated});
   if (!documents.ok()) return documents.status();
@@ -98,6 +101,7 @@ Result<std::optional<Translation>> Translate(std::string_view text) {
   if (std::ranges::none_of(objects, IsForeign)) return std::optional<Translation>();
   if (!repeated.empty()) return Status(Code::kInvalidArgument, repeated.front() + ": occurs twice");
   Draft draft;
+  draft.given = draft.unused = given;
   Translation translation;
   std::vector<std::string> refusals;
   for (const Value& object : objects) {
@@ -106,6 +110,9 @@ Result<std::optional<Translation>> Translate(std::string_view text) {
     const std::string name = object["kind"].str() + " " + NameOf(object) + ": ";
     for (const std::string& line : reading.refusals) refusals.push_back(name + line);
     for (const std::string& line : reading.differences) translation.differences.push_back(name + line);
+  }
+  if (refusals.empty() && !draft.unused.empty()) {
+    refusals.emplace_back(draft.unused.pods.empty() ? "--nodes: no fault hits nodes" : "--pods: no fault hits pods");
   }
   if (!refusals.empty()) return Status(Code::kInvalidArgument, "cannot be run:\n  " + Join(refusals, "\n  "));
   const Result<Value> frame = FrameOf(objects);

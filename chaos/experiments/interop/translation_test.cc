@@ -48,6 +48,7 @@ Translation Read(const std::string& text) {
   CHECK(translation.ok() && translation->has_value()) << text << translation.status().message();
   const auto experiment = Experiment::FromValue((*translation)->experiment);
   CHECK(experiment.ok()) << text << experiment.status().message();
+  CHECK(experiment->idle_fields.empty()) << text << experiment->idle_fields.front().text;
   return **translation;
 }
 
@@ -91,6 +92,12 @@ TEST(Translation, HasTheFaultsOfChaosMesh) {
            {OfOnePod("StressChaos", "stressors: {memory: {workers: 2, size: 2MB}}"),
             "[{fault: memory, size: 2000000}]"},
            {OfOnePod("StressChaos", "stressors: {memory: {workers: 1, size: 2KiB}}"), "[{fault: memory, size: 2048}]"},
+           {OfOnePod("StressChaos", "stressors: {memory: {workers: 1, size: 25%}}"), "[{fault: memory, size: 25%}]"},
+           {OfOnePod("StressChaos", "stressors: {cpu: {workers: 1, options: ['--cpu 2', '--hdd 1']}}"),
+            "[{fault: cpu, size: 2, draw: together-1}, {fault: io-load, folder: /, draw: together-1}]"},
+           {OfOnePod("StressChaos", "stressngStressors: --cpu=4 --cpu-load 25"), "[{fault: cpu, size: 1}]"},
+           {OfOnePod("NetworkChaos", "action: partition, direction: both, externalTargets: ['db.test:443']"),
+            "[{fault: partition, peer: db.test, port: 443}]"},
            {OfOnePod("DNSChaos", "action: error, patterns: ['db.*']"),
             "[{fault: wrong-dns, answer: SERVFAIL, host: db.*}]"},
            {OfOnePod("TimeChaos", "timeOffset: -2s"), "[{fault: clock-skew, amount: -2s}]"},
@@ -147,12 +154,50 @@ TEST(Translation, HasTheFaultsOfLitmus) {
               "[{fault: delay, amount: 2000ms, peer: 10.0.0.1, at: 0s, for: 5s, count: all}]"},
              {Engine("pod-http-status-code", "STATUS_CODE=500 TOXICITY=25 TOTAL_CHAOS_DURATION=5"),
               "[{fault: http-rewrite, status: 500, port: 80, probability: 0.25, at: 0s, for: 5s, count: 1}]"},
+             {Engine("disk-fill", ""), "[{fault: full-disk, folder: /, size: 80%, at: 0s, for: 1m0s, count: 1}]"},
+             {Engine("disk-fill", "EPHEMERAL_STORAGE_MEBIBYTES=1"),
+              "[{fault: full-disk, folder: /, size: 1048576, at: 0s, for: 1m0s, count: 1}]"},
+             {Engine("node-memory-hog", "MEMORY_CONSUMPTION_PERCENTAGE=0 MEMORY_CONSUMPTION_MEBIBYTES=0"),
+              "[{fault: memory, size: 30%, at: 0s, for: 2m0s, count: 1}]"},
+             {Engine("node-memory-hog", "MEMORY_CONSUMPTION_PERCENTAGE=0 MEMORY_CONSUMPTION_MEBIBYTES=1"),
+              "[{fault: memory, size: 1048576, at: 0s, for: 2m0s, count: 1}]"},
+             {Engine("pod-dns-spoof", R"(SPOOF_MAP={"a.test":"b.test"})"),
+              "[{fault: wrong-dns, host: a.test, answer: b.test, at: 0s, for: 1m0s, count: 1}]"},
              {Engine("kubelet-service-kill", "TARGET_NODE=a TOTAL_CHAOS_DURATION=5"),
               "[{fault: kill, component: kubelet, at: 0s, for: 5s, count: 1}]"}}) {
     EXPECT_EQ(FaultsOf(text, {"objects"}), Json(faults)) << text;
   }
   EXPECT_THAT(FaultsOf(Engine("node-drain", "TARGET_NODE=a"), {}),
               HasSubstr(R"("objects":{"kind":"Node","names":["a"]})"));
+}
+
+TEST(Translation, EndsAStressAtItsTimeout) {
+  const auto lasts = [](const std::string& timeout) {
+    return FaultsOf(OfOnePod("StressChaos", "stressngStressors: --cpu 1 --timeout " + timeout),
+                    {"fault", "size", "objects", "count", "at"});
+  };
+  EXPECT_EQ(lasts("5"), Json("[{for: 5s}]"));
+  EXPECT_EQ(lasts("1m"), Json("[{for: 9s}]"));
+}
+
+TEST(Translation, TakesTargetsOnlyWhereAnEngineNamesNone) {
+  const auto bare = [](const std::string& name, std::string_view variables = "") {
+    std::string text = Engine(name, variables);
+    return text.erase(text.find("applabel"), std::string_view("applabel: app=web").size());
+  };
+  const auto objects = [](const std::string& text, const GivenTargets& given) {
+    const auto read = Translate(text, given);
+    return read.ok() ? api::ToJson((*read)->experiment["spec"]["faults"][0]["objects"]) : read.status().message();
+  };
+  EXPECT_EQ(objects(bare("pod-delete"), {.pods = "a=b"}), Json("{namespace: shop, selector: a=b}"));
+  EXPECT_EQ(objects(bare("pod-delete"), {.pods = "c:a/x=b"}), Json("{namespace: c, selector: a/x=b}"));
+  EXPECT_EQ(objects(bare("node-drain"), {.nodes = "a=b"}), Json("{kind: Node, selector: a=b}"));
+  EXPECT_THAT(objects(bare("pod-delete"), {}), HasSubstr("or the flag --pods"));
+  EXPECT_THAT(objects(bare("pod-delete"), {.pods = "shop:"}), HasSubstr("--pods: expected labels"));
+  EXPECT_THAT(objects(bare("node-io-stress"), {.pods = "a=b"}), HasSubstr("--pods: no fault hits pods"));
+  EXPECT_THAT(objects(Engine("pod-delete", ""), {.pods = "a=b"}), HasSubstr("names its own pods"));
+  EXPECT_THAT(objects(bare("node-drain", "TARGET_NODE=a"), {.nodes = "a=b"}), HasSubstr("names its own nodes"));
+  EXPECT_THAT(objects(OfOnePod("PodChaos", "action: pod-kill"), {.pods = "a=b"}), HasSubstr("names its own targets"));
 }
 
 TEST(Translation, HasTheProbesOfLitmus) {
@@ -193,7 +238,14 @@ TEST(Translation, RefusesByName) {
               "spec.externalTargets[0]: \"db\" is no"},
              {Mesh("Workflow", "entry: a, templates: [{name: a, templateType: Serial, children: [a]}]"),
               "spec.templates[0].children[0]: \"a\" contains itself"},
-             {Engine("disk-fill", ""), "spec.experiments[0].name: \"disk-fill\" has no counterpart"},
+             {Engine("node-restart", ""), "spec.experiments[0].name: \"node-restart\" has no counterpart"},
+             {Engine("pod-cpu-hog", "CPU_LOAD=0"), "env.CPU_LOAD: 0 is no load at all"},
+             {Engine("pod-network-loss", "DESTINATION_IPS=,"), "env.DESTINATION_IPS: names nothing"},
+             {Engine("pod-network-loss", "DESTINATION_HOSTS=db.shop.svc.cluster.local"), "is a Service"},
+             {Engine("node-io-stress", "TARGET_NODES=,"), "env.TARGET_NODES: names nothing"},
+             {Engine("pod-dns-spoof", ""), "env.SPOOF_MAP: expected a map"},
+             {OfOnePod("StressChaos", "stressngStressors: --fork 2"), "the option --fork of stress-ng"},
+             {OfOnePod("StressChaos", "stressngStressors: --cpu 0"), "--cpu needs a number from 1"},
              {Engine("pod-delete", "FORSE=true"), "components.env.FORSE: is not known"},
              {Engine("pod-delete", "CHAOS_INTERVAL=5-10"), "env.CHAOS_INTERVAL: expected a whole number"},
              {Engine("pod-delete", "SEQUENCE=serial PODS_AFFECTED_PERC=100"), "env.SEQUENCE: all targets"},
