@@ -1,0 +1,42 @@
+#!/usr/bin/python3
+"""NetworkPolicies on real pods, judged by cyclonus and by kube-network-policies.
+
+    policies_test.py --kubeproof PROGRAM [--every N] [--random N] [--seed N] [--recipes FOLDER]
+
+It compiles the judges with Go, and takes minutes, so it is no part of the ordinary tests.
+"""
+
+import argparse
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.join(HERE, "..", "..", "kubectl"))
+from cluster import RealCluster  # noqa: E402
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--kubeproof", required=True)
+    options, rest = parser.parse_known_args()
+    if not shutil.which("go"):
+        print("not run: needs Go")
+        return 77
+    with tempfile.TemporaryDirectory(prefix="policies-") as folder:
+        if subprocess.run(["go", "build", "-o", folder, "./..."], cwd=HERE, env={**os.environ, "CGO_ENABLED": "0"},
+                          check=False).returncode != 0:
+            return 3
+        cluster = RealCluster(os.path.abspath(options.kubeproof), "--nodes=2")
+        try:
+            return subprocess.run([os.path.join(folder, "policies"), "--kubeconfig", cluster.kubeconfig, "--folder",
+                                   folder, *rest], check=False).returncode
+        finally:
+            cluster.end()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
