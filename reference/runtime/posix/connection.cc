@@ -3,6 +3,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/epoll.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -21,7 +22,7 @@ constexpr size_t kLowWater = 1 << 18;
 constexpr size_t kReadSize = 64 << 10;
 // A fast peer must not keep the loop for itself: the rest waits for the next pass.
 constexpr int kMostReadsPerEvent = 8;
-// How long a closed connection waits for the peer to take the last bytes and close too.
+// How long a closed connection waits for the peer to close too, once the kernel has its last bytes.
 constexpr Duration kLinger = 5s;
 // As in the simulator: a peer that is silent for this long, with data or probes unanswered, is gone.
 constexpr int kSilenceSeconds = 30;
@@ -98,11 +99,23 @@ void Connection::Close() {
   if (state_ != State::kOpen) return;
   state_ = State::kClosing;
   handler_ = nullptr;
-  // The timer holds this until the end, which may be the loop's.
-  linger_ = loop_.After(kLinger, [self = shared_from_this()] { self->Release(); });
+  AwaitProgress();
   // A peer may read nothing before it has written everything.
   UpdateInterest();
   ScheduleFlush();
+}
+
+size_t Connection::Unsent() const {
+  int in_kernel = 0;
+  return buffered() + (ioctl(fd_, TIOCOUTQ, &in_kernel) == 0 ? static_cast<size_t>(in_kernel) : 0);
+}
+
+// A slow peer gets all that was written, as long as it goes on reading. The timer holds this object until the end,
+// which may be the loop's.
+void Connection::AwaitProgress() {
+  linger_ = loop_.After(std::chrono::seconds(kSilenceSeconds), [self = shared_from_this(), before = Unsent()] {
+    self->Unsent() < before ? self->AwaitProgress() : self->Release();
+  });
 }
 
 void Connection::Abort() {
@@ -161,6 +174,9 @@ void Connection::StartLinger() {
   state_ = State::kLingering;
   if (send_failed_) return Release();
   shutdown(fd_, SHUT_WR);
+  const TimerId earlier =
+      std::exchange(linger_, loop_.After(kLinger, [self = shared_from_this()] { self->Release(); }));
+  loop_.Cancel(earlier);
   UpdateInterest();
 }
 

@@ -36,6 +36,8 @@ class Connection : public FdHandler, public std::enable_shared_from_this<Connect
   void Flush();
   void ReadSome();
   void Discard();
+  size_t Unsent() const;
+  void AwaitProgress();
   void StartLinger();
   void Finish(const Status& reason);
   void Release();

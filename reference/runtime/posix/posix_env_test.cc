@@ -101,6 +101,18 @@ TEST_F(PosixEnvTest, CloseSendsWhatIsQueuedThenEndsInOrder) {
   EXPECT_EQ(server_->received.size(), large.size());
 }
 
+TEST_F(PosixEnvTest, CloseWaitsForASlowPeer) {
+  Connect("127.0.0.1:0", false);
+  const std::string large(16 << 20, 'x');  // more than the kernel's buffers take
+  server_->stream->PauseReading(true);
+  client_->stream->Write(large);
+  client_->stream->Close();
+  env_.RunFor(5500ms);  // longer than a connection lingers
+  server_->stream->PauseReading(false);
+  Until([this] { return server_->closed.has_value(); });
+  EXPECT_EQ(server_->received.size(), large.size());
+}
+
 TEST_F(PosixEnvTest, CloseSendsWhatIsQueuedToAPeerThatWritesFirst) {
   Connect("127.0.0.1:0", false);
   const std::string large(16 << 20, 'x');  // more than the kernel's buffers of both ends take
