@@ -412,7 +412,8 @@ kp_folder(reference/apiserver RECURSE DEPENDS reference/custom reference/client 
 kp_folder(reference/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_embed(generated/federation_definition.cc kp::federation EmbeddedDefinition reference/federation/placements.yaml)
 kp_folder(reference/federation LIGHT DEPENDS reference/client SOURCES ${CMAKE_BINARY_DIR}/generated/federation_definition.cc)
-kp_folder(reference/ingress DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
+kp_folder(reference/ingress RECURSE DEPENDS reference/client LIBS ${KP_RE2}
+          TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_proto(kp_dra_proto reference/kubelet/devices/dra.proto)
 kp_light(kp_dra_proto)
 kp_folder(reference/kubelet RECURSE DEPENDS reference/client/csi reference/metrics/serving LIBS kp_dra_proto

@@ -4,9 +4,12 @@
 #include "bindings/cli/haproxy.h"
 #include "reference/base/ipv4.h"
 #include "reference/base/strings.h"
+#include "reference/containers/kernel/netlink.h"
 #include "reference/containers/network_visit.h"
 #include "reference/ingress/controller.h"
+#include "reference/ingress/gateway/controller.h"
 #include "reference/ingress/proxy.h"
+#include "reference/transport/handshake.h"
 
 namespace kp::cli {
 namespace {
@@ -18,6 +21,8 @@ struct IngressFlags {
   std::string advertise_address;
   std::string network;
   std::string network_address;
+  std::string gateway_addresses;
+  std::string gateway_interface;
   bool simulated_pods = false;
 
   void AddTo(Flags& flags) {
@@ -29,6 +34,8 @@ struct IngressFlags {
     flags.Text("advertise-address", &advertise_address);
     flags.Text("network-namespace", &network);
     flags.Text("network-address", &network_address);
+    flags.Text("gateway-addresses", &gateway_addresses);
+    flags.Text("gateway-interface", &gateway_interface);
     flags.Boolean("simulated-pods", &simulated_pods);
   }
 
@@ -46,7 +53,12 @@ struct IngressFlags {
     }
     if (local.ip == "0.0.0.0" && advertise_address.empty())
       return wrong("--bind-address 0.0.0.0 needs --advertise-address");
-    if (proxy == "haproxy" && !network_address.empty()) return wrong("--network-address needs the bundled proxy");
+    if (proxy != "bundled" && !network_address.empty()) return wrong("--network-address needs the bundled proxy");
+    if (proxy != "bundled" && !gateway_addresses.empty()) return wrong("--gateway-addresses needs the bundled proxy");
+    if (!gateway_addresses.empty() && !ParseIpv4Range(gateway_addresses))
+      return wrong("--gateway-addresses: expected a range such as 127.80.0.0/24, got " + Quote(gateway_addresses));
+    if (!gateway_interface.empty() && gateway_addresses.empty())
+      return wrong("--gateway-interface needs --gateway-addresses");
     return Status::Ok();
   }
 
@@ -62,6 +74,7 @@ struct IngressComponent : runtime::Actor {
   std::unique_ptr<ingress::Proxy> proxy;  // or
   std::unique_ptr<Haproxy> haproxy;
   std::unique_ptr<ingress::Controller> controller;
+  std::unique_ptr<ingress::gateway::Controller> gateways;
 };
 
 ingress::Dialer DialerOf(runtime::Env& env, const IngressFlags& flags) {
@@ -92,6 +105,31 @@ Result<std::unique_ptr<ingress::Proxy>> StartBundledProxy(runtime::Env& env, con
   return proxy;
 }
 
+// An address stays on the interface when its Gateway goes, so connections to it are refused.
+Status AddAddresses(const std::string& interface, const ingress::ByName<ingress::Port>& ports) {
+  auto links = containers::Netlink::Open();
+  const Result<int> link = links.ok() ? links->IndexOf(interface) : links.status();
+  Status status = link.status();
+  for (const auto& [address, port] : ports) {
+    if (status.ok()) status = links->AddAddress(*link, transport::HostOfAddress(address), 32);
+  }
+  return status;
+}
+
+ingress::gateway::ControllerOptions GatewayOptions(runtime::Env& env, const IngressFlags& flags) {
+  ingress::gateway::ControllerOptions options{*ParseIpv4Range(flags.gateway_addresses), DialerOf(env, flags)};
+  if (flags.gateway_interface.empty()) return options;
+  options.listen = [flags](ingress::Proxy& proxy, const ingress::ByName<ingress::Port>& ports) {
+    const containers::NetworkVisit visit(flags.network);
+    const Status added = visit.status().ok() ? AddAddresses(flags.gateway_interface, ports) : visit.status();
+    if (added.ok()) return proxy.ListenAt(ports);
+    ingress::ByName<Status> failures = proxy.ListenAt({});
+    for (const auto& [address, port] : ports) failures[address] = added;
+    return failures;
+  };
+  return options;
+}
+
 Result<std::unique_ptr<runtime::Actor>> StartIngressComponent(runtime::Env& env, const IngressFlags& flags) {
   const auto kubeconfig = ReadKubeconfig(env.disk(), flags.kubeconfig);
   if (!kubeconfig.ok()) return kubeconfig.status();
@@ -120,6 +158,10 @@ Result<std::unique_ptr<runtime::Actor>> StartIngressComponent(runtime::Env& env,
     apply = std::bind_front(&ingress::Proxy::Apply, component->proxy.get());
   }
   component->controller = std::make_unique<ingress::Controller>(env, *component->client, options, std::move(apply));
+  if (!flags.gateway_addresses.empty()) {
+    component->gateways =
+        std::make_unique<ingress::gateway::Controller>(env, *component->client, GatewayOptions(env, flags));
+  }
   return std::unique_ptr<runtime::Actor>(std::move(component));
 }
 

@@ -245,7 +245,7 @@ Serves the state of any cluster's nodes, pods and Deployments at /metrics, under
 
 constexpr std::string_view kIngress = R"(usage: kubeproof ingress --kubeconfig FILE [flags]
 Serves the Ingresses whose class has the controller kubeproof.dev/ingress, and writes its address into their status.
-kubeproof up starts it for the first Ingress.
+kubeproof up starts it for the first Ingress, or when the kinds of the Gateway API are installed.
 
   --proxy KIND               bundled (default), or haproxy, which serves the controller kubeproof.dev/haproxy
   --bind-address IP          where to listen (127.0.0.1)
@@ -254,6 +254,10 @@ kubeproof up starts it for the first Ingress.
   --advertise-address IP     the address in the status; default: --bind-address
   --network-namespace PATH   from where endpoints are reached; default: the caller's network
   --network-address IP       also listen at the ports 80 and 443 of this address in that network
+  --gateway-addresses RANGE  also serve the Gateways of the controller kubeproof.dev/gateway, each at an address of this
+                             range, such as 127.80.0.0/24
+  --gateway-interface NAME   add these addresses to this interface of --network-namespace; default: the caller's network
+                             has them
   --simulated-pods           connect to no endpoint, because the addresses of the pods do not exist
 )";
 

@@ -49,7 +49,7 @@
 - name: ingress-takes-the-first-port
   breaks: a backend is the first port of its Service
   by: [services/ingress/finds-the-port-by-name-or-number]
-  in: reference/ingress/translate.cc
+  in: reference/ingress/backends.cc
   replace: "if (named && port.Protocol() == \"TCP\")"
   with: "if (named || port.Protocol() == \"TCP\")"
 - name: ingress-drops-queries
@@ -72,7 +72,7 @@
 - name: ingress-uses-unready-pods
   breaks: pods that are not ready get requests
   by: [services/ingress/uses-only-ready-pods]
-  in: reference/ingress/translate.cc
+  in: reference/ingress/backends.cc
   replace: "!endpoint.Ready() ||"
 - name: ingress-tries-one-endpoint
   breaks: a refused connection fails the request
@@ -83,7 +83,7 @@
 - name: ingress-waits-for-all-endpoints
   breaks: a backend has no endpoints while one of its pods is not ready
   by: [services/ingress/loses-no-request-in-a-rollout]
-  in: reference/ingress/translate.cc
+  in: reference/ingress/backends.cc
   before: if (!endpoint.Ready()
   insert: if (!endpoint.Ready()) return addresses.clear();
 - name: ingress-prefers-wildcard-certificates

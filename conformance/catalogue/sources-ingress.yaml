@@ -32,3 +32,15 @@
 - id: "RM-2.5-01"
   words: One address routes by host and path, with TLS from a Secret, a default backend and classes.
   page: "roadmap 2.5"
+- id: "UP:GATEWAY-API-CLASS"
+  words: A GatewayClass names its controller, which reports whether it accepts the class.
+  page: "https://github.com/kubernetes-sigs/gateway-api/blob/v1.6.3/apis/v1/gatewayclass_types.go"
+- id: "UP:GATEWAY-API-GATEWAY"
+  words: The addresses and listeners of a Gateway, the routes that they allow, and their conditions.
+  page: "https://github.com/kubernetes-sigs/gateway-api/blob/v1.6.3/apis/v1/gateway_types.go"
+- id: "UP:GATEWAY-API-HTTPROUTE"
+  words: How an HTTPRoute attaches to listeners, matches requests, changes them and divides them among backends.
+  page: "https://github.com/kubernetes-sigs/gateway-api/blob/v1.6.3/apis/v1/httproute_types.go"
+- id: "UP:GATEWAY-API-GRANT"
+  words: A reference into another namespace needs a ReferenceGrant there.
+  page: "https://github.com/kubernetes-sigs/gateway-api/blob/v1.6.3/apis/v1/referencegrant_types.go"

@@ -48,8 +48,7 @@ void Certificates::Update(const Table& table) {
   });
 }
 
-std::shared_ptr<transport::TlsContext> Certificates::For(const Table& table, std::string_view host, WallTime now) {
-  const std::string* key = table.CertificateFor(host);
+std::shared_ptr<transport::TlsContext> Certificates::For(const Table& table, const std::string* key, WallTime now) {
   if (key == nullptr) {
     if (fallback_ == nullptr) fallback_ = *Load(MakeFallbackCredential(now));
     return fallback_;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <memory>
-#include <string_view>
+#include <string>
 
 #include "reference/api/value.h"
 #include "reference/ingress/table.h"
@@ -21,8 +21,8 @@ class Certificates {
  public:
   // Forgets those that the table no longer has. Handshakes under way and open connections go on.
   void Update(const Table& table);
-  // `table` is that of the last Update.
-  std::shared_ptr<transport::TlsContext> For(const Table& table, std::string_view host, WallTime now);
+  // `table` is that of the last Update, and `key` one of its certificates, or null for the fallback.
+  std::shared_ptr<transport::TlsContext> For(const Table& table, const std::string* key, WallTime now);
 
  private:
   struct Loaded {

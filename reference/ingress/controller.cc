@@ -6,7 +6,6 @@
 #include "reference/api/views/endpoints.h"
 #include "reference/api/views/ingress.h"
 #include "reference/client/resources.h"
-#include "reference/ingress/certificates.h"
 
 namespace kp::ingress {
 
@@ -40,6 +39,7 @@ Controller::Controller(runtime::Env& env, client::KubeClient& client, const Cont
       classes_(env, client, client::kIngressClasses),
       services_(env, client, client::kServices),
       slices_(env, client, client::kEndpointSlices),
+      secrets_(env, client, [this] { Schedule(); }),
       events_(env, client, "ingress-controller"),
       sync_(env),
       retry_(env) {
@@ -69,11 +69,13 @@ void Controller::Schedule() {
 void Controller::Sync() {
   if (!ingresses_.synced() || !classes_.synced() || !services_.synced() || !slices_.synced()) return;
   const std::vector<Value> own = IngressesOf(name_, ingresses_.objects(), classes_.objects());
-  WatchSecrets(own);
+  std::set<std::string> secrets;
+  for (const Value& ingress : own) secrets.merge(SecretsOf(ingress));
+  secrets_.Watch(secrets);
   // After a restart, no client must get the wrong certificate.
-  if (!applied_ && secrets_.size() < secret_watches_.size()) return;
+  if (!applied_ && !secrets_.synced()) return;
   applied_ = true;
-  Translation translation = Translate(own, services_.objects(), slices_.objects(), secrets_);
+  Translation translation = Translate(own, services_.objects(), slices_.objects(), secrets_.read());
   apply_(std::move(translation.table));
   used_services_ = std::move(translation.services);
   for (const Problem& problem : translation.problems) {
@@ -84,37 +86,13 @@ void Controller::Sync() {
   WriteStatuses(own);
 }
 
-void Controller::WatchSecrets(const std::vector<Value>& ingresses) {
-  std::set<std::string> wanted;
-  for (const Value& ingress : ingresses) wanted.merge(SecretsOf(ingress));
-  const auto is_unwanted = [&wanted](const auto& entry) { return !wanted.contains(entry.first); };
-  std::erase_if(secret_watches_, is_unwanted);
-  std::erase_if(secrets_, is_unwanted);
-  for (const std::string& key : wanted) {
-    std::unique_ptr<client::Informer>& watch = secret_watches_[key];
-    if (watch != nullptr) continue;
-    const auto [ns, name] = client::SplitKey(key);
-    watch = std::make_unique<client::Informer>(
-        env_, client_, client::kSecrets, client::InformerOptions{.ns = ns, .field_selector = "metadata.name=" + name});
-    const auto take = [this, key](const Value&, const Value& now) {
-      secrets_.insert_or_assign(key, CredentialOf(now));
-      Schedule();
-    };
-    watch->AddHandler(take);
-    watch->OnProgress([this, key, take] {
-      if (!secrets_.contains(key)) take({}, {});  // the first list is empty
-    });
-    watch->Start();
-  }
-}
-
 // An address says that the Ingress is served, so it waits for the certificates. It goes when the class changes.
 void Controller::WriteStatuses(const std::vector<Value>& ingresses) {
   std::set<std::string> own;
   for (const Value& ingress : ingresses) {
     own.insert(client::KeyOf(ingress));
     const bool is_served =
-        std::ranges::all_of(SecretsOf(ingress), [this](const auto& key) { return secrets_.contains(key); });
+        std::ranges::all_of(SecretsOf(ingress), [this](const auto& key) { return secrets_.read().contains(key); });
     if (is_served) WriteStatus(ingress, addresses_);
   }
   for (const auto& [key, ingress] : ingresses_.objects()) {

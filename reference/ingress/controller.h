@@ -2,14 +2,13 @@
 #pragma once
 
 #include <functional>
-#include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "reference/client/event_recorder.h"
 #include "reference/client/informer.h"
+#include "reference/ingress/secret_watches.h"
 #include "reference/ingress/translate.h"
 
 namespace kp::ingress {
@@ -39,7 +38,6 @@ class Controller {
  private:
   void Schedule();
   void Sync();
-  void WatchSecrets(const std::vector<api::Value>& ingresses);
   void WriteStatuses(const std::vector<api::Value>& ingresses);
   void WriteStatus(const api::Value& ingress, const api::Value& addresses);
 
@@ -52,9 +50,7 @@ class Controller {
   client::Informer classes_;
   client::Informer services_;
   client::Informer slices_;
-  // Only the Secrets that Ingresses name are watched, each by itself.
-  ByName<std::unique_ptr<client::Informer>> secret_watches_;
-  ByName<Result<wire::Credential>> secrets_;
+  SecretWatches secrets_;
   client::EventRecorder events_;
 
   bool applied_ = false;

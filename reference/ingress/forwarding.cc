@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "reference/ingress/mirror.h"
+
 namespace kp::ingress {
 namespace {
 
@@ -26,10 +28,33 @@ void Forwarding::Start(Request request, const Client& client) {
   is_head_ = request.method == std::string_view("HEAD");
   const Result<Destination> destination = Resolve(request);
   if (!destination.ok()) return Refuse(400, destination.status().message());
-  const std::string* backend = routing_.table.Route(destination->host, destination->path);
-  if (backend == nullptr) return Refuse(404, "no Ingress has a rule for this host and path");
-  backend_ = *backend;
-  request_ = HeadForBackend(request, client);
+  Follow(Route(request, *destination, client), request);
+}
+
+Decision Forwarding::Route(const Request& request, const Destination& destination, const Client& client) {
+  if (client.port.empty()) {
+    const std::string* backend = routing_.table.Route(destination.host, destination.path);
+    if (backend == nullptr) return {404, "no Ingress has a rule for this host and path"};
+    return {.backend = *backend, .head = HeadForBackend(request, client)};
+  }
+  const Port* port = Lookup(routing_.table.ports, client.port);
+  if (port == nullptr || port->tls != client.tls) return {404, "the listener of this connection no longer exists"};
+  return Decide(*port, request, destination, client, routing_.random);
+}
+
+void Forwarding::Follow(Decision decision, const Request& request) {
+  is_head_ = request.method == std::string_view("HEAD");
+  changes_ = std::move(decision.response);
+  if (decision.status != 0) return Refuse(decision.status, decision.why);
+  for (std::string& backend : decision.mirrors) {
+    mirrors_.push_back(Mirror::Start(routing_, request, std::move(backend), decision.head));
+  }
+  has_own_timeout_ = decision.timeout.has_value();
+  if (decision.timeout > Duration(0)) {
+    deadline_.Start(*decision.timeout, [this] { Refuse(504, "the timeout of the HTTPRoute has passed"); });
+  }
+  backend_ = std::move(decision.backend);
+  request_ = std::move(decision.head);
   repeatable_ = IsIdempotent(request.method) && request.length.value_or(0) < kMaxRepeatable;
   chunked_ = request.chunked;
   upgrade_ = request.upgrade;
@@ -38,6 +63,9 @@ void Forwarding::Start(Request request, const Client& client) {
 }
 
 bool Forwarding::Upload(std::string_view body, More more) {
+  for (const std::weak_ptr<Mirror>& each : mirrors_) {
+    if (const std::shared_ptr<Mirror> mirror = each.lock()) mirror->Upload(body, more);
+  }
   if (finished_) return true;
   uploaded_ = more == More::kNone;
   if (chunked_) {
@@ -100,7 +128,8 @@ void Forwarding::Flush() {
   if (request_.size() > kMaxRepeatable) repeatable_ = false;
   if (!repeatable_) request_.clear();
   written_ = request_.size();
-  if (!responding_) timer_.Start(kResponseTimeout, [this] { Refuse(504, "the backend did not answer in time"); });
+  if (responding_ || has_own_timeout_) return;
+  timer_.Start(kResponseTimeout, [this] { Refuse(504, "the backend did not answer in time"); });
 }
 
 void Forwarding::OnData(std::string_view bytes) {
@@ -130,7 +159,7 @@ void Forwarding::Relay() {
   if (head_.status != 0) {
     responding_ = true;
     timer_.Stop();
-    PrepareResponse(head_.headers, Date());
+    Prepare(head_.headers);
   }
   if (complete_) {
     if (keep_alive_ && uploaded_ && stream_->BufferedBytes() == 0) {
@@ -171,13 +200,14 @@ void Forwarding::Refuse(int status, std::string_view why) {
   const std::string body =
       std::to_string(status) + " " + std::string(wire::ReasonPhrase(status)) + ": " + std::string(why) + "\n";
   wire::Headers headers{{"content-type", "text/plain; charset=utf-8"}, {"content-length", std::to_string(body.size())}};
-  PrepareResponse(headers, Date());
+  Prepare(headers);
   downstream_.Send({status, std::move(headers), is_head_ ? std::string_view() : body, true});
 }
 
 void Forwarding::Finish() {
   finished_ = true;
   timer_.Stop();
+  deadline_.Stop();
   if (!complete_) alive_.Reset();  // a dial may be under way
   stream_.reset();
   ResumeUpload();
@@ -185,6 +215,11 @@ void Forwarding::Finish() {
 
 void Forwarding::ResumeUpload() {
   if (std::exchange(upload_paused_, false)) downstream_.ResumeUpload();
+}
+
+void Forwarding::Prepare(wire::Headers& headers) {
+  PrepareResponse(headers, Date());
+  for (const HeaderChanges& changes : changes_) changes.ApplyTo(headers);
 }
 
 const std::string& Forwarding::Date() {

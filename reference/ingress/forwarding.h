@@ -6,10 +6,12 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "reference/ingress/balancer.h"
 #include "reference/ingress/message.h"
@@ -23,6 +25,8 @@ namespace kp::ingress {
 using Dialer = std::function<void(const std::string& address, Duration timeout,
                                   Completion<Result<std::unique_ptr<runtime::Stream>>> done)>;
 
+class Mirror;
+
 // What all requests of a proxy share.
 struct Routing {
   runtime::Env& env;
@@ -32,6 +36,8 @@ struct Routing {
   // HttpDate of the second in which it was needed last.
   WallTime second = {};
   std::string date = {};
+  Random random = env.random().Fork("weights");
+  std::map<uint64_t, std::shared_ptr<Mirror>> mirrors = {};
 };
 
 struct ResponsePart {
@@ -60,10 +66,12 @@ class Downstream {
 class Forwarding final : private runtime::StreamHandler, private wire::Http1Events {
  public:
   Forwarding(Routing& routing, Downstream& downstream)
-      : routing_(routing), downstream_(downstream), timer_(routing.env) {}
+      : routing_(routing), downstream_(downstream), timer_(routing.env), deadline_(routing.env) {}
 
   // May answer at once. Upload must follow, also for a request without a body.
   void Start(Request request, const Client& client);
+  // The same for a request that has been routed.
+  void Follow(Decision decision, const Request& request);
   // False asks for no more until Downstream::ResumeUpload. After the response has ended, the body is discarded.
   enum class More : unsigned char { kFollows, kNone };
   bool Upload(std::string_view body, More more);
@@ -72,6 +80,7 @@ class Forwarding final : private runtime::StreamHandler, private wire::Http1Even
   void Refuse(int status, std::string_view why);
 
  private:
+  Decision Route(const Request& request, const Destination& destination, const Client& client);
   void Connect();
   void OnDialed(Result<std::unique_ptr<runtime::Stream>> stream);
   void Adopt(std::unique_ptr<runtime::Stream> stream);
@@ -80,6 +89,7 @@ class Forwarding final : private runtime::StreamHandler, private wire::Http1Even
   void OnBroken(const std::string& what);
   void Finish();
   void ResumeUpload();
+  void Prepare(wire::Headers& headers);
   const std::string& Date();
 
   void OnData(std::string_view bytes) override;
@@ -104,6 +114,7 @@ class Forwarding final : private runtime::StreamHandler, private wire::Http1Even
   bool upgrade_ = false;
   bool uploaded_ = false;
   bool upload_paused_ = false;
+  std::vector<std::weak_ptr<Mirror>> mirrors_;
 
   // The attempts.
   Time started_;
@@ -120,8 +131,11 @@ class Forwarding final : private runtime::StreamHandler, private wire::Http1Even
   bool responding_ = false;
   bool keep_alive_ = false;
   bool complete_ = false;
+  std::vector<HeaderChanges> changes_;
 
+  bool has_own_timeout_ = false;
   runtime::Timer timer_;
+  runtime::Timer deadline_;  // of all attempts and the whole response
   Alive alive_;
 };
 

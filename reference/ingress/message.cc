@@ -11,11 +11,6 @@ namespace {
 
 constexpr size_t kNowhere = std::string_view::npos;
 
-bool IsHopByHop(std::string_view name) {
-  return name == "connection" || name == "keep-alive" || name == "proxy-connection" || name == "te" ||
-         name == "trailer" || name == "transfer-encoding" || name == "upgrade";
-}
-
 bool IsSetByProxy(std::string_view name) {
   return name == "host" || name == "content-length" || name == "expect" || name == "forwarded" || name == "x-real-ip" ||
          name == "x-forwarded-for" || name == "x-forwarded-host" || name == "x-forwarded-port" ||
@@ -73,8 +68,32 @@ void TakeAbsoluteForm(Request& request) {
   request.target = (rest.starts_with('/') ? "" : "/") + std::string(rest);
 }
 
-void AppendHeader(std::string& head, std::string_view name, std::string_view value) {
-  head.append(name).append(": ").append(value).append("\r\n");
+template <typename Add>
+void ForEachHeaderForBackend(const Request& request, const Client& client, const Add& add) {
+  add("host", request.authority);
+  const std::vector<std::string> options = ConnectionOptions(request.headers);
+  std::string cookies;  // HTTP/2 splits them (RFC 9113 section 8.2.3)
+  for (const auto& [name, value] : request.headers.fields()) {
+    if (IsHopByHop(name) || IsSetByProxy(name) || std::ranges::find(options, name) != options.end()) continue;
+    if (name == std::string_view("cookie")) {
+      cookies.append(cookies.empty() ? "" : "; ").append(value);
+    } else {
+      add(name, value);
+    }
+  }
+  if (!cookies.empty()) add("cookie", cookies);
+  if (request.length) add("content-length", std::to_string(*request.length));
+  if (request.chunked) add("transfer-encoding", "chunked");
+  if (request.upgrade) {
+    add("connection", "Upgrade");
+    add("upgrade", request.headers.Get("upgrade"));
+  }
+  const std::string_view port = std::string_view(request.authority).substr(PortAt(request.authority));
+  add("x-forwarded-for", client.ip);
+  add("x-forwarded-host", request.authority);
+  add("x-forwarded-port", port.size() > 1 ? port.substr(1) : client.tls ? "443" : "80");
+  add("x-forwarded-proto", client.tls ? "https" : "http");
+  add("x-real-ip", client.ip);
 }
 
 }  // namespace
@@ -107,32 +126,24 @@ std::string HeadForBackend(const Request& request, const Client& client) {
   std::string head;
   head.reserve(512);
   head.append(request.method).append(" ").append(request.target).append(" HTTP/1.1\r\n");
-  AppendHeader(head, "host", request.authority);
-  const std::vector<std::string> options = ConnectionOptions(request.headers);
-  std::string cookies;  // HTTP/2 splits them (RFC 9113 section 8.2.3)
-  for (const auto& [name, value] : request.headers.fields()) {
-    if (IsHopByHop(name) || IsSetByProxy(name) || std::ranges::find(options, name) != options.end()) continue;
-    if (name == std::string_view("cookie")) {
-      cookies.append(cookies.empty() ? "" : "; ").append(value);
-    } else {
-      AppendHeader(head, name, value);
-    }
-  }
-  if (!cookies.empty()) AppendHeader(head, "cookie", cookies);
-  if (request.length) AppendHeader(head, "content-length", std::to_string(*request.length));
-  if (request.chunked) AppendHeader(head, "transfer-encoding", "chunked");
-  if (request.upgrade) {
-    AppendHeader(head, "connection", "Upgrade");
-    AppendHeader(head, "upgrade", request.headers.Get("upgrade"));
-  }
-  const std::string_view port = std::string_view(request.authority).substr(PortAt(request.authority));
-  AppendHeader(head, "x-forwarded-for", client.ip);
-  AppendHeader(head, "x-forwarded-host", request.authority);
-  AppendHeader(head, "x-forwarded-port", port.size() > 1 ? port.substr(1) : client.tls ? "443" : "80");
-  AppendHeader(head, "x-forwarded-proto", client.tls ? "https" : "http");
-  AppendHeader(head, "x-real-ip", client.ip);
+  ForEachHeaderForBackend(request, client, [&head](std::string_view name, std::string_view value) {
+    head.append(name).append(": ").append(value).append("\r\n");
+  });
   head.append("\r\n");
   return head;
+}
+
+wire::Headers HeadersForBackend(const Request& request, const Client& client) {
+  wire::Headers headers;
+  ForEachHeaderForBackend(request, client, [&headers](std::string_view name, std::string_view value) {
+    headers.Add(std::string(name), std::string(value));
+  });
+  return headers;
+}
+
+bool IsHopByHop(std::string_view name) {
+  return name == "connection" || name == "keep-alive" || name == "proxy-connection" || name == "te" ||
+         name == "trailer" || name == "transfer-encoding" || name == "upgrade";
 }
 
 void PrepareResponse(wire::Headers& headers, std::string_view date) {

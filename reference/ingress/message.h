@@ -27,6 +27,8 @@ struct Request {
 struct Client {
   std::string ip;
   bool tls = false;
+  std::string port = {};         // a key of Table::ports; "" for Ingresses
+  std::string server_name = {};  // of the TLS handshake, in lower case
 };
 
 struct Destination {
@@ -39,6 +41,12 @@ Result<Destination> Resolve(Request& request);
 
 // The head of a resolved request for a backend, in HTTP/1.1. X-Forwarded headers of the client are replaced.
 std::string HeadForBackend(const Request& request, const Client& client);
+
+// The headers of that head.
+wire::Headers HeadersForBackend(const Request& request, const Client& client);
+
+// Whether a header is about one connection, and not about the message. `name` is in lower case.
+bool IsHopByHop(std::string_view name);
 
 // Removes what is about the connection to the backend, and adds Date and Server where they are missing.
 void PrepareResponse(wire::Headers& headers, std::string_view date);

@@ -25,12 +25,12 @@ constexpr std::string_view kNeedsTls =
 // A connection until its protocol is known: by the TLS handshake, or else by its first bytes.
 class Proxy::Greeting final : public ClientConnection, private runtime::StreamHandler {
  public:
-  Greeting(Proxy& proxy, uint64_t id, std::unique_ptr<runtime::Stream> stream, Scheme scheme)
+  Greeting(Proxy& proxy, uint64_t id, std::unique_ptr<runtime::Stream> stream, Client client)
       : proxy_(proxy),
         env_(proxy.routing_.env),
         id_(id),
         stream_(std::move(stream)),
-        client_{transport::HostOfAddress(stream_->PeerAddress()), scheme == Scheme::kHttps},
+        client_(std::move(client)),
         since_(env_.Now()) {}
 
   void Begin(std::string_view) override { stream_->SetHandler(this); }
@@ -58,12 +58,21 @@ class Proxy::Greeting final : public ClientConnection, private runtime::StreamHa
     const auto name = proxy_.server_names_.Read(first_);
     if (!name.ok() || (!*name && first_.size() > kMaxClientHello)) return Close();
     if (!*name) return;
-    tls_ = proxy_.certificates_.For(proxy_.routing_.table, Lower(**name), env_.Wall());
+    client_.server_name = Lower(**name);
+    tls_ = proxy_.certificates_.For(proxy_.routing_.table, Certificate(), env_.Wall());
     tls_->Accept(env_, transport::MakeStreamWithPrefix(env_, std::move(stream_), std::move(first_)), kHandshakeTimeout,
                  alive_.Wrap([this](Result<transport::SecureStream> secure) {
                    if (!secure.ok()) return proxy_.Remover(id_)();
                    HandOver(secure->alpn == "h2" ? ServeHttp2 : ServeHttp1, std::move(secure->stream), "");
                  }));
+  }
+
+  const std::string* Certificate() const {
+    const Table& table = proxy_.routing_.table;
+    if (client_.port.empty()) return table.CertificateFor(client_.server_name);
+    const Port* port = Lookup(table.ports, client_.port);
+    const Listener* listener = port == nullptr || !port->tls ? nullptr : port->ListenerFor(client_.server_name);
+    return listener == nullptr ? nullptr : &listener->certificate;
   }
 
   // Destroys this.
@@ -77,7 +86,7 @@ class Proxy::Greeting final : public ClientConnection, private runtime::StreamHa
   runtime::Env& env_;
   const uint64_t id_;
   std::unique_ptr<runtime::Stream> stream_;  // null during the handshake
-  const Client client_;
+  Client client_;
   const Time since_;
   std::string first_;
   std::shared_ptr<transport::TlsContext> tls_;  // owns the handshake, and may be replaced meanwhile
@@ -91,10 +100,31 @@ Proxy::Proxy(runtime::Env& env, Dialer dial) : routing_{env, std::move(dial)}, s
 Proxy::~Proxy() = default;
 
 Result<std::string> Proxy::Listen(const std::string& address, Scheme scheme) {
-  auto listener = routing_.env.network().Listen(
-      address, [this, scheme](std::unique_ptr<runtime::Stream> stream) { OnAccept(std::move(stream), scheme); });
+  auto listener = routing_.env.network().Listen(address, [this, scheme](std::unique_ptr<runtime::Stream> stream) {
+    OnAccept(std::move(stream), {.tls = scheme == Scheme::kHttps});
+  });
   if (!listener.ok()) return listener.status();
   return listeners_.emplace_back(std::move(*listener))->Address();
+}
+
+ByName<Status> Proxy::ListenAt(const ByName<Port>& ports) {
+  std::erase_if(ports_, [&ports](const auto& open) {
+    const Port* wanted = Lookup(ports, open.first.first);
+    return wanted == nullptr || wanted->tls != open.first.second;
+  });
+  ByName<Status> failures;
+  for (const auto& [address, port] : ports) {
+    if (ports_.contains({address, port.tls})) continue;
+    const Client client{.tls = port.tls, .port = address};
+    auto listener = routing_.env.network().Listen(
+        address, [this, client](std::unique_ptr<runtime::Stream> stream) { OnAccept(std::move(stream), client); });
+    if (listener.ok()) {
+      ports_[{address, port.tls}] = std::move(*listener);
+    } else {
+      failures[address] = listener.status();
+    }
+  }
+  return failures;
 }
 
 void Proxy::Apply(Table table) {
@@ -105,10 +135,12 @@ void Proxy::Apply(Table table) {
   for (const auto& [id, connection] : connections_) connection->Begin("");
 }
 
-void Proxy::OnAccept(std::unique_ptr<runtime::Stream> stream, Scheme scheme) {
+void Proxy::OnAccept(std::unique_ptr<runtime::Stream> stream, Client client) {
   if (connections_.size() >= kMaxConnections) return;
+  client.ip = transport::HostOfAddress(stream->PeerAddress());
   const uint64_t id = ++last_id_;
-  const auto& connection = connections_[id] = std::make_unique<Greeting>(*this, id, std::move(stream), scheme);
+  const auto& connection = connections_[id] =
+      std::make_unique<Greeting>(*this, id, std::move(stream), std::move(client));
   if (has_table_) connection->Begin("");
   if (!sweep_.pending()) sweep_.Start(kIdleTimeout, [this] { CloseIdle(); });
 }

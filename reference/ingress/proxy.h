@@ -26,11 +26,14 @@ class Proxy {
   // For new requests and handshakes; those under way go on.
   void Apply(Table table);
 
+  // Listens at these ports of Gateways, and no longer at others. Returns why it cannot, by address.
+  ByName<Status> ListenAt(const ByName<Port>& ports);
+
   size_t connections() const { return connections_.size(); }
 
  private:
   class Greeting;
-  void OnAccept(std::unique_ptr<runtime::Stream> stream, Scheme scheme);
+  void OnAccept(std::unique_ptr<runtime::Stream> stream, Client client);
   runtime::Task Remover(uint64_t id);
   void CloseIdle();
 
@@ -39,6 +42,7 @@ class Proxy {
   wire::ServerNameReader server_names_;
   bool has_table_ = false;
   std::vector<std::unique_ptr<runtime::Listener>> listeners_;
+  std::map<std::pair<std::string, bool>, std::unique_ptr<runtime::Listener>> ports_;  // by address and use of TLS
   std::map<uint64_t, std::unique_ptr<ClientConnection>> connections_;
   uint64_t last_id_ = 0;
   runtime::Timer sweep_;

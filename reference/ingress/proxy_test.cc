@@ -107,6 +107,58 @@ class ProxyTest : public testing::Test {
   std::deque<Peer> clients_;
 };
 
+class GatewayPortTest : public ProxyTest {
+ protected:
+  // At the port 81. The backend "gone" refuses connections.
+  void Serve(const Filters& filters, std::optional<Duration> timeout = {}) {
+    const Rule rule{{}, std::make_shared<const Action>(Action{{}, {{"web", 1, filters}}, timeout})};
+    Table table{.backends = {{"web", {"10.0.0.1:8080"}}, {"gone", {"10.0.0.1:1"}}}};
+    table.ports["10.0.0.2:81"].listeners[""].rules[""] = {rule};
+    CHECK(proxy_.ListenAt(table.ports).empty());
+    proxy_.Apply(std::move(table));
+  }
+};
+
+TEST_F(GatewayPortTest, MirrorsTheBodyAndWaitsForNoMirror) {
+  Serve({.mirrors = {{"gone"}, {"web"}}});
+  Peer& client = Connect(kPost, "81");
+  ASSERT_EQ(backends_.size(), 2);
+  EXPECT_THAT(backends_[0].heard, EndsWith("hi"));
+  EXPECT_EQ(backends_[0].heard, backends_[1].heard);
+  for (Peer& backend : backends_) Say(backend, kOk);
+  EXPECT_THAT(client.heard, StartsWith("HTTP/1.1 200"));
+  Run(2min);
+  EXPECT_EQ(client.heard.rfind("HTTP/1.1"), 0);
+}
+
+TEST_F(GatewayPortTest, EndsARequestAtItsTimeoutAlsoInTheMiddleOfTheResponse) {
+  Serve({}, 1s);
+  Peer& waiting = Connect(kGet, "81");
+  Peer& reading = Connect(kGet, "81");
+  Say(backends_.at(1), "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\no");
+  Run(1s);
+  EXPECT_THAT(waiting.heard, StartsWith("HTTP/1.1 504"));
+  EXPECT_TRUE(reading.end);
+}
+
+TEST_F(GatewayPortTest, WaitsWithoutLimitForATimeoutOfZero) {
+  Serve({}, 0s);
+  Peer& client = Connect(kGet, "81");
+  Run(10min);
+  Say(backends_.at(0), kOk);
+  EXPECT_THAT(client.heard, StartsWith("HTTP/1.1 200"));
+}
+
+TEST_F(GatewayPortTest, FinishesTheRequestsOfAPortThatHasGone) {
+  Serve({});
+  Peer& client = Connect(kGet, "81");
+  EXPECT_TRUE(proxy_.ListenAt({{"10.0.0.2:80", {}}}).contains("10.0.0.2:80"));  // which Ingresses have
+  RouteTo({"10.0.0.1:8080"});
+  Say(backends_.at(0), kOk);
+  Say(client, kGet);
+  EXPECT_THAT(client.heard, testing::MatchesRegex("HTTP/1.1 200 .*okHTTP/1.1 404 .*"));
+}
+
 TEST_F(ProxyTest, AnswersPipelinedRequestsInOrderOverOneConnection) {
   Peer& client =
       Connect(std::string(kPost) + "GET / HTTP/1.1\r\nhost: unknown\r\n\r\nHEAD / HTTP/1.1\r\nhost: x\r\n\r\n");

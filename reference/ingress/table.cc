@@ -1,15 +1,6 @@
 #include "reference/ingress/table.h"
 
 namespace kp::ingress {
-namespace {
-
-template <typename T>
-const T* Lookup(const ByName<T>& map, std::string_view key) {
-  const auto found = map.find(key);
-  return found == map.end() ? nullptr : &found->second;
-}
-
-}  // namespace
 
 std::string WildcardOf(std::string_view host) {
   const size_t dot = host.find('.');

@@ -1,18 +1,14 @@
 // Where HTTP requests go, by host and path. The table knows nothing of the API objects that it was made from.
 #pragma once
 
-#include <functional>
-#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "reference/ingress/rules.h"
 #include "reference/wire/certificates.h"
 
 namespace kp::ingress {
-
-template <typename T>
-using ByName = std::map<std::string, T, std::less<>>;
 
 // The rules of one host. Values are keys of Table::backends.
 struct Site {
@@ -31,6 +27,8 @@ struct Table {
   ByName<std::vector<std::string>> backends;  // the addresses of ready endpoints, sorted: "10.244.1.7:8080"
   ByName<std::string> certificate_of;         // by host, a key of `certificates`
   ByName<wire::Credential> certificates;
+  // Of Gateways, by address: "10.243.0.129:80". They have rules and certificates of their own.
+  ByName<Port> ports;
 
   // A key of `backends`, or null. The rules of the precise host come first, then those of its wildcard, then those for
   // all hosts, then the fallbacks of the three. `host` is in lower case, and `path` is normalized.

@@ -5,9 +5,7 @@
 #include <tuple>
 
 #include "reference/api/policy/default_ingress_class.h"
-#include "reference/api/views/endpoints.h"
 #include "reference/api/views/ingress.h"
-#include "reference/api/views/service.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 
@@ -19,44 +17,10 @@ using api::Value;
 
 namespace {
 
-std::string PortText(const IngressBackendView& backend) {
-  return backend.PortName().empty() ? std::to_string(backend.PortNumber()) : std::string(backend.PortName());
-}
-
-// The name of the port, by which EndpointSlices know it.
-Result<std::string> FindPort(const api::ServiceView& service, const IngressBackendView& backend) {
-  const auto unusable = [&](const std::string& why) {
-    return Status(Code::kNotFound, "Service " + Quote(backend.ServiceName()) + " " + why);
-  };
-  if (backend.ServiceName().empty()) return Status(Code::kUnimplemented, "only Services are supported as backends");
-  if (service.IsAbsent()) return unusable("does not exist");
-  if (service.IsExternalName()) return unusable("has the type ExternalName, which is not supported");
-  for (const api::ServicePortView port : service.Ports()) {
-    const bool named =
-        backend.PortName().empty() ? port.Port() == backend.PortNumber() : port.Name() == backend.PortName();
-    if (named && port.Protocol() == "TCP") return std::string(port.Name());
-  }
-  return unusable("has no TCP port " + PortText(backend));
-}
-
-void AddEndpoints(const api::EndpointSliceView& slice, std::string_view port_name, std::set<std::string>& addresses) {
-  if (slice.AddressType() == "FQDN") return;
-  for (const api::EndpointPortView port : slice.Ports()) {
-    if (port.Name() != port_name || port.Port() == 0) continue;
-    for (const api::EndpointView endpoint : slice.Endpoints()) {
-      if (!endpoint.Ready() || endpoint.Addresses().empty()) continue;
-      const std::string ip = endpoint.Addresses()[0].str();
-      addresses.insert((slice.AddressType() == "IPv6" ? "[" + ip + "]" : ip) + ":" + std::to_string(port.Port()));
-    }
-  }
-}
-
 class Translator {
  public:
   Translator(const Objects& services, const Objects& slices, const ByName<Result<wire::Credential>>& secrets)
-      : services_(services), secrets_(secrets) {
-    for (const auto& [key, slice] : slices) slices_.emplace(api::EndpointSliceView(slice).ServiceKey(), slice);
-  }
+      : backends_(services, slices), secrets_(secrets) {}
 
   void Add(const IngressView& ingress) {
     for (const api::IngressRuleView rule : ingress.Rules()) {
@@ -69,6 +33,8 @@ class Translator {
   Translation Finish() && {
     Site& all = result_.table.sites[""];
     if (all.fallback.empty()) all.fallback = last_resort_;
+    result_.table.backends = backends_.addresses();
+    result_.services = backends_.services();
     return std::move(result_);
   }
 
@@ -109,20 +75,10 @@ class Translator {
 
   // One that is unusable has no endpoints.
   std::string AddBackend(const IngressView& ingress, const IngressBackendView& backend) {
-    const std::string service = client::MakeKey(ingress.Namespace(), backend.ServiceName());
-    std::string key = service + ":" + PortText(backend);
-    result_.services.insert(service);
-    const auto found = services_.find(service);
-    const auto port = FindPort(api::ServiceView(found == services_.end() ? Value() : found->second), backend);
-    if (!port.ok()) Report(ingress, "BadBackend", port.status().message());
-    const auto [entry, is_new] = result_.table.backends.try_emplace(key);
-    if (!is_new || !port.ok()) return key;
-    std::set<std::string> addresses;
-    for (auto [at, end] = slices_.equal_range(service); at != end; ++at) {
-      AddEndpoints(api::EndpointSliceView(at->second), *port, addresses);
-    }
-    entry->second.assign(addresses.begin(), addresses.end());
-    return key;
+    const BackendName name{std::string(ingress.Namespace()), std::string(backend.ServiceName()),
+                           std::string(backend.PortName()), backend.PortNumber()};
+    if (const auto port = backends_.Add(name); !port.ok()) Report(ingress, "BadBackend", port.status().message());
+    return name.Key();
   }
 
   void AddTls(const IngressView& ingress, const api::IngressTlsView& tls) {
@@ -151,9 +107,8 @@ class Translator {
     size_t written = 0;  // the length of the path, with slashes at its end
   };
 
-  const Objects& services_;
+  Backends backends_;
   const ByName<Result<wire::Credential>>& secrets_;
-  std::multimap<std::string, Value> slices_;                            // by their Services
   std::map<std::tuple<std::string, bool, std::string>, Claim> claims_;  // by host, exactness and path
   std::string last_resort_;
   Translation result_;

@@ -10,12 +10,10 @@
 
 #include "reference/api/value.h"
 #include "reference/base/status.h"
+#include "reference/ingress/backends.h"
 #include "reference/ingress/table.h"
 
 namespace kp::ingress {
-
-// By "namespace/name", or by "name".
-using Objects = ByName<api::Value>;
 
 // The Ingresses whose class has this controller, oldest first. One without a class has the default class.
 std::vector<api::Value> IngressesOf(std::string_view controller, const Objects& ingresses, const Objects& classes);

@@ -6,7 +6,7 @@
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/connections.h"
-#include "fixtures/ingress_client.h"
+#include "conformance/behaviours/services/visits.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -21,15 +21,6 @@ namespace {
 
 constexpr char kSite[] = "shop.example.com";
 constexpr char kIngressName[] = "site";
-
-// A pod and a Service for each name.
-void CreateApps(Context& t, const std::vector<std::string>& names) {
-  t.KeepContainersAlive();
-  for (const std::string& name : names) {
-    t.MustCreate(client::kPods, Pod(name, Obj({{"app", name}}), {"http"}));
-    t.MustCreate(client::kServices, Service(name, Obj({{"app", name}})));
-  }
-}
 
 Value BackendTo(std::string_view service, const Value& port = Obj({{"number", 80}})) {
   return Obj({{"service", Obj({{"name", service}, {"port", port}})}});
@@ -61,57 +52,6 @@ Value AwaitAddress(Context& t, const std::string& name = kIngressName) {
 Value Expose(Context& t, const Value& ingress) {
   t.MustCreate(kIngresses, ingress);
   return AwaitAddress(t, NameOf(ingress));
-}
-
-// The page, or else the status code, or else why there is no response.
-std::string Visit(Context& t, const Value& ingress, const IngressRequest& request) {
-  const auto response = fixtures::AskIngress(t.cluster(), ingress, request);
-  if (!response.ok()) return response.status().ToString();
-  return response->status == 200 ? std::string(Trim(response->body)) : std::to_string(response->status);
-}
-
-struct Routed {
-  IngressRequest request;
-  std::string answer;
-};
-
-// All of them in one pass, so that no 404 comes from a time before the rules took effect.
-void ExpectRoutes(Context& t, const Value& ingress, const std::vector<Routed>& routes) {
-  std::string wrong;
-  const auto is_right = [&](const Routed& route) {
-    const std::string answer = Visit(t, ingress, route.request);
-    wrong = route.request.host + route.request.target + " is answered by " + route.answer + ", not by " + answer;
-    return answer == route.answer;
-  };
-  try {
-    t.Eventually("routes", [&] { return std::ranges::all_of(routes, is_right); });
-  } catch (TestEnd& end) {
-    end.message += ": " + wrong;
-    throw;
-  }
-}
-
-// The head of the request, as the pod has received it, in lower case.
-std::string ReceivedHead(Context& t, const Value& ingress, IngressRequest request) {
-  request.target = "/request" + request.target;
-  std::string head;
-  t.Eventually("the pod answers",
-               [&] { return (head = Visit(t, ingress, request)).find(" HTTP/1.1") != std::string::npos; });
-  return Lower(head) + "\r\n";
-}
-
-void ExpectLine(Context& t, const std::string& head, const std::string& line) {
-  t.Expect(("\n" + head).find("\n" + line + "\r") != std::string::npos,
-           "the pod receives " + Quote(line) + ", not " + Quote(head));
-}
-
-Value TlsSecret(std::string_view name, const SiteCertificate& site) {
-  const Value data = Obj({{"tls.crt", Base64Encode(site.certificate_pem)}, {"tls.key", Base64Encode(site.key_pem)}});
-  return Named(name).With("type", "kubernetes.io/tls").With("data", data);
-}
-
-SiteCertificate CertificateOf(Context& t, const std::string& host) {
-  return fixtures::MakeSiteCertificate({host}, t.cluster().env().Wall());
 }
 
 Value TlsEntry(std::string_view host, std::string_view secret) {

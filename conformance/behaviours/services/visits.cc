@@ -1,0 +1,74 @@
+#include "conformance/behaviours/services/visits.h"
+
+#include <algorithm>
+
+#include "reference/base/strings.h"
+
+namespace kp::conformance {
+
+using fixtures::IngressRequest;
+using fixtures::SiteCertificate;
+
+Entrance Entrance::At(std::string address) {
+  Entrance entrance{Value()};
+  entrance.address_ = std::move(address);
+  return entrance;
+}
+
+Result<transport::HttpResponse> Entrance::Ask(Context& t, const IngressRequest& request) const {
+  if (address_.empty()) return fixtures::AskIngress(t.cluster(), ingress_, request);
+  return fixtures::AskProxy(t.cluster(), address_, request);
+}
+
+void CreateApps(Context& t, const std::vector<std::string>& names) {
+  t.KeepContainersAlive();
+  for (const std::string& name : names) {
+    t.MustCreate(client::kPods, Pod(name, Obj({{"app", name}}), {"http"}));
+    t.MustCreate(client::kServices, Service(name, Obj({{"app", name}})));
+  }
+}
+
+std::string Visit(Context& t, const Entrance& entrance, const IngressRequest& request) {
+  const auto response = entrance.Ask(t, request);
+  if (!response.ok()) return response.status().ToString();
+  return response->status == 200 ? std::string(Trim(response->body)) : std::to_string(response->status);
+}
+
+void ExpectRoutes(Context& t, const Entrance& entrance, const std::vector<Routed>& routes) {
+  std::string wrong;
+  const auto is_right = [&](const Routed& route) {
+    const std::string answer = Visit(t, entrance, route.request);
+    wrong = route.request.host + route.request.target + " is answered by " + route.answer + ", not by " + answer;
+    return answer == route.answer;
+  };
+  try {
+    t.Eventually("routes", [&] { return std::ranges::all_of(routes, is_right); });
+  } catch (TestEnd& end) {
+    end.message += ": " + wrong;
+    throw;
+  }
+}
+
+std::string ReceivedHead(Context& t, const Entrance& entrance, IngressRequest request) {
+  request.target = "/request" + request.target;
+  std::string head;
+  t.Eventually("the pod answers",
+               [&] { return (head = Visit(t, entrance, request)).find(" HTTP/1.1") != std::string::npos; });
+  return Lower(head) + "\r\n";
+}
+
+void ExpectLine(Context& t, const std::string& head, const std::string& line) {
+  t.Expect(("\n" + head).find("\n" + line + "\r") != std::string::npos,
+           "the pod receives " + Quote(line) + ", not " + Quote(head));
+}
+
+Value TlsSecret(std::string_view name, const SiteCertificate& site) {
+  const Value data = Obj({{"tls.crt", Base64Encode(site.certificate_pem)}, {"tls.key", Base64Encode(site.key_pem)}});
+  return Named(name).With("type", "kubernetes.io/tls").With("data", data);
+}
+
+SiteCertificate CertificateOf(Context& t, const std::string& host) {
+  return fixtures::MakeSiteCertificate({host}, t.cluster().env().Wall());
+}
+
+}  // namespace kp::conformance

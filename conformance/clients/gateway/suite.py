@@ -1,0 +1,112 @@
+#!/usr/bin/python3
+"""Runs the conformance suite of the Gateway API, profile GATEWAY-HTTP, on a new cluster with real containers.
+
+Exits with 0 when all tests pass, 1 when some fail, and 77 when it was not run. The first run compiles for minutes.
+"""
+
+import argparse
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+
+import yaml
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.join(HERE, "..", "..", "kubectl"))
+from cluster import Admin, RealCluster, wait_until  # noqa: E402
+
+NOT_RUN = 77
+MODULE = "sigs.k8s.io/gateway-api"
+CLASSES = "/apis/gateway.networking.k8s.io/v1/gatewayclasses"
+# Without optimisation, which halves the time to compile.
+GO_FLAGS = ["-gcflags=all=-N -l -dwarf=false", "-ldflags=-w"]
+
+
+def go(*arguments: str) -> str:
+    return subprocess.run(["go", *arguments], cwd=HERE, env={**os.environ, "CGO_ENABLED": "0"}, check=True,
+                          stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
+def folder_of(module: str) -> str:
+    return go("list", "-m", "-f", "{{.Dir}}", module)
+
+
+def add_images(cluster: RealCluster, echo: str) -> None:
+    """Every image of the suite's pods is its echo server. That includes CoreDNS, which only UDPRoutes would ask."""
+    with open(os.path.join(folder_of(MODULE + "/conformance"), "base", "manifests.yaml"), encoding="utf-8") as file:
+        names = set(re.findall(r"image: (\S+)", file.read()))
+    for name in sorted(names):
+        subprocess.run([cluster.program, "image", "build", name, "--add", echo + ":/echo", "--entrypoint", "/echo"],
+                       env={"HOME": cluster.home}, check=True, stdout=subprocess.DEVNULL)
+
+
+def install(cluster: RealCluster) -> list[str]:
+    """The published definitions, and a class. Returns the suite's flags that depend on the cluster."""
+    subprocess.run(["kubectl", "--kubeconfig", cluster.kubeconfig, "--cache-dir", cluster.home, "create", "-f",
+                    os.path.join(folder_of(MODULE), "config", "crd", "standard")], check=True, stdout=subprocess.DEVNULL)
+    admin = Admin(cluster.kubeconfig)
+    subprocess.run(["kubectl", "--kubeconfig", cluster.kubeconfig, "--cache-dir", cluster.home, "wait", "crd", "--all",
+                    "--for=condition=Established"], check=True, stdout=subprocess.DEVNULL)
+    admin.call(CLASSES, {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "GatewayClass",
+                         "metadata": {"name": "kubeproof"}, "spec": {"controllerName": "kubeproof.dev/gateway"}})
+    # The suite runs the tests of the features that the class names.
+    if not wait_until(lambda: "supportedFeatures" in admin.call(CLASSES + "/kubeproof")["status"], 60):
+        raise RuntimeError("the class is not accepted: " + cluster.words() + cluster.logs())
+    network, first = re.findall(r"--gateway-addresses=(\S+)\.(\d+)/26", " ".join(cluster.processes().values()))[0]
+    return ["-gateway-class=kubeproof", f"-usable-address={network}.{int(first) + 60}", "-unusable-address=192.0.2.1"]
+
+
+def summarize(report: str) -> None:
+    with open(report, encoding="utf-8") as file:
+        profile = yaml.safe_load(file)["profiles"][0]
+    for level in ("core", "extended"):
+        counts = profile[level]["statistics"]
+        print(f"{level}: {counts['Passed']} of {sum(counts.values())} tests passed")
+        for name in profile[level].get("failedTests", []):
+            print("  failed:", name)
+    print("not supported, and not tested:", ", ".join(profile["extended"].get("unsupportedFeatures", [])))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, epilog="Other flags go to the suite, such as -run-test=NAME.")
+    parser.add_argument("--kubeproof", required=True, metavar="PROGRAM")
+    parser.add_argument("--log", metavar="FILE", help="for the output of the suite (gateway-suite.log beside PROGRAM)")
+    options, rest = parser.parse_known_args()
+    program = os.path.abspath(options.kubeproof)
+    log = options.log or os.path.join(os.path.dirname(program), "gateway-suite.log")
+    has_containers = subprocess.run([program, "doctor"], capture_output=True, check=False).returncode == 0
+    if not (shutil.which("go") and shutil.which("kubectl") and has_containers and os.geteuid() == 0):
+        print("not run: this needs Go, kubectl, real containers and root")
+        return NOT_RUN
+    with tempfile.TemporaryDirectory() as work:
+        suite, echo, report = (os.path.join(work, name) for name in ("suite", "echo", "report.yaml"))
+        try:
+            go("test", "-c", "-vet=off", *GO_FLAGS, "-o", suite, ".")
+            go("build", *GO_FLAGS, "-o", echo, MODULE + "/conformance/echo-basic")
+        except subprocess.CalledProcessError:
+            print("not run: the suite cannot be built here")
+            return NOT_RUN
+        cluster = RealCluster(program, "--nodes=2")
+        try:
+            add_images(cluster, echo)
+            flags = [*install(cluster), "-conformance-profiles=GATEWAY-HTTP", "-report-output=" + report,
+                     "-organization=kubeproof", "-project=kubeproof", "-url=https://kubeproof.dev", "-version=local",
+                     "-contact=none", "-cleanup-base-resources=false"]
+            with open(log, "wb") as output:
+                done = subprocess.run([suite, "-test.v", "-test.timeout=30m", *flags, *rest], stdout=output,
+                                      stderr=output, env={"KUBECONFIG": cluster.kubeconfig}, check=False)
+                output.write(cluster.logs().encode())
+        finally:
+            cluster.end()
+        if os.path.exists(report):
+            summarize(report)
+    print("PASS" if done.returncode == 0 else "FAIL: see " + log)
+    return int(done.returncode != 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
