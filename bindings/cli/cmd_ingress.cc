@@ -1,7 +1,7 @@
-// kubeproof ingress: an Ingress controller, with the bundled proxy or with HAProxy.
+// kubeproof ingress: an Ingress controller, with the bundled proxy, HAProxy or nginx.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/haproxy.h"
+#include "bindings/cli/proxy_processes.h"
 #include "reference/base/ipv4.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/netlink.h"
@@ -27,7 +27,7 @@ struct IngressFlags {
 
   void AddTo(Flags& flags) {
     flags.Text("kubeconfig", &kubeconfig);
-    flags.Choice("proxy", {"bundled", "haproxy"}, &proxy);
+    flags.Choice("proxy", {"bundled", "haproxy", "nginx"}, &proxy);
     flags.Text("bind-address", &local.ip);
     flags.Integer("http-port", &local.http_port);
     flags.Integer("https-port", &local.https_port);
@@ -72,7 +72,7 @@ struct IngressFlags {
 struct IngressComponent : runtime::Actor {
   std::unique_ptr<client::KubeClient> client;
   std::unique_ptr<ingress::Proxy> proxy;  // or
-  std::unique_ptr<Haproxy> haproxy;
+  std::unique_ptr<ProxyProcesses> processes;
   std::unique_ptr<ingress::Controller> controller;
   std::unique_ptr<ingress::gateway::Controller> gateways;
 };
@@ -139,13 +139,15 @@ Result<std::unique_ptr<runtime::Actor>> StartIngressComponent(runtime::Env& env,
   component->client = std::move(*client);
   ingress::ControllerOptions options{.addresses = flags.Advertised()};
   std::function<void(ingress::Table)> apply;
-  if (flags.proxy == "haproxy") {
+  if (flags.proxy != "bundled") {
+    const ingress::ExternalProxy& external = flags.proxy == "nginx" ? ingress::kNginx : ingress::kHaproxy;
     const auto at = [&flags](int port) { return flags.local.ip + ":" + std::to_string(port); };
-    auto haproxy = Haproxy::Create(env, {at(flags.local.http_port), at(flags.local.https_port), flags.network});
-    if (!haproxy.ok()) return haproxy.status();
-    component->haproxy = std::move(*haproxy);
-    options.name = ingress::kHaproxyController;
-    apply = [&target = *component->haproxy, simulated = flags.simulated_pods](ingress::Table table) {
+    auto processes =
+        ProxyProcesses::Create(env, external, {at(flags.local.http_port), at(flags.local.https_port), flags.network});
+    if (!processes.ok()) return processes.status();
+    component->processes = std::move(*processes);
+    options.name = external.controller;
+    apply = [&target = *component->processes, simulated = flags.simulated_pods](ingress::Table table) {
       for (auto& [backend, addresses] : table.backends) {
         if (simulated) addresses.clear();
       }

@@ -247,7 +247,7 @@ constexpr std::string_view kIngress = R"(usage: kubeproof ingress --kubeconfig F
 Serves the Ingresses whose class has the controller kubeproof.dev/ingress, and writes its address into their status.
 kubeproof up starts it for the first Ingress, or when the kinds of the Gateway API are installed.
 
-  --proxy KIND               bundled (default), or haproxy, which serves the controller kubeproof.dev/haproxy
+  --proxy KIND               bundled (default); haproxy or nginx, which serve the controller kubeproof.dev/KIND
   --bind-address IP          where to listen (127.0.0.1)
   --http-port PORT           80
   --https-port PORT          443

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Real containers behind Ingresses of `kubeproof up`, reached from this machine by curl and Chromium."""
+"""Real containers behind Ingresses and a Gateway of `kubeproof up`, reached from this machine by curl and Chromium."""
 
 import argparse
 import base64
@@ -23,7 +23,8 @@ CORE = "/api/v1/namespaces/default"
 NETWORKING = "/apis/networking.k8s.io/v1"
 INGRESSES = NETWORKING + "/namespaces/default/ingresses"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
-HAS_HAPROXY = os.path.exists("/usr/sbin/haproxy")
+EXTERNAL = {"haproxy": "haproxy", "nginx": "nginx-light"}  # proxies, and their packages
+INSTALLED = [name for name in EXTERNAL if os.path.exists("/usr/sbin/" + name)]
 program = ""
 
 # Writes to the console what it got from its WebSocket, and how the page itself came.
@@ -75,10 +76,10 @@ class Ingresses(unittest.TestCase):
                 "selector": {"app": name}, "ports": [{"name": "page", "port": 80}, {"name": "socket", "port": 81}]}})
         cls.admin.call(CORE + "/secrets", cls.secret("first"))
         cls.expose("bundled", {})
-        if HAS_HAPROXY:
+        for name in INSTALLED:
             cls.admin.call(NETWORKING + "/ingressclasses",
-                           {"metadata": {"name": "haproxy"}, "spec": {"controller": "kubeproof.dev/haproxy"}})
-            cls.expose("haproxy", {"ingressClassName": "haproxy"})
+                           {"metadata": {"name": name}, "spec": {"controller": "kubeproof.dev/" + name}})
+            cls.expose(name, {"ingressClassName": name})
 
     @classmethod
     def end(cls) -> None:
@@ -131,7 +132,7 @@ class Ingresses(unittest.TestCase):
         return done.stdout + done.stderr
 
     def each_proxy(self) -> list[str]:
-        return ["bundled", "haproxy"] if HAS_HAPROXY else ["bundled"]
+        return ["bundled", *INSTALLED]
 
     def test_the_controller_starts_with_the_first_ingress(self) -> None:
         self.assertFalse([line for line in self.idle if " ingress " in line])
@@ -176,7 +177,7 @@ class Ingresses(unittest.TestCase):
     def test_a_rolling_update_loses_no_request(self) -> None:
         self.roll("bundled", web("2", lifecycle={"preStop": {"sleep": {"seconds": 4}}}))
         # A process of HAProxy knows the endpoints of its start only, so the old pods must outlast the reload.
-        if HAS_HAPROXY:
+        if "haproxy" in INSTALLED:
             self.roll("haproxy", web("3"))
 
     def roll(self, ingress: str, deployment: Object) -> None:
@@ -244,6 +245,6 @@ if __name__ == "__main__":
             or not shutil.which("curl") or not shutil.which("openssl"):
         print("this needs real containers, curl and openssl")
         sys.exit(77)
-    if not HAS_HAPROXY:
-        print("not run: the tests of HAProxy (package haproxy)")
+    for missing in EXTERNAL.keys() - INSTALLED:
+        print(f"not run: the tests of {missing} (package {EXTERNAL[missing]})")
     unittest.main(argv=[sys.argv[0], *rest])

@@ -148,6 +148,8 @@ Result<std::unique_ptr<OpenedCluster>> OpenedCluster::Open(fixtures::ProcessClus
       cluster.posix_env(), cluster.client(),
       fixtures::MachinePorts{.open = open, .close = [&ports](fixtures::OutsidePort port) { ports.ClosePort(port); }},
       tell);
+  opened->gateway_ports_ =
+      std::make_unique<fixtures::OpenGatewayPorts>(cluster.posix_env(), cluster.client(), ports, tell);
   return opened;
 }
 

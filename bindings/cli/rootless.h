@@ -6,6 +6,7 @@
 #include <string>
 
 #include "fixtures/processes/process_cluster.h"
+#include "fixtures/rootless/open_gateway_ports.h"
 #include "fixtures/rootless/open_node_ports.h"
 #include "fixtures/rootless/outside.h"
 
@@ -34,6 +35,7 @@ class OpenedCluster {
  private:
   std::unique_ptr<fixtures::OutsideLine> line_;
   std::unique_ptr<fixtures::OpenNodePorts> node_ports_;
+  std::unique_ptr<fixtures::OpenGatewayPorts> gateway_ports_;
 };
 
 }  // namespace kp::cli

@@ -45,8 +45,11 @@ bool AllowsOrigin(std::string_view allowed, std::string_view sent) {
 void HeaderChanges::ApplyTo(wire::Headers& headers) const {
   for (const std::string& name : remove) headers.Remove(name);
   for (const auto& [name, value] : set.fields()) {
+    // In the place of the old one: Host should be the first header.
+    const auto old = std::ranges::find(headers.fields(), name, [](const auto& field) { return field.first; });
+    const auto place = old - headers.fields().begin();
     headers.Remove(name);
-    headers.Add(name, value);
+    headers.fields().emplace(headers.fields().begin() + place, name, value);
   }
   for (const auto& [name, value] : add.fields()) headers.Add(name, value);
 }

@@ -6,7 +6,7 @@
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/ingress/certificates.h"
-#include "reference/ingress/haproxy_files.h"
+#include "reference/ingress/external_proxy.h"
 
 namespace kp::ingress {
 namespace {
@@ -132,8 +132,16 @@ TEST_F(TranslateTest, UsesACertificateWithoutHostsForAllOthers) {
 
 TEST_F(TranslateTest, KeepsPathsOutOfTheSyntaxOfHaproxy) {
   AddIngress("a", "rules: [" + Rule("x", "/a } #b", "web") + "]");
-  const std::string config = HaproxyFiles(Translated().table, {}).at(kHaproxyConfig);
+  const std::string config = kHaproxy.files(Translated().table, {}).at("haproxy.cfg");
   EXPECT_THAT(config, HasSubstr("-m beg " + HexEncode("/a } #b/") + " }\n"));
+}
+
+TEST_F(TranslateTest, KeepsPathsOutOfTheSyntaxOfNginx) {
+  AddIngress("a",
+             "rules: [" + Rule("x", "/a; } $b", "web") + ", " + Rule("x", "/" + std::string(5000, 'z'), "web") + "]");
+  const std::string config = kNginx.files(Translated().table, {}).at("nginx.conf");
+  EXPECT_THAT(config, HasSubstr(R"(~^x/a\x3b\x20\x7d\x20\x24b(?:/|\z) unavailable;)"));
+  EXPECT_THAT(config, testing::Not(HasSubstr("zzz")));
 }
 
 TEST(IngressesOf, TakesOneWithoutAClassOnlyWhileItsClassIsTheDefault) {

@@ -1,6 +1,7 @@
-#include "bindings/cli/haproxy.h"
+#include "bindings/cli/proxy_processes.h"
 
 #include <sys/socket.h>
+#include <sys/wait.h>
 
 #include "reference/base/ipv4.h"
 #include "reference/base/strings.h"
@@ -28,7 +29,7 @@ Result<containers::Fd> ListenForChildren(const std::string& address) {
   return {std::move(listener)};
 }
 
-// HAProxy does not know that the cluster's addresses are played on the loopback range.
+// The program does not know that the cluster's addresses are played on the loopback range.
 void MapToMachine(const containers::LoopbackNetwork& network, ingress::Table& table) {
   for (auto& [backend, addresses] : table.backends) {
     for (std::string& address : addresses) {
@@ -42,11 +43,12 @@ void MapToMachine(const containers::LoopbackNetwork& network, ingress::Table& ta
 
 }  // namespace
 
-Result<std::unique_ptr<Haproxy>> Haproxy::Create(runtime::Env& env, const HaproxyOptions& options) {
-  if (!env.disk().Exists(ingress::kHaproxyProgram)) {
-    return Status(Code::kNotFound, std::string(ingress::kHaproxyProgram) + " is missing: install the package haproxy");
+Result<std::unique_ptr<ProxyProcesses>> ProxyProcesses::Create(runtime::Env& env, const ingress::ExternalProxy& proxy,
+                                                               const ProxyProcessOptions& options) {
+  if (!env.disk().Exists(proxy.program)) {
+    return Status(Code::kNotFound, std::string(proxy.program) + " is missing: install the package " + proxy.package);
   }
-  std::unique_ptr<Haproxy> haproxy(new Haproxy(env, options.network));
+  std::unique_ptr<ProxyProcesses> made(new ProxyProcesses(env, proxy, options.network));
   // Before the sockets, which its guard must not inherit.
   auto folder = fixtures::GuardedFolder::Make("/proc/self/exe");
   if (!folder.ok()) return folder.status();
@@ -54,51 +56,64 @@ Result<std::unique_ptr<Haproxy>> Haproxy::Create(runtime::Env& env, const Haprox
   if (!http.ok()) return http.status();
   auto https = ListenForChildren(options.https_address);
   if (!https.ok()) return https.status();
-  haproxy->setup_ = {http->get(), https->get(), ingress::MakeFallbackCredential(env.Wall())};
-  haproxy->folder_ = std::move(*folder);
-  haproxy->http_ = std::move(*http);
-  haproxy->https_ = std::move(*https);
-  return haproxy;
+  made->setup_ = {(*folder)->path() + "/",
+                  {options.http_address, http->get()},
+                  {options.https_address, https->get()},
+                  ingress::MakeFallbackCredential(env.Wall())};
+  made->folder_ = std::move(*folder);
+  made->http_ = std::move(*http);
+  made->https_ = std::move(*https);
+  return made;
 }
 
-void Haproxy::Apply(ingress::Table table) {
+// Unlike SIGKILL, this also ends the worker of nginx.
+ProxyProcesses::~ProxyProcesses() {
+  for (const auto& process : processes_) {
+    if (!process->Running()) continue;
+    process->Signal(SIGTERM);
+    waitpid(process->pid(), nullptr, 0);  // tidy: allow process, because the end of a child is awaited
+  }
+}
+
+void ProxyProcesses::Apply(ingress::Table table) {
   if (const auto played = containers::LoopbackNetwork::At(network_)) MapToMachine(*played, table);
-  wanted_ = ingress::HaproxyFiles(table, setup_);
+  wanted_ = proxy_.files(table, setup_);
   Step();
 }
 
 // One process starts at a time: the files must not change while it reads them.
-void Haproxy::Step() {
+void ProxyProcesses::Step() {
   if (!processes_.empty() && !processes_.back()->Running()) {
-    return env_.Fail("ingress", "haproxy ended with exit status " + std::to_string(processes_.back()->ExitCode()));
+    return env_.Fail("ingress", std::string(proxy_.name) + " ended with exit status " +
+                                    std::to_string(processes_.back()->ExitCode()));
   }
   const fixtures::ChildProcess* newest = processes_.empty() ? nullptr : processes_.back().get();
   std::erase_if(processes_, [newest](const auto& each) { return each.get() != newest && !each->Running(); });
-  if (starting_ && env_.disk().Exists(folder_->path() + "/" + ingress::kHaproxySocket)) {
-    starting_ = false;
-    for (size_t i = 0; i + 1 < processes_.size(); ++i) processes_[i]->Signal(SIGUSR1);  // a soft stop
+  if (!marker_.empty() && env_.disk().Exists(marker_)) {
+    marker_.clear();
+    for (size_t i = 0; i + 1 < processes_.size(); ++i) processes_[i]->Signal(proxy_.soft_stop);
   }
-  if (!starting_ && wanted_ != launched_) {
+  if (marker_.empty() && wanted_ != launched_) {
     if (const Status launched = Launch(); !launched.ok()) return env_.Fail("ingress", launched.message());
   }
-  timer_.Start(starting_ ? kPollWhileStarting : kPollWhileRunning, [this] { Step(); });
+  timer_.Start(marker_.empty() ? kPollWhileRunning : kPollWhileStarting, [this] { Step(); });
 }
 
-Status Haproxy::Launch() {
-  const std::string folder = folder_->path() + "/";
-  (void)env_.disk().Remove(folder + ingress::kHaproxySocket);  // the first process finds none
+Status ProxyProcesses::Launch() {
+  const std::string& folder = setup_.folder;
+  const auto [command, marker] = proxy_.launch(setup_, ++launches_);
+  (void)env_.disk().Remove(folder + marker);  // the first process finds none
   for (const auto& [name, content] : launched_) (void)env_.disk().Remove(folder + name);
   for (const auto& [name, content] : wanted_) {
     if (Status written = containers::WriteFile(folder + name, content); !written.ok()) return written;
   }
   const containers::NetworkVisit visit(network_);
   if (!visit.status().ok()) return visit.status();
-  auto process =
-      fixtures::ChildProcess::Start(ingress::kHaproxyProgram, {"-db", "-C", folder, "-f", ingress::kHaproxyConfig}, {});
+  auto process = fixtures::ChildProcess::Start(command.front(), {command.begin() + 1, command.end()}, {});
   if (!process.ok()) return process.status();
   processes_.push_back(std::move(*process));
   launched_ = wanted_;
-  starting_ = true;
+  marker_ = folder + marker;
   return Status::Ok();
 }
 

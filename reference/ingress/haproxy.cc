@@ -1,12 +1,16 @@
-#include "reference/ingress/haproxy_files.h"
-
+// A routing table as the configuration of HAProxy. Source: HAProxy 2.6 configuration manual.
 #include <algorithm>
+#include <csignal>
 #include <vector>
 
 #include "reference/base/strings.h"
+#include "reference/ingress/external_proxy.h"
 
 namespace kp::ingress {
 namespace {
+
+constexpr char kHaproxyConfig[] = "haproxy.cfg";
+constexpr char kHaproxySocket[] = "stats.sock";
 
 constexpr char kHaproxySettings[] = R"(  nbthread 1
   maxconn 4000
@@ -62,7 +66,7 @@ std::string RoutingRules(const Table& table) {
   std::string paths[3];
   std::string fallbacks[3];
   for (const auto& [host, site] : table.sites) {
-    const size_t rank = host.empty() ? 2 : host.starts_with('*') ? 1 : 0;
+    const size_t rank = RankOfHost(host);
     const std::string of_host = HostCondition(host);
     const auto rule = [&of_host](const std::string& backend, const std::string& of_path) {
       return "  use_backend " + HaproxyName(backend) + " if " + of_host + of_path + "\n";
@@ -90,11 +94,7 @@ std::string BackendSections(const Table& table) {
   return text;
 }
 
-std::string PemOf(const wire::Credential& credential) { return credential.certificate_pem + "\n" + credential.key_pem; }
-
-}  // namespace
-
-ByName<std::string> HaproxyFiles(const Table& table, const HaproxySetup& setup) {
+ByName<std::string> HaproxyFiles(const Table& table, const ExternalSetup& setup) {
   ByName<std::string> files;
   const std::string* for_all = table.CertificateFor("");
   files["default.pem"] = PemOf(for_all == nullptr ? setup.fallback : table.certificates.at(*for_all));
@@ -107,10 +107,19 @@ ByName<std::string> HaproxyFiles(const Table& table, const HaproxySetup& setup) 
   }
   files["certificates"] = list;
   files[kHaproxyConfig] = std::string("global\n  stats socket unix@") + kHaproxySocket + " level user\n" +
-                          kHaproxySettings + "  bind fd@" + std::to_string(setup.http_fd) + "\n  bind fd@" +
-                          std::to_string(setup.https_fd) + " ssl crt-list certificates alpn h2,http/1.1\n" +
+                          kHaproxySettings + "  bind fd@" + std::to_string(setup.http.fd) + "\n  bind fd@" +
+                          std::to_string(setup.https.fd) + " ssl crt-list certificates alpn h2,http/1.1\n" +
                           RoutingRules(table) + BackendSections(table);
   return files;
 }
+
+Launch HaproxyLaunch(const ExternalSetup& setup, int) {
+  return {{kHaproxy.program, "-db", "-C", setup.folder, "-f", kHaproxyConfig}, kHaproxySocket};
+}
+
+}  // namespace
+
+const ExternalProxy kHaproxy{
+    "haproxy", "kubeproof.dev/haproxy", "/usr/sbin/haproxy", "haproxy", SIGUSR1, HaproxyFiles, HaproxyLaunch};
 
 }  // namespace kp::ingress
