@@ -24,7 +24,7 @@ using ::testing::StartsWith;
 constexpr char kWeb[] = "image: kubeproof/testpod, args: [http]";
 constexpr char kLimits[] = "resources: {limits: {cpu: 1500m, memory: 100Mi}}";
 
-Experiment WithFault(const std::string& fault) {
+Experiment OfWebPods(const std::string& fault) {
   const std::string objects = fault.find("objects") == std::string::npos ? ", objects: {selector: app=web}" : "";
   auto experiment = Experiment::Parse(
       "{apiVersion: chaos.kubeproof/v1, kind: Experiment, metadata: {name: x}, spec: {steadyState: [{name: a, path: "
@@ -82,7 +82,7 @@ class SimulatedBreakTest : public testing::Test {
   Value Usage() { return World(cluster_).At("/api/v1/nodes/node-1/proxy/stats/summary")["pods"][0]["containers"][0]; }
 
   Status Begin(const std::string& fault) {
-    const Experiment experiment = WithFault(fault);
+    const Experiment experiment = OfWebPods(fault);
     if (Status able = CheckExperiment(experiment, cluster_); !able.ok()) return able;
     break_ = MakeBreak({cluster_, radius_, ""}, experiment.faults[0], Random(1));
     std::optional<Status> begun;

@@ -28,7 +28,7 @@ PodServer::PodServer(runtime::Env& env, const PodFaults& faults, const PodPort& 
     : env_(env, MakeFaultyNetwork(env, faults, port)), faults_(faults), port_(port), pages_(std::move(pages)) {
   // The server goes with this object, and with it its handler.
   auto server = transport::HttpServer::Create(
-      env_, {}, [this](HttpRequest request, const auto& responder) { Receive(std::move(request), responder); });
+      env_, {}, [this](const HttpRequest& request, const auto& responder) { Receive(request, responder); });
   CHECK(server.ok()) << server.status().ToString();
   server_ = std::move(*server);
 }
@@ -42,13 +42,13 @@ PodFaults::List PodServer::FaultsOf(const HttpRequest& request) const {
   return faults;
 }
 
-void PodServer::Receive(HttpRequest request, const std::shared_ptr<HttpResponder>& responder) {
+void PodServer::Receive(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
   Duration delay{};
   for (const auto& fault : FaultsOf(request)) {
     if (fault->kind == Kind::kLateRequest && fault->Strikes()) delay += fault->amount;
   }
   if (delay == Duration(0)) return Answer(request, *responder);
-  env_.After(delay, alive_.Wrap([this, request = std::move(request), responder] { Answer(request, *responder); }));
+  env_.After(delay, alive_.Wrap([this, request, responder] { Answer(request, *responder); }));
 }
 
 // A request that gets no response ends its connection.

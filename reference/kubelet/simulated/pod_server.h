@@ -22,7 +22,7 @@ class PodServer {
 
  private:
   PodFaults::List FaultsOf(const transport::HttpRequest& request) const;
-  void Receive(transport::HttpRequest request, const std::shared_ptr<transport::HttpResponder>& responder);
+  void Receive(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder);
   void Answer(const transport::HttpRequest& request, transport::HttpResponder& responder);
 
   runtime::EnvWithNetwork env_;

@@ -9,7 +9,7 @@ using Kind = PodFault::Kind;
 
 namespace {
 
-constexpr int kKilled = 137;                // 128 + SIGKILL
+constexpr int kExitOfSigkill = 137;         // 128 + SIGKILL
 constexpr int64_t kNodeMillicores = 8'000;  // the capacity that a node has by default
 
 }  // namespace
@@ -31,7 +31,7 @@ void SimRuntime::ApplyFaults() {
     // With control groups of version 2, memory that runs out ends all programs of a container.
     const auto limit = static_cast<uint64_t>(container.config.resources.memory_bytes);
     if (loads.empty() || limit == 0 || MemoryOf(container) <= limit) continue;
-    env_.Post(alive_.Wrap([this, id = id] { Exit(id, kKilled, "OOMKilled"); }));
+    env_.Post(alive_.Wrap([this, id = id] { Exit(id, kExitOfSigkill, "OOMKilled"); }));
   }
 }
 
@@ -50,8 +50,8 @@ void SimRuntime::Apply(const std::shared_ptr<PodFault>& fault) {
     }
     if (fault->kind != Kind::kKill && fault->kind != Kind::kOomKill) continue;
     ++fault->effect;
-    env_.Post(
-        alive_.Wrap([this, id, kind = fault->kind] { Exit(id, kKilled, kind == Kind::kKill ? "" : "OOMKilled"); }));
+    env_.Post(alive_.Wrap(
+        [this, id, kind = fault->kind] { Exit(id, kExitOfSigkill, kind == Kind::kKill ? "" : "OOMKilled"); }));
   }
 }
 
