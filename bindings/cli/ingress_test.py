@@ -11,6 +11,7 @@ import subprocess
 import sys
 import threading
 import unittest
+import urllib.error
 from typing import Any
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -25,6 +26,7 @@ INGRESSES = NETWORKING + "/namespaces/default/ingresses"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
 EXTERNAL = {"haproxy": "haproxy", "nginx": "nginx-light"}  # proxies, and their packages
 INSTALLED = [name for name in EXTERNAL if os.path.exists("/usr/sbin/" + name)]
+GATEWAY_PORT = 18080
 program = ""
 
 # Writes to the console what it got from its WebSocket, and how the page itself came.
@@ -54,6 +56,36 @@ def web(version: str, **more: Object) -> Object:
     return {"metadata": {"name": "web"}, "spec": {
         "replicas": 2, "selector": {"matchLabels": {"app": "web"}},
         "template": {"metadata": {"labels": {"app": "web", "version": version}}, "spec": {"containers": [container]}}}}
+
+
+def open_gateway(admin: Admin, service_port: int) -> str:
+    """Defines the kinds of the Gateway API, and leads GATEWAY_PORT of a Gateway to the Service "web". Its address."""
+    group = "gateway.networking.k8s.io"
+    listener = {"name": "http", "protocol": "HTTP", "port": GATEWAY_PORT}
+    rule = {"backendRefs": [{"name": "web", "port": service_port}]}
+    specs: list[tuple[str, str, Object]] = [
+        ("GatewayClass", "gatewayclasses", {"controllerName": "kubeproof.dev/gateway"}),
+        ("HTTPRoute", "httproutes", {"parentRefs": [{"name": "edge"}], "rules": [rule]}),
+        ("Gateway", "gateways", {"gatewayClassName": "edge", "listeners": [listener]})]
+    for kind, plural, spec in specs:
+        scope, where = ("Cluster", "") if kind == "GatewayClass" else ("Namespaced", "namespaces/default/")
+        version = {"name": "v1", "served": True, "storage": True, "subresources": {"status": {}},
+                   "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}}
+        admin.call("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", {
+            "metadata": {"name": f"{plural}.{group}", "annotations": {"api-approved.kubernetes.io": "unapproved"}},
+            "spec": {"group": group, "scope": scope, "names": {"plural": plural, "kind": kind}, "versions": [version]}})
+        objects = f"/apis/{group}/v1/{where}{plural}"
+        assert wait_until(lambda: is_served(admin, objects), 30), objects
+        admin.call(objects, {"apiVersion": group + "/v1", "kind": kind, "metadata": {"name": "edge"}, "spec": spec})
+    assert wait_until(lambda: "addresses" in admin.call(objects + "/edge").get("status", {}), 30), admin.call(objects)
+    return str(admin.call(objects + "/edge")["status"]["addresses"][0]["value"])
+
+
+def is_served(admin: Admin, objects: str) -> bool:
+    try:
+        return bool(admin.call(objects))
+    except urllib.error.HTTPError:
+        return False
 
 
 class Ingresses(unittest.TestCase):
@@ -144,6 +176,10 @@ class Ingresses(unittest.TestCase):
             to = f"::{address['ip']}:{address['ports'][0]['port']}"
             self.assertRegex(self.curl("bundled", "any", "/", "--connect-to", to), "^web-")
 
+    def test_a_gateway_answers_at_its_own_address(self) -> None:
+        to = f"::{open_gateway(self.admin, 80)}:{GATEWAY_PORT}"
+        self.assertTrue(wait_until(lambda: self.curl("bundled", "www", "/", "--connect-to", to).startswith("web-"), 30))
+
     def test_routes(self) -> None:
         status = ("-o", "/dev/null", "-w", "%{http_code}")
         for ingress in self.each_proxy():
@@ -179,11 +215,15 @@ class Ingresses(unittest.TestCase):
         # A process of HAProxy knows the endpoints of its start only, so the old pods must outlast the reload.
         if "haproxy" in INSTALLED:
             self.roll("haproxy", web("3"))
+        # nginx closes idle connections at each reload, so this only sees that it follows.
+        if "nginx" in INSTALLED:
+            self.assertTrue(wait_until(lambda: self.curl("nginx", "any", "/").strip() in self.pods(), 30))
+
+    def pods(self) -> set[str]:
+        listed = self.admin.call(CORE + "/pods?labelSelector=app%3Dweb")["items"]
+        return {pod["metadata"]["name"] for pod in listed}
 
     def roll(self, ingress: str, deployment: Object) -> None:
-        def pods() -> set[str]:
-            listed = self.admin.call(CORE + "/pods?labelSelector=app%3Dweb")["items"]
-            return {pod["metadata"]["name"] for pod in listed}
         answers: list[str] = []
         over = threading.Event()
 
@@ -197,13 +237,13 @@ class Ingresses(unittest.TestCase):
                     answers.append(f"{ingress}: {error!r}")
                     connection.close()
             connection.close()
-        old = pods()
+        old = self.pods()
         client = threading.Thread(target=ask)
         client.start()
         try:
             wait_until(lambda: answers, 30)
             self.admin.call(DEPLOYMENTS + "/web", deployment, "PUT")
-            self.assertTrue(wait_until(lambda: not pods() & old and set(answers) - old, 120))
+            self.assertTrue(wait_until(lambda: not self.pods() & old and set(answers) - old, 120))
         finally:
             over.set()
             client.join()

@@ -10,6 +10,7 @@ import io
 import json
 import os
 import pwd
+import re
 import shutil
 import signal
 import socket
@@ -26,6 +27,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
 from cluster import Admin, Cluster, wait_until  # noqa: E402
+from ingress_test import open_gateway  # noqa: E402
 
 USER = "65534"
 AS_USER = ("setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups", "--inh-caps=-all")
@@ -81,6 +83,10 @@ class Rootless(unittest.TestCase):
         self.assertEqual(kubectl("exec", "web", "--", "cat", "/tmp/index.html"), "0\n")
         port = kubectl("get", "service", "web", "-o", "jsonpath={.spec.ports[0].nodePort}")
         self.assertTrue(wait_until(lambda: page(port) == "0\n", 10), self.cluster.words())
+        open_gateway(Admin(self.cluster.kubeconfig), 8080)
+        opened = re.compile(r"of the Gateway default/edge is at 127\.0\.0\.1:(\d+)\n")
+        self.assertTrue(wait_until(lambda: opened.search(self.cluster.words()), 10), self.cluster.words())
+        self.assertTrue(wait_until(lambda: page(opened.search(self.cluster.words())[1]) == "0\n", 10))
         kubectl("delete", "service", "web")
         self.assertTrue(wait_until(lambda: page(port) is None, 10))
 

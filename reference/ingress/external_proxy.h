@@ -30,6 +30,7 @@ struct Launch {
 
 struct ExternalProxy {
   const char* name;        // for --proxy
+  const char* title;       // for people
   const char* controller;  // in spec.controller of an IngressClass
   const char* program;
   const char* package;  // of Debian

@@ -12,7 +12,9 @@ namespace {
 constexpr char kHaproxyConfig[] = "haproxy.cfg";
 constexpr char kHaproxySocket[] = "stats.sock";
 
+// HAProxy's own HTTP client is not used, and loading the system's authorities for it would be most of a reload.
 constexpr char kHaproxySettings[] = R"(  nbthread 1
+  httpclient.ssl.verify none
   maxconn 4000
   no strict-limits
   expose-experimental-directives
@@ -119,7 +121,8 @@ Launch HaproxyLaunch(const ExternalSetup& setup, int) {
 
 }  // namespace
 
-const ExternalProxy kHaproxy{
-    "haproxy", "kubeproof.dev/haproxy", "/usr/sbin/haproxy", "haproxy", SIGUSR1, HaproxyFiles, HaproxyLaunch};
+const ExternalProxy kHaproxy{"haproxy",           "HAProxy",    "kubeproof.dev/haproxy",
+                             "/usr/sbin/haproxy", "haproxy",    SIGUSR1,
+                             HaproxyFiles,        HaproxyLaunch};
 
 }  // namespace kp::ingress

@@ -71,7 +71,7 @@ std::string Literal(std::string_view text) {
 
 std::string HostPattern(std::string_view host) {
   if (host.empty()) return "^[^/]*";
-  return ConsumePrefix(host, "*") ? "^[^./]+" + Literal(host) : "^" + Literal(host);
+  return ConsumePrefix(host, "*") ? "^[^.\\x2f]+" + Literal(host) : "^" + Literal(host);
 }
 
 // nginx takes the first expression that matches, so they are in the order of Table::Route.
@@ -144,7 +144,7 @@ Launch NginxLaunch(const ExternalSetup& setup, int number) {
 
 }  // namespace
 
-const ExternalProxy kNginx{"nginx",    "kubeproof.dev/nginx", "/usr/sbin/nginx", "nginx-light", SIGQUIT, NginxFiles,
-                           NginxLaunch};
+const ExternalProxy kNginx{"nginx",    "nginx",    "kubeproof.dev/nginx", "/usr/sbin/nginx", "nginx-light", SIGQUIT,
+                           NginxFiles, NginxLaunch};
 
 }  // namespace kp::ingress

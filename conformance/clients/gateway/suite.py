@@ -46,11 +46,11 @@ def add_images(cluster: RealCluster, echo: str) -> None:
 
 def install(cluster: RealCluster) -> list[str]:
     """The published definitions, and a class. Returns the suite's flags that depend on the cluster."""
-    subprocess.run(["kubectl", "--kubeconfig", cluster.kubeconfig, "--cache-dir", cluster.home, "create", "-f",
-                    os.path.join(folder_of(MODULE), "config", "crd", "standard")], check=True, stdout=subprocess.DEVNULL)
+    for arguments in (["create", "-f", os.path.join(folder_of(MODULE), "config", "crd", "standard")],
+                      ["wait", "crd", "--all", "--for=condition=Established"]):
+        subprocess.run(["kubectl", "--kubeconfig", cluster.kubeconfig, "--cache-dir", cluster.home, *arguments],
+                       check=True, stdout=subprocess.DEVNULL)
     admin = Admin(cluster.kubeconfig)
-    subprocess.run(["kubectl", "--kubeconfig", cluster.kubeconfig, "--cache-dir", cluster.home, "wait", "crd", "--all",
-                    "--for=condition=Established"], check=True, stdout=subprocess.DEVNULL)
     admin.call(CLASSES, {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "GatewayClass",
                          "metadata": {"name": "kubeproof"}, "spec": {"controllerName": "kubeproof.dev/gateway"}})
     # The suite runs the tests of the features that the class names.

@@ -145,13 +145,13 @@ TEST_F(GatewayTest, ReadsNoSecretWithoutAGrant) {
 
 TEST_F(GatewayTest, AcceptsNoRouteWithARuleThatItCannotFollow) {
   const std::string set = "filters: [{type: RequestHeaderModifier, requestHeaderModifier: {set: [";
+  const std::string rewrite = "filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch}}}]";
   for (const std::string& rule : std::vector<std::string>{
            "filters: [{type: ExternalAuth}]", "retry: {}", "timeouts: {request: soon}",
            "matches: [{path: {type: RegularExpression, value: '('}}]", "matches: [{path: {type: Fuzzy}}]",
            set + "{name: Content-Length, value: '0'}]}}]", set + R"({name: a, value: "b\r\nc: d"}]}}])",
            "filters: [{type: RequestRedirect, requestRedirect: {statusCode: 200}}]",
-           "matches: [{path: {type: Exact}}], filters: [{type: URLRewrite, urlRewrite: {path: {type: "
-           "ReplacePrefixMatch}}}]"}) {
+           "matches: [{path: {type: Exact}}], " + rewrite}) {
     PutRule(rule);
     EXPECT_THAT(RouteSays("Accepted"), StartsWith("False UnsupportedValue")) << rule;
     EXPECT_EQ(Ask("/").status, 404) << rule;
