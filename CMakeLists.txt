@@ -608,6 +608,14 @@ add_test(NAME conformance/policies
          COMMAND kubeproof conform --backend process --real-containers --out ${CMAKE_BINARY_DIR}/policies
                  --id services/policies/add-up,services/policies/ask-both-sides,services/policies/leave-the-own-node-out)
 set_tests_properties(conformance/policies PROPERTIES PROCESSORS 2 TIMEOUT 200 SKIP_RETURN_CODE 3)
+# The same with IPv6 beside IPv4, and with pods that CNI plugins connect.
+add_test(NAME conformance/dual-stack
+         COMMAND kubeproof conform --backend process --real-containers --ip-family dual --out ${CMAKE_BINARY_DIR}/dual-stack
+                 --id services/dual-stack/pods-reach-each-other-by-both-families,services/policies/keep-clients-out-in-both-families)
+add_test(NAME conformance/pod-networks
+         COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/pod_networks_test.py --kubeproof $<TARGET_FILE:kubeproof>)
+set_tests_properties(conformance/dual-stack PROPERTIES PROCESSORS 2 TIMEOUT 200 SKIP_RETURN_CODE 3)
+set_tests_properties(conformance/pod-networks PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
 add_test(NAME compare COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/compare/compare_test.py
                               --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(compare PROPERTIES PROCESSORS 2 TIMEOUT 300)

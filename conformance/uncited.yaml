@@ -21,8 +21,8 @@
 - {id: RM-2.8-07, test: reference/apiserver/auth/authn_test.cc, words: Users can log in with a password.}
 - {id: RM-3.1-08, test: conformance/kubectl/by_hand_test.py, words: The kubelet can serve metrics at the port of cAdvisor.}
 - {id: RM-5-03, test: conformance/kubectl/workloads.py, words: "The roadmap's commands, as written and as corrected."}
-- {id: RM-7-01, missing: CNI plugins for the bundled runtime, words: CNI plugins connect pods.}
-- {id: RM-7-02, missing: further interfaces, words: A pod can have a second network interface.}
+- {id: RM-7-01, test: reference/containers/cni_test.cc, words: CNI plugins connect pods.}
+- {id: RM-7-02, test: bindings/cli/pod_networks_test.py, words: A pod can have a second network interface.}
 - {id: RM-N-04, test: bindings/cli/load_balancer_test.py, words: Nodes announce the external addresses of Services by BGP.}
 - {id: RM-9-02, test: fixtures/monitoring/monitoring_test.py, words: Alert rules fire when their faults are injected.}
 - {id: RM-9-03, test: fixtures/monitoring/monitoring_test.py, words: "There is a dashboard, and logs reach a stock collector."}

@@ -120,6 +120,11 @@ void ServeInNodeNetwork(const std::string& network, kubelet::KubeletOptions& opt
   };
 }
 
+// As --node-ip has them.
+std::string NodeIpsOf(const kubelet::NodeOptions& node) {
+  return node.second_ip.empty() ? node.ip : node.ip + "," + node.second_ip;
+}
+
 // The runtime and where it lives.
 struct RuntimeFlags {
   std::string kind = "simulated";
@@ -127,6 +132,8 @@ struct RuntimeFlags {
   containers::ProcessRuntimeOptions process;
   std::string image_age;
   std::string network_kubeconfig;  // of who knows all pods
+  std::vector<std::string> cni_plugins;
+  bool network_attachments = false;
 
   void AddTo(Flags& flags) {
     process.folder = "/var/lib/kubeproof/kubelet";
@@ -146,6 +153,9 @@ struct RuntimeFlags {
     flags.Integer("image-gc-low-threshold", &process.garbage.low_percent);
     flags.Text("minimum-image-ttl-duration", &image_age);
     flags.Text("network-kubeconfig", &network_kubeconfig);
+    flags.Text("cni-conf-dir", &process.cni.config_folder);
+    flags.List("cni-bin-dir", &cni_plugins);
+    flags.Boolean("network-attachments", &network_attachments);
   }
 
   Status Check() {
@@ -158,6 +168,13 @@ struct RuntimeFlags {
     if (!process.log_links.empty() && (kind != "process" || !endpoint.empty())) {
       return {Code::kInvalidArgument, "--container-log-links needs --runtime process"};
     }
+    if ((!process.cni.config_folder.empty() || network_attachments) && (kind != "process" || !endpoint.empty())) {
+      return {Code::kInvalidArgument, "--cni-conf-dir and --network-attachments need --runtime process"};
+    }
+    if (network_attachments && network_kubeconfig.empty()) {
+      return {Code::kInvalidArgument, "--network-attachments needs --network-kubeconfig"};
+    }
+    if (!cni_plugins.empty()) process.cni.plugin_folders = cni_plugins;
     if (image_age.empty()) return Status::Ok();
     const auto age = ParseDuration(image_age);
     if (!age.ok()) return {Code::kInvalidArgument, "--minimum-image-ttl-duration: " + age.status().message()};
@@ -169,7 +186,9 @@ struct RuntimeFlags {
   bool has_network() const { return kind == "process" || !endpoint.empty(); }
 
   Result<std::unique_ptr<kubelet::ContainerRuntime>> Make(runtime::Env& env, const client::KubeClientOptions& client,
-                                                          const std::string& node, const std::string& node_ip) {
+                                                          const kubelet::NodeOptions& described) {
+    const std::string& node = described.name;
+    const std::string& node_ip = described.ip;
     if (!endpoint.empty()) {
       auto made = containers::CriRuntime::Create(env, {.endpoint = endpoint,
                                                        .folder = process.folder,
@@ -184,11 +203,19 @@ struct RuntimeFlags {
       auto network = network_kubeconfig.empty() ? client : ReadKubeconfig(env.disk(), network_kubeconfig);
       if (!network.ok()) return network.status();
       return std::unique_ptr<kubelet::ContainerRuntime>(std::make_unique<kubelet::SimRuntime>(
-          env, node_ip, fixtures::MakeServiceBrowser(env, *network, node, node_ip)));
+          env, node_ip, fixtures::MakeServiceBrowser(env, *network, node, NodeIpsOf(described)), described.second_ip));
     }
     if (kind != "process") return Status(Code::kInvalidArgument, "--runtime must be process or simulated");
     process.node_ip = node_ip;
+    if (network_attachments) {
+      const auto options = ReadKubeconfig(env.disk(), network_kubeconfig);
+      if (!options.ok()) return options.status();
+      auto reader = client::KubeClient::Create(env, *options);
+      if (!reader.ok()) return reader.status();
+      process.cni.client = std::move(*reader);
+    }
     auto made = containers::ProcessRuntime::Create(env, process);
+    process.cni.client.reset();  // it must not outlive `env`
     if (!made.ok()) return made.status();
     return std::unique_ptr<kubelet::ContainerRuntime>(std::move(*made));
   }
@@ -221,7 +248,7 @@ struct PacketRules {
               const RuntimeFlags& runtime, kubelet::KubeletOptions& options) {
     const std::string& node = options.node.name;
     if (!flags.mode.empty()) {
-      auto made = flags.Make(env, client, node, options.node.ip, runtime.process.network);
+      auto made = flags.Make(env, client, node, NodeIpsOf(options.node), runtime.process.network);
       if (!made.ok()) return made.status();
       proxy = std::move(*made);
       auto port = metrics::Port::Open(env, {flags.metrics_address}, [this](auto& page) { proxy->WriteMetrics(page); });
@@ -229,6 +256,10 @@ struct PacketRules {
       proxy_metrics = std::move(*port);
     }
     if (!runtime.has_network() || runtime.network_kubeconfig.empty()) return Status::Ok();
+    if (!runtime.process.cni.config_folder.empty()) {
+      env.Log(runtime::Severity::kWarning, "firewall", "NetworkPolicies are left to the CNI plugins of this node");
+      return Status::Ok();
+    }
     auto made = MakeFirewall(env, runtime.network_kubeconfig, node, runtime.process.network, flags.mode);
     if (!made.ok()) return made.status();
     firewall = std::move(*made);
@@ -276,6 +307,10 @@ struct NodeFlags {
 
   Status Take() const {
     options.node.external_cloud = !cloud_provider.empty();
+    const auto addresses = ParseNodeIps(options.node.ip);
+    if (!addresses.ok()) return addresses.status();
+    options.node.ip = addresses->front().ToString();
+    if (addresses->size() > 1) options.node.second_ip = addresses->back().ToString();
     Status valid = TakePairs("node-labels", labels, options.node.labels);
     if (valid.ok()) valid = TakePairs("capacity", capacity, options.node.resources);
     if (valid.ok()) valid = TakeTaints(taints, options.node.taints);
@@ -313,7 +348,6 @@ int RunKubelet(int argc, char** argv) {
     return Complain("kubelet", "--hostname-override is required: the name of the node", kUsage);
   if (runtime_flags.kind == "process" || !runtime_flags.endpoint.empty()) {
     DescribeMachine(runtime_flags.process.folder, options);
-    ServeInNodeNetwork(runtime_flags.process.network, options);
   } else if (!options.csi.endpoints.empty()) {
     return Complain("kubelet", "--csi-driver needs real containers: --runtime process", kUsage);
   }
@@ -321,6 +355,7 @@ int RunKubelet(int argc, char** argv) {
   if (valid.ok()) valid = node_flags.Take();
   if (valid.ok()) valid = eviction_flags.Read(options.eviction);
   if (!valid.ok()) return Complain("kubelet", valid.message(), kUsage);
+  if (runtime_flags.has_network()) ServeInNodeNetwork(runtime_flags.process.network, options);
   if (process.name.empty()) process.name = "kubelet-" + options.node.name;
   return RunComponent("kubelet", process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
     std::vector<std::string> addresses = {options.node.ip};
@@ -333,7 +368,7 @@ int RunKubelet(int argc, char** argv) {
     const auto begin = [&,
                         rules](const client::KubeClientOptions& client) -> Result<std::unique_ptr<kubelet::Kubelet>> {
       options.client = client;
-      auto containers = runtime_flags.Make(env, client, options.node.name, options.node.ip);
+      auto containers = runtime_flags.Make(env, client, options.node);
       if (!containers.ok()) return containers.status();
       if (Status made = rules->Make(env, client, proxy_flags, runtime_flags, options); !made.ok()) return made;
       return kubelet::Kubelet::Create(env, options, std::move(*containers));

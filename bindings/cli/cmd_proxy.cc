@@ -8,6 +8,7 @@
 #include "reference/base/strings.h"
 #include "reference/proxy/iptables.h"
 #include "reference/proxy/ipvs.h"
+#include "reference/proxy/kernel/leftovers.h"
 
 namespace kp::cli {
 namespace {
@@ -22,6 +23,7 @@ struct CommandLine {
   std::string node_ip;
   std::string network;
   bool print = false;
+  bool cleanup = false;
 
   void AddTo(Flags& flags) {
     proxy.AddTo(flags);
@@ -30,6 +32,7 @@ struct CommandLine {
     flags.Text("node-ip", &node_ip);
     flags.Text("network-namespace", &network);
     flags.Boolean("print", &print);
+    flags.Boolean("cleanup", &cleanup);
     for (const char* ignored : {"config", "cluster-cidr"}) flags.Ignored(ignored);
   }
 };
@@ -39,9 +42,11 @@ class Printer : public proxy::Backend {
  public:
   Printer(const CommandLine& line, std::optional<std::string>& text) : line_(line), text_(text) {}
   void Replace(const proxy::Rules& rules, Completion<Status>) override {
+    // Their texts are for the programs of one family: the node's first.
+    const proxy::Rules own = proxy::OfFamily(rules, ParseNodeIps(line_.node_ip)->front().family());
     proxy::IptablesState nothing;
-    text_ = line_.proxy.mode == "iptables" ? proxy::IptablesText(rules, nothing)
-            : line_.proxy.mode == "ipvs"   ? proxy::IpvsText(rules, line_.proxy.ipvs_scheduler)
+    text_ = line_.proxy.mode == "iptables" ? proxy::IptablesText(own, nothing)
+            : line_.proxy.mode == "ipvs"   ? proxy::IpvsText(own, line_.proxy.ipvs_scheduler)
                                            : proxy::Text(rules);
   }
   void Change(const proxy::RuleBook&, const proxy::Difference&, Completion<Status>) override {}
@@ -65,6 +70,14 @@ int Print(const CommandLine& line, const ProcessFlags& process) {
   return kPass;
 }
 
+int CleanUp(const std::string& network) {
+  for (const api::IpFamily family : api::kIpFamilies) {
+    const Status removed = proxy::RemoveLeftovers(network, family, "");
+    if (!removed.ok()) return Complain("proxy", removed.message(), kEnvironment);
+  }
+  return kPass;
+}
+
 }  // namespace
 
 int RunProxy(int argc, char** argv) {
@@ -74,6 +87,7 @@ int RunProxy(int argc, char** argv) {
   process.AddTo(flags);
   line.AddTo(flags);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("proxy", status.message(), kUsage);
+  if (line.cleanup) return CleanUp(line.network);
   if (line.kubeconfig.empty()) return Complain("proxy", "--kubeconfig is required", kUsage);
   if (line.node.empty()) return Complain("proxy", "--hostname-override is required: the name of the node", kUsage);
   if (process.name.empty()) process.name = "proxy-" + line.node;

@@ -22,6 +22,7 @@
 #include "fixtures/control/control.h"
 #include "fixtures/default_storage.h"
 #include "fixtures/network/way_out.h"
+#include "fixtures/processes/cni_choice.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/processes/process_ingress.h"
 #include "reference/apiserver/audit_flags.h"
@@ -54,6 +55,7 @@ Status CheckMachineRuntime(const std::string& wanted, const fixtures::ProcessClu
   if (!wanted.empty()) return {Code::kInvalidArgument, flag + " and --runtime cannot be used together"};
   if (options.static_control_plane)
     return {Code::kInvalidArgument, flag + " and --static-pods cannot be used together"};
+  if (options.dual_stack) return {Code::kInvalidArgument, flag + " and --ip-family dual cannot be used together"};
   if (options.nodes != 1) return {Code::kInvalidArgument, flag + " supports only one node: use --nodes 1"};
   return Status::Ok();
 }
@@ -85,6 +87,18 @@ Status ChooseRuntime(const std::string& wanted, const Status& no_own_root, fixtu
   if (wanted == "process") return {able.code(), "this host cannot run real containers: it lacks " + able.message()};
   std::fprintf(stderr, "kubeproof up: containers are simulated, because this host lacks %s\n", able.message().c_str());
   return Status::Ok();
+}
+
+// Once the runtime is chosen.
+Status CheckPlugins(const fixtures::ProcessClusterOptions& options) {
+  if (options.cni.empty() && !options.network_attachments) return Status::Ok();
+  if (!options.real_containers || options.traced || !options.runtime_endpoint.empty()) {
+    return {Code::kInvalidArgument, "--cni and --network-attachments need the bundled runtime, with namespaces"};
+  }
+  if (options.cni.empty()) return Status::Ok();
+  const Status usable = fixtures::CheckCniChoice(options.cni, options.cni_plugins);
+  if (usable.ok()) Tell("with --cni, NetworkPolicies have no effect unless the plugins enforce them");
+  return usable;
 }
 
 // Whether this process reaches the nodes' addresses. A machine whose own runtime has the pods is their node.
@@ -130,6 +144,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   std::vector<std::string> etcd_servers;
   std::vector<std::string> versions;
   std::vector<std::string> ingress_ports;
+  std::string family = "ipv4";
   Flags flags;
   flags.Integer("nodes", &up.cluster.nodes);
   flags.Integer("members", &up.cluster.members);
@@ -148,6 +163,10 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.List("member-flags", &up.store.member_flags);
   flags.Boolean("die-with-parent", &up.die_with_parent);
   flags.Text("runtime", &up.runtime);
+  flags.Choice("ip-family", {"ipv4", "dual"}, &family);
+  flags.Text("cni", &up.cluster.cni);
+  flags.List("cni-bin-dir", &up.cluster.cni_plugins);
+  flags.Boolean("network-attachments", &up.cluster.network_attachments);
   flags.Boolean("egress", &up.egress);
   flags.Boolean("ingress", &up.ingress);
   flags.List("ingress-ports", &ingress_ports);
@@ -169,6 +188,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   const Result<int> release = EmulatedRelease(versions);
   if (!release.ok()) return release.status();
   up.cluster.release = *release;
+  up.cluster.dual_stack = family == "dual";
   for (const std::string& port : ingress_ports) {
     up.ingress_ports.push_back(static_cast<int>(std::clamp<int64_t>(ParseInt(port).value_or(0), 0, 65536)));
   }
@@ -368,12 +388,15 @@ int RunUp(int argc, char** argv) {
   options.node_rules = Absolute(options.node_rules);
   options.scheduler_config = Absolute(options.scheduler_config);
   options.registry_hosts = Absolute(options.registry_hosts);
+  if (!fixtures::IsBundledCni(options.cni)) options.cni = Absolute(options.cni);
+  for (std::string& folder : options.cni_plugins) folder = Absolute(folder);
   options.plays_nodes = up.runtime == "simulated";
   up.kubeconfig = Absolute(up.kubeconfig);
   const Status entry = KubeconfigEntry::Check(up.kubeconfig);
   if (!entry.ok()) return Complain("up", "--kubeconfig: " + entry.message(), kEnvironment);
   const auto run = [&](const std::string& outside, const Status& no_own_root) {
-    const Status chosen = ChooseRuntime(up.runtime, no_own_root, options);
+    Status chosen = ChooseRuntime(up.runtime, no_own_root, options);
+    if (chosen.ok()) chosen = CheckPlugins(options);
     if (chosen.ok()) return RunCluster(up, outside, *budget);
     return Complain("up", chosen.message(), chosen.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   };

@@ -46,7 +46,8 @@ are accepted and ignored.
   --authentication-token-webhook-config-file FILE   a kubeconfig of a server that reviews tokens
   --service-account-issuer URL, --api-audiences NAME,...
   --service-account-key-file, --service-account-signing-key-file FILE
-  --service-cluster-ip-range CIDR, --service-node-port-range FROM-TO
+  --service-cluster-ip-range CIDR[,CIDR], --service-node-port-range FROM-TO
+                             two ranges are of different families; the first is the primary one
   --max-requests-inflight N
   --encryption-provider-config FILE                 encrypt what is stored: aescbc, aesgcm, secretbox
   --encryption-provider-config-automatic-reload     read this file again when it has changed
@@ -72,7 +73,7 @@ Runs the controllers. Flags are those of kube-controller-manager; those without 
   --leader-elect=BOOL        only one of several instances is active (true)
   --identity NAME            name of this instance in the leader election; only for one that never runs twice: it
                              resumes its leadership immediately after a restart
-  --cluster-cidr CIDR        range from which nodes get their subnets
+  --cluster-cidr CIDR[,CIDR] ranges from which nodes get their subnets: a /24 of IPv4, a /64 of IPv6
   --root-ca-file FILE        published to every namespace
   --service-account-private-key-file FILE
                              signs the tokens of Secrets of the type kubernetes.io/service-account-token
@@ -154,7 +155,7 @@ constexpr std::string_view kKubelet = R"(usage: kubeproof kubelet --kubeconfig F
 Runs a node. Without --runtime process its containers are simulated: their command line scripts what they do.
 
   --config FILE              a KubeletConfiguration; flags take precedence, and fields without a flag here are ignored
-  --node-ip IP, --node-labels KEY=VALUE,...
+  --node-ip IP[,IP], --node-labels KEY=VALUE,...
   --capacity RESOURCE=QUANTITY,...
   --register-with-taints KEY=VALUE:EFFECT,...
   --pod-manifest-path DIR    run the static pods in this folder, with or without an API server
@@ -202,14 +203,20 @@ Runs a node. Without --runtime process its containers are simulated: their comma
   --proxy-mode MODE          also run the node's proxy, with --metrics-bind-address IP:PORT; see kubeproof proxy
   --network-kubeconfig FILE  credentials for NetworkPolicies, and for the network of simulated containers: a node may
                              not list all pods
+  --cni-conf-dir DIR         connect pods by the first CNI configuration there, and enforce no NetworkPolicies
+  --cni-bin-dir DIR,...      where the plugins are (/opt/cni/bin,/usr/lib/cni)
+  --network-attachments      give pods the further networks that they ask for, as Multus; needs --network-kubeconfig
 )";
 
 constexpr std::string_view kProxy =
-    R"(usage: kubeproof proxy --kubeconfig FILE --hostname-override NODE --node-ip IP [flags]
-Maintains a node's rules for Services: connections to a Service's address go to one of its ready endpoints.
+    R"(usage: kubeproof proxy --kubeconfig FILE --hostname-override NODE --node-ip IP[,IP] [flags]
+Maintains a node's rules for Services: connections to a Service's address go to one of its ready endpoints. It
+serves the address families of --node-ip, and removes the rules that another mode has left.
 
   --proxy-mode MODE          nftables, iptables or userspace (TCP only); auto (default) picks the first that works here;
-                             ipvs where the kernel supports it
+                             ipvs where the kernel supports it, with nftables for IPv6
+  --masquerade-all           endpoints see the node's address instead of the client's
+  --cleanup                  remove the rules of all modes, and exit
   --network-namespace FILE   the node's network namespace, if it is not the caller's
   --print                    print the rules in the syntax of the mode, and change nothing
   --ipvs-scheduler NAME      how ipvs balances connections: rr (default), wrr, lc, wlc, sh ...

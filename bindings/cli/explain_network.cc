@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "reference/api/views/addresses.h"
 #include "reference/api/views/node.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -16,6 +17,7 @@
 
 namespace kp::cli {
 
+using api::Ip;
 using api::Value;
 using firewall::Traffic;
 
@@ -59,12 +61,13 @@ const Value* FindByKey(const std::vector<Value>& objects, std::string key, const
   return found == objects.end() ? nullptr : &*found;
 }
 
-std::string NameAt(const Objects& objects, uint32_t address) {
+std::string NameAt(const Objects& objects, const Ip& address) {
   for (const Value& object : objects.pods) {
     const api::PodView pod(object);
-    if (!pod.HostNetwork() && pod.PodIp() == FormatIpv4(address)) return "pod " + client::KeyOf(object);
+    if (!pod.HostNetwork() && api::OfFamily(api::PodIpsOf(object), address.family()) == address)
+      return "pod " + client::KeyOf(object);
   }
-  return FormatIpv4(address);
+  return address.ToString();
 }
 
 std::string Words(const firewall::Decision& decision) {
@@ -89,8 +92,8 @@ bool Show(const Objects& objects, const Traffic& traffic) {
 std::vector<proxy::Endpoint> EndpointsOf(const Objects& objects, const Value& service, const Target& target,
                                          std::string_view node) {
   const proxy::Rules rules = proxy::BuildRules({service}, objects.slices, {.name = std::string(node), .addresses = {}});
-  const auto address = ParseIpv4(service["spec"]["clusterIP"].AsString());
-  const auto led = rules.targets.find({address.value_or(0), target.protocol, target.port});
+  const auto address = Ip::Parse(service["spec"]["clusterIP"].AsString());
+  const auto led = rules.targets.find({address.value_or(Ip()), target.protocol, target.port});
   return led == rules.targets.end() ? std::vector<proxy::Endpoint>() : led->second.endpoints;
 }
 
@@ -112,12 +115,12 @@ int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string 
   }
   const Value* pod = FindByKey(objects.pods, from, cluster.ns());
   if (pod == nullptr) return Complain("explain", "no pod " + Quote(from), kEnvironment);
-  const auto client = ParseIpv4(api::PodView(*pod).PodIp());
-  if (!client) return Complain("explain", "pod " + Quote(from) + " has no address yet", kEnvironment);
+  const std::vector<Ip> client = api::PodIpsOf(*pod);
+  if (client.empty()) return Complain("explain", "pod " + Quote(from) + " has no address yet", kEnvironment);
 
   std::vector<proxy::Endpoint> ends;
   std::string_view name = target->name;
-  if (const auto address = ParseIpv4(name)) {
+  if (const auto address = api::ParseHostIp(name)) {
     ends = {{*address, target->port}};
   } else if (ConsumePrefix(name, "svc/") || ConsumePrefix(name, "service/")) {
     const Value* service = FindByKey(objects.services, std::string(name), cluster.ns());
@@ -127,13 +130,18 @@ int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string 
   } else {
     const Value* end = FindByKey(objects.pods, std::string(name), cluster.ns());
     if (end == nullptr) return Complain("explain", "no pod " + Quote(name), kEnvironment);
-    const auto served = ParseIpv4(api::PodView(*end).PodIp());
+    const auto served = Ip::Parse(api::PodView(*end).PodIp());
     if (!served) return Complain("explain", "pod " + Quote(name) + " has no address yet", kEnvironment);
     ends = {{*served, target->port}};
   }
   bool allowed = true;
   for (const proxy::Endpoint& end : ends) {
-    allowed &= Show(objects, {*client, end.address, target->protocol, end.port});
+    const std::optional<Ip> source = api::OfFamily(client, end.address.family());
+    if (!source) {
+      const std::string family(api::NameOf(end.address.family()));
+      return Complain("explain", "pod " + Quote(from) + " has no " + family + " address", kEnvironment);
+    }
+    allowed &= Show(objects, {*source, end.address, target->protocol, end.port});
   }
   return allowed ? kPass : kFailures;
 }

@@ -13,7 +13,10 @@ class KernelFilter : public firewall::Filter {
  public:
   KernelFilter(proxy::NftSocket socket, bool as_guest) : socket_(std::move(socket)), table_(as_guest) {}
 
-  Status Try() { return socket_.Send(table_.Probe()); }
+  Status Try() {
+    if (!socket_.Send(table_.Probe(api::IpFamily::kIpv6)).ok()) table_.DoWithoutIpv6();
+    return socket_.Send(table_.Probe());
+  }
 
   Status Follow(const firewall::NodeRules& rules) override {
     const std::string transaction = table_.Set(rules);

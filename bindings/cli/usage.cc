@@ -27,6 +27,10 @@ With a command, the cluster runs as long as the command does: KUBECONFIG is set,
                              the AS numbers of the nodes (64512) and of the routers (64513)
   --container-runtime-endpoint unix:///PATH
                              run the pods of a single node with this machine's containerd, in its network
+  --ip-family ipv4|dual      dual: nodes, pods and Services have IPv6 as their second family (ipv4)
+  --cni bridge|ptp|DIR       connect pods by these CNI plugins, or by the configuration in DIR, without NetworkPolicies;
+                             --cni-bin-dir DIR,... has the plugins (/opt/cni/bin,/usr/lib/cni)
+  --network-attachments      pods can ask for further interfaces by NetworkAttachmentDefinitions, as with Multus
   --allowed-unsafe-sysctls A,B
                              sysctls that pods may set besides the safe ones: net.core.somaxconn, net.*
   --eviction-hard SIGNAL<LIMIT,...

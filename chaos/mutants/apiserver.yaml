@@ -598,7 +598,7 @@
   breaks: a Service that wants IPv6 gets an IPv4 address in silence
   by: [services/address/is-of-a-family-that-the-cluster-has]
   in: reference/apiserver/kinds/service_families.cc
-  replace: if (families[i] == Value("IPv4")) continue;
+  replace: if (!Lacks(cluster, families[i])) continue;
   with: continue;
 - name: service-forgets-its-node-port
   breaks: an update without the node port gets another one

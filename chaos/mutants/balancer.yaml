@@ -10,7 +10,7 @@
   breaks: nodes have no rules for external IPs
   by: [services/load-balancer/external-ips-lead-to-its-pods]
   in: reference/proxy/rules.cc
-  replace: ExternalAddresses(service);
+  replace: Only(family, ExternalAddresses(service));
   with: '{};'
 
 - name: cloud-keeps-its-finalizer

@@ -194,11 +194,8 @@
   breaks: all nodes get one subnet
   by: [nodes/registration/pod-subnets-differ]
   in: reference/controllers/node_ipam.cc
-  changes:
-    # The search begins at the 8th subnet; any other would do.
-    - after: const uint32_t size = ~next.mask() + 1;
-      insert: next.first += 7 * size;
-    - replace: used.insert(subnet);
+  replace: subnets.Append(subnet->ToString())
+  with: 'subnets.Append(subnet->first.is_v4() ? "10.244.7.0/24" : subnet->ToString())'
 - name: node-lifecycle-ignores-cordon
   breaks: an unschedulable node gets no taint
   by: [nodes/taints/cordon-is-a-taint]

@@ -149,7 +149,7 @@
   breaks: hostIP is the pod's own address
   by: [pods/status/of-a-running-pod]
   in: reference/kubelet/pods/pod_status.cc
-  replace: status.With("hostIP", host_ip).With("hostIPs", api::Arr({Obj({{"ip", host_ip}})}))
+  replace: status.With("hostIP", host_ip).With("hostIPs", IpList(host_ips))
   with: status.With("hostIP", state.ip).With("hostIPs", api::Arr({Obj({{"ip", state.ip}})}))
 - name: kubelet-keeps-processes-apart
   breaks: shareProcessNamespace has no effect
@@ -174,9 +174,9 @@
 - name: runtime-gives-one-address-to-all
   breaks: all pods of a node have one address
   by: [pods/status/addresses-differ]
-  in: reference/kubelet/simulated/sim_runtime.cc
-  function: SimRuntime::NextAddress
-  insert: return cidr_base_ + "2";
+  in: reference/kubelet/runtime/pod_addresses.cc
+  function: PodAddresses::Take
+  insert: if (!subnets_.empty()) return At(subnets_[0], kFirst);
 - name: kubelet-never-renews-its-lease
   breaks: the Lease of a node is written once
   by: [nodes/heartbeat/lease-is-renewed]

@@ -59,8 +59,8 @@
   breaks: hostIP has no effect
   by: [pods/host-port/is-at-one-address-when-asked]
   in: reference/proxy/host_ports.cc
-  replace: ParseIpv4(port.HostIp()).value_or(kEverywhere)
-  with: kEverywhere
+  replace: Ip::Parse(port.HostIp())
+  with: std::nullopt
 - name: proxy-passes-no-datagrams
   breaks: ports for UDP lead nowhere
   by: [services/traffic/protocols-share-a-port]

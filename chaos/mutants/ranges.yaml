@@ -2,7 +2,7 @@
   breaks: Services get no addresses of ServiceCIDRs that were added
   by: [services/address/ranges-can-be-added]
   in: reference/apiserver/addresses/service_ranges.cc
-  function: std::vector<IpRange> ServiceRanges
+  function: std::vector<api::Cidr> ServiceRanges
   insert: return {};
 - name: service-ranges-go-at-once
   breaks: a ServiceCIDR is deleted while Services have addresses of it

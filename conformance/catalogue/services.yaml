@@ -22,6 +22,7 @@
   given: a cluster with IPv4 only
   when: Services request IPv6, both families, and both families if available
   then: the first two get 422, the third gets an IPv4 address
+  needs: [single-stack]
   runs_on: [sim, process]
 
 - id: services/address/is-allocated-and-unique

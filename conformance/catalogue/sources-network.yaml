@@ -2,6 +2,21 @@
 - id: "UP:NETWORK-POLICIES"
   words: Which connections policies allow.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/"
+- id: "UP:DUAL-STACK-NODES"
+  words: Nodes get a pod subnet of each range of the cluster, and have an address of each family.
+  page: "https://kubernetes.io/docs/concepts/services-networking/dual-stack/"
+- id: "UP:DUAL-STACK-PODS"
+  words: Pods have an address of each family, in the order of their node.
+  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go#sortPodIPs"
+- id: "UP:DUAL-STACK-ENDPOINTS"
+  words: Each family of a Service has its EndpointSlices. Endpoints have the first family.
+  page: "https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/endpointslice/utils.go#getAddressTypesForService"
+- id: "UP:DUAL-STACK-DNS"
+  words: Addresses of IPv6 have AAAA and PTR records.
+  page: "https://github.com/kubernetes/dns/blob/master/docs/specification.md"
+- id: "UP:DUAL-STACK-PROXY"
+  words: A node has rules for each family, which lead to endpoints of the same family.
+  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/proxy/serviceport.go#newBaseServiceInfo"
 - id: "UP:NP-03"
   words: Pods that no policy selects are open; the others allow what their policies list.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation"

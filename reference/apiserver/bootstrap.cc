@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/api/cidr.h"
 #include "reference/apiserver/auth/bootstrap_roles.h"
 #include "reference/apiserver/auth/trust_config.h"
 #include "reference/apiserver/fairness/flow_defaults.h"
@@ -32,6 +33,10 @@ std::vector<Value> SystemNamespaces() {
   return out;
 }
 
+std::string_view FamilyOf(const std::string& address) {
+  return api::NameOf(api::Ip::Parse(address).value_or(api::Ip()).family());
+}
+
 Value KubernetesService(const BootstrapOptions& options) {
   const Value port = api::Obj({{"name", "https"}, {"port", 443}, {"protocol", "TCP"}, {"targetPort", options.port}});
   return api::Obj(
@@ -42,17 +47,20 @@ Value KubernetesService(const BootstrapOptions& options) {
                               {"labels", api::Obj({{"component", "apiserver"}, {"provider", "kubernetes"}})}})},
        {"spec", api::Obj({{"clusterIP", options.service_address},
                           {"clusterIPs", api::Arr({options.service_address})},
-                          {"ipFamilies", api::Arr({"IPv4"})},
+                          {"ipFamilies", api::Arr({FamilyOf(options.service_address)})},
                           {"ipFamilyPolicy", "SingleStack"},
                           {"type", "ClusterIP"},
                           {"ports", api::Arr({port})}})}});
 }
 
-Value KubernetesRange(const std::string& cidr) {
+Value KubernetesRange(const std::string& text) {
+  std::vector<Value> cidrs;
+  const Result<std::vector<api::Cidr>> ranges = api::ParseCidrPerFamily(text);
+  for (const api::Cidr& range : *ranges) cidrs.emplace_back(range.ToString());
   return api::Obj({{"apiVersion", "networking.k8s.io/v1"},
                    {"kind", "ServiceCIDR"},
                    {"metadata", api::Obj({{"name", "kubernetes"}})},
-                   {"spec", api::Obj({{"cidrs", api::Arr({cidr})}})}});
+                   {"spec", api::Obj({{"cidrs", Value::Array(std::move(cidrs))}})}});
 }
 
 Value KubernetesSlice(const BootstrapOptions& options) {
@@ -63,7 +71,7 @@ Value KubernetesSlice(const BootstrapOptions& options) {
                    {"metadata", api::Obj({{"name", "kubernetes"},
                                           {"namespace", "default"},
                                           {"labels", api::Obj({{"kubernetes.io/service-name", "kubernetes"}})}})},
-                   {"addressType", "IPv4"},
+                   {"addressType", FamilyOf(options.advertise_address)},
                    {"endpoints", api::Arr({endpoint})},
                    {"ports", api::Arr({api::Obj({{"name", "https"}, {"port", options.port}, {"protocol", "TCP"}})})}});
 }

@@ -1,7 +1,9 @@
 #include "reference/apiserver/options.h"
 
+#include <algorithm>
+
 #include "reference/api/codecs/plain_text.h"
-#include "reference/apiserver/addresses/ip_range.h"
+#include "reference/apiserver/addresses/service_ranges.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 
@@ -150,11 +152,12 @@ Status ReadAuthentication(const CommandLine& line, runtime::Disk& disk, ServerOp
 }
 
 Status ReadRanges(const CommandLine& line, ServerOptions& options) {
-  Result<IpRange> range = IpRange::Parse(line.service_range);
-  if (!range.ok()) return Wrong("service-cluster-ip-range", range.status().message());
+  const Result<std::vector<api::Cidr>> ranges = ParseServiceRanges(line.service_range);
+  if (!ranges.ok()) return Wrong("service-cluster-ip-range", ranges.status().message());
   options.service_cidr = line.service_range;
   for (const std::string& endpoint : options.store.endpoints) {
-    if (range->Contains(endpoint.substr(0, endpoint.rfind(':')))) {
+    const std::optional<api::Ip> store = api::ParseHostIp(endpoint);
+    if (store && std::ranges::any_of(*ranges, [&](const api::Cidr& range) { return range.Contains(*store); })) {
       return Wrong("service-cluster-ip-range", line.service_range + " holds the store's own address " + endpoint);
     }
   }

@@ -373,10 +373,13 @@ void ServerImpl::OnStorageReady() {
   const std::string address = Address();
   const size_t colon = address.rfind(':');
   BootstrapOptions bootstrap{.advertise_address = options_.advertise_address};
-  if (bootstrap.advertise_address.empty()) bootstrap.advertise_address = address.substr(0, colon);
+  if (bootstrap.advertise_address.empty()) {
+    const std::optional<api::Ip> bound = api::ParseHostIp(address);
+    bootstrap.advertise_address = bound ? bound->ToString() : address.substr(0, colon);
+  }
   bootstrap.port = static_cast<int>(ParseInt(address.substr(colon + 1)).value_or(6443));
-  if (const auto range = IpRange::Parse(options_.service_cidr); range.ok()) {
-    bootstrap.service_address = range->At(1);
+  if (const auto ranges = ParseServiceRanges(options_.service_cidr); ranges.ok()) {
+    bootstrap.service_address = ranges->front().first.Next().ToString();
     bootstrap.service_cidr = options_.service_cidr;
   }
   if (!options_.tls.ca_pem.empty() || !options_.tls.proxy_ca_pem.empty()) {
@@ -419,8 +422,13 @@ Result<std::unique_ptr<Server>> Server::Create(runtime::Env& env, const ServerOp
 
 Result<std::unique_ptr<Server>> Server::CreateOver(runtime::Env& env, const ServerOptions& options,
                                                    std::unique_ptr<client::EtcdClient> store) {
+  const Result<std::vector<api::Cidr>> ranges = ParseServiceRanges(options.service_cidr);
+  if (!ranges.ok()) return ranges.status();
+  ServerOptions complete = options;
+  complete.admission.service_families.clear();
+  for (const api::Cidr& range : *ranges) complete.admission.service_families.push_back(range.family());
   auto server =
-      std::make_unique<ServerImpl>(env, options, MakeEncryptedStore(env, std::move(store), options.encryption));
+      std::make_unique<ServerImpl>(env, complete, MakeEncryptedStore(env, std::move(store), options.encryption));
   if (Status status = server->Init(); !status.ok()) return status;
   return std::unique_ptr<Server>(std::move(server));
 }

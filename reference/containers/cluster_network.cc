@@ -6,6 +6,7 @@
 
 #include <cstddef>
 
+#include "reference/api/cidr.h"
 #include "reference/containers/kernel/loopback_network.h"
 #include "reference/containers/kernel/netlink.h"
 #include "reference/containers/network_visit.h"
@@ -14,13 +15,15 @@ namespace kp::containers {
 namespace {
 
 constexpr char kWire[] = "wire0";
-constexpr char kUplink[] = "uplink";
+constexpr const char* kUplink = ClusterNetwork::kUplink;
 constexpr char kLinkHere[] = "kubeproof0";
 constexpr char kVisitorAddress[] = "10.243.0.253";  // whom nodes and pods see when the machine connects to them
 constexpr char kPodNetwork[] = "10.244.0.0";
 constexpr char kServiceNetwork[] = "10.96.0.0";
 constexpr int kNetworkPrefix = 16;
 constexpr int kWirePrefix = 24;
+constexpr int kMachineNumber = 254;
+constexpr int kVisitorNumber = 253;
 constexpr int kLoopback = 1;  // the first link of any network
 
 Result<Netlink> OpenIn(const Fd& network) {
@@ -76,6 +79,32 @@ Status Attach(Netlink& wire, int bridge, const Fd& node, int number) {
   if (status.ok()) status = inside->AddRoute(kPodNetwork, kNetworkPrefix, "", *uplink);
   // The node's own programs need a way to Services before its rules can send them elsewhere.
   if (status.ok()) status = inside->AddRoute(kServiceNetwork, kNetworkPrefix, "", *uplink);
+  return status;
+}
+
+// For whoever has this number on the wire, by the link of that name.
+Status AttachByIpv6(const Fd& network, const std::string& name, int number, const std::vector<const char*>& routes) {
+  constexpr int kPrefix = 64;
+  auto links = OpenIn(network);
+  if (!links.ok()) return links.status();
+  const auto link = links->IndexOf(name);
+  if (!link.ok()) return link.status();
+  Status status = links->AddAddress(*link, ClusterNetwork::Ipv6AddressOf(number), kPrefix);
+  // A router looks for neighbours from its link-local address. The kernel's own would be usable a second later.
+  if (status.ok()) status = links->AddAddress(*link, "fe80::" + std::to_string(number), kPrefix);
+  for (const char* route : routes) {
+    const api::Cidr range = *api::Cidr::Parse(route);
+    if (status.ok()) status = links->AddRoute(range.first.ToString(), range.prefix, "", *link);
+  }
+  return status;
+}
+
+Status RouteIpv6(const Fd& node) {
+  const NetworkVisit visit(node);
+  Status status = visit.status();
+  for (const char* setting : {"all/forwarding", "all/proxy_ndp", "uplink/proxy_ndp"}) {
+    if (status.ok()) status = WriteSetting(std::string("/proc/sys/net/ipv6/conf/") + setting, "1");
+  }
   return status;
 }
 
@@ -149,6 +178,19 @@ Result<std::unique_ptr<ClusterNetwork>> ClusterNetwork::CreateOnLoopback(const s
   return network;
 }
 
+Status ClusterNetwork::AddIpv6() {
+  if (!folder_.empty())
+    return {Code::kUnimplemented, "IPv6 for pods needs network namespaces, which this machine lacks"};
+  Status status = AttachByIpv6(wire_, kWire, kMachineNumber, {kIpv6Pods});
+  for (size_t i = 0; i < nodes_.size() && status.ok(); ++i) {
+    status = AttachByIpv6(nodes_[i], kUplink, static_cast<int>(i) + 1, {kIpv6Pods, kIpv6Services});
+    if (status.ok()) status = RouteIpv6(nodes_[i]);
+  }
+  has_ipv6_ = status.ok();
+  if (has_ipv6_) return status;
+  return {Code::kUnimplemented, "this machine has no IPv6 for pods (" + status.message() + ")"};
+}
+
 Status ClusterNetwork::OpenToMachine() {
   if (!folder_.empty()) return Status::Ok();
   auto here = OurNetwork();
@@ -159,7 +201,10 @@ Status ClusterNetwork::OpenToMachine() {
   if (!links.ok()) return links.status();
   if (links->HasRouteTo(AddressOf(1)))
     return {Code::kAlreadyExists, "this machine has another use for " + AddressOf(1) + ", perhaps another cluster"};
-  return LinkHere(*wire, "machine", *here, kVisitorAddress);
+  const Status linked = LinkHere(*wire, "machine", *here, kVisitorAddress);
+  // A machine that has switched IPv6 off for its own links still reaches the nodes by IPv4.
+  if (linked.ok() && has_ipv6_) (void)AttachByIpv6(*here, kLinkHere, kVisitorNumber, {});
+  return linked;
 }
 
 Status ClusterNetwork::LeadOut(const std::string& link, bool here) {

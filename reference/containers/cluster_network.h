@@ -3,8 +3,8 @@
 // process.
 //
 // Pods reach pods of other nodes without any table of routes: a node sends what is for the pod network onto the wire
-// and answers there, by ARP, for the pods that it has. The machine itself has an address on the wire, where what nodes
-// and pods need of it can listen.
+// and answers there, by ARP or neighbour discovery, for the pods that it has. The machine itself has an address on the
+// wire, where what nodes and pods need of it can listen.
 #pragma once
 
 #include <memory>
@@ -27,6 +27,9 @@ class ClusterNetwork {
   // Where no network namespaces can be made: on the loopback range, described in a folder for each node.
   static Result<std::unique_ptr<ClusterNetwork>> CreateOnLoopback(const std::string& folder, int nodes);
 
+  // Of one made by Create: the wire and the nodes get IPv6, too. The error says what this machine lacks for it.
+  Status AddIpv6();
+
   // A way from the caller's own network to the addresses of the nodes: one link, which goes with this process.
   // kAlreadyExists when another cluster has one, or the addresses are somebody else's there.
   Status OpenToMachine();
@@ -42,7 +45,11 @@ class ClusterNetwork {
   // The process that it ends with.
   static int owner();
   static std::string AddressOf(int node) { return "10.243.0." + std::to_string(node); }
+  static std::string Ipv6AddressOf(int node) { return "fd00:10:243::" + std::to_string(node); }
   static constexpr char kMachineAddress[] = "10.243.0.254";
+  static constexpr char kIpv6Pods[] = "fd00:10:244::/48";
+  static constexpr char kIpv6Services[] = "fd00:10:96::/112";
+  static constexpr char kUplink[] = "uplink";  // of a node, to the wire
 
  private:
   Result<Netlink> MakeWire();
@@ -51,7 +58,8 @@ class ClusterNetwork {
   Fd wire_;
   std::vector<Fd> nodes_;
   std::string folder_;  // of one on the loopback range
-  Fd number_;           // keeps that network's number from others
+  bool has_ipv6_ = false;
+  Fd number_;  // keeps that network's number from others
 };
 
 }  // namespace kp::containers

@@ -1,5 +1,6 @@
 #include "reference/containers/node_network.h"
 
+#include "reference/containers/cluster_network.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/containers/kernel/loopback_network.h"
 #include "reference/containers/network_visit.h"
@@ -19,23 +20,69 @@ void NodeNetwork::Inside(const std::function<void()>& open) const {
   open();
 }
 
+std::string NodeNetwork::gateway(size_t place) const {
+  return place < subnets().size() ? subnets()[place].first.Next().ToString() : "";
+}
+
 Status NodeNetwork::SetSubnet(const std::string& cidr) {
-  const std::string base = cidr.substr(0, cidr.rfind('.') + 1);
-  if (base == base_) return Status::Ok();
-  if (!cidr.ends_with("/24")) return {Code::kUnimplemented, "pod subnet " + cidr + ": only /24 is supported"};
-  if (LoopbackNetwork::At(path_)) {
-    base_ = base;
-    return Status::Ok();
+  constexpr int kLongestIpv6Prefix = 120;
+  const auto wanted = api::ParseCidrPerFamily(cidr);
+  if (!wanted.ok() || *wanted == subnets()) return wanted.status();
+  const bool is_played = LoopbackNetwork::At(path_).has_value();
+  for (const api::Cidr& subnet : *wanted) {
+    const std::string which = "pod subnet " + subnet.ToString();
+    if (subnet.first.is_v4() && subnet.prefix != kPrefix)
+      return {Code::kUnimplemented, which + ": only /24 is supported"};
+    if (subnet.prefix > kLongestIpv6Prefix) return {Code::kUnimplemented, which + ": expected at least a /120"};
+    if (!subnet.first.is_v4() && is_played) return {Code::kUnimplemented, which + ": IPv6 needs a network namespace"};
   }
+  const Status made = is_played ? Status::Ok() : MakeBridge(*wanted);
+  if (made.ok()) addresses_.SetSubnets(*wanted);
+  return made;
+}
+
+Status NodeNetwork::SetSubnetWithoutBridge(const std::string& cidr) {
+  const auto wanted = api::ParseCidrPerFamily(cidr);
+  if (!wanted.ok() || *wanted == subnets()) return wanted.status();
+  for (const api::Cidr& subnet : *wanted) {
+    if (Status forwards = subnet.first.is_v4() ? Status::Ok() : ForwardIpv6(); !forwards.ok()) return forwards;
+  }
+  addresses_.SetSubnets(*wanted);
+  return Status::Ok();
+}
+
+Status NodeNetwork::ForwardIpv6() {
+  const NetworkVisit visit(path_);
+  return visit.status().ok() ? WriteSetting("/proc/sys/net/ipv6/conf/all/forwarding", "1") : visit.status();
+}
+
+Status NodeNetwork::Announce(const std::string& address) {
+  if (address.find(':') == std::string::npos) return Status::Ok();
+  const Result<int> uplink = links_.IndexOf(ClusterNetwork::kUplink);
+  return uplink.ok() ? links_.AnswerFor(*uplink, address) : Status::Ok();
+}
+
+void NodeNetwork::Withdraw(const std::string& address) {
+  if (address.find(':') == std::string::npos) return;
+  const Result<int> uplink = links_.IndexOf(ClusterNetwork::kUplink);
+  if (uplink.ok()) (void)links_.StopAnsweringFor(*uplink, address);
+}
+
+Status NodeNetwork::MakeBridge(const std::vector<api::Cidr>& subnets) {
   Status status = links_.AddBridge(kBridge);
   if (!status.ok()) return status;
   auto bridge = links_.IndexOf(kBridge);
   if (!bridge.ok()) return bridge.status();
-  status = links_.AddAddress(*bridge, base + "1", kPrefix);
+  for (const api::Cidr& subnet : subnets) {
+    if (status.ok()) status = links_.AddAddress(*bridge, subnet.first.Next().ToString(), subnet.prefix);
+    if (subnet.first.is_v4()) continue;
+    // A router looks for neighbours from its link-local address. The kernel's own would be usable a second later.
+    if (status.ok()) status = links_.AddAddress(*bridge, "fe80::1", 64);
+    if (status.ok()) status = ForwardIpv6();
+  }
   if (status.ok()) status = links_.BringUp(*bridge);
   if (status.ok()) status = links_.Forward(*bridge);
   if (!status.ok()) return status;
-  base_ = base;
   // A pod that reaches a neighbour through a Service would be shown the way past it, and Linux 6.1 counts that against
   // the refusals that the pod may be told in a second. A host that forbids the setting still has a working network.
   const NetworkVisit visit(path_);
@@ -43,17 +90,6 @@ Status NodeNetwork::SetSubnet(const std::string& cidr) {
     if (visit.status().ok()) (void)WriteSetting("/proc/sys/net/ipv4/conf/" + link + "/send_redirects", "0");
   }
   return Status::Ok();
-}
-
-// Goes round, skipping what is in use: an address is not given again at once.
-Result<std::string> NodeNetwork::TakeAddress() {
-  if (!ready()) return Status(Code::kUnavailable, "network is not ready: the node has no pod subnet");
-  for (int tries = 0; tries < 253; ++tries) {
-    std::string address = base_ + std::to_string(next_);
-    next_ = next_ >= 254 ? 2 : next_ + 1;
-    if (taken_.insert(address).second) return address;
-  }
-  return Status(Code::kResourceExhausted, "no address left in the pod subnet");
 }
 
 }  // namespace kp::containers

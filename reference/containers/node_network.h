@@ -4,10 +4,10 @@
 
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "reference/containers/kernel/netlink.h"
+#include "reference/kubelet/runtime/pod_addresses.h"
 
 namespace kp::containers {
 
@@ -16,17 +16,27 @@ class NodeNetwork {
   // `path` of a network namespace or of a LoopbackNetwork; "" is the caller's own.
   static Result<NodeNetwork> Open(const std::string& path);
 
-  // Makes the bridge with the first address of "10.244.1.0/24"; the others are for pods.
+  // "10.244.1.0/24", or one of each family with a comma between them. Makes the bridge with the first address of each;
+  // the others are for pods.
   Status SetSubnet(const std::string& cidr);
-  bool ready() const { return !base_.empty(); }
+  // Likewise where CNI plugins connect the pods: the node only routes for them.
+  Status SetSubnetWithoutBridge(const std::string& cidr);
+  const std::vector<api::Cidr>& subnets() const { return addresses_.subnets(); }
+  bool ready() const { return !subnets().empty(); }
 
   // kResourceExhausted when all are taken.
-  Result<std::string> TakeAddress();
-  void KeepAddress(const std::string& address) { taken_.insert(address); }
-  void FreeAddress(const std::string& address) { taken_.erase(address); }
+  Result<std::string> TakeAddress() { return addresses_.Take(); }
+  std::string SecondAddressOf(const std::string& address) const { return addresses_.SecondOf(address); }
+  void KeepAddress(const std::string& address) { addresses_.Keep(address); }
+  void FreeAddress(const std::string& address) { addresses_.Free(address); }
+
+  // A node on the wire of a ClusterNetwork answers there for the addresses of its pods. IPv4 needs no list of them.
+  Status Announce(const std::string& address);
+  void Withdraw(const std::string& address);
 
   const std::string& path() const { return path_; }
-  std::string gateway() const { return base_ + "1"; }
+  // In the subnet of that place; "" where there is none.
+  std::string gateway(size_t place = 0) const;
   // Sockets that `open` makes belong to the node's network.
   void Inside(const std::function<void()>& open) const;
 
@@ -36,11 +46,12 @@ class NodeNetwork {
  private:
   NodeNetwork(std::string path, Netlink links) : path_(std::move(path)), links_(std::move(links)) {}
 
+  Status MakeBridge(const std::vector<api::Cidr>& subnets);
+  Status ForwardIpv6();
+
   std::string path_;
   Netlink links_;
-  std::string base_;  // "10.244.1."
-  int next_ = 2;
-  std::set<std::string> taken_;
+  kubelet::PodAddresses addresses_;
 };
 
 }  // namespace kp::containers

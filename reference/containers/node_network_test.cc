@@ -2,6 +2,9 @@
 #include "reference/containers/node_network.h"
 
 #include <gtest/gtest.h>
+#include <net/if.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "reference/containers/cluster_network.h"
@@ -51,6 +54,23 @@ TEST_F(NodeNetworkTest, ItsBridgeLeadsToThePods) {
   const std::string settings = "/proc/sys/net/ipv4/conf/";
   EXPECT_EQ(*ReadFile(settings + "pods0/forwarding"), "1\n");
   EXPECT_EQ(*ReadFile(settings + "pods0/send_redirects") + *ReadFile(settings + "all/send_redirects"), "0\n0\n");
+}
+
+// Pods remember it as their gateway's.
+TEST_F(NodeNetworkTest, ItsBridgeKeepsItsHardwareAddressWhenPodsCome) {
+  const NetworkVisit visit(here_);
+  ASSERT_EQ(NodeNetwork::Open("")->SetSubnet("10.244.3.0/24"), Status::Ok());
+  const auto address = [] {
+    ifreq request{};
+    std::string(NodeNetwork::kBridge).copy(request.ifr_name, IFNAMSIZ - 1);
+    const Fd any(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+    EXPECT_EQ(ioctl(any.get(), SIOCGIFHWADDR, &request), 0);
+    return std::string(request.ifr_hwaddr.sa_data, sizeof request.ifr_hwaddr.sa_data);
+  };
+  const std::string before = address();
+  ASSERT_EQ(Links().AddVeth("pod", "eth0", here_), Status::Ok());
+  ASSERT_EQ(Links().BringUp(*Links().IndexOf("pod"), *Links().IndexOf(NodeNetwork::kBridge)), Status::Ok());
+  EXPECT_EQ(address(), before);
 }
 
 TEST_F(NodeNetworkTest, WhatIsOpenedInsideBelongsToIt) {

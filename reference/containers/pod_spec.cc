@@ -41,6 +41,7 @@ PodSpec SpecOf(const kubelet::SandboxConfig& config, const VolumeFolders& volume
   // Services have changed.
   spec.prefix = 32;
   spec.gateway = network.gateway();
+  spec.second_gateway = network.gateway(1);
   spec.sysctls = SysctlsOf(config);
   for (const kubelet::MemoryVolume& volume : config.memory_volumes) {
     spec.memory.push_back({.path = volumes.PathOf(config.uid, volume.name, {}),

@@ -27,7 +27,8 @@ ContainerExit ExitOf(const ContainerReport& report) {
 
 kubelet::FoundPod FoundPodOf(const PodReport& report) {
   const PodSpec& pod = report.pod;
-  kubelet::FoundPod found{{pod.ns, pod.name, pod.uid, pod.hostname, pod.host_network}, {pod.id, pod.address}, {}};
+  kubelet::FoundPod found{
+      {pod.ns, pod.name, pod.uid, pod.hostname, pod.host_network}, {pod.id, pod.address, pod.second_address}, {}};
   for (const ContainerReport& container : report.containers) {
     found.containers.push_back({container.name, container.attempt, container.running, TimeOf(container.started_at),
                                 ExitOf(container), container.spec_image});
@@ -110,12 +111,15 @@ void PodSupervisors::Run(PodSpec spec, const std::map<std::string, std::string>&
                          Completion<Result<kubelet::Sandbox>> done) {
   const std::string id = spec.id;
   const std::string folder = FolderOf(id);
-  const auto address = spec.host_network ? Result<std::string>(spec.address) : network_.TakeAddress();
+  const bool is_ours = !spec.host_network && !spec.bridge.empty();
+  const auto address = !is_ours ? Result<std::string>(spec.address) : network_.TakeAddress();
   if (!address.ok()) return env_.Post([done = std::move(done), status = address.status()] { done(status); });
   spec.address = *address;
-  const Result<int> pid = StartSupervisor(folder_ + kProgram, folder, spec);
+  if (is_ours) spec.second_address = network_.SecondAddressOf(*address);
+  const Status announced = Announce(spec);
+  const Result<int> pid = announced.ok() ? StartSupervisor(folder_ + kProgram, folder, spec) : announced;
   if (!pid.ok()) {
-    if (!spec.host_network) network_.FreeAddress(*address);
+    Release(spec);
     return env_.Post([done = std::move(done), status = pid.status()] { done(status); });
   }
   for (const auto& [name, text] : files) {
@@ -126,7 +130,8 @@ void PodSupervisors::Run(PodSpec spec, const std::map<std::string, std::string>&
   pod.spec = std::move(spec);
   pod.pid = *pid;
   pod.on_report = [this, id, done = std::move(done)](const Result<PodReport>& report) {
-    if (report.ok() && report->error.empty()) return done(kubelet::Sandbox{id, report->pod.address});
+    if (report.ok() && report->error.empty())
+      return done(kubelet::Sandbox{id, report->pod.address, report->pod.second_address});
     Status why = report.ok() ? Status(Code::kUnavailable, report->error) : report.status();
     if (report.ok()) {
       pods_.at(id).link->Remove();
@@ -136,6 +141,27 @@ void PodSupervisors::Run(PodSpec spec, const std::map<std::string, std::string>&
     done(why);
   };
   Connect(folder, pod);
+}
+
+Status PodSupervisors::SetAddresses(const kubelet::Sandbox& sandbox) {
+  const auto pod = pods_.find(sandbox.id);
+  if (pod == pods_.end()) return {Code::kNotFound, "sandbox is gone"};
+  pod->second.spec.address = sandbox.ip;
+  pod->second.spec.second_address = sandbox.second_ip;
+  return Announce(pod->second.spec);
+}
+
+Status PodSupervisors::Announce(const PodSpec& pod) {
+  if (pod.host_network) return Status::Ok();
+  const Status first = network_.Announce(pod.address);
+  return first.ok() ? network_.Announce(pod.second_address) : first;
+}
+
+void PodSupervisors::Release(const PodSpec& pod) {
+  if (pod.host_network) return;
+  network_.FreeAddress(pod.address);
+  network_.Withdraw(pod.address);
+  network_.Withdraw(pod.second_address);
 }
 
 void PodSupervisors::Remove(const std::string& id, Completion<Status> done) {
@@ -150,14 +176,15 @@ void PodSupervisors::OnGone(const std::string& id) {
   auto at = pods_.find(id);
   if (at == pods_.end()) return;
   Pod& pod = at->second;
-  const std::string folder = pod.spec.address.empty() ? folder_ + "/pods/" + id : FolderOf(id);
+  const std::string folder =
+      pod.spec.group.empty() && pod.spec.address.empty() ? folder_ + "/pods/" + id : FolderOf(id);
   if (!CleanUpPod(folder)) {
     env_.After(kReapPeriod, alive_.Wrap([this, id] { OnGone(id); }));
     return;
   }
   Pod gone = std::move(pod);
   pods_.erase(at);
-  if (!gone.spec.host_network) network_.FreeAddress(gone.spec.address);
+  Release(gone.spec);
   std::erase_if(pod_of_, [&](const auto& entry) { return entry.second == id; });
   if (gone.pid != 0) Bury(gone.pid);
   for (const std::string& container : gone.running) {
@@ -196,6 +223,11 @@ const PodSpec* PodSupervisors::Find(const std::string& pod) const {
 const PodSpec* PodSupervisors::PodOf(const std::string& container) const {
   const auto pod = pod_of_.find(container);
   return pod == pod_of_.end() ? nullptr : Find(pod->second);
+}
+
+std::string PodSupervisors::NetworkOf(const std::string& pod) const {
+  const auto supervisor = ReadFile(FolderOf(pod) + "/pid");
+  return "/proc/" + (supervisor.ok() ? *supervisor : "none") + "/ns/net";
 }
 
 std::string PodSupervisors::SocketOfPod(const std::string& pod) const { return SocketOf(FolderOf(pod)); }

@@ -28,9 +28,11 @@ class PodSupervisors {
   // Finds the pods of an earlier kubelet, by their folders.
   void Recover(Completion<std::vector<kubelet::FoundPod>> done);
 
-  // Starts a supervisor. The pod gets an address, unless it is on the node's network. `files` are for its folder, by
-  // name.
+  // Starts a supervisor. The pod gets an address, unless it is on the node's network or names no bridge. `files`
+  // are for its folder, by name.
   void Run(PodSpec pod, const std::map<std::string, std::string>& files, Completion<Result<kubelet::Sandbox>> done);
+  // Those that others have given a pod.
+  Status SetAddresses(const kubelet::Sandbox& sandbox);
   void Remove(const std::string& pod, Completion<Status> done);
   void Start(const std::string& pod, ContainerSpec container, Completion<Result<std::string>> done);
   void Stop(const std::string& container, Duration grace);
@@ -39,6 +41,8 @@ class PodSupervisors {
   const PodSpec* Find(const std::string& pod) const;
   const PodSpec* PodOf(const std::string& container) const;
   std::string FolderOf(const std::string& pod) const { return folder_ + "/pods/" + pod.substr(0, 12); }
+  // The path of its network namespace.
+  std::string NetworkOf(const std::string& pod) const;
   std::string SocketOfPod(const std::string& pod) const;
   std::string SocketOfContainer(const std::string& container) const;
   // Where others find what is at `path`: a volume in memory is mounted for the pod alone.
@@ -55,6 +59,8 @@ class PodSupervisors {
   };
 
   void Connect(const std::string& folder, Pod& pod);
+  Status Announce(const PodSpec& pod);
+  void Release(const PodSpec& pod);
   void OnGone(const std::string& id);
   void Report(std::function<void()> event);
   void Bury(int pid);

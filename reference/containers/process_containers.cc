@@ -52,8 +52,8 @@ void ProcessContainers::RunSandbox(const kubelet::SandboxConfig& config, Complet
   if (!config.host_ipc) pod.memory.push_back({parts_.pods.FolderOf(pod.id) + "/shm", kSharedMemoryLimit, true});
   // Two clusters of one machine share its control groups, never a folder.
   pod.group = "kubeproof/" + HexEncode(Sha256(options_.node_folder)).substr(0, 12) + "/" + pod.id.substr(0, 12);
-  parts_.pods.Run(std::move(pod), {{"resolv.conf", config.resolv_conf}, {"hostname", config.hostname + "\n"}},
-                  std::move(done));
+  parts_.sandboxes.Run(config, std::move(pod),
+                       {{"resolv.conf", config.resolv_conf}, {"hostname", config.hostname + "\n"}}, std::move(done));
 }
 
 Result<ContainerSpec> ProcessContainers::Describe(kubelet::ContainerConfig config) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "reference/containers/container_probes.h"
+#include "reference/containers/pod_networks.h"
 #include "reference/containers/pod_supervisors.h"
 #include "reference/containers/process_images.h"
 #include "reference/containers/process_logs.h"
@@ -22,6 +23,7 @@ class ProcessContainers : public kubelet::ContainerService {
     const VolumeFolders& volumes;
     const ProcessLogs& logs;
     const NodeNetwork& network;
+    PodNetworks& sandboxes;
   };
   struct Options {
     std::string node_folder;
@@ -31,13 +33,13 @@ class ProcessContainers : public kubelet::ContainerService {
   };
   ProcessContainers(runtime::Env& env, const Parts& parts, Options options);
 
-  void Recover(Completion<std::vector<kubelet::FoundPod>> done) override { parts_.pods.Recover(std::move(done)); }
+  void Recover(Completion<std::vector<kubelet::FoundPod>> done) override { parts_.sandboxes.Recover(std::move(done)); }
   void RunSandbox(const kubelet::SandboxConfig& config, Completion<Result<kubelet::Sandbox>> done) override;
   void RemoveSandbox(const std::string& id, Completion<Status> done) override {
-    parts_.pods.Remove(id, std::move(done));
+    parts_.sandboxes.Remove(id, std::move(done));
   }
   void OnSandboxLost(std::function<void(const std::string&)> on_lost) override {
-    parts_.pods.OnLost(std::move(on_lost));
+    parts_.sandboxes.OnLost(std::move(on_lost));
   }
   void StartContainer(const kubelet::ContainerConfig& config, Completion<Result<std::string>> done) override;
   std::string ImageOf(const std::string& id) const override;

@@ -48,6 +48,21 @@ TEST_F(ProcessPods, NamesAreLookedUpWhereThePodSays) {
   EXPECT_EQ(OutputOf(Shell("cat /etc/resolv.conf")), "stdout F nameserver 10.96.0.10\n");
 }
 
+// By one, the pods of a node would reach each other past its NetworkPolicies.
+TEST_F(ProcessPods, APodHasNoLinkLocalAddress) {
+  if (traced_) GTEST_SKIP() << "not run: pods have no network of their own here";
+  EXPECT_THAT(OutputOf(Shell("cat /proc/net/if_inet6")), testing::Not(testing::HasSubstr("eth0")));
+}
+
+TEST_F(ProcessPods, BothAddressesOfAPodAreFoundAgain) {
+  if (!network_->AddIpv6().ok()) GTEST_SKIP() << "not run: this machine has no IPv6 for pods";
+  runtime_->SetPodCidr("10.244.1.0/24,fd00:10:244:1::/64");
+  EXPECT_THAT(OutputOf(Shell("cat /proc/net/if_inet6")), testing::HasSubstr("fd000010024400010000000000000002"));
+  const std::vector<kubelet::FoundPod> found = Start();
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].sandbox.ip + " " + found[0].sandbox.second_ip, "10.244.1.2 fd00:10:244:1::2");
+}
+
 TEST_F(ProcessPods, UsageIsThatOfOneContainer) {
   const auto busy = Start(Shell("while true; do :; done"));
   const auto idle = Start(Shell("sleep 1000"));

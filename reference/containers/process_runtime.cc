@@ -2,12 +2,16 @@
 
 #include <utility>
 
+#include "reference/containers/kernel/loopback_network.h"
 #include "reference/containers/log_links.h"
 
 namespace kp::containers {
 
 Result<std::unique_ptr<ProcessRuntime>> ProcessRuntime::Create(runtime::Env& env, ProcessRuntimeOptions options) {
   if (Status installed = PodSupervisors::Install(options.folder); !installed.ok()) return installed;
+  if ((!options.cni.config_folder.empty() || options.cni.client != nullptr) && LoopbackNetwork::At(options.network)) {
+    return Status(Code::kUnimplemented, "CNI plugins need network namespaces, which this machine lacks");
+  }
   auto network = NodeNetwork::Open(options.network);
   if (!network.ok()) return network.status();
   return std::unique_ptr<ProcessRuntime>(new ProcessRuntime(env, options, std::move(*network)));
@@ -18,15 +22,17 @@ ProcessRuntime::ProcessRuntime(runtime::Env& env, const ProcessRuntimeOptions& o
       folder_(options.folder),
       log_links_(options.log_links),
       host_network_only_(options.host_network_only),
+      has_bridge_(options.cni.config_folder.empty()),
       network_(std::move(network)),
       pods_(env, folder_, network_),
+      sandboxes_(env, folder_, network_, pods_, options.cni),
       images_(env, {.stores = options.images,
                     .pulls = {options.program, folder_ + "/images", options.host_folders, options.pull_environment},
                     .node_folder = folder_,
                     .garbage = options.garbage}),
       logs_(env, folder_),
       volumes_(env, folder_, pods_, logs_, images_),
-      containers_(env, {pods_, images_, volumes_.folders(), logs_, network_},
+      containers_(env, {pods_, images_, volumes_.folders(), logs_, network_, sandboxes_},
                   {.node_folder = folder_,
                    .node_ip = options.node_ip,
                    .lifeline = options.lifeline,
@@ -35,7 +41,7 @@ ProcessRuntime::ProcessRuntime(runtime::Env& env, const ProcessRuntimeOptions& o
 
 void ProcessRuntime::SetPodCidr(const std::string& cidr) {
   if (cidr.empty() || host_network_only_) return;
-  Status set = network_.SetSubnet(cidr);
+  Status set = has_bridge_ ? network_.SetSubnet(cidr) : network_.SetSubnetWithoutBridge(cidr);
   if (!set.ok()) env_.Log(runtime::Severity::kError, "containers", "pod network: " + set.message());
 }
 

@@ -35,6 +35,7 @@ struct ProcessRuntimeOptions {
   std::vector<std::string> pull_environment = {};  // of that, "NAME=value": it names proxies
   ImageGarbageOptions garbage;                     // among the images that were fetched; the others are the user's
   std::string log_links = {};                      // a folder for links to the logs of containers; "": none
+  PodNetworkOptions cni = {};
 };
 
 class ProcessRuntime : public kubelet::ContainerRuntime {
@@ -62,8 +63,10 @@ class ProcessRuntime : public kubelet::ContainerRuntime {
   const std::string folder_;
   std::string log_links_;
   const bool host_network_only_;
+  const bool has_bridge_;
   NodeNetwork network_;
   PodSupervisors pods_;
+  PodNetworks sandboxes_;
   ProcessImages images_;
   ProcessLogs logs_;
   ProcessVolumes volumes_;

@@ -23,8 +23,8 @@ using client::kServices;
 constexpr std::string_view kManagedBy = "endpoints.kubernetes.io/managed-by";
 constexpr std::string_view kManager = "endpoint-controller";
 
-Value AddressOf(const ServicePod& entry) {
-  Value address = Obj({{"ip", entry.pod.PodIp()}, {"targetRef", TargetRefTo(entry.pod)}});
+Value EndpointAddressOf(const ServicePod& entry, const std::string& ip) {
+  Value address = Obj({{"ip", ip}, {"targetRef", TargetRefTo(entry.pod)}});
   if (!entry.pod.NodeName().empty()) address = address.With("nodeName", entry.pod.NodeName());
   return entry.hostname.empty() ? address : address.With("hostname", entry.hostname);
 }
@@ -32,8 +32,8 @@ Value AddressOf(const ServicePod& entry) {
 // One subset for each set of ports, its addresses in the order of their IPs.
 struct Subset {
   Value ports;
-  std::map<std::string_view, Value> ready;
-  std::map<std::string_view, Value> not_ready;
+  std::map<std::string, Value> ready;
+  std::map<std::string, Value> not_ready;
 
   Value ToValue() const {
     Value value = ports.empty() ? Value::EmptyObject() : Obj({{"ports", ports}});
@@ -46,13 +46,16 @@ struct Subset {
   }
 };
 
-std::vector<Subset> SubsetsOf(const std::vector<ServicePod>& pods) {
+// Endpoints only hold the primary family of their Service.
+std::vector<Subset> SubsetsOf(const std::vector<ServicePod>& pods, api::IpFamily family) {
   std::vector<Subset> subsets;
   for (const ServicePod& entry : pods) {
     if (entry.terminating && !entry.ready) continue;
+    const std::string ip = AddressOf(entry.pod, family);
+    if (ip.empty()) continue;
     auto same = std::ranges::find(subsets, entry.ports, &Subset::ports);
     if (same == subsets.end()) same = subsets.insert(subsets.end(), Subset{entry.ports, {}, {}});
-    (entry.ready ? same->ready : same->not_ready).emplace(entry.pod.PodIp(), AddressOf(entry));
+    (entry.ready ? same->ready : same->not_ready).emplace(ip, EndpointAddressOf(entry, ip));
   }
   return subsets;
 }
@@ -141,7 +144,7 @@ class EndpointsController : public Controller {
                   {"metadata", Obj({{"name", service.Name()}, {"namespace", service.Namespace()}})}});
     }
     next = next.With({"metadata", "labels"}, service.Labels().With(kManagedBy, kManager));
-    std::vector<Subset> subsets = SubsetsOf(pods);
+    std::vector<Subset> subsets = SubsetsOf(pods, FamiliesOf(service)[0]);
     if (Truncate(subsets)) {
       next = next.With({"metadata", "annotations", kOverCapacity}, "truncated");
     } else if (next["metadata"]["annotations"].Has(kOverCapacity)) {

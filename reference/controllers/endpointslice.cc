@@ -26,9 +26,9 @@ using client::kServices;
 
 constexpr Duration kLookForNodes = 1s;
 
-Value EndpointOf(const ClusterView& view, const ServicePod& entry, const Value& hints) {
+Value EndpointOf(const ClusterView& view, const ServicePod& entry, const std::string& address, const Value& hints) {
   Value endpoint = Obj(
-      {{"addresses", api::Arr({entry.pod.PodIp()})},
+      {{"addresses", api::Arr({address})},
        {"conditions", Obj({{"ready", entry.ready}, {"serving", entry.serving}, {"terminating", entry.terminating}})},
        {"targetRef", TargetRefTo(entry.pod)}});
   const std::string_view zone = ZoneOf(view, entry.pod);
@@ -64,6 +64,40 @@ struct Group {
   std::vector<Value> slices;
 };
 
+// By their ports.
+std::map<std::string, Group> GroupsOf(const ClusterView& view, const std::vector<ServicePod>& pods,
+                                      api::IpFamily family, std::map<std::string, Value>& hints) {
+  std::map<std::string, Group> groups;
+  for (const ServicePod& entry : pods) {
+    const std::string address = AddressOf(entry.pod, family);
+    if (address.empty()) continue;
+    Group& group = groups[PortsKey(entry.ports)];
+    group.ports = entry.ports;
+    const std::string uid(entry.pod.Uid());
+    group.endpoints.emplace(uid, EndpointOf(view, entry, address, hints[uid]));
+  }
+  return groups;
+}
+
+void PlanFamily(const ServiceView& service, api::IpFamily family, std::map<std::string, Group> groups,
+                const std::vector<Value>& slices, Plan& plan) {
+  std::vector<Value> stale;
+  for (const Value& slice : slices) {
+    const auto group = groups.find(PortsKey(slice["ports"]));
+    (group == groups.end() ? stale : group->second.slices).push_back(slice);
+  }
+  SlicePlanner planner(service, family, plan);
+  // A Service without pods keeps one empty slice, which says that it was looked at.
+  if (groups.empty() && stale.empty()) planner.Create(Value::EmptyArray(), {});
+  if (groups.empty() && !stale.empty()) {
+    planner.Empty(stale[0]);
+    stale.erase(stale.begin());
+  }
+  for (auto& [ports_key, group] : groups) planner.Place(group.ports, std::move(group.endpoints), group.slices);
+  for (const Value& slice : stale) planner.Drop(slice);
+  planner.Finish();
+}
+
 class EndpointSliceController : public Controller {
  public:
   std::string_view name() const override { return "endpointslice"; }
@@ -83,14 +117,8 @@ class EndpointSliceController : public Controller {
     if (!pods) return plan;
     if (!service.PublishNotReadyAddresses()) LeaveOutWithoutNode(view, *pods, plan);
     std::map<std::string, Value> hints = HintsOf(view, service, *pods, plan);
-    std::map<std::string, Group> groups;
-    for (const ServicePod& entry : *pods) {
-      Group& group = groups[PortsKey(entry.ports)];
-      group.ports = entry.ports;
-      const std::string uid(entry.pod.Uid());
-      group.endpoints.emplace(uid, EndpointOf(view, entry, hints[uid]));
-    }
-    std::vector<Value> stale;
+    const std::vector<api::IpFamily> families = FamiliesOf(service);
+    std::map<api::IpFamily, std::vector<Value>> slices;
     std::optional<ToldPods> told;
     for (const Value& slice : view.ControlledBy(kEndpointSlices, service.Uid())) {
       if (!IsOurs(EndpointSliceView(slice))) continue;
@@ -98,19 +126,16 @@ class EndpointSliceController : public Controller {
       for (const Value& endpoint : slice["endpoints"].items()) {
         told->emplace(endpoint["targetRef"]["uid"].str(), endpoint["conditions"]["serving"].AsBool());
       }
-      const auto group = groups.find(PortsKey(slice["ports"]));
-      (group == groups.end() ? stale : group->second.slices).push_back(slice);
+      const auto family = api::ParseIpFamily(EndpointSliceView(slice).AddressType());
+      if (family && std::ranges::find(families, *family) != families.end()) {
+        slices[*family].push_back(slice);
+      } else {
+        plan.writes.push_back(Write::DeleteThis(kEndpointSlices, slice));
+      }
     }
-    SlicePlanner planner(service, plan);
-    // A Service without pods keeps one empty slice, which says that it was looked at.
-    if (groups.empty() && stale.empty()) planner.Create(Value::EmptyArray(), {});
-    if (groups.empty() && !stale.empty()) {
-      planner.Empty(stale[0]);
-      stale.erase(stale.begin());
+    for (const api::IpFamily family : families) {
+      PlanFamily(service, family, GroupsOf(view, *pods, family, hints), slices[family], plan);
     }
-    for (auto& [ports_key, group] : groups) planner.Place(group.ports, std::move(group.endpoints), group.slices);
-    for (const Value& slice : stale) planner.Drop(slice);
-    planner.Finish();
     const std::string time = ChangeTime(service, *pods, told);
     for (Write& write : plan.writes) {
       if (write.verb != Write::Verb::kDelete) write.body = WithChangeTime(write.body, time);

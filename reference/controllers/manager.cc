@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "reference/base/ipv4.h"
+#include "reference/api/cidr.h"
 #include "reference/base/kubernetes_version.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -62,11 +62,15 @@ Result<std::unique_ptr<Manager>> Manager::Create(runtime::Env& env, const Manage
                                                  const ControllerSet& set) {
   Status names = CheckNames(options.controllers, set);
   if (!names.ok()) return names;
-  const std::optional<Ipv4Range> pods = ParseIpv4Range(options.cluster_cidr);
-  if (!pods || pods->prefix > kNodeSubnetPrefix) {
-    return Status(Code::kInvalidArgument, "cluster-cidr: expected a range of IPv4 addresses that holds at least a /" +
-                                              std::to_string(kNodeSubnetPrefix) + ", got " +
-                                              Quote(options.cluster_cidr));
+  const Result<std::vector<api::Cidr>> pods = api::ParseCidrPerFamily(options.cluster_cidr);
+  if (!pods.ok()) return Status(Code::kInvalidArgument, "cluster-cidr: " + pods.status().message());
+  for (const api::Cidr& range : *pods) {
+    const int subnet = range.first.is_v4() ? kNodeSubnetPrefix : kNodeIpv6SubnetPrefix;
+    if (range.prefix <= subnet) continue;
+    return Status(Code::kInvalidArgument, "cluster-cidr: expected a range of " +
+                                              std::string(api::NameOf(range.family())) +
+                                              " addresses that holds at least a /" + std::to_string(subnet) + ", got " +
+                                              Quote(range.ToString()));
   }
   client::KubeClientOptions named = options.client;
   named.user_agent = set.program + "/" + kKubernetesVersion;

@@ -66,15 +66,16 @@ TEST(Manager, WantsARangeThatHoldsTheSubnetOfANode) {
   runtime::Env& env = world.Spawn("manager", "10.0.0.1");
   ManagerOptions options;
   options.client.servers = {"10.0.0.2:1"};
-  for (const char* range : {"10.1.0.0/16", "10.1.0.0/24"}) {
+  for (const char* range : {"10.1.0.0/16", "10.1.0.0/24", "10.1.0.0/16,fd00::/56", "fd00::/64"}) {
     options.cluster_cidr = range;
     EXPECT_TRUE(Manager::Create(env, options).ok()) << range;
   }
-  for (const char* range : {"10.1.0.0/25", "pods"}) {
+  for (const auto& [range, complaint] :
+       {std::pair("10.1.0.0/25", "expected a range of IPv4 addresses that holds at least a /24, got \"10.1.0.0/25\""),
+        {"10.1.0.0/16,fd00::/65", "expected a range of IPv6 addresses that holds at least a /64, got \"fd00::/65\""},
+        {"pods", "\"pods\" is not a CIDR range"}}) {
     options.cluster_cidr = range;
-    EXPECT_EQ(Manager::Create(env, options).status().message(),
-              "cluster-cidr: expected a range of IPv4 addresses that holds at least a /24, got \"" +
-                  std::string(range) + "\"");
+    EXPECT_EQ(Manager::Create(env, options).status().message(), std::string("cluster-cidr: ") + complaint);
   }
   options.cluster_cidr = "10.1.0.0/16";
   options.client.servers.clear();

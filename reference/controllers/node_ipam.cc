@@ -1,24 +1,51 @@
-// Gives each node a subnet for its pods: spec.podCIDR. Source: kubernetes pkg/controller/nodeipam.
+// Gives each node a subnet of each family for its pods: spec.podCIDRs. Source: kubernetes pkg/controller/nodeipam.
 #include <set>
 
+#include "reference/api/cidr.h"
 #include "reference/api/views/node.h"
 #include "reference/base/check.h"
-#include "reference/base/ipv4.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/all.h"
 
 namespace kp::controllers {
 namespace {
 
+using api::Cidr;
 using api::NodeView;
 using api::Obj;
 using api::Value;
 using client::kNodes;
 
+// The subnets of one range that no node has, in their order.
+class FreeSubnets {
+ public:
+  FreeSubnets(const Cidr& range, const std::vector<NodeView>& nodes)
+      : range_(range), next_(Cidr(range.first, range.first.is_v4() ? kNodeSubnetPrefix : kNodeIpv6SubnetPrefix)) {
+    for (const NodeView& node : nodes) {
+      used_.insert(Cidr::Parse(node.PodCidr()).value_or(Cidr()));
+      for (const Value& each : node.PodCidrs()) used_.insert(Cidr::Parse(each.AsString()).value_or(Cidr()));
+    }
+  }
+
+  std::optional<Cidr> Take() {
+    while (next_ && used_.contains(*next_)) {
+      const bool is_last = next_->last() == range_.last();
+      next_ = is_last ? std::nullopt : std::optional(Cidr(next_->last().Next(), next_->prefix));
+    }
+    if (next_) used_.insert(*next_);
+    return next_;
+  }
+
+ private:
+  Cidr range_;
+  std::optional<Cidr> next_;
+  std::set<Cidr> used_;
+};
+
 // All nodes are one key: two that join at once must not get the same subnet.
 class NodeIpamController : public Controller {
  public:
-  explicit NodeIpamController(Ipv4Range cluster) : cluster_(cluster) {}
+  explicit NodeIpamController(std::vector<Cidr> cluster) : cluster_(std::move(cluster)) {}
 
   std::string_view name() const override { return "node-ipam"; }
   std::vector<Watch> watches() const override { return {{kNodes, WakeAll}}; }
@@ -26,23 +53,22 @@ class NodeIpamController : public Controller {
   Plan Reconcile(const ClusterView& view, const std::string&, WallTime) const override {
     Plan plan;
     const std::vector<NodeView> nodes = view.List<NodeView>(kNodes, "");
-    std::set<std::string> used;
-    for (const NodeView& node : nodes) used.emplace(node.PodCidr());
-    Ipv4Range next{cluster_.first, kNodeSubnetPrefix};
-    const uint32_t size = ~next.mask() + 1;
+    std::vector<FreeSubnets> free;
+    for (const Cidr& range : cluster_) free.emplace_back(range, nodes);
     for (const NodeView& node : nodes) {
       if (!node.PodCidr().empty()) continue;
-      while (cluster_.Contains(next.first) && used.contains(FormatIpv4Range(next))) next.first += size;
-      if (!cluster_.Contains(next.first)) {
+      Value subnets = Value::EmptyArray();
+      for (FreeSubnets& family : free) {
+        if (const std::optional<Cidr> subnet = family.Take()) subnets = subnets.Append(subnet->ToString());
+      }
+      if (subnets.size() < free.size()) {
         plan.Record(node.object(), "Normal", "CIDRNotAvailable",
                     "Node " + std::string(node.Name()) + " status is now: CIDRNotAvailable");
         continue;
       }
-      const std::string subnet = FormatIpv4Range(next);
-      used.insert(subnet);
       // The version makes two managers that both believe to lead collide instead of overwriting each other.
       const Value patch = Obj({{"metadata", Obj({{"resourceVersion", node.ResourceVersion()}})},
-                               {"spec", Obj({{"podCIDR", subnet}, {"podCIDRs", api::Arr({subnet})}})}});
+                               {"spec", Obj({{"podCIDR", subnets[0]}, {"podCIDRs", subnets}})}});
       plan.writes.push_back(Write::Patch(client::RefTo(kNodes, node.object()), client::PatchType::kMerge, patch));
     }
     return plan;
@@ -54,14 +80,14 @@ class NodeIpamController : public Controller {
     if (change.now.is_null() || NodeView(change.now).PodCidr().empty()) keys.insert("nodes");
   }
 
-  const Ipv4Range cluster_;
+  const std::vector<Cidr> cluster_;
 };
 
 }  // namespace
 
 std::unique_ptr<Controller> MakeNodeIpamController(const ControllerOptions& options) {
-  const std::optional<Ipv4Range> cluster = ParseIpv4Range(options.cluster_cidr);
-  CHECK(cluster.has_value()) << options.cluster_cidr;  // Manager::Create refuses others
+  const Result<std::vector<Cidr>> cluster = api::ParseCidrPerFamily(options.cluster_cidr);
+  CHECK(cluster.ok()) << options.cluster_cidr;  // Manager::Create refuses others
   return std::make_unique<NodeIpamController>(*cluster);
 }
 

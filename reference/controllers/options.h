@@ -48,6 +48,7 @@ struct CloudOptions {
 
 // The size of the pod subnet that each node gets.
 inline constexpr int kNodeSubnetPrefix = 24;
+inline constexpr int kNodeIpv6SubnetPrefix = 64;
 
 struct ControllerOptions {
   // The certificate that every namespace is given, from --root-ca-file; "" for none.
@@ -55,7 +56,7 @@ struct ControllerOptions {
   // Signs lasting tokens of ServiceAccounts, by --service-account-private-key-file; null: nobody gets one.
   std::shared_ptr<const wire::JwtSigner> token_signer = nullptr;
   // --cluster-cidr: a range of IPv4 addresses that holds at least one subnet of a node.
-  std::string cluster_cidr = "10.244.0.0/16";
+  std::string cluster_cidr = "10.244.0.0/16";  // or one range of each family, with a comma between them
   NodeLifecycleOptions node_lifecycle = {};
   AutoscalerOptions autoscaler = {};
   CertificateOptions certificates = {};

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "reference/api/views/addresses.h"
 #include "reference/api/views/conditions.h"
-#include "reference/base/ipv4.h"
 #include "reference/client/resources.h"
 #include "reference/controllers/all.h"
 #include "reference/controllers/framework/conditions.h"
@@ -28,11 +28,10 @@ constexpr char kAllocator[] = "ipallocator.k8s.io";
 // API servers may hand out addresses until they know that the range goes. Upstream gives them ten times as long.
 constexpr Duration kDeletionGrace = 1s;
 
-// Addresses of IPv6 are in no range that is handed out here.
 bool Holds(const Value& range, std::string_view address) {
-  const std::optional<uint32_t> number = ParseIpv4(address);
+  const std::optional<api::Ip> number = api::Ip::Parse(address);
   return number && std::ranges::any_of(range["spec"]["cidrs"].items(), [number](const Value& cidr) {
-           const auto parsed = ParseIpv4Range(cidr.AsString());
+           const auto parsed = api::Cidr::Parse(cidr.AsString());
            return parsed && parsed->Contains(*number);
          });
 }
@@ -116,8 +115,8 @@ Value NewAddress(const std::string& address, const MetadataView& service) {
 }
 
 bool Has(const Value& service, std::string_view address) {
-  return std::ranges::any_of(service["spec"]["clusterIPs"].items(),
-                             [address](const Value& own) { return own.AsString() == address; });
+  return std::ranges::any_of(api::ClusterIpsOf(service),
+                             [address](const api::Ip& own) { return own.ToString() == address; });
 }
 
 // Keys are Services, "namespace/name", which may lack an IPAddress, and addresses, which may be nobody's any more.
@@ -135,11 +134,10 @@ class ServiceAddressObjects : public Controller {
       return plan;
     }
     const MetadataView service(view.Get(kServices, key));
-    for (const Value& address : service.object()["spec"]["clusterIPs"].items()) {
-      const std::string name = address.str();
+    for (const api::Ip& address : api::ClusterIpsOf(service.object())) {
+      const std::string name = address.ToString();
       const bool is_there = !view.Get(kIPAddresses, name).is_null();
-      if (name != "None" && !is_there)
-        plan.writes.push_back(Write::Create({kIPAddresses, "", "", ""}, NewAddress(name, service)));
+      if (!is_there) plan.writes.push_back(Write::Create({kIPAddresses, "", "", ""}, NewAddress(name, service)));
     }
     return plan;
   }
@@ -152,7 +150,7 @@ class ServiceAddressObjects : public Controller {
   static void WakeBoth(const Change& change, const ClusterView& view, Keys& keys) {
     if (change.old["spec"]["clusterIPs"] == change.now["spec"]["clusterIPs"]) return;
     WakeItself(change, view, keys);
-    for (const Value& address : change.old["spec"]["clusterIPs"].items()) keys.insert(address.str());
+    for (const api::Ip& address : api::ClusterIpsOf(change.old)) keys.insert(address.ToString());
   }
   static void WakeOwner(const Change& change, const ClusterView&, Keys& keys) {
     if (!IsOfService(change.object())) return;

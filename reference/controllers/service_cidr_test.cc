@@ -30,7 +30,8 @@ class ServiceCidrTest : public testing::Test {
     return MakeServiceCidrController({})->Reconcile(world_.view(), key, kNow + later);
   }
   void PutService(const std::string& address) {
-    world_.Put(kServices, Yaml("{metadata: {name: s, namespace: ns}, spec: {clusterIPs: [" + address + "]}}"));
+    world_.Put(kServices, Yaml("{metadata: {name: s, namespace: ns}, spec: {clusterIP: " + address + ", clusterIPs: [" +
+                               address + "]}}"));
   }
   // As the controller makes them.
   void PutAddress(const std::string& address) {

@@ -53,9 +53,9 @@ TEST(Name, OfAnAddressIsBackwards) {
 
 TEST(Address, IsReadAndWritten) {
   for (const auto& [text, written] : {std::pair("10.96.0.1", "10.96.0.1"),
-                                      {"::", "0:0:0:0:0:0:0:0"},
-                                      {"fd00::1:A", "fd00:0:0:0:0:0:1:a"},
-                                      {"::ffff:1.2.3.4", "0:0:0:0:0:ffff:102:304"},
+                                      {"::", "::"},
+                                      {"fd00::1:A", "fd00::1:a"},
+                                      {"::ffff:1.2.3.4", "::ffff:102:304"},
                                       {"1:2:3:4:5:6:7:8", "1:2:3:4:5:6:7:8"}}) {
     EXPECT_EQ(FormatAddress(ParseAddress(text)), written) << text;
   }

@@ -84,20 +84,19 @@ TEST(RecordsOf, AServiceWithoutOne) {
   const Value slice = Slice({Endpoint("10.244.1.2", "A"), Endpoint("fd00::2"), Endpoint("nowhere")});
   EXPECT_THAT(
       TextsOf(RecordsOf(kDomain, Service("db", kHeadless), {slice, slice})),
-      UnorderedElementsAre("db.shop.svc.cluster.local 1 10.244.1.2", "db.shop.svc.cluster.local 28 fd00:0:0:0:0:0:0:2",
-                           "a.db.shop.svc.cluster.local 1 10.244.1.2",
-                           "fd00-0-0-0-0-0-0-2.db.shop.svc.cluster.local 28 fd00:0:0:0:0:0:0:2",
+      UnorderedElementsAre("db.shop.svc.cluster.local 1 10.244.1.2", "db.shop.svc.cluster.local 28 fd00::2",
+                           "a.db.shop.svc.cluster.local 1 10.244.1.2", "fd00--2.db.shop.svc.cluster.local 28 fd00::2",
                            "2.1.244.10.in-addr.arpa 12 a.db.shop.svc.cluster.local",
                            "_http._tcp.db.shop.svc.cluster.local 33 0 100 8080 a.db.shop.svc.cluster.local",
                            "_http._tcp.db.shop.svc.cluster.local 33 0 100 8080 "
-                           "fd00-0-0-0-0-0-0-2.db.shop.svc.cluster.local"));
+                           "fd00--2.db.shop.svc.cluster.local"));
 }
 
 TEST_F(ZoneTest, KnowsAServiceByItsAddressAndItsAddressByTheService) {
   AddWeb();
   EXPECT_THAT(Ask("web.shop.svc.cluster.local"), ElementsAre("10.96.0.7"));
   EXPECT_THAT(Ask("WEB.Shop.svc.Cluster.LOCAL"), ElementsAre("10.96.0.7"));
-  EXPECT_THAT(Ask("web.shop.svc.cluster.local", Type::kAaaa), ElementsAre("fd00:0:0:0:0:0:0:7"));
+  EXPECT_THAT(Ask("web.shop.svc.cluster.local", Type::kAaaa), ElementsAre("fd00::7"));
   EXPECT_THAT(Ask("7.0.96.10.in-addr.arpa", Type::kPtr), ElementsAre("web.shop.svc.cluster.local"));
 }
 
@@ -113,7 +112,7 @@ TEST_F(ZoneTest, NamedPortsHaveServiceRecords) {
 
 TEST_F(ZoneTest, AnyRecordMayBeAskedFor) {
   AddWeb();
-  EXPECT_THAT(Ask("web.shop.svc.cluster.local", Type::kAny), ElementsAre("10.96.0.7", "fd00:0:0:0:0:0:0:7"));
+  EXPECT_THAT(Ask("web.shop.svc.cluster.local", Type::kAny), ElementsAre("10.96.0.7", "fd00::7"));
   EXPECT_THAT(Ask("svc.cluster.local", Type::kAny), ElementsAre()) << "it has none";
   zone_.AddNamespace("shop");
   EXPECT_THAT(Ask("10-244-1-2.shop.pod.cluster.local", Type::kAny), ElementsAre("10.244.1.2"));
@@ -196,7 +195,7 @@ TEST_F(ZoneTest, EightNamesMayStandForEachOther) {
 TEST_F(ZoneTest, PodsOfANamespaceHaveNames) {
   zone_.AddNamespace("shop");
   EXPECT_THAT(Ask("10-244-1-2.shop.pod.cluster.local"), ElementsAre("10.244.1.2"));
-  EXPECT_THAT(Ask("fd00--2.shop.pod.cluster.local", Type::kAaaa), ElementsAre("fd00:0:0:0:0:0:0:2"));
+  EXPECT_THAT(Ask("fd00--2.shop.pod.cluster.local", Type::kAaaa), ElementsAre("fd00::2"));
   EXPECT_THAT(Ask("10-244-1.shop.pod.cluster.local"), ElementsAre("no such name"));
   EXPECT_THAT(Ask("10-244-1-2.shop.pod.cluster.local", Type::kAaaa), ElementsAre()) << "it has another kind of address";
   AddWeb();

@@ -55,13 +55,16 @@ Firewall::Firewall(runtime::Env& env, std::unique_ptr<client::KubeClient> client
 Value Firewall::WithAddress(const Value& pod) {
   const auto known = addresses_.find(pod["metadata"]["uid"].str());
   if (known == addresses_.end()) return pod;
-  if (pod["status"]["podIP"].is_null()) return pod.With({"status", "podIP"}, known->second);
+  const Value& status = known->second;
+  if (pod["status"]["podIP"].is_null()) {
+    return pod.With({"status", "podIP"}, status["podIP"]).With({"status", "podIPs"}, status["podIPs"]);
+  }
   addresses_.erase(known);
   return pod;
 }
 
 void Firewall::Admit(const Value& pod, runtime::Task then) {
-  addresses_[pod["metadata"]["uid"].str()] = pod["status"]["podIP"].str();
+  addresses_[pod["metadata"]["uid"].str()] = pod["status"];
   book_.SetPod(client::KeyOf(pod), pod);
   if (follows_) {
     Work();

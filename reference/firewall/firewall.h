@@ -24,7 +24,7 @@ class Firewall {
   static Result<std::unique_ptr<Firewall>> Create(runtime::Env& env, const client::KubeClientOptions& client,
                                                   std::string node, std::unique_ptr<Filter> filter);
 
-  // A new pod of this node, with its address, which the API does not know yet. `then` is called when the rules count
+  // A new pod of this node, with its addresses, which the API does not know yet. `then` is called when the rules count
   // for it; after a while also when that cannot be known.
   void Admit(const api::Value& pod, runtime::Task then);
 
@@ -47,8 +47,8 @@ class Firewall {
   bool looks_at_pods_ = false;
   bool follows_ = false;  // what has been listed
   bool posted_ = false;
-  std::map<std::string, std::string> addresses_;  // of pods that the API has none for, by UID
-  std::map<int, runtime::Task> waiting_;          // for the first rules
+  std::map<std::string, api::Value> addresses_;  // status of pods that the API has none for, by UID
+  std::map<int, runtime::Task> waiting_;         // for the first rules
   int last_waiting_ = 0;
   runtime::Timer retry_;
   Alive alive_;

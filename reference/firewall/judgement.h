@@ -16,9 +16,9 @@ struct Judgement {
 };
 
 // `nodes` by their addresses. `seen_from` is whom the other node sees where the first one puts its own address in the
-// place of the pod's; 0: the pod.
-Judgement Judge(const PolicyBook& book, const std::map<uint32_t, std::string>& nodes, const Traffic& traffic,
-                uint32_t seen_from = 0);
+// place of the pod's; unspecified: the pod.
+Judgement Judge(const PolicyBook& book, const std::map<Ip, std::string>& nodes, const Traffic& traffic,
+                const Ip& seen_from = {});
 
 // All of a kind, as the API lists them.
 struct ClusterLists {
@@ -27,6 +27,6 @@ struct ClusterLists {
   const std::vector<api::Value>& pods;
   const std::vector<api::Value>& nodes;
 };
-Judgement Judge(const ClusterLists& lists, const Traffic& traffic, uint32_t seen_from = 0);
+Judgement Judge(const ClusterLists& lists, const Traffic& traffic, const Ip& seen_from = {});
 
 }  // namespace kp::firewall

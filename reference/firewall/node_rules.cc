@@ -12,15 +12,15 @@ bool Matches(const NodeRules& rules, const PortChoice& choice, const Traffic& tr
   return ports != rules.named_ports.end() && ports->second.contains({traffic.to, traffic.port});
 }
 
-bool Matches(const NodeRules& rules, const Permit& permit, uint32_t peer) {
+bool Matches(const NodeRules& rules, const Permit& permit, const Ip& peer) {
   if (permit.block) {
-    const auto has_peer = [peer](const Ipv4Range& range) { return range.Contains(peer); };
+    const auto has_peer = [peer](const Cidr& range) { return range.Contains(peer); };
     return has_peer(*permit.block) && std::ranges::none_of(permit.except, has_peer);
   }
   return permit.group.empty() || rules.groups.at(permit.group)->contains(peer);
 }
 
-Decision Decide(const NodeRules& rules, const std::map<uint32_t, std::string>& isolated, uint32_t pod, uint32_t peer,
+Decision Decide(const NodeRules& rules, const std::map<Ip, std::string>& isolated, const Ip& pod, const Ip& peer,
                 const Traffic& traffic) {
   const auto list = isolated.find(pod);
   if (list == isolated.end() || pod == peer) return {};

@@ -16,8 +16,8 @@
 namespace kp::firewall {
 
 struct Traffic {
-  uint32_t from = 0;
-  uint32_t to = 0;  // the pod or program, not the Service that led there
+  Ip from;
+  Ip to;  // the pod or program, not the Service that led there
   Protocol protocol = Protocol::kTcp;
   uint16_t port = 0;
 };
@@ -25,16 +25,16 @@ struct Traffic {
 // One way to be let through.
 struct Permit {
   std::string policy;  // that says so
-  std::optional<Ipv4Range> block{};
-  std::vector<Ipv4Range> except{};
+  std::optional<Cidr> block{};
+  std::vector<Cidr> except{};
   std::string group{};               // in NodeRules::groups; "": anybody
   std::optional<PortChoice> port{};  // none: any, of any protocol
   auto operator<=>(const Permit&) const = default;
 };
 
 struct NodeRules {
-  using Addresses = std::shared_ptr<const std::set<uint32_t>>;
-  using PodPorts = std::set<std::pair<uint32_t, uint16_t>>;  // by the pods' addresses
+  using Addresses = std::shared_ptr<const std::set<Ip>>;
+  using PodPorts = std::set<std::pair<Ip, uint16_t>>;  // by the pods' addresses
 
   // Of the same policies, for all the pods that they select.
   struct List {
@@ -44,9 +44,9 @@ struct NodeRules {
   };
   std::map<std::string, List> lists;
 
-  // The node's isolated pods by address, each with its list.
-  std::map<uint32_t, std::string> ingress;
-  std::map<uint32_t, std::string> egress;
+  // The node's isolated pods by each of their addresses, with its list.
+  std::map<Ip, std::string> ingress;
+  std::map<Ip, std::string> egress;
 
   std::map<std::string, Addresses> groups;
   std::map<std::pair<Protocol, std::string>, PodPorts> named_ports;

@@ -17,10 +17,10 @@ Selector SelectorOf(const Value& labels) {
 PeerChoice ReadPeer(const Value& peer, const std::string& ns) {
   PeerChoice choice;
   if (const Value& block = peer["ipBlock"]; !block.is_null()) {
-    choice.block = ParseIpv4Range(block["cidr"].AsString());
-    if (!choice.block) choice.pods = Selector::Nothing();  // of IPv6
+    choice.block = Cidr::Parse(block["cidr"].AsString());
+    if (!choice.block) choice.pods = Selector::Nothing();
     for (const Value& each : block["except"].items()) {
-      if (const auto range = ParseIpv4Range(each.AsString())) choice.except.push_back(*range);
+      if (const auto range = Cidr::Parse(each.AsString())) choice.except.push_back(*range);
     }
     return choice;
   }

@@ -1,4 +1,4 @@
-// A NetworkPolicy as rules need it: read once, with its defaults. IPv4 only, as the whole cluster is.
+// A NetworkPolicy as rules need it: read once, with its defaults.
 //
 // Source: kubernetes staging/src/k8s.io/api/networking/v1/types.go.
 #pragma once
@@ -9,11 +9,12 @@
 
 #include "reference/api/selectors/selector.h"
 #include "reference/api/value.h"
-#include "reference/base/ipv4.h"
 #include "reference/proxy/rules.h"
 
 namespace kp::firewall {
 
+using api::Cidr;
+using api::Ip;
 using proxy::Protocol;
 
 struct PortChoice {
@@ -26,8 +27,8 @@ struct PortChoice {
 
 // Either a range of addresses or pods.
 struct PeerChoice {
-  std::optional<Ipv4Range> block{};
-  std::vector<Ipv4Range> except{};
+  std::optional<Cidr> block{};
+  std::vector<Cidr> except{};
   std::string ns{};  // "": of the namespaces that `namespaces` selects
   api::Selector namespaces{};
   api::Selector pods{};

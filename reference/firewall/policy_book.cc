@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/api/views/addresses.h"
 #include "reference/api/views/pod.h"
 
 namespace kp::firewall {
@@ -42,12 +43,13 @@ void PolicyBook::Forget(const Pod& pod) {
 
 std::optional<PolicyBook::Pod> PolicyBook::Read(const Value& object) {
   const api::PodView view(object);
-  const auto address = ParseIpv4(view.PodIp());
+  std::vector<Ip> addresses = api::PodIpsOf(object);
   // Others have the address of a pod that has ended, and that of one in the node's network is the node's.
-  if (!address || view.HostNetwork() || view.Phase() == "Succeeded" || view.Phase() == "Failed") return std::nullopt;
+  if (addresses.empty() || view.HostNetwork() || view.Phase() == "Succeeded" || view.Phase() == "Failed")
+    return std::nullopt;
   Pod pod{.ns = std::string(view.Namespace()),
           .node = std::string(view.NodeName()),
-          .address = *address,
+          .addresses = std::move(addresses),
           .labels = view.Metadata()["labels"],
           .ports = {}};
   for (const api::ContainerView container : view.AllContainers()) {
@@ -91,9 +93,9 @@ std::string PolicyBook::GroupOf(const PeerChoice& choice) const {
   const std::string name = choice.ns + "|" + where + "|" + which;
   Group& group = groups_.try_emplace(name, Group{choice, nullptr}).first->second;
   if (group.members != nullptr) return name;
-  auto members = std::make_shared<std::set<uint32_t>>();
+  auto members = std::make_shared<std::set<Ip>>();
   for (const auto& [key, pod] : pods_) {
-    if (Selects(choice, pod)) members->insert(pod.address);
+    if (Selects(choice, pod)) members->insert(pod.addresses.begin(), pod.addresses.end());
   }
   group.members = std::move(members);
   return name;
@@ -143,9 +145,11 @@ std::string PolicyBook::ListFor(const Pod& pod, std::optional<std::vector<Allowa
   return name;
 }
 
-std::string PolicyBook::NodeOf(uint32_t address) const {
-  const auto found = std::ranges::find_if(pods_, [address](const auto& pod) { return pod.second.address == address; });
-  return found == pods_.end() ? "" : found->second.node;
+std::string PolicyBook::NodeOf(const Ip& address) const {
+  for (const auto& [key, pod] : pods_) {
+    if (std::ranges::find(pod.addresses, address) != pod.addresses.end()) return pod.node;
+  }
+  return "";
 }
 
 // Groups of policies that are gone would be kept up for nothing.
@@ -162,15 +166,18 @@ NodeRules PolicyBook::RulesOf(std::string_view node) const {
     if (pod.node != node) continue;
     const std::string ingress = ListFor(pod, &Policy::ingress, "ingress", rules);
     const std::string egress = ListFor(pod, &Policy::egress, "egress", rules);
-    if (!ingress.empty()) rules.ingress[pod.address] = ingress;
-    if (!egress.empty()) rules.egress[pod.address] = egress;
+    for (const Ip& address : pod.addresses) {
+      if (!ingress.empty()) rules.ingress[address] = ingress;
+      if (!egress.empty()) rules.egress[address] = egress;
+    }
   }
   DropUnused(rules);
   if (rules.named_ports.empty()) return rules;
   for (const auto& [key, pod] : pods_) {
     for (const Port& port : pod.ports) {
       const auto wanted = rules.named_ports.find({port.protocol, port.name});
-      if (wanted != rules.named_ports.end()) wanted->second.insert({pod.address, port.number});
+      if (wanted == rules.named_ports.end()) continue;
+      for (const Ip& address : pod.addresses) wanted->second.insert({address, port.number});
     }
   }
   return rules;

@@ -19,7 +19,7 @@ class PolicyBook {
   bool empty() const { return policies_.empty(); }
   NodeRules RulesOf(std::string_view node) const;
   // Of the pod with this address; "" for none.
-  std::string NodeOf(uint32_t address) const;
+  std::string NodeOf(const Ip& address) const;
 
  private:
   struct Port {
@@ -32,7 +32,7 @@ class PolicyBook {
   struct Pod {
     std::string ns;
     std::string node;
-    uint32_t address;
+    std::vector<Ip> addresses;
     api::Value labels;
     std::vector<Port> ports;
     bool operator==(const Pod&) const = default;

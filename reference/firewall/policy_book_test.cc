@@ -38,8 +38,8 @@ class PolicyBookTest : public testing::Test {
     book_.SetPolicy("shop/" + name, Yaml("{metadata: {name: " + name + ", namespace: shop}, spec: " + spec + "}"));
   }
   Judgement Ask(const std::string& from, const std::string& to, uint16_t port = 8080) {
-    const std::map<uint32_t, std::string> nodes = {{*ParseIpv4("10.243.0.1"), "node-1"},
-                                                   {*ParseIpv4("10.243.0.2"), "node-2"}};
+    const std::map<Ip, std::string> nodes = {{*ParseIpv4("10.243.0.1"), "node-1"},
+                                             {*ParseIpv4("10.243.0.2"), "node-2"}};
     return Judge(book_, nodes, {*ParseIpv4(from), *ParseIpv4(to), Protocol::kTcp, port});
   }
 

@@ -19,6 +19,7 @@ using proxy::NftRule;
 
 namespace {
 
+constexpr const char* kName = PolicyTable::kName;
 constexpr char kIngress[] = "ingress";
 constexpr char kEgress[] = "egress";
 constexpr char kSelves[] = "selves";  // each isolated pod with itself
@@ -39,30 +40,33 @@ std::string SetOfPorts(Protocol protocol, const std::string& name) {
   return Short("ports", std::string(proxy::NameOf(protocol)) + " " + name);
 }
 
-std::string BytesOf(uint32_t address) { return NftKey().Address(address).bytes(); }
+std::string BytesOf(const Ip& address) { return NftKey().Address(address).bytes(); }
 std::string BytesOfPort(uint16_t port) { return NftKey().Port(port).bytes().substr(0, sizeof port); }
 
 // From the first to the last address.
-using Span = std::pair<uint32_t, uint32_t>;
+using Span = std::pair<Ip, Ip>;
 
 // What is left of the block: a rule can only name so many ranges.
 std::vector<Span> SpansOf(const Permit& permit) {
-  std::vector<Ipv4Range> except = permit.except;
+  std::vector<Cidr> except = permit.except;
   std::ranges::sort(except);
   std::vector<Span> spans;
-  uint64_t next = permit.block->first;
-  for (const Ipv4Range& range : except) {
-    if (range.first > next) spans.emplace_back(next, std::min(range.first - 1, permit.block->last()));
-    next = std::max(next, uint64_t{range.last()} + 1);
+  Ip next = permit.block->first;
+  const Ip last = permit.block->last();
+  for (const Cidr& range : except) {
+    if (range.family() != next.family() || range.first > last) continue;
+    if (range.first > next) spans.emplace_back(next, range.first.Previous());
+    if (range.last() >= last) return spans;
+    next = std::max(next, range.last().Next());
   }
-  if (next <= permit.block->last()) spans.emplace_back(next, permit.block->last());
+  spans.emplace_back(next, last);
   return spans;
 }
 
 void OnlyPort(NftRule& rule, const PortChoice& port) {
   rule.OnlyProtocol(port.protocol, 0);
   if (!port.name.empty()) {
-    rule.LoadDestination(0).LoadPort(1).Find(SetOfPorts(port.protocol, port.name), 0);
+    rule.LoadDestination(0).LoadPort(rule.width()).Find(SetOfPorts(port.protocol, port.name), 0);
   } else if (port.first > 0 || port.last < 0xffff) {
     rule.LoadPort(0).Within(0, BytesOfPort(port.first), BytesOfPort(port.last));
   }
@@ -81,32 +85,41 @@ void FillRule(NftRule& rule, const Permit& permit, const Span* span, bool ingres
 
 void EmptyChain(NftBatch& batch, const std::string& chain) {
   batch.Begin(NFT_MSG_DELRULE);
-  batch.Text(NFTA_RULE_TABLE, PolicyTable::kName);
+  batch.Text(NFTA_RULE_TABLE, kName);
   batch.Text(NFTA_RULE_CHAIN, chain);
 }
 
 }  // namespace
 
-void PolicyTable::MakeTable(NftBatch& batch, int message, int flags) const {
+void FamilyTable::MakeTable(NftBatch& batch, int message, int flags) const {
   batch.Begin(message, flags);
   batch.Text(NFTA_TABLE_NAME, kName);
   if (ends_with_process_) batch.Number(NFTA_TABLE_FLAGS, NFT_TABLE_F_OWNER);
 }
 
-PolicyTable::Sets PolicyTable::SetsOf(const NodeRules& rules) const {
+std::set<Ip> FamilyTable::IsolatedOf(const NodeRules& rules) const {
+  std::set<Ip> isolated;
+  for (const auto* pods : {&rules.ingress, &rules.egress}) {
+    for (const auto& [address, list] : *pods) {
+      if (address.family() == family_) isolated.insert(address);
+    }
+  }
+  return isolated;
+}
+
+FamilyTable::Sets FamilyTable::SetsOf(const NodeRules& rules) const {
+  const uint32_t type = proxy::AddressTypeOf(family_);
   Sets sets;
   for (const auto& [name, pods] : {std::pair(kIngress, &rules.ingress), std::pair(kEgress, &rules.egress)}) {
     Content& map = sets[name];
-    map.shape = {.name = name, .flags = NFT_SET_MAP, .key = {proxy::kAddressType}};
-    for (const auto& [address, list] : *pods) map.elements.push_back({.key = BytesOf(address), .chain = ChainOf(list)});
+    map.shape = {.name = name, .flags = NFT_SET_MAP, .key = {type}};
+    for (const auto& [address, list] : *pods) {
+      if (address.family() == family_) map.elements.push_back({.key = BytesOf(address), .chain = ChainOf(list)});
+    }
   }
   Content& selves = sets[kSelves];
-  selves.shape = {.name = kSelves, .key = {proxy::kAddressType, proxy::kAddressType}};
-  std::set<uint32_t> isolated;
-  for (const auto* pods : {&rules.ingress, &rules.egress}) {
-    for (const auto& [address, list] : *pods) isolated.insert(address);
-  }
-  for (uint32_t address : isolated)
+  selves.shape = {.name = kSelves, .key = {type, type}};
+  for (const Ip& address : IsolatedOf(rules))
     selves.elements.push_back({.key = NftKey().Address(address).Address(address).bytes()});
   for (const auto& [group, members] : rules.groups) {
     const std::string name = SetOfGroup(group);
@@ -116,22 +129,24 @@ PolicyTable::Sets PolicyTable::SetsOf(const NodeRules& rules) const {
       continue;
     }
     Content& set = sets[name];
-    set.shape = {.name = name, .key = {proxy::kAddressType}};
+    set.shape = {.name = name, .key = {type}};
     set.group = members;
-    for (uint32_t address : *members) set.elements.push_back({.key = BytesOf(address)});
+    for (const Ip& address : *members) {
+      if (address.family() == family_) set.elements.push_back({.key = BytesOf(address)});
+    }
   }
   for (const auto& [port, pods] : rules.named_ports) {
     const std::string name = SetOfPorts(port.first, port.second);
     Content& set = sets[name];
-    set.shape = {.name = name, .key = {proxy::kAddressType, proxy::kPortType}};
+    set.shape = {.name = name, .key = {type, proxy::kPortType}};
     for (const auto& [address, number] : pods) {
-      set.elements.push_back({.key = NftKey().Address(address).Port(number).bytes()});
+      if (address.family() == family_) set.elements.push_back({.key = NftKey().Address(address).Port(number).bytes()});
     }
   }
   return sets;
 }
 
-void PolicyTable::FillChain(NftBatch& batch, const std::string& list, const std::vector<Permit>& permits) {
+void FamilyTable::FillChain(NftBatch& batch, const std::string& list, const std::vector<Permit>& permits) const {
   const std::string chain = ChainOf(list);
   for (const Permit& permit : permits) {
     const bool is_ingress = list.starts_with(kIngress);
@@ -140,6 +155,7 @@ void PolicyTable::FillChain(NftBatch& batch, const std::string& list, const std:
       FillRule(rule, permit, nullptr, is_ingress);
       continue;
     }
+    if (permit.block->family() != family_) continue;
     for (const Span& span : SpansOf(permit)) {
       NftRule rule(batch, kName, chain);
       FillRule(rule, permit, &span, is_ingress);
@@ -148,26 +164,27 @@ void PolicyTable::FillChain(NftBatch& batch, const std::string& list, const std:
   NftRule(batch, kName, chain).Drop();
 }
 
-std::string PolicyTable::Probe() const {
+std::string FamilyTable::Probe() const {
   NftBatch batch;
+  batch.UseFamily(family_);
   MakeTable(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE);
   return batch.Finish();
 }
 
-void PolicyTable::MakeFilters(NftBatch& batch) {
+void FamilyTable::MakeFilters(NftBatch& batch) {
   for (const auto& [direction, priority] :
        {std::pair(kEgress, kEgressPriority), std::pair(kIngress, kIngressPriority)}) {
     const std::string chain = std::string("filter-") + direction;
     proxy::MakeChain(batch, kName, proxy::NftHook{chain.c_str(), "filter", NF_INET_FORWARD, priority});
     NftRule(batch, kName, chain).OnlyKnownConnections(0).Accept();
-    NftRule(batch, kName, chain).LoadSource(0).LoadDestination(1).Find(kSelves, 0).Accept();
+    NftRule(batch, kName, chain).LoadSource(0).LoadDestination(batch.AddressWidth()).Find(kSelves, 0).Accept();
     NftRule rule(batch, kName, chain);
     (direction == kIngress ? rule.LoadDestination(0) : rule.LoadSource(0)).Decide(direction, 0);
   }
 }
 
 // First those that are new: rules name them. What is gone from a set comes back from here, as does what is new there.
-PolicyTable::Changes PolicyTable::MakeSets(NftBatch& batch, const Sets& sets) const {
+FamilyTable::Changes FamilyTable::MakeSets(NftBatch& batch, const Sets& sets) const {
   Changes changes;
   uint32_t id = 0;
   for (const auto& [name, content] : sets) {
@@ -184,7 +201,7 @@ PolicyTable::Changes PolicyTable::MakeSets(NftBatch& batch, const Sets& sets) co
   return changes;
 }
 
-void PolicyTable::MakeChains(NftBatch& batch, const Lists& lists) const {
+void FamilyTable::MakeChains(NftBatch& batch, const Lists& lists) const {
   for (const auto& [list, said] : lists) {
     const auto known = lists_.find(list);
     if (known != lists_.end() && known->second == said) continue;
@@ -194,7 +211,7 @@ void PolicyTable::MakeChains(NftBatch& batch, const Lists& lists) const {
 }
 
 // Last: until now something may have named them.
-void PolicyTable::DropUnused(NftBatch& batch, const Sets& sets, const Lists& lists) const {
+void FamilyTable::DropUnused(NftBatch& batch, const Sets& sets, const Lists& lists) const {
   for (const auto& [list, said] : lists_) {
     if (lists.contains(list)) continue;
     EmptyChain(batch, ChainOf(list));
@@ -210,10 +227,11 @@ void PolicyTable::DropUnused(NftBatch& batch, const Sets& sets, const Lists& lis
   }
 }
 
-std::string PolicyTable::Set(const NodeRules& rules) {
-  NftBatch batch;
+void FamilyTable::Set(NftBatch& batch, const NodeRules& rules) {
+  batch.UseFamily(family_);
+  const bool is_needed = !IsolatedOf(rules).empty();
   const bool is_there = !sets_.empty();
-  if (whole_ || (rules.empty() && is_there)) {
+  if (whole_ || (!is_needed && is_there)) {
     // Made first, because a missing one cannot be removed.
     MakeTable(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE);
     MakeTable(batch, NFT_MSG_DELTABLE, 0);
@@ -221,11 +239,10 @@ std::string PolicyTable::Set(const NodeRules& rules) {
     lists_.clear();
   }
   whole_ = false;
-  if (!rules.empty()) Change(batch, rules);
-  return batch.empty() ? "" : batch.Finish();
+  if (is_needed) Change(batch, rules);
 }
 
-void PolicyTable::Change(NftBatch& batch, const NodeRules& rules) {
+void FamilyTable::Change(NftBatch& batch, const NodeRules& rules) {
   const bool is_new = sets_.empty();
   if (is_new) MakeTable(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE);
   Sets sets = SetsOf(rules);
@@ -237,6 +254,23 @@ void PolicyTable::Change(NftBatch& batch, const NodeRules& rules) {
   DropUnused(batch, sets, rules.lists);
   sets_ = std::move(sets);
   lists_ = rules.lists;
+}
+
+std::string PolicyTable::Set(const NodeRules& rules) {
+  NftBatch batch;
+  if (!has_ipv6_) ipv6_.AssumeAbsent();
+  ipv4_.Set(batch, rules);
+  ipv6_.Set(batch, rules);
+  return batch.empty() ? "" : batch.Finish();
+}
+
+std::string PolicyTable::Probe(api::IpFamily family) const {
+  return (family == api::IpFamily::kIpv6 ? ipv6_ : ipv4_).Probe();
+}
+
+void PolicyTable::Forget() {
+  ipv4_.Forget();
+  ipv6_.Forget();
 }
 
 }  // namespace kp::firewall

@@ -14,14 +14,14 @@ constexpr char kBeside[] = "10.244.1.3";  // on the same node
 constexpr char kAway[] = "10.244.2.2";
 constexpr uint16_t kPort = 8080;
 
-uint32_t Number(const std::string& address) { return *ParseIpv4(address); }
+Ip Number(const std::string& address) { return *Ip::Parse(address); }
 
 // kWeb is isolated in one direction, and `permits` are its ways out of that.
 NodeRules Isolated(const std::string& direction, std::vector<Permit> permits) {
   NodeRules rules;
   rules.lists[direction + " a"] = {{"a"}, std::move(permits)};
   (direction == "ingress" ? rules.ingress : rules.egress)[Number(kWeb)] = direction + " a";
-  rules.groups["friends"] = std::make_shared<std::set<uint32_t>>(std::set{Number(kAway)});
+  rules.groups["friends"] = std::make_shared<std::set<Ip>>(std::set{Number(kAway)});
   rules.named_ports[{Protocol::kTcp, "http"}] = {{Number(kWeb), kPort}, {Number(kAway), kPort}};
   return rules;
 }
@@ -61,7 +61,7 @@ TEST_F(PolicyTableTest, LetsInWhomTheRulesName) {
   EXPECT_TRUE(Reaches("node-1", kWeb)) << "its own node";
   EXPECT_TRUE(Reaches(kWeb, kAway)) << "answers come back";
   NodeRules rules = Isolated("ingress", {{.policy = "a", .group = "friends"}});
-  rules.groups["friends"] = std::make_shared<std::set<uint32_t>>(std::set{Number(kBeside)});
+  rules.groups["friends"] = std::make_shared<std::set<Ip>>(std::set{Number(kBeside)});
   Follow(rules);
   EXPECT_TRUE(Reaches(kBeside, kWeb));
   EXPECT_FALSE(Reaches(kAway, kWeb));
@@ -114,6 +114,37 @@ TEST_F(PolicyTableTest, BeginsAnew) {
   table_.Forget();
   Follow(Isolated("ingress", {}));
   EXPECT_FALSE(Reaches(kAway, kWeb));
+}
+
+TEST(PolicyTableOfIpv6, FollowsGroupsBlocksAndNamedPorts) {
+  if (!proxy::TestNetwork::HasIpv6()) GTEST_SKIP() << "not run: networks of one's own need root, and these need IPv6";
+  const std::string web = "fd00:10:244:1::2";
+  const std::string beside = "fd00:10:244:1::3";
+  const std::string away = "fd00:10:244:2::2";
+  proxy::TestNetwork network(proxy::IpFamily::kIpv6);
+  for (const std::string& pod : {web, beside, away}) network.AddPod(pod);
+  network.Serve(web, kPort);
+  auto socket = std::move(*proxy::NftSocket::Open(network.PathOf(1)));
+  PolicyTable table(false);
+  // The pod has both families.
+  const auto allow = [&](const Permit& permit) {
+    NodeRules rules = Isolated("ingress", {permit});
+    rules.ingress[Number(web)] = rules.ingress.begin()->second;
+    rules.groups["friends"] = std::make_shared<std::set<Ip>>(std::set{Number(kBeside), Number(away)});
+    rules.named_ports.begin()->second.insert({Number(web), kPort});
+    ASSERT_EQ(socket.Send(table.Set(rules)), Status::Ok());
+  };
+  const auto reaches = [&](const std::string& from) {
+    return network.Connect(from, web, kPort) == web + " saw " + from;
+  };
+  allow({.policy = "a", .group = "friends", .port = PortChoice{.name = "http"}});
+  EXPECT_TRUE(reaches(away));
+  EXPECT_FALSE(reaches(beside));
+  allow({.policy = "a", .block = Cidr::Parse("::/0"), .except = {*Cidr::Parse("fd00:10:244:2::/64")}});
+  EXPECT_TRUE(reaches(beside));
+  EXPECT_FALSE(reaches(away));
+  ASSERT_EQ(socket.Send(PolicyTable(false).Set({})), Status::Ok());
+  EXPECT_TRUE(reaches(away)) << "what an earlier process has left is gone";
 }
 
 }  // namespace

@@ -26,7 +26,8 @@ NodeFacts FactsOf(const KubeletOptions& options) {
           .memory_bytes = amount("memory").Value(),
           .milli_cpu = amount("cpu").MilliValue(),
           .storage_bytes = amount("ephemeral-storage").Value(),
-          .seccomp_folder = options.seccomp_folder};
+          .seccomp_folder = options.seccomp_folder,
+          .second_ip = options.node.second_ip};
 }
 
 }  // namespace

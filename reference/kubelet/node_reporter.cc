@@ -30,6 +30,12 @@ client::InformerOptions ThisNode(const std::string& name) {
   return options;
 }
 
+// With a comma between them.
+std::string SubnetsOf(const NodeView& node) {
+  const std::string first(node.PodCidr());
+  return node.PodCidrs().size() < 2 ? first : first + "," + node.PodCidrs()[1].str();
+}
+
 }  // namespace
 
 NodeReporter::NodeReporter(const Context& context, std::function<void()> on_registered)
@@ -72,7 +78,7 @@ void NodeReporter::OnRegistered(const api::ApiResult<Value>& node) {
   const NodeView view(*node);
   uid_ = view.Uid();
   // The first pods need it, and may come before the node is read again.
-  context_.runtime.SetPodCidr(std::string(view.PodCidr()));
+  context_.runtime.SetPodCidr(SubnetsOf(view));
   WriteStatus();
   RenewLease();
   on_registered_();
@@ -127,7 +133,7 @@ void NodeReporter::WriteStatus() {
 }
 
 void NodeReporter::WriteStatus(const Value& node) {
-  const std::string subnet(NodeView(node).PodCidr());
+  const std::string subnet = SubnetsOf(NodeView(node));
   context_.runtime.SetPodCidr(subnet);
   context_.client.Update({kNodes, "", context_.options.node.name, "status"}, node.With("status", StatusOf(node)), {},
                          alive_.Wrap([this, has_subnet = !subnet.empty(),

@@ -93,6 +93,9 @@ Value NodeStatus(const Value& node, const NodeOptions& options, const std::strin
   Value resources = ResourceList(options);
   std::vector<Value> addresses = {Obj({{"type", "InternalIP"}, {"address", options.ip}}),
                                   Obj({{"type", "Hostname"}, {"address", options.name}})};
+  if (!options.second_ip.empty()) {
+    addresses.insert(addresses.begin() + 1, addresses[0].With("address", options.second_ip));
+  }
   // An ExternalIP would say that the node's ports answer there.
   if (!options.server_host.empty()) {
     addresses.push_back(Obj({{"type", "InternalDNS"}, {"address", options.server_host}}));

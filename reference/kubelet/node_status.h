@@ -30,6 +30,7 @@ struct NodeOptions {
   int release = kNewestRelease;  // of Kubernetes, as the node tells it
   // The cloud controller manager gives the node its addresses, and keeps pods away until then.
   bool external_cloud = false;
+  std::string second_ip = {};  // of the other family
 };
 
 // As it is registered: labels, addresses, capacity, no conditions true yet.

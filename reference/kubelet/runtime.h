@@ -27,7 +27,7 @@ class ContainerRuntime {
   // Whether programs can do anything with the token of their service account.
   virtual bool NeedsTokens() const = 0;
   virtual NodeRoom MeasureNode(const NodeSize& size) const = 0;
-  // The subnet that sandboxes get addresses of.
+  // The subnet that sandboxes get addresses of, or one of each family with a comma between them.
   virtual void SetPodCidr(const std::string& cidr) = 0;
   // The pod's object is gone: so are its volumes and logs.
   virtual void ForgetPod(const std::string& pod_uid) = 0;

@@ -43,7 +43,7 @@ TEST(HostPorts, AreOnThePodsNodeAloneOnceItHasAnAddress) {
   const Node guest{.name = "node-1", .addresses = kNode.addresses, .masquerade_all = true};
   const Rules rules = HostPortsOf(pod, guest);
   EXPECT_EQ(Text(rules), "tcp 10.243.0.1:8000 -> 10.244.1.2:80, masquerade\n");
-  EXPECT_EQ(rules.local_endpoints, std::set{*ParseIpv4("10.244.1.2")});
+  EXPECT_EQ(rules.local_endpoints, std::set<Ip>{*ParseIpv4("10.244.1.2")});
   EXPECT_EQ(HostPortsOf(pod, {"node-2", kNode.addresses}), Rules());
   EXPECT_EQ(HostPortsOf(pod.Without("status"), kNode), Rules());
 }

@@ -2,6 +2,7 @@
 
 #include <cstdio>
 
+#include "reference/base/random.h"
 #include "reference/base/strings.h"
 
 namespace kp::proxy {
@@ -26,12 +27,17 @@ constexpr Jump kJumps[] = {{"nat", "PREROUTING", kServices},     {"nat", "OUTPUT
 // `letters`: for TCP, UDP and SCTP.
 std::string ChainOf(const Frontend& frontend, const char* letters = "TUS") {
   const char letter = letters[frontend.protocol == Protocol::kTcp ? 0 : frontend.protocol == Protocol::kUdp ? 1 : 2];
-  return std::string(kOurs) + letter + FormatIpv4(frontend.address) + ":" + std::to_string(frontend.port);
+  char hash[17];  // an IPv6 address is too long for a name
+  std::snprintf(hash, sizeof hash, "%016llx", static_cast<unsigned long long>(StableHash(frontend.address.Bytes())));
+  const std::string address = frontend.address.is_v4() ? frontend.address.ToString() : hash;
+  return std::string(kOurs) + letter + address + ":" + std::to_string(frontend.port);
 }
+
+std::string Alone(const Ip& address) { return Cidr(address, address.bits()).ToString(); }
 
 std::string MatchOf(const Frontend& frontend) {
   const std::string protocol(NameOf(frontend.protocol));
-  return "-d " + FormatIpv4(frontend.address) + "/32 -p " + protocol + " -m " + protocol + " --dport " +
+  return "-d " + Alone(frontend.address) + " -p " + protocol + " -m " + protocol + " --dport " +
          std::to_string(frontend.port);
 }
 
@@ -50,8 +56,8 @@ void AddChain(const std::string& chain, const Frontend& frontend, const Target& 
     text += rule + " -j MARK --or-mark 0x8000\n";
     return;
   }
-  for (const Ipv4Range& range : target.allowed) {
-    text += rule + " -s " + FormatIpv4Range(range) + " -j MARK --or-mark 0x10000\n";
+  for (const Cidr& range : target.allowed) {
+    text += rule + " -s " + range.ToString() + " -j MARK --or-mark 0x10000\n";
   }
   if (!target.allowed.empty()) {
     text += rule + " -m mark ! --mark 0x10000/0x10000 -j MARK --or-mark 0x8000\n";
@@ -80,7 +86,7 @@ void AddLocalClients(const Frontend& frontend, const Target& target, std::set<st
   chains.insert(chain);
   for (const LocalClients& clients : target.local_clients) {
     const std::string rule =
-        std::string("-A ") + kServices + " " + MatchOf(frontend) + " -s " + FormatIpv4Range(clients.range) + " -j ";
+        std::string("-A ") + kServices + " " + MatchOf(frontend) + " -s " + clients.range.ToString() + " -j ";
     if (clients.masquerade) text += rule + "MARK --or-mark 0x4000\n";
     text += rule + chain + "\n";
   }
@@ -133,8 +139,8 @@ std::string IptablesText(const Rules& rules, IptablesState& state) {
   // To name a chain is to make it, or to empty it.
   for (const std::string& chain : state.chains) text += ":" + chain + " - [0:0]\n";
   text += services + "-A " + kPostrouting + " -m mark --mark " + kMark + " -j MASQUERADE\n";
-  for (uint32_t address : rules.local_endpoints) {
-    const std::string itself = FormatIpv4(address) + "/32";
+  for (const Ip& address : rules.local_endpoints) {
+    const std::string itself = Alone(address);
     text += std::string("-A ") + kPostrouting + " -s " + itself + " -d " + itself + " -j MASQUERADE\n";
   }
   AddJumps("nat", state, text);
@@ -146,6 +152,30 @@ std::string IptablesText(const Rules& rules, IptablesState& state) {
   text += std::string("-A ") + kRefuse + " -m mark --mark 0x8000/0x8000 -j DROP\n" + refused;
   AddJumps("filter", state, text);
   return text + "COMMIT\n";
+}
+
+std::string IptablesRemoval(std::string_view saved) {
+  std::string text;
+  std::string table;
+  std::string emptied;
+  std::string unhooked;
+  std::string removed;
+  for (std::string_view line : Split(saved, '\n')) {
+    if (line.starts_with('*')) table = line;
+    if (line.starts_with(":" + std::string(kOurs))) {
+      const std::string chain(line.substr(1, line.find(' ') - 1));
+      emptied += ":" + chain + " - [0:0]\n";
+      removed += "-X " + chain + "\n";
+    }
+    for (const Jump& jump : kJumps) {
+      const std::string rule = std::string(jump.from) + " -j " + jump.to;
+      if (line == "-A " + rule) unhooked += "-D " + rule + "\n";
+    }
+    if (line != "COMMIT" || removed.empty()) continue;
+    text += table + "\n" + emptied + unhooked + removed + "COMMIT\n";
+    for (std::string* part : {&emptied, &unhooked, &removed}) part->clear();
+  }
+  return text;
 }
 
 }  // namespace kp::proxy

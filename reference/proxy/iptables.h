@@ -19,7 +19,10 @@ struct IptablesState {
 };
 IptablesState ReadIptables(std::string_view saved);  // as iptables-save prints it
 
-// For `iptables-restore --noflush`: our chains are replaced, and no others. `state` is then what is there.
+// For `iptables-restore --noflush`, or `ip6tables-restore`: `rules` are of one family. Our chains are replaced, and no
+// others. `state` is then what is there.
 std::string IptablesText(const Rules& rules, IptablesState& state);
+// For the same programs: removes all of ours that `saved` shows. "" when there is nothing.
+std::string IptablesRemoval(std::string_view saved);
 
 }  // namespace kp::proxy

@@ -9,7 +9,7 @@ std::string ServerOf(const Frontend& frontend) {
   const char* option = frontend.protocol == Protocol::kTcp   ? " -t "
                        : frontend.protocol == Protocol::kUdp ? " -u "
                                                              : " --sctp-service ";
-  return option + FormatIpv4(frontend.address) + ":" + std::to_string(frontend.port);
+  return option + frontend.address.WithPort(frontend.port);
 }
 
 void CompareEndpoints(const Frontend& frontend, const VirtualServer& before, const VirtualServer& after,

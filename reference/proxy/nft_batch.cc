@@ -24,8 +24,8 @@ void Append(std::string& to, const T& value) {
 
 }  // namespace
 
-NftKey& NftKey::Address(uint32_t address) {
-  bytes_ += BigEndian(address);
+NftKey& NftKey::Address(const api::Ip& address) {
+  bytes_ += address.Bytes();
   return *this;
 }
 

@@ -8,12 +8,14 @@
 #include <string_view>
 #include <vector>
 
+#include "reference/api/cidr.h"
+
 namespace kp::proxy {
 
 // Bytes as a register holds them: values one after the other, each filled up to four bytes.
 class NftKey {
  public:
-  NftKey& Address(uint32_t address);
+  NftKey& Address(const api::Ip& address);
   NftKey& Port(uint16_t port);
   NftKey& Byte(uint8_t byte);
   NftKey& Number(uint32_t number);  // in the machine's order, as the kernel computes with it
@@ -26,9 +28,15 @@ class NftKey {
 class NftBatch {
  public:
   static constexpr uint8_t kIpv4 = 2;          // NFPROTO_IPV4
+  static constexpr uint8_t kIpv6 = 10;         // NFPROTO_IPV6
   static constexpr uint8_t kBothVersions = 1;  // NFPROTO_INET
   // `family` is that of its tables.
   explicit NftBatch(uint8_t family = kIpv4);
+  // For the messages that follow: one transaction can change tables of both families.
+  void UseFamily(api::IpFamily family) { family_ = family == api::IpFamily::kIpv6 ? kIpv6 : kIpv4; }
+  uint8_t family() const { return family_; }
+  // The registers that an address of that family takes.
+  int AddressWidth() const { return family_ == kIpv6 ? 4 : 1; }
 
   // Opens a message: `type` is one of NFT_MSG_*, `flags` of NLM_F_*. The next Begin, or Finish, ends it.
   void Begin(int type, int flags = 0);

@@ -6,7 +6,7 @@
 namespace kp::proxy {
 namespace {
 
-// An attribute counts its size in 16 bits; an element takes 130 bytes at most.
+// An attribute counts its size in 16 bits; an element takes 200 bytes at most.
 constexpr size_t kFullList = 65000;
 
 // A concatenation has six bits for each.
@@ -14,6 +14,14 @@ uint32_t TypeOf(const std::vector<uint32_t>& parts) {
   uint32_t type = 0;
   for (uint32_t part : parts) type = type << 6 | part;
   return type;
+}
+
+uint32_t SizeOf(uint32_t type) { return type == kIpv6AddressType ? 16 : 4; }
+
+uint32_t SizeOf(const std::vector<uint32_t>& parts) {
+  uint32_t size = 0;
+  for (uint32_t part : parts) size += SizeOf(part);
+  return size;
 }
 
 void WriteValue(NftBatch& batch, int attribute, const std::string& bytes) {
@@ -47,10 +55,10 @@ void MakeSet(NftBatch& batch, const std::string& table, const NftSet& set, uint3
   batch.Number(NFTA_SET_ID, id);
   batch.Number(NFTA_SET_FLAGS, set.flags);
   batch.Number(NFTA_SET_KEY_TYPE, TypeOf(set.key));
-  batch.Number(NFTA_SET_KEY_LEN, static_cast<uint32_t>(set.key.size() * 4));
+  batch.Number(NFTA_SET_KEY_LEN, SizeOf(set.key));
   if ((set.flags & NFT_SET_MAP) != 0) {
     batch.Number(NFTA_SET_DATA_TYPE, set.value.empty() ? static_cast<uint32_t>(NFT_DATA_VERDICT) : TypeOf(set.value));
-    if (!set.value.empty()) batch.Number(NFTA_SET_DATA_LEN, static_cast<uint32_t>(set.value.size() * 4));
+    if (!set.value.empty()) batch.Number(NFTA_SET_DATA_LEN, SizeOf(set.value));
   }
   if (set.most_elements > 0) {
     batch.Open(NFTA_SET_DESC);
@@ -60,9 +68,9 @@ void MakeSet(NftBatch& batch, const std::string& table, const NftSet& set, uint3
   if ((set.flags & NFT_SET_CONCAT) == 0) return;
   batch.Open(NFTA_SET_DESC);
   batch.Open(NFTA_SET_DESC_CONCAT);
-  for (size_t i = 0; i < set.key.size(); ++i) {
+  for (uint32_t part : set.key) {
     batch.Open(NFTA_LIST_ELEM);
-    batch.Number(NFTA_SET_FIELD_LEN, 4);
+    batch.Number(NFTA_SET_FIELD_LEN, SizeOf(part));
     batch.Close();
   }
   batch.Close();

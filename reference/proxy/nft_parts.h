@@ -12,11 +12,15 @@ namespace kp::proxy {
 
 // Data types as the nft tool numbers them, for its listings.
 inline constexpr uint32_t kAddressType = 7;
+inline constexpr uint32_t kIpv6AddressType = 8;
 inline constexpr uint32_t kProtocolType = 12;
 inline constexpr uint32_t kPortType = 13;
 inline constexpr uint32_t kMarkType = 19;
+inline uint32_t AddressTypeOf(api::IpFamily family) {
+  return family == api::IpFamily::kIpv6 ? kIpv6AddressType : kAddressType;
+}
 
-// Keys and values are registers of four bytes each.
+// Each part of a key or a value takes a register of four bytes, an IPv6 address four of them.
 struct NftSet {
   std::string name;
   uint32_t flags = 0;  // NFT_SET_*

@@ -6,8 +6,8 @@
 namespace kp::proxy {
 namespace {
 
-constexpr uint32_t kIpv4 = 2;             // NFPROTO_IPV4
-constexpr uint32_t kPortUnreachable = 3;  // ICMP code
+constexpr uint8_t kPortUnreachable = 3;  // ICMP code
+constexpr uint8_t kIpv6PortUnreachable = 4;
 constexpr int kNone = -1;
 
 // The old name of the first register, by which tools that list rules know it.
@@ -47,12 +47,12 @@ void NftRule::Load(uint32_t base, uint32_t offset, uint32_t size, int to) {
 }
 
 NftRule& NftRule::LoadSource(int to) {
-  Load(NFT_PAYLOAD_NETWORK_HEADER, 12, 4, to);
+  is_ipv6() ? Load(NFT_PAYLOAD_NETWORK_HEADER, 8, 16, to) : Load(NFT_PAYLOAD_NETWORK_HEADER, 12, 4, to);
   return *this;
 }
 
 NftRule& NftRule::LoadDestination(int to) {
-  Load(NFT_PAYLOAD_NETWORK_HEADER, 16, 4, to);
+  is_ipv6() ? Load(NFT_PAYLOAD_NETWORK_HEADER, 24, 16, to) : Load(NFT_PAYLOAD_NETWORK_HEADER, 16, 4, to);
   return *this;
 }
 
@@ -209,7 +209,7 @@ NftRule& NftRule::Forget(const std::string& map, int key, int value) {
 void NftRule::SendTo(int address, int port) {
   Open("nat");
   batch_.Number(NFTA_NAT_TYPE, NFT_NAT_DNAT);
-  batch_.Number(NFTA_NAT_FAMILY, kIpv4);
+  batch_.Number(NFTA_NAT_FAMILY, is_ipv6() ? NftBatch::kIpv6 : NftBatch::kIpv4);
   Register(NFTA_NAT_REG_ADDR_MIN, address);
   Register(NFTA_NAT_REG_PROTO_MIN, port);
   Close();
@@ -223,7 +223,7 @@ void NftRule::Masquerade() {
 void NftRule::Reject() {
   Open("reject");
   batch_.Number(NFTA_REJECT_TYPE, NFT_REJECT_ICMP_UNREACH);
-  batch_.Byte(NFTA_REJECT_ICMP_CODE, kPortUnreachable);
+  batch_.Byte(NFTA_REJECT_ICMP_CODE, is_ipv6() ? kIpv6PortUnreachable : kPortUnreachable);
   Close();
 }
 

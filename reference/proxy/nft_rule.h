@@ -17,6 +17,9 @@ class NftRule {
   NftRule(const NftRule&) = delete;
   NftRule& operator=(const NftRule&) = delete;
 
+  // Of an address, in registers: it is of the family of the table.
+  int width() const { return batch_.AddressWidth(); }
+
   NftRule& LoadSource(int to);
   NftRule& LoadDestination(int to);
   NftRule& LoadProtocol(int to);
@@ -56,6 +59,7 @@ class NftRule {
   void Accept() { Verdict(1); }  // NF_ACCEPT
 
  private:
+  bool is_ipv6() const { return batch_.family() == NftBatch::kIpv6; }
   void Open(const char* name);
   void Close();
   void Register(int attribute, int reg);

@@ -31,8 +31,10 @@ NftKey KeyOf(const Frontend& frontend) {
   return NftKey().Address(frontend.address).Byte(static_cast<uint8_t>(frontend.protocol)).Port(frontend.port);
 }
 
-// The destination as a key in three registers from `to` on.
-NftRule& LoadFrontend(NftRule& rule, int to) { return rule.LoadDestination(to).LoadProtocol(to + 1).LoadPort(to + 2); }
+// The destination as a key in the registers from `to` on: those of its address, and two more.
+NftRule& LoadFrontend(NftRule& rule, int to) {
+  return rule.LoadDestination(to).LoadProtocol(to + rule.width()).LoadPort(to + rule.width() + 1);
+}
 
 // IPVS takes what is for its servers at 99.
 constexpr int kAfterIpvs = 101;
@@ -47,9 +49,10 @@ void MakeTable(NftBatch& batch, int message, int flags, NftTable::Owner owner = 
 
 // ---- what is the same whatever the Services are ----
 
-void NftTable::MakeSets(NftBatch& batch) {
-  const std::vector<uint32_t> frontend = {kAddressType, kProtocolType, kPortType};
-  const std::vector<uint32_t> endpoint = {kAddressType, kPortType};
+void NftTable::MakeSets(NftBatch& batch) const {
+  const uint32_t address = AddressTypeOf(family_);
+  const std::vector<uint32_t> frontend = {address, kProtocolType, kPortType};
+  const std::vector<uint32_t> endpoint = {address, kPortType};
   const auto joined = [](std::vector<uint32_t> list, const std::vector<uint32_t>& more) {
     list.insert(list.end(), more.begin(), more.end());
     return list;
@@ -58,13 +61,12 @@ void NftTable::MakeSets(NftBatch& batch) {
       {kServices, NFT_SET_MAP, frontend, {}},
       {kEndpoints, NFT_SET_MAP, joined(frontend, {kMarkType}), endpoint},
       {kRefused, 0, frontend, {}},
-      {kClusterAddresses, 0, {kAddressType}, {}},
-      {kSelves, 0, {kAddressType, kAddressType}, {}},
-      {kClients, NFT_SET_MAP | NFT_SET_EVAL | NFT_SET_TIMEOUT, joined({kAddressType}, frontend), endpoint,
-       kMostClients},
+      {kClusterAddresses, 0, {address}, {}},
+      {kSelves, 0, {address, address}, {}},
+      {kClients, NFT_SET_MAP | NFT_SET_EVAL | NFT_SET_TIMEOUT, joined({address}, frontend), endpoint, kMostClients},
       {kKnown, 0, joined(frontend, endpoint), {}},
-      {kAllowed, NFT_SET_INTERVAL | NFT_SET_CONCAT, joined(frontend, {kAddressType}), {}},
-      {kLocalClients, NFT_SET_MAP | NFT_SET_INTERVAL | NFT_SET_CONCAT, joined(frontend, {kAddressType}), {}},
+      {kAllowed, NFT_SET_INTERVAL | NFT_SET_CONCAT, joined(frontend, {address}), {}},
+      {kLocalClients, NFT_SET_MAP | NFT_SET_INTERVAL | NFT_SET_CONCAT, joined(frontend, {address}), {}},
       {kClusterEndpoints, NFT_SET_MAP, joined(frontend, {kMarkType}), endpoint},
   };
   uint32_t id = 0;
@@ -72,6 +74,7 @@ void NftTable::MakeSets(NftBatch& batch) {
 }
 
 void NftTable::MakeBaseChains(NftBatch& batch) {
+  const int width = batch.AddressWidth();
   for (const NftHook& hook :
        {NftHook{"prerouting", "nat", NF_INET_PRE_ROUTING, -100}, NftHook{"output", "nat", NF_INET_LOCAL_OUT, -100},
         NftHook{"postrouting", "nat", NF_INET_POST_ROUTING, 100},
@@ -81,12 +84,12 @@ void NftTable::MakeBaseChains(NftBatch& batch) {
     MakeChain(batch, kName, hook);
   }
   for (const char* chain : {"prerouting", "output"}) {
-    LoadFrontend(NftRule(batch, kName, chain).LoadSource(3), 0).Decide(kLocalClients, 0);
+    LoadFrontend(NftRule(batch, kName, chain).LoadSource(width + 2), 0).Decide(kLocalClients, 0);
     NftRule rule(batch, kName, chain);
     LoadFrontend(rule, 0).Decide(kServices, 0);
   }
   NftRule(batch, kName, "postrouting").LoadMark(0).Mix(0, kMasqueradeMark, 0).StopIfZero(0).Masquerade();
-  NftRule(batch, kName, "postrouting").LoadSource(0).LoadDestination(1).Find(kSelves, 0).Masquerade();
+  NftRule(batch, kName, "postrouting").LoadSource(0).LoadDestination(width).Find(kSelves, 0).Masquerade();
   // What still is for a Service's address was sent nowhere.
   for (const char* chain : {"refuse-input", "refuse-forward", "refuse-output"}) {
     for (const bool tcp : {true, false}) {
@@ -140,9 +143,10 @@ void NftTable::NeedChain(NftBatch& batch, const Kind& kind) {
   const std::string chain = kind.Chain();
   if (!chains_.insert(chain).second) return;
   MakeChain(batch, kName, chain);
+  const int width = batch.AddressWidth();
   if (kind.guarded) {
     NftRule rule(batch, kName, chain);
-    LoadFrontend(rule, 0).LoadSource(3).FindNot(kAllowed, 0).Drop();
+    LoadFrontend(rule, 0).LoadSource(width + 2).FindNot(kAllowed, 0).Drop();
   }
   if (kind.masquerade) {
     NftRule(batch, kName, chain).LoadMark(0).Mix(0, ~kMasqueradeMark, kMasqueradeMark).SetMark(0);
@@ -150,32 +154,34 @@ void NftTable::NeedChain(NftBatch& batch, const Kind& kind) {
   if (kind.endpoints == 0) return;
   const auto draws = static_cast<uint32_t>(kind.endpoints);
   const char* endpoints = kind.local ? kClusterEndpoints : kEndpoints;
-  // Register 0 is the client, 1 to 3 the frontend, 4 and 5 the endpoint. Where the endpoint of old is not among the
-  // Service's any more, another one takes its place.
+  // The registers hold the client, the frontend and the endpoint, in this order. Where the endpoint of old is not among
+  // the Service's any more, another one takes its place.
+  const int frontend = width;
+  const int endpoint = frontend + width + 2;
   if (kind.affinity_seconds > 0) {
     NftRule stay(batch, kName, chain);
-    LoadFrontend(stay.LoadSource(0), 1).Map(kClients, 0, 4).Find(kKnown, 1);
-    stay.Remember(kClients, 0, 4, kind.affinity_seconds).SendTo(4, 5);
+    LoadFrontend(stay.LoadSource(0), frontend).Map(kClients, 0, endpoint).Find(kKnown, frontend);
+    stay.Remember(kClients, 0, endpoint, kind.affinity_seconds).SendTo(endpoint, endpoint + width);
   }
   if (kind.affinity_seconds > 0) {
     NftRule forget(batch, kName, chain);
-    LoadFrontend(forget.LoadSource(0), 1).Forget(kClients, 0, 1);
+    LoadFrontend(forget.LoadSource(0), frontend).Forget(kClients, 0, frontend);
   }
   if (kind.affinity_seconds > 0) {
     NftRule begin(batch, kName, chain);
-    LoadFrontend(begin.LoadSource(0), 1).Draw(4, draws).Map(endpoints, 1, 4);
-    begin.Remember(kClients, 0, 4, kind.affinity_seconds).SendTo(4, 5);
+    LoadFrontend(begin.LoadSource(0), frontend).Draw(endpoint, draws).Map(endpoints, frontend, endpoint);
+    begin.Remember(kClients, 0, endpoint, kind.affinity_seconds).SendTo(endpoint, endpoint + width);
   }
   // Also for clients that are not remembered because there are too many.
   NftRule rule(batch, kName, chain);
-  LoadFrontend(rule, 0).Draw(3, draws).Map(endpoints, 0, 0).SendTo(0, 1);
+  LoadFrontend(rule, 0).Draw(width + 2, draws).Map(endpoints, 0, 0).SendTo(0, width);
 }
 
 // ---- elements ----
 
 void NftTable::Collect(const Frontend& frontend, const Target& target, Elements& elements) const {
   const std::string key = KeyOf(frontend).bytes();
-  const auto among = [&key](const Ipv4Range& range) {
+  const auto among = [&key](const Cidr& range) {
     return NftElement{.key = key + NftKey().Address(range.first).bytes(),
                       .key_end = key + NftKey().Address(range.last()).bytes()};
   };
@@ -201,7 +207,7 @@ void NftTable::Collect(const Frontend& frontend, const Target& target, Elements&
     element.chain = KindOf(target, clients).Chain();
   }
   if (!target.HasEndpoints()) return;
-  for (const Ipv4Range& range : target.allowed) elements[kAllowed].push_back(among(range));
+  for (const Cidr& range : target.allowed) elements[kAllowed].push_back(among(range));
 }
 
 void NftTable::Write(NftBatch& batch, int message, const Elements& elements) {
@@ -210,6 +216,7 @@ void NftTable::Write(NftBatch& batch, int message, const Elements& elements) {
 
 std::string NftTable::Replace(const Rules& rules) {
   NftBatch batch;
+  batch.UseFamily(family_);
   MakeTable(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE, owner_);
   MakeTable(batch, NFT_MSG_DELTABLE, 0);
   MakeTable(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE, owner_);
@@ -221,10 +228,10 @@ std::string NftTable::Replace(const Rules& rules) {
     NeedChains(batch, target);
     Collect(frontend, target, elements);
   }
-  for (uint32_t address : rules.cluster_addresses) {
+  for (const Ip& address : rules.cluster_addresses) {
     elements[kClusterAddresses].push_back({.key = NftKey().Address(address).bytes()});
   }
-  for (uint32_t address : rules.local_endpoints) {
+  for (const Ip& address : rules.local_endpoints) {
     elements[kSelves].push_back({.key = NftKey().Address(address).Address(address).bytes()});
   }
   Write(batch, NFT_MSG_NEWSETELEM, elements);
@@ -233,6 +240,7 @@ std::string NftTable::Replace(const Rules& rules) {
 
 std::string NftTable::Change(const Difference& difference) {
   NftBatch batch;
+  batch.UseFamily(family_);
   Elements before;
   Elements after;
   for (const auto& [frontend, entry] : difference.targets) {
@@ -263,8 +271,9 @@ std::string NftTable::Change(const Difference& difference) {
   return batch.empty() ? "" : batch.Finish();
 }
 
-std::string NftTable::Remove() {
+std::string NftTable::Remove(IpFamily family) {
   NftBatch batch;
+  batch.UseFamily(family);
   // Made first, because a missing one cannot be removed.
   MakeTable(batch, NFT_MSG_NEWTABLE, NLM_F_CREATE);
   MakeTable(batch, NFT_MSG_DELTABLE, 0);

@@ -1,4 +1,5 @@
-// The rules of Services as one table of nf_tables. It is made of maps, not of a chain of rules per Service.
+// The rules of Services of one address family as a table of nf_tables. It is made of maps, not of a chain of rules per
+// Service.
 //
 //   services    frontend            -> goto the chain for its kind
 //   endpoints   frontend . number   -> endpoint
@@ -30,15 +31,16 @@ class NftTable {
   // kIpvs: virtual servers of IPVS send connections to endpoints. The table does what else happens on the way, and
   // refuses what no server takes.
   enum class Balancer : unsigned char { kTable, kIpvs };
-  explicit NftTable(Owner owner = Owner::kNobody, Balancer balancer = Balancer::kTable)
-      : owner_(owner), balancer_(balancer) {}
+  explicit NftTable(Owner owner = Owner::kNobody, Balancer balancer = Balancer::kTable,
+                    IpFamily family = IpFamily::kIpv4)
+      : owner_(owner), balancer_(balancer), family_(family) {}
 
   // One transaction each, as bytes for the kernel. `Replace` leaves nothing of what an earlier process made.
   std::string Replace(const Rules& rules);
   // "" when nothing changes. If the kernel refuses it, only Replace goes on from there.
   std::string Change(const Difference& difference);
   // Takes the table away.
-  static std::string Remove();
+  static std::string Remove(IpFamily family = IpFamily::kIpv4);
 
  private:
   // What all connections to a frontend have in common.
@@ -55,7 +57,7 @@ class NftTable {
   Kind KindOf(const Target& target) const;
   static Kind KindOf(const Target& target, const LocalClients& clients);
   void Collect(const Frontend& frontend, const Target& target, Elements& elements) const;
-  static void MakeSets(NftBatch& batch);
+  void MakeSets(NftBatch& batch) const;
   static void MakeBaseChains(NftBatch& batch);
   void NeedChains(NftBatch& batch, const Target& target);
   void NeedChain(NftBatch& batch, const Kind& kind);
@@ -63,6 +65,7 @@ class NftTable {
 
   Owner owner_;
   Balancer balancer_;
+  IpFamily family_;
   std::set<std::string> chains_;
 };
 

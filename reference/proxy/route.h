@@ -16,6 +16,6 @@ struct Way {
 
 // `draw` is any number: each endpoint gets the same share of them. Where clients stay with their endpoint, the client's
 // address stands in its place.
-Way Route(const Rules& rules, uint32_t client, const Frontend& to, uint32_t draw);
+Way Route(const Rules& rules, const Ip& client, const Frontend& to, uint32_t draw);
 
 }  // namespace kp::proxy

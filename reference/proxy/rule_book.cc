@@ -10,15 +10,15 @@ bool IsClaimed(const std::set<std::pair<T, std::string>>& claims, const T& what)
 }
 
 // Moves one Service's claims from the old addresses to the new ones.
-std::map<uint32_t, bool> Move(const std::string& service, const std::set<uint32_t>& old, const std::set<uint32_t>& now,
-                              std::set<std::pair<uint32_t, std::string>>& claims) {
-  std::map<uint32_t, bool> changed;
-  for (uint32_t address : old) {
+std::map<Ip, bool> Move(const std::string& service, const std::set<Ip>& old, const std::set<Ip>& now,
+                        std::set<std::pair<Ip, std::string>>& claims) {
+  std::map<Ip, bool> changed;
+  for (const Ip& address : old) {
     if (now.contains(address)) continue;
     claims.erase({address, service});
     if (!IsClaimed(claims, address)) changed[address] = false;
   }
-  for (uint32_t address : now) {
+  for (const Ip& address : now) {
     if (old.contains(address)) continue;
     if (!IsClaimed(claims, address)) changed[address] = true;
     claims.insert({address, service});
@@ -26,7 +26,7 @@ std::map<uint32_t, bool> Move(const std::string& service, const std::set<uint32_
   return changed;
 }
 
-void AddAddresses(std::map<uint32_t, bool>& to, const std::map<uint32_t, bool>& later) {
+void AddAddresses(std::map<Ip, bool>& to, const std::map<Ip, bool>& later) {
   for (const auto& [address, is_new] : later) {
     const auto known = to.try_emplace(address, is_new).first;
     // Came and went, or the other way round.
@@ -44,6 +44,14 @@ void Difference::Add(const Difference& later) {
   }
   AddAddresses(cluster_addresses, later.cluster_addresses);
   AddAddresses(local_endpoints, later.local_endpoints);
+}
+
+Difference OfFamily(Difference difference, IpFamily family) {
+  const auto is_other = [family](const auto& entry) { return entry.first.family() != family; };
+  std::erase_if(difference.targets, [family](const auto& entry) { return entry.first.address.family() != family; });
+  std::erase_if(difference.cluster_addresses, is_other);
+  std::erase_if(difference.local_endpoints, is_other);
+  return difference;
 }
 
 std::optional<Target> RuleBook::Holder(const Frontend& frontend) const {

@@ -20,13 +20,15 @@ struct Difference {
   };
   std::map<Frontend, Entry> targets;
   // Address -> whether it is new; else it has gone.
-  std::map<uint32_t, bool> cluster_addresses;
-  std::map<uint32_t, bool> local_endpoints;
+  std::map<Ip, bool> cluster_addresses;
+  std::map<Ip, bool> local_endpoints;
 
   // What happens after this one.
   void Add(const Difference& later);
   bool empty() const { return targets.empty() && cluster_addresses.empty() && local_endpoints.empty(); }
 };
+
+Difference OfFamily(Difference difference, IpFamily family);
 
 class RuleBook {
  public:
@@ -42,8 +44,8 @@ class RuleBook {
 
   std::map<std::string, Rules> rules_;
   Claims<Frontend> frontends_;
-  Claims<uint32_t> cluster_addresses_;
-  Claims<uint32_t> local_endpoints_;
+  Claims<Ip> cluster_addresses_;
+  Claims<Ip> local_endpoints_;
 };
 
 }  // namespace kp::proxy

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/api/views/addresses.h"
 #include "reference/api/views/endpoints.h"
 #include "reference/api/views/node.h"
 #include "reference/api/views/service.h"
@@ -35,18 +36,19 @@ void Tidy(std::vector<Endpoint>& endpoints) {
 }
 
 // A slice holds the number that the Service's target port has in its pods, under the name of the Service's port.
-Candidates FindEndpoints(const Value& service_port, const std::vector<Value>& slices, const Node& node) {
+Candidates FindEndpoints(const Value& service_port, const std::vector<Value>& slices, const Node& node,
+                         IpFamily family) {
   Candidates found;
   std::vector<HintedEndpoint> ready_anywhere;
   for (const Value& object : slices) {
     const api::EndpointSliceView slice(object);
-    if (slice.AddressType() != "IPv4") continue;
+    if (slice.AddressType() != api::NameOf(family)) continue;
     for (const api::EndpointPortView port : slice.Ports()) {
       if (port.Name() != api::ServicePortView(service_port).Name()) continue;
       if (ProtocolOf(port.value()) != ProtocolOf(service_port)) continue;
       for (const api::EndpointView each : slice.Endpoints()) {
-        const auto address = ParseIpv4(each.Addresses().empty() ? "" : each.Addresses()[0].AsString());
-        if (!address) continue;
+        const auto address = Ip::Parse(each.Addresses().empty() ? "" : each.Addresses()[0].AsString());
+        if (!address || address->family() != family) continue;
         const bool ready = each.Ready();
         const bool ending = each.Serving() && each.Terminating();
         const Endpoint endpoint{*address, static_cast<uint16_t>(port.Port())};
@@ -63,22 +65,29 @@ Candidates FindEndpoints(const Value& service_port, const std::vector<Value>& sl
   return found;
 }
 
-std::vector<uint32_t> ExternalAddresses(const api::ServiceView& service) {
-  std::vector<uint32_t> addresses;
+std::vector<Ip> ExternalAddresses(const api::ServiceView& service) {
+  std::vector<Ip> addresses;
   for (const Value& each : service.ExternalIps()) {
-    if (auto address = ParseIpv4(each.AsString())) addresses.push_back(*address);
+    if (auto address = Ip::Parse(each.AsString())) addresses.push_back(*address);
   }
   return addresses;
 }
 
-std::vector<uint32_t> LoadBalancerAddresses(const api::ServiceView& service) {
-  std::vector<uint32_t> addresses;
+std::vector<Ip> LoadBalancerAddresses(const api::ServiceView& service) {
+  std::vector<Ip> addresses;
   for (const Value& each : service.LoadBalancerIngress()) {
     // A balancer that is a proxy itself wants its clients to pass through it.
     if (each["ipMode"].AsString("VIP") != "VIP") continue;
-    if (auto address = ParseIpv4(each["ip"].AsString())) addresses.push_back(*address);
+    if (auto address = Ip::Parse(each["ip"].AsString())) addresses.push_back(*address);
   }
   return addresses;
+}
+
+// Of addresses or of ranges.
+template <typename T>
+std::vector<T> Only(IpFamily family, std::vector<T> list) {
+  std::erase_if(list, [family](const T& each) { return each.family() != family; });
+  return list;
 }
 
 Target TargetOf(const Candidates& candidates, bool local, int affinity_seconds) {
@@ -91,14 +100,14 @@ Target TargetOf(const Candidates& candidates, bool local, int affinity_seconds) 
 }
 
 // Without those that lie in another one: ranges are apart then.
-std::vector<Ipv4Range> RangesIn(api::View<Value> list) {
-  std::vector<Ipv4Range> ranges;
+std::vector<Cidr> RangesIn(api::View<Value> list) {
+  std::vector<Cidr> ranges;
   for (const Value& text : list) {
-    if (auto range = ParseIpv4Range(text.AsString())) ranges.push_back(*range);
+    if (auto range = Cidr::Parse(text.AsString())) ranges.push_back(*range);
   }
   std::sort(ranges.begin(), ranges.end());
-  std::vector<Ipv4Range> apart;
-  for (const Ipv4Range& range : ranges) {
+  std::vector<Cidr> apart;
+  for (const Cidr& range : ranges) {
     if (apart.empty() || !apart.back().Contains(range.first)) apart.push_back(range);
   }
   return apart;
@@ -106,16 +115,16 @@ std::vector<Ipv4Range> RangesIn(api::View<Value> list) {
 
 // Traffic from the node itself may have the frontend's address as its source, where the node holds that.
 // Source: kubernetes pkg/proxy/iptables/proxier.go (syncProxyRules, "masquerade LOCAL traffic").
-std::vector<LocalClients> LocalClientsOf(const Node& node, uint32_t frontend) {
+std::vector<LocalClients> LocalClientsOf(const Node& node, const Ip& frontend) {
   std::vector<LocalClients> clients;
-  const auto is_listed = [&](uint32_t address) {
+  const auto is_listed = [&](const Ip& address) {
     return std::ranges::any_of(clients, [&](const LocalClients& known) { return known.range.Contains(address); });
   };
-  for (const Ipv4Range& range : node.pods) clients.push_back({range, node.masquerade_all});
-  std::vector<uint32_t> own = node.addresses;
+  for (const Cidr& range : Only(frontend.family(), node.pods)) clients.push_back({range, node.masquerade_all});
+  std::vector<Ip> own = Only(frontend.family(), node.addresses);
   own.push_back(frontend);
-  for (uint32_t address : own) {
-    if (!is_listed(address)) clients.push_back({{address, 32}, true});
+  for (const Ip& address : own) {
+    if (!is_listed(address)) clients.push_back({{address, address.bits()}, true});
   }
   return clients;
 }
@@ -125,7 +134,53 @@ int AffinityOf(const api::ServiceView& service) {
   return static_cast<int>(service.AffinitySeconds());
 }
 
+// Those of the family of `cluster_address`. As upstream, source ranges of the other family restrict nobody.
+// Source: kubernetes pkg/proxy/serviceport.go, newBaseServiceInfo.
+void AddRules(const api::ServiceView& service, const Ip& cluster_address, const std::vector<Value>& slices,
+              const Node& node, Rules& rules) {
+  const IpFamily family = cluster_address.family();
+  rules.cluster_addresses.insert(cluster_address);
+  const int affinity = AffinityOf(service);
+  const bool local_inside = service.InternalTrafficPolicy() == "Local";
+  const bool local_outside = service.ExternalTrafficPolicy() == "Local";
+  const std::vector<Cidr> allowed = Only(family, RangesIn(service.LoadBalancerSourceRanges()));
+  const std::vector<Ip> balancers = Only(family, LoadBalancerAddresses(service));
+  const std::vector<Ip> others = Only(family, ExternalAddresses(service));
+  for (const api::ServicePortView port : service.Ports()) {
+    const Candidates candidates = FindEndpoints(port.value(), slices, node, family);
+    const Protocol protocol = ProtocolOf(port.value());
+    const auto number = static_cast<uint16_t>(port.Port());
+    const auto node_port = static_cast<uint16_t>(port.NodePort());
+    Target inside = TargetOf(candidates, local_inside, affinity);
+    inside.masquerade = node.masquerade_all;
+    rules.targets.try_emplace({cluster_address, protocol, number}, inside);
+    for (const Endpoint& endpoint : candidates.Of(true)) rules.local_endpoints.insert(endpoint.address);
+    // Another node's endpoint would answer the client by itself, from an address that it does not know.
+    Target outside = TargetOf(candidates, local_outside, affinity);
+    outside.masquerade = !local_outside;
+    if (local_outside) outside.cluster_endpoints = candidates.Of(false);
+    const auto open = [&](const Ip& address, uint16_t at) {
+      if (!outside.cluster_endpoints.empty()) outside.local_clients = LocalClientsOf(node, address);
+      rules.targets.try_emplace({address, protocol, at}, outside);
+    };
+    for (const Ip& address : others) open(address, number);
+    for (const Ip& address : Only(family, node.addresses)) {
+      if (node_port != 0) open(address, node_port);
+    }
+    outside.allowed = allowed;
+    for (const Ip& address : balancers) open(address, number);
+  }
+}
+
 }  // namespace
+
+Rules OfFamily(Rules rules, IpFamily family) {
+  const auto is_other = [family](const Ip& address) { return address.family() != family; };
+  std::erase_if(rules.targets, [&](const auto& entry) { return is_other(entry.first.address); });
+  std::erase_if(rules.cluster_addresses, is_other);
+  std::erase_if(rules.local_endpoints, is_other);
+  return rules;
+}
 
 Target ForLocal(const Target& target, const LocalClients& clients) {
   Target local = target;
@@ -153,13 +208,10 @@ Protocol ProtocolOf(const Value& port) {
 }
 
 std::string Text(const Frontend& frontend) {
-  return std::string(NameOf(frontend.protocol)) + " " + FormatIpv4(frontend.address) + ":" +
-         std::to_string(frontend.port);
+  return std::string(NameOf(frontend.protocol)) + " " + frontend.address.WithPort(frontend.port);
 }
 
-std::string Text(const Endpoint& endpoint) {
-  return FormatIpv4(endpoint.address) + ":" + std::to_string(endpoint.port);
-}
+std::string Text(const Endpoint& endpoint) { return endpoint.address.WithPort(endpoint.port); }
 
 std::string Text(const Rules& rules) {
   std::string text;
@@ -169,9 +221,9 @@ std::string Text(const Rules& rules) {
     if (target.endpoints.empty()) text += target.nobody == Target::Nobody::kDrop ? " dropped" : " refused";
     if (target.masquerade) text += ", masquerade";
     if (target.affinity_seconds > 0) text += ", sticky for " + std::to_string(target.affinity_seconds) + "s";
-    for (const Ipv4Range& range : target.allowed) text += ", from " + FormatIpv4Range(range);
+    for (const Cidr& range : target.allowed) text += ", from " + range.ToString();
     for (const LocalClients& clients : target.local_clients) {
-      text += "\n  from " + FormatIpv4Range(clients.range) + " ->";
+      text += "\n  from " + clients.range.ToString() + " ->";
       for (const Endpoint& endpoint : target.cluster_endpoints) text += " " + Text(endpoint);
       if (clients.masquerade) text += ", masquerade";
     }
@@ -183,40 +235,8 @@ std::string Text(const Rules& rules) {
 Rules RulesOf(const Value& object, const std::vector<Value>& slices, const Node& node) {
   Rules rules;
   const api::ServiceView service(object);
-  const auto cluster_address = ParseIpv4(service.ClusterIp());
-  if (!cluster_address || service.IsExternalName()) return rules;
-  if (service.Labels().Has(kOtherProxy)) return rules;
-  rules.cluster_addresses.insert(*cluster_address);
-  const int affinity = AffinityOf(service);
-  const bool local_inside = service.InternalTrafficPolicy() == "Local";
-  const bool local_outside = service.ExternalTrafficPolicy() == "Local";
-  const std::vector<Ipv4Range> allowed = RangesIn(service.LoadBalancerSourceRanges());
-  const std::vector<uint32_t> balancers = LoadBalancerAddresses(service);
-  const std::vector<uint32_t> others = ExternalAddresses(service);
-  for (const api::ServicePortView port : service.Ports()) {
-    const Candidates candidates = FindEndpoints(port.value(), slices, node);
-    const Protocol protocol = ProtocolOf(port.value());
-    const auto number = static_cast<uint16_t>(port.Port());
-    const auto node_port = static_cast<uint16_t>(port.NodePort());
-    Target inside = TargetOf(candidates, local_inside, affinity);
-    inside.masquerade = node.masquerade_all;
-    rules.targets.try_emplace({*cluster_address, protocol, number}, inside);
-    for (const Endpoint& endpoint : candidates.Of(true)) rules.local_endpoints.insert(endpoint.address);
-    // Another node's endpoint would answer the client by itself, from an address that it does not know.
-    Target outside = TargetOf(candidates, local_outside, affinity);
-    outside.masquerade = !local_outside;
-    if (local_outside) outside.cluster_endpoints = candidates.Of(false);
-    const auto open = [&](uint32_t address, uint16_t at) {
-      if (!outside.cluster_endpoints.empty()) outside.local_clients = LocalClientsOf(node, address);
-      rules.targets.try_emplace({address, protocol, at}, outside);
-    };
-    for (uint32_t address : others) open(address, number);
-    for (uint32_t address : node.addresses) {
-      if (node_port != 0) open(address, node_port);
-    }
-    outside.allowed = allowed;
-    for (uint32_t address : balancers) open(address, number);
-  }
+  if (service.IsExternalName() || service.Labels().Has(kOtherProxy)) return rules;
+  for (const Ip& address : api::ClusterIpsOf(object)) AddRules(service, address, slices, node, rules);
   return rules;
 }
 

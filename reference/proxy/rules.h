@@ -1,7 +1,7 @@
 // What a node does with traffic for Services: a table from the addresses that clients use to the endpoints behind them.
 // Pure; each way to make a kernel follow it (nftables, iptables, IPVS, forwarding by ourselves) reads the same table.
 //
-// IPv4 only, as the whole cluster is.
+// The table holds both address families. A frontend only leads to endpoints of its own.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +10,14 @@
 #include <string>
 #include <vector>
 
+#include "reference/api/cidr.h"
 #include "reference/api/value.h"
-#include "reference/base/ipv4.h"
 
 namespace kp::proxy {
+
+using api::Cidr;
+using api::Ip;
+using api::IpFamily;
 
 // By their numbers in IP headers.
 enum class Protocol : unsigned char { kTcp = 6, kUdp = 17, kSctp = 132 };
@@ -23,7 +27,7 @@ Protocol ProtocolOf(const api::Value& port);
 
 // What clients connect to.
 struct Frontend {
-  uint32_t address = 0;
+  Ip address;
   Protocol protocol = Protocol::kTcp;
   uint16_t port = 0;
   auto operator<=>(const Frontend&) const = default;
@@ -31,7 +35,7 @@ struct Frontend {
 std::string Text(const Frontend& frontend);  // "tcp 10.96.0.10:80"
 
 struct Endpoint {
-  uint32_t address = 0;
+  Ip address;
   uint16_t port = 0;
   auto operator<=>(const Endpoint&) const = default;
 };
@@ -39,7 +43,7 @@ std::string Text(const Endpoint& endpoint);  // "10.244.1.2:8080"
 
 // Pods and programs of the node itself.
 struct LocalClients {
-  Ipv4Range range;
+  Cidr range;
   bool masquerade = false;
   bool operator==(const LocalClients&) const = default;
 };
@@ -51,8 +55,8 @@ struct Target {
   Nobody nobody = Nobody::kReject;
   // The node puts its own address in the place of the client's, so that answers come back by it.
   bool masquerade = false;
-  int affinity_seconds = 0;          // how long an idle client stays with its endpoint; 0: not at all
-  std::vector<Ipv4Range> allowed{};  // clients that may use it; empty: all. Others are dropped.
+  int affinity_seconds = 0;     // how long an idle client stays with its endpoint; 0: not at all
+  std::vector<Cidr> allowed{};  // clients that may use it; empty: all. Others are dropped.
   // Where externalTrafficPolicy Local keeps traffic from outside on this node: it is not for these clients, whose
   // ranges do not overlap. They reach all endpoints.
   std::vector<LocalClients> local_clients{};
@@ -67,20 +71,22 @@ Target ForLocal(const Target& target, const LocalClients& clients);
 struct Rules {
   std::map<Frontend, Target> targets;
   // Nothing else answers there: what is for another port is refused.
-  std::set<uint32_t> cluster_addresses;
+  std::set<Ip> cluster_addresses;
   // Addresses of endpoints on this node. One that reaches itself through a Service must see another's address, or it
   // would answer itself directly.
-  std::set<uint32_t> local_endpoints;
+  std::set<Ip> local_endpoints;
   bool operator==(const Rules&) const = default;
 };
 
+Rules OfFamily(Rules rules, IpFamily family);
+
 struct Node {
   std::string name;
-  std::vector<uint32_t> addresses;  // where its node ports are
+  std::vector<Ip> addresses;  // where its node ports are
   // Its pods may answer each other directly, and must not: the client knows the Service's address alone.
   bool masquerade_all = false;
   std::string zone = {};  // its label topology.kubernetes.io/zone
-  std::vector<Ipv4Range> pods = {};
+  std::vector<Cidr> pods = {};
   bool operator==(const Node&) const = default;
 };
 

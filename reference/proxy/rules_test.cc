@@ -144,7 +144,8 @@ INSTANTIATE_TEST_SUITE_P(
              kWithoutNodePort + R"(,"type":"ExternalName","externalName":"a.example")", TwoPods(), ""}));
 
 TEST(BuildRules, KnowsTheEndpointsOfItsOwnNode) {
-  EXPECT_EQ(RulesOf(ServiceOf("web", kPorts), TwoPods(), kNode).local_endpoints, std::set{*ParseIpv4("10.244.1.2")});
+  EXPECT_EQ(RulesOf(ServiceOf("web", kPorts), TwoPods(), kNode).local_endpoints,
+            std::set<Ip>{*ParseIpv4("10.244.1.2")});
 }
 
 TEST(BuildRules, OfTwoThatClaimAnAddressTheFirstHasIt) {

@@ -20,7 +20,7 @@ std::string Near(const std::vector<std::string>& hints, const Node& node = kNode
   std::vector<HintedEndpoint> ready;
   for (const std::string& each : hints) ready.push_back({{static_cast<uint32_t>(ready.size()), 80}, Json(each)});
   std::string left;
-  for (const Endpoint& endpoint : NearEndpoints(ready, node)) left += std::to_string(endpoint.address);
+  for (const Endpoint& endpoint : NearEndpoints(ready, node)) left += std::to_string(endpoint.address.low());
   return left;
 }
 

@@ -7,8 +7,8 @@ constexpr Duration kPatience = 5s;
 
 }  // namespace
 
-UserspaceBackend::UserspaceBackend(runtime::Env& env, std::unique_ptr<NodeSockets> node)
-    : env_(env), node_(std::move(node)), random_(env.random().Fork("proxy")) {}
+UserspaceBackend::UserspaceBackend(runtime::Env& env, std::unique_ptr<NodeSockets> node, IpFamily family)
+    : env_(env), node_(std::move(node)), family_(family), random_(env.random().Fork("proxy")) {}
 
 void UserspaceBackend::Replace(const Rules& rules, Completion<Status> done) {
   rules_ = rules;
@@ -27,14 +27,14 @@ void UserspaceBackend::Replace(const Rules& rules, Completion<Status> done) {
 }
 
 void UserspaceBackend::Change(const RuleBook& book, const Difference&, Completion<Status> done) {
-  Replace(book.All(), std::move(done));
+  Replace(OfFamily(book.All(), family_), std::move(done));
 }
 
 Status UserspaceBackend::Serve(const Frontend& frontend) {
   if (Status held = node_->Hold(frontend.address); !held.ok()) return held;
   Result<std::unique_ptr<runtime::Listener>> listener = Status(Code::kUnavailable, "no way into the node's network");
   node_->Inside([&] {
-    listener = env_.network().Listen(FormatIpv4(frontend.address) + ":" + std::to_string(frontend.port),
+    listener = env_.network().Listen(frontend.address.WithPort(frontend.port),
                                      alive_.Wrap([this, frontend](std::unique_ptr<runtime::Stream> client) {
                                        OnClient(frontend, std::move(client));
                                      }));
@@ -45,8 +45,7 @@ Status UserspaceBackend::Serve(const Frontend& frontend) {
 }
 
 void UserspaceBackend::OnClient(const Frontend& frontend, std::unique_ptr<runtime::Stream> client) {
-  const std::string peer = client->PeerAddress();
-  const uint32_t address = ParseIpv4(peer.substr(0, peer.rfind(':'))).value_or(0);
+  const Ip address = api::ParseHostIp(client->PeerAddress()).value_or(Ip());
   const Way way = Route(rules_, address, frontend, static_cast<uint32_t>(random_.Next()));
   if (way.kind != Way::Kind::kForward) return;
   auto held = std::make_shared<std::unique_ptr<runtime::Stream>>(std::move(client));

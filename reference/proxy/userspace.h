@@ -21,12 +21,12 @@ class NodeSockets {
   // Sockets that `open` makes belong to the node's network.
   virtual void Inside(const std::function<void()>& open) = 0;
   // Makes the address one of the node's own.
-  virtual Status Hold(uint32_t address) = 0;
+  virtual Status Hold(const Ip& address) = 0;
 };
 
 class UserspaceBackend : public Backend {
  public:
-  UserspaceBackend(runtime::Env& env, std::unique_ptr<NodeSockets> node);
+  UserspaceBackend(runtime::Env& env, std::unique_ptr<NodeSockets> node, IpFamily family = IpFamily::kIpv4);
 
   void Replace(const Rules& rules, Completion<Status> done) override;
   void Change(const RuleBook& book, const Difference& difference, Completion<Status> done) override;
@@ -37,6 +37,7 @@ class UserspaceBackend : public Backend {
 
   runtime::Env& env_;
   std::unique_ptr<NodeSockets> node_;
+  IpFamily family_;
   Random random_;
   Rules rules_;
   std::map<Frontend, std::unique_ptr<runtime::Listener>> listeners_;

@@ -21,23 +21,23 @@ constexpr uint32_t kRefused = 0x0a000009;  // the node must not take it for its 
 
 class PlayedNode : public NodeSockets {
  public:
-  explicit PlayedNode(std::set<uint32_t>& held) : held_(held) {}
+  explicit PlayedNode(std::set<Ip>& held) : held_(held) {}
   void Inside(const std::function<void()>& open) override { open(); }
-  Status Hold(uint32_t address) override {
-    if (address >= kRefused) return Status(Code::kPermissionDenied, "not " + FormatIpv4(address));
+  Status Hold(const Ip& address) override {
+    if (address >= kRefused) return Status(Code::kPermissionDenied, "not " + address.ToString());
     held_.insert(address);
     return Status::Ok();
   }
 
  private:
-  std::set<uint32_t>& held_;
+  std::set<Ip>& held_;
 };
 
 class UserspaceTest : public testing::Test {
  protected:
   void SetUp() override {
     world_.Spawn("node", FormatIpv4(kNode));
-    world_.Spawn("pod", FormatIpv4(kPod.address));
+    world_.Spawn("pod", kPod.address.ToString());
     world_.Spawn("client", FormatIpv4(kClient));
     listener_ = std::move(*world_.env("pod").network().Listen(Text(kPod), [this](std::unique_ptr<Stream> stream) {
       served_.push_back(std::make_unique<TestPeer>(std::move(stream)));
@@ -64,7 +64,7 @@ class UserspaceTest : public testing::Test {
   }
 
   runtime::sim::World world_{{}};
-  std::set<uint32_t> held_;
+  std::set<Ip> held_;
   std::unique_ptr<runtime::Listener> listener_;
   std::vector<std::unique_ptr<TestPeer>> served_;
   std::unique_ptr<UserspaceBackend> backend_;
@@ -74,7 +74,7 @@ constexpr Frontend kWeb = {kNode, Protocol::kTcp, 80};
 
 TEST_F(UserspaceTest, PassesBytesOnBothWaysUntilAnEnd) {
   ASSERT_TRUE(Follow({{kWeb, {.endpoints = {kPod}}}}).ok());
-  EXPECT_EQ(held_, std::set{kNode});
+  EXPECT_EQ(held_, std::set<Ip>{kNode});
   const auto client = Connect(80);
   ASSERT_NE(client, nullptr);
   ASSERT_EQ(served_.size(), 1u);
@@ -121,7 +121,7 @@ TEST_F(UserspaceTest, FrontendsThatNobodyServesTakeNoConnections) {
 TEST_F(UserspaceTest, ResetsClientsThatNobodyMayOrCanServe) {
   constexpr Frontend kGuarded = {kNode, Protocol::kTcp, 81};
   const Endpoint nobody{kPod.address, 9};
-  const Ipv4Range others{kPod.address, 32};
+  const Cidr others{kPod.address, 32};
   ASSERT_TRUE(Follow({{kWeb, {.endpoints = {nobody}}}, {kGuarded, {.endpoints = {kPod}, .allowed = {others}}}}).ok());
   for (const uint16_t port : {80, 81}) {
     const auto client = Connect(port);
@@ -130,7 +130,7 @@ TEST_F(UserspaceTest, ResetsClientsThatNobodyMayOrCanServe) {
     EXPECT_FALSE(client->closed->ok());
   }
   EXPECT_TRUE(served_.empty());
-  const Ipv4Range own{kClient, 32};
+  const Cidr own{kClient, 32};
   ASSERT_TRUE(Follow({{kGuarded, {.endpoints = {kPod}, .allowed = {own}}}}).ok());
   const auto client = Connect(81);
   EXPECT_EQ(served_.size(), 1u);

@@ -29,8 +29,8 @@ class WatchedBackend : public proxy::Backend {
     backend_->Replace(rules, Then(std::move(done), [this, size = rules.targets.size()] { size_ = size; }));
   }
   void Change(const proxy::RuleBook& book, const proxy::Difference& difference, Completion<Status> done) override {
-    std::vector<uint32_t> added;
-    std::vector<uint32_t> gone;
+    std::vector<api::Ip> added;
+    std::vector<api::Ip> gone;
     for (const auto& [frontend, entry] : difference.targets) {
       for (const auto& [side, list] : {std::pair(&entry.before, &gone), {&entry.after, &added}}) {
         if (!*side) continue;
@@ -38,7 +38,7 @@ class WatchedBackend : public proxy::Backend {
       }
     }
     backend_->Change(book, difference, Then(std::move(done), [this, added, gone] {
-                       for (uint32_t address : gone) endpoints_.erase(address);
+                       for (const api::Ip& address : gone) endpoints_.erase(address);
                        endpoints_.insert(added.begin(), added.end());
                      }));
   }
@@ -57,7 +57,7 @@ class WatchedBackend : public proxy::Backend {
 
   std::unique_ptr<proxy::Backend> backend_;
   size_t size_ = 0;
-  std::set<uint32_t> endpoints_;
+  std::set<api::Ip> endpoints_;
 };
 
 Value ServiceOf(const std::string& name, const Value& selector = Value()) {

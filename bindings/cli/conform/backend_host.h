@@ -40,12 +40,14 @@ struct ClusterShape {
   std::string docker_config;                                  // file with a login for its registry; "": none
   api::Value namespace_labels = api::Value::EmptyObject();    // of those that tests make elsewhere
   int release = kNewestRelease;                               // that clusters of our own play
-  int upgrade_to = 0;            // the release that they are upgraded to meanwhile; 0: none
-  std::string etcd_servers;      // a foreign store under the process cluster
-  bool real_containers = false;  // on processes
-  bool traced = false;           // these, without namespaces
-  EtcdAccess etcd;               // a foreign store and nothing around it
-  std::string etcd_binary;       // one that is started for each behaviour of the store
+  int upgrade_to = 0;              // the release that they are upgraded to meanwhile; 0: none
+  std::string etcd_servers;        // a foreign store under the process cluster
+  bool real_containers = false;    // on processes
+  bool traced = false;             // these, without namespaces
+  EtcdAccess etcd;                 // a foreign store and nothing around it
+  std::string etcd_binary;         // one that is started for each behaviour of the store
+  std::string ip_family = "ipv4";  // or "dual"
+  std::string cni;                 // of real containers: as ProcessClusterOptions has it
 };
 
 class BackendHost {
@@ -111,6 +113,10 @@ int64_t Needed(const conformance::Entry& entry, std::string_view capability);
 // Whether they run the tests' pods or not.
 inline int64_t NeededNodes(const conformance::Entry& entry) {
   return std::max(Needed(entry, "nodes"), Needed(entry, "registered-nodes"));
+}
+
+inline bool HasTwoFamilies(const ClusterShape& shape, const conformance::Entry& entry) {
+  return shape.ip_family == "dual" || Needed(entry, "dual-stack") > 0;
 }
 
 // Such a behaviour says what fails and when; a nemesis beside it would mend what it has broken.

@@ -95,6 +95,14 @@ void CountNodes(fixtures::Cluster& cluster, ClusterSurvey& survey) {
   }
 }
 
+// Before 1.33 there is no such object.
+bool HasTwoServiceRanges(fixtures::Cluster& cluster) {
+  const Answer range = Await(cluster, [&](auto done) {
+    cluster.client().Get({client::kServiceCIDRs, "", "kubernetes", ""}, std::move(done));
+  });
+  return range.ok() && (*range)["spec"]["cidrs"].size() > 1;
+}
+
 // Whose requests are answered for whom.
 void CheckIdentities(fixtures::Cluster& cluster, ClusterSurvey& survey) {
   const auto stranger = cluster.ClientAs({.bearer_token = "kubeproof-nobody"});
@@ -119,6 +127,7 @@ Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster) {
   const Result<Value> version = api::ParseJson(Read(cluster, cluster.client(), "/version").second);
   if (version.ok()) survey.platform = (*version)["platform"].str();
   CountNodes(cluster, survey);
+  survey.dual_stack = HasTwoServiceRanges(cluster);
   CheckIdentities(cluster, survey);
   return survey;
 }

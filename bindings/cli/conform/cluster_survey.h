@@ -18,6 +18,7 @@ struct ClusterSurvey {
   std::map<std::string, int> architectures;  // of those
   std::string no_impersonation;              // why the user cannot act as others; "": he can
   std::string no_credentials;                // why nobody can come with credentials of his own; "": he can
+  bool dual_stack = false;                   // Services can have both address families
 
   // Two lines for people.
   std::string ToText() const;

@@ -70,6 +70,8 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Text("upgrade-to", &texts.upgrade_to);
   flags.Text("etcd-servers", &options.shape.etcd_servers);
   flags.Boolean("real-containers", &options.shape.real_containers);
+  flags.Choice("ip-family", {"ipv4", "dual"}, &options.shape.ip_family);
+  flags.Text("cni", &options.shape.cni);
   options.shape.etcd.AddTo(flags);
   flags.Text("etcd", &options.shape.etcd_binary);
   flags.Text("expected-failures", &options.expected_failures);
@@ -218,6 +220,7 @@ Status CheckUpgrade(const ConformOptions& options) {
 }
 
 Status CheckTogether(const ConformOptions& options) {
+  if (!options.shape.cni.empty() && !options.shape.real_containers) return Invalid("--cni needs --real-containers");
   if (Status status = CheckUpgrade(options); !status.ok()) return status;
   const bool remote = options.backends[0] == Backend::kRemote;
   if (const auto store = options.shape.etcd.Resolve(); !store.ok()) return store.status();
@@ -293,8 +296,10 @@ where:
                                       (istio-injection=disabled)
   --members N, --nodes N              size of local clusters (default: 1 and 3; 3 members with --faults)
   --emulated-version 1.33             play this older release of Kubernetes, without the behaviours that it lacks
+  --ip-family dual                    all bundled clusters have IPv6, too; default: only where a behaviour needs it
   --etcd-servers A,B                  use a running etcd as the store of the process cluster
   --real-containers                   run its pods as processes, with namespaces if possible; default: simulated
+  --cni bridge|ptp|DIR                connect these by CNI plugins; behaviours of NetworkPolicies are not applicable
   --etcd-endpoints URL,URL            with --area store: check this etcd v3 server; the tests write to it
   --etcd-cafile, --etcd-certfile, --etcd-keyfile FILE                 for https URLs
   --etcd BINARY                       with --area store: start this etcd for each test, which may inject faults

@@ -51,6 +51,11 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferIngressFor(const Entry& e
   return offer;
 }
 
+Status TryIpv6() {
+  const auto network = containers::ClusterNetwork::Create(1);
+  return network.ok() ? (*network)->AddIpv6() : network.status();
+}
+
 class ProcessHost : public BackendHost {
  public:
   explicit ProcessHost(const ClusterShape& shape) : shape_(shape) {}
@@ -73,12 +78,14 @@ class ProcessHost : public BackendHost {
                            {"identities", 1},
                            {"simulated-runtime", 1},
                            {"minor-release", shape_.release}};
+    offers[HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack"] = 1;
     if (shape_.slow) offers["fast-time"] = 1;
     if (shape_.real_containers) offers.erase("simulated-runtime");
     if (shape_.real_containers) offers["logs"] = 1;
     if (shape_.real_containers && shape_.etcd_servers.empty()) offers["ingress"] = 1;
     if (!shape_.etcd_servers.empty()) {
       offers.erase("alone");
+      if (shape_.ip_family != "dual") offers.erase("dual-stack");
     } else {
       offers["faults"] = 1;
       offers["members"] = std::max<int64_t>(shape_.members, Needed(entry, "members"));
@@ -90,9 +97,11 @@ class ProcessHost : public BackendHost {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
     const int nodes = static_cast<int>(std::max<int64_t>(shape_.nodes, NeededNodes(entry)));
     const int members = static_cast<int>(std::max<int64_t>(shape_.members, Needed(entry, "members")));
-    const bool larger = nodes > shape_.nodes || members > shape_.members;
+    const bool more_families = HasTwoFamilies(shape_, entry) && shape_.ip_family != "dual";
+    const bool larger = nodes > shape_.nodes || members > shape_.members || more_families;
     if (shape_.faults || larger || BreaksByItself(entry) || Needed(entry, "alone") + Needed(entry, "ingress") > 0) {
       fixtures::ProcessClusterOptions alone = OptionsFor(members, nodes);
+      alone.dual_stack = HasTwoFamilies(shape_, entry);
       alone.store_only = entry.area() == kStoreArea;
       return RunAlone(job, entry, std::move(alone));
     }
@@ -102,6 +111,14 @@ class ProcessHost : public BackendHost {
   }
   std::optional<std::string> Lacks(const Entry& entry) override {
     if (!shape_.real_containers) return std::nullopt;
+    if (!shape_.cni.empty() && entry.id.starts_with("services/policies/"))
+      return "with --cni, the nodes enforce no NetworkPolicies";
+    if (Needed(entry, "dual-stack") > 0) {
+      if (!ipv6_)
+        ipv6_ = shape_.traced ? Status(Code::kUnimplemented, "containers run without namespaces here, and have no IPv6")
+                              : TryIpv6();
+      if (!ipv6_->ok()) return ipv6_->message();
+    }
     return LackOfContainers(entry.id, {shape_.traced, has_groups_});
   }
   std::string Remarks() const override {
@@ -119,7 +136,9 @@ class ProcessHost : public BackendHost {
     if (!shape_.experiment.empty()) flags += " --experiment " + shape_.experiment;
     if (shape_.slow) flags += " --slow";
     if (shape_.real_containers) flags += " --real-containers";
+    if (!shape_.cni.empty()) flags += " --cni " + shape_.cni;
     if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
+    if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
     if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
     if (!shape_.etcd_servers.empty()) flags += " --etcd-servers " + shape_.etcd_servers;
     if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
@@ -136,6 +155,8 @@ class ProcessHost : public BackendHost {
     options.real_containers = shape_.real_containers;
     options.traced = shape_.traced;
     options.static_pods = true;
+    options.cni = shape_.cni;
+    options.dual_stack = shape_.ip_family == "dual";
     options.release = shape_.release;
     for (std::string_view server : Split(shape_.etcd_servers, ',')) {
       ConsumePrefix(server, "http://");
@@ -165,6 +186,7 @@ class ProcessHost : public BackendHost {
     const int64_t nodes = std::max<int64_t>(experiment_->nodes, NeededNodes(entry));
     fixtures::ProcessClusterOptions options = OptionsFor(static_cast<int>(members), static_cast<int>(nodes));
     options.breakable_store = true;
+    options.dual_stack = HasTwoFamilies(shape_, entry);
     options.store_only = entry.area() == kStoreArea;
     if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/true);
     auto started = fixtures::ProcessCluster::Start(std::move(options));
@@ -178,6 +200,7 @@ class ProcessHost : public BackendHost {
   ClusterShape shape_;
   std::optional<chaos::Experiment> experiment_;
   const bool has_groups_ = !containers::FindWritableHierarchies().empty();
+  std::optional<Status> ipv6_;  // why real containers have none
   std::unique_ptr<fixtures::ProcessCluster> shared_;
 };
 

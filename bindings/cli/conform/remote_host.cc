@@ -55,6 +55,7 @@ class RemoteHost : public BackendHost {
     identity_ = survey->server + (survey->user.empty() ? "" : ", as user " + survey->user);
     options_.no_impersonation = survey->no_impersonation;
     options_.no_credentials = survey->no_credentials;
+    dual_stack_ = survey->dual_stack;
     options_.nodes = survey->nodes < 0 ? 1 : survey->open_nodes;  // a test that finds none says so
     introduction_ = survey->ToText() + "\nall that tests make there has " + mark_ +
                     " in its name; after a run that was killed, remove it by: " + CleanUpCommand();
@@ -103,6 +104,7 @@ class RemoteHost : public BackendHost {
     Capabilities offers = {
         {"nodes", options_.nodes}, {"dns", std::min(options_.nodes, 1)}, {"identities", 1}, {"logs", 1}};
     if (const auto release = conformance::MinorRelease(identity_)) offers["minor-release"] = *release;
+    if (dual_stack_) offers["dual-stack"] = 1;
     if (shape_.slow) offers["fast-time"] = 1;
     if (shape_.allow_disruptive) offers["disruption"] = 1;
     return offers;
@@ -230,6 +232,7 @@ class RemoteHost : public BackendHost {
   std::string mark_;
   std::string identity_;
   std::string introduction_;
+  bool dual_stack_ = false;
   std::vector<std::string> admission_;  // what it changes
   std::optional<conformance::ImageProbe> image_;
 };

@@ -44,6 +44,7 @@ class SimHost : public BackendHost {
             {"alone", 1},
             {"disruption", 1},
             {"dns", 1},
+            {HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack", 1},
             {"ingress", 1},
             {"static-pods", 1},
             {"joining-node", 1},
@@ -76,6 +77,7 @@ class SimHost : public BackendHost {
     if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
     if (shape_.tls == TlsChoice::kAlways) flags += " --tls always";
     if (shape_.tls == TlsChoice::kNever) flags += " --tls never";
+    if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
     if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
     if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
     return flags;
@@ -143,6 +145,7 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.members = static_cast<int>(std::max<int64_t>(shape.members, Needed(entry, "members")));
   options.nodes = static_cast<int>(std::max<int64_t>(shape.nodes, NeededNodes(entry)));
   options.apiservers = static_cast<int>(std::max<int64_t>(1, Needed(entry, "apiservers")));
+  options.dual_stack = HasTwoFamilies(shape, entry);
   options.dns = Needed(entry, "dns") > 0;
   options.ingress = Needed(entry, "ingress") > 0;
   options.static_pods = Needed(entry, "static-pods") > 0;

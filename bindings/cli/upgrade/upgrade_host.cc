@@ -92,7 +92,8 @@ class UpgradeHost : public BackendHost {
                                                     .nodes = options.nodes,
                                                     .mutant = ActiveMutant(),
                                                     .release = options.release,
-                                                    .static_pods = options.static_pods});
+                                                    .static_pods = options.static_pods,
+                                                    .dual_stack = options.dual_stack});
     if (!cluster.ok()) return cluster.status();
     if (Status ready = (*cluster)->AwaitReady(kUntilReady); !ready.ok()) return ready;
     return std::unique_ptr<fixtures::Cluster>(*std::move(cluster));

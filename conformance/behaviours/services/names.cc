@@ -3,6 +3,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/services/dual_stack.h"
 #include "conformance/behaviours/services/resolver.h"
 #include "reference/base/strings.h"
 
@@ -173,6 +174,32 @@ BEHAVIOUR("services/dns/short-names-are-found-from-pods") {
   const std::string api =
       t.Must(t.GetAt({kServices, "default", "kubernetes", ""}), "get it")["spec"]["clusterIP"].str();
   expect("kubernetes.default", TypeOf(api), api);
+}
+
+BEHAVIOUR("services/dual-stack/a-service-has-a-name-for-both-addresses") {
+  Resolver dns(t);
+  const std::string name = dns.NameOf("s");
+  const Value addresses = t.MustCreate(kServices, DualStackService("s"))["spec"]["clusterIPs"];
+  for (const std::string& address : ExpectBothFamilies(t, addresses, "clusterIPs")) {
+    AwaitAnswer(t, dns, name, TypeOf(address), {address});
+    AwaitAnswer(t, dns, DnsReverse(address), "PTR", {name});
+  }
+  t.Step("give up the second family");
+  t.MustPatch(kServices, "s", client::PatchType::kMerge, Obj({{"spec", Obj({{"ipFamilyPolicy", "SingleStack"}})}}));
+  AwaitAnswer(t, dns, name, TypeOf(addresses[1].AsString()), {});
+}
+
+BEHAVIOUR("services/dual-stack/headless-pods-have-names-in-both-families") {
+  t.KeepContainersAlive();
+  Resolver dns(t);
+  t.MustCreate(kServices, DualStackService("s").With({"spec", "clusterIP"}, "None"));
+  t.MustCreate(kPods, Pod("p", Web()).With({"spec", "hostname"}, "first").With({"spec", "subdomain"}, "s"));
+  const std::string name = dns.NameOf("s");
+  for (const std::string& address : ExpectBothFamilies(t, AwaitReadyPod(t, "p")["status"]["podIPs"], "podIPs")) {
+    AwaitAnswer(t, dns, name, TypeOf(address), {address});
+    AwaitAnswer(t, dns, "first." + name, TypeOf(address), {address});
+    AwaitAnswer(t, dns, DnsReverse(address), "PTR", {"first." + name});
+  }
 }
 
 }  // namespace kp::conformance

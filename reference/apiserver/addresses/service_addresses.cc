@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "reference/api/views/addresses.h"
+#include "reference/apiserver/addresses/service_ranges.h"
 #include "reference/apiserver/kinds/service_fields.h"
 #include "reference/apiserver/storage/storage.h"
 
@@ -10,14 +12,20 @@ namespace kp::apiserver {
 
 using api::ApiResult;
 using api::ApiStatus;
+using api::Cidr;
+using api::Ip;
+using api::IpFamily;
 using api::Value;
 
 namespace {
 
-IpRange RangeOf(const std::string& cidr) {
-  Result<IpRange> range = IpRange::Parse(cidr);
-  CHECK(range.ok()) << range.status().message();
-  return *range;
+// From the first to the last address, which differ only in their last 32 bits.
+using Span = std::pair<Ip, Ip>;
+
+std::vector<Cidr> RangesOf(const std::string& text) {
+  Result<std::vector<Cidr>> ranges = ParseServiceRanges(text);
+  CHECK(ranges.ok()) << ranges.status().message();
+  return *ranges;
 }
 
 constexpr uint32_t kExamplePort = 32768;
@@ -27,11 +35,11 @@ constexpr char kOutside[] = "the provided network does not match the current ran
 // https://kubernetes.io/docs/reference/networking/virtual-ips/#avoiding-collisions
 uint32_t Band(uint32_t size) { return std::min(std::max(16u, size / 16), 256u); }
 
-NumberRangeOptions IpOptions(const IpRange& range) {
+NumberRangeOptions IpOptions(const IpRange& range, const Cidr& primary) {
   NumberRangeOptions options{.key = "/registry/ranges/serviceips", .first = 1, .last = range.size() - 2};
   options.kept_for_requests = Band(range.size());
   // default/kubernetes has it for ever.
-  options.taken = {1};
+  if (primary.first.is_v4()) options.taken = {1};
   return options;
 }
 
@@ -45,18 +53,23 @@ NumberRangeOptions PortOptions(const ServiceAddressOptions& options) {
           .kept_for_requests = size < 16 ? 0 : std::min(std::max(16u, size / 32), 128u)};
 }
 
-// The numbers are the addresses themselves.
-NumberRangeOptions MoreIpOptions() {
-  return {.key = "/registry/ranges/moreserviceips", .first = 1, .last = std::numeric_limits<uint32_t>::max()};
+// The numbers are the last 32 bits of the addresses.
+NumberRangeOptions BlockOptions(const Ip& block, const Cidr& primary) {
+  NumberRangeOptions options{
+      .key = "/registry/ranges/moreserviceips", .first = 0, .last = std::numeric_limits<uint32_t>::max()};
+  if (!block.is_v4()) options.key += "-" + block.ToString();
+  if (primary.first.WithLow(0) == block) options.taken = {primary.first.Next().low()};
+  return options;
 }
 
 // Ranges of addresses lie within each other, or apart. What is in `known` is not to be counted twice.
-std::vector<std::pair<uint32_t, uint32_t>> Without(const IpRange& known, const std::vector<IpRange>& ranges) {
-  std::vector<std::pair<uint32_t, uint32_t>> left;
+std::vector<Span> Without(const IpRange& known, const std::vector<Cidr>& ranges) {
+  std::vector<Span> left;
   const auto add = [&left](uint32_t first, uint32_t last) {
     if (first <= last) left.emplace_back(first, last);
   };
-  for (const IpRange& range : ranges) {
+  for (const Cidr& each : ranges) {
+    const IpRange range = *IpRange::Parse(each.ToString());
     if (known.first() <= range.first() && range.last() <= known.last()) continue;
     if (range.last() < known.first() || known.last() < range.first()) {
       add(range.first(), range.last());
@@ -68,8 +81,25 @@ std::vector<std::pair<uint32_t, uint32_t>> Without(const IpRange& known, const s
   return left;
 }
 
-bool Holds(const std::vector<uint32_t>& list, uint32_t number) {
-  return std::find(list.begin(), list.end(), number) != list.end();
+// The last span is used first. IPv6 has no broadcast address. Of a larger range, only the first 2^32 addresses are
+// chosen from; the others can be asked for.
+std::vector<Span> SpansOfIpv6(const std::vector<Cidr>& ranges) {
+  std::vector<Span> low;
+  std::vector<Span> high;
+  for (const Cidr& range : ranges) {
+    const uint32_t count = range.last().low() - range.first.low();
+    const uint32_t kept = std::min(Band(std::min(count, 1U << 20) + 1), count);
+    const auto at = [&range](uint32_t number) { return range.first.WithLow(range.first.low() + number); };
+    if (kept > 0) low.emplace_back(at(1), at(kept));
+    if (kept < count) high.emplace_back(at(kept + 1), at(count));
+  }
+  low.insert(low.end(), high.begin(), high.end());
+  return low;
+}
+
+template <typename T>
+bool Holds(const std::vector<T>& list, const T& item) {
+  return std::ranges::find(list, item) != list.end();
 }
 
 // What a port asks for. In a new Service, ports of one number (TCP and UDP) share that of the node.
@@ -90,23 +120,50 @@ struct ServiceAddresses::Work {
   Addresses added;
   Completion<ApiResult<Allocation>> done;
   bool preview = false;
+  size_t place = 0;  // in ipFamilies and clusterIPs
+
+  IpFamily family() const {
+    return api::ParseIpFamily(service["spec"]["ipFamilies"][place].AsString()).value_or(IpFamily::kIpv4);
+  }
 };
 
 ServiceAddresses::ServiceAddresses(runtime::Env& env, client::EtcdClient& store, const ServiceAddressOptions& options)
-    : range_(RangeOf(options.cidr)),
+    : env_(env),
+      store_(store),
+      own_(RangesOf(options.cidr)),
       more_ranges_(options.more_ranges),
-      ips_(env, store, IpOptions(range_)),
-      more_ips_(env, store, MoreIpOptions()),
-      ports_(env, store, PortOptions(options)) {}
+      ports_(env, store, PortOptions(options)) {
+  const auto ipv4 = std::ranges::find(own_, IpFamily::kIpv4, &Cidr::family);
+  if (ipv4 == own_.end()) return;
+  range_ = *IpRange::Parse(ipv4->ToString());
+  ips_.emplace(env, store, IpOptions(*range_, own_[0]));
+}
+
+NumberRange& ServiceAddresses::BlockOf(const Ip& address) {
+  const Ip block = address.WithLow(0);
+  return blocks_.try_emplace(block, env_, store_, BlockOptions(block, own_[0])).first->second;
+}
+
+std::optional<uint32_t> ServiceAddresses::NumberOf(std::string_view address) const {
+  return range_ ? range_->NumberOf(address) : std::nullopt;
+}
+
+std::vector<Cidr> ServiceAddresses::MoreRanges(IpFamily family) const {
+  std::vector<Cidr> ranges = more_ranges_ ? more_ranges_() : std::vector<Cidr>();
+  if (family == IpFamily::kIpv6) ranges.insert(ranges.end(), own_.begin(), own_.end());
+  std::erase_if(ranges, [family](const Cidr& range) {
+    return range.family() != family || (range.first.is_v4() && !IpRange::Parse(range.ToString()).ok());
+  });
+  return ranges;
+}
 
 Addresses ServiceAddresses::Of(const Value& service) const {
   Addresses out;
-  if (NeedsClusterIp(service)) {
-    const std::string_view address = service["spec"]["clusterIP"].AsString();
-    if (const auto number = range_.NumberOf(address)) {
+  for (const Ip& address : NeedsClusterIp(service) ? api::ClusterIpsOf(service) : std::vector<Ip>()) {
+    if (const auto number = NumberOf(address.ToString())) {
       out.ips.push_back(*number);
-    } else if (const auto other = ParseIpv4(address)) {
-      out.more_ips.push_back(*other);
+    } else {
+      out.more_ips.push_back(address);
     }
   }
   const auto add = [&](const Value& port) {
@@ -127,7 +184,7 @@ void ServiceAddresses::Release(const Value& old, const Value& service) {
   for (uint32_t ip : before.ips) {
     if (!Holds(now.ips, ip)) out.ips.push_back(ip);
   }
-  for (uint32_t ip : before.more_ips) {
+  for (const Ip& ip : before.more_ips) {
     if (!Holds(now.more_ips, ip)) out.more_ips.push_back(ip);
   }
   for (uint32_t port : before.ports) {
@@ -137,8 +194,8 @@ void ServiceAddresses::Release(const Value& old, const Value& service) {
 }
 
 void ServiceAddresses::Return(const Addresses& addresses) {
-  for (uint32_t ip : addresses.ips) ips_.Release(ip);
-  for (uint32_t ip : addresses.more_ips) more_ips_.Release(ip);
+  for (uint32_t ip : addresses.ips) ips_->Release(ip);
+  for (const Ip& ip : addresses.more_ips) BlockOf(ip).Release(ip.low());
   for (uint32_t port : addresses.ports) ports_.Release(port);
 }
 
@@ -156,7 +213,7 @@ void ServiceAddresses::Preview(const Value& service, const Value& old, Completio
 
 // Source: kubernetes pkg/registry/core/service/ipallocator, DryRun.
 void ServiceAddresses::TakeIp(const Work& work, std::optional<uint32_t> asked, Completion<Result<uint32_t>> done) {
-  if (!work.preview) return ips_.Allocate(asked, std::move(done));
+  if (!work.preview) return ips_->Allocate(asked, std::move(done));
   done(asked.value_or(0));
 }
 
@@ -191,53 +248,66 @@ api::FieldCause IpCause(const std::string& asked, const Status& status) {
 }  // namespace
 
 void ServiceAddresses::AssignIp(const std::shared_ptr<Work>& work) {
-  const std::string asked = work->service["spec"]["clusterIP"].str();
-  const std::optional<uint32_t> number = range_.NumberOf(asked);
-  const std::optional<uint32_t> address = ParseIpv4(asked);
+  const Value& spec = work->service["spec"];
+  if (!NeedsClusterIp(work->service) || work->place >= spec["ipFamilies"].size()) return AssignPorts(work, 0);
+  const std::string asked = spec["clusterIPs"][work->place].str();
+  const std::optional<uint32_t> number = NumberOf(asked);
+  const std::optional<Ip> address = Ip::Parse(asked);
   const bool kept = number ? Holds(work->had.ips, *number) : address && Holds(work->had.more_ips, *address);
-  if (!NeedsClusterIp(work->service) || kept) return AssignPorts(work, 0);
+  if (kept) return SetIp(work, asked);
+  if (work->family() == IpFamily::kIpv6 || !range_) return AssignIpElsewhere(work, asked);
   if (!asked.empty() && !number) return AssignIpElsewhere(work, asked);
   TakeIp(*work, number, [this, work, asked](Result<uint32_t> ip) {
-    if (ip.status().code() == Code::kResourceExhausted && !MoreRanges().empty()) return AssignIpElsewhere(work, asked);
+    const bool is_full = ip.status().code() == Code::kResourceExhausted;
+    if (is_full && !MoreRanges(IpFamily::kIpv4).empty()) return AssignIpElsewhere(work, asked);
     if (!ip.ok()) return Fail(work, ip.status(), IpCause(asked, ip.status()));
     work->added.ips.push_back(*ip);
-    SetIp(work, range_.At(*ip));
+    SetIp(work, range_->At(*ip));
   });
 }
 
 void ServiceAddresses::AssignIpElsewhere(const std::shared_ptr<Work>& work, const std::string& asked) {
-  const std::vector<IpRange> ranges = MoreRanges();
-  if (asked.empty()) return AssignIpWithin(work, Without(range_, ranges));
-  if (std::ranges::none_of(ranges, [&asked](const IpRange& range) { return range.Contains(asked); })) {
+  const bool is_ipv4 = work->family() == IpFamily::kIpv4;
+  const std::vector<Cidr> ranges = is_ipv4 && !range_ ? std::vector<Cidr>() : MoreRanges(work->family());
+  if (asked.empty() && work->preview && !ranges.empty()) return SetIp(work, ranges.back().first.ToString());
+  if (asked.empty()) return AssignIpWithin(work, is_ipv4 && range_ ? Without(*range_, ranges) : SpansOfIpv6(ranges));
+  const Ip address = Ip::Parse(asked).value_or(Ip());
+  const auto has_it = [&](const Cidr& range) { return range.Contains(address) && address != range.first; };
+  if (std::ranges::none_of(ranges, has_it)) {
     const Status outside(Code::kOutOfRange, kOutside);
     return Fail(work, outside, IpCause(asked, outside));
   }
   if (work->preview) return SetIp(work, asked);
-  more_ips_.Allocate(ParseIpv4(asked), [this, work, asked](const Result<uint32_t>& ip) {
+  BlockOf(address).Allocate(address.low(), [this, work, asked, address](const Result<uint32_t>& ip) {
     if (!ip.ok()) return Fail(work, ip.status(), IpCause(asked, ip.status()));
-    work->added.more_ips.push_back(*ip);
+    work->added.more_ips.push_back(address);
     SetIp(work, asked);
   });
 }
 
-// Any of the last range that has one left.
-void ServiceAddresses::AssignIpWithin(const std::shared_ptr<Work>& work,
-                                      std::vector<std::pair<uint32_t, uint32_t>> ranges) {
+// Any of the last span that has one left.
+void ServiceAddresses::AssignIpWithin(const std::shared_ptr<Work>& work, std::vector<Span> spans) {
   const Status full(Code::kResourceExhausted, "range is full");
-  if (ranges.empty()) return Fail(work, full, IpCause("", full));
-  const auto [first, last] = ranges.back();
-  ranges.pop_back();
-  more_ips_.AllocateWithin(first, last, [this, work, ranges](const Result<uint32_t>& ip) {
-    if (ip.status().code() == Code::kResourceExhausted) return AssignIpWithin(work, ranges);
+  if (spans.empty()) return Fail(work, full, IpCause("", full));
+  const Span span = spans.back();
+  spans.pop_back();
+  const auto then = [this, work, spans, block = span.first](const Result<uint32_t>& ip) {
+    if (ip.status().code() == Code::kResourceExhausted) return AssignIpWithin(work, spans);
     if (!ip.ok()) return Fail(work, ip.status(), IpCause("", ip.status()));
-    work->added.more_ips.push_back(*ip);
-    SetIp(work, FormatIpv4(*ip));
-  });
+    work->added.more_ips.push_back(block.WithLow(*ip));
+    SetIp(work, block.WithLow(*ip).ToString());
+  };
+  BlockOf(span.first).AllocateWithin(span.first.low(), span.second.low(), then);
 }
 
 void ServiceAddresses::SetIp(const std::shared_ptr<Work>& work, const std::string& address) {
-  work->service = work->service.With({"spec", "clusterIP"}, address).With({"spec", "clusterIPs"}, api::Arr({address}));
-  AssignPorts(work, 0);
+  const Value had = work->service["spec"]["clusterIPs"];
+  if (had[work->place].empty()) {
+    const Value all = work->place == 0 ? api::Arr({address}) : api::Arr({had[0], address});
+    work->service = work->service.With({"spec", "clusterIP"}, all[0]).With({"spec", "clusterIPs"}, all);
+  }
+  ++work->place;
+  AssignIp(work);
 }
 
 void ServiceAddresses::AssignPorts(const std::shared_ptr<Work>& work, size_t index) {

@@ -2,11 +2,14 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "reference/api/api_status.h"
+#include "reference/api/cidr.h"
 #include "reference/api/value.h"
 #include "reference/apiserver/addresses/ip_range.h"
 #include "reference/apiserver/addresses/number_range.h"
@@ -17,17 +20,17 @@
 namespace kp::apiserver {
 
 struct ServiceAddressOptions {
-  std::string cidr = "10.96.0.0/16";
+  std::string cidr = "10.96.0.0/16";  // see ParseServiceRanges
   int node_port_first = 30000;
   int node_port_last = 32767;
   // Further ranges, of ServiceCIDRs, as they are now; null: there are none.
-  std::function<std::vector<IpRange>()> more_ranges = nullptr;
+  std::function<std::vector<api::Cidr>()> more_ranges = nullptr;
 };
 
 // What belongs to one Service.
 struct Addresses {
-  std::vector<uint32_t> ips;       // numbers in the range
-  std::vector<uint32_t> more_ips;  // addresses in further ones
+  std::vector<uint32_t> ips;      // numbers in the server's own range of IPv4
+  std::vector<api::Ip> more_ips;  // all other addresses
   std::vector<uint32_t> ports;
 };
 
@@ -45,22 +48,30 @@ class ServiceAddresses : public Allocator {
   void TakeIp(const Work& work, std::optional<uint32_t> asked, Completion<Result<uint32_t>> done);
   void TakePort(const Work& work, uint32_t asked, Completion<Result<uint32_t>> done);
   Addresses Of(const api::Value& service) const;
+  std::optional<uint32_t> NumberOf(std::string_view address) const;
+  // The next one of the Service's families, or else its ports.
   void AssignIp(const std::shared_ptr<Work>& work);
-  // In a further range; `asked` is empty for any.
+  // Outside of `range_`; `asked` is empty for any.
   void AssignIpElsewhere(const std::shared_ptr<Work>& work, const std::string& asked);
-  void AssignIpWithin(const std::shared_ptr<Work>& work, std::vector<std::pair<uint32_t, uint32_t>> ranges);
+  void AssignIpWithin(const std::shared_ptr<Work>& work, std::vector<std::pair<api::Ip, api::Ip>> spans);
   void SetIp(const std::shared_ptr<Work>& work, const std::string& address);
-  std::vector<IpRange> MoreRanges() const { return more_ranges_ ? more_ranges_() : std::vector<IpRange>(); }
+  // Those outside of `range_`, and those that overlap it.
+  std::vector<api::Cidr> MoreRanges(api::IpFamily family) const;
+  // Has the last 32 bits of the addresses that share all others with this one.
+  NumberRange& BlockOf(const api::Ip& address);
   void AssignPorts(const std::shared_ptr<Work>& work, size_t index);
   void AssignHealthCheckPort(const std::shared_ptr<Work>& work);
   void AssignPort(const std::shared_ptr<Work>& work, uint32_t asked, const std::string& field,
                   const std::function<void(uint32_t)>& then);
   void Fail(const std::shared_ptr<Work>& work, const Status& status, api::FieldCause cause);
 
-  IpRange range_;
-  std::function<std::vector<IpRange>()> more_ranges_;
-  NumberRange ips_;
-  NumberRange more_ips_;
+  runtime::Env& env_;
+  client::EtcdClient& store_;
+  std::vector<api::Cidr> own_;
+  std::optional<IpRange> range_;  // of them, that of IPv4
+  std::function<std::vector<api::Cidr>()> more_ranges_;
+  std::optional<NumberRange> ips_;  // of `range_`
+  std::map<api::Ip, NumberRange> blocks_;
   NumberRange ports_;
 };
 

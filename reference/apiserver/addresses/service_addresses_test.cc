@@ -52,6 +52,22 @@ TEST(ServiceAddresses, OfASmallNetworkTheLowHalfIsGivenOutLast) {
   EXPECT_LE(next, 16U);
 }
 
+TEST(ServiceAddresses, OfIpv6AreAllUsedAndReturnedWhenTheOtherFamilyIsFull) {
+  TestServer t({.service_cidr = "fd00::/126,10.96.0.0/30"});
+  const auto create = [&](const std::string& name, const std::string& more) {
+    return t.Do("POST", kServices,
+                R"({"metadata":{"name":")" + name + R"("},"spec":{"ports":[{"port":80}])" + more + "}}");
+  };
+  EXPECT_EQ(create("own", R"(,"clusterIP":"fd00::1")")->status, 422) << "it is the API server's";
+  EXPECT_EQ(create("first", R"(,"clusterIP":"fd00::")")->status, 422);
+  for (const char* name : {"a", "b"}) EXPECT_EQ(create(name, R"(,"ipFamilies":["IPv4"])")->status, 201) << name;
+  EXPECT_EQ(create("both", R"(,"ipFamilyPolicy":"RequireDualStack")")->status, 500);
+  std::set<std::string> given;
+  for (const char* name : {"c", "d"}) given.insert(create(name, "")->Json()["spec"]["clusterIP"].str());
+  EXPECT_EQ(given, (std::set<std::string>{"fd00::2", "fd00::3"}));
+  EXPECT_EQ(create("e", "")->status, 500);
+}
+
 TEST(ServiceAddresses, ComeFromFurtherRangesWhenTheOwnOneIsFull) {
   TestServer t({.service_cidr = "10.96.0.0/30"});
   const auto create = [&](const std::string& name, const std::string& address = "") {

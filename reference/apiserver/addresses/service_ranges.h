@@ -3,13 +3,15 @@
 
 #include <vector>
 
-#include "reference/apiserver/addresses/ip_range.h"
+#include "reference/api/cidr.h"
 #include "reference/apiserver/storage/storage.h"
 
 namespace kp::apiserver {
 
-// Of ServiceCIDRs that are ready and not about to go. Ranges of IPv6, and those of a size that Services cannot have,
-// are left out.
-std::vector<IpRange> ServiceRanges(const Storage& storage);
+// Of ServiceCIDRs that are ready and not about to go.
+std::vector<api::Cidr> ServiceRanges(const Storage& storage);
+
+// The value of --service-cluster-ip-range: one range, or one of each family. The first one is the primary.
+Result<std::vector<api::Cidr>> ParseServiceRanges(std::string_view text);
 
 }  // namespace kp::apiserver

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reference/api/cidr.h"
 #include "reference/apiserver/admission/pod_security.h"
 #include "reference/base/status.h"
 #include "reference/runtime/env.h"
@@ -15,6 +16,8 @@ struct AdmissionSettings {
   std::vector<std::string> disabled;  // "PodSecurity" and "ServiceAccount" can be
   PodSecuritySettings pod_security;
   bool allow_privileged = true;
+  // That Services can have, the primary one first. The server takes them from its ranges.
+  std::vector<api::IpFamily> service_families = {api::IpFamily::kIpv4};
 
   bool Runs(std::string_view plugin) const;
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "reference/api/object_rules.h"
+#include "reference/apiserver/admission/settings.h"
 #include "reference/apiserver/kinds/hooks.h"
 #include "reference/apiserver/kinds/service_fields.h"
 #include "reference/apiserver/kinds/warnings.h"
@@ -78,9 +79,25 @@ Value OwnDefaults(const Value& object) {
 
 Value Defaults(const Value& object) { return WithFamilies(OwnDefaults(object)); }
 
+Value WithFamiliesOf(const HookContext& context, const Value& object, const Value& old) {
+  return context.admission == nullptr ? object : WithClusterFamilies(object, old, context.admission->service_families);
+}
+
+Value PrepareCreate(const HookContext& context, const Value& object) {
+  return WithFamiliesOf(context, object, Value());
+}
+
+// The server's own Service is of its primary family.
+api::ApiResult<Value> AdmitFamilies(const HookContext& context, const Value& object, const Value& old) {
+  if (context.admission == nullptr) return object;
+  api::FieldCauses causes = CheckClusterFamilies(object, old, context.admission->service_families);
+  if (causes.empty()) return object;
+  return api::ApiStatus::Invalid("", "Service", object["metadata"]["name"].AsString(), std::move(causes));
+}
+
 // A new Service gets its node ports before anything else of it is checked. Only the protocols of one port share one.
 // Source: kubernetes pkg/registry/core/service/storage/alloc.go, initNodePorts.
-api::ApiResult<Value> AdmitCreate(const HookContext&, const Value& object) {
+api::ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   const Value& ports = object["spec"]["ports"];
   for (size_t i = 1; i < ports.size() && MayHaveNodePorts(object); ++i) {
     const Value& asked = ports[i]["nodePort"];
@@ -92,21 +109,23 @@ api::ApiResult<Value> AdmitCreate(const HookContext&, const Value& object) {
     return api::ApiStatus::Invalid("", "Service", object["metadata"]["name"].AsString(),
                                    {api::InvalidCause(field, asked, "provided port is already allocated")});
   }
-  return object;
+  return AdmitFamilies(context, object, Value());
 }
 
-Value PrepareUpdate(const HookContext&, const Value& object, const Value& old) {
+Value PrepareUpdate(const HookContext& context, const Value& object, const Value& old) {
   // The type is among what may be left out.
   static const api::Kind& kind = api::BuiltinKind("", "v1", "Service");
-  return KeptByService(api::ApplyDefaults(kind, object), old);
+  return WithFamiliesOf(context, KeptByService(api::ApplyDefaults(kind, object), old), old);
 }
 
 }  // namespace
 
 KindHooks ServiceHooks() {
   return {.defaults = Defaults,
+          .prepare_create = PrepareCreate,
           .prepare_update = PrepareUpdate,
           .admit_create = AdmitCreate,
+          .admit_update = AdmitFamilies,
           .check_name = api::CheckDns1123Label,
           .validate = CheckService,
           .validate_update = CheckServiceUpdate,

@@ -1,6 +1,7 @@
-// Address families of Services on a cluster with IPv4 alone.
+// Address families of Services: ipFamilies, ipFamilyPolicy and the clusterIPs that go with them.
 // Source: kubernetes pkg/registry/core/service/storage/alloc.go (initIPFamilyFields),
 // pkg/apis/core/validation/validation.go (ValidateServiceClusterIPsRelatedFields).
+#include <algorithm>
 #include <optional>
 #include <set>
 
@@ -23,6 +24,21 @@ bool IsOnlyAName(const Value& service) {
 Value FamilyOf(const Value& address) {
   const std::optional<IpAddress> parsed = IpAddress::Parse(address.AsString());
   return parsed && !parsed->is_v4() ? "IPv6" : "IPv4";
+}
+
+Value OtherThan(const Value& family) { return family == Value("IPv4") ? "IPv6" : "IPv4"; }
+
+// A name that is no family's is refused by the schema.
+bool Lacks(const std::vector<api::IpFamily>& cluster, const Value& name) {
+  const std::optional<api::IpFamily> family = api::ParseIpFamily(name.AsString());
+  return family && std::ranges::find(cluster, *family) == cluster.end();
+}
+
+// Such a Service neither gains nor loses an address because the cluster has gained or lost a family.
+bool StillPrefersBoth(const Value& service, const Value& old) {
+  const auto is_same = [&](const char* field) { return service["spec"][field] == old["spec"][field]; };
+  return service["spec"]["ipFamilyPolicy"] == Value("PreferDualStack") && is_same("ipFamilyPolicy") &&
+         is_same("type") && is_same("clusterIPs") && is_same("ipFamilies");
 }
 
 void CheckAddressList(const Value& spec, FieldCauses& causes) {
@@ -66,7 +82,7 @@ Value WithFamilies(const Value& service) {
   Value families = spec["ipFamilies"];
   if (families.empty()) families = api::Arr({FamilyOf(spec["clusterIPs"][0])});
   if (only_a_name && families.size() == 1 && out["spec"]["ipFamilyPolicy"] != Value("SingleStack")) {
-    families = families.Append(families[0] == Value("IPv4") ? "IPv6" : "IPv4");
+    families = families.Append(OtherThan(families[0]));
   }
   return out.With({"spec", "ipFamilies"}, families);
 }
@@ -86,14 +102,41 @@ FieldCauses CheckFamilies(const Value& service) {
         "spec.ipFamilyPolicy", policy,
         "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families or cluster IPs are specified"));
   }
-  if (IsOnlyAName(service)) return causes;
-  if (policy == Value("RequireDualStack")) {
+  return causes;
+}
+
+Value WithClusterFamilies(const Value& service, const Value& old, const std::vector<api::IpFamily>& cluster) {
+  const Value& spec = service["spec"];
+  if (spec["type"] == Value("ExternalName") || StillPrefersBoth(service, old)) return service;
+  Value families = spec["ipFamilies"].empty() ? Value::EmptyArray() : spec["ipFamilies"];
+  // CheckServiceUpdate refuses to drop a family in this way.
+  if (!families.empty() && families.size() < old["spec"]["ipFamilies"].size()) return service;
+  const Value addresses = spec["clusterIPs"].empty() ? api::Arr({spec["clusterIP"]}) : spec["clusterIPs"];
+  for (size_t i = families.size(); i < std::min<size_t>(addresses.size(), 2); ++i) {
+    const Value family = FamilyOf(addresses[i]);
+    if (!IpAddress::Parse(addresses[i].AsString()) || (i > 0 && family == families[0])) break;
+    families = families.Append(family);
+  }
+  if (families.empty()) families = api::Arr({api::NameOf(cluster[0])});
+  const bool wants_both = spec["ipFamilyPolicy"].AsString("SingleStack") != "SingleStack";
+  if (wants_both && families.size() == 1 && cluster.size() == 2) families = families.Append(OtherThan(families[0]));
+  return service.With({"spec", "ipFamilies"}, families);
+}
+
+FieldCauses CheckClusterFamilies(const Value& service, const Value& old, const std::vector<api::IpFamily>& cluster) {
+  const Value& spec = service["spec"];
+  if (spec["type"] == Value("ExternalName") || IsOnlyAName(service) || StillPrefersBoth(service, old)) return {};
+  if (!CheckFamilies(service).empty()) return {};  // these are reported instead
+  FieldCauses causes;
+  if (const Value& policy = spec["ipFamilyPolicy"]; policy == Value("RequireDualStack") && cluster.size() < 2) {
     causes.push_back(
         api::InvalidCause("spec.ipFamilyPolicy", policy, "this cluster is not configured for dual-stack services"));
   }
+  const Value& families = spec["ipFamilies"];
   for (size_t i = 0; i < families.size(); ++i) {
-    if (families[i] == Value("IPv4")) continue;
-    causes.push_back(api::InvalidCause(api::IndexPath(path, i), families[i], "not configured on this cluster"));
+    if (!Lacks(cluster, families[i])) continue;
+    causes.push_back(
+        api::InvalidCause(api::IndexPath("spec.ipFamilies", i), families[i], "not configured on this cluster"));
   }
   return causes;
 }

@@ -2,6 +2,7 @@
 // Source: kubernetes pkg/apis/core/validation/validation.go (validateService), pkg/registry/core/service.
 #pragma once
 
+#include "reference/api/cidr.h"
 #include "reference/api/field_cause.h"
 #include "reference/api/value.h"
 
@@ -18,9 +19,14 @@ bool NeedsHealthCheck(const api::Value& service);
 bool IsHeadless(const api::Value& service);
 bool IsExternallyAccessible(const api::Value& service);
 
-// The address families of a cluster that has IPv4 only.
+// The defaults and rules for address families that hold on any cluster.
 api::Value WithFamilies(const api::Value& service);
 api::FieldCauses CheckFamilies(const api::Value& service);
+// Those that depend on the families of the cluster, the primary one first. `old` is null for a new Service.
+api::Value WithClusterFamilies(const api::Value& service, const api::Value& old,
+                               const std::vector<api::IpFamily>& cluster);
+api::FieldCauses CheckClusterFamilies(const api::Value& service, const api::Value& old,
+                                      const std::vector<api::IpFamily>& cluster);
 
 // What a client leaves out of an update stays, and what the new type has no use for goes.
 api::Value KeptByService(const api::Value& service, const api::Value& old);

@@ -79,20 +79,19 @@ TEST(Service, TopologyIsSaidOnce) {
 // Source: kubernetes pkg/apis/core/validation ValidateServiceClusterIPsRelatedFields.
 TEST(Service, AddressesAreOfTheirFamilies) {
   const std::string none = "clusterIP: None, ";
-  const std::string off = "ipFamilies[1] Invalid";
   ExpectComplaints(
       ServiceComplaints,
       {{"", ""},
-       {"clusterIP: 'fd00::1'", "ipFamilies[0] Invalid"},
+       {"clusterIP: 'fd00::1'", ""},
        {"ipFamilies: [IPv4, IPv4], ipFamilyPolicy: PreferDualStack", "ipFamilies[1] Duplicate"},
        {none + "ipFamilies: [IPv4, IPv6], ipFamilyPolicy: SingleStack", "ipFamilyPolicy Invalid"},
        {none + "clusterIPs: [None, None]", "clusterIPs Invalid"},
        {"clusterIPs: [10.0.0.1, 10.0.0.2], ipFamilyPolicy: PreferDualStack", "clusterIPs Invalid"},
-       {"clusterIPs: [10.0.0.1, 'fd00::1'], ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]", off},
+       {"clusterIPs: [10.0.0.1, 'fd00::1'], ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]", ""},
        {"clusterIPs: [10.0.0.1, 'fd00::1', 10.0.0.2], ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]",
-        "clusterIPs Invalid, clusterIPs Invalid, " + off},
+        "clusterIPs Invalid, clusterIPs Invalid"},
        {"clusterIPs: [10.0.0.1, 'fd00::1'], ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6, IPv4]",
-        "clusterIPs[0] Invalid, clusterIPs[1] Invalid, ipFamilies[0] Invalid"}});
+        "clusterIPs[0] Invalid, clusterIPs[1] Invalid"}});
 }
 
 TEST(Service, WithoutEndpointsOfItsOwnItHasBothFamilies) {

@@ -118,6 +118,15 @@ void CheckAddresses(const Value& spec, const Value& before, FieldCauses& causes)
   }
 }
 
+void CheckRelease(const Value& spec, const Value& before, FieldCauses& causes) {
+  const Value& policy = spec["ipFamilyPolicy"];
+  for (const auto& [field, what] : {std::pair("clusterIPs", "cluster IP"), std::pair("ipFamilies", "IP family")}) {
+    if (policy == Value("SingleStack") || spec[field].empty() || spec[field].size() >= before[field].size()) continue;
+    causes.push_back(api::InvalidCause("spec.ipFamilyPolicy", policy,
+                                       std::string("must be 'SingleStack' to release the secondary ") + what));
+  }
+}
+
 }  // namespace
 
 Value KeptByService(const Value& service, const Value& old) {
@@ -128,11 +137,12 @@ Value KeptByService(const Value& service, const Value& old) {
   if (!IsExternalName(out) && out["spec"]["ipFamilyPolicy"].empty() && !old["spec"]["ipFamilyPolicy"].empty()) {
     out = out.With({"spec", "ipFamilyPolicy"}, old["spec"]["ipFamilyPolicy"]);
   }
-  // The second family goes with the wish for one.
-  const Value& families = out["spec"]["ipFamilies"];
-  if (out["spec"]["ipFamilyPolicy"] == Value("SingleStack") && families.size() > 1 &&
-      families == old["spec"]["ipFamilies"]) {
-    out = out.With({"spec", "ipFamilies"}, api::Arr({families[0]}));
+  // The second family and its address go with the wish for them.
+  for (const char* field : {"ipFamilies", "clusterIPs"}) {
+    const Value list = out["spec"][field];
+    if (out["spec"]["ipFamilyPolicy"] == Value("SingleStack") && list.size() > 1 && list == old["spec"][field]) {
+      out = out.With({"spec", field}, api::Arr({list[0]}));
+    }
   }
   return WithoutUseless(out, old);
 }
@@ -143,6 +153,7 @@ FieldCauses CheckServiceUpdate(const Value& service, const Value& old) {
   const Value& before = old["spec"];
   const bool both_headless = IsHeadless(service) && IsHeadless(old);
   if (!IsExternalName(service) && !IsExternalName(old) && !both_headless) CheckAddresses(spec, before, causes);
+  if (!IsExternalName(service)) CheckRelease(spec, before, causes);
   const bool balanced = spec["type"] == Value("LoadBalancer") && before["type"] == Value("LoadBalancer");
   if (balanced && spec["loadBalancerClass"] != before["loadBalancerClass"]) {
     causes.push_back(api::InvalidCause("spec.loadBalancerClass", spec["loadBalancerClass"], "may not change once set"));

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "reference/api/api_status.h"
+#include "reference/api/cidr.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -116,6 +117,7 @@ Result<WebhookClient::Server> WebhookClient::FindService(const Value& service) {
   if (own == ports.end()) {
     return Status(Code::kUnavailable, "no service port " + std::to_string(port) + " found for service " + Quote(name));
   }
+  const api::IpFamily family = api::Ip::Parse(spec["clusterIP"].AsString()).value_or(api::Ip()).family();
   std::vector<std::string> places;
   for (const auto& [key, entry] :
        storage_.Cache(api::BuiltinKind("discovery.k8s.io", "v1", "EndpointSlice")).objects()) {
@@ -125,7 +127,9 @@ Result<WebhookClient::Server> WebhookClient::FindService(const Value& service) {
       if (each["name"].AsString() != (*own)["name"].AsString()) continue;
       for (const Value& endpoint : entry.object["endpoints"].items()) {
         if (!endpoint["conditions"]["ready"].AsBool(true)) continue;
-        places.push_back(endpoint["addresses"][0].str() + ":" + std::to_string(each["port"].AsInt()));
+        const std::optional<api::Ip> address = api::Ip::Parse(endpoint["addresses"][0].AsString());
+        if (!address || address->family() != family) continue;
+        places.push_back(address->WithPort(static_cast<uint16_t>(each["port"].AsInt())));
       }
     }
   }

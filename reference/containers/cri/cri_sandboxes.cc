@@ -29,24 +29,31 @@ void CriSandboxes::Run(const kubelet::SandboxConfig& config, Completion<Result<k
   auto started = [this, config, attempt, done = std::move(done)](const Result<cri::RunPodSandboxResponse>& answer) {
     if (!answer.ok()) return done(answer.status());
     const std::string id = answer->pod_sandbox_id();
-    FindAddress(id, [this, id, config, attempt, done](const Result<std::string>& address) {
+    FindAddress(id, [this, id, config, attempt, done](const Result<kubelet::Sandbox>& address) {
       if (!address.ok()) return Remove(id, [done, address](const Status&) { done(address.status()); });
       CriPod& pod = context_.state.pods[id];
-      pod = {config, config.host_network ? context_.options.node_ip : *address, attempt, context_.state.looks + 1};
-      done(kubelet::Sandbox{id, pod.address});
+      pod = {config, config.host_network ? context_.options.node_ip : address->ip, attempt, context_.state.looks + 1};
+      done(kubelet::Sandbox{id, pod.address, config.host_network ? "" : address->second_ip});
     });
   };
   context_.calls.Call<cri::RunPodSandboxResponse>("RuntimeService/RunPodSandbox", request,
                                                   alive_.Wrap(std::move(started)));
 }
 
-void CriSandboxes::FindAddress(const std::string& id, Completion<Result<std::string>> done) {
+void CriSandboxes::FindAddress(const std::string& id, Completion<Result<kubelet::Sandbox>> done) {
   cri::PodSandboxId request;
   request.set_pod_sandbox_id(id);
   context_.calls.Call<cri::PodSandboxStatusResponse>(
       "RuntimeService/PodSandboxStatus", request,
-      alive_.Wrap([done = std::move(done)](const Result<cri::PodSandboxStatusResponse>& answer) {
-        done(answer.ok() ? Result<std::string>(answer->status().network().ip()) : answer.status());
+      alive_.Wrap([id, done = std::move(done)](const Result<cri::PodSandboxStatusResponse>& answer) {
+        if (!answer.ok()) return done(answer.status());
+        const cri::PodSandboxNetworkStatus& network = answer->status().network();
+        kubelet::Sandbox sandbox{id, network.ip()};
+        const auto is_ipv6 = [](const std::string& ip) { return ip.find(':') != std::string::npos; };
+        for (const cri::PodIP& other : network.additional_ips()) {
+          if (sandbox.second_ip.empty() && is_ipv6(other.ip()) != is_ipv6(sandbox.ip)) sandbox.second_ip = other.ip();
+        }
+        done(sandbox);
       }));
 }
 

@@ -17,7 +17,7 @@ class CriSandboxes {
   void Remove(const std::string& id, Completion<Status> done);
   void RemoveAll(std::function<void(const Status&)> done);
 
-  void FindAddress(const std::string& id, Completion<Result<std::string>> done);
+  void FindAddress(const std::string& id, Completion<Result<kubelet::Sandbox>> done);
   ::runtime::v1::PodSandboxConfig MessageOf(const kubelet::SandboxConfig& config, uint32_t attempt) const;
 
  private:

@@ -67,10 +67,11 @@ void PodSearch::FindAddresses() {
   if (left_.empty()) return FindContainers();
   const std::string id = left_.back();
   left_.pop_back();
-  sandboxes_.FindAddress(id, [this, id](const Result<std::string>& address) {
+  sandboxes_.FindAddress(id, [this, id](const Result<kubelet::Sandbox>& address) {
     CriPod& pod = context_.state.pods.at(id);
-    pod.address = pod.config.host_network || !address.ok() ? context_.options.node_ip : *address;
-    found_.push_back({pod.config, {id, pod.address}, {}});
+    const bool has_own = !pod.config.host_network && address.ok();
+    pod.address = has_own ? address->ip : context_.options.node_ip;
+    found_.push_back({pod.config, {id, pod.address, has_own ? address->second_ip : ""}, {}});
     FindAddresses();
   });
 }

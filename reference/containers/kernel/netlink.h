@@ -30,9 +30,17 @@ class Netlink {
   Status Forward(int link);
   // Answers for addresses that are routed elsewhere from here, without the wait that neighbours would add.
   Status AnswerForOthers(int link);
-  // "10.244.1.1" with 24; an existing one is fine.
+  // Answers neighbour solicitations for this IPv6 address, which is routed elsewhere from here; or no longer does.
+  Status AnswerFor(int link, const std::string& address);
+  Status StopAnsweringFor(int link, const std::string& address);
+  // Before the link is up: it gets no link-local IPv6 address.
+  Status ForgoLinkLocal(int link);
+  // The bridge only passes its own multicast on to this port, not that of other ports.
+  Status KeepMulticastFrom(int port);
+  // "10.244.1.1" with 24; an existing one is fine. One of IPv6 can be used at once: duplicates are not looked for.
   Status AddAddress(int link, const std::string& address, int prefix);
-  // `network` "" with 0 is the default route; `gateway` "" reaches the network on the link itself.
+  // `network` "" with 0 is the default route, of the family of `gateway`;
+  // `gateway` "" reaches the network on the link itself.
   Status AddRoute(const std::string& network, int prefix, const std::string& gateway, int link);
   // Whether a route leads to the address, other than one that leads everywhere.
   bool HasRouteTo(const std::string& address);
@@ -40,6 +48,9 @@ class Netlink {
 
  private:
   explicit Netlink(NetlinkSocket socket) : socket_(std::move(socket)) {}
+  Status SetPort(int port, int setting, uint8_t value);
+  Status AnswerAtOnce(int link, int family);
+  Status ChangeProxy(int message, int flags, int link, const std::string& address);
   Status Configure(int link, const std::vector<int>& settings);
   // Of the first answer the link's index, or how much of its address a route looks at; 0 for a plain acknowledgement.
   Result<int> Ask(NetlinkRequest& request, const std::string& what);

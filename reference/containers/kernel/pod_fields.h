@@ -106,6 +106,8 @@ void Fields(Visitor& visit, PodSpec& pod) {
   visit("lifeline", pod.lifeline);
   visit("memory", pod.memory);
   visit("sysctls", pod.sysctls);
+  visit("secondAddress", pod.second_address);
+  visit("secondGateway", pod.second_gateway);
 }
 
 template <typename Visitor>

@@ -99,7 +99,7 @@ struct PodSpec {
   bool host_ipc = false;
   std::string processes;  // that its containers see: "pod" all of its own, "node" all of the node's; "": each its own
   std::string node_network;  // path of the node's network namespace; "": where the supervisor starts
-  std::string bridge;        // in there
+  std::string bridge;        // in there; "": CNI plugins connect the pod
   std::string address;
   int64_t prefix = 24;
   std::string gateway;
@@ -108,6 +108,8 @@ struct PodSpec {
   int64_t lifeline = 0;  // the pod ends with this process; 0: it does not
   std::vector<MemoryMount> memory;
   std::vector<std::string> sysctls;  // "net/core/somaxconn=128"; a "-" in front: may fail, as in sysctl.conf(5)
+  std::string second_address;        // of the other family; "": it has none
+  std::string second_gateway;
 };
 
 struct ContainerReport {

@@ -28,10 +28,23 @@ Status EnterNodeNetwork(const std::string& path) {
 // Within 15 characters, unique on the node.
 std::string LinkName(const PodSpec& pod) { return "kp" + pod.id.substr(0, 12); }
 
+bool IsIpv6(const std::string& address) { return address.find(':') != std::string::npos; }
+
+// The pod takes no redirect of IPv6: it would come from the gateway's link-local address, which its route does not
+// name.
+Status AddAddress(Netlink& inside, int link, const std::string& address, int prefix, const std::string& gateway) {
+  if (address.empty()) return Status::Ok();
+  const int whole = IsIpv6(address) ? 128 : 32;
+  Status status = inside.AddAddress(link, address, IsIpv6(address) ? whole : prefix);
+  if (status.ok()) status = inside.AddRoute(gateway, whole, "", link);
+  return status.ok() ? inside.AddRoute("", 0, gateway, link) : status;
+}
+
 Status Connect(const PodSpec& pod, Netlink& node) {
   auto inside = Netlink::Open();
   if (!inside.ok()) return inside.status();
   if (Status up = inside->BringUp(1); !up.ok()) return up;  // lo is always the first
+  if (pod.bridge.empty()) return Status::Ok();
   Fd own(open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC));
   if (!own) return SystemError("open the pod's network");
   if (Status added = node.AddVeth(LinkName(pod), "eth0", own); !added.ok()) return added;
@@ -43,10 +56,14 @@ Status Connect(const PodSpec& pod, Netlink& node) {
   }
   Status status = node.BringUp(*outer, *bridge);
   if (status.ok()) status = node.AllowReturn(*outer);
-  if (status.ok()) status = inside->AddAddress(*inner, pod.address, static_cast<int>(pod.prefix));
+  // By link-local addresses and by multicast, neighbours would reach the pod past the node and its NetworkPolicies. A
+  // kernel without IPv6 refuses the setting, and needs none.
+  (void)inside->ForgoLinkLocal(*inner);
+  if (status.ok() && IsIpv6(pod.address + pod.second_address)) status = node.KeepMulticastFrom(*outer);
   if (status.ok()) status = inside->BringUp(*inner);
-  if (status.ok()) status = inside->AddRoute(pod.gateway, 32, "", *inner);
-  if (status.ok()) status = inside->AddRoute("", 0, pod.gateway, *inner);
+  const auto prefix = static_cast<int>(pod.prefix);
+  if (status.ok()) status = AddAddress(*inside, *inner, pod.address, prefix, pod.gateway);
+  if (status.ok()) status = AddAddress(*inside, *inner, pod.second_address, prefix, pod.second_gateway);
   // The node would tell of the shorter way to a neighbour. Where /proc/sys is read-only, as in many containers, a pod
   // may be told, and works all the same.
   for (const char* link : {"all", "eth0"}) {

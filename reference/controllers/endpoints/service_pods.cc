@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/api/views/addresses.h"
 #include "reference/api/views/conditions.h"
 #include "reference/client/resources.h"
 
@@ -76,6 +77,20 @@ std::optional<std::vector<ServicePod>> PodsOf(const ClusterView& view, const Ser
     pods.push_back(std::move(entry));
   }
   return pods;
+}
+
+std::vector<api::IpFamily> FamiliesOf(const ServiceView& service) {
+  std::vector<api::IpFamily> families;
+  for (const Value& name : service.Spec()["ipFamilies"].items()) {
+    if (const auto family = api::ParseIpFamily(name.AsString())) families.push_back(*family);
+  }
+  if (families.empty()) families.push_back(api::Ip::Parse(service.ClusterIp()).value_or(api::Ip()).family());
+  return families;
+}
+
+std::string AddressOf(const PodView& pod, api::IpFamily family) {
+  const std::optional<api::Ip> address = api::OfFamily(api::PodIpsOf(pod.object()), family);
+  return address ? address->ToString() : "";
 }
 
 void WakeServicesOfPod(const Change& change, const ClusterView& view, Keys& keys) {

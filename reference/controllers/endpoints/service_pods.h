@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "reference/api/cidr.h"
 #include "reference/api/views/pod.h"
 #include "reference/api/views/service.h"
 #include "reference/controllers/framework/controller.h"
@@ -25,6 +26,11 @@ struct ServicePod {
 // Pods that match the selector, have an address and have not ended, in the order of their keys. Nothing when the
 // Service has no selector: its endpoints are managed by somebody else.
 std::optional<std::vector<ServicePod>> PodsOf(const ClusterView& view, const api::ServiceView& service);
+
+// Those that the Service has endpoints of, the primary one first.
+std::vector<api::IpFamily> FamiliesOf(const api::ServiceView& service);
+// "" where the pod has none of that family.
+std::string AddressOf(const api::PodView& pod, api::IpFamily family);
 
 // Wakes the Services that select a pod, before or after the change.
 void WakeServicesOfPod(const Change& change, const ClusterView& view, Keys& keys);

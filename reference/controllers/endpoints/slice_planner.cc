@@ -79,7 +79,7 @@ Value SlicePlanner::NewSlice(Content content) const {
                                 {"namespace", service_.Namespace()},
                                 {"labels", Labels()},
                                 {"ownerReferences", api::Arr({owner})}})},
-              {"addressType", "IPv4"},
+              {"addressType", api::NameOf(family_)},
               {"endpoints", Value::Array(std::move(content.endpoints))},
               {"ports", content.ports}});
 }

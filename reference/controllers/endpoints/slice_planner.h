@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "reference/api/cidr.h"
 #include "reference/api/views/service.h"
 #include "reference/controllers/framework/plan.h"
 
@@ -19,7 +20,9 @@ inline constexpr std::string_view kSliceManager = "endpointslice-controller.k8s.
 // is left over becomes a new one before any is created or deleted, so that no reader sees the old beside the new.
 class SlicePlanner {
  public:
-  SlicePlanner(const api::ServiceView& service, Plan& plan) : service_(service), plan_(plan) {}
+  // All its slices are of one family, which a slice cannot change.
+  SlicePlanner(const api::ServiceView& service, api::IpFamily family, Plan& plan)
+      : service_(service), family_(family), plan_(plan) {}
 
   // Endpoints by uid of their pod, all with the same ports; `slices` have these ports.
   void Place(const api::Value& ports, std::map<std::string, api::Value> endpoints,
@@ -43,6 +46,7 @@ class SlicePlanner {
   api::Value NewSlice(Content content) const;
 
   const api::ServiceView& service_;
+  api::IpFamily family_;
   Plan& plan_;
   std::vector<Content> new_;
   std::vector<api::Value> spare_;

@@ -27,7 +27,7 @@ inline api::Value PodOfWeb(std::string_view name = "p", int number = 7) {
       {{"metadata", api::Obj({{"name", name}, {"namespace", "default"}, {"uid", name}, {"labels", labels}})},
        {"spec", api::Obj({{"nodeName", "plain"}})},
        {"status", api::Obj({{"phase", "Running"},
-                            {"podIP", "10.0.0." + std::to_string(number)},
+                            {"podIP", "10.0." + std::to_string(number / 256) + "." + std::to_string(number % 256)},
                             {"conditions", api::Arr({ready})}})}});
 }
 

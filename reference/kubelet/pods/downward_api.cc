@@ -24,8 +24,12 @@ Quantity AllOf(std::string_view resource, const NodeFacts& node) {
 
 std::string FieldOf(const Value& pod, std::string_view path, const NodeFacts& node) {
   if (path == "spec.nodeName") return node.name;
-  if (path == "status.hostIP" || path == "status.hostIPs") return node.ip;
-  if (path == "status.podIPs") path = "status.podIP";
+  if (path == "status.hostIP") return node.ip;
+  if (path == "status.hostIPs") return node.second_ip.empty() ? node.ip : node.ip + "," + node.second_ip;
+  if (path == "status.podIPs") {
+    const std::string second = pod["status"]["podIPs"][1]["ip"].str();
+    return pod["status"]["podIP"].str() + (second.empty() ? "" : "," + second);
+  }
   const size_t key = path.find("['");
   if (key != std::string_view::npos) {
     const std::string_view map = path.substr(0, key);

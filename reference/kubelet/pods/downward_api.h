@@ -17,6 +17,7 @@ struct NodeFacts {
   int64_t milli_cpu = 0;
   int64_t storage_bytes = 0;
   std::string seccomp_folder = {};  // where the profiles lie that pods name
+  std::string second_ip = {};       // of the other family
 };
 
 // "metadata.name", "metadata.labels['app']", "metadata.labels" (lines of key="value"), "status.podIP" ...

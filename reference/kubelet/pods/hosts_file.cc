@@ -27,13 +27,14 @@ std::string OwnNames(const Value& pod, const std::string& cluster_domain) {
 }  // namespace
 
 std::string HostsFileOf(const Value& pod, const std::string& ip, const std::string& cluster_domain,
-                        std::string_view node_file) {
+                        std::string_view node_file, const std::string& second_ip) {
   const api::PodView view(pod);
   std::string text;
   if (view.HostNetwork()) {
     text = "# Kubernetes-managed hosts file (host network).\n" + std::string(node_file);
   } else {
     text = std::string(kLocal) + ip + "\t" + OwnNames(pod, cluster_domain) + "\n";
+    if (!second_ip.empty()) text += second_ip + "\t" + OwnNames(pod, cluster_domain) + "\n";
   }
   const Value& aliases = view.Spec()["hostAliases"];
   if (aliases.size() == 0) return text;

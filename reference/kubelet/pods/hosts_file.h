@@ -10,6 +10,6 @@ namespace kp::kubelet {
 
 // On the node's network the names are those of `node_file`, the text of the node's own.
 std::string HostsFileOf(const api::Value& pod, const std::string& ip, const std::string& cluster_domain,
-                        std::string_view node_file);
+                        std::string_view node_file, const std::string& second_ip = "");
 
 }  // namespace kp::kubelet

@@ -98,6 +98,7 @@ struct PodState {
   SandboxPhase sandbox = SandboxPhase::kNone;
   std::string sandbox_id;
   std::string ip;
+  std::string second_ip;       // of the other family
   Duration sandbox_backoff{};  // the wait before the next try
   Time sandbox_retry{};
   Time restart_all_after{};                                         // all containers restart together no sooner

@@ -7,6 +7,7 @@
 #include "reference/kubelet/pods/container_lists.h"
 #include "reference/kubelet/pods/container_status.h"
 #include "reference/kubelet/pods/pod_conditions.h"
+#include "reference/kubelet/pods/pod_ips.h"
 #include "reference/kubelet/pods/resize.h"
 
 namespace kp::kubelet {
@@ -92,7 +93,8 @@ bool HasCondition(const Value& status, std::string_view type) {
 
 }  // namespace
 
-Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime now) {
+Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime now,
+                  const std::string& second_host_ip) {
   const Value& before = worker.view().PodStatus();
   const PodState& state = worker.state();
   const Init init = InitOf(worker);
@@ -103,10 +105,9 @@ Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime 
   const bool held = HasEnded(phase) && (!worker.AllStopped() || state.holds_devices);
   if (held) phase = before["phase"].AsString("Pending");
   Value status = before.With("phase", phase).With("conditions", conditions);
-  status = status.With("hostIP", host_ip).With("hostIPs", api::Arr({Obj({{"ip", host_ip}})}));
-  if (!state.ip.empty()) {
-    status = status.With("podIP", state.ip).With("podIPs", api::Arr({Obj({{"ip", state.ip}})}));
-  }
+  const std::vector<std::string> host_ips = BothIps(host_ip, second_host_ip);
+  status = status.With("hostIP", host_ip).With("hostIPs", IpList(host_ips));
+  status = WithPodIps(status, PodIpsOf(worker, host_ips));
   if (const int64_t seen = worker.view().Generation(); seen > 0) status = status.With("observedGeneration", seen);
   if (!status.Has("startTime")) status = status.With("startTime", FormatRfc3339(now));
   if (!state.final_reason.empty() && !held) {

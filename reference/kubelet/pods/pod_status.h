@@ -10,7 +10,8 @@ namespace kp::kubelet {
 
 // Transition times stay as they are in the pod's status where nothing changed, so that an unchanged pod
 // gives an unchanged status.
-api::Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime now);
+api::Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime now,
+                       const std::string& second_host_ip = "");
 // The same as a strategic merge patch that leaves alone what others have in it (their conditions). `served` is the
 // status that the server has.
 api::Value PodStatusPatch(const api::Value& status, const api::Value& served = api::Value());

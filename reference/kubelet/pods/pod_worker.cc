@@ -93,6 +93,7 @@ void PodWorker::OnSandbox(const Sandbox& sandbox) {
   state_.sandbox = SandboxPhase::kReady;
   state_.sandbox_id = sandbox.id;
   state_.ip = sandbox.ip;
+  state_.second_ip = sandbox.second_ip;
   state_.initialized = false;
   // What the init containers prepared may have gone with the old one.
   // Source: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.

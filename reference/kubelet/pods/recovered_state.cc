@@ -82,6 +82,7 @@ void AdoptPod(const PodView& pod, const FoundPod& found, PodState& state) {
   state.sandbox = PodState::SandboxPhase::kReady;
   state.sandbox_id = found.sandbox.id;
   state.ip = found.sandbox.ip;
+  state.second_ip = found.sandbox.second_ip;
   for (const FoundContainer& each : found.containers) {
     const auto at = state.containers.find(each.name);
     if (at == state.containers.end()) continue;

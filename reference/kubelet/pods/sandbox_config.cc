@@ -61,6 +61,7 @@ SandboxConfig SandboxConfigOf(const Value& object, std::string resolv_conf, cons
   if (pod.HostPid()) config.processes = Processes::kNode;
   config.host_ipc = pod.HostIpc();
   config.privileged = HasPrivileged(pod);
+  config.networks = object["metadata"]["annotations"]["k8s.v1.cni.cncf.io/networks"].str();
   config.sysctls = SysctlsOf(object);
   return config;
 }

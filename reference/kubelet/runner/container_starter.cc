@@ -6,6 +6,7 @@
 #include "reference/kubelet/devices/cdi.h"
 #include "reference/kubelet/devices/device_claims.h"
 #include "reference/kubelet/pods/container_config.h"
+#include "reference/kubelet/pods/pod_ips.h"
 #include "reference/kubelet/pods/stand_in.h"
 #include "reference/kubelet/sources/static_pod.h"
 
@@ -83,7 +84,8 @@ void ContainerStarter::Prepare(const std::string& container, const PodSources& s
   const Context& kubelet = pod_.kubelet;
   pod_.worker.OnMounted(container);
   // Its status is written later.
-  const Value pod = pod_.worker.pod().With({"status", "podIP"}, pod_.worker.state().ip);
+  const std::vector<std::string> ips = PodIpsOf(pod_.worker, BothIps(kubelet.node.ip, kubelet.node.second_ip));
+  const Value pod = pod_.worker.pod().With("status", WithPodIps(pod_.worker.pod()["status"], ips));
   const ContainerView spec = pod_.worker.SpecOf(container);
   auto config = ContainerConfigOf(pod, spec.value(), volumes_.WithVolumeFiles(spec, sources), kubelet.node);
   const Status hosts = config.ok() ? volumes_.AddHosts(*config) : Status();

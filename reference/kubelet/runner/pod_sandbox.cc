@@ -5,6 +5,7 @@
 #include "reference/client/resources.h"
 #include "reference/kubelet/csi/csi_mounts.h"
 #include "reference/kubelet/devices/device_claims.h"
+#include "reference/kubelet/pods/pod_ips.h"
 #include "reference/kubelet/pods/sandbox_config.h"
 
 namespace kp::kubelet {
@@ -55,7 +56,8 @@ SandboxConfig PodSandbox::Configure(const std::string& handler) {
 void PodSandbox::Isolate(const Result<Sandbox>& sandbox) {
   const auto& isolate = pod_.kubelet.options.isolate;
   if (!sandbox.ok() || isolate == nullptr) return OnAnswer(sandbox);
-  isolate(pod_.worker.pod().With({"status", "podIP"}, sandbox->ip),
+  const Value& pod = pod_.worker.pod();
+  isolate(pod.With("status", WithPodIps(pod["status"], BothIps(sandbox->ip, sandbox->second_ip))),
           alive_.Wrap([this, sandbox = *sandbox] { OnAnswer(sandbox); }));
 }
 

@@ -43,7 +43,8 @@ void PodStatusWriter::Write() {
     return;
   }
   const Context& kubelet = pod_.kubelet;
-  const Value status = PodStatusOf(pod_.worker, kubelet.options.node.ip, kubelet.env.Wall());
+  const Value status =
+      PodStatusOf(pod_.worker, kubelet.options.node.ip, kubelet.env.Wall(), kubelet.options.node.second_ip);
   const bool is_written = status == written_;
   // One copy of it is enough: there may be many pods.
   pod_.worker.SetPod(pod_.worker.pod().With("status", is_written ? written_ : status));

@@ -122,7 +122,8 @@ Status PodVolumes::AddHosts(ContainerConfig& config) {
     const auto own = kubelet.env.disk().ReadAll("/etc/hosts");
     if (own.ok()) node_file = *own;
   }
-  const std::string text = HostsFileOf(pod, pod_.worker.state().ip, kubelet.options.resolver.cluster_domain, node_file);
+  const std::string text = HostsFileOf(pod, pod_.worker.state().ip, kubelet.options.resolver.cluster_domain, node_file,
+                                       pod_.worker.state().second_ip);
   Status status = kubelet.runtime.volumes().SetUpVolume(pod_.uid, kHostsVolume, {});
   if (status.ok())
     status = kubelet.runtime.volumes().WriteVolume(pod_.uid, kHostsVolume, {{"hosts", {.content = text}}});

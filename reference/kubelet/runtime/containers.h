@@ -54,11 +54,13 @@ struct SandboxConfig {
   std::string handler = {};                         // of its RuntimeClass; "": the usual one
   bool privileged = false;                          // a container of it will be
   std::map<std::string, std::string> sysctls = {};  // settings of the kernel for this pod alone: "net.core.somaxconn"
+  std::string networks = {};  // further ones, as its annotation k8s.v1.cni.cncf.io/networks names them
 };
 
 struct Sandbox {
   std::string id;
   std::string ip;
+  std::string second_ip = {};  // of the other family
 };
 
 // Whether what is mounted inside of a volume later shows on the other side (core/v1 VolumeMount, mountPropagation).

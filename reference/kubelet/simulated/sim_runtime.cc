@@ -90,27 +90,15 @@ std::string LogOf(const std::string& output, WallTime now) {
 
 }  // namespace
 
-SimRuntime::SimRuntime(runtime::Env& env, std::string node_ip, Browser browser)
+SimRuntime::SimRuntime(runtime::Env& env, std::string node_ip, Browser browser, std::string second_node_ip)
     : env_(env),
       node_ip_(std::move(node_ip)),
+      second_node_ip_(std::move(second_node_ip)),
       browser_(std::move(browser)),
       random_(env.random().Fork("sim-runtime")) {}
 
 void SimRuntime::SetPodCidr(const std::string& cidr) {
-  std::string base = cidr.substr(0, cidr.rfind('.') + 1);
-  if (base.empty() || base == cidr_base_) return;
-  cidr_base_ = base;
-  next_host_ = 2;
-}
-
-// Goes round the /24, skipping what is in use: an address is not given again at once.
-std::string SimRuntime::NextAddress() {
-  for (int tries = 0; tries < 253; ++tries) {
-    std::string address = cidr_base_ + std::to_string(next_host_);
-    next_host_ = next_host_ >= 254 ? 2 : next_host_ + 1;
-    if (addresses_.insert(address).second) return address;
-  }
-  return "";
+  if (auto subnets = api::ParseCidrPerFamily(cidr); subnets.ok()) addresses_.SetSubnets(std::move(*subnets));
 }
 
 Status SimRuntime::SetUpVolume(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) {
@@ -219,14 +207,13 @@ void SimRuntime::RunSandbox(const SandboxConfig& config, Completion<Result<Sandb
   }
   const Pod pod{"", config.uid, config.ns, config.name, config.processes, config.host_ipc};
   env_.After(kSandboxTime, alive_.Wrap([this, host, pod, done = std::move(done)] {
-    if (cidr_base_.empty() && !host) {
-      // As a CNI plugin that is not set up: the pod waits. An address of our own making could be another node's.
-      return done(Status(Code::kUnavailable, "network is not ready: the node has no pod subnet"));
-    }
-    Sandbox sandbox{HexEncode(random_.Bytes(32)), host ? node_ip_ : NextAddress()};
-    if (sandbox.ip.empty()) return done(Status(Code::kResourceExhausted, "no address left in the pod subnet"));
+    const Result<std::string> address = host ? node_ip_ : addresses_.Take();
+    if (!address.ok()) return done(address.status());
+    const Sandbox sandbox{HexEncode(random_.Bytes(32)), *address,
+                          host ? second_node_ip_ : addresses_.SecondOf(*address)};
     sandboxes_[sandbox.id] = pod;
     sandboxes_[sandbox.id].address = sandbox.ip;
+    sandboxes_[sandbox.id].second_address = sandbox.second_ip;
     done(sandbox);
   }));
 }
@@ -242,7 +229,7 @@ void SimRuntime::RemoveSandbox(const std::string& id, Completion<Status> done) {
   }
   auto sandbox = sandboxes_.find(id);
   if (sandbox != sandboxes_.end()) {
-    addresses_.erase(sandbox->second.address);
+    addresses_.Free(sandbox->second.address);
     sandboxes_.erase(sandbox);
   }
   env_.Post(alive_.Wrap([done = std::move(done)] { done(Status::Ok()); }));
@@ -320,7 +307,7 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
       Look(id);
     } else {
       container.script.ends_after = std::nullopt;
-      Browse(id, sandbox->second.address, host);
+      Browse(id, sandbox->second, host);
     }
     // Told first: the exit of a program that ends at once comes after its start.
     done(id);
@@ -378,14 +365,16 @@ void SimRuntime::LookAgain() {
   }
 }
 
-void SimRuntime::Browse(const std::string& id, const std::string& pod, const std::string& host) {
+void SimRuntime::Browse(const std::string& id, const Pod& pod, const std::string& host) {
   const Completion<SimOutcome> end = alive_.Wrap([this, id](const SimOutcome& page) {
     auto at = containers_.find(id);
     if (at == containers_.end()) return;
     at->second.message = page.words;
     Exit(id, page.exit_code, "");
   });
-  if (browser_ != nullptr) return browser_(pod, host, end);
+  const bool by_ipv6 = host.find('[') != std::string::npos;
+  const bool by_primary = by_ipv6 == (pod.address.find(':') != std::string::npos);
+  if (browser_ != nullptr) return browser_(by_primary ? pod.address : pod.second_address, host, end);
   env_.Post([end] { end(SimOutcome{1, ""}); });
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "reference/kubelet/runtime.h"
+#include "reference/kubelet/runtime/pod_addresses.h"
 #include "reference/kubelet/runtime/served_metrics.h"
 #include "reference/kubelet/simulated/script.h"
 #include "reference/kubelet/simulated/sim_images.h"
@@ -34,7 +35,7 @@ class SimRuntime : public ContainerRuntime,
   using Browser = std::function<void(const std::string& pod, const std::string& host, Completion<SimOutcome> done)>;
 
   // Without a browser pods reach nobody.
-  SimRuntime(runtime::Env& env, std::string node_ip, Browser browser = nullptr);
+  SimRuntime(runtime::Env& env, std::string node_ip, Browser browser = nullptr, std::string second_node_ip = "");
   // What the containers of this pod do; nothing: what their command lines say.
   using Planner = std::function<std::optional<SimPlan>(const std::string& ns, const std::string& pod)>;
   void Follow(Planner planner) { planner_ = std::move(planner); }
@@ -101,6 +102,7 @@ class SimRuntime : public ContainerRuntime,
   void SetPodCidr(const std::string& cidr) override;
 
  private:
+  struct Pod;
   struct Container {
     std::string sandbox_id;
     ContainerConfig config;
@@ -118,7 +120,6 @@ class SimRuntime : public ContainerRuntime,
     std::vector<std::weak_ptr<const runtime::Task>> programs;  // kill those that others run in it
   };
 
-  std::string NextAddress();
   std::string LogFile(const std::string& pod_uid, const std::string& container, int64_t attempt) const;
   void Look(const std::string& id);
   void LookAgain();
@@ -126,7 +127,7 @@ class SimRuntime : public ContainerRuntime,
   // Whether it has begun to use what its script says.
   bool IsUsing(const Container& container) const;
   uint64_t MemoryOf(const Container& container) const;
-  void Browse(const std::string& id, const std::string& pod, const std::string& host);
+  void Browse(const std::string& id, const Pod& pod, const std::string& host);
   // What a container says of its end.
   std::string LastWordsOf(const Container& container, int code) const;
   void Exit(const std::string& id, int code, std::string reason);
@@ -141,11 +142,11 @@ class SimRuntime : public ContainerRuntime,
 
   runtime::Env& env_;
   std::string node_ip_;
+  std::string second_node_ip_;
   Browser browser_;
   Planner planner_;
   Random random_;
-  std::string cidr_base_;  // "10.244.1."; "": the node has no pod subnet yet
-  int next_host_ = 2;
+  PodAddresses addresses_;
   struct Pod {
     std::string address;
     std::string uid;
@@ -153,6 +154,7 @@ class SimRuntime : public ContainerRuntime,
     std::string name;
     Processes processes = Processes::kOwn;
     bool host_ipc = false;
+    std::string second_address = {};
   };
   std::map<std::string, Pod> sandboxes_;  // by id
   SimFiles files_;
@@ -162,7 +164,6 @@ class SimRuntime : public ContainerRuntime,
   FaultyProbes probes_{env_};
   std::unique_ptr<SimVisits> visits_;        // null: pods have no network
   std::map<std::string, std::string> logs_;  // by path, of those that have said something
-  std::set<std::string> addresses_;
   std::map<std::string, Container> containers_;
   SimImages images_{env_};
   std::function<void(const ContainerExit&)> on_exit_;

@@ -34,14 +34,20 @@ Tuple TupleOf(std::string_view bytes) {
   const NetlinkAttributes parts = ReadAttributes(bytes);
   const NetlinkAttributes addresses = ReadAttributes(PartOf(parts, CTA_TUPLE_IP));
   const NetlinkAttributes ports = ReadAttributes(PartOf(parts, CTA_TUPLE_PROTO));
-  return {{ntohl(NumberIn<uint32_t>(addresses, CTA_IP_V4_SRC)), ntohs(NumberIn<uint16_t>(ports, CTA_PROTO_SRC_PORT))},
-          {ntohl(NumberIn<uint32_t>(addresses, CTA_IP_V4_DST)), ntohs(NumberIn<uint16_t>(ports, CTA_PROTO_DST_PORT))},
+  const auto address = [&addresses](int ipv4, int ipv6) {
+    return Ip::OfBytes(PartOf(addresses, addresses.contains(ipv6) ? ipv6 : ipv4));
+  };
+  return {{address(CTA_IP_V4_SRC, CTA_IP_V6_SRC), ntohs(NumberIn<uint16_t>(ports, CTA_PROTO_SRC_PORT))},
+          {address(CTA_IP_V4_DST, CTA_IP_V6_DST), ntohs(NumberIn<uint16_t>(ports, CTA_PROTO_DST_PORT))},
           NumberIn<uint8_t>(ports, CTA_PROTO_NUM)};
 }
 
-NetlinkRequest RequestOf(int message, int flags) {
-  return {NFNL_SUBSYS_CTNETLINK << 8 | message, flags, nfgenmsg{AF_INET, NFNETLINK_V0, 0}};
+NetlinkRequest RequestOf(int message, int flags, IpFamily family) {
+  const uint8_t number = family == IpFamily::kIpv6 ? AF_INET6 : AF_INET;
+  return {NFNL_SUBSYS_CTNETLINK << 8 | message, flags, nfgenmsg{number, NFNETLINK_V0, 0}};
 }
+
+IpFamily FamilyOf(const Served& served) { return served.begin()->first.address.family(); }
 
 class ForgettingBackend : public Backend {
  public:
@@ -73,7 +79,7 @@ class ForgettingBackend : public Backend {
     auto found = Find(*socket, served);
     if (!found.ok()) return found.status();
     for (const std::string& tuple : *found) {
-      NetlinkRequest request = RequestOf(IPCTNL_MSG_CT_DELETE, 0);
+      NetlinkRequest request = RequestOf(IPCTNL_MSG_CT_DELETE, 0, FamilyOf(served));
       request.Put(CTA_TUPLE_ORIG | NLA_F_NESTED, tuple.data(), tuple.size());
       const Status forgotten = socket->Ask(request, "forget a connection");
       if (!forgotten.ok() && forgotten.code() != Code::kNotFound) return forgotten;
@@ -84,7 +90,7 @@ class ForgettingBackend : public Backend {
   // The tuples by which the kernel knows them.
   static Result<std::vector<std::string>> Find(NetlinkSocket& socket, const Served& served) {
     std::vector<std::string> found;
-    NetlinkRequest request = RequestOf(IPCTNL_MSG_CT_GET, NLM_F_DUMP);
+    NetlinkRequest request = RequestOf(IPCTNL_MSG_CT_GET, NLM_F_DUMP, FamilyOf(served));
     const Status listed = socket.Ask(request, "list connections", [&](int, std::string_view body) {
       const NetlinkAttributes connection = ReadAttributes(body.substr(NLMSG_ALIGN(sizeof(nfgenmsg))));
       const std::string_view original = PartOf(connection, CTA_TUPLE_ORIG);

@@ -18,7 +18,7 @@ Served DatagramsOf(const Difference& difference);
 Served DatagramsOf(const Rules& rules);
 
 // Does what `backend` does, and then makes the kernel forget flows that lead elsewhere: to endpoints that have gone,
-// also while no proxy ran, and past the Service where they are older than it.
+// also while no proxy ran, and past the Service where they are older than it. Its rules are all of one family.
 // Source: kubernetes pkg/proxy/conntrack/cleanup.go, CleanStaleEntries.
 std::unique_ptr<Backend> ForgetFlows(std::unique_ptr<Backend> backend, const std::string& network);
 

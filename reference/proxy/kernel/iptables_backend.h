@@ -10,6 +10,9 @@
 namespace kp::proxy {
 
 // Of the node whose network is at `network`; "" is the caller's.
-std::unique_ptr<Backend> MakeIptablesBackend(runtime::Env& env, const std::string& network);
+std::unique_ptr<Backend> MakeIptablesBackend(runtime::Env& env, const std::string& network, IpFamily family);
+
+// "iptables" or "ip6tables": how the names of the programs for that family begin.
+std::string IptablesOf(IpFamily family);
 
 }  // namespace kp::proxy

@@ -58,16 +58,16 @@ class IpvsBackend : public Backend {
     cluster_addresses_ = rules.cluster_addresses;
     if (Status ready = Hold(servers_); !ready.ok()) return ready;
     Rules closed = rules;
-    for (uint32_t address : held_.all()) {
+    for (const Ip address : held_.all()) {
       if (IsClosed(address)) closed.cluster_addresses.insert(address);
     }
     if (Status sent = nft_.Send(table_.Replace(closed)); !sent.ok()) return sent;
-    return Send(*before, servers_, std::set(held_.all()));
+    return Send(*before, servers_, {held_.all().begin(), held_.all().end()});
   }
 
   // `before` and `after` are of the servers that change.
   Status Follow(Difference difference, const VirtualServers& before, const VirtualServers& after) {
-    std::map<uint32_t, bool> closed;
+    std::map<Ip, bool> closed;
     for (const auto& [address, is_new] : difference.cluster_addresses) closed[address] = IsClosed(address);
     for (const VirtualServers* servers : {&before, &after}) {
       for (const auto& [frontend, server] : *servers) closed[frontend.address] = IsClosed(frontend.address);
@@ -80,7 +80,7 @@ class IpvsBackend : public Backend {
     servers_.insert(after.begin(), after.end());
     if (Status ready = Hold(after); !ready.ok()) return ready;
     difference.cluster_addresses.clear();
-    std::set<uint32_t> addresses;
+    std::set<Ip> addresses;
     for (const auto& [address, was] : closed) {
       addresses.insert(address);
       if (IsClosed(address) != was) difference.cluster_addresses[address] = !was;
@@ -93,19 +93,19 @@ class IpvsBackend : public Backend {
   // A network without any address refuses endpoints, so this comes first.
   Status Hold(const VirtualServers& servers) {
     for (const auto& [frontend, server] : servers) {
-      if (Status held = held_.Hold(frontend.address); !held.ok()) return held;
+      if (Status held = held_.Hold(frontend.address.low()); !held.ok()) return held;
     }
     return Status::Ok();
   }
 
   // And releases what nobody needs of `addresses`.
-  Status Send(const VirtualServers& before, const VirtualServers& after, const std::set<uint32_t>& addresses) {
+  Status Send(const VirtualServers& before, const VirtualServers& after, const std::set<Ip>& addresses) {
     for (const IpvsChange& change : ChangesBetween(before, after)) {
       if (Status sent = ipvs_->Send(change); !sent.ok()) return sent;
     }
-    for (uint32_t address : addresses) {
+    for (const Ip& address : addresses) {
       if (IsServed(address)) continue;
-      if (Status released = held_.Release(address); !released.ok()) return released;
+      if (Status released = held_.Release(address.low()); !released.ok()) return released;
     }
     for (const auto& [frontend, server] : before) leaving_.erase(frontend);
     for (const auto& [frontend, server] : after) {
@@ -137,14 +137,14 @@ class IpvsBackend : public Backend {
     env_.Log(runtime::Severity::kWarning, "proxy", status.message());
   }
 
-  bool IsServed(uint32_t address) const {
+  bool IsServed(const Ip& address) const {
     const auto first = servers_.lower_bound({.address = address, .protocol = Protocol{}});
     return first != servers_.end() && first->first.address == address;
   }
 
   // Whether the other ports there are refused: at an address that the node holds, its own programs would answer.
-  bool IsClosed(uint32_t address) const {
-    return cluster_addresses_.contains(address) || (IsServed(address) && held_.all().contains(address));
+  bool IsClosed(const Ip& address) const {
+    return cluster_addresses_.contains(address) || (IsServed(address) && held_.all().contains(address.low()));
   }
 
   runtime::Env& env_;
@@ -156,7 +156,7 @@ class IpvsBackend : public Backend {
   NftTable table_{NftTable::Owner::kNobody, NftTable::Balancer::kIpvs};
   VirtualServers servers_;
   std::set<Frontend> leaving_;  // those with endpoints of weight 0
-  std::set<uint32_t> cluster_addresses_;
+  std::set<Ip> cluster_addresses_;
   runtime::Timer sweep_;
 };
 

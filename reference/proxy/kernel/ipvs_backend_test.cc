@@ -110,7 +110,10 @@ class IpvsBackendTest : public testing::Test {
   }
 
   std::string Told() { return std::exchange(kernel_.told, ""); }
-  std::set<uint32_t> Held() { return HeldAddresses::Open(network_->PathOf(1))->all(); }
+  std::set<Ip> Held() {
+    const std::set<uint32_t> all = HeldAddresses::Open(network_->PathOf(1))->all();
+    return {all.begin(), all.end()};
+  }
 
   runtime::sim::World world_{{}};
   std::unique_ptr<TestNetwork> network_;
@@ -137,7 +140,7 @@ TEST_F(IpvsBackendTest, AnEndpointGoesWithItsLastConnectionAndAnAddressWithItsLa
   EXPECT_EQ(Held(), std::set{kWeb.address});
   world_.RunFor(5s);
   EXPECT_EQ(Told(), "-D -t 10.96.0.10:80\n");
-  EXPECT_EQ(Held(), std::set<uint32_t>());
+  EXPECT_EQ(Held(), std::set<Ip>());
   ASSERT_EQ(Set("web", kWeb, {kFar}), "");
   EXPECT_THAT(world_.log_lines(), Not(Contains(HasSubstr("proxy"))));
 }

@@ -29,8 +29,8 @@ NetlinkRequest Begin(uint16_t family, uint8_t command, int flags = 0) {
 }
 
 // The kernel has room for an address of IPv6.
-void PutAddress(NetlinkRequest& request, int type, uint32_t address) {
-  const uint32_t bytes[4] = {htonl(address), 0, 0, 0};
+void PutAddress(NetlinkRequest& request, int type, const Ip& address) {
+  const uint32_t bytes[4] = {htonl(address.low()), 0, 0, 0};
   request.Put(type, bytes, sizeof bytes);
 }
 

@@ -23,17 +23,17 @@ ServiceTable TableOf(const Rules& rules) {
   for (const auto& [frontend, target] : rules.targets) {
     if (frontend.protocol == Protocol::kSctp) continue;
     ServiceEntry entry{.datagram = frontend.protocol == Protocol::kUdp,
-                       .address = {frontend.address, frontend.port},
-                       .keeps_clients = target.affinity_seconds > 0,
-                       .allowed = target.allowed};
+                       .address = {frontend.address.low(), frontend.port},
+                       .keeps_clients = target.affinity_seconds > 0};
+    for (const Cidr& range : target.allowed) entry.allowed.push_back({range.first.low(), range.prefix});
     const bool has_own = !target.cluster_endpoints.empty();
     for (const Endpoint& endpoint : has_own ? target.cluster_endpoints : target.endpoints)
-      entry.endpoints.push_back({endpoint.address, endpoint.port});
+      entry.endpoints.push_back({endpoint.address.low(), endpoint.port});
     table.entries.push_back(std::move(entry));
   }
   std::ranges::sort(table.entries, {},
                     [](const ServiceEntry& entry) { return std::tuple(entry.datagram, entry.address); });
-  table.addresses.assign(rules.cluster_addresses.begin(), rules.cluster_addresses.end());
+  for (const Ip& address : rules.cluster_addresses) table.addresses.push_back(address.low());
   return table;
 }
 
@@ -44,7 +44,7 @@ class SocketsOfLoopback : public NodeSockets {
     const containers::NetworkVisit visit(network_);
     open();
   }
-  Status Hold(uint32_t) override { return Status::Ok(); }
+  Status Hold(const Ip&) override { return Status::Ok(); }
 
  private:
   const std::string network_;
@@ -66,7 +66,7 @@ class LoopbackBackend : public Backend {
     ports_.Replace(own, std::move(done));
   }
   void Change(const RuleBook& book, const Difference&, Completion<Status> done) override {
-    Replace(book.All(), std::move(done));
+    Replace(OfFamily(book.All(), IpFamily::kIpv4), std::move(done));
   }
 
  private:

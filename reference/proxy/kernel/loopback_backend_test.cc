@@ -48,7 +48,7 @@ class LoopbackBackendTest : public testing::Test {
   std::string Led(const Frontend& to, const std::string& pod = kClient) {
     auto addresses = std::move(*GuestAddresses::Of(network_->PathOf(1), pod));
     SocketAddress wanted;
-    sockaddr_in old{AF_INET, htons(to.port), {htonl(to.address)}, {}};
+    sockaddr_in old{AF_INET, htons(to.port), {htonl(to.address.low())}, {}};
     std::memcpy(&wanted.bytes, &old, wanted.size = sizeof old);
     const SocketAddress led = addresses.OnConnect(wanted, to.protocol == Protocol::kUdp, ++sockets_);
     std::memcpy(&old, &led.bytes, sizeof old);
@@ -65,7 +65,7 @@ class LoopbackBackendTest : public testing::Test {
 };
 
 TEST_F(LoopbackBackendTest, ConnectionsOfPodsAreSpreadOverTheEndpoints) {
-  const Frontend names{kWeb.address + 1, Protocol::kUdp, 53};
+  const Frontend names{kWeb.address.Next(), Protocol::kUdp, 53};
   Follow({.targets = {{kWeb, {.endpoints = {kNearPod, kFarPod}}}, {names, {.endpoints = {{kNodeAddress, 53}}}}},
           .cluster_addresses = {kWeb.address, names.address}});
   std::set<std::string> seen;

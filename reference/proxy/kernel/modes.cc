@@ -4,12 +4,14 @@
 #include "reference/containers/kernel/loopback_network.h"
 #include "reference/containers/network_visit.h"
 #include "reference/containers/node_network.h"
+#include "reference/proxy/family_backends.h"
 #include "reference/proxy/iptables.h"
 #include "reference/proxy/kernel/command.h"
 #include "reference/proxy/kernel/connections.h"
 #include "reference/proxy/kernel/iptables_backend.h"
 #include "reference/proxy/kernel/ipvs_backend.h"
 #include "reference/proxy/kernel/ipvs_socket.h"
+#include "reference/proxy/kernel/leftovers.h"
 #include "reference/proxy/kernel/loopback_backend.h"
 #include "reference/proxy/kernel/nft_backend.h"
 #include "reference/proxy/kernel/nft_socket.h"
@@ -81,7 +83,7 @@ class SocketsOfNetwork : public NodeSockets {
     const containers::NetworkVisit visit(path_);
     if (visit.status().ok()) open();
   }
-  Status Hold(uint32_t address) override { return links_.AddAddress(kLoopback, FormatIpv4(address), 32); }
+  Status Hold(const Ip& address) override { return links_.AddAddress(kLoopback, address.ToString(), address.bits()); }
 
  private:
   static constexpr int kLoopback = 1;  // the first link of any network
@@ -89,45 +91,96 @@ class SocketsOfNetwork : public NodeSockets {
   containers::Netlink links_;
 };
 
-Result<std::unique_ptr<Backend>> MakeUserspaceBackend(runtime::Env& env, const std::string& network) {
+Result<std::unique_ptr<Backend>> MakeUserspaceBackend(runtime::Env& env, const std::string& network, IpFamily family) {
   const containers::NetworkVisit visit(network);
   if (!visit.status().ok()) return visit.status();
   auto links = containers::Netlink::Open();
   if (!links.ok()) return links.status();
   auto sockets = std::make_unique<SocketsOfNetwork>(network, std::move(*links));
-  return std::unique_ptr<Backend>(std::make_unique<UserspaceBackend>(env, std::move(sockets)));
+  return std::unique_ptr<Backend>(std::make_unique<UserspaceBackend>(env, std::move(sockets), family));
 }
+
+// Of one family. `mode` is not auto.
+Result<std::unique_ptr<Backend>> MakeInMode(runtime::Env& env, const std::string& mode, const std::string& network,
+                                            const std::string& ipvs_scheduler, IpFamily family) {
+  if (mode == "iptables") return MakeIptablesBackend(env, network, family);
+  if (mode == kGuestMode) {
+    const Status owned = TryOwnedTable();
+    if (!owned.ok()) return Status(Code::kUnimplemented, "rules that end with their process: " + owned.message());
+    return MakeNftBackend(env, network, NftTable::Owner::kProcess, family);
+  }
+  if (mode == "nftables") return MakeNftBackend(env, network, NftTable::Owner::kNobody, family);
+  if (mode == "userspace") return MakeUserspaceBackend(env, network, family);
+  if (mode == "ipvs") {
+    const Status there = TryIpvs(ipvs_scheduler);
+    if (!there.ok()) return Status(there.code(), "--proxy-mode=ipvs: " + there.message());
+    return MakeIpvsBackend(env, network, ipvs_scheduler);
+  }
+  return Status(Code::kInvalidArgument,
+                "--proxy-mode: expected auto, nftables, iptables, ipvs or userspace, got " + Quote(mode));
+}
+
+// Removes the rules of other modes after the first ones of its own, so that Services have some at all times.
+class Successor : public Backend {
+ public:
+  // `modes` has "" for a family that the node does not serve.
+  Successor(runtime::Env& env, std::unique_ptr<Backend> backend, std::string network,
+            std::map<IpFamily, std::string> modes)
+      : env_(env), backend_(std::move(backend)), network_(std::move(network)), modes_(std::move(modes)) {}
+
+  void Replace(const Rules& rules, Completion<Status> done) override {
+    backend_->Replace(rules, alive_.Wrap([this, done = std::move(done)](const Status& replaced) {
+      if (replaced.ok()) CleanUp();
+      done(replaced);
+    }));
+  }
+  void Change(const RuleBook& book, const Difference& difference, Completion<Status> done) override {
+    backend_->Change(book, difference, std::move(done));
+  }
+
+ private:
+  void CleanUp() {
+    for (const auto& [family, mode] : std::exchange(modes_, {})) {
+      const Status removed = RemoveLeftovers(network_, family, mode);
+      if (!removed.ok()) env_.Log(runtime::Severity::kError, "proxy", "rules of another mode: " + removed.message());
+    }
+  }
+
+  runtime::Env& env_;
+  std::unique_ptr<Backend> backend_;
+  std::string network_;
+  std::map<IpFamily, std::string> modes_;
+  Alive alive_;
+};
 
 }  // namespace
 
 Result<std::unique_ptr<Backend>> MakeBackend(runtime::Env& env, const std::string& mode, const std::string& network,
-                                             const std::string& ipvs_scheduler) {
+                                             const std::string& ipvs_scheduler, const std::set<IpFamily>& families) {
+  std::map<IpFamily, std::unique_ptr<Backend>> backends;
   if (containers::LoopbackNetwork::At(network)) {
-    if (mode == "auto") return MakeLoopbackBackend(env, network);
-    return Status(Code::kUnimplemented, "--proxy-mode=" + mode + " needs a network namespace");
+    if (mode != "auto") return Status(Code::kUnimplemented, "--proxy-mode=" + mode + " needs a network namespace");
+    if (families.contains(IpFamily::kIpv6)) return Status(Code::kUnimplemented, "IPv6 needs a network namespace");
+    auto backend = MakeLoopbackBackend(env, network);
+    if (!backend.ok()) return backend;
+    backends[IpFamily::kIpv4] = std::move(*backend);
+    return SplitByFamily(std::move(backends));
   }
-  if (mode == "iptables") return ForgetFlows(MakeIptablesBackend(env, network), network);
-  if (mode == kGuestMode) {
-    const Status owned = TryOwnedTable();
-    if (!owned.ok()) return Status(Code::kUnimplemented, "rules that end with their process: " + owned.message());
+  if (mode == "auto") {
+    const char* chosen = TryNftables().ok() ? "nftables" : TryIptables().ok() ? "iptables" : "userspace";
+    return MakeBackend(env, chosen, network, ipvs_scheduler, families);
   }
-  if (mode == "nftables" || mode == kGuestMode) {
-    const auto owner = mode == kGuestMode ? NftTable::Owner::kProcess : NftTable::Owner::kNobody;
-    auto backend = MakeNftBackend(env, network, owner);
-    return backend.ok() ? ForgetFlows(std::move(*backend), network) : std::move(backend);
+  std::map<IpFamily, std::string> modes = {{IpFamily::kIpv4, ""}, {IpFamily::kIpv6, ""}};
+  for (const IpFamily family : families) {
+    modes[family] = mode == "ipvs" && family == IpFamily::kIpv6 ? "nftables" : mode;
+    auto backend = MakeInMode(env, modes[family], network, ipvs_scheduler, family);
+    if (!backend.ok()) return backend;
+    backends[family] = mode == "userspace" ? std::move(*backend) : ForgetFlows(std::move(*backend), network);
   }
-  if (mode == "userspace") return MakeUserspaceBackend(env, network);
-  if (mode == "ipvs") {
-    const Status there = TryIpvs(ipvs_scheduler);
-    if (!there.ok()) return Status(there.code(), "--proxy-mode=ipvs: " + there.message());
-    auto backend = MakeIpvsBackend(env, network, ipvs_scheduler);
-    return backend.ok() ? ForgetFlows(std::move(*backend), network) : std::move(backend);
-  }
-  if (mode != "auto") {
-    return Status(Code::kInvalidArgument,
-                  "--proxy-mode: expected auto, nftables, iptables, ipvs or userspace, got " + Quote(mode));
-  }
-  return MakeBackend(env, TryNftables().ok() ? "nftables" : TryIptables().ok() ? "iptables" : "userspace", network);
+  std::unique_ptr<Backend> all = SplitByFamily(std::move(backends));
+  // The rules that a guest finds are not of an earlier proxy of ours.
+  if (mode == kGuestMode) return all;
+  return std::unique_ptr<Backend>(std::make_unique<Successor>(env, std::move(all), network, std::move(modes)));
 }
 
 std::vector<ModeOfHost> ProbeModes() {

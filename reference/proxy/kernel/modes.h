@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,8 +17,10 @@ inline constexpr char kGuestMode[] = "guest";
 // `mode` is guest, ipvs, or nftables, iptables, userspace, or auto: the first of these three that works here.
 // kUnimplemented says what this host lacks. `network` is the path of the node's network namespace; "" is the caller's.
 // One that is played on the loopback range has a way of its own, which is its `auto`.
+// In the mode ipvs, nftables has the rules of IPv6. What other modes have left goes once the first rules are there.
 Result<std::unique_ptr<Backend>> MakeBackend(runtime::Env& env, const std::string& mode, const std::string& network,
-                                             const std::string& ipvs_scheduler = "rr");
+                                             const std::string& ipvs_scheduler = "rr",
+                                             const std::set<IpFamily>& families = {IpFamily::kIpv4});
 
 struct ModeOfHost {
   std::string name;

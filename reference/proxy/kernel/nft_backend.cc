@@ -7,8 +7,8 @@ namespace {
 
 class NftBackend : public Backend {
  public:
-  NftBackend(runtime::Env& env, NftSocket socket, NftTable::Owner owner)
-      : env_(env), socket_(std::move(socket)), table_(owner) {}
+  NftBackend(runtime::Env& env, NftSocket socket, NftTable::Owner owner, IpFamily family)
+      : env_(env), socket_(std::move(socket)), table_(owner, NftTable::Balancer::kTable, family) {}
 
   void Replace(const Rules& rules, Completion<Status> done) override { Carry(table_.Replace(rules), std::move(done)); }
 
@@ -29,10 +29,11 @@ class NftBackend : public Backend {
 
 }  // namespace
 
-Result<std::unique_ptr<Backend>> MakeNftBackend(runtime::Env& env, const std::string& network, NftTable::Owner owner) {
+Result<std::unique_ptr<Backend>> MakeNftBackend(runtime::Env& env, const std::string& network, NftTable::Owner owner,
+                                                IpFamily family) {
   auto socket = NftSocket::Open(network);
   if (!socket.ok()) return socket.status();
-  return std::unique_ptr<Backend>(new NftBackend(env, std::move(*socket), owner));
+  return std::unique_ptr<Backend>(new NftBackend(env, std::move(*socket), owner, family));
 }
 
 }  // namespace kp::proxy

@@ -11,7 +11,7 @@
 namespace kp::proxy {
 
 // Of the node whose network is at `network`; "" is the caller's.
-Result<std::unique_ptr<Backend>> MakeNftBackend(runtime::Env& env, const std::string& network,
-                                                NftTable::Owner owner = NftTable::Owner::kNobody);
+Result<std::unique_ptr<Backend>> MakeNftBackend(runtime::Env& env, const std::string& network, NftTable::Owner owner,
+                                                IpFamily family);
 
 }  // namespace kp::proxy

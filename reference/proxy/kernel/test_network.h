@@ -17,6 +17,7 @@
 #include "reference/containers/cluster_network.h"
 #include "reference/containers/network_visit.h"
 #include "reference/containers/node_network.h"
+#include "reference/proxy/rules.h"
 
 namespace kp::proxy {
 
@@ -26,11 +27,16 @@ class TestNetwork {
  public:
   static bool Possible() { return geteuid() == 0 && containers::ClusterNetwork::Create(1).ok(); }
 
-  TestNetwork() : wire_(std::move(*containers::ClusterNetwork::Create(2))) {
+  static bool HasIpv6() { return Possible() && (*containers::ClusterNetwork::Create(1))->AddIpv6().ok(); }
+
+  // With IPv6, its sockets are of that family alone.
+  explicit TestNetwork(IpFamily family = IpFamily::kIpv4)
+      : is_ipv6_(family == IpFamily::kIpv6), wire_(std::move(*containers::ClusterNetwork::Create(2))) {
+    if (is_ipv6_) CHECK(wire_->AddIpv6().ok());
     for (int node : {1, 2}) {
       auto network = containers::NodeNetwork::Open(wire_->PathOf(node));
       CHECK(network.ok()) << network.status().ToString();
-      CHECK(network->SetSubnet(SubnetOf(node) + "0/24").ok());
+      CHECK(network->SetSubnet(SubnetOf(node) + (is_ipv6_ ? "/64" : "0/24")).ok());
       nodes_.emplace(node, std::move(*network));
     }
   }
@@ -38,26 +44,31 @@ class TestNetwork {
   std::string PathOf(int node) const { return wire_->PathOf(node); }
   std::string PathOfPod(const std::string& pod) const { return "/proc/self/fd/" + std::to_string(pods_.at(pod).get()); }
 
-  // "10.244.1.2" makes that pod on node 1.
+  // "10.244.1.2" or "fd00:10:244:1::2" makes that pod on node 1.
   void AddPod(const std::string& address) {
-    const int node = address[7] - '0';
+    const int node = address[is_ipv6_ ? 12 : 7] - '0';
     auto network = containers::MakeNetwork();
     CHECK(network.ok()) << network.status().ToString();
-    const std::string link = "pod-" + address.substr(9);
+    const std::string link = "pod-" + address.substr(SubnetOf(node).size());
     auto outside = LinksOf(nodes_.at(node).path());
     CHECK(outside.AddVeth(link, "eth0", *network).ok());
     const int port = *outside.IndexOf(link);
     CHECK(outside.BringUp(port, *outside.IndexOf(containers::NodeNetwork::kBridge)).ok());
-    CHECK(outside.AllowReturn(port).ok());
+    CHECK(outside.AllowReturn(port).ok() && nodes_.at(node).Announce(address).ok());
+    const int whole = is_ipv6_ ? 128 : 32;
     const containers::NetworkVisit visit(*network);
     auto inside = std::move(*containers::Netlink::Open());
     const int eth0 = *inside.IndexOf("eth0");
-    CHECK(inside.BringUp(1).ok() && inside.AddAddress(eth0, address, 32).ok() && inside.BringUp(eth0).ok());
-    CHECK(inside.AddRoute(SubnetOf(node) + "1", 32, "", eth0).ok());
+    CHECK(inside.BringUp(1).ok() && inside.AddAddress(eth0, address, whole).ok() && inside.BringUp(eth0).ok());
+    CHECK(inside.AddRoute(SubnetOf(node) + "1", whole, "", eth0).ok());
     CHECK(inside.AddRoute("", 0, SubnetOf(node) + "1", eth0).ok());
     CHECK(containers::WriteSetting("/proc/sys/net/ipv4/conf/all/accept_redirects", "0").ok());
     CHECK(containers::WriteSetting("/proc/sys/net/ipv4/conf/eth0/accept_redirects", "0").ok());
     pods_[address] = std::move(*network);
+    // The kernel answers neighbour solicitations for a new address a moment later.
+    for (const char* from : {"node-1", "node-2"}) {
+      for (int tries = 0; is_ipv6_ && Connect(from, address, 1) != "Connection refused"; ++tries) CHECK(tries < 10);
+    }
   }
 
   // Pod "machine" is the network of a machine that the nodes are on.
@@ -72,10 +83,10 @@ class TestNetwork {
   }
 
   // A socket in a pod, or in node "node-1".
-  containers::Fd Socket(const std::string& where, int type) {
+  containers::Fd Socket(const std::string& where, int type, int protocol = 0) {
     const containers::NetworkVisit visit(where.starts_with("node-") ? PathOf(where[5] - '0') : PathOfPod(where));
     CHECK(visit.status().ok()) << visit.status().ToString();
-    containers::Fd socket(::socket(AF_INET, type | SOCK_CLOEXEC, 0));
+    containers::Fd socket(::socket(is_ipv6_ ? AF_INET6 : AF_INET, type | SOCK_CLOEXEC, protocol));
     const timeval patience{kPatienceMs / 1000, 0};
     setsockopt(socket.get(), SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);  // bounds connect(), too
     setsockopt(socket.get(), SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
@@ -84,7 +95,7 @@ class TestNetwork {
 
   void Serve(const std::string& pod, uint16_t port, int type = SOCK_STREAM) {
     containers::Fd socket = Socket(pod, type);
-    const sockaddr_in address = AddressOf("0.0.0.0", port);
+    const sockaddr_in6 address = AddressOf(is_ipv6_ ? "::" : "0.0.0.0", port);
     CHECK(bind(socket.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0);
     if (type == SOCK_STREAM) CHECK(listen(socket.get(), 64) == 0);
     servers_[pod] = std::move(socket);
@@ -98,9 +109,9 @@ class TestNetwork {
   }
 
   containers::Fd Dial(const std::string& from, const std::string& to, uint16_t port, std::string& error,
-                      int type = SOCK_STREAM) {
-    containers::Fd client = Socket(from, type);
-    const sockaddr_in address = AddressOf(to, port);
+                      int type = SOCK_STREAM, int protocol = 0) {
+    containers::Fd client = Socket(from, type, protocol);
+    const sockaddr_in6 address = AddressOf(to, port);
     if (connect(client.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
       error = errno == EINPROGRESS ? "no answer" : strerror(errno);
     }
@@ -111,10 +122,10 @@ class TestNetwork {
   std::string Accept(int patience_ms = kPatienceMs) {
     const std::string pod = AwaitServer(-1, patience_ms);
     if (pod.empty()) return kNobody;
-    sockaddr_in peer{};
+    sockaddr_in6 peer{};
     socklen_t size = sizeof peer;
     const containers::Fd accepted(accept(servers_.at(pod).get(), reinterpret_cast<sockaddr*>(&peer), &size));
-    return pod + " saw " + FormatIpv4(ntohl(peer.sin_addr.s_addr));
+    return pod + " saw " + TextOf(peer);
   }
   static constexpr char kNobody[] = "connected to nobody";
 
@@ -134,12 +145,12 @@ class TestNetwork {
     const std::string pod = AwaitServer(client.get(), kPatienceMs);
     if (pod.empty()) return recv(client.get(), &byte, 1, 0) == 1 ? "answered by nobody" : strerror(errno);
     const int server = servers_.at(pod).get();
-    sockaddr_in peer{};
+    sockaddr_in6 peer{};
     socklen_t size = sizeof peer;
     recvfrom(server, &byte, 1, 0, reinterpret_cast<sockaddr*>(&peer), &size);
     sendto(server, &byte, 1, 0, reinterpret_cast<sockaddr*>(&peer), size);
     if (recv(client.get(), &byte, 1, 0) != 1) return "no answer";
-    return pod + " saw " + FormatIpv4(ntohl(peer.sin_addr.s_addr));
+    return pod + " saw " + TextOf(peer);
   }
 
  private:
@@ -156,19 +167,29 @@ class TestNetwork {
     return "";
   }
 
-  static std::string SubnetOf(int node) { return "10.244." + std::to_string(node) + "."; }
-  static sockaddr_in AddressOf(const std::string& address, uint16_t port) {
-    sockaddr_in result{};
-    result.sin_family = AF_INET;
-    result.sin_port = htons(port);
-    result.sin_addr.s_addr = htonl(*ParseIpv4(address));
+  std::string SubnetOf(int node) const {
+    return is_ipv6_ ? "fd00:10:244:" + std::to_string(node) + "::" : "10.244." + std::to_string(node) + ".";
+  }
+  // An address of IPv4 lies where one of IPv6 has its flow label.
+  static sockaddr_in6 AddressOf(const std::string& text, uint16_t port) {
+    const Ip address = *Ip::Parse(text);
+    sockaddr_in6 result{};
+    result.sin6_family = address.is_v4() ? AF_INET : AF_INET6;
+    result.sin6_port = htons(port);
+    if (address.is_v4()) result.sin6_flowinfo = htonl(address.low());
+    if (!address.is_v4()) address.Bytes().copy(reinterpret_cast<char*>(&result.sin6_addr), sizeof result.sin6_addr);
     return result;
+  }
+  static std::string TextOf(const sockaddr_in6& peer) {
+    if (peer.sin6_family == AF_INET) return FormatIpv4(ntohl(peer.sin6_flowinfo));
+    return Ip::OfBytes({reinterpret_cast<const char*>(&peer.sin6_addr), sizeof peer.sin6_addr}).ToString();
   }
   static containers::Netlink LinksOf(const std::string& network) {
     const containers::NetworkVisit visit(network);
     return std::move(*containers::Netlink::Open());
   }
 
+  bool is_ipv6_;
   std::unique_ptr<containers::ClusterNetwork> wire_;
   std::map<int, containers::NodeNetwork> nodes_;
   std::map<std::string, containers::Fd> pods_;
