@@ -63,12 +63,13 @@ def install(cluster: RealCluster) -> list[str]:
 def summarize(report: str) -> None:
     with open(report, encoding="utf-8") as file:
         profile = yaml.safe_load(file)["profiles"][0]
-    for level in ("core", "extended"):
+    for level in sorted(profile.keys() & {"core", "extended"}):
         counts = profile[level]["statistics"]
         print(f"{level}: {counts['Passed']} of {sum(counts.values())} tests passed")
         for name in profile[level].get("failedTests", []):
             print("  failed:", name)
-    print("not supported, and not tested:", ", ".join(profile["extended"].get("unsupportedFeatures", [])))
+        if "unsupportedFeatures" in profile[level]:
+            print("not supported, and not tested:", ", ".join(profile[level]["unsupportedFeatures"]))
 
 
 def main() -> int:
