@@ -7,7 +7,9 @@ namespace kp::client {
 
 api::ApiStatus RefusalOf(const transport::HttpResponse& answer) {
   const Result<api::Value> parsed = api::ParseJson(answer.body);
-  const bool is_status = parsed.ok() && (*parsed)["kind"].AsString() == "Status";
+  // A Status that does not say that it is an error would pass for a success.
+  const bool is_status =
+      parsed.ok() && (*parsed)["kind"].AsString() == "Status" && !api::ApiStatus::FromValue(*parsed).ok();
   api::ApiStatus status =
       is_status ? api::ApiStatus::FromValue(*parsed) : api::ApiStatus::FromHttp(answer.status, answer.body);
   const auto seconds = ParseInt(answer.headers.Get("retry-after"));
