@@ -38,6 +38,8 @@ class TestNetwork {
       CHECK(network.ok()) << network.status().ToString();
       CHECK(network->SetSubnet(SubnetOf(node) + (is_ipv6_ ? "/64" : "0/24")).ok());
       nodes_.emplace(node, std::move(*network));
+      const containers::NetworkVisit visit(PathOf(node));
+      for (const char* link : {"uplink", "pods0"}) SolicitOften(link);
     }
   }
 
@@ -64,6 +66,7 @@ class TestNetwork {
     CHECK(inside.AddRoute("", 0, SubnetOf(node) + "1", eth0).ok());
     CHECK(containers::WriteSetting("/proc/sys/net/ipv4/conf/all/accept_redirects", "0").ok());
     CHECK(containers::WriteSetting("/proc/sys/net/ipv4/conf/eth0/accept_redirects", "0").ok());
+    SolicitOften("eth0");
     pods_[address] = std::move(*network);
     // The kernel answers neighbour solicitations for a new address a moment later.
     for (const char* from : {"node-1", "node-2"}) {
@@ -167,6 +170,12 @@ class TestNetwork {
     return "";
   }
 
+  // A solicitation that comes too early would be repeated a second later.
+  void SolicitOften(const std::string& link) const {
+    if (!is_ipv6_) return;
+    CHECK(containers::WriteSetting("/proc/sys/net/ipv6/neigh/" + link + "/retrans_time_ms", "20").ok());
+    CHECK(containers::WriteSetting("/proc/sys/net/ipv6/neigh/" + link + "/mcast_solicit", "200").ok());
+  }
   std::string SubnetOf(int node) const {
     return is_ipv6_ ? "fd00:10:244:" + std::to_string(node) + "::" : "10.244." + std::to_string(node) + ".";
   }
