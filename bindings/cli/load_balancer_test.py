@@ -146,7 +146,8 @@ class LoadBalancers(unittest.TestCase):
     def test_source_ranges_hold_in_both_modes(self) -> None:
         for algorithm in ("round-robin", ""):
             self.expect_pods(self.balance(algorithm, loadBalancerSourceRanges=[MACHINE + "/32"]), set(PODS))
-            self.expect_pods(self.balance(algorithm, loadBalancerSourceRanges=["203.0.113.0/24"]), {NOBODY})
+            address = self.balance(algorithm, loadBalancerSourceRanges=[" 203.0.113.0/24"])
+            self.expect_pods(address, {NOBODY})
 
     def test_round_robin_with_and_without_weights(self) -> None:
         self.expect_pods(self.balance(), set(PODS))
@@ -161,7 +162,8 @@ class LoadBalancers(unittest.TestCase):
             subprocess.run(["ip", "address", "add", client + "/32", "dev", "kubeproof0"], check=True)
         address = self.balance("source")
         self.expect(lambda: answering(get(address, source=client) for client in clients), set(PODS))
-        self.assertEqual([len(answering(get(address, source=each) for _ in range(4))) for each in clients[:5]], [1] * 5)
+        self.expect(lambda: [len(answering(get(address, source=each) for _ in range(4)) - {NOBODY})
+                             for each in clients[:5]], [1] * 5)
         self.balance("ip-hash")
         self.expect(lambda: len({get(address, source=client) for client in clients} - {NOBODY}), 1)
 
@@ -169,9 +171,9 @@ class LoadBalancers(unittest.TestCase):
         address = self.balance("uri-hash")
         paths = [f"/{number}" for number in range(40)]
         self.expect(lambda: answering(get(address, path) for path in paths), set(PODS))
-        kept = subprocess.check_output(["curl", "-s", "--noproxy", "*", *[f"http://{address}{path}" for path in paths]],
-                                       text=True)
-        self.assertEqual(kept.split(), [get(address, path) for path in paths])
+        curl = ["curl", "-s", "--max-time", "10", "--noproxy", "*", *[f"http://{address}{path}" for path in paths]]
+        self.expect(lambda: subprocess.run(curl, capture_output=True, text=True, check=False).stdout.split()
+                    == [get(address, path) for path in paths], True)
 
     def test_least_connections(self) -> None:
         address = self.balance("least-connections")

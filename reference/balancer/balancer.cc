@@ -101,16 +101,19 @@ Status Balancer::Route(const Plan& plan, Address& address) {
   address.is_held = false;
   auto earlier_checks = std::exchange(address.checks, {});
   std::vector<uint32_t> nodes;
+  bool is_known = true;
   for (const uint32_t node : EligibleNodes(nodes_.objects())) {
     if (plan.health_port != 0) {
       const std::string asked = FormatIpv4(node) + ":" + std::to_string(plan.health_port);
       std::unique_ptr<HealthCheck>& check = address.checks[asked] = std::move(earlier_checks[asked]);
       if (check == nullptr) check = std::make_unique<HealthCheck>(env_, *gateway_, asked, [this] { Schedule(); });
-      if (!check->is_healthy()) continue;
+      is_known = is_known && check->is_healthy().has_value();
+      if (check->is_healthy() != true) continue;
     }
     nodes.push_back(node);
   }
-  if (address.routed_to == nodes) return Status::Ok();
+  // The route of an earlier process or policy is better than one that follows from missing answers.
+  if (!is_known || address.routed_to == nodes) return Status::Ok();
   Status routed = gateway_->Route(plan.address, nodes);
   address.routed_to = routed.ok() ? std::optional(nodes) : std::nullopt;
   return routed;

@@ -14,7 +14,8 @@ constexpr Duration kDialTimeout = 2s;
 constexpr Duration kHeadTimeout = 30s;
 constexpr size_t kMaxAttempts = 3;
 
-// Measures the time until the peer's first byte: from our first one, or from the start if the peer speaks first.
+// Measures the time until the peer's first byte: from our first one, or from the start if the peer speaks first. A peer
+// that closes without one counts as slow.
 class TimedStream : public runtime::Stream, private runtime::StreamHandler {
  public:
   TimedStream(runtime::Env& env, std::unique_ptr<runtime::Stream> stream, std::function<void(Duration)> on_response)
@@ -30,7 +31,11 @@ class TimedStream : public runtime::Stream, private runtime::StreamHandler {
   }
   size_t BufferedBytes() const override { return stream_->BufferedBytes(); }
   void PauseReading(bool paused) override { stream_->PauseReading(paused); }
-  void Close() override { stream_->Close(); }
+  void Close() override {
+    // The client has given up: the answer would have taken longer still.
+    if (on_response_ && has_written_) on_response_(env_.Now() - since_);
+    stream_->Close();
+  }
   std::string PeerAddress() const override { return stream_->PeerAddress(); }
   std::string LocalAddress() const override { return stream_->LocalAddress(); }
 
@@ -39,7 +44,10 @@ class TimedStream : public runtime::Stream, private runtime::StreamHandler {
     if (on_response_) std::exchange(on_response_, nullptr)(env_.Now() - since_);
     handler_->OnData(bytes);
   }
-  void OnClose(const Status& reason) override { handler_->OnClose(reason); }
+  void OnClose(const Status& reason) override {
+    if (on_response_) on_response_(std::max(kDialTimeout, env_.Now() - since_));
+    handler_->OnClose(reason);
+  }
   void OnWritable() override { handler_->OnWritable(); }
 
   runtime::Env& env_;

@@ -60,6 +60,21 @@ TEST_F(FrontendTest, ConnectionsOutliveTheirEndpointsRemoval) {
   EXPECT_EQ(served_->received, "ab");
 }
 
+TEST_F(FrontendTest, AnEndpointThatClosesWithoutAnAnswerIsNotTheFastest) {
+  int broken_connections = 0;
+  const auto broken = pod_env_.network().Listen("10.0.0.3:81", [&](auto stream) {
+    ++broken_connections;
+    stream->Close();
+  });
+  frontend_->Set({.algorithm = Algorithm::kLeastResponseTime, .endpoints = {{"10.0.0.3:81", 1}, {"10.0.0.3:82", 1}}});
+  for (int i = 0; i < 4; ++i) {
+    const auto client = Send("question");
+    if (served_ != nullptr) served_->stream->Write("answer");
+    world_.RunFor(10ms);
+  }
+  EXPECT_EQ(broken_connections, 1);
+}
+
 TEST_F(FrontendTest, UriHashEndsClientsThatSendNoRequest) {
   frontend_->Set({.algorithm = Algorithm::kUriHash, .endpoints = {{"10.0.0.3:82", 1}}});
   EXPECT_TRUE(Send("PING\r\n")->received.starts_with("HTTP/1.1 400"));

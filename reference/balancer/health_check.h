@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "reference/balancer/gateway.h"
@@ -14,8 +15,8 @@ class HealthCheck : private runtime::StreamHandler {
   // `on_change` must not destroy this object.
   HealthCheck(runtime::Env& env, Gateway& gateway, std::string address, runtime::Task on_change);
 
-  // Its last answer was 200.
-  bool is_healthy() const { return is_healthy_; }
+  // Whether its last answer was 200; nothing before the first one.
+  std::optional<bool> is_healthy() const { return is_healthy_; }
 
  private:
   void Ask();
@@ -27,7 +28,7 @@ class HealthCheck : private runtime::StreamHandler {
   Gateway& gateway_;
   const std::string address_;
   const runtime::Task on_change_;
-  bool is_healthy_ = false;
+  std::optional<bool> is_healthy_;
   std::unique_ptr<runtime::Stream> stream_;
   std::string answer_;
   runtime::Timer timer_;  // for the answer, then for the next question

@@ -38,15 +38,25 @@ Weights EndpointsOf(const api::ServicePortView& wanted, const std::vector<api::V
   return ready.empty() ? terminating : ready;
 }
 
+// The annotation is the older form. Providers read it, but the proxies of nodes do not.
+std::vector<std::string_view> SourceRangesOf(const api::ServiceView& service) {
+  std::vector<std::string_view> ranges;
+  for (const api::Value& text : service.LoadBalancerSourceRanges()) ranges.push_back(text.AsString());
+  const std::string_view annotation =
+      Trim(service.Annotation("service.beta.kubernetes.io/load-balancer-source-ranges"));
+  return ranges.empty() && !annotation.empty() ? Split(annotation, ',') : ranges;
+}
+
 PortPlan SettingsOf(const api::ServiceView& service) {
   PortPlan port;
   // The cloud's controller reports an algorithm that is wrong, and keeps the address.
   const auto algorithm = api::BalancingAlgorithmOf(service);
   if (algorithm.ok()) port.algorithm = algorithm->value_or(Algorithm::kRoundRobin);
   if (service.KeepsClients()) port.algorithm = Algorithm::kSource;
-  port.allows_all = service.LoadBalancerSourceRanges().empty();
-  for (const api::Value& text : service.LoadBalancerSourceRanges()) {
-    if (const auto range = ParseIpv4Range(Trim(text.AsString()))) port.sources.push_back(*range);
+  const std::vector<std::string_view> ranges = SourceRangesOf(service);
+  port.allows_all = ranges.empty();
+  for (const std::string_view text : ranges) {
+    if (const auto range = ParseIpv4Range(Trim(text))) port.sources.push_back(*range);
   }
   return port;
 }

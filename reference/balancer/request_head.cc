@@ -23,8 +23,9 @@ Result<std::optional<RequestHead>> ReadRequestHead(std::string_view received) {
   RequestHead head{std::string(words[1].substr(0, words[1].find('?'))), ""};
   for (const std::string_view line : Split(received.substr(0, end + 1), '\n')) {
     const std::string name = Lower(line.substr(0, line.find(':')));
-    if (name == "upgrade") return std::optional(RequestHead{head.path, std::string(received)});
-    if (name != "connection") head.forwarded.append(line).append("\n");
+    const bool is_tunnel = name == "upgrade" && Trim(line.substr(line.find(':') + 1)) != "h2c";
+    if (is_tunnel) return std::optional(RequestHead{head.path, std::string(received)});
+    if (name != "connection" && name != "upgrade") head.forwarded.append(line).append("\n");
   }
   head.forwarded.append("Connection: close").append(received.substr(end));
   return std::optional(std::move(head));

@@ -12,7 +12,7 @@ namespace kp::balancer {
 struct RequestHead {
   std::string path;  // without the query
   // All that was received, with `Connection: close`. A second request could need another endpoint, so it must come on
-  // another connection. A request for an upgrade is unchanged.
+  // another connection. So an offer of HTTP/2 is dropped. A request for any other upgrade is unchanged.
   std::string forwarded;
 };
 

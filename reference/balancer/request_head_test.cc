@@ -16,6 +16,7 @@ TEST(RequestHead, EndsTheConnectionAfterOneRequest) {
   EXPECT_EQ(Outcome("POST /a?b HTTP/1.1\r\nCONNECTION: keep-alive\r\nHost: h\r\n\r\nbody"),
             "/a|POST /a?b HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\nbody");
   EXPECT_EQ(Outcome("GET / HTTP/1.0\r\n\r\n"), "/|GET / HTTP/1.0\r\nConnection: close\r\n\r\n");
+  EXPECT_EQ(Outcome("GET / HTTP/1.1\r\nUpgrade: h2c\r\n\r\n"), "/|GET / HTTP/1.1\r\nConnection: close\r\n\r\n");
 }
 
 TEST(RequestHead, LeavesUpgradesAlone) {

@@ -74,6 +74,12 @@ std::string AttributesOf(const Path& path) {
   return attributes;
 }
 
+std::string DataOf(const Notification& notification, std::string_view message) {
+  if (notification == kBadLength) return std::string(message.substr(kMarkerBytes, 2));
+  if (notification == kBadType) return std::string(message.substr(kMarkerBytes + 2, 1));
+  return notification == kUnsupportedVersion ? BigEndian(Open().version, 2) : "";
+}
+
 }  // namespace
 
 std::string Describe(const Notification& notification) {
@@ -96,8 +102,9 @@ std::string EncodeOpen(const Open& open) {
 
 std::string EncodeKeepalive() { return Framed(Type::kKeepalive, ""); }
 
-std::string EncodeNotification(const Notification& notification) {
-  return Framed(Type::kNotification, BigEndian(notification.code, 1) + BigEndian(notification.subcode, 1));
+std::string EncodeNotification(const Notification& notification, std::string_view message) {
+  return Framed(Type::kNotification,
+                BigEndian(notification.code, 1) + BigEndian(notification.subcode, 1) + DataOf(notification, message));
 }
 
 std::string EncodeAnnouncement(const std::vector<uint32_t>& addresses, const Path& path) {

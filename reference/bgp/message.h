@@ -49,7 +49,8 @@ struct Path {
 
 std::string EncodeOpen(const Open& open);
 std::string EncodeKeepalive();
-std::string EncodeNotification(const Notification& notification);
+// `message` is the one that is refused, if any.
+std::string EncodeNotification(const Notification& notification, std::string_view message);
 // As many messages as it takes; none for no addresses.
 std::string EncodeAnnouncement(const std::vector<uint32_t>& addresses, const Path& path);
 std::string EncodeWithdrawal(const std::vector<uint32_t>& addresses);

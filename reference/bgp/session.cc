@@ -120,7 +120,7 @@ void Session::SendChanges() {
 }
 
 void Session::Refuse(const Notification& notification) {
-  stream_->Write(EncodeNotification(notification));
+  stream_->Write(EncodeNotification(notification, received_));
   End(Describe(notification));
 }
 

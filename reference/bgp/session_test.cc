@@ -96,15 +96,15 @@ TEST_F(SessionTest, RefusesWhatIsWrong) {
   --cut[30];  // the length of the capabilities
   const std::string header = EncodeKeepalive().substr(0, 16);
   const std::pair<std::string, const char*> cases[] = {
-      {EncodeOpen({.version = 3, .as = kRouter.as, .identifier = 1}), "030201"},
+      {EncodeOpen({.version = 3, .as = kRouter.as, .identifier = 1}), "0302010004"},
       {EncodeOpen({.as = 1, .identifier = 1}), "030202"},
       {EncodeOpen({.as = kRouter.as}), "030203"},
       {EncodeOpen({.as = kRouter.as, .hold_seconds = 2, .identifier = 1}), "030206"},
       {cut, "030200"},
       {EncodeKeepalive(), "030500"},
       {"HTTP/1.1 400 Bad Request\r\n", "030101"},
-      {header + std::string("\0\x13\x03", 3), "030102"},
-      {header + std::string("\0\x13\x09", 3), "030103"}};
+      {header + std::string("\0\x13\x03", 3), "0301020013"},
+      {header + std::string("\0\x13\x09", 3), "03010309"}};
   for (const auto& [bytes, notification] : cases) {
     Start();
     EXPECT_EQ(Say(bytes), Answers{notification});

@@ -87,8 +87,11 @@ Status MakeRouter() {
   for (const auto& link : std::filesystem::directory_iterator("/proc/sys/net/ipv4/conf", error)) {
     if (status.ok()) status = containers::WriteSetting(link.path() / "send_redirects", "0");
   }
-  // By ports, too: else all connections of a client would go to one node.
-  return status.ok() ? containers::WriteSetting("/proc/sys/net/ipv4/fib_multipath_hash_policy", "1") : status;
+  if (!status.ok()) return status;
+  // Nodes are chosen by addresses, protocol and ports. Before Linux 5.14 only policy 1 does that; it prefers the hash
+  // of a local client's socket, which changes when a packet is sent again.
+  const bool has_fields = containers::WriteSetting("/proc/sys/net/ipv4/fib_multipath_hash_fields", "0x37").ok();
+  return containers::WriteSetting("/proc/sys/net/ipv4/fib_multipath_hash_policy", has_fields ? "3" : "1");
 }
 
 }  // namespace

@@ -55,9 +55,7 @@ class CloudService : public Controller {
     const std::shared_ptr<const Cloud> cloud = options_.state();
     const std::vector<ServiceView> services = view.List<ServiceView>(kServices, "");
     std::set<std::string> used;
-    for (const ServiceView& service : services) {
-      if (service.HasFinalizer(kFinalizer)) used.insert(AddressOf(service));
-    }
+    for (const ServiceView& service : services) used.insert(AddressOf(service));
     for (const ServiceView& service : services) {
       if (WantsBalancer(service)) {
         Ensure(service, *cloud, used, plan);
