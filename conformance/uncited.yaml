@@ -17,7 +17,7 @@
 - {id: RM-2.2-05, test: conformance/kubectl/by_hand_test.py, words: Each pod has one supervisor process.}
 - {id: RM-2.3-07, test: reference/proxy/kernel/modes_test.cc, words: The proxy has an IPVS mode.}
 - {id: RM-2.5-02, test: bindings/cli/ingress_test.py, words: An IngressClass chooses another controller.}
-- {id: RM-2.6-02, missing: such rules in policies, words: Egress can be allowed by domain name.}
+- {id: RM-2.6-02, test: bindings/cli/egress_test.py, words: Egress can be allowed by domain name.}
 - {id: RM-2.8-07, test: reference/apiserver/auth/authn_test.cc, words: Users can log in with a password.}
 - {id: RM-3.1-08, test: conformance/kubectl/by_hand_test.py, words: The kubelet can serve metrics at the port of cAdvisor.}
 - {id: RM-5-03, test: conformance/kubectl/workloads.py, words: "The roadmap's commands, as written and as corrected."}
@@ -29,9 +29,7 @@
 - {id: RM-12-01, test: bindings/cli/compare/compare_test.py, words: The tools work with several clusters and compare them.}
 - {id: RM-12-02, test: reference/federation/federation_test.py, words: A controller places one manifest on several clusters.}
 
-- {id: "UP:NP-08", missing: a behaviour, words: Replies to allowed connections pass.}
 - {id: "UP:NP-11", missing: "nothing can be required, for Kubernetes leaves it open", words: Policies and pods in the host's network.}
-- {id: "UP:NP-12", missing: a behaviour, words: A policy is in force before a pod's first packet.}
-- {id: "UP:NP-13", missing: a behaviour, words: An ipBlock is about addresses outside the cluster.}
+- {id: "UP:NP-13", test: bindings/cli/egress_test.py, words: An ipBlock is about addresses outside the cluster.}
 - {id: "UP:SEC-12", test: reference/apiserver/encryption/encryption_test.cc, words: Secrets can be encrypted in the store.}
 - {id: "UP:SVC-20", test: reference/proxy/kernel/modes_test.cc, words: An endpoint that was removed gets no new connections.}

@@ -73,6 +73,10 @@ std::string NameAt(const Objects& objects, const Ip& address) {
 std::string Words(const firewall::Decision& decision) {
   const std::string policies = Join(decision.policies, ", ");
   if (decision.policies.empty()) return "allowed, no policy isolates it";
+  if (!decision.domains.empty()) {
+    return "denied: isolated by " + policies + ", unless DNS has given this address for " +
+           Join(decision.domains, " or ");
+  }
   return decision.allowed ? "allowed by " + policies
                           : "denied: isolated by " + policies + ", and no policy allows this";
 }

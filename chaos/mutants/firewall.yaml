@@ -2,8 +2,8 @@
   breaks: a policy without rules closes nothing
   by: [services/policies/close-the-pods-they-select]
   in: reference/firewall/node_rules.cc
-  replace: return {.allowed = false, .policies = said.policies};
-  with: return {.allowed = said.permits.empty(), .policies = said.policies};
+  replace: .allowed = false,
+  with: .allowed = said.permits.empty(),
 - name: firewall-lets-all-pods-in
   breaks: the podSelector of a peer has no effect
   by: [services/policies/allow-pods-by-their-labels]
@@ -20,8 +20,8 @@
   breaks: only one of several policies for a pod counts
   by: [services/policies/add-up]
   in: reference/firewall/policy_book.cc
-  replace: selecting.push_back(&policy);
-  with: selecting.assign(1, &policy);
+  replace: selecting.push_back(policy);
+  with: selecting.assign(1, policy);
 - name: firewall-ignores-protocols
   breaks: a port that is open for connections is open for datagrams
   by: [services/policies/are-about-ports]
@@ -32,7 +32,7 @@
   breaks: pods connect to whatever they like
   by: [services/policies/say-where-pods-may-connect-to]
   in: reference/firewall/policy.cc
-  replace: "if (type.AsString() == \"Egress\") policy.egress = ReadRules(spec[\"egress\"], \"to\", policy.ns);"
+  replace: "if (type.AsString() == \"Egress\") policy.egress = ReadEgress(object, policy.ns);"
   with: "if (type.AsString() == \"Egress\") policy.egress.reset();"
 - name: firewall-looks-at-services
   breaks: a policy is about the port of the Service instead of the pod's
@@ -50,8 +50,7 @@
   breaks: a policy still counts for pods that have lost the label
   by: [services/policies/follow-the-labels-of-pods]
   in: reference/firewall/policy_book.cc
-  replace: "if (!(policy.*direction) || !policy.pods.Matches(pod.labels)) continue;"
-  with: if (!(policy.*direction)) continue;
+  replace: if (policy.pods.Matches(pod.labels))
 - name: firewall-shuts-the-node-out
   breaks: a pod that a policy closes does not answer its own node
   by: [services/policies/leave-the-own-node-out]
@@ -64,3 +63,15 @@
   in: reference/firewall/node_rules.cc
   replace: return has_peer(*permit.block) && std::ranges::none_of(permit.except, has_peer);
   with: return has_peer(*permit.block);
+- name: firewall-judges-replies
+  breaks: replies need a permit of their own
+  by: [services/policies/let-replies-pass]
+  in: reference/firewall/judgement.cc
+  replace: judgement.ingress = DecideIngress(book.RulesOf(to), seen);
+  with: judgement.ingress = DecideEgress(book.RulesOf(to), {traffic.to, traffic.from, traffic.protocol, traffic.port});
+- name: firewall-waits-for-ready-pods
+  breaks: a new pod is not isolated from its start
+  by: [services/policies/hold-from-the-first-connection]
+  in: reference/firewall/policy_book.cc
+  replace: view.HostNetwork() ||
+  with: view.HostNetwork() || view.Phase() == "Pending" ||

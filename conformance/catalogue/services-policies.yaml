@@ -87,3 +87,19 @@
   when: the server's address is among its exceptions
   then: it is reached without the exception, and not with it
   runs_on: [sim, process]
+
+- id: services/policies/let-replies-pass
+  level: must
+  source: [UP:NP-08, UP:NETWORK-POLICIES]
+  given: a server that may connect to nobody, and a client to which nobody may connect
+  when: the client asks the server, over TCP and UDP
+  then: the replies arrive
+  runs_on: [sim, process]
+
+- id: services/policies/hold-from-the-first-connection
+  level: must
+  source: [UP:NP-12, UP:NETWORK-POLICIES]
+  given: a policy that is in force on a node, and forbids all egress
+  when: the init container of a new pod that it selects connects
+  then: it does not get through
+  runs_on: [sim, process]

@@ -38,3 +38,9 @@
 - id: "UP:NP-10"
   words: A pod and its own node are not kept apart.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/"
+- id: "UP:NP-08"
+  words: Replies to allowed connections pass.
+  page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation"
+- id: "UP:NP-12"
+  words: Once a policy is in force, new pods are isolated before they start.
+  page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#pod-lifecycle"

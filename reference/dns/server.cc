@@ -63,7 +63,8 @@ Server::Server(runtime::Env& env, runtime::Datagrams* datagrams, std::unique_ptr
       datagrams_(datagrams),
       client_(std::move(client)),
       names_(env, *client_, std::move(domain)),
-      forwarder_(env, datagrams, options.resolvers) {}
+      forwarder_(env, datagrams, options.resolvers),
+      on_forwarded_(options.on_forwarded) {}
 
 Server::~Server() = default;
 
@@ -105,6 +106,9 @@ void Server::Serve(std::string_view query, Transport transport, Answered answere
                    answered = std::move(answered)](const Result<std::string>& answer) {
         if (!answer.ok()) {
           env_.Log(runtime::Severity::kDebug, "dns", "forwarding: " + answer.status().message());
+        }
+        if (answer.ok() && on_forwarded_) {
+          if (const Result<Message> message = Decode(*answer); message.ok()) on_forwarded_(*message);
         }
         if (alias) return answered(count(Combine(*alias, answer, transport)));
         answered(count(answer.ok() ? *answer : Failure(asked, Rcode::kServerFailure, answer.status().message())));

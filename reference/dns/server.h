@@ -4,6 +4,7 @@
 // over the network; all of them know the same.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -19,6 +20,8 @@ struct ServerOptions {
   client::KubeClientOptions client;
   std::string domain = "cluster.local";
   std::vector<std::string> resolvers;  // "IP:port", for names outside of the cluster; none: these are refused
+  // Called with each answer of theirs, before the client gets it.
+  std::function<void(const Message& answer)> on_forwarded = {};
 };
 
 class Server {
@@ -50,6 +53,7 @@ class Server {
   std::unique_ptr<client::KubeClient> client_;
   ClusterNames names_;
   Forwarder forwarder_;
+  const std::function<void(const Message&)> on_forwarded_;
   QueryStats stats_;
   size_t turn_ = 0;
   std::vector<std::unique_ptr<runtime::Listener>> listeners_;

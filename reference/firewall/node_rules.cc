@@ -25,11 +25,14 @@ Decision Decide(const NodeRules& rules, const std::map<Ip, std::string>& isolate
   const auto list = isolated.find(pod);
   if (list == isolated.end() || pod == peer) return {};
   const NodeRules::List& said = rules.lists.at(list->second);
+  std::vector<std::string> domains;
   for (const Permit& permit : said.permits) {
     if (!Matches(rules, permit, peer)) continue;
-    if (!permit.port || Matches(rules, *permit.port, traffic)) return {.allowed = true, .policies = {permit.policy}};
+    if (permit.port && !Matches(rules, *permit.port, traffic)) continue;
+    if (permit.domain.empty()) return {.allowed = true, .policies = {permit.policy}};
+    domains.push_back(permit.domain);
   }
-  return {.allowed = false, .policies = said.policies};
+  return {.allowed = false, .policies = said.policies, .domains = domains};
 }
 
 }  // namespace

@@ -29,6 +29,7 @@ struct Permit {
   std::vector<Cidr> except{};
   std::string group{};               // in NodeRules::groups; "": anybody
   std::optional<PortChoice> port{};  // none: any, of any protocol
+  std::string domain{};              // instead of a group: the addresses that DNS has given for this pattern
   auto operator<=>(const Permit&) const = default;
 };
 
@@ -49,6 +50,7 @@ struct NodeRules {
   std::map<Ip, std::string> egress;
 
   std::map<std::string, Addresses> groups;
+  std::set<std::string> domains;
   std::map<std::pair<Protocol, std::string>, PodPorts> named_ports;
 
   bool empty() const { return ingress.empty() && egress.empty(); }
@@ -58,6 +60,8 @@ struct Decision {
   bool allowed = true;
   // Of the policies that decided: the one that allows it, or all that isolate the pod. Empty: the pod is not isolated.
   std::vector<std::string> policies{};
+  // If it is not allowed: the domains for whose addresses it would be. Only the node's kernel knows these.
+  std::vector<std::string> domains{};
 };
 Decision DecideIngress(const NodeRules& rules, const Traffic& traffic);
 Decision DecideEgress(const NodeRules& rules, const Traffic& traffic);

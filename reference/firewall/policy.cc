@@ -1,5 +1,6 @@
 #include "reference/firewall/policy.h"
 
+#include "reference/api/policy/egress_domains.h"
 #include "reference/client/object_key.h"
 
 namespace kp::firewall {
@@ -56,6 +57,17 @@ std::vector<Allowance> ReadRules(const Value& rules, std::string_view peers, con
   return list;
 }
 
+std::vector<Allowance> ReadEgress(const Value& object, const std::string& ns) {
+  std::vector<Allowance> list = ReadRules(object["spec"]["egress"], "to", ns);
+  for (const api::EgressDomain& domain : api::EgressDomainsOf(object).allowed) {
+    Allowance& allowance = list.emplace_back();
+    allowance.peers.push_back({.domain = domain.pattern});
+    const Protocol protocol = domain.protocol == "UDP" ? Protocol::kUdp : Protocol::kTcp;
+    if (domain.port != 0) allowance.ports.push_back({protocol, domain.port, domain.port});
+  }
+  return list;
+}
+
 }  // namespace
 
 Policy ReadPolicy(const Value& object) {
@@ -68,7 +80,7 @@ Policy ReadPolicy(const Value& object) {
                 .egress = {}};
   for (const Value& type : spec["policyTypes"].items()) {
     if (type.AsString() == "Ingress") policy.ingress = ReadRules(spec["ingress"], "from", policy.ns);
-    if (type.AsString() == "Egress") policy.egress = ReadRules(spec["egress"], "to", policy.ns);
+    if (type.AsString() == "Egress") policy.egress = ReadEgress(object, policy.ns);
   }
   return policy;
 }

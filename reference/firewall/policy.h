@@ -25,8 +25,9 @@ struct PortChoice {
   auto operator<=>(const PortChoice&) const = default;
 };
 
-// Either a range of addresses or pods.
+// A range of addresses, a domain, or pods.
 struct PeerChoice {
+  std::string domain{};  // a pattern of api::EgressDomain
   std::optional<Cidr> block{};
   std::vector<Cidr> except{};
   std::string ns{};  // "": of the namespaces that `namespaces` selects

@@ -12,8 +12,8 @@ using api::Value;
 bool PolicyBook::SetPolicy(const std::string& key, const Value& policy) {
   const std::string ns = key.substr(0, key.find('/'));
   std::map<std::string, Policy>& there = policies_[ns];
-  there.erase(key);
-  if (!policy.is_null()) there.emplace(key, ReadPolicy(policy));
+  if (const auto old = there.extract(key)) Forget(old.mapped(), ns);
+  if (!policy.is_null()) Forget(there.emplace(key, ReadPolicy(policy)).first->second, ns);
   if (there.empty()) policies_.erase(ns);
   if (policies_.empty()) groups_.clear();
   return true;
@@ -32,6 +32,12 @@ bool PolicyBook::SetNamespace(const std::string& name, const Value& ns) {
     namespaces_[name] = labels;
   }
   return true;
+}
+
+// The policies of the pods that it selects are looked up again.
+void PolicyBook::Forget(const Policy& policy, const std::string& ns) {
+  std::erase_if(selecting_,
+                [&](const auto& known) { return known.first->ns == ns && policy.pods.Matches(known.first->labels); });
 }
 
 // Its groups are looked up again.
@@ -68,6 +74,7 @@ bool PolicyBook::SetPod(const std::string& key, const Value& object) {
   if (known == pods_.end() ? !now : now == known->second) return false;
   if (known != pods_.end()) {
     Forget(known->second);
+    selecting_.erase(&known->second);
     pods_.erase(known);
   }
   if (now) {
@@ -108,7 +115,9 @@ void PolicyBook::AddPermits(const Policy& policy, const std::vector<Allowance>& 
     for (const PeerChoice& choice : allowance.peers) {
       Permit& permit =
           peers.emplace_back(Permit{.policy = policy.name, .block = choice.block, .except = choice.except});
-      if (choice.block) continue;
+      permit.domain = choice.domain;
+      if (!choice.domain.empty()) rules.domains.insert(choice.domain);
+      if (choice.block || !choice.domain.empty()) continue;
       permit.group = GroupOf(choice);
       rules.groups[permit.group] = groups_.at(permit.group).members;
     }
@@ -124,16 +133,24 @@ void PolicyBook::AddPermits(const Policy& policy, const std::vector<Allowance>& 
   }
 }
 
+const std::vector<const Policy*>& PolicyBook::PoliciesOf(const Pod& pod) const {
+  const auto [known, is_new] = selecting_.try_emplace(&pod);
+  const auto own = is_new ? policies_.find(pod.ns) : policies_.end();
+  if (own == policies_.end()) return known->second;
+  for (const auto& [key, policy] : own->second) {
+    if (policy.pods.Matches(pod.labels)) known->second.push_back(&policy);
+  }
+  return known->second;
+}
+
 // "" for a pod that no policy selects. `name` begins the list's.
 std::string PolicyBook::ListFor(const Pod& pod, std::optional<std::vector<Allowance>> Policy::*direction,
                                 std::string name, NodeRules& rules) const {
-  const auto own = policies_.find(pod.ns);
-  if (own == policies_.end()) return "";
   std::vector<const Policy*> selecting;
-  for (const auto& [key, policy] : own->second) {
-    if (!(policy.*direction) || !policy.pods.Matches(pod.labels)) continue;
-    selecting.push_back(&policy);
-    name += " " + key;
+  for (const Policy* policy : PoliciesOf(pod)) {
+    if (!(policy->*direction)) continue;
+    selecting.push_back(policy);
+    name += " " + policy->name;
   }
   if (selecting.empty()) return "";
   const auto [list, is_new] = rules.lists.try_emplace(name);

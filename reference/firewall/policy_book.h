@@ -11,6 +11,10 @@ namespace kp::firewall {
 
 class PolicyBook {
  public:
+  PolicyBook() = default;
+  PolicyBook(const PolicyBook&) = delete;
+  PolicyBook& operator=(const PolicyBook&) = delete;
+
   // Each takes the object as it is now; null: it is gone. False when that makes no difference to any rule.
   bool SetPolicy(const std::string& key, const api::Value& policy);
   bool SetNamespace(const std::string& name, const api::Value& ns);
@@ -45,6 +49,8 @@ class PolicyBook {
   static std::optional<Pod> Read(const api::Value& object);
   bool Selects(const PeerChoice& choice, const Pod& pod) const;
   void Forget(const Pod& pod);
+  void Forget(const Policy& policy, const std::string& ns);
+  const std::vector<const Policy*>& PoliciesOf(const Pod& pod) const;
   std::string GroupOf(const PeerChoice& choice) const;
   void AddPermits(const Policy& policy, const std::vector<Allowance>& allowances, NodeRules& rules,
                   std::vector<Permit>& permits) const;
@@ -57,6 +63,7 @@ class PolicyBook {
   std::map<std::string, api::Value> namespaces_;                   // their labels
   std::map<std::string, Pod> pods_;
   mutable std::map<std::string, Group> groups_;
+  mutable std::map<const Pod*, std::vector<const Policy*>> selecting_;  // of the pods that have been looked up
 };
 
 }  // namespace kp::firewall

@@ -81,6 +81,28 @@ TEST_F(PolicyBookTest, FollowsPodsAndNamespaces) {
   EXPECT_TRUE(book_.empty() && Ask("10.244.2.2", "10.244.1.2").allowed());
 }
 
+TEST_F(PolicyBookTest, FollowsTheSelectorOfAPolicyAndTheLabelsOfItsPods) {
+  const auto is_open = [this](const char* pod) { return Ask("10.244.2.2", pod).allowed(); };
+  SetPolicy("other", "{podSelector: {matchLabels: {app: none}}, policyTypes: [Ingress]}");
+  EXPECT_TRUE(is_open("10.244.1.2"));
+  SetPolicy("p", "{podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress]}");
+  EXPECT_TRUE(!is_open("10.244.1.2") && is_open("10.244.1.3"));
+  SetPolicy("p", "{podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress]}");
+  EXPECT_TRUE(is_open("10.244.1.2") && !is_open("10.244.1.3"));
+  SetPod("shop/web", "1", "10.244.1.2", "app: db", "Running");
+  EXPECT_FALSE(is_open("10.244.1.2"));
+  book_.SetPolicy("shop/p", {});
+  EXPECT_TRUE(is_open("10.244.1.2") && is_open("10.244.1.3"));
+}
+
+TEST_F(PolicyBookTest, NamesTheDomainsThatCouldAllowAConnection) {
+  book_.SetPolicy("shop/p", Yaml("{metadata: {name: p, namespace: shop, annotations: {kubeproof.dev/egress-domains: "
+                                 "'a.org:443, b.org'}}, spec: {policyTypes: [Egress]}}"));
+  const Judgement judgement = Ask("10.244.1.2", "192.0.2.1", 80);
+  EXPECT_FALSE(judgement.allowed());
+  EXPECT_EQ(judgement.egress.domains, std::vector<std::string>{"b.org"});
+}
+
 // Watches leave out an empty selector.
 TEST_F(PolicyBookTest, WithoutASelectorItIsForAllPods) {
   SetPolicy("p", "{policyTypes: [Ingress]}");

@@ -8,6 +8,7 @@
 #include <cstdio>
 
 #include "reference/base/random.h"
+#include "reference/firewall/domain_sets.h"
 #include "reference/proxy/nft_rule.h"
 
 namespace kp::firewall {
@@ -79,6 +80,7 @@ void FillRule(NftRule& rule, const Permit& permit, const Span* span, bool ingres
   } else if (!permit.group.empty()) {
     rule.Find(SetOfGroup(permit.group), 0);
   }
+  if (!permit.domain.empty()) rule.LoadDestination(0).Find(SetOfDomain(permit.domain), 0);
   if (permit.port) OnlyPort(rule, *permit.port);
   rule.Accept();
 }
@@ -134,6 +136,10 @@ FamilyTable::Sets FamilyTable::SetsOf(const NodeRules& rules) const {
     for (const Ip& address : *members) {
       if (address.family() == family_) set.elements.push_back({.key = BytesOf(address)});
     }
+  }
+  for (const std::string& domain : rules.domains) {
+    const std::string name = SetOfDomain(domain);
+    sets[name].shape = {.name = name, .flags = NFT_SET_TIMEOUT, .key = {type}};
   }
   for (const auto& [port, pods] : rules.named_ports) {
     const std::string name = SetOfPorts(port.first, port.second);

@@ -34,6 +34,7 @@ void WriteElement(NftBatch& batch, const NftElement& element) {
   batch.Open(NFTA_LIST_ELEM);
   WriteValue(batch, NFTA_SET_ELEM_KEY, element.key);
   if (!element.key_end.empty()) WriteValue(batch, NFTA_SET_ELEM_KEY_END, element.key_end);
+  if (element.timeout_ms > 0) batch.LongNumber(NFTA_SET_ELEM_TIMEOUT, element.timeout_ms);
   if (!element.value.empty()) WriteValue(batch, NFTA_SET_ELEM_DATA, element.value);
   if (!element.chain.empty() || element.drop) {
     batch.Open(NFTA_SET_ELEM_DATA);

@@ -37,6 +37,7 @@ struct NftElement {
   std::string value{};
   std::string chain{};  // to go to
   bool drop = false;
+  uint64_t timeout_ms = 0;                              // in a set with NFT_SET_TIMEOUT
   auto operator<=>(const NftElement&) const = default;  // NOLINT(modernize-use-nullptr)
 };
 // `message` is NFT_MSG_NEWSETELEM or NFT_MSG_DELSETELEM.

@@ -6,6 +6,7 @@
 #include "reference/api/views/endpoints.h"
 #include "reference/api/views/node.h"
 #include "reference/api/views/service.h"
+#include "reference/base/strings.h"
 #include "reference/proxy/topology.h"
 
 namespace kp::proxy {
@@ -103,7 +104,7 @@ Target TargetOf(const Candidates& candidates, bool local, int affinity_seconds) 
 std::vector<Cidr> RangesIn(api::View<Value> list) {
   std::vector<Cidr> ranges;
   for (const Value& text : list) {
-    if (auto range = Cidr::Parse(text.AsString())) ranges.push_back(*range);
+    if (auto range = Cidr::Parse(Trim(text.AsString()))) ranges.push_back(*range);
   }
   std::sort(ranges.begin(), ranges.end());
   std::vector<Cidr> apart;

@@ -184,4 +184,34 @@ BEHAVIOUR("services/policies/know-addresses-with-exceptions") {
   ExpectAnswers(t, web, {kNobody}, "all but this one are", {.labels = Friend()});
 }
 
+BEHAVIOUR("services/policies/let-replies-pass") {
+  t.KeepContainersAlive();
+  const std::string web = Serve(t, "web");
+  t.MustCreate(kNetworkPolicies, Policy("mute", Web(), "Egress", Value::EmptyArray()));
+  t.MustCreate(kNetworkPolicies, Policy("deaf", Friend(), "Ingress", Value::EmptyArray()));
+  // The effect of this one shows that the node has heard of the earlier ones.
+  t.MustCreate(kNetworkPolicies,
+               Policy("friends", Web(), "Ingress", Arr({Obj({{"from", Arr({PodsWith(Friend())})}})})));
+  ExpectAnswers(t, web, {kNobody}, "the policies are in force");
+  ExpectAnswers(t, web, {"web"}, "the reply arrives", {.labels = Friend()});
+  ExpectAnswers(t, web, {"web"}, "so does a datagram's", {.command = kSend, .labels = Friend()});
+}
+
+BEHAVIOUR("services/policies/hold-from-the-first-connection") {
+  t.KeepContainersAlive();
+  const std::string web = Serve(t, "web");
+  // All clients run on one node, which is known to have the policy.
+  const Value node = t.MustGet(kPods, "web")["spec"]["nodeName"];
+  const Asker client{.spec = Obj({{"nodeName", node}}), .labels = Friend()};
+  ExpectAnswers(t, web, {"web"}, "without the policy a client connects", client);
+  t.MustCreate(kNetworkPolicies, Policy("mute", Friend(), "Egress", Value::EmptyArray()));
+  ExpectAnswers(t, web, {kNobody}, "the policy is in force", client);
+  const Value pod = WithLabels(WithPolicy(Pod("new"), "Never"), Friend()).With({"spec", "nodeName"}, node);
+  t.MustCreate(kPods, pod.With({"spec", "initContainers"}, Arr({Container("first", {"tell", kGet, web})})));
+  const auto end_of = [](const Value& now) { return now["status"]["initContainerStatuses"][0]["state"]["terminated"]; };
+  const Value asked = t.EventuallyObject(kPods, "new", "its init container has asked",
+                                         [&](const Value& now) { return !end_of(now).is_null(); });
+  t.Expect(!end_of(asked)["message"].str().starts_with("200"), "a new pod's first connection does not get through");
+}
+
 }  // namespace kp::conformance

@@ -1,4 +1,5 @@
 // Source: kubernetes pkg/apis/networking/validation, ValidateNetworkPolicySpec; pkg/apis/networking/v1/defaults.go.
+#include "reference/api/policy/egress_domains.h"
 #include "reference/apiserver/kinds/hooks.h"
 #include "reference/apiserver/kinds/network_checks.h"
 
@@ -81,8 +82,10 @@ FieldCauses Validate(const Value& object) {
   return causes;
 }
 
+std::vector<std::string> Warn(const Value& object, const Value&) { return api::EgressDomainsOf(object).warnings; }
+
 }  // namespace
 
-KindHooks NetworkPolicyHooks() { return {.defaults = Defaults, .validate = Validate}; }
+KindHooks NetworkPolicyHooks() { return {.defaults = Defaults, .validate = Validate, .warn = Warn}; }
 
 }  // namespace kp::apiserver
