@@ -359,6 +359,8 @@ Duration ReadLitmusFault(const Field& name, const Field& env, const LitmusPlace&
   const LitmusFault& known = found->second;
   const Faults faults = known.read(env);
   const bool on_nodes = known.hits == Hits::kOneNode || known.hits == Hits::kNodes;
+  if (!on_nodes && !draft.given.pods.empty())
+    env["TARGET_PODS"].RefuseIfGiven("the engine names its own pods: leave --pods out");
   const Targets targets =
       on_nodes ? LitmusNodes(env, known.hits, draft.given.nodes) : LitmusPods(env, known.hits, place);
   (on_nodes ? draft.unused.nodes : draft.unused.pods).clear();

@@ -196,6 +196,7 @@ TEST(Translation, TakesTargetsOnlyWhereAnEngineNamesNone) {
   EXPECT_THAT(objects(bare("pod-delete"), {.pods = "shop:"}), HasSubstr("--pods: expected labels"));
   EXPECT_THAT(objects(bare("node-io-stress"), {.pods = "a=b"}), HasSubstr("--pods: no fault hits pods"));
   EXPECT_THAT(objects(Engine("pod-delete", ""), {.pods = "a=b"}), HasSubstr("names its own pods"));
+  EXPECT_THAT(objects(bare("pod-delete", "TARGET_PODS=a"), {.pods = "a=b"}), HasSubstr("names its own pods"));
   EXPECT_THAT(objects(bare("node-drain", "TARGET_NODE=a"), {.nodes = "a=b"}), HasSubstr("names its own nodes"));
   EXPECT_THAT(objects(OfOnePod("PodChaos", "action: pod-kill"), {.pods = "a=b"}), HasSubstr("names its own targets"));
 }

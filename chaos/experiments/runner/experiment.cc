@@ -370,10 +370,12 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
     auto fault = ParseBreak(spec, i);
     if (!fault.ok()) return fault.status();
     const Value& written = value["spec"]["faults"][i];
-    for (IdleField& field : IdleFieldsOf(has_all_defaults ? WithoutDefaults(written) : written,
-                                         "spec.faults[" + std::to_string(i) + "]", *fault)) {
+    const std::string path = "spec.faults[" + std::to_string(i) + "]";
+    // A default means the same as no field, so it is never refused.
+    const std::vector<IdleField> idle = IdleFieldsOf(WithoutDefaults(written), path, *fault);
+    experiment.idle_fields.insert(experiment.idle_fields.end(), idle.begin(), idle.end());
+    for (const IdleField& field : has_all_defaults ? idle : IdleFieldsOf(written, path, *fault)) {
       if (!field.is_empty) experiment.about += "\n  ignored: " + field.text;
-      experiment.idle_fields.push_back(std::move(field));
     }
     if (!names.insert(fault->name).second) {
       return Wrong("spec.faults[" + std::to_string(i) + "].name", Quote(fault->name) + " occurs twice");

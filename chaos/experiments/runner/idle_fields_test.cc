@@ -43,13 +43,12 @@ TEST(IdleFields, AreRefusedOnClustersOfUsersAndShownElsewhere) {
   for (const auto& [fault, field] : Cases{{"delete-pods, objects: {container: proxy}", "objects.container"},
                                           {"cpu, objects: {kind: Node, container: proxy}", "objects.container"},
                                           {"loss, objects: {container: proxy}", "objects.container"},
-                                          {"delete-pods, objects: {selector: ''}", "objects.selector"},
                                           {"delete-pods, objects: {selector: null}", "objects.selector"},
                                           {"partition, objects: {}, peers: {selector: ' '}", "peers.selector"},
                                           {"drain, objects: {namespace: shop}", "objects.namespace"},
                                           {"drain, objects: {kind: Pod}", "objects.kind"},
                                           {"partition, target: kubelet-node-1, port: 80", "port"},
-                                          {"kill, target: all, count: 1", "count"},
+                                          {"kill, target: all, count: 2", "count"},
                                           {"server-error, count: 3", "count"},
                                           {"kill, probability: 0.1", "probability"},
                                           {"stall-disk, amount: 10ms", "amount"},
@@ -58,6 +57,14 @@ TEST(IdleFields, AreRefusedOnClustersOfUsersAndShownElsewhere) {
     EXPECT_THAT(RefusalOf(experiment, Backend::kRemote), HasSubstr("spec.faults[0]." + field + ": ")) << fault;
     EXPECT_EQ(RefusalOf(experiment, Backend::kProcess), "") << fault;
     EXPECT_THAT(experiment.about, HasSubstr("ignored: spec.faults[0]." + field)) << fault;
+  }
+}
+
+TEST(IdleFields, DefaultsAreShownButNeverRefused) {
+  for (const char* fault : {"delete-pods, objects: {selector: ''}", "kill, target: all, count: 1"}) {
+    const Experiment experiment = WithFault(fault);
+    EXPECT_EQ(RefusalOf(experiment, Backend::kRemote), "") << fault;
+    EXPECT_THAT(experiment.about, HasSubstr("ignored: ")) << fault;
   }
 }
 
