@@ -1,7 +1,7 @@
 #include "bindings/cli/proxy_processes.h"
 
+#include <poll.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 
 #include "reference/base/ipv4.h"
 #include "reference/base/strings.h"
@@ -66,12 +66,14 @@ Result<std::unique_ptr<ProxyProcesses>> ProxyProcesses::Create(runtime::Env& env
   return made;
 }
 
-// Unlike SIGKILL, this also ends the worker of nginx.
+// Unlike SIGKILL, this also ends the worker of nginx. It is repeated, for a process that is just starting may miss it.
 ProxyProcesses::~ProxyProcesses() {
+  constexpr int kAttempts = 1000;
   for (const auto& process : processes_) {
-    if (!process->Running()) continue;
-    process->Signal(SIGTERM);
-    waitpid(process->pid(), nullptr, 0);  // tidy: allow process, because the end of a child is awaited
+    for (int attempt = 0; attempt < kAttempts && process->Running(); ++attempt) {
+      process->Signal(SIGTERM);
+      poll(nullptr, 0, 5);
+    }
   }
 }
 

@@ -18,6 +18,7 @@ constexpr char kNginxSettings[] = R"(daemon off;
 user root;
 events { worker_connections 8000; }
 worker_rlimit_nofile 8192;
+worker_shutdown_timeout 10m;
 http {
   access_log off;
   client_body_temp_path temp;

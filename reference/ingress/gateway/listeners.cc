@@ -1,5 +1,6 @@
 #include "reference/ingress/gateway/listeners.h"
 
+#include "reference/api/names.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 #include "reference/ingress/gateway/grants.h"
@@ -29,6 +30,9 @@ Objection CheckCertificates(CheckedListener& listener, std::string_view ns, cons
   if (listener.spec.Certificates().empty()) return invalid("HTTPS needs tls.certificateRefs");
   for (const ReferenceView reference : listener.spec.Certificates()) {
     if (!reference.Is("", "Secret")) return invalid("only Secrets are supported as certificates");
+    // Such a Secret could not be watched, and all Gateways would wait for it.
+    if (!api::CheckDns1123Subdomain(reference.Name()).empty())
+      return invalid(Quote(reference.Name()) + " is no name of a Secret");
     if (Objection denied = CheckGrants(grants, {"Gateway", ns, "Secret", reference})) return denied;
     const std::string& key = listener.secrets.emplace_back(reference.Key(ns));
     const Result<wire::Credential>* read = Lookup(secrets, key);
