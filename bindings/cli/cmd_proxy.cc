@@ -1,4 +1,6 @@
 // kubeproof proxy: the rules of one node for Services, in a process of its own. Upstream's flag names.
+#include <unistd.h>
+
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
@@ -71,6 +73,8 @@ int Print(const CommandLine& line, const ProcessFlags& process) {
 }
 
 int CleanUp(const std::string& network) {
+  // The rules would look as if they were not there.
+  if (geteuid() != 0) return Complain("proxy", "--cleanup needs root", kEnvironment);
   for (const api::IpFamily family : api::kIpFamilies) {
     const Status removed = proxy::RemoveLeftovers(network, family, "");
     if (!removed.ok()) return Complain("proxy", removed.message(), kEnvironment);

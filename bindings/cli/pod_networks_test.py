@@ -6,6 +6,7 @@ import json
 import os
 import subprocess
 import sys
+import tempfile
 import unittest
 from typing import Any
 
@@ -77,6 +78,15 @@ class PodNetworks(unittest.TestCase):
     def test_a_second_interface_beside_a_network_of_plugins(self) -> None:
         self.start("--cni=bridge")
         self.check_second_interface("bridge")
+
+    def test_a_kept_cluster_keeps_its_families(self) -> None:
+        for first, second in (("ipv4", "dual"), ("dual", "ipv4")):
+            with tempfile.TemporaryDirectory() as folder:
+                up = [program, "up", "--runtime=simulated", "--data-dir", folder, "--ip-family"]
+                runs = [subprocess.run([*up, family, "--", "true"], capture_output=True, text=True, check=False)
+                        for family in (first, first, second)]
+            self.assertEqual([run.returncode for run in runs], [0, 0, 3])
+            self.assertIn("needs --ip-family " + first, runs[2].stderr)
 
     def test_wrong_flags_are_refused(self) -> None:
         for flags, code, words in ((["--cni", HERE], 2, "no CNI configuration"),

@@ -1,5 +1,7 @@
 #include "reference/containers/node_network.h"
 
+#include <unistd.h>
+
 #include "reference/containers/cluster_network.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/containers/kernel/loopback_network.h"
@@ -29,6 +31,10 @@ Status NodeNetwork::SetSubnet(const std::string& cidr) {
   const auto wanted = api::ParseCidrPerFamily(cidr);
   if (!wanted.ok() || *wanted == subnets()) return wanted.status();
   const bool is_played = LoopbackNetwork::At(path_).has_value();
+  // A node that cannot have IPv6 still runs pods in a cluster that has both families.
+  if (wanted->size() == 2 && wanted->front().first.is_v4() && (is_played || access("/proc/net/if_inet6", F_OK) != 0)) {
+    return SetSubnet(wanted->front().ToString());
+  }
   for (const api::Cidr& subnet : *wanted) {
     const std::string which = "pod subnet " + subnet.ToString();
     if (subnet.first.is_v4() && subnet.prefix != kPrefix)

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/api/cidr.h"
 #include "reference/apiserver/audit/record.h"
 #include "reference/apiserver/nodes/page_links.h"
 #include "reference/apiserver/rest/media.h"
@@ -156,7 +157,8 @@ ApiResult<std::string> ProxyAddress(const ProxyName& wanted, const Value& servic
     for (const Value& port : subset["ports"].items()) {
       if (port["name"].AsString() != name) continue;
       for (const Value& address : subset["addresses"].items()) {
-        found.push_back(address["ip"].str() + ":" + std::to_string(port["port"].AsInt()));
+        const std::optional<api::Ip> ip = api::Ip::Parse(address["ip"].AsString());
+        if (ip) found.push_back(ip->WithPort(static_cast<uint16_t>(port["port"].AsInt())));
       }
     }
   }

@@ -69,6 +69,9 @@ TEST(HttpProxy, ServiceIsReachedAtAReadyEndpoint) {
   };
   EXPECT_EQ(at("s:80"), "10.0.0.7:8080");
   EXPECT_EQ(at("s:metrics", 1), "10.0.0.8:9090");
+  const api::Value of_ipv6 =
+      *api::ParseYaml("subsets: [{addresses: [{ip: 'fd00::7'}], ports: [{name: web, port: 80}]}]");
+  EXPECT_EQ(Text(ProxyAddress(*ProxyName::Parse("s:80"), service, of_ipv6, 0)), "[fd00::7]:80");
   EXPECT_EQ(at("s:81"), "no service port 81 found for service \"s\"");
   EXPECT_EQ(at("s:none"), "no endpoints available for service \"s\"");
 }

@@ -59,7 +59,9 @@ Status Connect(const PodSpec& pod, Netlink& node) {
   // By link-local addresses and by multicast, neighbours would reach the pod past the node and its NetworkPolicies. A
   // kernel without IPv6 refuses the setting, and needs none.
   (void)inside->ForgoLinkLocal(*inner);
-  if (status.ok() && IsIpv6(pod.address + pod.second_address)) status = node.KeepMulticastFrom(*outer);
+  const bool has_ipv6 = IsIpv6(pod.address + pod.second_address);
+  if (status.ok() && has_ipv6) status = node.KeepMulticastFrom(*outer);
+  if (!has_ipv6) (void)WriteSetting("/proc/sys/net/ipv6/conf/eth0/disable_ipv6", "1");
   if (status.ok()) status = inside->BringUp(*inner);
   const auto prefix = static_cast<int>(pod.prefix);
   if (status.ok()) status = AddAddress(*inside, *inner, pod.address, prefix, pod.gateway);

@@ -21,7 +21,7 @@ Status RemoveChains(const std::string& network, IpFamily family) {
   const Result<std::string> saved = RunCommandNow(network, {IptablesOf(family) + "-save"}, "");
   const std::string removal = saved.ok() ? IptablesRemoval(*saved) : "";
   if (removal.empty()) return Status::Ok();
-  return RunCommandNow(network, {IptablesOf(family) + "-restore", "--noflush", "--wait"}, removal).status();
+  return RunCommandNow(network, {IptablesOf(family) + "-restore", "--noflush", "--wait=5"}, removal).status();
 }
 
 // The kernel refuses where it has no such tables, and where the table belongs to a process that still runs.
