@@ -18,7 +18,7 @@ constexpr const char* kHelp =
     "       kubeproof explain network [NAMESPACE/]POD TARGET [--kubeconfig FILE]\n"
     "Shows which NetworkPolicies allow or deny a connection from the pod. TARGET is [NAMESPACE/]POD:PORT,\n"
     "svc/[NAMESPACE/]NAME:PORT or ADDRESS:PORT, with /udp or /sctp behind it if it is not TCP. Exits with 1 if it is\n"
-    "denied.\n"
+    "denied. For a Service, also by one of its addresses or node ports, it shows each endpoint and the node's rule.\n"
     "\n"
     "Without FILE it uses kubectl's cluster and namespace: those of $KUBECONFIG or ~/.kube/config.\n";
 

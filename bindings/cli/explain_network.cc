@@ -81,9 +81,11 @@ std::string Words(const firewall::Decision& decision) {
                           : "denied: isolated by " + policies + ", and no policy allows this";
 }
 
-bool Show(const Objects& objects, const Traffic& traffic) {
-  const firewall::Judgement judgement =
-      firewall::Judge({objects.policies, objects.namespaces, objects.pods, objects.nodes}, traffic);
+firewall::Judgement Judge(const Objects& objects, const Traffic& traffic) {
+  return firewall::Judge({objects.policies, objects.namespaces, objects.pods, objects.nodes}, traffic);
+}
+
+bool Show(const Objects& objects, const Traffic& traffic, const firewall::Judgement& judgement) {
   const std::string port = std::string(proxy::NameOf(traffic.protocol)) + " port " + std::to_string(traffic.port);
   std::printf("%s to %s, %s: %s\n", NameAt(objects, traffic.from).c_str(), NameAt(objects, traffic.to).c_str(),
               port.c_str(), judgement.allowed() ? "allowed" : "denied");
@@ -92,13 +94,88 @@ bool Show(const Objects& objects, const Traffic& traffic) {
   return judgement.allowed();
 }
 
-// The endpoints behind the port of a Service, to which clients on this node are led.
-std::vector<proxy::Endpoint> EndpointsOf(const Objects& objects, const Value& service, const Target& target,
-                                         std::string_view node) {
-  const proxy::Rules rules = proxy::BuildRules({service}, objects.slices, {.name = std::string(node), .addresses = {}});
-  const auto address = Ip::Parse(service["spec"]["clusterIP"].AsString());
-  const auto led = rules.targets.find({address.value_or(Ip()), target.protocol, target.port});
-  return led == rules.targets.end() ? std::vector<proxy::Endpoint>() : led->second.endpoints;
+// The node whose rules a connection meets: the one that has the address, or else the client's.
+proxy::Node NodeOfRules(const Objects& objects, const Ip& address, std::string_view clients_node) {
+  proxy::Node found{.name = std::string(clients_node), .addresses = {}};
+  for (const Value& object : objects.nodes) {
+    const api::NodeView view(object);
+    proxy::Node node = proxy::Described({.name = std::string(view.Name()), .addresses = {}}, object);
+    for (const Value& each : view.Addresses()) {
+      if (const auto ip = Ip::Parse(each["address"].AsString())) node.addresses.push_back(*ip);
+    }
+    if (std::ranges::count(node.addresses, address) > 0) return node;
+    if (node.name == clients_node) found = node;
+  }
+  return found;
+}
+
+struct ServiceRule {
+  std::string service;
+  proxy::Node node;
+  proxy::Target target;  // for this client
+};
+
+std::optional<ServiceRule> FindRule(const Objects& objects, const proxy::Frontend& to, const Ip& client,
+                                    std::string_view clients_node) {
+  const proxy::Node node = NodeOfRules(objects, to.address, clients_node);
+  for (const Value& service : objects.services) {
+    const proxy::Rules rules = proxy::BuildRules({service}, objects.slices, node);
+    const auto found = rules.targets.find(to);
+    if (found == rules.targets.end()) continue;
+    ServiceRule rule{client::KeyOf(service), node, found->second};
+    for (const proxy::LocalClients& clients : found->second.local_clients) {
+      if (clients.range.Contains(client)) rule.target = proxy::ForLocal(found->second, clients);
+    }
+    return rule;
+  }
+  return std::nullopt;
+}
+
+// Policies see the endpoint after the rule's node has chosen it, and that node as the client once a masqueraded
+// connection has left it.
+bool ShowThroughService(const Objects& objects, const Traffic& sent, const ServiceRule& rule,
+                        std::string_view clients_node) {
+  bool allowed = true;
+  for (const proxy::Endpoint& end : rule.target.endpoints) {
+    const Traffic led{sent.from, end.address, sent.protocol, end.port};
+    const auto has_end = [&end](const api::Cidr& pods) { return pods.Contains(end.address); };
+    Traffic seen = led;
+    if (rule.target.masquerade && std::ranges::none_of(rule.node.pods, has_end)) {
+      seen.from = api::OfFamily(rule.node.addresses, end.address.family()).value_or(sent.from);
+    }
+    allowed &= Show(objects, led,
+                    {Judge(objects, rule.node.name == clients_node ? led : sent).egress, Judge(objects, seen).ingress});
+  }
+  proxy::Rules one;
+  one.targets[{sent.to, sent.protocol, sent.port}] = rule.target;
+  std::printf("service %s on %s: %s", rule.service.c_str(), rule.node.name.c_str(), proxy::Text(one).c_str());
+  const auto has_client = [&sent](const api::Cidr& range) { return range.Contains(sent.from); };
+  if (rule.target.allowed.empty() || std::ranges::any_of(rule.target.allowed, has_client)) return allowed;
+  std::printf("  denied: the pod is outside of loadBalancerSourceRanges\n");
+  return false;
+}
+
+// Of a pod, of a Service, or as it is written.
+Result<Ip> AddressOf(const Objects& objects, std::string_view name, const std::string& ns) {
+  if (const auto address = api::ParseHostIp(name)) return *address;
+  if (ConsumePrefix(name, "svc/") || ConsumePrefix(name, "service/")) {
+    const Value* service = FindByKey(objects.services, std::string(name), ns);
+    if (service == nullptr) return Status(Code::kNotFound, "no service " + Quote(name));
+    const std::vector<Ip> addresses = api::ClusterIpsOf(*service);
+    if (addresses.empty()) return Status(Code::kNotFound, "service " + Quote(name) + " has no address");
+    return addresses.front();
+  }
+  const Value* pod = FindByKey(objects.pods, std::string(name), ns);
+  if (pod == nullptr) return Status(Code::kNotFound, "no pod " + Quote(name));
+  const std::vector<Ip> addresses = api::PodIpsOf(*pod);
+  if (addresses.empty()) return Status(Code::kNotFound, "pod " + Quote(name) + " has no address yet");
+  return addresses.front();
+}
+
+bool IsClusterIp(const Objects& objects, const Ip& address) {
+  return std::ranges::any_of(objects.services, [&address](const Value& service) {
+    return std::ranges::count(api::ClusterIpsOf(service), address) > 0;
+  });
 }
 
 }  // namespace
@@ -122,31 +199,21 @@ int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string 
   const std::vector<Ip> client = api::PodIpsOf(*pod);
   if (client.empty()) return Complain("explain", "pod " + Quote(from) + " has no address yet", kEnvironment);
 
-  std::vector<proxy::Endpoint> ends;
-  std::string_view name = target->name;
-  if (const auto address = api::ParseHostIp(name)) {
-    ends = {{*address, target->port}};
-  } else if (ConsumePrefix(name, "svc/") || ConsumePrefix(name, "service/")) {
-    const Value* service = FindByKey(objects.services, std::string(name), cluster.ns());
-    if (service == nullptr) return Complain("explain", "no service " + Quote(name), kEnvironment);
-    ends = EndpointsOf(objects, *service, *target, api::PodView(*pod).NodeName());
-    if (ends.empty()) return Complain("explain", "nothing serves port " + std::to_string(target->port), kEnvironment);
-  } else {
-    const Value* end = FindByKey(objects.pods, std::string(name), cluster.ns());
-    if (end == nullptr) return Complain("explain", "no pod " + Quote(name), kEnvironment);
-    const auto served = Ip::Parse(api::PodView(*end).PodIp());
-    if (!served) return Complain("explain", "pod " + Quote(name) + " has no address yet", kEnvironment);
-    ends = {{*served, target->port}};
+  const Result<Ip> address = AddressOf(objects, target->name, cluster.ns());
+  if (!address.ok()) return Complain("explain", address.status().message(), kEnvironment);
+  const std::optional<Ip> source = api::OfFamily(client, address->family());
+  if (!source) {
+    const std::string family(api::NameOf(address->family()));
+    return Complain("explain", "pod " + Quote(from) + " has no " + family + " address", kEnvironment);
   }
-  bool allowed = true;
-  for (const proxy::Endpoint& end : ends) {
-    const std::optional<Ip> source = api::OfFamily(client, end.address.family());
-    if (!source) {
-      const std::string family(api::NameOf(end.address.family()));
-      return Complain("explain", "pod " + Quote(from) + " has no " + family + " address", kEnvironment);
-    }
-    allowed &= Show(objects, {*source, end.address, target->protocol, end.port});
+  const Traffic sent{*source, *address, target->protocol, target->port};
+  const std::string_view node = api::PodView(*pod).NodeName();
+  const std::optional<ServiceRule> rule = FindRule(objects, {sent.to, sent.protocol, sent.port}, sent.from, node);
+  if (rule ? rule->target.endpoints.empty() : IsClusterIp(objects, sent.to)) {
+    return Complain("explain", "nothing serves port " + std::to_string(sent.port), kEnvironment);
   }
+  const bool allowed =
+      rule ? ShowThroughService(objects, sent, *rule, node) : Show(objects, sent, Judge(objects, sent));
   return allowed ? kPass : kFailures;
 }
 

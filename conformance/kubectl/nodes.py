@@ -4,6 +4,7 @@ import json
 import subprocess
 import tempfile
 
+from processes import wait_until
 from session import TIMEOUT, KubectlCase
 
 
@@ -70,6 +71,15 @@ class Explain(KubectlCase):
         policy = {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "closed"},
                   "spec": {"podSelector": {"matchLabels": {"app": "web"}}}}
         self.k("apply -f -", stdin=json.dumps(policy))
+        self.k("expose pod web --name=outer --type=NodePort --port=80 --external-ip=198.51.100.9")
+        address, port = self.k("get service outer -o jsonpath='{.spec.clusterIP} {.spec.ports[0].nodePort}'").split()
+        nodes = self.k("get nodes -o jsonpath='{..addresses[?(@.type==\"InternalIP\")].address}'").split()
+        self.assertTrue(wait_until(lambda: explain(address + ":80").stdout and explain("svc/" + page).stdout, TIMEOUT))
+        self.assertRegex(explain(address + ":80").stdout, rf"service {self.namespace}/outer on .*tcp {address}:80 -> ")
+        self.assertEqual(explain(address + ":81").returncode, 3)
+        self.assertIn("ingress: denied", explain(address + ":80").stdout)
+        for target in ["198.51.100.9:80", *[f"{node}:{port}" for node in nodes]]:
+            self.assertIn(f"to pod {self.namespace}/web, tcp port 80: denied", explain(target).stdout)
         for target in (page, "svc/" + page):
             said = explain(target)
             self.assertEqual(said.returncode, 1, said.stderr)
