@@ -70,8 +70,12 @@ def check_archive(program: str, containerd: Containerd):
                               capture_output=True, text=True, check=False)
     assert exported.stdout == "docker.io/kubeproof/testpod:latest\n", exported
     imported = containerd.ctr("images", "import", path)
-    ran = containerd.ctr("run", "--rm", exported.stdout.strip(), "testpod", "/testpod", "sh", "-c", "echo runs; exit 3")
-    assert (ran.returncode, ran.stdout) == (3, "runs\n"), (imported, ran)
+    # ctr itself may end before it has passed on the output of so short a program.
+    log = containerd.folder + "/testpod.log"
+    ran = containerd.ctr("run", "--rm", "--log-uri", "file://" + log, exported.stdout.strip(), "testpod", "/testpod",
+                         "sh", "-c", "echo runs; exit 3")
+    assert ran.returncode == 3, (imported, ran)
+    assert wait_until(lambda: os.path.getsize(log) == len("runs\n"), 30), ran
     print("export: containerd runs the test image", flush=True)
 
 
