@@ -671,7 +671,7 @@ add_test(NAME load_balancer COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bind
 set_tests_properties(load_balancer PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
 add_test(NAME egress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/egress_test.py
                              --kubeproof $<TARGET_FILE:kubeproof>)
-set_tests_properties(egress PROPERTIES TIMEOUT 400 SKIP_RETURN_CODE 77)
+set_tests_properties(egress PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
 add_test(NAME device_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/device_driver_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(device_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)

@@ -1,12 +1,10 @@
 // kubeproof dns: the names of a cluster, for its pods.
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "reference/containers/kernel/loopback_network.h"
+#include "bindings/cli/firewall_feed.h"
 #include "reference/containers/network_visit.h"
 #include "reference/dns/server.h"
-#include "reference/firewall/domain_sets.h"
 #include "reference/metrics/serving/port.h"
-#include "reference/proxy/kernel/nft_socket.h"
 #include "reference/runtime/posix/datagrams.h"
 
 namespace kp::cli {
@@ -39,34 +37,6 @@ struct Component : runtime::Actor {
   std::unique_ptr<dns::Server> server;
   std::unique_ptr<metrics::Port> port;
 };
-
-void AllowAddresses(runtime::Env& env, proxy::NftSocket& kernel, const dns::Message& answer) {
-  if (answer.questions.size() != 1) return;
-  std::vector<api::Ip> addresses;
-  uint32_t ttl = 0;
-  for (const dns::Record& record : answer.answers) {
-    const size_t size = record.type == dns::Type::kA ? 4 : record.type == dns::Type::kAaaa ? 16 : 0;
-    if (size == 0 || record.data.size() != size) continue;
-    addresses.push_back(api::Ip::OfBytes(record.data));
-    ttl = std::max(ttl, record.ttl);
-  }
-  const std::string name = answer.questions[0].name.Text();
-  for (const std::string& transaction : firewall::AllowAnswer(name, addresses, std::chrono::seconds(ttl))) {
-    const Status sent = kernel.Send(transaction);
-    if (!sent.ok() && sent.code() != Code::kNotFound)
-      env.Log(runtime::Severity::kDebug, "dns", name + ": " + sent.message());
-  }
-}
-
-// For the NetworkPolicies with domain names of the node whose network this is. Nothing if the server is no node's.
-std::function<void(const dns::Message&)> FirewallFeed(runtime::Env& env, const std::string& network) {
-  if (network.empty() || containers::LoopbackNetwork::At(network)) return nullptr;
-  auto socket = proxy::NftSocket::Open(network);
-  if (!socket.ok()) return nullptr;  // then the node has no firewall either
-  return [&env, kernel = std::make_shared<proxy::NftSocket>(std::move(*socket))](const dns::Message& answer) {
-    AllowAddresses(env, *kernel, answer);
-  };
-}
 
 Result<std::unique_ptr<runtime::Actor>> Start(runtime::posix::PosixEnv& env, const DnsFlags& flags) {
   auto client = ReadKubeconfig(env.disk(), flags.kubeconfig);

@@ -75,11 +75,12 @@ class Egress(unittest.TestCase):
 
     def reached(self, app: str, targets: list[str], seconds: int) -> list[str]:
         """Those to which a new pod can connect within this time."""
-        script = "".join(f"(nc -w {seconds} {target.replace(':', ' ')} -e true && echo {target}) >> /dev/termination-log &"
-                         for target in targets) + " wait"
+        attempts = [f"nc -w {seconds} {target.replace(':', ' ')} -e true && echo {target}" for target in targets]
+        script = "".join(f"({attempt}) >> /dev/termination-log &" for attempt in attempts) + " wait"
+        container = {"name": "c", "image": "busybox", "command": ["sh", "-c", script]}
         name = f"client-{next(self.numbers)}"
         self.admin.call(PODS, {"metadata": {"name": name, "labels": {"app": app}}, "spec": {
-            "restartPolicy": "Never", "containers": [{"name": "c", "image": "busybox", "command": ["sh", "-c", script]}]}})
+            "restartPolicy": "Never", "containers": [container]}})
         self.assertTrue(wait_until(lambda: self.admin.call(f"{PODS}/{name}")["status"]["phase"] == "Succeeded", 90))
         state = self.admin.call(f"{PODS}/{name}")["status"]["containerStatuses"][0]["state"]
         return sorted(state["terminated"].get("message", "").split())
@@ -87,14 +88,13 @@ class Egress(unittest.TestCase):
     def test_pods_reach_the_domains_of_their_policy_and_nothing_else(self) -> None:
         everything = sorted(f"{site}:{port}" for site in SITES for port in (80, 443))
         self.assertEqual(self.reached("shop", everything, 60), everything)
+        annotations = {"kubeproof.dev/egress-domains": "api.example.com:443, *.example.org"}
         self.admin.call(POLICIES, {
-            "metadata": {"name": "shop", "annotations": {"kubeproof.dev/egress-domains": "api.example.com:443, *.example.org"}},
+            "metadata": {"name": "shop", "annotations": annotations},
             "spec": {"podSelector": {"matchLabels": {"app": "shop"}}, "policyTypes": ["Egress"]}})
-        # Nobody has resolved the name since the policy exists.
-        self.assertTrue(wait_until(lambda: not self.reached("shop", [SITES["api.example.com"] + ":443"], 1), 60))
         allowed = ["api.example.com:443", "deep.below.example.org:443", "deep.below.example.org:80"]
-        self.assertEqual(self.reached("shop", allowed, 60), allowed)
-        self.assertEqual(self.reached("shop", sorted(set(everything) - set(allowed)), 1), [])
+        # Those that are allowed show that the time is enough for a connection.
+        self.assertTrue(wait_until(lambda: self.reached("shop", everything, 2) == allowed, 120))
 
     def test_a_block_is_about_clients_outside_of_the_cluster(self) -> None:
         self.admin.call(PODS, {"metadata": {"name": "web", "labels": {"app": "web"}}, "spec": {

@@ -9,6 +9,7 @@
 #include "reference/api/views/addresses.h"
 #include "reference/api/views/node.h"
 #include "reference/api/views/pod.h"
+#include "reference/api/views/service.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
@@ -61,13 +62,17 @@ const Value* FindByKey(const std::vector<Value>& objects, std::string key, const
   return found == objects.end() ? nullptr : &*found;
 }
 
-std::string NameAt(const Objects& objects, const Ip& address) {
-  for (const Value& object : objects.pods) {
-    const api::PodView pod(object);
-    if (!pod.HostNetwork() && api::OfFamily(api::PodIpsOf(object), address.family()) == address)
-      return "pod " + client::KeyOf(object);
+// Null if no pod has the address.
+Value PodAt(const Objects& objects, const Ip& address) {
+  for (const Value& pod : objects.pods) {
+    if (!api::PodView(pod).HostNetwork() && api::OfFamily(api::PodIpsOf(pod), address.family()) == address) return pod;
   }
-  return address.ToString();
+  return {};
+}
+
+std::string NameAt(const Objects& objects, const Ip& address) {
+  const Value pod = PodAt(objects, address);
+  return pod.is_null() ? address.ToString() : "pod " + client::KeyOf(pod);
 }
 
 std::string Words(const firewall::Decision& decision) {
@@ -138,9 +143,8 @@ bool ShowThroughService(const Objects& objects, const Traffic& sent, const Servi
   bool allowed = true;
   for (const proxy::Endpoint& end : rule.target.endpoints) {
     const Traffic led{sent.from, end.address, sent.protocol, end.port};
-    const auto has_end = [&end](const api::Cidr& pods) { return pods.Contains(end.address); };
     Traffic seen = led;
-    if (rule.target.masquerade && std::ranges::none_of(rule.node.pods, has_end)) {
+    if (rule.target.masquerade && api::PodView(PodAt(objects, end.address)).NodeName() != rule.node.name) {
       seen.from = api::OfFamily(rule.node.addresses, end.address.family()).value_or(sent.from);
     }
     allowed &= Show(objects, led,
@@ -170,6 +174,15 @@ Result<Ip> AddressOf(const Objects& objects, std::string_view name, const std::s
   const std::vector<Ip> addresses = api::PodIpsOf(*pod);
   if (addresses.empty()) return Status(Code::kNotFound, "pod " + Quote(name) + " has no address yet");
   return addresses.front();
+}
+
+bool IsProxyOfService(const Objects& objects, const Ip& address) {
+  for (const Value& service : objects.services) {
+    for (const Value& ingress : api::ServiceView(service).LoadBalancerIngress()) {
+      if (ingress["ipMode"].AsString() == "Proxy" && Ip::Parse(ingress["ip"].AsString()) == address) return true;
+    }
+  }
+  return false;
 }
 
 bool IsClusterIp(const Objects& objects, const Ip& address) {
@@ -205,6 +218,13 @@ int ExplainNetwork(ClusterReader& cluster, const std::string& from, std::string 
   if (!source) {
     const std::string family(api::NameOf(address->family()));
     return Complain("explain", "pod " + Quote(from) + " has no " + family + " address", kEnvironment);
+  }
+  if (IsProxyOfService(objects, *address)) {
+    return Complain(
+        "explain",
+        address->ToString() +
+            " is a load balancer that connects to the pods itself, from an address that the cluster does not know",
+        kEnvironment);
   }
   const Traffic sent{*source, *address, target->protocol, target->port};
   const std::string_view node = api::PodView(*pod).NodeName();

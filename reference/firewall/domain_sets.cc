@@ -20,7 +20,8 @@ constexpr Duration kLongestTtl = 24h;
 
 std::string SetOfDomain(const std::string& pattern) { return "domain-" + std::to_string(StableHash(pattern)); }
 
-std::vector<std::string> AllowAnswer(const std::string& name, const std::vector<api::Ip>& addresses, Duration ttl) {
+std::vector<std::string> AllowAnswer(const std::string& name, const std::vector<api::Ip>& addresses, Duration ttl,
+                                     const HasSet& has_set) {
   const auto lifetime =
       std::chrono::duration_cast<std::chrono::milliseconds>(std::min(ttl, kLongestTtl) + kDomainGrace);
   std::vector<std::string> transactions;
@@ -33,6 +34,7 @@ std::vector<std::string> AllowAnswer(const std::string& name, const std::vector<
     }
     if (elements.empty()) continue;
     for (const std::string& pattern : api::PatternsMatching(name)) {
+      if (!has_set(family, SetOfDomain(pattern))) continue;
       proxy::NftBatch batch;
       batch.UseFamily(family);
       // Adding an element that exists does not renew it in all kernels, and a missing one cannot be deleted.

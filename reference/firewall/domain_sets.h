@@ -2,6 +2,7 @@
 // server adds the addresses before it answers, and the kernel removes them when their time is over.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -12,8 +13,10 @@ namespace kp::firewall {
 
 std::string SetOfDomain(const std::string& pattern);
 
-// One transaction for each pattern that matches `name`, and each family of the addresses. The kernel answers "not
-// found" to those for which the node has no policy.
-std::vector<std::string> AllowAnswer(const std::string& name, const std::vector<api::Ip>& addresses, Duration ttl);
+// One transaction for each set that the node has for `name`. That is asked first, because the kernel takes
+// milliseconds to refuse a transaction.
+using HasSet = std::function<bool(api::IpFamily family, const std::string& set)>;
+std::vector<std::string> AllowAnswer(const std::string& name, const std::vector<api::Ip>& addresses, Duration ttl,
+                                     const HasSet& has_set);
 
 }  // namespace kp::firewall

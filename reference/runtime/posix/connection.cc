@@ -174,8 +174,9 @@ void Connection::StartLinger() {
   state_ = State::kLingering;
   if (send_failed_) return Release();
   shutdown(fd_, SHUT_WR);
-  const TimerId earlier =
-      std::exchange(linger_, loop_.After(kLinger, [self = shared_from_this()] { self->Release(); }));
+  const TimerId earlier = std::exchange(linger_, loop_.After(kLinger, [self = shared_from_this()] {
+    self->Unsent() > 0 ? self->AwaitProgress() : self->Release();
+  }));
   loop_.Cancel(earlier);
   UpdateInterest();
 }
