@@ -97,6 +97,21 @@ TEST(PodProtocol, RecordsOfAnotherVersionAreRead) {
   EXPECT_EQ(read->process.folder, "/");
 }
 
+// As supervisors of an earlier release have it, which outlive an upgrade of the kubelet.
+TEST(PodProtocol, APodWithoutFieldsForASecondAddressIsRead) {
+  constexpr char kRecord[] =
+      "\2\0\0\0id\2\0\0\0p1\11\0\0\0namespace\0\0\0\0\4\0\0\0name\3\0\0\0web\3\0\0\0uid\0\0\0\0\10\0\0\0hostname\0\0\0"
+      "\0"
+      "\13\0\0\0hostNetwork\1\0\0\0000\7\0\0\0hostIpc\1\0\0\0000\11\0\0\0processes\0\0\0\0\13\0\0\0nodeNetwork\0\0\0\0"
+      "\6\0\0\0bridge\3\0\0\0kp0\7\0\0\0address\12\0\0\00010.244.1.7\6\0\0\0prefix\2\0\0\00024\7\0\0\0gateway"
+      "\12\0\0\00010.244.1.1\13\0\0\0hierarchies\0\0\0\0\5\0\0\0group\0\0\0\0\10\0\0\0lifeline\1\0\0\0000"
+      "\6\0\0\0memory\0\0\0\0\7\0\0\0sysctls\0\0\0\0";
+  const auto read = FromRecord<PodSpec>(std::string(kRecord, sizeof kRecord - 1));
+  ASSERT_TRUE(read.ok());
+  EXPECT_THAT((std::vector{read->name, read->bridge, read->address, read->gateway, read->second_address}),
+              ElementsAre("web", "kp0", "10.244.1.7", "10.244.1.1", ""));
+}
+
 TEST(PodProtocol, AListInARecordReplacesTheDefault) {
   Newer newer;
   newer.inventions = {"y"};
