@@ -123,6 +123,7 @@ void FaultyApi::Handle(transport::HttpRequest request, std::shared_ptr<transport
   Call call{std::move(request), std::move(responder)};
   call.watches = call.request.Query("watch") == "true" || call.request.Query("watch") == "1";
   const bool reads = call.request.method == "GET";
+  if (!last_new_path_ || (reads && paths_.insert(call.request.path).second)) last_new_path_ = env_.Now();
   if (call.watches && call.request.HasQuery("sendInitialEvents")) {
     return Refuse(*call.responder, 422, "Invalid", "sendInitialEvents: Forbidden: lists are not streamed here");
   }

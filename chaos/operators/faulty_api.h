@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -41,6 +42,8 @@ class FaultyApi {
   // Leases and events are none.
   const std::vector<ApiWrite>& writes() const { return writes_; }  // of this step
   Time last_write() const { return last_write_; }
+  // When a path was asked for that had not been before, as operators do while they start. Nothing before any request.
+  std::optional<Time> last_new_path() const { return last_new_path_; }
   bool fired() const { return fired_; }  // whether any fault has had an effect
 
  private:
@@ -73,6 +76,8 @@ class FaultyApi {
   std::vector<TimedApiFault> faults_;
   std::vector<ApiWrite> writes_;
   Time last_write_{};
+  std::set<std::string> paths_;
+  std::optional<Time> last_new_path_;
   Time throttled_until_{};
   std::string revision_;
   bool stale_ = false;                  // the first list of each path is that of `revision_`

@@ -20,10 +20,10 @@ class HuntOperator(unittest.TestCase):
         self.folder = tempfile.mkdtemp(prefix="kp-hunt-operator-")
         self.addCleanup(shutil.rmtree, self.folder)
 
-    def hunt(self, bug, *flags):
+    def hunt(self, bug, *flags, starts_after=0):
         done = subprocess.run(
             [program, "hunt", "operator", "--nodes=0", f"--crds={SAMPLES}/crd.json", f"--objects={SAMPLES}/note.json",
-             f"--log={self.folder}/log", *flags, "--",
+             f"--log={self.folder}/log", *flags, "--", "sh", "-c", f'sleep {starts_after}; exec "$@"', "sh",
              "/usr/bin/python3", "-B", f"{SAMPLES}/note_operator.py", bug, "{}"],
             capture_output=True, text=True, check=False, timeout=280)
         return done.returncode, done.stdout + done.stderr
@@ -48,6 +48,16 @@ class HuntOperator(unittest.TestCase):
         code, said = self.hunt("sound", "--seconds=45")
         self.assertEqual(code, 0, said)
         self.assertIn("0 findings", said)
+
+    def test_an_operator_that_starts_slowly_is_not_at_rest(self):
+        code, said = self.hunt("gives-up", "--plan=conflict@1.1", "--patience=8s", starts_after=2.5)
+        self.assertEqual(code, 1, said)
+        self.assertIn("configmaps default/hello-note", said)
+
+    def test_an_operator_that_sends_no_request_has_no_verdict(self):
+        code, said = self.hunt("sound", "--patience=1s", starts_after=60)
+        self.assertEqual(code, 3, said)
+        self.assertIn("the operator has sent no request within 1s", said)
 
     def test_says_what_is_missing(self):
         done = subprocess.run([program, "hunt", "operator", "--", "true"], cwd=self.folder, capture_output=True,

@@ -6,6 +6,7 @@
 
 #include "chaos/operators/faulty_api.h"
 #include "chaos/operators/world.h"
+#include "fixtures/pause_meter.h"
 #include "fixtures/processes/process_cluster.h"
 #include "reference/base/strings.h"
 
@@ -232,7 +233,9 @@ Status Trial::Await(int step) {
   State last;
   Time since = cluster_->env().Now();
   std::vector<std::string> problems;
-  while (cluster_->env().Now() < deadline) {
+  const fixtures::PauseMeter pauses(cluster_->env());
+  Duration paused{};
+  while (cluster_->env().Now() < deadline + paused) {
     if (std::exchange(killed_, false)) world_->DropLeases();
     if (Status kept = operator_->Keep(); !kept.ok()) return kept;
     cluster_->Pump([] { return false; }, kBetweenLives);
@@ -244,9 +247,16 @@ Status Trial::Await(int step) {
       last = std::move(*state);
       problems = Judge(index, last);
     }
-    if (now - std::max(since, api_->last_write()) < rest || !problems.empty()) continue;
+    // An operator is not at rest while it starts, nor while the whole machine is paused.
+    if (const Duration total = pauses.total(); total > std::exchange(paused, total)) since = now;
+    const Time active = std::max({since, api_->last_write(), api_->last_new_path().value_or(now)});
+    if (now - active < rest || !problems.empty()) continue;
     end_.states.push_back(last);
     return Status::Ok();
+  }
+  if (!api_->last_new_path()) {
+    return {Code::kUnavailable, "the operator has sent no request within " + FormatDuration(hunted_.patience) +
+                                    "; its kubeconfig is in $KUBECONFIG and replaces {} in its command"};
   }
   if (problems.empty()) {
     const std::vector<ApiWrite>& writes = api_->writes();

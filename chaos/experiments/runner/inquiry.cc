@@ -52,7 +52,8 @@ Inquiry::Inquiry(fixtures::Cluster& cluster, const Probe& probe, const ProbeReac
       reach_(reach),
       on_answer_(std::move(on_answer)),
       next_(cluster.env()),
-      limit_(cluster.env()) {}
+      limit_(cluster.env()),
+      pauses_(cluster.env()) {}
 
 Status Inquiry::Prepare() {
   if (!probe_.key.empty()) {
@@ -104,17 +105,24 @@ Status Inquiry::Connect() {
 
 void Inquiry::Ask() {
   asked_ = cluster_.env().Now();
+  paused_before_asked_ = paused();
   if (!probe_.command.empty()) return Run();
-  limit_.Start(kAnswerTime, [this] {
-    alive_.Reset();
-    Take(Unanswered("no answer within " + FormatDuration(kAnswerTime)));
-  });
+  AwaitAnswer();
   if (!probe_.key.empty()) return ReadKey();
   if (!probe_.dns_name.empty()) return Resolve();
   const char* accept = probe_.url.empty() ? "application/json" : "*/*";
   server_->Raw("GET", target_, "", accept, "", alive_.Wrap([this](const auto& answer) {
     Take(answer.ok() ? Judge(*answer) : Unanswered(answer.error().message()));
   }));
+}
+
+Duration Inquiry::Waited() const { return cluster_.env().Now() - asked_ - (paused() - paused_before_asked_); }
+
+void Inquiry::AwaitAnswer() {
+  const Duration left = kAnswerTime - Waited();
+  if (left > Duration(0)) return limit_.Start(left, [this] { AwaitAnswer(); });
+  alive_.Reset();
+  Take(Unanswered("no answer within " + FormatDuration(kAnswerTime)));
 }
 
 void Inquiry::Resolve() {
@@ -201,7 +209,7 @@ void Inquiry::AwaitEnd() {
     return Take(code == 0 ? Status::Ok()
                           : Status(Code::kFailedPrecondition, command + " exits with " + std::to_string(code)));
   }
-  if (cluster_.env().Now() - asked_ > kCommandTime) {
+  if (Waited() > kCommandTime) {
     child_.reset();
     return Take({Code::kFailedPrecondition, command + " does not end within " + FormatDuration(kCommandTime)});
   }
@@ -212,6 +220,7 @@ void Inquiry::Take(Status result) {
   limit_.Stop();
   result_ = std::move(result);
   answered_for_ = asked_;
+  paused_before_answered_ = paused_before_asked_;
   next_.Start(kPeriod, [this] { Ask(); });
   on_answer_();
 }

@@ -9,6 +9,7 @@
 #include "chaos/experiments/runner/experiment.h"
 #include "fixtures/cluster.h"
 #include "fixtures/dns_question.h"
+#include "fixtures/pause_meter.h"
 #include "fixtures/processes/process_child.h"
 
 namespace kp::chaos {
@@ -36,6 +37,9 @@ class Inquiry {
   const Status& result() const { return result_; }
   // When the question was asked that this answers.
   Time asked() const { return answered_for_; }
+  // How long the runner itself has been paused in all: until now, and until that question.
+  Duration paused() const { return pauses_.total(); }
+  Duration paused_before_question() const { return paused_before_answered_; }
 
  private:
   Status Connect();
@@ -43,6 +47,9 @@ class Inquiry {
   Status Judge(const transport::HttpResponse& answer);
   Status JudgeMetrics(const transport::HttpResponse& answer);
   Status Unanswered(const std::string& why) const;
+  // For the answer to the open question, without the runner's own pauses.
+  Duration Waited() const;
+  void AwaitAnswer();
   void Resolve();
   void ReadKey();
   void Run();
@@ -65,6 +72,9 @@ class Inquiry {
   bool keeps_before_ = false;
   Time asked_{};
   Time answered_for_{};
+  fixtures::PauseMeter pauses_;
+  Duration paused_before_asked_{};
+  Duration paused_before_answered_{};
   Status result_{Code::kUnavailable, "no answer yet"};
   Alive alive_;
 };

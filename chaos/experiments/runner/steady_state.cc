@@ -6,7 +6,7 @@
 namespace kp::chaos {
 
 SteadyState::SteadyState(fixtures::Cluster& cluster, const std::vector<Probe>& probes, const ProbeReach& reach)
-    : cluster_(cluster), reach_(reach), failing_(probes.size()), silent_(probes.size()) {
+    : cluster_(cluster), reach_(reach), failing_(probes.size()), silent_(probes.size()), paused_(probes.size()) {
   for (const Probe& probe : probes) {
     const size_t number = inquiries_.size();
     inquiries_.push_back(std::make_unique<Inquiry>(cluster_, probe, reach_, [this, number] { OnAnswer(number); }));
@@ -60,12 +60,13 @@ void SteadyState::OnAnswer(size_t number) {
   if (!on_broken_) return;
   std::optional<size_t>& failing = failing_[number];
   std::optional<Time>& silent = silent_[number];
+  const Time asked = inquiry.asked() - inquiry.paused_before_question();
   // What cannot be asked about begins no failure, makes none longer, and ends none.
   if (!inquiry.result().ok() && inquiry.result().code() != Code::kFailedPrecondition) {
-    if (!silent) silent = inquiry.asked();
+    if (!silent) silent = asked;
     return;
   }
-  if (silent && failing) failures_[*failing].unknown += inquiry.asked() - *silent;
+  if (silent && failing) failures_[*failing].unknown += asked - *silent;
   silent.reset();
   const Time now = cluster_.env().Now();
   if (inquiry.result().ok()) {
@@ -75,7 +76,11 @@ void SteadyState::OnAnswer(size_t number) {
   if (!failing) {
     failing = failures_.size();
     failures_.push_back({&inquiry.probe(), inquiry.asked(), std::nullopt, inquiry.result().message()});
+    paused_[number] = inquiry.paused_before_question();
   }
+  // Nobody can tell either while the runner itself is paused.
+  const Duration paused = inquiry.paused();
+  failures_[*failing].unknown += paused - std::exchange(paused_[number], paused);
   const Failure failure = failures_[*failing];
   if (now - failure.from - failure.unknown > failure.probe->may_fail_for) on_broken_(failure);
 }

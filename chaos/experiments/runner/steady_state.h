@@ -48,7 +48,8 @@ class SteadyState {
   const ProbeReach& reach_;
   std::vector<std::unique_ptr<Inquiry>> inquiries_;  // one for each probe
   std::vector<std::optional<size_t>> failing_;       // the same: its place in failures_
-  std::vector<std::optional<Time>> silent_;          // the same: since when nobody can tell
+  std::vector<std::optional<Time>> silent_;          // the same: since when nobody can tell, less the pauses before
+  std::vector<Duration> paused_;                     // the same: the runner's pauses that are accounted for
   std::function<void(const Failure&)> on_broken_;
   std::function<void(const Probe&)> on_holds_;
   std::vector<Failure> failures_;

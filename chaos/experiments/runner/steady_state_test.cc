@@ -1,0 +1,73 @@
+#include "chaos/experiments/runner/steady_state.h"
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <thread>
+#include <vector>
+
+#include "fixtures/processes/process_cluster.h"
+
+namespace kp::chaos {
+namespace {
+
+// A server on the runner's own loop, which can keep both from running.
+class SteadyStateTest : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    cluster_ = *fixtures::ProcessCluster::Start({.program = KP_PROGRAM, .nodes = 0});
+    server_ = *transport::HttpServer::Create(cluster_->env(), {}, [this](const auto&, const auto& responder) {
+      std::this_thread::sleep_for(std::exchange(pause_, Duration(0)));
+      // Later, so that the timers that became due in the pause come first.
+      cluster_->env().After(20ms, [this, responder] {
+        responder->Send(status_, {}, "");
+        ++answers_;
+      });
+    });
+    ASSERT_TRUE(server_->Listen("127.0.0.1:0").ok());
+  }
+
+  void Watch(Duration may_fail_for) {
+    probes_ = {{.name = "shop", .url = "http://" + server_->Address()}};
+    probes_[0].may_fail_for = may_fail_for;
+    steady_ = std::make_unique<SteadyState>(*cluster_, probes_, reach_);
+    ASSERT_TRUE(steady_->Start().ok());
+    ASSERT_TRUE(steady_->Await(30s).ok());
+    steady_->Watch([this](const SteadyState::Failure&) { broken_ = true; });
+  }
+  void AwaitAnswers(int count) {
+    const int wanted = answers_ + count;
+    ASSERT_TRUE(cluster_->Pump([&] { return answers_ >= wanted; }, 30s));
+  }
+
+  std::unique_ptr<fixtures::ProcessCluster> cluster_;
+  std::unique_ptr<transport::HttpServer> server_;
+  std::vector<Probe> probes_;
+  ProbeReach reach_;
+  std::unique_ptr<SteadyState> steady_;
+  Duration pause_{};
+  int status_ = 200;
+  int answers_ = 0;
+  bool broken_ = false;
+};
+
+TEST_F(SteadyStateTest, APauseOfTheRunnerIsNoMissingAnswer) {
+  Watch(0s);
+  pause_ = 3200ms;
+  AwaitAnswers(3);
+  EXPECT_FALSE(broken_);
+  EXPECT_TRUE(steady_->failures().empty());
+}
+
+TEST_F(SteadyStateTest, APauseOfTheRunnerMakesNoFailureLonger) {
+  Watch(2s);
+  status_ = 503;
+  AwaitAnswers(2);
+  pause_ = 2200ms;
+  AwaitAnswers(3);
+  EXPECT_FALSE(broken_);
+  EXPECT_TRUE(cluster_->Pump([&] { return broken_; }, 30s)) << "the time after it counts";
+}
+
+}  // namespace
+}  // namespace kp::chaos
