@@ -554,10 +554,13 @@ set_tests_properties(torture PROPERTIES PROCESSORS 2 TIMEOUT 300)
 
 # Tests of real processes start the program itself.
 set_source_files_properties(fixtures/processes/process_cluster_test.cc fixtures/stores/foreign_store_test.cc
-                            fixtures/stores/store_cluster_test.cc chaos/hunt/hunt_test.cc PROPERTIES COMPILE_DEFINITIONS KP_PROGRAM="$<TARGET_FILE:kubeproof>")
+                            fixtures/stores/store_cluster_test.cc chaos/hunt/hunt_test.cc
+                            chaos/experiments/runner/steady_state_test.cc fixtures/service_browser_test.cc
+                            PROPERTIES COMPILE_DEFINITIONS KP_PROGRAM="$<TARGET_FILE:kubeproof>")
 if(rapidcheck_FOUND)
   add_dependencies(kp_fixtures_test kubeproof)
   add_dependencies(kp_chaos_hunt_test kubeproof)
+  add_dependencies(kp_chaos_experiments_runner_test kubeproof)
   add_test(NAME older_kernel COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/older_kernel_test.py
                                      --kubeproof $<TARGET_FILE:kubeproof>
                                      --containers $<TARGET_FILE:kp_reference_containers_test>)
