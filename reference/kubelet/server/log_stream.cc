@@ -55,16 +55,17 @@ std::string LogStream::PutAside() const {
   return last;
 }
 
-// Opened anew each time: a file knows its size as of then.
+// Opened anew each time: the name may have passed to another file.
 Result<std::string> LogStream::Read() {
   auto file = env_.disk().Open(log_.path, runtime::Disk::OpenMode::kRead);
-  if (!file.ok()) return file.status();
+  if (file.ok()) file_ = std::move(*file);
+  if (file_ == nullptr) return file.status();
   if (!offset_) {
-    const Result<uint64_t> start = options_.tail_lines ? StartOfTail(**file, *options_.tail_lines) : uint64_t{0};
+    const Result<uint64_t> start = options_.tail_lines ? StartOfTail(*file_, *options_.tail_lines) : uint64_t{0};
     if (!start.ok()) return start.status();
     offset_ = *start;
   }
-  if ((*file)->Size() < *offset_) {
+  if (file_->Size() < *offset_) {
     // It has begun anew: first the end of what was put aside.
     auto aside = env_.disk().Open(PutAside(), runtime::Disk::OpenMode::kRead);
     Result<std::string> rest = aside.ok() ? (*aside)->Read(*offset_, kPiece) : Result<std::string>(aside.status());
@@ -74,7 +75,7 @@ Result<std::string> LogStream::Read() {
     }
     offset_ = 0;
   }
-  Result<std::string> bytes = (*file)->Read(*offset_, kPiece);
+  Result<std::string> bytes = file_->Read(*offset_, kPiece);
   if (bytes.ok()) *offset_ += bytes->size();
   return bytes;
 }

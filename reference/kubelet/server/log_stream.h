@@ -36,6 +36,7 @@ class LogStream {
   LogText text_;
   std::shared_ptr<transport::HttpResponder> reader_;
   runtime::Task done_;
+  std::unique_ptr<runtime::File> file_;  // stays readable when the log is removed with its pod
   std::optional<uint64_t> offset_;
   runtime::Timer timer_;
 };

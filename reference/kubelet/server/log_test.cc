@@ -230,6 +230,20 @@ TEST_F(LogServer, GoesOnWithALogThatHasBegunAnew) {
   EXPECT_EQ(reader->text, "one\ntwo\n\nlast\nnew\n");
 }
 
+TEST_F(LogServer, SendsTheLastLinesOfALogThatIsRemovedWithItsPod) {
+  const auto reader = std::make_shared<SlowReader>();
+  bool runs = true;
+  LogStream stream(stage_.server(), {kPath, [&] { return runs; }}, {.follow = true}, reader, [] {});
+  stream.Start();
+  stage_.Until([] { return false; }, 1s);
+  Append("2025-01-01T00:00:05Z stdout F last\n");
+  runs = false;
+  ASSERT_TRUE(stage_.server().disk().Remove(kPath).ok());
+  stage_.Until([] { return false; }, 1s);
+  EXPECT_EQ(reader->text, "one\ntwo\n\nlast\n");
+  EXPECT_TRUE(reader->ended);
+}
+
 TEST_F(LogServer, StopsWhenItsReaderHasGone) {
   const auto reader = std::make_shared<SlowReader>();
   int done = 0;

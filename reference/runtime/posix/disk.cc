@@ -88,6 +88,9 @@ class PosixFile : public File {
       : thread_(thread), path_(std::move(path)), descriptor_(std::make_shared<Descriptor>(fd)), size_(size) {}
 
   Result<std::string> Read(uint64_t offset, size_t size) override {
+    // Another process may have appended to it, as to a log.
+    struct stat info {};
+    if (offset >= size_ && fstat(descriptor_->fd, &info) == 0) size_ = static_cast<uint64_t>(info.st_size);
     // Bounded by the file, so that a caller may ask for more than there is. Those of /proc say that they have no size.
     if (offset >= size_ && size_ > 0) return std::string();
     const uint64_t there = size_ > 0 ? size_ - offset : size;
@@ -120,7 +123,7 @@ class PosixFile : public File {
   IoThread& thread_;
   std::string path_;
   std::shared_ptr<Descriptor> descriptor_;
-  uint64_t size_;  // each file has one writer, this object
+  uint64_t size_;  // as of the last open, write, or read at the end
 };
 
 }  // namespace
