@@ -168,7 +168,8 @@ class JobPool::Worker : public runtime::posix::FdHandler {
   void AwaitDeadline(Duration left, Duration before, Duration last) {
     deadline_timer_.Start(left, [this, before, last] {
       const Duration now = compute_ ? runtime::posix::ProcessorTimeOf(pid_) : Duration(0);
-      if (now > last && now - before < deadline_) return AwaitDeadline(deadline_ - (now - before), before, now);
+      const bool computes = now > last || (compute_ && runtime::posix::IsRunnable(pid_));
+      if (computes && now - before < deadline_) return AwaitDeadline(deadline_ - (now - before), before, now);
       end_.kind = JobEnd::Kind::kTimedOut;
       kill(-pid_, SIGKILL);
     });

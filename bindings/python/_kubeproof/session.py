@@ -6,6 +6,7 @@ bindings/cli/python/session.h describes the messages.
 from __future__ import annotations
 
 import atexit
+import contextlib
 import itertools
 import json
 import operator
@@ -62,7 +63,7 @@ class Session:
                                              env={**os.environ, "KUBEPROOF_MUTANT": mutant})
         self.functions: WeakValueDictionary[int, Function] = WeakValueDictionary()
         self._numbers = itertools.count(1)
-        self._lock = threading.Lock()  # held from a request to its reply, but for functions that are called meanwhile
+        self._lock = threading.RLock()  # held from a request to its reply, except while a function is called
         self._runs = False  # a cluster, which can take long
         self._unsent: deque[str] = deque()
         self._parts: list[bytes] = []
@@ -95,22 +96,28 @@ class Session:
         """The result of a request, or its exception. `runs`: other threads are refused meanwhile; else they wait."""
         number = self.new_number()
         request = _encode([number, method, *arguments]) + "\n"
-        while not self._lock.acquire(blocking=False):
-            if self._runs:
-                raise _error("Error", "kubeproof is busy in another thread: it does one thing at a time")
-            time.sleep(0.0001)
-        self._runs = runs
+        try:  # Ctrl-C may come right after the lock is taken
+            while not self._lock.acquire(blocking=False):
+                if self._runs:
+                    raise _error("Error", "kubeproof is busy in another thread: it does one thing at a time")
+                time.sleep(0.0001)
+            outcome = self._exchange(number, request, runs)
+        finally:
+            with contextlib.suppress(RuntimeError):  # this thread does not hold it
+                self._lock.release()
+        return self.result(outcome)
+
+    def _exchange(self, number: int, request: str, runs: bool) -> list[Any]:
         try:
+            self._runs = runs
             self._send(request)
-            outcome = self._reply(number)
+            return self._reply(number)
         except BaseException:  # Ctrl-C, mostly
             if not self.ended:
                 self._socket.sendall(b'[0,"stop"]\n')
             raise
         finally:
             self._runs = False
-            self._lock.release()
-        return self.result(outcome)
 
     def result(self, outcome: list[Any]) -> Any:
         """What was successful; an exception for what was not."""

@@ -80,6 +80,7 @@ int Inject(const InjectorOptions& options) {
   {
     auto fault = BeginHostFault(options.fault, options.place, options.name, *record);
     if (!fault.ok()) return fail(fault.status());
+    end.Restart();  // a slow journal must not shorten the fault
     for (bool is_over = false; !is_over;) {
       FaultReport now{FaultState::kOn, (*fault)->Effect()};
       if (!(now == report)) Say(report = now);

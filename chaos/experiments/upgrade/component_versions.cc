@@ -44,12 +44,15 @@ ComponentVersions::ComponentVersions(fixtures::Cluster& cluster, std::function<v
 }
 
 void ComponentVersions::AskVersion() {
+  const Time now = cluster_.env().Now();
   // A machine that is replaced leaves questions without an answer.
-  next_.Start(kVersionPatience, [this] {
+  next_.Start(kVersionPatience, [this, now] {
+    asked_ = now;
     alive_.Reset();
     AskVersion();
   });
-  cluster_.client().Raw("GET", "/version", "", "application/json", "", alive_.Wrap([this](const auto& answer) {
+  cluster_.client().Raw("GET", "/version", "", "application/json", "", alive_.Wrap([this, now](const auto& answer) {
+    asked_ = now;
     next_.Start(kBetweenVersions, [this] { AskVersion(); });
     if (!answer.ok() || answer->status != 200) return;
     const auto info = api::ParseJson(answer->body);

@@ -29,6 +29,8 @@ class ComponentVersions {
   void BeginReports() { has_begun_ = true; }
   bool synced() const { return nodes_.synced() && pods_.synced() && all_.contains(kApiserver); }
   const Components& all() const { return all_; }
+  // When the question for /version that ended last was sent. Nodes are watched, so their changes can be known sooner.
+  Time asked() const { return asked_; }
 
   static constexpr char kApiserver[] = "apiserver";
 
@@ -44,6 +46,7 @@ class ComponentVersions {
   Components all_;
   std::map<std::string, std::string> last_seen_;  // versions, also of pods that are being replaced
   bool has_begun_ = false;
+  Time asked_{};
   client::Informer nodes_;
   client::Informer pods_;
   runtime::Timer next_;

@@ -76,6 +76,7 @@ class WatchedUpgrade : public Disruption {
     CheckSkew();
     if (Now() - started_ >= options_.timeout) is_over_ = true;
     if (is_checking_ || changes_.empty() || Now() - changes_.rbegin()->first < options_.pause) return;
+    if (versions_->asked() < changes_.rbegin()->first) return;
     if (!is_checked_) return Check();
     if (!Missing().empty()) return;
     if (!reached_) {
