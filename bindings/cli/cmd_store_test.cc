@@ -1,10 +1,8 @@
 // The store as a process: Debian's etcdctl against it, three members, kills, and errors at the start.
 #include <fcntl.h>
 #include <gtest/gtest.h>
-#include <netinet/in.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,6 +12,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/dispatch.h"
+#include "fixtures/network/held_port.h"
 #include "reference/client/etcd.h"
 #include "reference/runtime/posix/posix_env.h"
 
@@ -21,19 +20,6 @@ namespace kp::cli {
 namespace {
 
 namespace fs = std::filesystem;
-
-// A port that was free a moment ago.
-int FreePort() {
-  const int fd = socket(AF_INET, SOCK_STREAM, 0);
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof(address);
-  EXPECT_EQ(bind(fd, reinterpret_cast<sockaddr*>(&address), size), 0);
-  EXPECT_EQ(getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size), 0);
-  close(fd);
-  return ntohs(address.sin_port);
-}
 
 // Reads until the end of the stream or until `stop` says enough.
 std::string ReadAll(int fd, const std::function<bool(const std::string&)>& stop = nullptr) {
@@ -113,6 +99,12 @@ class StoreProcess : public ::testing::Test {
   }
   ~StoreProcess() override { fs::remove_all(dir_); }
 
+  // A port that nobody else takes until the test ends.
+  int FreePort() {
+    runtime::posix::PosixEnv env({.name = "ports"});
+    held_.push_back(*fixtures::HoldPort(env));
+    return held_.back().number;
+  }
   // One member of its own; clients_ is its address.
   std::unique_ptr<Child> Single(const std::string& flag = "--pre-vote") {
     if (port_ == 0) port_ = FreePort();
@@ -137,6 +129,7 @@ class StoreProcess : public ::testing::Test {
   }
 
   fs::path dir_;
+  std::vector<fixtures::HeldPort> held_;
   int port_ = 0;
   std::string clients_;
 };
@@ -274,6 +267,7 @@ TEST_F(StoreProcess, FolderThatIsNoneIsRefused) {
 }
 
 struct Events : client::EtcdWatchHandler {
+  void OnCreated(int64_t /*revision*/) override { created = true; }
   void OnEvents(int64_t, const std::vector<client::EtcdEvent>& more) override {
     all.insert(all.end(), more.begin(), more.end());
   }
@@ -281,6 +275,7 @@ struct Events : client::EtcdWatchHandler {
     ended = reason;
     compact_revision = compacted;
   }
+  bool created = false;
   std::vector<client::EtcdEvent> all;
   std::optional<Status> ended;
   int64_t compact_revision = 0;
@@ -295,7 +290,8 @@ TEST_F(StoreProcess, ClientWorksOnStockEtcd) {
               "--advertise-client-urls=http://" + address, "--listen-peer-urls=" + peer,
               "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer},
              "/usr/bin/etcd");
-  etcd.WaitFor("serving insecure client requests");
+  const std::string log = etcd.WaitFor("serving insecure client requests");
+  ASSERT_NE(log.find("serving insecure client requests"), std::string::npos) << log;
   runtime::posix::PosixEnv env({.name = "client", .least_severity = runtime::Severity::kError});
   const auto client = *client::EtcdClient::Create(env, {.endpoints = {address}});
   std::optional<Result<client::EtcdWriteResult>> written;
@@ -303,16 +299,20 @@ TEST_F(StoreProcess, ClientWorksOnStockEtcd) {
     written.reset();
     client->Write(guarded, [&](Result<client::EtcdWriteResult> result) { written = std::move(result); });
     EXPECT_TRUE(env.RunUntil([&] { return written.has_value(); }, 15s).ok());
-    return written && written->ok() ? **written : client::EtcdWriteResult();
+    if (!written) return client::EtcdWriteResult();
+    EXPECT_TRUE(written->ok()) << written->status().message();
+    return written->ok() ? **written : client::EtcdWriteResult();
   };
   EXPECT_EQ(write({.key = "k", .value = "1"}).revision, 2);
-  EXPECT_EQ(write({.key = "k", .value = "2"}).current->value, "1");
+  EXPECT_EQ(write({.key = "k", .value = "2"}).current.value_or(client::EtcdKeyValue()).value, "1");
   Events events;
   const auto watch = client->Watch({.key = "k", .start_revision = 2}, &events);
+  // etcd 3.4 starts a watch before it records that previous values are wanted. Its answer comes after both.
+  ASSERT_TRUE(env.RunUntil([&] { return events.created; }, 15s).ok());
   EXPECT_TRUE(write({.key = "k", .expected_revision = 2, .value = "2"}).succeeded);
   EXPECT_TRUE(write({.key = "k", .expected_revision = 3}).succeeded);
   ASSERT_TRUE(env.RunUntil([&] { return events.all.size() == 3; }, 5s).ok());
-  EXPECT_EQ(events.all[1].previous->value, "1");
+  EXPECT_EQ(events.all[1].previous.value_or(client::EtcdKeyValue()).value, "1");
   EXPECT_TRUE(events.all[2].is_delete);
   std::optional<Status> compacted;
   client->Compact(4, [&](const Status& status) { compacted = status; });

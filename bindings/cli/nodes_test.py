@@ -54,6 +54,8 @@ class Nodes(unittest.TestCase):
         return self.admin.call("/api/v1/namespaces/default/pods")["items"]
 
     def test_all_are_ready_and_take_pods(self):
+        self.assertTrue(wait_until(  # a controller gives them out, whether a node is ready or not
+            lambda: all("podCIDR" in node["spec"] for node in self.admin.call("/api/v1/nodes")["items"]), 30))
         nodes = self.admin.call("/api/v1/nodes")["items"]
         ready = [node for node in nodes if {"type": "Ready", "status": "True"}.items() <=
                  {key: value for each in node["status"]["conditions"] if each["type"] == "Ready"

@@ -79,7 +79,7 @@ class Rootless(unittest.TestCase):
                 "id -u > /tmp/index.html; echo began; exec httpd -f -p 8080 -h /tmp")
         kubectl("expose", "pod", "web", "--type=NodePort")
         kubectl("wait", "--for=condition=Ready", "pod/web", "--timeout=30s")
-        self.assertEqual(kubectl("logs", "web"), "began\n")
+        self.assertTrue(wait_until(lambda: kubectl("logs", "web") == "began\n", 30), kubectl("logs", "web"))
         self.assertEqual(kubectl("exec", "web", "--", "cat", "/tmp/index.html"), "0\n")
         port = kubectl("get", "service", "web", "-o", "jsonpath={.spec.ports[0].nodePort}")
         self.assertTrue(wait_until(lambda: page(port) == "0\n", 10), self.cluster.words())

@@ -33,7 +33,7 @@ class Traced(unittest.TestCase):
         kubectl("run", "client", "--image=busybox", "--", "sh", "-c",
                 "until wget -qO- http://web/; do sleep 0.1; done; sleep 1000")
         kubectl("wait", "--for=condition=Ready", "pod/web", "pod/client", "--timeout=30s")
-        self.assertEqual(kubectl("logs", "web"), "began\n")
+        self.assertTrue(wait_until(lambda: kubectl("logs", "web") == "began\n", 30), kubectl("logs", "web"))
         self.assertEqual(kubectl("exec", "web", "--", "cat", "/tmp/index.html"), "hello\n")
         self.assertTrue(wait_until(lambda: kubectl("logs", "client").endswith("hello\n"), 20), self.cluster.words())
         port = kubectl("get", "service", "web", "-o", "jsonpath={.spec.ports[0].nodePort}")

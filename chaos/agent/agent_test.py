@@ -239,7 +239,7 @@ class Agents(unittest.TestCase):
     def stopped_kubelets(self) -> list[int]:
         found = []
         for pid, line in self.cluster.processes().items():
-            with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
+            with contextlib.suppress(OSError), open(f"/proc/{pid}/stat", encoding="utf-8") as file:
                 if " kubelet " in line and file.read().rpartition(") ")[2].startswith("t"):
                     found.append(pid)
         return found
@@ -273,10 +273,10 @@ class OnThisMachine(unittest.TestCase):
                "spec": {"terminationGracePeriodSeconds": 1, "containers": [
                    {"name": "web", "image": "busybox",
                     "command": ["sh", "-c", "mkdir -p /www; echo open > /www/door; exec httpd -f -p 8080 -h /www"]}]}}
-        web = {"objects": {"selector": "app=web"}, "for": "1s"}
+        web = {"objects": {"selector": "app=web"}, "for": "3s"}
         file = experiment({**web, "fault": "http-error", "port": 8080, "status": 418},
-                          {**web, "fault": "io-error", "folder": "/www", "at": "2s"},
-                          {**web, "fault": "oom-kill", "at": "4s"})
+                          {**web, "fault": "io-error", "folder": "/www", "at": "4s"},
+                          {**web, "fault": "oom-kill", "at": "8s"})
         file["spec"].update(cluster={"members": 1, "nodes": 1}, objects=[pod], steadyState=[
             {"name": "the door", "path": "/api/v1/namespaces/default/pods/web:8080/proxy/door", "mayFailFor": "60s"}])
         code, said = self.chaos("run", file)

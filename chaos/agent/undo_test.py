@@ -257,7 +257,7 @@ class Trial:
         said = subprocess.run([program, "agent", "clean", "--journal=" + self.node.journal], capture_output=True,
                               text=True, check=True).stdout
         assert sorted(said.split("\n"))[1:] == sorted(name + ": undone" for name in names), said
-        assert self.victim.look() == self.before, "clean has left something"
+        assert wait_until(lambda: self.victim.look() == self.before, 30), "clean has left something"
 
     def end(self) -> None:
         self.node.end()

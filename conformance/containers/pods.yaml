@@ -86,6 +86,8 @@ stopped:
     - name: c
       image: looker
       securityContext: {runAsUser: 0}
-      args: [signals]
+      args: [signals, /ready]
+      # The first process of a container loses the signals that come before it listens for them.
+      startupProbe: {exec: {command: [/testpod, cat, /ready]}, periodSeconds: 1, failureThreshold: 60}
       livenessProbe: {exec: {command: [/testpod, "false"]}, periodSeconds: 1, failureThreshold: 1,
-                      terminationGracePeriodSeconds: 1}
+                      terminationGracePeriodSeconds: 5}

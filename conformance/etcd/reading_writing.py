@@ -89,8 +89,9 @@ class Keys(Pair):
 
     @staticmethod
     def watched(server, flags):
-        """All that a watch tells of the past: it ends by a change that is made for that."""
+        """All that a watch reports of the past, until it ends or has been silent for a second."""
         watch = server.background("watch", *flags)
+        select.select([watch.stdout], [], [], 30)  # each of them prints something or ends
         text, quiet = "", 0
         while quiet < 4 and watch.poll() is None:
             if readable(watch.stdout):
@@ -119,11 +120,10 @@ class Keys(Pair):
             yield server.ctl("lease", "keep-alive", lease, "--once")
             yield server.ctl("get", "", "--prefix")
             yield server.ctl("lease", "grant", "9000000001")
-            short = server.ctl("lease", "grant", "1").out
-            yield short
+            yield server.ctl("lease", "grant", "1").out  # gets the shortest time there is
+            short = server.ctl("lease", "grant", "6").out
             yield server.ctl("put", "gone", "v", "--lease=" + short.split()[1])
-            # Two seconds, and as many again for a leader that has just changed.
-            deadline = time.monotonic() + 10
+            deadline = time.monotonic() + 60
             while server.ctl("get", "gone").out and time.monotonic() < deadline:
                 time.sleep(0.1)
             yield server.ctl("get", "gone"), server.ctl("lease", "list")

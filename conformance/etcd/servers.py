@@ -180,8 +180,8 @@ class Names:
                 return self.known.setdefault(match[0], f"<{kind}{len(self.known)}>")
             return replace
         text = re.sub(r"https?://127\.0\.0\.1:\d+|127\.0\.0\.1:\d+", name("address"), text)
-        # 64-bit ids, as hexadecimal and as decimal numbers.
-        text = re.sub(r"\b(?=[0-9a-f]*[a-f])[0-9a-f]{14,16}\b|\b\d{14,20}\b", name("id"), text)
+        # 64-bit ids, as hexadecimal and as decimal numbers without leading zeros. Hashes have at most 10 digits.
+        text = re.sub(r"\b(?=[0-9a-f]*[a-f])[0-9a-f]{11,16}\b|\b\d{11,20}\b", name("id"), text)
         # etcdctl pads ids with blanks.
         text = re.sub(r"\b(Member|cluster) +", r"\1 ", text)
         return re.sub(r'("raft_?[tT]erm":)"?\d+"?|("RaftTerm" : )\d+', r"\1\2<term>", text)

@@ -149,7 +149,7 @@ class Scale(KubectlCase):
         self.refused("scale deployment web --current-replicas=7 --replicas=1", "Expected replicas to be 7, was 3")
         self.k("scale deployment web --current-replicas=3 --replicas=0")
         self.k("wait --for=delete pod -l app=web --timeout=30s")
-        self.assertEqual(["0/0", "0", "0"], self.columns("get deploy web")[1][1:4])
+        self.becomes(["0/0", "0", "0"], lambda: self.columns("get deploy web")[1][1:4])
         rs = self.k("get rs -o name").strip()
         self.k(f"scale {rs} --replicas=1")
 
@@ -161,6 +161,7 @@ class Scale(KubectlCase):
         self.k("wait --for=jsonpath='{.spec.replicas}'=2 deployment/web --timeout=30s")
         self.assertRegex(self.k("get hpa web"), r"\nweb +Deployment/web +cpu: .*/50% +2 +5 +\d")
         self.k("wait --for=condition=AbleToScale hpa/web --timeout=30s")
+        self.becomes(True, lambda: "New size: 2" in self.k("describe hpa web"))
         self.says("describe hpa web", "Deployment/web", "Min replicas:", "AbleToScale",
                   "New size: 2; reason: Current number of replicas below Spec.MinReplicas")
 
@@ -170,8 +171,8 @@ class Set(KubectlCase):
         self.roll_out("web", 1)
         self.assertEqual("deployment.apps/web image updated\n", self.k("set image deployment/web main=web:2"))
         self.k("rollout status deployment/web --timeout=30s")
-        self.assertEqual("web:2", self.field("pods --field-selector=status.phase=Running",
-                                             ".items[0].spec.containers[0].image"))
+        self.becomes("web:2", lambda: self.field("pods --field-selector=status.phase=Running",
+                                                 ".items[*].spec.containers[0].image"))
         self.refused("set image deployment/web other=web:2", 'unable to find container named "other"')
         self.k("set env deployment/web A=b")
         self.k("set resources deployment/web --limits=cpu=200m,memory=512Mi --requests=cpu=100m,memory=256Mi")
@@ -191,11 +192,12 @@ class Set(KubectlCase):
         self.assertEqual(["web", "ClusterIP"], row[:2])
         self.assertRegex(row[2], r"^10\.96\.")
         self.assertEqual("80/TCP", row[4])
-        self.k("wait --for=jsonpath='{.subsets[0].ports[0].port}'=8080 endpoints/web --timeout=20s")
         addresses = sorted(self.field("pods", ".items[*].status.podIP").split())
-        self.assertEqual(addresses, sorted(self.field("endpoints web", ".subsets[*].addresses[*].ip").split()))
-        self.assertEqual(addresses, sorted(self.field(
+        self.becomes(addresses, lambda: sorted(self.field(
+            "endpoints --field-selector=metadata.name=web", ".items[*].subsets[*].addresses[*].ip").split()))
+        self.becomes(addresses, lambda: sorted(self.field(
             "endpointslices -l kubernetes.io/service-name=web", ".items[*].endpoints[*].addresses[0]").split()))
+        self.k("wait --for=jsonpath='{.subsets[0].ports[0].port}'=8080 endpoints/web --timeout=20s")
         self.k("expose deployment web --name=outer --type=NodePort --port=80")
         self.assertRegex(self.columns("get svc outer")[1][4], r"^80:3[0-2]\d\d\d/TCP$")
 

@@ -64,4 +64,4 @@ class Logs(KubectlCase):
             self.assertLess(time.monotonic(), deadline, "the container does not restart")
             time.sleep(0.2)
         self.assertEqual("run 1\n", self.k("logs again --previous"))
-        self.assertEqual("1", self.field("pod/again", ".status.containerStatuses[0].restartCount"))
+        self.becomes("1", lambda: self.field("pod/again", ".status.containerStatuses[0].restartCount"))

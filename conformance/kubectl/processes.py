@@ -1,6 +1,8 @@
 """What tests need that start servers: processes that end with them, ports, and patience."""
 
+import atexit
 import ctypes
+import random
 import signal
 import socket
 import time
@@ -22,16 +24,24 @@ def wait_until(condition: Callable[[], object], seconds: float) -> bool:
     return True
 
 
-def free_ports(count: int) -> list[int]:
-    """Ports that were free a moment ago, all different."""
-    listeners = [socket.socket() for _ in range(count)]
-    for listener in listeners:
-        listener.bind(("127.0.0.1", 0))
-    ports = [int(listener.getsockname()[1]) for listener in listeners]
-    for listener in listeners:
-        listener.close()
-    return ports
-
-
 def free_port() -> int:
-    return free_ports(1)[0]
+    """A port of 127.0.0.1 for a server that starts later, reserved until this process ends.
+
+    It lies below the ports that the kernel hands out, and stays bound without listening. That keeps other tests away,
+    and lets a server with SO_REUSEADDR in.
+    """
+    for port in random.SystemRandom().sample(range(20000, 30000), 1000):
+        holder = socket.socket()
+        try:
+            holder.bind(("127.0.0.1", port))
+        except OSError:
+            holder.close()
+            continue
+        holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        atexit.register(holder.close)
+        return port
+    raise OSError("no port of 127.0.0.1 is free")
+
+
+def free_ports(count: int) -> list[int]:
+    return [free_port() for _ in range(count)]

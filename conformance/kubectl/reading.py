@@ -84,6 +84,7 @@ class Get(KubectlCase):
         self.assertIn([self.namespace, "m0"], [row[:2] for row in rows])
         self.assertEqual("".join(f"configmap/m{i}\n" for i in range(5)),
                          self.k("get cm -l app=page --chunk-size=2 -o name"))
+        self.await_default_account()
         self.says("get cm/m0 sa/default", "configmap/m0", "serviceaccount/default")
         self.k("create service clusterip s --tcp=80")
         self.says("get all", "service/s")
@@ -92,7 +93,9 @@ class Get(KubectlCase):
 
     def test_watch_shows_each_change(self):
         self.k("create cm one --from-literal=v=1")
-        command = "get cm one -w --output-watch-events -o jsonpath='{.type}={.object.data.v} '"
+        # As a list: kubectl prints an object that it gets by name before it watches, and misses what happens between.
+        command = ("get cm --field-selector=metadata.name=one -w --output-watch-events "
+                   "-o jsonpath='{.type}={.object.data.v} '")
         with subprocess.Popen(self.arguments(command), env=self.environment, stdout=subprocess.PIPE,
                               text=True) as watch:
             try:
@@ -128,7 +131,7 @@ class Get(KubectlCase):
 class Describe(KubectlCase):
     def settled_events(self, what, part):
         """Describes until the events are written: they may follow after what they tell of."""
-        for _ in range(50):
+        for _ in range(200):
             out = self.k(f"describe {what}")
             if part in out:
                 return out
@@ -169,6 +172,7 @@ class Describe(KubectlCase):
 
     def test_the_other_kinds(self):
         self.says(f"describe namespace {self.namespace}", "Status:", "Active")
+        self.await_default_account()
         self.says("describe sa default", "Name:", "default", "Tokens:")
         self.k("create cm one --from-literal=a=hello")
         self.says("describe cm one", "Data\n====\na:\n----\nhello")
@@ -190,6 +194,7 @@ class Describe(KubectlCase):
         self.since(26)
         self.roll_out("web", 1)
         self.settled_events("deployment web", "ScalingReplicaSet")
+        self.settled_events("rs", "SuccessfulCreate")
         self.says("get events", "LAST SEEN", "ScalingReplicaSet", "deployment/web")
         self.says("events", "SuccessfulCreate")
         for_web = self.k("events --for deployment/web")

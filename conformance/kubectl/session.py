@@ -9,7 +9,10 @@ import shlex
 import shutil
 import subprocess
 import unittest
+from collections.abc import Callable
 from typing import Any
+
+from processes import wait_until
 
 TIMEOUT = 60
 
@@ -135,6 +138,14 @@ class KubectlCase(unittest.TestCase):
 
     def field(self, what: str, path: str) -> str:
         return self.k(f"get {what} -o jsonpath='{{{path}}}'")
+
+    def becomes(self, expected: object, read: Callable[[], object]) -> None:
+        """For what a controller writes in its own time."""
+        if not wait_until(lambda: read() == expected, 30):
+            self.assertEqual(expected, read())
+
+    def await_default_account(self) -> None:
+        self.becomes(0, lambda: self.run_kubectl("get sa default").code)
 
     def columns(self, command):
         """The rows of a table, heading first, split at runs of two or more spaces."""

@@ -21,8 +21,22 @@ spec:
   terminationGracePeriodSeconds: 0
   containers:
   - {name: main, image: busybox, command: [sleep, infinity], env: [{name: COLOUR, value: blue}]}
-  - {name: web, image: kubeproof/testpod, args: [http, --port=8080]}
+  - {name: web, image: kubeproof/testpod, args: [http, --port=8080],
+     readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1}}
   - {name: reader, image: busybox, command: [cat], stdin: true}
+"""
+DEPLOYMENT = """
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: more}
+spec:
+  selector: {matchLabels: {app: more}}
+  template:
+    metadata: {labels: {app: more}}
+    spec:
+      containers:
+      - {name: web, image: kubeproof/testpod, args: [http], ports: [{containerPort: 80}],
+         readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}}
 """
 SERVICE = """
 apiVersion: v1
@@ -138,7 +152,7 @@ class Streams(RunningPod):
 
     def test_port_forward(self):
         self.k("create -f -", stdin=SERVICE)
-        self.k("create deployment more --image=kubeproof/testpod --port=80 -- /testpod http")
+        self.k("create -f -", stdin=DEPLOYMENT)
         self.k("rollout status deployment/more --timeout=30s")
         for target, port in (("pod/p", 8080), ("service/web", 80), ("deployment/more", 80)):
             with self.forwarding(target, port) as (local, _):

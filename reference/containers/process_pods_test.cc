@@ -67,7 +67,7 @@ TEST_F(ProcessPods, UsageIsThatOfOneContainer) {
   const auto busy = Start(Shell("while true; do :; done"));
   const auto idle = Start(Shell("sleep 1000"));
   ASSERT_TRUE(busy.ok() && idle.ok());
-  env_.RunFor(200ms);
+  ASSERT_TRUE(Eventually([&] { return runtime_->containers().Usage(*busy)->cpu_nanos > 200'000'000; }));
   const auto most = runtime_->containers().Usage(*busy);
   const auto least = runtime_->containers().Usage(*idle);
   ASSERT_TRUE(most.ok() && least.ok());

@@ -148,7 +148,7 @@ TEST_F(ProcessRuntimeTest, DevicesAreThereAsSuch) {
   if (!std::filesystem::is_block_file("/dev/loop0")) GTEST_SKIP() << "this host has no loop device";
   const VolumePlace place{VolumePlace::Kind::kHost, "/dev/loop0", "BlockDevice", false, true};
   ASSERT_EQ(runtime_->volumes().SetUpVolume("uid-1", "disk", place), Status::Ok());
-  ContainerConfig config = Shell("test -b /dev/disk && cat /dev/disk && echo readable");
+  ContainerConfig config = Shell("test -b /dev/disk && busybox head -c 1 /dev/disk > /dev/null && echo readable");
   config.mounts = {{"disk", place, "/dev/disk", "", false}};
   EXPECT_THAT(OutputOf(config), HasSubstr("readable"));
 }
@@ -225,10 +225,10 @@ TEST_F(ProcessRuntimeTest, TooMuchMemoryIsToldAsSuch) {
 }
 
 TEST_F(ProcessRuntimeTest, StopsByRequestAndThenByForce) {
-  auto polite = Start(Shell("trap 'exit 5' TERM; while true; do sleep 0.01; done"));
-  auto stubborn = Start(Shell("trap '' TERM; while true; do sleep 0.01; done"));
+  auto polite = Start(Shell("trap 'exit 5' TERM; echo ready; while true; do sleep 0.01; done"));
+  auto stubborn = Start(Shell("trap '' TERM; echo ready; while true; do sleep 0.01; done"));
   ASSERT_TRUE(polite.ok() && stubborn.ok());
-  env_.RunFor(50ms);
+  ASSERT_TRUE(Prints("c1", "ready") && Prints("c2", "ready"));
   runtime_->containers().StopContainer(*polite, 10s);
   runtime_->containers().StopContainer(*stubborn, 100ms);
   EXPECT_EQ(AwaitExit(*polite).exit_code, 5);
@@ -236,15 +236,17 @@ TEST_F(ProcessRuntimeTest, StopsByRequestAndThenByForce) {
 }
 
 TEST_F(ProcessRuntimeTest, RunsProgramsBesideTheFirst) {
-  auto id = Start(Shell("echo root:x:0:0:root:/root:/bin/sh > /etc/passwd; while true; do sleep 1; done"));
-  ASSERT_TRUE(id.ok());
+  auto id = Start(Shell("echo root:x:0:0:root:/root:/bin/sh > /etc/passwd; echo ready; while true; do sleep 1; done"));
+  ASSERT_TRUE(id.ok() && Prints("c1", "ready"));
   auto cat = Execute(*id, {{"sh", "-c", "cat; echo done >&2; exit 4"}, false, true});
   cat->Write("some text");
   cat->CloseInput();
   EXPECT_EQ(AwaitEnd(), "4");
   EXPECT_EQ(output_, "some text");
   EXPECT_EQ(errors_, "done\n");
-  auto terminal = Execute(*id, {{"sh", "-c", "sleep 0.1; stty size; echo $HOME $TERM"}, true, true});
+  const char* sized =
+      R"sh(until [ "$(stty size 2>&1)" = "33 44" ]; do sleep 0.01; done; stty size; echo $HOME $TERM)sh";
+  auto terminal = Execute(*id, {{"sh", "-c", sized}, true, true});
   terminal->Resize(33, 44);
   EXPECT_EQ(AwaitEnd(), "0");
   EXPECT_EQ(output_, "33 44\r\n/root xterm\r\n");
@@ -258,9 +260,10 @@ TEST_F(ProcessRuntimeTest, OneCanAttachToTheProgramItself) {
   config.input_once = true;
   auto id = Start(config);
   ASSERT_EQ(id.status().message(), "");
-  env_.RunFor(200ms);
+  ASSERT_TRUE(Prints("c1", "early"));
   auto listener =
       runtime_->streams().Attach(*id, {{}, false, false}, *this);  // hears what was said before, the next does not
+  ASSERT_TRUE(env_.RunUntil([&] { return output_ == "early\n"; }, kPatience).ok()) << output_;
   auto speaker = runtime_->streams().Attach(*id, {{}, false, true}, *this);
   speaker->Write("text");
   EXPECT_TRUE(env_.RunUntil([&] { return output_ == "early\ntexttext"; }, kPatience).ok()) << output_;
@@ -292,14 +295,15 @@ TEST_F(ProcessRuntimeTest, InputThatIsNotForOnceOutlastsItsClients) {
 
 TEST_F(ProcessRuntimeTest, ConnectionsReachWhoListensInsideOnly) {
   ASSERT_TRUE(Start(Shell("echo hello > /index.html; httpd -p 127.0.0.1:8080 -h / -f")).ok());
-  for (int tries = 0; !output_.ends_with("hello\n") && tries < 100; ++tries) {
+  EXPECT_TRUE(Eventually([&] {
     output_.clear();
     ended_.reset();
     auto connection = runtime_->streams().Forward(pods_.back(), 8080, *this);
     connection->Write("GET /index.html HTTP/1.0\r\n\r\n");
     connection->CloseInput();  // the answer comes all the same
     AwaitEnd();
-  }
+    return output_.ends_with("hello\n");
+  }));
   EXPECT_THAT(output_, HasSubstr("200 OK"));
   ended_.reset();
   auto none = runtime_->streams().Forward(pods_.back(), 9, *this);
@@ -316,38 +320,35 @@ TEST_F(ProcessRuntimeTest, ProgramsEndWithWhoRanThem) {
     return output_.find("4711") != std::string::npos;
   };
   program->Write(std::string(8 << 20, 'x'));  // more than anybody takes
-  for (int tries = 0; !running() && tries < 100; ++tries) {
-  }
+  ASSERT_TRUE(Eventually(running));
   program.reset();
-  bool still = true;
-  for (int tries = 0; still && tries < 100; ++tries) still = running();
-  EXPECT_FALSE(still);
+  EXPECT_TRUE(Eventually([&] { return !running(); }));
 }
 
 TEST_F(ProcessRuntimeTest, ProbesReachThePod) {
   auto id = Start(Shell("echo hello > /index.html; httpd -p 8080 -h / -f"));
   ASSERT_TRUE(id.ok());
   const auto probe = [&](const Value& handler) {
-    return Await<kubelet::ProbeResult>([&](auto done) { runtime_->containers().Probe(*id, handler, done); })
+    const Value patient = handler.With("timeoutSeconds", 10);
+    return Await<kubelet::ProbeResult>([&](auto done) { runtime_->containers().Probe(*id, patient, done); })
         .status.ok();
   };
   const Value tcp = Obj({{"tcpSocket", Obj({{"port", 8080}})}});
-  for (int tries = 0; tries < 500 && !probe(tcp); ++tries) env_.RunFor(10ms);
-  EXPECT_TRUE(probe(tcp));
+  EXPECT_TRUE(Eventually([&] { return probe(tcp); }));
   EXPECT_TRUE(probe(Obj({{"httpGet", Obj({{"port", 8080}, {"path", "/"}})}})));
   EXPECT_FALSE(probe(Obj({{"httpGet", Obj({{"port", 8080}, {"path", "/none"}})}})));
   EXPECT_FALSE(probe(Obj({{"tcpSocket", Obj({{"port", 8081}})}})));
   EXPECT_FALSE(probe(Obj({{"tcpSocket", Obj({{"port", 8080}, {"host", "127.0.0.2"}})}}))) << "the node's own";
   EXPECT_TRUE(
       probe(Obj({{"exec", Obj({{"command", Arr({"true"})}})}}).With({"exec", "command"}, Arr({"sh", "-c", "exit 0"}))));
-  const auto judge = [&](const char* command) {
-    const Value handler = Obj({{"exec", Obj({{"command", Arr({"sh", "-c", command})}})}, {"timeoutSeconds", 1}});
+  const auto judge = [&](const char* command, int seconds = 10) {
+    const Value handler = Obj({{"exec", Obj({{"command", Arr({"sh", "-c", command})}})}, {"timeoutSeconds", seconds}});
     return Await<kubelet::ProbeResult>([&](auto done) { runtime_->containers().Probe(*id, handler, done); });
   };
   EXPECT_EQ(judge("echo dead; exit 1").status.message(), "dead\n");
-  EXPECT_EQ(judge("sleep 5").status.message(), "command timed out: \"sh -c sleep 5\" timed out after 1s");
+  EXPECT_EQ(judge("sleep 60", 1).status.message(), "command timed out: \"sh -c sleep 60\" timed out after 1s");
   EXPECT_FALSE(judge("exit 1").unmade);
-  const Value missing = Obj({{"exec", Obj({{"command", Arr({"missing"})}})}});
+  const Value missing = Obj({{"exec", Obj({{"command", Arr({"missing"})}})}, {"timeoutSeconds", 10}});
   EXPECT_TRUE(Await<kubelet::ProbeResult>([&](auto done) { runtime_->containers().Probe(*id, missing, done); }).unmade);
 }
 
@@ -372,7 +373,10 @@ TEST_F(ProcessRuntimeTest, PodsOutliveTheKubelet) {
   auto ends = Start(Shell("sleep 0.2; exit 9"));
   ASSERT_TRUE(stays.ok() && ends.ok());
   runtime_.reset();
-  env_.RunFor(400ms);
+  // The supervisor removes the folder of a container once it has recorded its exit.
+  const std::string pod = folder_ / ("node/pods/" + pods_[0].substr(0, 12) + "/");
+  ASSERT_TRUE(std::filesystem::exists(pod + stays->substr(0, 12)));
+  ASSERT_TRUE(Eventually([&] { return !std::filesystem::exists(pod + ends->substr(0, 12)); }));
   const auto found = Start();
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].config.ns, "default");

@@ -108,6 +108,22 @@ class ProcessRuntimeTest : public testing::Test, public kubelet::ProgramHandler 
     return std::move(*answer);
   }
 
+  // For what changes without an event on the loop.
+  template <typename Condition>
+  bool Eventually(const Condition& holds) {
+    for (const Time end = env_.Now() + kPatience; !holds(); env_.RunFor(5ms)) {
+      if (env_.Now() > end) return false;
+    }
+    return true;
+  }
+  // Waits until the log of a container has this text.
+  bool Prints(const std::string& container, std::string_view text) {
+    return Eventually([&] {
+      const auto log = ReadFile(*runtime_->logs().LogPath("uid-1", container, 0));
+      return log.ok() && log->find(text) != std::string::npos;
+    });
+  }
+
   std::string RunPod() {
     auto pod = Await<Result<kubelet::Sandbox>>([&](const auto& done) {
       kubelet::SandboxConfig config{"default", "web", "uid-1", "web", false, memory_volumes_};

@@ -129,7 +129,7 @@ class EqualClusters(Pair):
         process = subprocess.Popen(
             [self.program, "compare", "--kubeconfig", self.first, "--with", self.second, "--seeds=1000000"],
             stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, preexec_fn=die_with_parent)
-        self.assertTrue(wait_until(lambda: Api(self.second).namespaces(), 30))
+        self.assertTrue(wait_until(lambda: Api(self.first).namespaces() and Api(self.second).namespaces(), 30))
         return process
 
     def test_an_interrupt_ends_it_in_order(self):

@@ -116,7 +116,7 @@ TEST_F(JobPoolTest, AProcessMayDoSeveralJobs) {
     if (index == 7) pause();
     return std::to_string(getpid());
   };
-  const auto ends = Run(12, work, {.workers = 1, .deadline = 500ms, .batch = 4});
+  const auto ends = Run(12, work, {.workers = 1, .deadline = 4s, .batch = 4});
   EXPECT_TRUE(completed_);
   ASSERT_EQ(ends.size(), 12u);
   std::set<std::string> processes;

@@ -305,15 +305,17 @@ class Stranger(Conform):
 
     def test_a_busy_server_and_credentials_that_expire_fail_nothing(self):
         asked, token = [], self.file("token", "first")
+        one_at_a_time = threading.Lock()
 
         def judge(_method, _path, headers, _body):
-            asked.append(headers.get("authorization"))
-            if len(asked) % 10 == 0:
-                return 429, ["retry-after: 1"], "Too many requests, please try again later.\n"
-            if asked.count("Bearer first") == 15:
-                self.file("token", "second")
-            with open(token, encoding="utf-8") as file:
-                return None if asked[-1] == "Bearer " + file.read() else refusal("Unauthorized", 401)
+            with one_at_a_time:
+                asked.append(headers.get("authorization"))
+                if len(asked) % 10 == 0:
+                    return 429, ["retry-after: 1"], "Too many requests, please try again later.\n"
+                if asked.count("Bearer first") == 15:
+                    os.replace(self.file("new-token", "second"), token)
+                with open(token, encoding="utf-8") as file:
+                    return None if asked[-1] == "Bearer " + file.read() else refusal("Unauthorized", 401)
 
         text = self.stand_before(judge).replace("token: t", f"tokenFile: {token}")
         results, _ = self.outcomes(self.file("config", text), [BEHAVIOUR])
@@ -379,13 +381,16 @@ class Stranger(Conform):
         with self.start() as process:
             process.kill()
             out = process.communicate()[0]
-        held, finalized, *_ = self.api.made_by_tests("namespaces", going=False)
+        command = re.search(r"remove it by: kubeproof (conform .*--clean-up=\S+)", out).group(1)
+        # Two more with the run's mark: its last deletions may still be on their way.
+        held, finalized = (command.rsplit("=", 1)[1] + name for name in ("-held", "-finalized"))
+        for name in (held, finalized):
+            self.api.call("/api/v1/namespaces", {"metadata": {"name": name}})
         self.api.call(f"/api/v1/namespaces/{held}/configmaps",
                       {"metadata": {"name": "held", "finalizers": ["kubeproof.test/hold"]}})
         namespace = self.api.call(f"/api/v1/namespaces/{finalized}")
         namespace["spec"]["finalizers"].append("kubeproof.test/hold")
         self.api.call(f"/api/v1/namespaces/{finalized}/finalize", namespace, "PUT")
-        command = re.search(r"remove it by: kubeproof (conform .*--clean-up=\S+)", out).group(1)
         code, out, error = self.conform(*shlex.split(command)[1:])
         self.assertEqual(0, code, out + error)
         self.assertEqual([], self.api.made_by_tests())

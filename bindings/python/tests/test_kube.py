@@ -25,7 +25,7 @@ def test_a_deployment_comes_up_and_goes(cluster):
     assert web.condition("Available") == "True" and web.at("status.readyReplicas") == 2
     pods = cluster.list("pods", labels="app=web")
     assert len(pods) == 2 and all(pod.condition("Ready") == "True" for pod in pods)
-    assert any(line.startswith("Scheduled: ") for line in cluster.events(pods[0]))
+    cluster.eventually(lambda: any(line.startswith("Scheduled: ") for line in cluster.events(pods[0])))
     cluster.delete("deploy", "web")
     cluster.eventually(lambda: not cluster.list("pods", labels="app=web"))
 
@@ -53,6 +53,7 @@ def test_refusals_are_exceptions_of_their_kind(cluster):
 
 @pytest.mark.kubeproof(nodes=0)
 def test_a_watch_sees_changes_in_order(cluster):
+    cluster.eventually(lambda: cluster.list("configmaps"))  # kube-root-ca.crt, which every namespace gets
     since = cluster.list("configmaps").resource_version
     with cluster.watch("configmaps", since=since) as watch:
         cluster.create(config_map("a"))

@@ -122,15 +122,19 @@ def test_a_store_without_a_network_of_its_own_can_still_be_killed(tmp_path, monk
         cluster.eventually(lambda: cluster.store.put("a", "1"))
 
 
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+@pytest.fixture
+def ports():
+    """Two ports that stay bound, so that only a server with SO_REUSEADDR that asks for them gets them."""
+    with socket.socket() as first, socket.socket() as second:
+        for holder in (first, second):
+            holder.bind(("127.0.0.1", 0))
+            holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        yield first.getsockname()[1], second.getsockname()[1]
 
 
 @pytest.mark.skipif(not shutil.which("etcd"), reason="not run: needs the package etcd-server")
-def test_a_stock_etcd_is_judged_by_the_same_tests(tmp_path):
-    client, peer = f"127.0.0.1:{free_port()}", f"http://127.0.0.1:{free_port()}"
+def test_a_stock_etcd_is_judged_by_the_same_tests(tmp_path, ports):
+    client, peer = f"127.0.0.1:{ports[0]}", f"http://127.0.0.1:{ports[1]}"
     etcd = subprocess.Popen(["etcd", f"--data-dir={tmp_path}", f"--listen-client-urls=http://{client}",
                              f"--advertise-client-urls=http://{client}", f"--listen-peer-urls={peer}",
                              f"--initial-advertise-peer-urls={peer}", f"--initial-cluster=default={peer}"],

@@ -97,8 +97,8 @@ class Containerd:
         for name in (IMAGE, IDLE_IMAGE):
             write_image(folder + "/image.tar", name)
             imported = self.ctr("images", "import", folder + "/image.tar")
-        ran = self.ctr("run", "--rm", "--net-host", IMAGE, "try", "/bin/echo", "runs")
-        if ran.stdout != "runs\n":
+        ran = self.ctr("run", "--rm", "--net-host", IMAGE, f"try-{os.getpid()}", "/bin/echo", "runs")
+        if ran.returncode != 0:
             raise Skipped("containerd runs no containers here: " + imported.stderr + ran.stderr)
 
     def words(self) -> str:

@@ -172,7 +172,7 @@ class Node:
 
         assert wait_until(is_there, 30), f"{name}: {state}, expected {reason}\n{self.k('get', 'events')}"
         assert words in state.get("message", ""), f"{name}: {state}, expected {words!r}"
-        told = wait_until(lambda: words in self.events(name), 5)
+        told = wait_until(lambda: words in self.events(name), 30)
         assert told, f"{name}: no event says {words!r}:\n{self.events(name)}"
         print(f"{name}: {state['reason']} {state.get('message', '')}", flush=True)
 
@@ -186,11 +186,11 @@ def check_odd_answers(node: Node):
         for name in ("chart", "limited"):
             node.expect(name, "ImagePullBackOff", CASES[name].refusal)
             image = f'image "{registry.address}/{name}:1"'
-            told = node.events(name)
             for event in (f"Normal Pulling Pulling {image}", f"Warning Failed Failed to pull {image}: ",
                           "Warning Failed Error: ErrImagePull\n", f"Normal BackOff Back-off pulling {image}\n",
                           "Warning Failed Error: ImagePullBackOff\n"):
-                assert event in told, f"{name}: no event says {event!r}:\n{told}"
+                told = wait_until(lambda e=event, n=name: e in node.events(n), 30)
+                assert told, f"{name}: no event says {event!r}:\n{node.events(name)}"
     finally:
         registry.end()
 

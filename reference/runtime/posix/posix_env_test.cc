@@ -237,13 +237,15 @@ TEST_F(PosixEnvTest, DialTimesOutWhenNobodyAnswers) {
 
 TEST_F(PosixEnvTest, TimersFireInOrderUnlessCancelled) {
   std::string order;
-  env_.After(3ms, [&] { order += "3"; });
-  TimerId cancelled = env_.After(2ms, [&] { order += "2"; });
+  TimerId cancelled;
+  env_.After(1h, [&] { order += "h"; });
   env_.After(1ms, [&] {
     order += "1";
     env_.Cancel(cancelled);
     env_.Post([&] { order += "p"; });
   });
+  cancelled = env_.After(2ms, [&] { order += "2"; });
+  env_.After(3ms, [&] { order += "3"; });
   env_.After(3ms, [&] { order += "e"; });
   Until([&] { return order.ends_with("e"); });
   EXPECT_EQ(order, "1p3e");
