@@ -1,6 +1,8 @@
 #include "chaos/agent/host/full_disk.h"
 
 #include <fcntl.h>
+#include <linux/magic.h>
+#include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
@@ -30,6 +32,13 @@ Result<Fd> OpenUnnamed(const Fd& folder, const std::string& path) {
 }
 
 }  // namespace
+
+bool WouldFillRealDisk(int pid, const std::string& path, int64_t bytes) {
+  const auto folder = OpenFolderOf(pid, path);
+  struct statfs disk {};
+  if (!folder.ok() || fstatfs(folder->get(), &disk) != 0 || disk.f_type == TMPFS_MAGIC) return false;
+  return bytes == 0 || bytes >= static_cast<int64_t>(disk.f_bavail) * disk.f_bsize;
+}
 
 Result<FullDisk> FullDisk::Fill(int pid, const std::string& path, int64_t bytes) {
   const auto folder = OpenFolderOf(pid, path);

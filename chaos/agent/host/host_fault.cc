@@ -5,13 +5,33 @@
 #include "chaos/agent/host/host_names.h"
 #include "chaos/agent/host/network_faults.h"
 #include "chaos/agent/host/process_faults.h"
+#include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/resource_faults.h"
 
 namespace kp::chaos {
+namespace {
+
+Status CheckSparesMachine(const NodeFault& fault, const HostPlace& place) {
+  if (!fault.containers.empty() || fault.component == "kubelet" || !SharesMachine(place)) return Status::Ok();
+  const NodeFaultInfo& info = InfoOf(fault.kind);
+  const Means means = info.mechanism.means;
+  const bool of_packets = means == Means::kPacketRules || means == Means::kPacketQueue || means == Means::kProxy;
+  const std::string hits = std::string(info.name) + " of a node would hit this machine: ";
+  if (!of_packets && fault.component.empty()) return {Code::kFailedPrecondition, hits + "select pods instead"};
+  // A runtime is told from the machine's own by its network, too.
+  const bool is_inside = of_packets && NetworkInode("/proc/self/ns/net") != NetworkInode("/proc/1/ns/net");
+  if (is_inside || !place.network.empty()) return Status::Ok();
+  return {Code::kFailedPrecondition, hits + "start the agent with the node's --network"};
+}
+
+}  // namespace
+
+bool SharesMachine(const HostPlace& place) { return !place.network.empty() || IsBundledNode(place.node); }
 
 Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const HostPlace& place,
                                                   const std::string& name, UndoRecord& record) {
   if (Status good = CheckNodeFault(fault); !good.ok()) return good;
+  if (Status spared = CheckSparesMachine(fault, place); !spared.ok()) return spared;
   switch (InfoOf(fault.kind).mechanism.means) {
     case Means::kPacketRules:
     case Means::kPacketQueue:
@@ -30,7 +50,7 @@ Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const 
     case NodeFaultKind::kCpu:
     case NodeFaultKind::kMemory: return UseUp(fault);
     case NodeFaultKind::kOomKill: return RunOutOfMemory(fault, record);
-    case NodeFaultKind::kFullDisk: return FillDisk(fault);
+    case NodeFaultKind::kFullDisk: return FillDisk(fault, place);
     case NodeFaultKind::kStallDisk: return SlowDisksDown(fault, record);
     case NodeFaultKind::kReadOnlyDisk: return ForbidWrites(fault, record);
     case NodeFaultKind::kIoLoad: return KeepDiskBusy(fault);

@@ -16,6 +16,9 @@ struct HostPlace {
   std::string iptables = {};  // a program that makes rules for packets; "": nf_tables, where it works
 };
 
+// Whether the node has only a network of its own, and shares all else with other nodes and with their user.
+bool SharesMachine(const HostPlace& place);
+
 // Undone by destruction; what outlives this process is undone by its record.
 class HostFault {
  public:

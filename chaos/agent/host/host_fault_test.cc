@@ -8,7 +8,13 @@
 #include <cmath>
 
 #include "chaos/agent/host/clock_patch.h"
+#include "chaos/agent/host/full_disk.h"
+#include "chaos/agent/host/load.h"
+#include "chaos/agent/host/network_faults.h"
+#include "chaos/agent/host/out_of_memory.h"
+#include "chaos/agent/host/slow_disk.h"
 #include "chaos/agent/host/test_victim.h"
+#include "reference/containers/network_visit.h"
 
 namespace kp::chaos {
 namespace {
@@ -126,6 +132,44 @@ TEST_F(HostFaultTest, Kills) {
             "no process of the container runs on here");
   EXPECT_TRUE(record->Undo().ok());
   std::filesystem::remove_all(folder_ + ".journal");
+}
+
+TEST_F(HostFaultTest, SparesTheMachineThatNodesShare) {
+  const std::string network = "/proc/" + std::to_string(victim_) + "/ns/net";
+  const auto begin = [&](const NodeFault& fault) {
+    auto record = UndoRecord::Open(folder_ + "/journal", "test");
+    return BeginHostFault(fault, {.node = "here", .network = network}, "test", *record).status().message();
+  };
+  EXPECT_EQ(begin({.kind = NodeFaultKind::kMemory, .size = 4096}),
+            "memory of a node would hit this machine: select pods instead");
+  EXPECT_EQ(begin({.kind = NodeFaultKind::kMemory, .containers = {id_}, .size = 4096}), "");
+  EXPECT_EQ(begin({.kind = NodeFaultKind::kFullDisk, .containers = {id_}, .folder = folder_}), "") << "in memory";
+}
+
+// Only asks: no disk is filled if the answer is wrong.
+TEST_F(HostFaultTest, TellsWhenADiskOfTheMachineWouldBeFull) {
+  EXPECT_TRUE(WouldFillRealDisk(victim_, "/usr", 0));
+  EXPECT_TRUE(WouldFillRealDisk(victim_, "/usr", INT64_MAX));
+  EXPECT_FALSE(WouldFillRealDisk(victim_, "/usr", 1));
+  EXPECT_FALSE(WouldFillRealDisk(victim_, folder_, 0));
+}
+
+TEST_F(HostFaultTest, LimitsNoGroupThatIsNotTheContainers) {
+  auto record = UndoRecord::Open(folder_ + "/journal", "test");
+  EXPECT_EQ(LimitDisks(victim_, {"another"}, 1 << 30, *record).code(), Code::kUnimplemented);
+  EXPECT_EQ(MemorySqueeze::Begin(victim_, {"another"}, *record).status().code(), Code::kFailedPrecondition);
+}
+
+// On the bundled cluster, the agent's network is that of the user's machine.
+TEST_F(HostFaultTest, ALoadInAContainerDoesNotMakeTheAgentsNetworkATarget) {
+  const auto load = HostLoad::UsedMemory(4096, victim_);
+  ASSERT_TRUE(load.ok()) << load.status().message();
+  const auto node = containers::MakeNetwork();
+  ASSERT_TRUE(node.ok());
+  const auto targets =
+      OneOfEachNetwork({.containers = {id_}}, {.network = "/proc/self/fd/" + std::to_string(node->get())});
+  ASSERT_TRUE(targets.ok()) << targets.status().message();
+  EXPECT_EQ(*targets, std::vector<int>{victim_});
 }
 
 }  // namespace

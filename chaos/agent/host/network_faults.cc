@@ -1,7 +1,5 @@
 #include "chaos/agent/host/network_faults.h"
 
-#include <sys/stat.h>
-
 #include <set>
 
 #include "chaos/agent/host/iptables_rules.h"
@@ -18,26 +16,6 @@ namespace {
 constexpr int kDnsPort = 53;
 
 std::string NetworkOf(int pid) { return "/proc/" + std::to_string(pid) + "/ns/net"; }
-
-// One process for each network that the containers have. Those of a pod share one.
-Result<std::vector<int>> OneOfEachNetwork(const NodeFault& fault, const HostPlace& place) {
-  const auto victims = VictimsOf(fault, place);
-  if (!victims.ok()) return victims.status();
-  struct stat node {};
-  stat(place.network.empty() ? "/proc/self/ns/net" : place.network.c_str(), &node);
-  std::vector<int> found;
-  std::set<ino_t> seen = {node.st_ino};
-  // The oldest first: a young process may end before its network is opened.
-  std::vector<int> pids = {OldestOf(*victims)};
-  pids.insert(pids.end(), victims->begin(), victims->end());
-  for (const int pid : pids) {
-    struct stat network {};
-    if (stat(NetworkOf(pid).c_str(), &network) != 0) continue;
-    if (seen.insert(network.st_ino).second) found.push_back(pid);
-  }
-  if (found.empty()) return Status(Code::kFailedPrecondition, "the pod has no network but that of its node");
-  return found;
-}
 
 // By default, packets are queued when they leave, so that none is late twice.
 Direction DirectionOf(const NodeFault& fault) {
@@ -117,6 +95,20 @@ class HitNetworks : public HostFault {
 };
 
 }  // namespace
+
+Result<std::vector<int>> OneOfEachNetwork(const NodeFault& fault, const HostPlace& place) {
+  const auto victims = VictimsOf(fault, place);
+  if (!victims.ok()) return victims.status();
+  std::vector<int> found;
+  // A process may be in a container's control group and in the network of whoever has started it.
+  std::set<uint64_t> seen = {0, NetworkInode(place.network), NetworkInode("/proc/self/ns/net")};
+  // Other processes may end before their network is opened, or be on a visit to that of another pod.
+  for (const int pid : FirstOfEach(fault.containers)) {
+    if (seen.insert(NetworkInode(NetworkOf(pid))).second) found.push_back(pid);
+  }
+  if (found.empty()) return Status(Code::kFailedPrecondition, "the pod has no network but that of its node");
+  return found;
+}
 
 Result<std::unique_ptr<HostFault>> HitPackets(const NodeFault& fault, const HostPlace& place, const std::string& name,
                                               UndoRecord& record) {

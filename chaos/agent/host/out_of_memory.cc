@@ -23,16 +23,14 @@ struct MemoryFiles {
   std::string events;
 };
 
-Result<MemoryFiles> MemoryFilesOf(int pid) {
+Result<MemoryFiles> MemoryFilesOf(int pid, const std::vector<std::string>& containers) {
   for (const auto& [controller, folder] : GroupsOf(pid)) {
     const MemoryFiles files =
         controller.empty() ? MemoryFiles{folder + "/memory.max", folder + "/memory.current", folder + "/memory.events"}
                            : MemoryFiles{folder + "/memory.limit_in_bytes", folder + "/memory.usage_in_bytes",
                                          folder + "/memory.oom_control"};
     if (access(files.limit.c_str(), F_OK) != 0) continue;
-    // A lower limit for a group that the container shares with the agent would hit the whole node.
-    const std::vector<GroupFolder> own = GroupsOf(getpid());
-    if (std::ranges::find(own, folder, &GroupFolder::folder) == own.end()) return files;
+    if (IsOfContainers(folder, containers)) return files;
   }
   return Status(Code::kFailedPrecondition, "the container has no control group of its own for memory");
 }
@@ -56,8 +54,8 @@ Status ChangeSetting(const std::string& path, const std::string& text, int owner
 
 }  // namespace
 
-Result<MemorySqueeze> MemorySqueeze::Begin(int pid, UndoRecord& record) {
-  const auto files = MemoryFilesOf(pid);
+Result<MemorySqueeze> MemorySqueeze::Begin(int pid, const std::vector<std::string>& containers, UndoRecord& record) {
+  const auto files = MemoryFilesOf(pid, containers);
   if (!files.ok()) return files.status();
   const auto usage = ReadFile(files->usage);
   if (!usage.ok()) return usage.status();

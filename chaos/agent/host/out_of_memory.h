@@ -12,7 +12,7 @@ namespace kp::chaos {
 class MemorySqueeze {
  public:
   // Lowers the limit of the group to a little more than it uses, and exceeds it. The record restores the limit.
-  static Result<MemorySqueeze> Begin(int pid, UndoRecord& record);
+  static Result<MemorySqueeze> Begin(int pid, const std::vector<std::string>& containers, UndoRecord& record);
 
   // Frees the memory when the process has ended.
   void Look();

@@ -65,6 +65,11 @@ bool IsKubelet(const std::vector<std::string>& words, const std::string& node) {
   return name.empty() || node.empty() || name == node;
 }
 
+// The load of a cpu or memory fault is a copy of its injector in the container's control groups.
+bool IsOfInjector(const std::vector<std::string>& words) {
+  return words.size() > 2 && NameIn(words[0]).starts_with("kubeproof") && words[1] == "agent" && words[2] == "inject";
+}
+
 // The bundled kubelet visits the network of its node, which a flag names.
 bool IsOfNetwork(int pid, const std::vector<std::string>& words, const std::string& network) {
   if (network.empty()) return true;
@@ -77,14 +82,30 @@ bool IsOfNetwork(int pid, const std::vector<std::string>& words, const std::stri
 
 }  // namespace
 
+bool IsOfContainers(std::string_view group, const std::vector<std::string>& ids) {
+  return std::ranges::any_of(ids, [&](const std::string& id) { return !id.empty() && group.find(id) != group.npos; });
+}
+
 std::vector<int> ProcessesOfContainers(const std::vector<std::string>& ids) {
   return ProcessesWith([&](int pid) {
     const auto groups = ReadFile(FileOf(pid, "cgroup"));
     // CRI-O's monitor of a container runs on the host, in a group with the container's ID.
     if (!groups.ok() || groups->find("crio-conmon-") != std::string::npos) return false;
-    return std::ranges::any_of(
-        ids, [&](const std::string& id) { return !id.empty() && groups->find(id) != std::string::npos; });
+    return IsOfContainers(*groups, ids) && !IsOfInjector(WordsOf(pid));
   });
+}
+
+std::vector<int> FirstOfEach(const std::vector<std::string>& ids) {
+  std::vector<int> first;
+  for (const std::string& id : ids) {
+    if (const int oldest = OldestOf(ProcessesOfContainers({id})); oldest != 0) first.push_back(oldest);
+  }
+  return first;
+}
+
+bool IsBundledNode(const std::string& node) {
+  return std::ranges::any_of(ProcessesOfComponent("kubelet", node, ""),
+                             [](int pid) { return !FlagIn(WordsOf(pid), "--network-namespace").empty(); });
 }
 
 std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node, const std::string& network) {

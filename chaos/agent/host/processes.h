@@ -10,8 +10,15 @@
 
 namespace kp::chaos {
 
-// Of any process whose control group names the container, sorted. Container runtimes name groups by container IDs.
+// Of any process whose control group names the container, sorted, but for the load of other faults. Container runtimes
+// name groups by container IDs.
 std::vector<int> ProcessesOfContainers(const std::vector<std::string>& ids);
+// Whether the path of a control group names one of these containers. Any other may be that of the whole machine.
+bool IsOfContainers(std::string_view group, const std::vector<std::string>& ids);
+// The oldest process of each of these containers that runs. It ends with its container, and has its namespaces.
+std::vector<int> FirstOfEach(const std::vector<std::string>& ids);
+// Whether the bundled cluster runs this node on its user's machine, where it has nothing of its own but a network.
+bool IsBundledNode(const std::string& node);
 // `component` is kubelet or runtime. Where a kubelet says which node it is (--hostname-override), it must be `node`.
 // Where several nodes share a machine, `network` is the path of this one's. "" for either: any.
 std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node, const std::string& network);

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <filesystem>
 #include <map>
 
 #include "chaos/agent/host/container_mount.h"
@@ -25,15 +26,6 @@ std::string Size(int64_t bytes) {
   return std::to_string(is_small ? bytes / kKib : bytes / kKib / kKib) + (is_small ? " KiB" : " MiB");
 }
 
-// The first process of each container, which ends with it.
-std::vector<int> FirstOfEach(const NodeFault& fault) {
-  std::vector<int> first;
-  for (const std::string& id : fault.containers) {
-    if (const int oldest = OldestOf(ProcessesOfContainers({id})); oldest != 0) first.push_back(oldest);
-  }
-  return first;
-}
-
 Status NothingRuns() { return {Code::kNotFound, "no process of the containers runs here"}; }
 
 class UsedUp : public HostFault {
@@ -43,10 +35,7 @@ class UsedUp : public HostFault {
   // A container that has ended must not wait for a load to leave its group.
   Status Renew() override {
     Measure();
-    std::erase_if(loads_, [](auto& load) {
-      const char state = load.first == 0 ? 'R' : StatOf(load.first).state;
-      return state == 'X' || state == 'Z';
-    });
+    std::erase_if(loads_, [](auto& load) { return HasEnded(load.first); });
     return Status::Ok();
   }
 
@@ -59,11 +48,16 @@ class UsedUp : public HostFault {
   }
 
  private:
+  static bool HasEnded(int beside) {
+    const char state = beside == 0 ? 'R' : StatOf(beside).state;
+    return state == 'X' || state == 'Z';
+  }
+
   void Measure() {
     int64_t now = 0;
     for (const auto& [beside, load] : loads_) {
       now += kind_ == NodeFaultKind::kMemory ? load.MemoryKib() : load.CpuTicks();
-      is_short_ = is_short_ || !load.Runs();
+      is_short_ = is_short_ || (!load.Runs() && !HasEnded(beside));
     }
     most_ = std::max(most_, now);
   }
@@ -135,6 +129,12 @@ class ReadOnly : public HostFault {
 // An agent in a container has other files than its node.
 int ProcessOfNode() { return access("/proc/1/root/.", F_OK) == 0 ? 1 : getpid(); }
 
+bool HasMountsOf(int pid, int other) {
+  std::error_code unknown;
+  const auto mounts = [](int of) { return "/proc/" + std::to_string(of) + "/ns/mnt"; };
+  return std::filesystem::equivalent(mounts(pid), mounts(other), unknown);
+}
+
 Status WriteAgainAndAgain(int pid, const std::string& folder, HelperLink& link) {
   constexpr off_t kFileSize = 16 * kKib * kKib;
   const auto opened = OpenFolderOf(pid, folder);
@@ -186,8 +186,8 @@ class OutOfMemory : public HostFault {
 
 Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRecord& record) {
   std::vector<MemorySqueeze> squeezes;
-  for (const int pid : FirstOfEach(fault)) {
-    auto squeeze = MemorySqueeze::Begin(pid, record);
+  for (const int pid : FirstOfEach(fault.containers)) {
+    auto squeeze = MemorySqueeze::Begin(pid, fault.containers, record);
     if (!squeeze.ok()) return squeeze.status();
     squeezes.push_back(std::move(*squeeze));
   }
@@ -197,7 +197,7 @@ Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRe
 
 Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
   std::vector<HelperProcess> writers;
-  for (const int pid : fault.containers.empty() ? std::vector{ProcessOfNode()} : FirstOfEach(fault)) {
+  for (const int pid : fault.containers.empty() ? std::vector{ProcessOfNode()} : FirstOfEach(fault.containers)) {
     auto writer =
         HelperProcess::Start("", [&](HelperLink& link) { return WriteAgainAndAgain(pid, fault.folder, link); });
     if (!writer.ok()) return writer.status();
@@ -208,7 +208,7 @@ Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
 }
 
 Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
-  std::vector<int> beside = fault.containers.empty() ? std::vector<int>{0} : FirstOfEach(fault);
+  std::vector<int> beside = fault.containers.empty() ? std::vector<int>{0} : FirstOfEach(fault.containers);
   if (beside.empty()) return NothingRuns();
   const auto cpus = static_cast<int>(fault.size > 0 ? fault.size : sysconf(_SC_NPROCESSORS_ONLN));
   std::map<int, HostLoad> loads;
@@ -221,12 +221,17 @@ Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
   return std::unique_ptr<HostFault>(std::make_unique<UsedUp>(fault.kind, std::move(loads)));
 }
 
-Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault) {
-  std::vector<int> pids = FirstOfEach(fault);
+Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault, const HostPlace& place) {
+  std::vector<int> pids = FirstOfEach(fault.containers);
   if (fault.containers.empty()) pids.push_back(ProcessOfNode());
   if (pids.empty()) return NothingRuns();
+  const bool is_shared = SharesMachine(place);
   std::vector<FullDisk> disks;
   for (const int pid : pids) {
+    if (is_shared && WouldFillRealDisk(pid, fault.folder, fault.size)) {
+      return Status(Code::kFailedPrecondition, fault.folder + " is on a disk of this machine, which would be full: " +
+                                                   "give a size that leaves room, or use a volume in memory");
+    }
     auto disk = FullDisk::Fill(pid, fault.folder, fault.size);
     // The first container of a pod has filled a volume that they share.
     if (!disk.ok() && disks.empty()) return disk.status();
@@ -236,20 +241,24 @@ Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault) {
 }
 
 Result<std::unique_ptr<HostFault>> SlowDisksDown(const NodeFault& fault, UndoRecord& record) {
-  const std::vector<int> pids = FirstOfEach(fault);
+  const std::vector<int> pids = FirstOfEach(fault.containers);
   if (pids.empty()) return NothingRuns();
   for (const int pid : pids) {
-    if (Status limited = LimitDisks(pid, fault.size, record); !limited.ok()) return limited;
+    if (Status limited = LimitDisks(pid, fault.containers, fault.size, record); !limited.ok()) return limited;
   }
   return std::unique_ptr<HostFault>(std::make_unique<SlowedDown>(pids));
 }
 
 Result<std::unique_ptr<HostFault>> ForbidWrites(const NodeFault& fault, UndoRecord& record) {
-  const std::vector<int> pids = FirstOfEach(fault);
+  const std::vector<int> pids = FirstOfEach(fault.containers);
   if (pids.empty()) return NothingRuns();
   std::vector<int> changed;
   Status last;
   for (const int pid : pids) {
+    if (HasMountsOf(pid, ProcessOfNode()) || HasMountsOf(pid, getpid())) {
+      last = Status(Code::kFailedPrecondition, "the container has no mounts but those of its node");
+      continue;
+    }
     const auto access = MountAccess(pid, fault.folder);
     if (!access.ok() || *access == Access::kReadOnly) {
       last = access.ok() ? Status(Code::kFailedPrecondition, fault.folder + " is read-only already") : access.status();

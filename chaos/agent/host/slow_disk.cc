@@ -45,10 +45,11 @@ std::string SettingOf(const std::string& file, const std::string& disk) {
 }
 
 // Version 2 has all limits in one file, version 1 a file for each.
-std::vector<Limit> LimitsOf(int pid, int64_t bytes_a_second) {
+std::vector<Limit> LimitsOf(int pid, const std::vector<std::string>& containers, int64_t bytes_a_second) {
   const std::string bytes = std::to_string(bytes_a_second);
   std::vector<Limit> limits;
   for (const GroupFolder& group : GroupsOf(pid)) {
+    if (!IsOfContainers(group.folder, containers)) continue;
     const std::string together = group.folder + "/io.max";
     for (const std::string& disk : Disks()) {
       if (group.controller.empty() && access(together.c_str(), F_OK) == 0) {
@@ -76,8 +77,8 @@ std::vector<Fd> LockGroups(int pid) {
 
 }  // namespace
 
-Status LimitDisks(int pid, int64_t bytes_a_second, UndoRecord& record) {
-  const std::vector<Limit> limits = LimitsOf(pid, bytes_a_second);
+Status LimitDisks(int pid, const std::vector<std::string>& containers, int64_t bytes_a_second, UndoRecord& record) {
+  const std::vector<Limit> limits = LimitsOf(pid, containers, bytes_a_second);
   if (limits.empty()) return {Code::kUnimplemented, "no control group of the container limits its disks"};
   const std::vector<Fd> locks = LockGroups(pid);
   for (const Limit& limit : limits) {

@@ -17,7 +17,8 @@
 namespace kp::containers {
 namespace {
 
-constexpr std::string_view kWanted[] = {"cpu", "cpuacct", "devices", "memory", "pids"};
+// blkio has no limit here: it lets a fault slow down the disks of one container.
+constexpr std::string_view kWanted[] = {"blkio", "cpu", "cpuacct", "devices", "memory", "pids"};
 
 constexpr char kGroups[] = "/sys/fs/cgroup";
 

@@ -211,7 +211,7 @@ void Container::Kill() {
 
 bool Container::EndOthers() {
   first_has_ended_ = true;
-  if (beside_ == 0) return true;
+  // Also with process ids of its own: the load of a fault is in its group, and would keep that from being removed.
   const std::vector<int> others = group_.Processes();
   for (int pid : others) kill(pid, SIGKILL);
   return others.empty();

@@ -28,8 +28,8 @@ class Container {
   // The signal that its image stops at, and SIGKILL `grace` later.
   void Stop(Duration grace);
   void Kill();
-  // The first program has ended, and is waited for. Those that it started may go on where it was not the first process
-  // of all: they are killed, and this is true once none is left.
+  // The first program has ended, and is waited for. Others in its control group are killed, and this is true once none
+  // is left.
   bool EndOthers();
   // After that. False when it had not even begun.
   bool OnExit(int status);
