@@ -5,6 +5,7 @@
 
 #include "reference/apiserver/auth/user.h"
 #include "reference/apiserver/rest/object_delete.h"
+#include "reference/apiserver/storage/stored_object.h"
 
 namespace kp::apiserver {
 
@@ -182,7 +183,7 @@ void CustomKinds::RemoveObjects(const std::string& name) {
   // In the version in which objects are stored now: most need no conversion then.
   const auto kind = std::ranges::find_if(form->kinds, [](const auto& each) { return !each->kind.stored_as; });
   const auto& objects = storage_.Cache((*kind)->kind).objects();
-  if (objects.empty()) return Release(name);
+  if (objects.empty()) return ReleaseIfEmpty(name, form, (*kind)->kind);
   for (const auto& [key, entry] : objects) {
     const Value& meta = entry.object["metadata"];
     if (!meta["deletionTimestamp"].empty()) continue;
@@ -197,6 +198,22 @@ void CustomKinds::RemoveObjects(const std::string& name) {
                       if (!outcome.ok()) env_.After(kRetry, alive_.Wrap([this, name] { RemoveObjects(name); }));
                     }));
   }
+}
+
+// The cache of the objects can be further behind than that of the definitions, so the store has the last word. What the
+// cache has seen there and passed over is no object. `form` keeps `kind` alive.
+void CustomKinds::ReleaseIfEmpty(const std::string& name, const std::shared_ptr<const Form>& form,
+                                 const api::Kind& kind) {
+  const std::string prefix = StoragePrefix(kind.storage);
+  const auto judge = [this, name, form, kind = &kind](const Result<client::EtcdRangeResult>& read) {
+    const auto found = definitions_.find(name);
+    if (found == definitions_.end() || !found->second.is_ending) return;
+    const WatchCache& cache = storage_.Cache(*kind);
+    const auto is_seen = [&cache](const client::EtcdKeyValue& kv) { return kv.mod_revision <= cache.revision(); };
+    if (read.ok() && cache.objects().empty() && std::ranges::all_of(read->kvs, is_seen)) return Release(name);
+    env_.After(kRetry, alive_.Wrap([this, name] { RemoveObjects(name); }));
+  };
+  storage_.store().Range({.key = prefix, .range_end = client::PrefixEnd(prefix)}, alive_.Wrap(judge));
 }
 
 void CustomKinds::Release(const std::string& name) {

@@ -57,6 +57,7 @@ class CustomKinds {
   void OnReady(const std::string& name);
   void WriteStatus(const std::string& name);
   void RemoveObjects(const std::string& name);
+  void ReleaseIfEmpty(const std::string& name, const std::shared_ptr<const Form>& form, const api::Kind& kind);
   void Release(const std::string& name);
 
   runtime::Env& env_;

@@ -40,9 +40,10 @@ class FakeEtcd : public client::EtcdClient {
       watch->handler->OnEnd(reason, reason.code() == Code::kOutOfRange ? compacted : 0);
     }
   }
-  // While set, watches hear nothing; what happened meanwhile follows when it is cleared.
-  void HoldWatches(bool hold) {
+  // While set, watches below `prefix` hear nothing; what happened meanwhile follows when it is cleared.
+  void HoldWatches(bool hold, std::string prefix = "") {
     hold_ = hold;
+    held_prefix_ = std::move(prefix);
     if (!hold) Deliver();
   }
   size_t watch_count() const { return watches_->size(); }
@@ -190,8 +191,8 @@ class FakeEtcd : public client::EtcdClient {
   }
 
   void Deliver() {
-    if (hold_) return;
     for (FakeWatch* watch : std::set<FakeWatch*>(*watches_)) {
+      if (hold_ && watch->options.key.starts_with(held_prefix_)) continue;
       if (watch->sent < compacted - 1) {
         watches_->erase(watch);
         watch->handler->OnEnd(Status(Code::kOutOfRange, "compacted"), compacted);
@@ -215,6 +216,7 @@ class FakeEtcd : public client::EtcdClient {
   std::vector<client::EtcdEvent> history_;
   const std::shared_ptr<std::set<FakeWatch*>> watches_ = std::make_shared<std::set<FakeWatch*>>();
   bool hold_ = false;
+  std::string held_prefix_;
   int64_t last_lease_ = 0;
   Alive alive_;
 };
