@@ -44,6 +44,11 @@ class FaultyApi {
   Time last_write() const { return last_write_; }
   // When a path was asked for that had not been before, as operators do while they start. Nothing before any request.
   std::optional<Time> last_new_path() const { return last_new_path_; }
+  // The client is a new process, which has sent no request yet.
+  void BeginLife() {
+    paths_.clear();
+    last_new_path_.reset();
+  }
   bool fired() const { return fired_; }  // whether any fault has had an effect
 
  private:

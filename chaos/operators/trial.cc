@@ -71,7 +71,7 @@ class Operator {
   }
 
   // From time to time. An error once it ends again and again by itself.
-  Status Keep() {
+  Status Keep(const runtime::Task& before_launch) {
     if (child_ == nullptr || child_->Running()) return Status::Ok();
     const int code = child_->ExitCode();
     child_.reset();
@@ -82,6 +82,7 @@ class Operator {
                                       (hunted_.log.empty() ? "" : "; see " + hunted_.log)};
     }
     cluster_.Pump([] { return false; }, kBetweenLives);
+    before_launch();
     return Launch();
   }
 
@@ -118,6 +119,7 @@ class Trial {
   Status Change(int step);
   Status Await(int step);
   std::vector<std::string> Judge(size_t index, const State& state) const;
+  std::string LatestActivity() const;
   Status NoteWhatWasMade();
   Status LookAtBystanders(int step);
   bool Plans(ApiFault fault, int step) const {
@@ -225,32 +227,40 @@ std::vector<std::string> Trial::Judge(size_t index, const State& state) const {
   return Differences(reference_->states[index], state, reference_->masks[index]);
 }
 
-// Until the operator has done its work and everything stays as it is.
+// Until the operator has done its work and everything stays as it is. It is not at rest while it starts, and the time
+// in which the whole machine is paused counts neither as rest nor against its patience.
 Status Trial::Await(int step) {
   const size_t index = static_cast<size_t>(step) - 1;
   const Duration rest = reference_ == nullptr ? kStartOfRest : kStay;
-  const Time deadline = cluster_->env().Now() + hunted_.patience;
-  State last;
-  Time since = cluster_->env().Now();
-  std::vector<std::string> problems;
   const fixtures::PauseMeter pauses(cluster_->env());
-  Duration paused{};
-  while (cluster_->env().Now() < deadline + paused) {
+  const auto now = [&] { return cluster_->env().Now() - pauses.total(); };
+  Time deadline = now() + hunted_.patience;
+  Time quiet_since = now();
+  State last;
+  const auto activity = [this] { return std::pair(api_->last_write(), api_->last_new_path()); };
+  auto seen = activity();
+  std::vector<std::string> problems;
+  while (now() < deadline) {
     if (std::exchange(killed_, false)) world_->DropLeases();
-    if (Status kept = operator_->Keep(); !kept.ok()) return kept;
+    const auto begin_life = [&] {
+      api_->BeginLife();
+      deadline = now() + hunted_.patience;
+    };
+    if (Status kept = operator_->Keep(begin_life); !kept.ok()) return kept;
+    const bool was_silent = !api_->last_new_path();
     cluster_->Pump([] { return false; }, kBetweenLives);
     Result<State> state = world_->Look();
     if (!state.ok()) return state.status();
-    const Time now = cluster_->env().Now();
+    if (!api_->last_new_path()) continue;
+    if (was_silent) deadline = now() + hunted_.patience;
+    if (activity() != seen) quiet_since = now();
+    seen = activity();
     if (*state != last) {
-      since = now;
+      quiet_since = now();
       last = std::move(*state);
       problems = Judge(index, last);
     }
-    // An operator is not at rest while it starts, nor while the whole machine is paused.
-    if (const Duration total = pauses.total(); total > std::exchange(paused, total)) since = now;
-    const Time active = std::max({since, api_->last_write(), api_->last_new_path().value_or(now)});
-    if (now - active < rest || !problems.empty()) continue;
+    if (now() - quiet_since < rest || !problems.empty()) continue;
     end_.states.push_back(last);
     return Status::Ok();
   }
@@ -258,13 +268,15 @@ Status Trial::Await(int step) {
     return {Code::kUnavailable, "the operator has sent no request within " + FormatDuration(hunted_.patience) +
                                     "; its kubeconfig is in $KUBECONFIG and replaces {} in its command"};
   }
-  if (problems.empty()) {
-    const std::vector<ApiWrite>& writes = api_->writes();
-    problems = {"it does not come to rest" +
-                (writes.empty() ? "" : ": " + writes.back().method + " " + writes.back().path + ", again and again")};
-  }
+  if (problems.empty()) problems = {"it does not come to rest" + LatestActivity()};
   Fail(step, std::move(problems));
   return Status::Ok();
+}
+
+std::string Trial::LatestActivity() const {
+  const std::vector<ApiWrite>& writes = api_->writes();
+  if (api_->last_new_path() > api_->last_write() + kStartOfRest) return ": it keeps reading new paths";
+  return writes.empty() ? "" : ": " + writes.back().method + " " + writes.back().path + ", again and again";
 }
 
 Status Trial::NoteWhatWasMade() {

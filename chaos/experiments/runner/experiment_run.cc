@@ -27,6 +27,7 @@ constexpr Duration kToBegin = 2min;
 // Beyond the longest that was planned; an event that is waited for may not come.
 constexpr Duration kMostWaiting = 1min;
 // Of load after the last fault.
+constexpr Duration kLongPause = 5s;
 constexpr Duration kCalm = 1s;
 
 std::string Rounded(Duration time) { return FormatDuration(std::chrono::round<std::chrono::milliseconds>(time)); }
@@ -157,6 +158,8 @@ class Runner {
       courses_.back()->Start(where);
       longest = std::max(longest, fault.at.most + fault.lasts.most);
     }
+    pauses_.emplace(cluster_.env());
+    began_ = cluster_.env().Now();
     steady_.Watch([this](const SteadyState::Failure& failure) { OnBroken(failure); });
     ends_.Expect([this](const Probe& probe) { Abort("aborted: " + probe.name); });
     if (experiment_.safety.time) {
@@ -248,6 +251,7 @@ class Runner {
     if (cluster_.faults() != nullptr) cluster_.faults()->HealAll();
     const Time healed = cluster_.env().Now();
     healed_ = healed;
+    if (pauses_) paused_ = pauses_->total();
     if (options_.disruption == nullptr) Say("nothing is broken any more");
     timeline_.Add(healed, kWholeState, kFails, "from the end of the faults until all of it held");
     Status recovered = steady_.Await(experiment_.recover_within);
@@ -297,6 +301,24 @@ class Runner {
     }
     if (!may_have_bitten) End(Outcome::kInconclusive, "no fault had an effect");
     if (result_.outcome == Outcome::kPass && !idle.empty()) result_.message = Join(idle, ", ") + " had no effect";
+    JudgePauses();
+  }
+
+  // What a pause of the runner has hidden is no failure, and no proof either.
+  void JudgePauses() {
+    if (!healed_) return;
+    const std::string paused = "this process was paused, and ";
+    if (paused_ > kLongPause && 2 * paused_ > *healed_ - began_) {
+      End(Outcome::kInconclusive, paused + "has missed " + Rounded(paused_) + " of the faults");
+    }
+    for (const SteadyState::Failure& failure : steady_.failures()) {
+      const Time due = failure.from + failure.unknown - failure.paused + failure.probe->may_fail_for;
+      if (failure.paused == Duration(0) || due >= std::min(failure.last_seen, *healed_)) continue;
+      End(Outcome::kInconclusive, paused + "cannot tell how long this failed: " + failure.probe->name);
+    }
+    if (pauses_ && pauses_->total() > paused_ && result_.recovery > experiment_.recover_within) {
+      End(Outcome::kInconclusive, paused + "cannot tell whether the recovery came in time");
+    }
   }
 
   // One that does not survive the experiment has failed.
@@ -337,8 +359,11 @@ class Runner {
   bool is_stopped_ = false;
   ExperimentResult result_;
   bool is_broken_ = false;
-  std::optional<Time> healed_;  // when all faults had ended
-  StopListener stop_;           // the last one: it may call Stop() at once
+  std::optional<Time> healed_;                  // when all faults had ended
+  Time began_{};                                // the faults
+  std::optional<fixtures::PauseMeter> pauses_;  // since then
+  Duration paused_{};                           // until the faults had ended
+  StopListener stop_;                           // the last one: it may call Stop() at once
 };
 
 Status CheckIsSimulated(const Experiment& experiment) {

@@ -145,10 +145,12 @@ void Inquiry::ReadKey() {
   }));
 }
 
-// That a server answers is a part of what has to hold, unless it is asked about something else.
+// That a server answers is a part of what has to hold, unless it is asked about something else. After a long pause of
+// the runner, the client may have given up by its own clock.
 Status Inquiry::Unanswered(const std::string& why) const {
   const bool about_itself = probe_.object.is_null() && probe_.metrics.empty();
-  return {about_itself ? Code::kFailedPrecondition : Code::kUnavailable, why};
+  const bool was_paused = paused() - paused_before_asked_ > kAnswerTime;
+  return {about_itself && !was_paused ? Code::kFailedPrecondition : Code::kUnavailable, why};
 }
 
 Status Inquiry::Meets(const Value& answer) {

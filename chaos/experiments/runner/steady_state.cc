@@ -27,7 +27,13 @@ Status SteadyState::Await(Duration budget) {
     return inquiry->result().ok() && inquiry->asked() >= since;
   };
   const auto done = [&] { return gave_up_ || std::ranges::all_of(inquiries_, holds); };
-  const bool answered = cluster_.Pump(done, budget);
+  const fixtures::PauseMeter pauses(cluster_.env());
+  const auto left = [&] { return since + budget + pauses.total() - cluster_.env().Now(); };
+  bool answered = cluster_.Pump(done, budget);
+  for (Duration paused{}; !answered && pauses.total() > paused;) {
+    paused = pauses.total();
+    answered = cluster_.Pump(done, std::max(left(), Duration(0)));
+  }
   if (gave_up_) return {Code::kAborted, "nobody waited for it"};
   if (answered) return Status::Ok();
   const auto [probe, why] = NotHolding(since).front();
@@ -79,8 +85,11 @@ void SteadyState::OnAnswer(size_t number) {
     paused_[number] = inquiry.paused_before_question();
   }
   // Nobody can tell either while the runner itself is paused.
-  const Duration paused = inquiry.paused();
-  failures_[*failing].unknown += paused - std::exchange(paused_[number], paused);
+  const Duration total = inquiry.paused();
+  const Duration paused = total - std::exchange(paused_[number], total);
+  failures_[*failing].unknown += paused;
+  failures_[*failing].paused += paused;
+  failures_[*failing].last_seen = now;
   const Failure failure = failures_[*failing];
   if (now - failure.from - failure.unknown > failure.probe->may_fail_for) on_broken_(failure);
 }

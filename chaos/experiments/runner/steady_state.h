@@ -19,7 +19,7 @@ class SteadyState {
 
   // Finds out whom to ask, and begins. kNotFound for a kind that is not served.
   Status Start();
-  // Pumps until everything holds. After `budget`: the name of a probe that does not, and why.
+  // Pumps until everything holds. After `budget`, not counting pauses: the name of a probe that does not, and why.
   Status Await(Duration budget);
   // The probes that have not been seen to hold since this time, with the reason for each.
   std::vector<std::pair<const Probe*, std::string>> NotHolding(Time since) const;
@@ -33,6 +33,8 @@ class SteadyState {
     std::optional<Time> to;  // nothing: it still fails
     std::string why;
     Duration unknown{};  // the part of it in which nobody could tell
+    Duration paused{};   // the part of that in which the runner itself was paused
+    Time last_seen{};
   };
   // From now on failures are noted, and this is called when one lasts longer than its probe allows.
   void Watch(std::function<void(const Failure&)> on_broken);

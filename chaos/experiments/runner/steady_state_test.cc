@@ -1,9 +1,9 @@
 #include "chaos/experiments/runner/steady_state.h"
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <memory>
-#include <thread>
 #include <vector>
 
 #include "fixtures/processes/process_cluster.h"
@@ -17,7 +17,8 @@ class SteadyStateTest : public ::testing::Test {
   void SetUp() override {
     cluster_ = *fixtures::ProcessCluster::Start({.program = KP_PROGRAM, .nodes = 0});
     server_ = *transport::HttpServer::Create(cluster_->env(), {}, [this](const auto&, const auto& responder) {
-      std::this_thread::sleep_for(std::exchange(pause_, Duration(0)));
+      // tidy: allow sleep, because the loop itself is to stand still
+      usleep(static_cast<useconds_t>(std::exchange(pause_, Duration(0)) / 1us));
       // Later, so that the timers that became due in the pause come first.
       cluster_->env().After(20ms, [this, responder] {
         responder->Send(status_, {}, "");
@@ -66,6 +67,7 @@ TEST_F(SteadyStateTest, APauseOfTheRunnerMakesNoFailureLonger) {
   pause_ = 2200ms;
   AwaitAnswers(3);
   EXPECT_FALSE(broken_);
+  EXPECT_GT(steady_->failures().at(0).paused, 2s);
   EXPECT_TRUE(cluster_->Pump([&] { return broken_; }, 30s)) << "the time after it counts";
 }
 
