@@ -476,8 +476,8 @@ void Context::CleanUp() {
     cluster_.client().Delete(ref, {}, [left](const ApiResult&) { --*left; });
   }
   if (made_.empty()) return;
-  if (mark_.empty()) return Sleep(1ms);
-  // Others' servers are further away, and give up what is asked for by somebody who has gone.
+  if (mark_.empty() && cluster_.backend() == fixtures::Backend::kSim) return Sleep(1ms);
+  // The cluster lives on, and what is left there, such as an APIService, can be in the way of other tests.
   cluster_.Pump([&] { return *left == 0; }, kFarewell);
 }
 

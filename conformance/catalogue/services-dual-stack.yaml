@@ -6,7 +6,7 @@
   given: a cluster with a pod range of each family
   when: its nodes have registered
   then: each has a subnet of its own and an internal address in each family
-  needs: [nodes>=1, dual-stack]
+  needs: [nodes>=1, dual-stack, alone]
   runs_on: [sim, process]
 
 - id: services/dual-stack/pods-have-both-families

@@ -123,7 +123,7 @@ class Keys(Pair):
             yield server.ctl("lease", "grant", "1").out  # gets the shortest time there is
             short = server.ctl("lease", "grant", "6").out
             yield server.ctl("put", "gone", "v", "--lease=" + short.split()[1])
-            deadline = time.monotonic() + 60
+            deadline = time.monotonic() + 20
             while server.ctl("get", "gone").out and time.monotonic() < deadline:
                 time.sleep(0.1)
             yield server.ctl("get", "gone"), server.ctl("lease", "list")

@@ -1,6 +1,7 @@
 """get, describe, explain and the other commands that change nothing."""
 
 import json
+import select
 import subprocess
 import time
 
@@ -103,6 +104,20 @@ class Get(KubectlCase):
                 self.k("patch cm one -p '{\"data\":{\"v\":\"2\"}}'")
                 self.k("delete cm one")
                 self.assertEqual("MODIFIED=2 DELETED=2 ", watch.stdout.read(21))
+            finally:
+                watch.kill()
+
+    def test_watch_of_one_object_by_its_name(self):
+        self.k("create cm one --from-literal=v=0")
+        with subprocess.Popen(self.arguments("get cm one -w -o jsonpath='{.data.v} '"), env=self.environment,
+                              stdout=subprocess.PIPE, bufsize=0) as watch:
+            try:
+                self.assertEqual(b"0 ", watch.stdout.read(1) + watch.stdout.read(1))
+                for value in range(1, 10):  # until the watch is open
+                    self.k(f"patch cm one -p '{json.dumps({'data': {'v': str(value)}})}'")
+                    if select.select([watch.stdout], [], [], 3)[0]:
+                        break
+                self.assertRegex(watch.stdout.read(1), b"[1-9]")
             finally:
                 watch.kill()
 

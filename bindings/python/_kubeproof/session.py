@@ -96,6 +96,8 @@ class Session:
         """The result of a request, or its exception. `runs`: other threads are refused meanwhile; else they wait."""
         number = self.new_number()
         request = _encode([number, method, *arguments]) + "\n"
+        if self._lock._is_owned():  # type: ignore[attr-defined]  # in a signal handler
+            raise _error("Error", "kubeproof is busy: it does one thing at a time")
         try:  # Ctrl-C may come right after the lock is taken
             while not self._lock.acquire(blocking=False):
                 if self._runs:
