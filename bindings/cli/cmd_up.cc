@@ -30,6 +30,7 @@
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"
+#include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
 
 namespace kp::cli {
@@ -338,6 +339,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (const fixtures::StoreCluster* store = (*cluster)->breakable_store()) ShowStore(*store);
   std::printf("export KUBECONFIG=%s\n", path.c_str());
   std::fflush(stdout);
+  runtime::posix::ReturnFreeHeap();  // the images were built in it
   return env.Run();
 }
 
