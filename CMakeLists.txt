@@ -636,7 +636,7 @@ add_test(NAME watch_crds COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/binding
 set_tests_properties(watch_crds PROPERTIES PROCESSORS 2 TIMEOUT 300)
 add_test(NAME hunt/operator COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chaos/operators/hunt_operator_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
-set_tests_properties(hunt/operator PROPERTIES PROCESSORS 2 TIMEOUT 600)
+set_tests_properties(hunt/operator PROPERTIES TIMEOUT 900)  # it mostly waits
 add_test(NAME experiments COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/experiments/chaos_test.py
                             --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(experiments PROPERTIES PROCESSORS 2 TIMEOUT 600)

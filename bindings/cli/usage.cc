@@ -214,7 +214,8 @@ Carries out the faults that experiments order for this node. It speaks with the 
 
   --kubeconfig FILE, --context NAME
                              the cluster; in a pod, its service account is the default
-  --network PATH             network namespace of the node, if it is not that of the agent
+  --network PATH             network namespace of the node, if it is not that of the agent. The node then shares its
+                             machine, and faults that would hit all of that are refused
   --iptables PROGRAM         make rules with this, such as iptables-legacy (default: only where nf_tables is lacking)
   --journal DIR              remembers what has to be undone (/run/kubeproof-agent)
   --log-level LEVEL          debug, info (default), warning or error
@@ -253,7 +254,7 @@ if the cluster does not end up the same, if it does not come to rest, or if obje
                              in the end, all are deleted (config/samples)
   --only NAME,...            only these faults; --list prints all
   --plan FAULT@STEP.WRITE,.. exactly these faults, as a finding names them
-  --patience T               how long the operator may take for a step (20s)
+  --patience T               how long the operator may take for its first request, and for a step (20s)
   --nodes N                  simulated nodes, on which its pods run (1)
   --log FILE                 what the operator prints (runs/hunt/operator.log)
   --seconds N, --seed N      when to stop (120); the order of the search

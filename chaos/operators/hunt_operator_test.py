@@ -20,10 +20,10 @@ class HuntOperator(unittest.TestCase):
         self.folder = tempfile.mkdtemp(prefix="kp-hunt-operator-")
         self.addCleanup(shutil.rmtree, self.folder)
 
-    def hunt(self, bug, *flags, starts_after=0):
+    def hunt(self, bug, *flags, script='exec "$@"'):
         done = subprocess.run(
             [program, "hunt", "operator", "--nodes=0", f"--crds={SAMPLES}/crd.json", f"--objects={SAMPLES}/note.json",
-             f"--log={self.folder}/log", *flags, "--", "sh", "-c", f'sleep {starts_after}; exec "$@"', "sh",
+             f"--log={self.folder}/log", *flags, "--", "sh", "-c", script, "sh",
              "/usr/bin/python3", "-B", f"{SAMPLES}/note_operator.py", bug, "{}"],
             capture_output=True, text=True, check=False, timeout=280)
         return done.returncode, done.stdout + done.stderr
@@ -50,12 +50,19 @@ class HuntOperator(unittest.TestCase):
         self.assertIn("0 findings", said)
 
     def test_an_operator_that_starts_slowly_is_not_at_rest(self):
-        code, said = self.hunt("gives-up", "--plan=conflict@1.1", "--patience=8s", starts_after=2.5)
+        code, said = self.hunt("gives-up", "--plan=conflict@1.1", "--patience=8s", script='sleep 2.5; exec "$@"')
         self.assertEqual(code, 1, said)
         self.assertIn("configmaps default/hello-note", said)
 
+    def test_an_operator_that_hangs_after_a_crash(self):
+        # Each trial has its own kubeconfig, so only a second start finds the lock.
+        script = 'mkdir "$KUBECONFIG.lock" || exec sleep 60; exec "$@"'
+        code, said = self.hunt("sound", "--plan=crash@1.1", *FINDS, script=script)
+        self.assertEqual(code, 1, said)
+        self.assertIn("it has sent no request since it was started", said)
+
     def test_an_operator_that_sends_no_request_has_no_verdict(self):
-        code, said = self.hunt("sound", "--patience=1s", starts_after=60)
+        code, said = self.hunt("sound", "--patience=1s", script="exec sleep 60")
         self.assertEqual(code, 3, said)
         self.assertIn("the operator has sent no request within 1s", said)
 

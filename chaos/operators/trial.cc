@@ -1,6 +1,7 @@
 #include "chaos/operators/trial.h"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <set>
 
@@ -71,18 +72,18 @@ class Operator {
   }
 
   // From time to time. An error once it ends again and again by itself.
-  Status Keep(const runtime::Task& before_launch) {
+  Status Keep(const std::function<void(bool was_killed)>& before_launch) {
     if (child_ == nullptr || child_->Running()) return Status::Ok();
     const int code = child_->ExitCode();
     child_.reset();
-    deaths_ += killed_ ? 0 : 1;
-    killed_ = false;
+    const bool was_killed = std::exchange(killed_, false);
+    deaths_ += was_killed ? 0 : 1;
     if (deaths_ >= kMostDeaths) {
       return {Code::kUnavailable, "the operator ends by itself with exit code " + std::to_string(code) +
                                       (hunted_.log.empty() ? "" : "; see " + hunted_.log)};
     }
     cluster_.Pump([] { return false; }, kBetweenLives);
-    before_launch();
+    before_launch(was_killed);
     return Launch();
   }
 
@@ -143,6 +144,7 @@ class Trial {
   std::vector<Value> before_;   // the operator began
   std::vector<std::pair<Value, Value>> strangers_;
   bool killed_ = false;
+  bool is_starting_ = true;  // its patience begins with its first request
   TrialEnd end_;
 };
 
@@ -242,17 +244,18 @@ Status Trial::Await(int step) {
   std::vector<std::string> problems;
   while (now() < deadline) {
     if (std::exchange(killed_, false)) world_->DropLeases();
-    const auto begin_life = [&] {
+    // One that ends by itself gets no more time.
+    const auto begin_life = [&](bool was_killed) {
       api_->BeginLife();
-      deadline = now() + hunted_.patience;
+      is_starting_ = is_starting_ || was_killed;
+      if (was_killed) deadline = now() + hunted_.patience;
     };
     if (Status kept = operator_->Keep(begin_life); !kept.ok()) return kept;
-    const bool was_silent = !api_->last_new_path();
     cluster_->Pump([] { return false; }, kBetweenLives);
     Result<State> state = world_->Look();
     if (!state.ok()) return state.status();
     if (!api_->last_new_path()) continue;
-    if (was_silent) deadline = now() + hunted_.patience;
+    if (std::exchange(is_starting_, false)) deadline = now() + hunted_.patience;
     if (activity() != seen) quiet_since = now();
     seen = activity();
     if (*state != last) {
@@ -264,10 +267,11 @@ Status Trial::Await(int step) {
     end_.states.push_back(last);
     return Status::Ok();
   }
-  if (!api_->last_new_path()) {
+  if (!api_->last_new_path() && reference_ == nullptr) {
     return {Code::kUnavailable, "the operator has sent no request within " + FormatDuration(hunted_.patience) +
                                     "; its kubeconfig is in $KUBECONFIG and replaces {} in its command"};
   }
+  if (!api_->last_new_path()) problems.emplace_back("it has sent no request since it was started");
   if (problems.empty()) problems = {"it does not come to rest" + LatestActivity()};
   Fail(step, std::move(problems));
   return Status::Ok();

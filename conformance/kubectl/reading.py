@@ -117,6 +117,8 @@ class Get(KubectlCase):
                     self.k(f"patch cm one -p '{json.dumps({'data': {'v': str(value)}})}'")
                     if select.select([watch.stdout], [], [], 3)[0]:
                         break
+                else:
+                    self.fail("no change is reported")
                 self.assertRegex(watch.stdout.read(1), b"[1-9]")
             finally:
                 watch.kill()

@@ -99,6 +99,22 @@ class Chaos(ChaosCase):
         with ThreadPoolExecutor(AT_ONCE) as threads:
             list(threads.map(lambda name: self.passes(name, "--backend=process"), ON_PROCESSES))
 
+    def test_a_runner_that_has_missed_the_faults_gives_no_verdict(self) -> None:
+        with open(self.folder + "/own.yaml", "w", encoding="utf-8") as file:
+            file.write("{apiVersion: chaos.kubeproof/v1, kind: Experiment, metadata: {name: own}, spec: {"
+                       "cluster: {members: 1, nodes: 1}, steadyState: [{name: the API answers, path: /version}], "
+                       "faults: [{fault: pause, target: scheduler, for: 8s}]}}")
+        with subprocess.Popen([program, "chaos", "run", "own.yaml", "--backend=process"], cwd=self.folder, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as run:
+            assert run.stdout
+            said = next((line for line in run.stdout if "for 8s" in line), "")
+            run.send_signal(signal.SIGSTOP)
+            time.sleep(10)
+            run.send_signal(signal.SIGCONT)
+            said += run.stdout.read()
+        self.assertEqual(run.returncode, 4, said)
+        self.assertIn("this process was paused, and has missed", said)
+
     def test_a_failure_is_told_with_the_faults_that_it_takes(self) -> None:
         path = self.folder + "/own.yaml"
         with open(ROOT + "/chaos/experiments/pod-loss.yaml", encoding="utf-8") as file:

@@ -6,7 +6,6 @@ bindings/cli/python/session.h describes the messages.
 from __future__ import annotations
 
 import atexit
-import contextlib
 import itertools
 import json
 import operator
@@ -105,8 +104,10 @@ class Session:
                 time.sleep(0.0001)
             outcome = self._exchange(number, request, runs)
         finally:
-            with contextlib.suppress(RuntimeError):  # this thread does not hold it
+            try:
                 self._lock.release()
+            except RuntimeError:  # this thread does not hold it
+                pass
         return self.result(outcome)
 
     def _exchange(self, number: int, request: str, runs: bool) -> list[Any]:

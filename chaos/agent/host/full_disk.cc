@@ -33,11 +33,14 @@ Result<Fd> OpenUnnamed(const Fd& folder, const std::string& path) {
 
 }  // namespace
 
-bool WouldFillRealDisk(int pid, const std::string& path, int64_t bytes) {
+bool WouldFillMachine(int pid, const std::string& path, int64_t bytes) {
   const auto folder = OpenFolderOf(pid, path);
   struct statfs disk {};
-  if (!folder.ok() || fstatfs(folder->get(), &disk) != 0 || disk.f_type == TMPFS_MAGIC) return false;
-  return bytes == 0 || bytes >= static_cast<int64_t>(disk.f_bavail) * disk.f_bsize;
+  if (!folder.ok() || fstatfs(folder->get(), &disk) != 0) return false;
+  const int64_t free = static_cast<int64_t>(disk.f_bavail) * disk.f_bsize;
+  const int64_t taken = bytes == 0 ? free : std::min(bytes, free);
+  const int64_t memory = sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE);
+  return disk.f_type == TMPFS_MAGIC ? taken > memory / 4 : taken == free;
 }
 
 Result<FullDisk> FullDisk::Fill(int pid, const std::string& path, int64_t bytes) {

@@ -25,7 +25,7 @@ class FullDisk {
   int64_t taken_ = 0;
 };
 
-// Whether Fill would leave no room on a file system that is not in memory.
-bool WouldFillRealDisk(int pid, const std::string& path, int64_t bytes);
+// Whether Fill would leave no room on a file system on a disk, or take more than a quarter of the memory.
+bool WouldFillMachine(int pid, const std::string& path, int64_t bytes);
 
 }  // namespace kp::chaos

@@ -19,7 +19,8 @@ Status CheckSparesMachine(const NodeFault& fault, const HostPlace& place) {
   const std::string hits = std::string(info.name) + " of a node would hit this machine: ";
   if (!of_packets && fault.component.empty()) return {Code::kFailedPrecondition, hits + "select pods instead"};
   // A runtime is told from the machine's own by its network, too.
-  const bool is_inside = of_packets && NetworkInode("/proc/self/ns/net") != NetworkInode("/proc/1/ns/net");
+  const uint64_t machine = NetworkInode("/proc/1/ns/net");
+  const bool is_inside = of_packets && machine != 0 && NetworkInode("/proc/self/ns/net") != machine;
   if (is_inside || !place.network.empty()) return Status::Ok();
   return {Code::kFailedPrecondition, hits + "start the agent with the node's --network"};
 }

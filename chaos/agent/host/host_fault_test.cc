@@ -148,10 +148,10 @@ TEST_F(HostFaultTest, SparesTheMachineThatNodesShare) {
 
 // Only asks: no disk is filled if the answer is wrong.
 TEST_F(HostFaultTest, TellsWhenADiskOfTheMachineWouldBeFull) {
-  EXPECT_TRUE(WouldFillRealDisk(victim_, "/usr", 0));
-  EXPECT_TRUE(WouldFillRealDisk(victim_, "/usr", INT64_MAX));
-  EXPECT_FALSE(WouldFillRealDisk(victim_, "/usr", 1));
-  EXPECT_FALSE(WouldFillRealDisk(victim_, folder_, 0));
+  EXPECT_TRUE(WouldFillMachine(victim_, "/usr", 0));
+  EXPECT_TRUE(WouldFillMachine(victim_, "/usr", INT64_MAX));
+  EXPECT_FALSE(WouldFillMachine(victim_, "/usr", 1));
+  EXPECT_FALSE(WouldFillMachine(victim_, folder_, 0));
 }
 
 TEST_F(HostFaultTest, LimitsNoGroupThatIsNotTheContainers) {

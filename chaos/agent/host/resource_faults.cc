@@ -228,9 +228,10 @@ Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault, const HostPl
   const bool is_shared = SharesMachine(place);
   std::vector<FullDisk> disks;
   for (const int pid : pids) {
-    if (is_shared && WouldFillRealDisk(pid, fault.folder, fault.size)) {
-      return Status(Code::kFailedPrecondition, fault.folder + " is on a disk of this machine, which would be full: " +
-                                                   "give a size that leaves room, or use a volume in memory");
+    if (is_shared && WouldFillMachine(pid, fault.folder, fault.size)) {
+      return Status(Code::kFailedPrecondition,
+                    "to fill " + fault.folder +
+                        " would fill this machine: give a smaller size, or use a volume in memory with a sizeLimit");
     }
     auto disk = FullDisk::Fill(pid, fault.folder, fault.size);
     // The first container of a pod has filled a volume that they share.

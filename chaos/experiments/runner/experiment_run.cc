@@ -313,7 +313,7 @@ class Runner {
     }
     for (const SteadyState::Failure& failure : steady_.failures()) {
       const Time due = failure.from + failure.unknown - failure.paused + failure.probe->may_fail_for;
-      if (failure.paused == Duration(0) || due >= std::min(failure.last_seen, *healed_)) continue;
+      if (failure.paused == Duration(0) || due >= std::min(failure.may_last_until, *healed_)) continue;
       End(Outcome::kInconclusive, paused + "cannot tell how long this failed: " + failure.probe->name);
     }
     if (pauses_ && pauses_->total() > paused_ && result_.recovery > experiment_.recover_within) {

@@ -149,7 +149,7 @@ void Inquiry::ReadKey() {
 // the runner, the client may have given up by its own clock.
 Status Inquiry::Unanswered(const std::string& why) const {
   const bool about_itself = probe_.object.is_null() && probe_.metrics.empty();
-  const bool was_paused = paused() - paused_before_asked_ > kAnswerTime;
+  const bool was_paused = paused() - paused_before_asked_ > kAnswerTime && Waited() < kAnswerTime;
   return {about_itself && !was_paused ? Code::kFailedPrecondition : Code::kUnavailable, why};
 }
 

@@ -75,10 +75,8 @@ void SteadyState::OnAnswer(size_t number) {
   if (silent && failing) failures_[*failing].unknown += asked - *silent;
   silent.reset();
   const Time now = cluster_.env().Now();
-  if (inquiry.result().ok()) {
-    if (failing) failures_[*std::exchange(failing, std::nullopt)].to = now;
-    return;
-  }
+  const bool holds = inquiry.result().ok();
+  if (holds && !failing) return;
   if (!failing) {
     failing = failures_.size();
     failures_.push_back({&inquiry.probe(), inquiry.asked(), std::nullopt, inquiry.result().message()});
@@ -87,9 +85,14 @@ void SteadyState::OnAnswer(size_t number) {
   // Nobody can tell either while the runner itself is paused.
   const Duration total = inquiry.paused();
   const Duration paused = total - std::exchange(paused_[number], total);
-  failures_[*failing].unknown += paused;
-  failures_[*failing].paused += paused;
-  failures_[*failing].last_seen = now;
+  Failure& open = failures_[*failing];
+  open.unknown += paused;
+  open.paused += paused;
+  if (!holds || paused > Duration(0)) open.may_last_until = now;
+  if (holds) {
+    open.to = now;
+    return failing.reset();
+  }
   const Failure failure = failures_[*failing];
   if (now - failure.from - failure.unknown > failure.probe->may_fail_for) on_broken_(failure);
 }

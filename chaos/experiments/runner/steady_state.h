@@ -32,9 +32,9 @@ class SteadyState {
     Time from;
     std::optional<Time> to;  // nothing: it still fails
     std::string why;
-    Duration unknown{};  // the part of it in which nobody could tell
-    Duration paused{};   // the part of that in which the runner itself was paused
-    Time last_seen{};
+    Duration unknown{};     // the part of it in which nobody could tell
+    Duration paused{};      // the part of that in which the runner itself was paused
+    Time may_last_until{};  // when it was last seen, or the end of a pause after that
   };
   // From now on failures are noted, and this is called when one lasts longer than its probe allows.
   void Watch(std::function<void(const Failure&)> on_broken);
