@@ -20,7 +20,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "aee0d5fc"
+CLEAN = "d182d842"
 CLANG_TIDY = "clang-tidy-14"
 MOST_FILES = 40
 MOST_LINES = 5000
