@@ -409,7 +409,8 @@ ApiStatus Context::MustFail(const ApiResult& result, int code, std::string_view 
 
 void Context::Eventually(std::string_view what, const std::function<bool()>& holds, Duration within) {
   Truce truce(*this);
-  if (within == kUsualWait && cluster_.backend() == fixtures::Backend::kRemote) within *= kPatience;
+  if (within == kUsualWait && (cluster_.backend() == fixtures::Backend::kRemote || cluster_.Has("stock")))
+    within *= kPatience;
   Time deadline = cluster_.env().Now() + within;
   // Polls more and more rarely: quick answers stay quick, long waits stay cheap.
   Duration pause = 2ms;

@@ -92,7 +92,8 @@ std::vector<KnownDeviation> BuiltinDeviations(std::string_view version) {
     CHECK(list.ok()) << list.status().message();
     for (KnownDeviation& expected : *list) {
       if (!HasVersion(expected.target, version)) continue;
-      expected.may_pass = !expected.seen.empty() && expected.seen != version;
+      const auto is_this = [&](std::string_view seen) { return Trim(seen) == version; };
+      expected.may_pass = !expected.seen.empty() && std::ranges::none_of(Split(expected.seen, ','), is_this);
       known.push_back(std::move(expected));
     }
   }

@@ -79,6 +79,16 @@ Status CheckValuesAreGiven(const std::vector<char*>& words) {
   return Status::Ok();
 }
 
+// `given` is the value of --backend.
+Status ChooseBackend(const std::string& given, Ground& ground) {
+  const bool is_stock = ground.stock_flags.given();
+  if (is_stock && (given == "sim" || ground.foreign())) {
+    return {Code::kInvalidArgument, "--kubernetes works only with --backend process"};
+  }
+  ground.backend = is_stock ? "process" : given.empty() ? ground.backend : given;
+  return ground.stock_flags.Check(/*real_containers=*/false);
+}
+
 Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   ChaosFlags flags;
   std::vector<char*> rest;
@@ -96,7 +106,9 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   }
   int seed = 0;
   Flags parser;
-  parser.Choice("backend", {"sim", "process"}, &flags.trial.ground.backend);
+  std::string backend;
+  parser.Choice("backend", {"sim", "process"}, &backend);
+  flags.trial.ground.stock_flags.AddTo(parser);
   parser.Text("kubeconfig", &flags.trial.ground.kubeconfig);
   parser.Text("etcd", &flags.trial.ground.etcd);
   parser.Text("context", &flags.trial.ground.context);
@@ -123,7 +135,8 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
   if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
   if (flags.new_seed && seed != 0) return Status(Code::kInvalidArgument, "--seed and --new-seed exclude each other");
-  const Ground& ground = flags.trial.ground;
+  Ground& ground = flags.trial.ground;
+  if (Status chosen = ChooseBackend(backend, ground); !chosen.ok()) return chosen;
   if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
     return Status(Code::kInvalidArgument,
                   "--etcd needs --backend process, and works without --kubeconfig and --conform");
@@ -189,7 +202,8 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
   if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
   if (!trial.output.empty()) words.push_back("--out=" + trial.output);
   // Each test has a cluster of its own, which waits for the faults most of the time.
-  if (trial.ground.backend == "process") words.emplace_back("--jobs=8");
+  if (trial.ground.backend == "process" && !trial.ground.stock.any()) words.emplace_back("--jobs=8");
+  std::ranges::copy(trial.ground.stock_flags.Words(), std::back_inserter(words));
   return RunSubcommand(std::move(words));
 }
 
@@ -290,6 +304,9 @@ int RunChaos(int argc, char** argv) {
     return action == "convert" ? PrintConverted(names[0], flags->targets)
                                : PrintSchedule(names[0], flags->targets, flags->schedule, flags->trial.ground);
   }
+  const Result<fixtures::StockOptions> stock = flags->trial.ground.stock_flags.Resolve();
+  if (!stock.ok()) return Complain("chaos", stock.status().message(), kEnvironment);
+  flags->trial.ground.stock = *stock;
   if (flags->new_seed) flags->trial.seed = DrawSeed();
   return action == "plan" ? Plan(*flags) : Run(*flags);
 }

@@ -70,7 +70,7 @@ Status ReadWorlds(ConformOptions& options, std::vector<KeptWorld>& worlds) {
 
 std::unique_ptr<BackendHost> MakeHostOfProcesses(const ClusterShape& shape) {
   if (shape.etcd.given()) return MakeStoreHost(shape);
-  return shape.etcd_binary.empty() ? MakeProcessHost(shape) : MakeEtcdHost(shape);
+  return shape.etcd_binary.empty() || shape.stock.given() ? MakeProcessHost(shape) : MakeEtcdHost(shape);
 }
 
 std::vector<std::unique_ptr<BackendHost>> MakeHosts(const ConformOptions& options) {
@@ -174,6 +174,9 @@ class ConformRun {
   int Workers(const BackendHost& host) const {
     if (host.OneAtATime()) return 1;
     if (options_.jobs > 0) return options_.jobs;
+    // Each test has its own cluster then, and stock components that restart keep a core busy.
+    const ClusterShape& shape = options_.shape;
+    if (shape.stock.given() && (shape.faults || !shape.experiment.empty())) return Cores();
     return host.backend() == Backend::kSim ? Cores() : 4 * Cores();
   }
 
@@ -419,6 +422,9 @@ int RunConform(int argc, char** argv) {
   }
   if (!options.clean_up.empty()) return RemoveRuns(options);
   if (options.shape.real_containers) {
+    if (options.shape.stock.given() && geteuid() != 0) {
+      return Complain(kEnvironment, "with --kubernetes, real containers need root");
+    }
     Status no_own_root;
     if (geteuid() != 0) {
       const auto ended = AsOwnRoot([&](const std::string&) { return RunConform(argc, argv); });

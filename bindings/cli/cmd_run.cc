@@ -6,6 +6,7 @@
 #include "bindings/cli/flags.h"
 #include "bindings/cli/own_process.h"
 #include "bindings/cli/run_folder.h"
+#include "bindings/cli/stock/stock_flags.h"
 #include "bindings/cli/store/etcd_access.h"
 #include "chaos/faults/random_faults.h"
 #include "chaos/run/judge.h"
@@ -35,6 +36,10 @@ constexpr const char* kHelp =
     "  --time D         duration, in the cluster's time (default: 20s)\n"
     "  --rate N         operations a second, of all clients together (default: no limit)\n"
     "  --backend B      sim or process (default: sim)\n"
+    "  --kubernetes VERSION|DIR  use the control plane of this release, as processes, for a workload on the API\n"
+    "  --stock COMPONENT,...     then: only these are stock: apiserver, controller-manager, scheduler\n"
+    "  --feature-gates NAME=BOOL,...  for the stock components\n"
+    "  --apiservers N   API servers behind a load balancer, as processes (default: 1)\n"
     "  --etcd BINARY    use members of a stock etcd, as processes\n"
     "  --etcd-endpoints URL,...  use a running store, such as a stock etcd, instead of a back end\n"
     "  --etcd-cafile FILE, --etcd-certfile FILE, --etcd-keyfile FILE  for https URLs\n"
@@ -56,6 +61,8 @@ struct RunFlags {
   std::string output;
   std::string replay;
   EtcdAccess store;
+  StockFlags stock;
+  int apiservers = 1;
   bool shrink = true;
   int clients = 10;
   int members = 3;
@@ -127,13 +134,18 @@ Result<std::unique_ptr<fixtures::Cluster>> MakeCluster(const RunFlags& flags, bo
     if (!cluster->AwaitReady(kPatience)) return Status(Code::kUnavailable, "the cluster does not get ready");
     return std::unique_ptr<fixtures::Cluster>(std::move(cluster));
   }
+  const Result<fixtures::StockOptions> stock = flags.stock.Resolve();
+  if (!stock.ok()) return stock.status();
   auto cluster = fixtures::ProcessCluster::Start({.program = "/proc/self/exe",
                                                   .members = flags.members,
                                                   .mutant = ActiveMutant(),
                                                   .breakable_store = true,
-                                                  .etcd = flags.etcd});
+                                                  .etcd = flags.etcd,
+                                                  .apiservers = flags.apiservers,
+                                                  .stock = *stock});
   if (!cluster.ok()) return cluster.error();
-  if (Status ready = (*cluster)->AwaitReady(kPatience); !ready.ok()) return ready;
+  if (Status ready = (*cluster)->AwaitReady(stock->any() ? fixtures::kStockStartTimeout : kPatience); !ready.ok())
+    return ready;
   return std::unique_ptr<fixtures::Cluster>(*std::move(cluster));
 }
 
@@ -309,6 +321,26 @@ int RunAndJudge(RunFlags flags, chaos::RunOptions options) {
   return code;
 }
 
+// `given` is the value of --backend.
+Status ChooseBackend(const std::string& given, const workloads::Workload& workload, RunFlags& flags) {
+  if (!given.empty()) flags.backend = given;
+  if (Status usable = flags.stock.Check(/*real_containers=*/false); !usable.ok()) return usable;
+  if (!flags.stock.given() && flags.apiservers == 1) return Status::Ok();
+  if (flags.apiservers < 1 || flags.apiservers > 5) return {Code::kInvalidArgument, "--apiservers: expected 1 to 5"};
+  if (given == "sim" || flags.store.given()) {
+    return {Code::kInvalidArgument, "--kubernetes and --apiservers work only with --backend process"};
+  }
+  flags.backend = "process";
+  if (workload.on_api) return Status::Ok();
+  std::vector<std::string> names;
+  for (const workloads::Workload& each : workloads::Workloads()) {
+    if (each.on_api) names.push_back(each.name);
+  }
+  return {Code::kInvalidArgument, "the workload " + workload.name +
+                                      " uses only the store; on an API server, --workload is one of " +
+                                      Join(names, ", ")};
+}
+
 // The seeds one after the other, as long as all is well.
 int RunSeeds(RunFlags flags, const chaos::RunOptions& options) {
   int code = kPass;
@@ -334,7 +366,10 @@ int RunRun(int argc, char** argv) {
   Flags parser;
   parser.Text("workload", &flags.workload);
   parser.Text("nemesis", &flags.nemesis);
-  parser.Choice("backend", {"sim", "process"}, &flags.backend);
+  std::string backend;
+  parser.Choice("backend", {"sim", "process"}, &backend);
+  flags.stock.AddTo(parser);
+  parser.Integer("apiservers", &flags.apiservers);
   parser.Text("time", &flags.time);
   parser.Text("output", &flags.output);
   parser.Text("replay", &flags.replay);
@@ -351,6 +386,9 @@ int RunRun(int argc, char** argv) {
   if (const auto store = flags.store.Resolve(); !store.ok()) return Complain("run", store.status().message(), kUsage);
   const Result<chaos::RunOptions> options = OptionsOf(flags);
   if (!options.ok()) return Complain("run", options.status().message(), kUsage);
+  if (Status chosen = ChooseBackend(backend, options->workload, flags); !chosen.ok()) {
+    return Complain("run", chosen.message(), kUsage);
+  }
   return RunSeeds(flags, *options);
 }
 

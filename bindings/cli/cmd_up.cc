@@ -14,6 +14,7 @@
 #include "bindings/cli/rootless.h"
 #include "bindings/cli/run_folder.h"
 #include "bindings/cli/scheduler_config.h"
+#include "bindings/cli/stock/stock_flags.h"
 #include "bindings/cli/store/up_store.h"
 #include "bindings/cli/traced_cluster.h"
 #include "bindings/cli/up_load_balancers.h"
@@ -37,6 +38,7 @@ namespace kp::cli {
 namespace {
 
 constexpr int kMostNodes = 100;
+constexpr int kMostApiservers = 5;
 constexpr int kMostSimulatedNodes = 5000;
 
 int Usage(const std::string& message) { return Complain("up", message, kUsage); }
@@ -137,7 +139,9 @@ struct UpOptions {
   std::string definitions;  // a folder of CustomResourceDefinitions
   std::string monitoring;   // a folder for the files of Prometheus
   apiserver::AuditFlags audit;
-  std::string timeout = "60s";
+  StockFlags stock;
+  bool real_containers = false;
+  std::string timeout;
   bool die_with_parent = false;
 };
 
@@ -149,6 +153,9 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   Flags flags;
   flags.Integer("nodes", &up.cluster.nodes);
   flags.Integer("members", &up.cluster.members);
+  flags.Integer("apiservers", &up.cluster.apiservers);
+  up.stock.AddTo(flags);
+  flags.Boolean("real-containers", &up.real_containers);
   flags.Integer("port", &up.cluster.apiserver_port);
   flags.Text("data-dir", &up.cluster.data_dir);
   flags.Text("kubeconfig", &up.kubeconfig);
@@ -200,6 +207,37 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
     up.cluster.etcd_servers.emplace_back(server);
   }
   return {};
+}
+
+// Stock Kubernetes has simulated nodes by default, which need no privileges.
+Status ChooseStock(UpOptions& up) {
+  const auto wrong = [](std::string message) { return Status(Code::kInvalidArgument, std::move(message)); };
+  if (up.real_containers && up.runtime == "simulated") {
+    return wrong("--real-containers and --runtime simulated cannot be used together");
+  }
+  if (up.real_containers && up.runtime.empty()) up.runtime = "process";
+  if (up.timeout.empty()) up.timeout = up.stock.given() ? FormatDuration(fixtures::kStockStartTimeout) : "60s";
+  const fixtures::ProcessClusterOptions& cluster = up.cluster;
+  if (cluster.apiservers < 1 || cluster.apiservers > kMostApiservers) return wrong("--apiservers: expected 1 to 5");
+  if (cluster.apiservers > 1 && (up.store_only || cluster.static_control_plane)) {
+    return wrong("--apiservers cannot be used with --store-only or --static-pods");
+  }
+  if (Status usable = up.stock.Check(up.real_containers); !usable.ok() || !up.stock.given()) return usable;
+  if (up.runtime.empty()) up.runtime = "simulated";
+  const bool on_nodes = up.stock.Has(fixtures::StockComponent::kKubelet);
+  for (const auto& [flag, is_given] : {std::pair("--store-only", up.store_only),
+                                       {"--static-pods", cluster.static_control_plane},
+                                       {"--emulated-version", cluster.release != kNewestRelease},
+                                       {"--container-runtime-endpoint", !cluster.runtime_endpoint.empty()},
+                                       {"--csi-driver", !cluster.csi_drivers.empty()},
+                                       {"--monitoring", !up.monitoring.empty()},
+                                       {"--cni", on_nodes && !cluster.cni.empty()},
+                                       {"--network-attachments", on_nodes && cluster.network_attachments},
+                                       {"--hosts-dir", on_nodes && !cluster.registry_hosts.empty()},
+                                       {"--stand-ins", on_nodes && cluster.stand_ins}}) {
+    if (is_given) return wrong(std::string(flag) + " cannot be used with these stock components (--kubernetes)");
+  }
+  return Status::Ok();
 }
 
 Status Check(const UpOptions& up) {
@@ -277,7 +315,10 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::Process
   Result<std::unique_ptr<fixtures::ProcessIngress>> ingress = std::unique_ptr<fixtures::ProcessIngress>();
   if (up.ingress) ingress = fixtures::ProcessIngress::Offer(cluster, std::move(options));
   if (!ingress.ok()) return Status(ingress.status().code(), "--ingress-ports: " + ingress.status().message());
-  Status offered = fixtures::OfferStorage(cluster);
+  // The bundled controller manager provisions these volumes, and the bundled kubelet mounts them.
+  const bool has_storage = !cluster.stock().Has(fixtures::StockComponent::kControllerManager) &&
+                           !cluster.stock().Has(fixtures::StockComponent::kKubelet);
+  Status offered = has_storage ? fixtures::OfferStorage(cluster) : Status::Ok();
   if (offered.ok() && up.ingress) offered = (*ingress)->AwaitClass();
   if (!offered.ok()) return offered;
   return ingress;
@@ -308,7 +349,8 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   }
   runtime::posix::PosixEnv& env = (*cluster)->posix_env();
   env.HandleSignals([&](int) { env.Stop(0); });
-  Time started = env.Now();
+  // The start of a stock API server is most of the time that the user waits.
+  const Time started = env.Now() - (options.stock.any() ? env.Wall() - (*cluster)->started() : Duration(0));
   Status ready = (*cluster)->AwaitReady(budget);
   if (ready.code() == Code::kAborted) return kAborted;
   if (ready.code() == Code::kDeadlineExceeded)
@@ -336,6 +378,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   std::printf("%d store member%s, %d node%s ready after %s. Ctrl-C stops it.\n", options.members,
               options.members == 1 ? "" : "s", options.nodes, options.nodes == 1 ? "" : "s",
               FormatDuration(std::chrono::round<std::chrono::milliseconds>(env.Now() - started)).c_str());
+  if (options.stock.any()) std::printf("%s\n", (*cluster)->ServerIdentity().c_str());
   if (const fixtures::StoreCluster* store = (*cluster)->breakable_store()) ShowStore(*store);
   std::printf("export KUBECONFIG=%s\n", path.c_str());
   std::fflush(stdout);
@@ -343,39 +386,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   return env.Run();
 }
 
-}  // namespace
-
-int RunUp(int argc, char** argv) {
-  UpOptions up;
-  char** const end = argv + argc;
-  char** const separator = std::find(argv, end, std::string_view("--"));
-  Status usable = ParseFlags(static_cast<int>(separator - argv), argv, up);
-  if (usable.ok()) usable = Check(up);
-  if (!usable.ok()) return Usage(usable.message());
-  if (separator != end) {
-    if (separator + 1 == end) return Usage("missing command after --");
-    return RunWithCluster({{argv + 1, separator}, {separator + 1, end}, up.store_only});
-  }
-  if (!up.cluster.node_rules.empty()) {
-    runtime::posix::PosixEnv env({.name = "up"});
-    const auto rules = ReadNodeRules(env.disk(), up.cluster.node_rules);
-    if (!rules.ok()) return Usage(rules.status().message());
-  }
-  if (!up.cluster.scheduler_config.empty()) {
-    const auto configuration = ReadSchedulerConfig(up.cluster.scheduler_config);
-    if (!configuration.ok()) return Usage("--scheduler-config: " + configuration.status().message());
-  }
-  if (Status audit = PassAuditFlags(up); !audit.ok()) return Usage(audit.message());
-  const auto budget = ParseDuration(up.timeout);
-  if (!budget.ok()) return Usage("--timeout: " + budget.status().message());
-  if (*budget <= Duration(0)) return Usage("--timeout must be greater than 0");
-  if (up.die_with_parent) runtime::posix::DieWithParent();
-  if (up.store_only) {
-    up.store.etcd = up.cluster.etcd;
-    up.store.members = up.cluster.members;
-    up.store.data_dir = up.cluster.data_dir;
-    return RunUpStore(up.store);
-  }
+void CompleteOptions(UpOptions& up) {
   fixtures::ProcessClusterOptions& options = up.cluster;
   options.program = "/proc/self/exe";
   options.mutant = ActiveMutant();
@@ -394,6 +405,48 @@ int RunUp(int argc, char** argv) {
   for (std::string& folder : options.cni_plugins) folder = Absolute(folder);
   options.plays_nodes = up.runtime == "simulated";
   up.kubeconfig = Absolute(up.kubeconfig);
+}
+
+}  // namespace
+
+int RunUp(int argc, char** argv) {
+  UpOptions up;
+  char** const end = argv + argc;
+  char** const separator = std::find(argv, end, std::string_view("--"));
+  Status usable = ParseFlags(static_cast<int>(separator - argv), argv, up);
+  if (usable.ok()) usable = ChooseStock(up);
+  if (usable.ok()) usable = Check(up);
+  if (!usable.ok()) return Usage(usable.message());
+  if (separator != end) {
+    if (separator + 1 == end) return Usage("missing command after --");
+    return RunWithCluster({{argv + 1, separator}, {separator + 1, end}, up.store_only});
+  }
+  if (!up.cluster.node_rules.empty()) {
+    runtime::posix::PosixEnv env({.name = "up"});
+    const auto rules = ReadNodeRules(env.disk(), up.cluster.node_rules);
+    if (!rules.ok()) return Usage(rules.status().message());
+  }
+  if (!up.cluster.scheduler_config.empty() && !up.stock.Has(fixtures::StockComponent::kScheduler)) {
+    const auto configuration = ReadSchedulerConfig(up.cluster.scheduler_config);
+    if (!configuration.ok()) return Usage("--scheduler-config: " + configuration.status().message());
+  }
+  if (Status audit = PassAuditFlags(up); !audit.ok()) return Usage(audit.message());
+  const auto budget = ParseDuration(up.timeout);
+  if (!budget.ok()) return Usage("--timeout: " + budget.status().message());
+  if (*budget <= Duration(0)) return Usage("--timeout must be greater than 0");
+  if (up.die_with_parent) runtime::posix::DieWithParent();
+  if (up.store_only) {
+    up.store.etcd = up.cluster.etcd;
+    up.store.members = up.cluster.members;
+    up.store.data_dir = up.cluster.data_dir;
+    return RunUpStore(up.store);
+  }
+  fixtures::ProcessClusterOptions& options = up.cluster;
+  const Result<fixtures::StockOptions> stock = up.stock.Resolve();
+  if (!stock.ok()) return Complain("up", stock.status().message(), kEnvironment);
+  options.stock = *stock;
+  options.stock_start_timeout = *budget;
+  CompleteOptions(up);
   const Status entry = KubeconfigEntry::Check(up.kubeconfig);
   if (!entry.ok()) return Complain("up", "--kubeconfig: " + entry.message(), kEnvironment);
   const auto run = [&](const std::string& outside, const Status& no_own_root) {
@@ -404,6 +457,7 @@ int RunUp(int argc, char** argv) {
   };
   const bool real = up.runtime != "simulated" && options.runtime_endpoint.empty() && options.nodes > 0;
   if (!real || geteuid() == 0) return run("", {});
+  if (options.stock.any()) return Complain("up", "with --kubernetes, real containers need root", kEnvironment);
   const Result<int> ended = AsOwnRoot([&](const std::string& outside) { return run(outside, {}); });
   if (ended.ok()) return *ended;
   // What it lacked there would be missing out here, too.

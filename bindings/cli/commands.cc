@@ -37,11 +37,13 @@ int RunProperties(int argc, char** argv);
 int RunProxy(int argc, char** argv);
 int RunPython(int argc, char** argv);
 int RunPythonCore(int argc, char** argv);
+int RunRelay(int argc, char** argv);
 int RunRun(int argc, char** argv);
 int RunScenario(int argc, char** argv);
 int RunScheduler(int argc, char** argv);
 int RunServe(int argc, char** argv);
 int RunStateMetrics(int argc, char** argv);
+int RunStockNode(int argc, char** argv);
 int RunStore(int argc, char** argv);
 int RunTorture(int argc, char** argv);
 int RunUp(int argc, char** argv);
@@ -92,6 +94,8 @@ const std::vector<Command>& Commands() {
       {"guard", "(internal) clean up after a process that ends", RunGuard},
       {"child", "(internal) run a program that exits with its parent", RunChild},
       {"enclosure", "(internal) own the networks and disks of members under fault injection", RunEnclosure},
+      {"relay", "(internal) carry the connections into and out of a cluster's API servers", RunRelay},
+      {"stock-node", "(internal) own the namespaces of a node with a stock kubelet", RunStockNode},
       {"completion", "print a script that completes command lines in bash, zsh or fish", RunCompletion},
       {"python-core", "(internal) hold the clusters of the Python package", RunPythonCore},
       {"version", "print the version", RunVersion},

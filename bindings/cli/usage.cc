@@ -12,6 +12,14 @@ Starts a cluster of local processes and prints how to reach it. Ctrl-C stops the
 With a command, the cluster runs as long as the command does: KUBECONFIG is set, and the exit code is the command's.
 
   --nodes N, --members N     number of nodes (1) and of store members (1)
+  --kubernetes VERSION|DIR   run the control plane of this release of Kubernetes, with simulated nodes: a version such
+                             as 1.34.3, which is installed with micromamba, or a directory of binaries
+  --real-containers          pods are real processes; with --kubernetes, stock kubelets and kube-proxy run them on
+                             containerd, which needs root
+  --stock COMPONENT,...      only these are stock: apiserver, controller-manager, scheduler, kubelet, proxy
+  --feature-gates NAME=BOOL,...
+                             for the stock components
+  --apiservers N             number of API servers, behind a load balancer (1)
   --runtime KIND             process for real containers, simulated for scripted ones; by default the best that this
                              host can do. Without namespaces, real containers are traced and have no resource limits
   --rules FILE               how simulated pods behave: timing, failures, resource usage; for an example see kubeproof
@@ -59,7 +67,7 @@ With a command, the cluster runs as long as the command does: KUBECONFIG is set,
   --etcd BINARY              run this etcd binary as the members of the store
   --control SOCKET           socket at which other programs inject faults (fixtures/control/control.h)
   --store-only               start only the members of the store; --member-flags FLAG,... passes flags to each
-  --timeout T                how long the nodes may take to become ready (60s)
+  --timeout T                how long the nodes may take to become ready (60s; 3m with --kubernetes)
   --log-level LEVEL          of the components, which log to DIR/<component>.log: debug, info, warning (default) or
                              error
   --logging-format FORMAT    of these logs: text (default) or json
@@ -69,7 +77,8 @@ clients, also while faults are injected.
 )";
 
 constexpr std::string_view kBehaviours = R"(usage: kubeproof behaviours [-o json] [--results FILE]
-Lists the behaviours of the catalogue with their tests and latest results (from runs/latest, or from FILE).
+Lists the behaviours of the catalogue with their tests and latest results (from runs/latest, or from FILE), and
+the releases of Kubernetes that have confirmed each of them.
 
 kubeproof behaviours --official [-o json]
 Lists the tests of Kubernetes' own conformance suite, with the behaviours that cover them, or what covering them needs.
@@ -133,6 +142,10 @@ Files of Chaos Mesh and Litmus are read as well.
   --backend sim|process      the bundled cluster, in the simulator (default) or as local processes
   --kubeconfig FILE, --context NAME
                              a cluster of yours, which needs --allow-disruptive, or the context in the experiment
+  --kubernetes VERSION|DIR   the control plane of this release of Kubernetes, as local processes
+  --stock COMPONENT,...      then: only these are stock: apiserver, controller-manager, scheduler
+  --feature-gates NAME=BOOL,...
+                             for the stock components
   --etcd BINARY              with --backend process: a stock etcd in place of the bundled store
   --seed N                   decides targets and times that are drawn (default: that of the file)
   --new-seed                 draw a seed, and print it
@@ -183,10 +196,15 @@ test that must pass before the upgrade and after each step.
 
   --from 1.35                the release at the start (default: the one before --to)
   --to 1.37                  the release at the end (default: the newest)
+  --kubernetes VERSION|DIR   start with the control plane of this release of Kubernetes; --to then names the version
+                             or directory of the next one
+  --stock COMPONENT,...      then: only these are stock: apiserver, controller-manager, scheduler
+  --feature-gates NAME=BOOL,...
+                             for the stock components
   --backend sim|process      the simulator, or local processes, which are the default with programs and commands
   --manifests PATH           objects in a file or a folder: they are created first, and must stay valid
   --nodes N                  nodes of the cluster (default: those of the experiment)
-  --apiservers N             API servers, in the simulator (1)
+  --apiservers N             API servers (1)
   --drain=false              restart kubelets without draining their nodes
   --drain-timeout TIME       how long the drain of a node may take (2m)
   --pause TIME               between a step and its checks (1s)
@@ -333,6 +351,9 @@ std::string UsageOf(std::string_view subcommand) {
        "does.\n"},
       {"enclosure",
        "usage: kubeproof enclosure\nOwns the networks and disks of store members under fault injection.\n"},
+      {"relay", "usage: kubeproof relay --servers A,B [flags]\nCarries the connections into and out of API servers.\n"},
+      {"stock-node",
+       "usage: kubeproof stock-node start|enter ...\nOwns the namespaces of a node with a stock kubelet.\n"},
       {"completion", kCompletion},
       {"envtest", kEnvtest},
       {"python-core",

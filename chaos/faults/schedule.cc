@@ -103,8 +103,11 @@ PlannedFault Schedule::Next() {
   fixtures::Fault& fault = planned.fault;
   fault.process = DrawProcess(fault.kind);
   if (fixtures::InfoOf(fault.kind).Has(fixtures::kOnLink)) fault.peer = DrawPeer(fault.process);
-  planned.gap = DrawBetween(random_, options_.least_gap, options_.most_gap);
+  planned.gap = DrawBetween(random_, options_.least_gap, options_.most_gap) + restart_;
   planned.duration = DrawBetween(random_, options_.least_duration, options_.most_duration);
+  const bool ends_apiserver =
+      fixtures::InfoOf(fault.kind).Has(fixtures::kEnds) && ComponentOf(fault.process) == "apiserver";
+  restart_ = ends_apiserver ? options_.slow_restart : Duration(0);
   if (fault.kind == FaultKind::kDelay) fault.amount = DrawBetween(random_, 5ms, 400ms);
   // Below the validity of anything that is dated: certificates, leases by wall clock would be another test.
   if (fault.kind == FaultKind::kClockSkew) fault.amount = DrawBetween(random_, -5min, 5min);

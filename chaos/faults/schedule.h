@@ -42,6 +42,8 @@ struct ScheduleOptions {
   Duration most_gap = 1s;
   Duration least_duration = 100ms;
   Duration most_duration = 3s;
+  // How long a killed API server takes to serve again. No fault begins meanwhile.
+  Duration slow_restart{};
 };
 
 // Endless. The draws depend on the seed and the processes only, never on what happened.
@@ -61,6 +63,7 @@ class Schedule {
   Random random_;
   ScheduleOptions options_;
   std::vector<Choice> deck_;  // each choice comes once before any comes twice
+  Duration restart_{};        // what the last fault adds to the next gap
 };
 
 // "store-1" is of the kind "store".

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "bindings/cli/stock/stock_flags.h"
 #include "bindings/cli/store/etcd_access.h"
 #include "chaos/experiments/runner/experiment.h"
 #include "chaos/faults/nemesis.h"
@@ -48,6 +49,8 @@ struct ClusterShape {
   std::string etcd_binary;         // one that is started for each behaviour of the store
   std::string ip_family = "ipv4";  // or "dual"
   std::string cni;                 // of real containers: as ProcessClusterOptions has it
+  StockFlags stock;                // on processes; `etcd_binary` is their store then
+  int apiservers = 1;              // on processes
 };
 
 class BackendHost {

@@ -67,6 +67,8 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Integer("members", &options.shape.members);
   flags.Integer("nodes", &options.shape.nodes);
   flags.List("emulated-version", &texts.versions);
+  options.shape.stock.AddTo(flags);
+  flags.Integer("apiservers", &options.shape.apiservers);
   flags.Text("upgrade-to", &texts.upgrade_to);
   flags.Text("etcd-servers", &options.shape.etcd_servers);
   flags.Boolean("real-containers", &options.shape.real_containers);
@@ -155,7 +157,10 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
   if (!backends.ok()) return backends.error();
   options.backends = *backends;
   const bool foreign_store = options.shape.etcd.given() || !options.shape.etcd_binary.empty();
-  if (texts.backend.empty() && foreign_store) options.backends = {Backend::kProcess};
+  const bool is_stock = options.shape.stock.given();
+  const bool on_processes = foreign_store || ((is_stock || options.shape.apiservers != 1) && !elsewhere);
+  if (Status status = options.shape.stock.Check(options.shape.real_containers); !status.ok()) return status;
+  if (texts.backend.empty() && on_processes) options.backends = {Backend::kProcess};
   if (!texts.seed.empty()) {
     Result<uint64_t> seed = ParseSeed(texts.seed);
     if (!seed.ok()) return seed.error();
@@ -168,7 +173,7 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
   }
   if (Status status = ParseTime("timeout", texts.timeout, options.timeout); !status.ok()) return status;
   // There tests wait longer for single things than ours may take as a whole.
-  if (options.backends[0] == Backend::kRemote) options.job_timeout = 10min;
+  if (options.backends[0] == Backend::kRemote || is_stock) options.job_timeout = 10min;
   if (options.shape.slow) options.job_timeout = 15min;
   if (Status status = ParseTime("job-timeout", texts.job_timeout, options.job_timeout); !status.ok()) return status;
   if (Status status = ParseLogLevel(texts.log_level, options.shape.log_level); !status.ok()) return status;
@@ -186,7 +191,7 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
   options.rerun_from = texts.rerun;
   // What others have never promised is no fault of theirs. Whoever names a behaviour means it.
   const bool named = !options.selection.ids.empty() || !options.rerun_from.empty() || !options.worlds.empty();
-  if (options.backends[0] == Backend::kRemote && options.selection.profile.empty() && !named) {
+  if ((options.backends[0] == Backend::kRemote || is_stock) && options.selection.profile.empty() && !named) {
     options.selection.profile = "upstream";
   }
   return Status::Ok();
@@ -194,6 +199,7 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
 
 Status CheckForeignStore(const ConformOptions& options) {
   const bool running = options.shape.etcd.given();
+  if (options.shape.stock.given()) return Status::Ok();
   if (!running && options.shape.etcd_binary.empty()) return Status::Ok();
   if (running && !options.shape.etcd_binary.empty()) return Invalid("--etcd-endpoints and --etcd exclude each other");
   const std::string flag = running ? "--etcd-endpoints" : "--etcd";
@@ -219,7 +225,26 @@ Status CheckUpgrade(const ConformOptions& options) {
   return shape.upgrade_to > shape.release ? Status::Ok() : Invalid("--upgrade-to needs an older --emulated-version");
 }
 
+Status CheckStock(const ConformOptions& options) {
+  const ClusterShape& shape = options.shape;
+  if (shape.apiservers < 1 || shape.apiservers > 5) return Invalid("--apiservers: expected 1 to 5");
+  if (!shape.stock.given() && shape.apiservers == 1) return Status::Ok();
+  if (options.backends != std::vector{Backend::kProcess}) {
+    return Invalid("--kubernetes and --apiservers work only with --backend process");
+  }
+  if (!shape.stock.given()) return Status::Ok();
+  if (shape.release != kNewestRelease || shape.upgrade_to != 0 || shape.etcd.given()) {
+    return Invalid("--kubernetes excludes --emulated-version, --upgrade-to and --etcd-endpoints");
+  }
+  if (!shape.etcd_binary.empty() && !shape.etcd_servers.empty()) {
+    return Invalid("--etcd and --etcd-servers exclude each other");
+  }
+  const bool has_own_plugins = shape.stock.Has(fixtures::StockComponent::kKubelet) && !shape.cni.empty();
+  return has_own_plugins ? Invalid("--cni works only with the bundled kubelet") : Status::Ok();
+}
+
 Status CheckTogether(const ConformOptions& options) {
+  if (Status status = CheckStock(options); !status.ok()) return status;
   if (!options.shape.cni.empty() && !options.shape.real_containers) return Invalid("--cni needs --real-containers");
   if (Status status = CheckUpgrade(options); !status.ok()) return status;
   const bool remote = options.backends[0] == Backend::kRemote;
@@ -295,6 +320,12 @@ where:
   --namespace-labels KEY=VALUE,...    for the tests' namespaces, if a policy requires labels, or to disable sidecars
                                       (istio-injection=disabled)
   --members N, --nodes N              size of local clusters (default: 1 and 3; 3 members with --faults)
+  --kubernetes VERSION|DIR            check this release of Kubernetes, as local processes: a version such as 1.34.3,
+                                      which is installed with micromamba, or a directory of binaries
+  --stock COMPONENT,...               only these are stock: apiserver, controller-manager, scheduler, kubelet, proxy
+                                      (default: the first three, or all with --real-containers)
+  --feature-gates NAME=BOOL,...       for the stock components
+  --apiservers N                      API servers of a local cluster, behind a load balancer (default: 1)
   --emulated-version 1.33             play this older release of Kubernetes, without the behaviours that it lacks
   --ip-family dual                    all bundled clusters have IPv6, too; default: only where a behaviour needs it
   --etcd-servers A,B                  use a running etcd as the store of the process cluster
@@ -302,7 +333,8 @@ where:
   --cni bridge|ptp|DIR                connect these by CNI plugins; behaviours of NetworkPolicies are not applicable
   --etcd-endpoints URL,URL            with --area store: check this etcd v3 server; the tests write to it
   --etcd-cafile, --etcd-certfile, --etcd-keyfile FILE                 for https URLs
-  --etcd BINARY                       with --area store: start this etcd for each test, which may inject faults
+  --etcd BINARY                       with --area store: start this etcd for each test, which may inject faults;
+                                      with --kubernetes: use it as the cluster's store
   --expected-failures FILE            known deviations (YAML: id, target, reason, link, expires; default: by version)
 which:
   --id ID, --area AREA                by name; several are separated by commas

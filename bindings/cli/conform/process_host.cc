@@ -1,8 +1,11 @@
 // The back end of local processes: one cluster that all tests share, or one of a test's own.
+#include <unistd.h>
+
 #include <algorithm>
 
 #include "bindings/cli/conform/backend_host.h"
 #include "bindings/cli/conform/container_lacks.h"
+#include "bindings/cli/stock/start_slot.h"
 #include "chaos/experiments/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
 #include "fixtures/processes/process_cluster.h"
@@ -24,6 +27,8 @@ using reports::TestResult;
 namespace {
 
 constexpr Duration kStartBudget = 60s;
+// A stock API server that is killed more often than this never serves.
+constexpr Duration kStockRestart = 20s;
 
 TestResult SetupFailed(const Job& job, const Status& status) {
   TestResult result = conformance::ResultOf(job);
@@ -65,7 +70,7 @@ class ProcessHost : public BackendHost {
     auto cluster = fixtures::ProcessCluster::Start(OptionsFor(shape_.members, shape_.nodes));
     if (!cluster.ok()) return cluster.status();
     shared_ = std::move(*cluster);
-    return shared_->AwaitReady(kStartBudget);
+    return shared_->AwaitReady(StartBudget());
   }
   Capabilities Offers(const Entry& entry) const override {
     Capabilities offers = {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},
@@ -77,7 +82,7 @@ class ProcessHost : public BackendHost {
                            {"static-pods", 1},
                            {"identities", 1},
                            {"simulated-runtime", 1},
-                           {"minor-release", shape_.release}};
+                           {"minor-release", stock_.any() ? stock_.release.minor : shape_.release}};
     offers[HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack"] = 1;
     if (shape_.slow) offers["fast-time"] = 1;
     if (shape_.real_containers) offers.erase("simulated-runtime");
@@ -92,7 +97,12 @@ class ProcessHost : public BackendHost {
     }
     return offers;
   }
-  Status Look() override { return ReadExperimentOf(shape_, experiment_); }
+  Status Look() override {
+    Result<fixtures::StockOptions> stock = shape_.stock.Resolve();
+    if (!stock.ok()) return stock.status();
+    stock_ = *std::move(stock);
+    return ReadExperimentOf(shape_, experiment_);
+  }
   TestResult Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
     const int nodes = static_cast<int>(std::max<int64_t>(shape_.nodes, NeededNodes(entry)));
@@ -110,7 +120,13 @@ class ProcessHost : public BackendHost {
     return RunConnected(job, std::move(options));
   }
   std::optional<std::string> Lacks(const Entry& entry) override {
+    if (stock_.any() && entry.area() == kStoreArea) return "it checks the store and not Kubernetes";
     if (!shape_.real_containers) return std::nullopt;
+    if (stock_.Has(fixtures::StockComponent::kKubelet)) {
+      if (entry.id.starts_with("services/policies/")) return "nodes with stock kubelets enforce no NetworkPolicies";
+      if (HasTwoFamilies(shape_, entry)) return "nodes with stock kubelets have no IPv6";
+      return std::nullopt;
+    }
     if (!shape_.cni.empty() && entry.id.starts_with("services/policies/"))
       return "with --cni, the nodes enforce no NetworkPolicies";
     if (Needed(entry, "dual-stack") > 0) {
@@ -129,9 +145,18 @@ class ProcessHost : public BackendHost {
     if (!shared_) return "";
     return shared_->ServerIdentity() + (shape_.traced ? ", containers without namespaces" : "");
   }
+  // Bundled components beside stock ones may hide a known deviation, so a mix is a version of its own.
+  std::string ServerVersion() const override {
+    if (!stock_.any()) return "";
+    const bool whole = std::ranges::includes(stock_.components, fixtures::StockControlPlane());
+    return stock_.release.version.substr(1) + (whole ? "" : "+mixed");
+  }
   std::string RecipeFlags() const override {
     const ClusterShape usual;
     std::string flags = "--backend process";
+    for (const std::string& word : shape_.stock.Words()) flags += " " + word;
+    if (!shape_.etcd_binary.empty()) flags += " --etcd " + shape_.etcd_binary;
+    if (shape_.apiservers != usual.apiservers) flags += " --apiservers " + std::to_string(shape_.apiservers);
     if (shape_.faults) flags += " --faults";
     if (!shape_.experiment.empty()) flags += " --experiment " + shape_.experiment;
     if (shape_.slow) flags += " --slow";
@@ -146,6 +171,22 @@ class ProcessHost : public BackendHost {
   }
 
  private:
+  Duration StartBudget() const { return stock_.any() ? fixtures::kStockStartTimeout : kStartBudget; }
+
+  // A cluster of a test's own.
+  Result<std::unique_ptr<fixtures::ProcessCluster>> StartReady(const Job& job,
+                                                               fixtures::ProcessClusterOptions options) const {
+    containers::Fd slot;
+    if (stock_.any()) {
+      const int slots = std::max(1, static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)) / 2);
+      slot = TakeStartSlot(shared_->folder(), slots, StableHash(job.behaviour.name(), job.seed));
+    }
+    auto started = fixtures::ProcessCluster::Start(std::move(options));
+    if (!started.ok()) return started;
+    if (Status ready = (*started)->AwaitReady(StartBudget()); !ready.ok()) return ready;
+    return started;
+  }
+
   fixtures::ProcessClusterOptions OptionsFor(int members, int nodes) const {
     fixtures::ProcessClusterOptions options;
     options.program = "/proc/self/exe";
@@ -158,6 +199,10 @@ class ProcessHost : public BackendHost {
     options.cni = shape_.cni;
     options.dual_stack = shape_.ip_family == "dual";
     options.release = shape_.release;
+    options.apiservers = shape_.apiservers;
+    options.stock = stock_;
+    options.etcd = shape_.etcd_binary;
+    options.breakable_store = !options.etcd.empty();
     for (std::string_view server : Split(shape_.etcd_servers, ',')) {
       ConsumePrefix(server, "http://");
       if (!server.empty()) options.etcd_servers.emplace_back(server);
@@ -167,17 +212,24 @@ class ProcessHost : public BackendHost {
 
   // On a cluster of its own, which it may break.
   TestResult RunAlone(const Job& job, const Entry& entry, fixtures::ProcessClusterOptions options) const {
-    auto started = fixtures::ProcessCluster::Start(std::move(options));
+    auto started = StartReady(job, std::move(options));
     if (!started.ok()) return SetupFailed(job, started.status());
     fixtures::ProcessCluster& cluster = **started;
-    if (Status ready = cluster.AwaitReady(kStartBudget); !ready.ok()) return SetupFailed(job, ready);
     const auto ingress = OfferIngressFor(entry, cluster);
     if (!ingress.ok()) return SetupFailed(job, ingress.status());
     if (!shape_.faults || BreaksByItself(entry)) return conformance::RunJob(job, cluster);
     chaos::NemesisOptions nemesis_options{.seed = StableHash(job.behaviour.name(), job.seed)};
     nemesis_options.schedule.choices = {{FaultKind::kKill}, {FaultKind::kPause}};
+    if (stock_.any()) {
+      nemesis_options.schedule.slow_restart = kStockRestart;
+      nemesis_options.recovery = StartBudget();
+    }
     chaos::Nemesis nemesis(cluster, std::move(nemesis_options));
-    return conformance::RunJob(job, cluster, DisturbanceOf(nemesis));
+    conformance::Disturbance disturbance = DisturbanceOf(nemesis);
+    for (std::function<bool()>* heal : {&disturbance.gate.settle, &disturbance.end}) {
+      *heal = [&, heal_faults = *heal] { return heal_faults() && cluster.AwaitStockComponents(StartBudget()).ok(); };
+    }
+    return conformance::RunJob(job, cluster, disturbance);
   }
 
   TestResult RunUnderExperiment(const Job& job, const Entry& entry) const {
@@ -189,15 +241,15 @@ class ProcessHost : public BackendHost {
     options.dual_stack = HasTwoFamilies(shape_, entry);
     options.store_only = entry.area() == kStoreArea;
     if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/true);
-    auto started = fixtures::ProcessCluster::Start(std::move(options));
+    auto started = StartReady(job, std::move(options));
     if (!started.ok()) return SetupFailed(job, started.status());
-    if (Status ready = (*started)->AwaitReady(kStartBudget); !ready.ok()) return SetupFailed(job, ready);
     const auto ingress = OfferIngressFor(entry, **started);
     if (!ingress.ok()) return SetupFailed(job, ingress.status());
     return cli::RunUnderExperiment(*experiment_, **started, api.get(), job);
   }
 
   ClusterShape shape_;
+  fixtures::StockOptions stock_;
   std::optional<chaos::Experiment> experiment_;
   const bool has_groups_ = !containers::FindWritableHierarchies().empty();
   std::optional<Status> ipv6_;  // why real containers have none

@@ -41,14 +41,20 @@ Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted,
                                           .mutant = ActiveMutant(),
                                           .breakable_store = true,
                                           .etcd = wanted.etcd,
-                                          .release = wanted.release};
+                                          .release = wanted.release,
+                                          .apiservers = wanted.apiservers,
+                                          .stock = wanted.stock};
   options.store_only = experiment.store_only;
+  if (experiment.store_only && wanted.stock.any()) {
+    return {Code::kInvalidArgument, experiment.name + " has only a store, so --kubernetes has no effect"};
+  }
   options.real_containers = experiment.NeedsAgents(fixtures::Backend::kProcess) && !experiment.store_only;
   if (Status able = CanRunAgents(); options.real_containers && !able.ok()) return able;
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/true);
   auto cluster = fixtures::ProcessCluster::Start(options);
   if (!cluster.ok()) return cluster.status();
-  if (Status ready = (*cluster)->AwaitReady(kPatience); !ready.ok()) return ready;
+  if (Status ready = (*cluster)->AwaitReady(wanted.stock.any() ? fixtures::kStockStartTimeout : kPatience); !ready.ok())
+    return ready;
   ground.kubeconfig = (*cluster)->KubeconfigPath();
   fixtures::ProcessCluster& started = **cluster;
   ground.cluster = *std::move(cluster);
@@ -103,9 +109,13 @@ Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
 }  // namespace
 
 std::vector<std::string> Ground::Flags() const {
-  if (!etcd.empty()) return {"--backend", backend, "--etcd", etcd};
-  if (!foreign()) return {"--backend", backend};
   std::vector<std::string> flags;
+  if (!foreign()) {
+    flags = {"--backend", backend};
+    if (!etcd.empty()) flags.insert(flags.end(), {"--etcd", etcd});
+    std::ranges::copy(stock_flags.Words(), std::back_inserter(flags));
+    return flags;
+  }
   if (!kubeconfig.empty()) flags = {"--kubeconfig", kubeconfig};
   if (!context.empty()) flags.insert(flags.end(), {"--context", context});
   return flags;

@@ -7,6 +7,7 @@
 
 #include "bindings/cli/experiments/local_agents.h"
 #include "bindings/cli/experiments/program_door.h"
+#include "bindings/cli/stock/stock_flags.h"
 #include "chaos/experiments/api/broken_api.h"
 #include "chaos/experiments/runner/experiment.h"
 #include "fixtures/cluster.h"
@@ -19,9 +20,11 @@ struct Ground {
   std::string kubeconfig;       // of somebody else's cluster; "": the bundled one
   std::string context;
   int release = kNewestRelease;  // that the bundled one plays
-  int apiservers = 1;            // in the simulator
+  int apiservers = 1;            // of the bundled one
   bool for_commands = false;     // others than those of the experiment need a kubeconfig
   std::string etcd = {};         // a stock etcd's binary, in place of the bundled store
+  StockFlags stock_flags = {};
+  fixtures::StockOptions stock = {};  // what these flags have found
 
   bool foreign() const { return !kubeconfig.empty() || !context.empty(); }
   std::vector<std::string> Flags() const;  // as they are given

@@ -74,9 +74,6 @@ Status ChooseBackend(const Experiment& experiment, UpgradeFlags& flags) {
   if (ground.backend == "sim" && ground.for_commands) {
     return {Code::kInvalidArgument, "a test command cannot reach the simulator: use --backend process"};
   }
-  if (ground.backend != "sim" && ground.apiservers > 1) {
-    return {Code::kInvalidArgument, "--apiservers works only in the simulator"};
-  }
   if (ground.backend != "sim" && experiment.nodes > 100) {
     return {Code::kInvalidArgument, "more than 100 nodes share one process, and cannot be upgraded one by one"};
   }
@@ -132,6 +129,9 @@ int RunUpgrade(int argc, char** argv) {
   Result<UpgradeFlags> flags = ParseUpgradeFlags(argc, argv);
   if (!flags.ok()) return Complain(kUpgradeName, flags.status().message(), kUsage);
   if (!flags->conform.empty()) return RunConformDuring(*flags);
+  if (Status found = FindStockReleases(*flags); !found.ok()) {
+    return Complain(kUpgradeName, found.message(), found.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
+  }
   const Result<Experiment> experiment = ExperimentFor(*flags);
   if (!experiment.ok()) return Complain(kUpgradeName, experiment.status().message(), kUsage);
   const Ground& ground = flags->trial.ground;

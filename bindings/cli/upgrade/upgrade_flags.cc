@@ -4,6 +4,7 @@
 #include <set>
 
 #include "bindings/cli/flags.h"
+#include "bindings/cli/stock/stock_release.h"
 #include "bindings/cli/upgrade/release_flag.h"
 #include "reference/base/strings.h"
 
@@ -32,6 +33,7 @@ void DefineUpgradeFlags(Flags& parser, UpgradeFlags& flags, UpgradeTexts& texts)
   parser.Choice("backend", {"sim", "process"}, &flags.trial.ground.backend);
   parser.Text("kubeconfig", &flags.trial.ground.kubeconfig);
   parser.Text("context", &flags.trial.ground.context);
+  flags.trial.ground.stock_flags.AddTo(parser);
   parser.List("manifests", &flags.manifests);
   parser.Integer("nodes", &flags.nodes);
   parser.Integer("apiservers", &flags.trial.ground.apiservers);
@@ -136,7 +138,38 @@ Status CheckUpgradeFlags(const UpgradeFlags& flags, const UpgradeTexts& texts) {
                      "with --conform");
 }
 
+Status TakeStockTarget(const UpgradeTexts& texts, UpgradeFlags& flags) {
+  Ground& ground = flags.trial.ground;
+  if (ground.foreign() || ground.backend == "sim") return WrongFlags("--kubernetes works only with --backend process");
+  if (texts.to.empty()) return WrongFlags("--kubernetes needs --to: the version or directory of the next release");
+  ground.backend = "process";
+  flags.stock_target = texts.to;
+  return CheckNoneOf(texts, {"from", "conform"}, "with --kubernetes");
+}
+
 }  // namespace
+
+Status FindStockReleases(UpgradeFlags& flags) {
+  Ground& ground = flags.trial.ground;
+  if (!ground.stock_flags.given()) return Status::Ok();
+  const Result<fixtures::StockOptions> stock = ground.stock_flags.Resolve();
+  if (!stock.ok()) return {Code::kUnavailable, stock.status().message()};
+  const Result<fixtures::StockRelease> next = FindStockRelease(flags.stock_target, stock->components);
+  if (!next.ok()) return {Code::kUnavailable, "--to: " + next.status().message()};
+  if (next->minor != stock->release.minor + 1) {
+    return WrongFlags("--to: Kubernetes is upgraded by one minor release at a time, and " + next->version +
+                      " does not follow " + stock->release.version);
+  }
+  if (stock->release.minor < kOldestRelease || next->minor > kNewestRelease) {
+    return {Code::kUnavailable, "the simulated nodes can be upgraded only from " + chaos::ReleaseName(kOldestRelease) +
+                                    " to " + chaos::ReleaseName(kNewestRelease)};
+  }
+  ground.stock = *stock;
+  ground.stock.next = *next;
+  ground.release = flags.upgrade.from = stock->release.minor;
+  flags.upgrade.to = next->minor;
+  return Status::Ok();
+}
 
 Result<UpgradeFlags> ParseUpgradeFlags(int argc, char** argv) {
   UpgradeFlags flags;
@@ -146,8 +179,10 @@ Result<UpgradeFlags> ParseUpgradeFlags(int argc, char** argv) {
   if (Status parsed = ParseWords(argc, argv, flags, texts); !parsed.ok()) return parsed;
   const bool foreign = flags.trial.ground.foreign();
   for (const Status& status :
-       {CheckUpgradeFlags(flags, texts),
-        foreign ? TakeWatchedRelease(texts.to, flags.upgrade) : TakeReleases(texts, flags.upgrade),
+       {CheckUpgradeFlags(flags, texts), flags.trial.ground.stock_flags.Check(/*real_containers=*/false),
+        flags.trial.ground.stock_flags.given() ? TakeStockTarget(texts, flags)
+        : foreign                              ? TakeWatchedRelease(texts.to, flags.upgrade)
+                                               : TakeReleases(texts, flags.upgrade),
         TakeTime("drain-timeout", texts.drain_timeout, flags.upgrade.step.drain_timeout),
         TakeTime("pause", texts.pause, flags.upgrade.pause), TakeTime("timeout", texts.timeout, flags.timeout)}) {
     if (!status.ok()) return status;

@@ -11,7 +11,8 @@ namespace kp::cli {
 struct UpgradeFlags {
   std::string experiment;  // a file or a name of the library; "": the default one
   std::vector<std::string> manifests;
-  std::string conform;  // an area of the catalogue
+  std::string conform;       // an area of the catalogue
+  std::string stock_target;  // --to, with --kubernetes: a version or a directory
   bool plan = false;
   int nodes = 0;  // 0: those of the experiment
   Duration timeout = std::chrono::hours(2);
@@ -23,5 +24,8 @@ struct UpgradeFlags {
 
 // kInvalidArgument also for a flag that would have no effect.
 Result<UpgradeFlags> ParseUpgradeFlags(int argc, char** argv);
+
+// With --kubernetes: finds or installs both releases. kInvalidArgument if the second is not the next minor release.
+Status FindStockReleases(UpgradeFlags& flags);
 
 }  // namespace kp::cli

@@ -12,7 +12,8 @@ import pytest
 
 # The plugin's options that decide what a test meets, with what they are by default.
 _OPTIONS: dict[str, Any] = {"--kubeproof-backend": "sim", "--kubeproof-target": "own", "--kubeproof-store": [],
-                            "--kubeproof-kubeconfig": None, "--kubeproof-image": "", "--kubeproof-mutant": ""}
+                            "--kubeproof-kubeconfig": None, "--kubeproof-image": "", "--kubeproof-mutant": "",
+                            "--kubeproof-kubernetes": "", "--kubeproof-stock": "", "--kubeproof-real-containers": False}
 
 
 def again(item: pytest.Item, seed: Optional[int]) -> str:
@@ -37,6 +38,9 @@ def _chosen(config: pytest.Config) -> Iterator[str]:
     for option, usual in _OPTIONS.items():
         value = config.getoption(option)
         if value == usual:
+            continue
+        if value is True:
+            yield option
             continue
         if option == "--kubeproof-kubeconfig":
             value = os.path.abspath(value)

@@ -7,7 +7,7 @@ import signal
 import subprocess
 import tempfile
 from pathlib import Path
-from typing import Optional
+from typing import Optional, Sequence, Union
 
 import _kubeproof
 
@@ -17,7 +17,8 @@ from .errors import Error
 _GRACE = 20.0
 
 
-def start(*, nodes: int = 1, members: int = 1, etcd: str = "") -> Cluster:
+def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union[str, Path] = "",
+          stock: Sequence[str] = (), real_containers: bool = False, apiservers: int = 1) -> Cluster:
     """Starts a cluster of processes on this machine: real time, real networks, ready in about a second.
 
     Its `kubeconfig` is for kubectl, python3-kubernetes and the like.
@@ -26,13 +27,24 @@ def start(*, nodes: int = 1, members: int = 1, etcd: str = "") -> Cluster:
         nodes: kubelets.
         members: of its store.
         etcd: the program of a stock etcd for them, "etcd" say; "" is our own store.
+        kubernetes: a release of Kubernetes to run instead of the bundled one, with simulated nodes: a version such as
+            "1.34.3", or a directory of binaries. It takes about ten seconds to start.
+        stock: only these components are of that release: "apiserver", "controller-manager", "scheduler", "kubelet",
+            "proxy".
+        real_containers: pods are real processes. With `kubernetes`, stock kubelets run them, which needs root.
+        apiservers: the number of API servers, behind a load balancer.
 
     Raises:
         Error: a process could not be started; with its last words.
 
     >>> with kp.start(nodes=2) as cluster: print(cluster.kubeconfig)
     """
-    return _up(f"--nodes={nodes}", f"--members={members}", *_of(etcd))
+    flags = [f"--nodes={nodes}", f"--members={members}", f"--apiservers={apiservers}", *_of(etcd)]
+    if kubernetes:
+        flags.append(f"--kubernetes={kubernetes}")
+    if real_containers:
+        flags.append("--real-containers")
+    return _up(*flags, *(f"--stock={name}" for name in ([stock] if isinstance(stock, str) else stock)))
 
 
 def start_store(*, members: int = 3, etcd: str = "") -> Cluster:
@@ -90,7 +102,7 @@ def _start(ready: str, *arguments: str) -> tuple[subprocess.Popen, dict[str, str
             raise
         _end(child)
         words.seek(0)
-        raise Error(words.read().strip()[-1000:] or "kubeproof up ended")
+        raise Error(words.read().strip()[-5000:] or "kubeproof up ended")
 
 
 def _end(child: subprocess.Popen) -> None:

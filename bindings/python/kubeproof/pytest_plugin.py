@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 import shutil
 import sys
@@ -29,10 +30,17 @@ _PROPERTY = "kubeproof"  # of a test's report: how results come from the workers
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("kubeproof")
-    group.addoption("--kubeproof-backend", choices=_BACKENDS, default="sim",
-                    help="what the fixture `cluster` is: simulated, local processes, or that of --kubeproof-kubeconfig")
+    group.addoption("--kubeproof-backend", choices=_BACKENDS,
+                    help="what the fixture `cluster` is: simulated, local processes, or that of --kubeproof-kubeconfig; "
+                         "default: sim, or process with --kubeproof-kubernetes")
     group.addoption("--kubeproof-target", choices=("own", "etcd"), default="own",
                     help="of the back end process: our own store, or members of the etcd on PATH")
+    group.addoption("--kubeproof-kubernetes", metavar="VERSION|DIR", default="",
+                    help="the fixture `cluster` is this release of Kubernetes, as local processes")
+    group.addoption("--kubeproof-stock", metavar="COMPONENT,...", default="",
+                    help="only these components are of that release, such as scheduler")
+    group.addoption("--kubeproof-real-containers", action="store_true",
+                    help="for the backend process: pods are real processes; stock kubelets need root")
     group.addoption("--kubeproof-store", metavar="ADDRESS", action="append", default=[],
                     help="instead, a store that runs there, such as a stock etcd: 127.0.0.1:2379; once for each member")
     group.addoption("--kubeproof-kubeconfig", metavar="FILE", help="for remote; default: $KUBECONFIG, ~/.kube/config")
@@ -53,16 +61,30 @@ def pytest_configure(config: pytest.Config) -> None:
         _kubeproof.set_mutant(config.getoption("--kubeproof-mutant"))
     except (ValueError, Unsupported) as error:
         raise pytest.UsageError(f"--kubeproof-mutant: {error}") from None
+    _choose_backend(config)
     if config.getoption("--kubeproof-target") != "own" and config.getoption("--kubeproof-backend") != "process":
         raise pytest.UsageError("--kubeproof-target etcd needs --kubeproof-backend process")
     if not hasattr(config, "workerinput"):
         config.pluginmanager.register(_Reporter(config), "kubeproof-reporter")
 
 
+def _choose_backend(config: pytest.Config) -> None:
+    options = config.option
+    options.kubeproof_backend = options.kubeproof_backend or ("process" if options.kubeproof_kubernetes else "sim")
+    if options.kubeproof_stock and not options.kubeproof_kubernetes:
+        raise pytest.UsageError("--kubeproof-stock needs --kubeproof-kubernetes")
+    if (options.kubeproof_kubernetes or options.kubeproof_real_containers) and options.kubeproof_backend != "process":
+        raise pytest.UsageError("--kubeproof-kubernetes and --kubeproof-real-containers need "
+                                "--kubeproof-backend process")
+    if os.path.isdir(options.kubeproof_kubernetes):  # tests may change the working directory
+        options.kubeproof_kubernetes = os.path.abspath(options.kubeproof_kubernetes)
+
+
 def pytest_report_header(config: pytest.Config) -> str:
     mutant = config.getoption("--kubeproof-mutant")
     bug = f", with the deliberate bug {mutant}: this proves tests, not a cluster" if mutant else ""
-    return f"kubeproof: {config.getoption('--kubeproof-backend')}{bug}"
+    release = config.getoption("--kubeproof-kubernetes")
+    return f"kubeproof: {config.getoption('--kubeproof-backend')}{release and ', Kubernetes ' + release}{bug}"
 
 
 # ---- fixtures ----
@@ -110,7 +132,11 @@ def cluster(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Clu
         pytest.skip("the store of a remote cluster is not reachable; see --kubeproof-store")
     elif backend == "process":
         # As large as a simulated one.
-        with start(nodes=wishes.get("nodes", 3), members=wishes.get("members", 3), etcd=_etcd(request.config)) as processes:
+        options = request.config.option
+        with start(nodes=wishes.get("nodes", 3), members=wishes.get("members", 3), etcd=_etcd(request.config),
+                   kubernetes=options.kubeproof_kubernetes, real_containers=options.kubeproof_real_containers,
+                   stock=options.kubeproof_stock.split(",") if options.kubeproof_stock else (),
+                   apiservers=wishes.get("apiservers", 1) if options.kubeproof_kubernetes else 1) as processes:
             yield processes
     else:
         kubeconfig, image = map(request.config.getoption, ("--kubeproof-kubeconfig", "--kubeproof-image"))
