@@ -6,6 +6,7 @@
 #include <set>
 
 #include "bindings/cli/commands.h"
+#include "bindings/cli/confirmations.h"
 #include "bindings/cli/conform/kill_matrix.h"
 #include "bindings/cli/flags.h"
 #include "bindings/cli/official_tests.h"
@@ -13,6 +14,7 @@
 #include "bindings/cli/uncited_ids.h"
 #include "conformance/behaviour.h"
 #include "conformance/catalogue.h"
+#include "reference/base/strings.h"
 
 namespace kp::cli {
 namespace {
@@ -108,6 +110,10 @@ void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
                                    {"source", row.entry->sources},
                                    {"tests", row.tests},
                                    {"results", results}};
+    const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
+    item["confirmation"] = NameOf(confirmation.state);
+    item["confirmed_by"] = confirmation.releases;
+    if (!confirmation.reason.empty()) item["not_confirmed"] = confirmation.reason;
     if (!row.entry->untested.empty()) item["untested"] = row.entry->untested;
     if (with_matrix) item["unproven"] = IsUnproven(row);
     list.push_back(std::move(item));
@@ -116,8 +122,9 @@ void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
 }
 
 void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
-  std::printf("%-6s %-14s %-14s %-14s %s\n", "LEVEL", "SIM", "PROCESS", "REMOTE", "BEHAVIOUR");
+  std::printf("%-6s %-14s %-14s %-14s %s\n", "LEVEL", "SIM", "PROCESS", "REMOTE", "BEHAVIOUR  [CONFIRMED BY]");
   std::map<Level, std::pair<int, int>> coverage;  // tested, all
+  std::map<Confirmation::State, int> confirmations;
   int unproven = 0;
   for (const Row& row : rows) {
     const auto result = [&](const char* backend) {
@@ -127,6 +134,9 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
     std::string note;
     if (!row.entry->untested.empty()) note = "  (untested: " + row.entry->untested + ")";
     if (with_matrix && IsUnproven(row)) note = "  (unproven)";
+    const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
+    ++confirmations[confirmation.state];
+    note += "  [" + (confirmation.releases.empty() ? confirmation.reason : Join(confirmation.releases, " ")) + "]";
     unproven += with_matrix && IsUnproven(row) ? 1 : 0;
     std::printf("%-6s %-14s %-14s %-14s %s%s\n", std::string(conformance::LevelName(row.entry->level)).c_str(),
                 result("sim").c_str(), result("process").c_str(), result("remote").c_str(), row.entry->id.c_str(),
@@ -139,6 +149,11 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
     std::printf("%s: %d of %d tested\n", std::string(conformance::LevelName(level)).c_str(), counts.first,
                 counts.second);
   }
+  std::vector<std::string> states;
+  for (const auto& [state, count] : confirmations) {
+    states.push_back(std::to_string(count) + " " + std::string(NameOf(state)));
+  }
+  std::printf("on real Kubernetes: %s\n", Join(states, ", ").c_str());
   if (with_matrix) {
     std::printf("`must` behaviours that no mutant fails: %d (unproven)\n", unproven);
   } else {
