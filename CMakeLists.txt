@@ -519,9 +519,11 @@ set(monitoring alerts.yml dashboard.json pods/prometheus.yaml pods/rsyslog.yaml 
 list(TRANSFORM monitoring PREPEND fixtures/monitoring/)
 kp_embed(generated/cli_monitoring.cc kp::cli EmbeddedMonitoring ${monitoring})
 kp_embed(generated/cli_uncited.cc kp::cli EmbeddedUncited conformance/uncited.yaml)
+kp_embed(generated/cli_confirmations.cc kp::cli EmbeddedConfirmations conformance/releases/confirmed.txt)
 kp_folder(bindings/cli LIGHT RECURSE SOURCES ${CMAKE_BINARY_DIR}/generated/cli_scenarios.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_monitoring.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_uncited.cc
+                                             ${CMAKE_BINARY_DIR}/generated/cli_confirmations.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_upgrades.cc
                                              ${CMAKE_BINARY_DIR}/generated/cli_cel_peer.cc
           DEPENDS reference/containers/cri reference/proxy/kernel fixtures conformance chaos chaos/experiments/runner chaos/hunt chaos/operators chaos/shrink properties
@@ -749,3 +751,15 @@ set_tests_properties(conformance/containers PROPERTIES TIMEOUT 600 SKIP_RETURN_C
 add_test(NAME readme COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/.ci/readme_test.py $<TARGET_FILE:kubeproof>)
 # It checks every behaviour on both back ends, each with as many workers as there are cores.
 set_tests_properties(readme PROPERTIES PROCESSORS 2 TIMEOUT 1500)
+foreach(part Errors ControlPlane Commands Kubelets)
+  add_test(NAME stock/${part} COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/stock/stock_test.py
+                                      --kubeproof $<TARGET_FILE:kubeproof> ${part})
+  set_tests_properties(stock/${part} PROPERTIES PROCESSORS 2 TIMEOUT 1500 SKIP_RETURN_CODE 77)
+endforeach()
+add_test(NAME conformance/releases COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/releases/matrix_test.py)
+
+# The second tier, which `./kubeproof test --all` adds: tests beside other servers, clients and compilers.
+get_property(tests DIRECTORY PROPERTY TESTS)
+list(FILTER tests INCLUDE REGEX "^(fuzz|ingress|load_balancer|monitoring/.*|fixtures/images|reports/browser|\
+conformance/(clients|etcd)|reference/.*/(upstream|releases)|stock/(Commands|Kubelets))$")
+set_tests_properties(${tests} PROPERTIES LABELS peers)

@@ -23,6 +23,7 @@ test program etcd          | etcd-server
 test program kubectl       | kubernetes-client
 test file /usr/lib/no/such | other
 test module json           | python3-json
+peer program postgres      | postgresql
 """
 
 OS_RELEASE = {
@@ -192,9 +193,9 @@ class Wrapper(unittest.TestCase):
             rows = [line.split("|") for line in file if line.strip() and not line.startswith("#")]
         for row in rows:
             kind, what = row[0].split()[:2]
-            self.assertIn(kind, ("need", "want", "test"))
+            self.assertIn(kind, ("need", "want", "test", "peer"))
             self.assertIn(what, ("program", "header", "archive", "module", "file"))
-            self.assertEqual(len(row), 2 if kind == "test" else 4, row)
+            self.assertEqual(len(row), 2 if kind in ("test", "peer") else 4, row)
             self.assertEqual(len(row[1].split()), 1, row)
             self.assertTrue(all(len(name.split()) == 1 for name in row[2:] if kind == "need" or name.strip()), row)
 
@@ -209,6 +210,16 @@ class Wrapper(unittest.TestCase):
         self.assertEqual(result.returncode, 0)
         self.assertIn("going on without etcd-server, kubernetes-client, other: their tests", result.stderr)
         self.assertEqual(calls[-1], "ctest -j2 --output-on-failure -R raft")
+
+    def test_the_first_tier_neither_installs_nor_runs_peers(self):
+        _, calls = self.run_wrapper("test")
+        self.assertEqual(calls[-1], "ctest -j2 --output-on-failure -LE peers")
+        self.assertNotIn("postgresql", " ".join(calls))
+
+    def test_all_installs_and_runs_the_peers(self):
+        _, calls = self.run_wrapper("test", "--all", "-j1")
+        self.assertEqual(calls[-1], "ctest -j2 --output-on-failure -j1")
+        self.assertIn(f"{APT_INSTALL} postgresql", calls)
 
     def test_a_peer_that_does_not_exist_keeps_no_other_away(self):
         result, calls = self.run_wrapper("test", MISSING="etcd kubectl", UNKNOWN="kubernetes-client")
