@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "reference/apiserver/auth/controller_roles.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -30,6 +31,7 @@ PolicyRule Rule(std::string_view text) {
   return rule;
 }
 
+constexpr std::string_view kWriteEvents = "create,patch,update @ core,events.k8s.io @ events";
 constexpr std::string_view kAggregateTo = "rbac.authorization.k8s.io/aggregate-to-";
 constexpr std::string_view kAggregated = "system:aggregate-to-";
 
@@ -51,6 +53,9 @@ const std::vector<std::string_view> kViewRules = {
     "statefulsets/status",
     "get,list,watch @ autoscaling @ horizontalpodautoscalers,horizontalpodautoscalers/status",
     "get,list,watch @ batch @ cronjobs,cronjobs/status,jobs,jobs/status",
+    "get,list,watch @ extensions @ daemonsets,daemonsets/status,deployments,deployments/scale,deployments/status,"
+    "ingresses,ingresses/status,networkpolicies,replicasets,replicasets/scale,replicasets/status,"
+    "replicationcontrollers/scale",
     "get,list,watch @ policy @ poddisruptionbudgets,poddisruptionbudgets/status",
     "get,list,watch @ networking.k8s.io @ ingresses,ingresses/status,networkpolicies",
     "get,list,watch @ resource.k8s.io @ resourceclaims,resourceclaims/status,resourceclaimtemplates",
@@ -70,6 +75,8 @@ const std::vector<std::string_view> kEditRules = {
     "deployments/scale,replicasets,replicasets/scale,statefulsets,statefulsets/scale",
     "create,delete,deletecollection,patch,update @ autoscaling @ horizontalpodautoscalers",
     "create,delete,deletecollection,patch,update @ batch @ cronjobs,jobs",
+    "create,delete,deletecollection,patch,update @ extensions @ daemonsets,deployments,deployments/rollback,"
+    "deployments/scale,ingresses,networkpolicies,replicasets,replicasets/scale,replicationcontrollers/scale",
     "create,delete,deletecollection,patch,update @ policy @ poddisruptionbudgets",
     "create,delete,deletecollection,patch,update @ networking.k8s.io @ ingresses,networkpolicies",
     "create,delete,deletecollection,patch,update @ resource.k8s.io @ resourceclaims,resourceclaimtemplates",
@@ -109,7 +116,8 @@ std::vector<Role> UserRoles() {
         "create @ authentication.k8s.io @ selfsubjectreviews"}},
       {"system:auth-delegator",
        {"create @ authentication.k8s.io @ tokenreviews", "create @ authorization.k8s.io @ subjectaccessreviews"}},
-      {"system:service-account-issuer-discovery", {"get @ /.well-known/openid-configuration,/openid/v1/jwks"}},
+      {"system:service-account-issuer-discovery",
+       {"get @ /.well-known/openid-configuration,/.well-known/openid-configuration/,/openid/v1/jwks,/openid/v1/jwks/"}},
       {"system:cluster-trust-bundle-discovery", {"get,list,watch @ certificates.k8s.io @ clustertrustbundles"}},
       {"system:node-bootstrapper", {"create,get,list,watch @ certificates.k8s.io @ certificatesigningrequests"}},
       {"system:certificates.k8s.io:certificatesigningrequests:nodeclient",
@@ -171,6 +179,9 @@ std::vector<Role> ComponentRoles() {
         "get,list,watch @ storage.k8s.io @ *", "get,list,watch @ scheduling.k8s.io @ priorityclasses",
         "get,list,watch @ resource.k8s.io @ deviceclasses,devicetaintrules,resourceslices",
         "get,list,patch,update,watch @ resource.k8s.io @ resourceclaims,resourceclaims/status",
+        "create,delete @ resource.k8s.io @ resourceclaims", "patch,update @ resource.k8s.io @ resourceclaims/binding",
+        "update @ core @ pods/finalizers",
+        "create,delete,deletecollection,get,list,patch,update,watch @ coordination.k8s.io @ leasecandidates",
         "create @ authentication.k8s.io @ tokenreviews", "create @ authorization.k8s.io @ subjectaccessreviews"}},
       // Upstream splits it into one role a controller; ours runs all controllers under one identity, and the
       // garbage and namespace collectors among them may touch every kind.
@@ -181,10 +192,24 @@ std::vector<Role> ComponentRoles() {
       {"system:node-proxier",
        // Upstream leaves host ports to the plugins of the network; ours are the proxy's.
        {"get,list,watch @ core @ endpoints,services,nodes,pods", "create,patch,update @ core,events.k8s.io @ events",
-        "get,list,watch @ discovery.k8s.io @ endpointslices"}},
+        "get,list,watch @ discovery.k8s.io @ endpointslices", "list,watch @ networking.k8s.io @ servicecidrs"}},
       {"system:kube-dns",
        {"get,list,watch @ core @ endpoints,services,namespaces,pods",
         "get,list,watch @ discovery.k8s.io @ endpointslices"}},
+      {"system:volume-scheduler",
+       {"get,list,patch,update,watch @ core @ persistentvolumeclaims,persistentvolumes",
+        "get,list,watch @ storage.k8s.io @ storageclasses"}},
+      {"system:kubelet-api-admin",
+       {"get,list,proxy,watch @ core @ nodes",
+        "* @ core @ nodes/configz,nodes/healthz,nodes/log,nodes/metrics,nodes/pods,nodes/proxy,nodes/stats"}},
+      {"system:persistent-volume-provisioner",
+       {"create,delete,get,list,watch @ core @ persistentvolumes",
+        "get,list,update,watch @ core @ persistentvolumeclaims", "get,list,watch @ storage.k8s.io @ storageclasses",
+        "watch @ core @ events", kWriteEvents}},
+      {"system:node-problem-detector", {"get @ core @ nodes", "patch @ core @ nodes/status", kWriteEvents}},
+      {"system:kube-aggregator", {"get,list,watch @ core @ endpoints,services"}},
+      {"system:heapster",
+       {"get,list,watch @ core @ events,namespaces,nodes,pods", "get,list,watch @ extensions @ deployments"}},
   };
 }
 
@@ -224,17 +249,62 @@ Value BindingOf(std::string_view name, std::string_view role, const std::vector<
                    {"subjects", Value::Array(std::move(list))}});
 }
 
-// Of kube-system: who may read how the servers of other APIs know users. Each of these servers binds the role to
-// itself.
-std::vector<Value> TrustReaders() {
-  const std::string_view name = "extension-apiserver-authentication-reader";
-  const Value role = ToValue({name, {"get,list,watch @ core @ configmaps @ extension-apiserver-authentication"}});
-  const Value binding = BindingOf("system::extension-apiserver-authentication-reader", name,
-                                  {"User/system:kube-controller-manager", "User/system:kube-scheduler"});
-  return {role.With("kind", "Role").With({"metadata", "namespace"}, "kube-system"),
-          binding.With("kind", "RoleBinding")
-              .With({"metadata", "namespace"}, "kube-system")
-              .With({"roleRef", "kind"}, "Role")};
+struct NamespaceRole {
+  std::string_view ns;
+  Role role;
+  std::vector<std::string_view> subjects;
+  std::string_view binding = {};  // the role's name unless given
+};
+
+std::vector<NamespaceRole> NamespaceRoles() {
+  const std::string_view leases = "create,get,list,update,watch @ coordination.k8s.io @ leasecandidates,leases";
+  return {
+      // Each extension API server binds this role to itself as well.
+      {"kube-system",
+       {"extension-apiserver-authentication-reader",
+        {"get,list,watch @ core @ configmaps @ extension-apiserver-authentication"}},
+       {"User/system:kube-controller-manager", "User/system:kube-scheduler"},
+       "system::extension-apiserver-authentication-reader"},
+      {"kube-system",
+       {"system::leader-locking-kube-controller-manager", {leases}},
+       {"User/system:kube-controller-manager", "ServiceAccount/kube-controller-manager",
+        "ServiceAccount/leader-election-controller"}},
+      {"kube-system",
+       {"system::leader-locking-kube-scheduler", {leases}},
+       {"User/system:kube-scheduler", "ServiceAccount/kube-scheduler"}},
+      {"kube-system",
+       {"system:controller:bootstrap-signer", {"get,list,watch @ core @ secrets"}},
+       {"ServiceAccount/bootstrap-signer"}},
+      {"kube-public",
+       {"system:controller:bootstrap-signer",
+        {"get,list,watch @ core @ configmaps", "update @ core @ configmaps @ cluster-info", kWriteEvents}},
+       {"ServiceAccount/bootstrap-signer"}},
+      {"kube-system",
+       {"system:controller:cloud-provider", {"create,get,list,watch @ core @ configmaps"}},
+       {"ServiceAccount/cloud-provider"}},
+      {"kube-system",
+       {"system:controller:token-cleaner", {"delete,get,list,watch @ core @ secrets", kWriteEvents}},
+       {"ServiceAccount/token-cleaner"}},
+  };
+}
+
+void AddNamespaceRoles(std::vector<Value>& out) {
+  for (const NamespaceRole& each : NamespaceRoles()) {
+    const Value binding =
+        BindingOf(each.binding.empty() ? each.role.name : each.binding, each.role.name, each.subjects);
+    out.push_back(ToValue(each.role).With("kind", "Role").With({"metadata", "namespace"}, each.ns));
+    out.push_back(
+        binding.With("kind", "RoleBinding").With({"metadata", "namespace"}, each.ns).With({"roleRef", "kind"}, "Role"));
+  }
+}
+
+void AddControllerRoles(std::vector<Value>& out) {
+  for (const ControllerRole& controller : ControllerRoles()) {
+    const std::string name = "system:controller:" + std::string(controller.account);
+    const std::string subject = "ServiceAccount/" + std::string(controller.account);
+    out.push_back(ToValue({name, controller.rules}));
+    out.push_back(BindingOf(name, name, {subject}));
+  }
 }
 
 bool Holds(const Value& list, const Value& item) {
@@ -249,9 +319,7 @@ Value WithAll(Value list, const Value& wanted) {
   return list;
 }
 
-}  // namespace
-
-std::vector<Value> BootstrapRbac() {
+std::vector<Value> AllObjects() {
   std::vector<Value> out;
   for (const Role& role : UserRoles()) out.push_back(ToValue(role));
   for (const Role& role : ComponentRoles()) out.push_back(ToValue(role));
@@ -269,12 +337,21 @@ std::vector<Value> BootstrapRbac() {
   out.push_back(BindingOf("system:node", "system:node", {}));
   out.push_back(BindingOf("system:node-proxier", "system:node-proxier", {"User/system:kube-proxy"}));
   out.push_back(BindingOf("system:kube-dns", "system:kube-dns", {"ServiceAccount/kube-dns"}));
-  for (Value& object : TrustReaders()) out.push_back(std::move(object));
+  out.push_back(BindingOf("system:volume-scheduler", "system:volume-scheduler", {"User/system:kube-scheduler"}));
+  AddNamespaceRoles(out);
+  AddControllerRoles(out);
   out.push_back(BindingOf("system:service-account-issuer-discovery", "system:service-account-issuer-discovery",
                           {"Group/system:serviceaccounts"}));
   out.push_back(BindingOf("system:cluster-trust-bundle-discovery", "system:cluster-trust-bundle-discovery",
                           {"Group/system:serviceaccounts"}));
   return out;
+}
+
+}  // namespace
+
+const std::vector<Value>& BootstrapRbac() {
+  static const auto* objects = new std::vector<Value>(AllObjects());
+  return *objects;
 }
 
 const PolicyRules& NodeRules() {

@@ -10,7 +10,7 @@
 namespace kp::apiserver {
 
 // ClusterRoles, ClusterRoleBindings, Roles and RoleBindings, complete but for what a server stamps.
-std::vector<api::Value> BootstrapRbac();
+const std::vector<api::Value>& BootstrapRbac();
 
 // What every node may do, as far as it does not depend on its pods.
 const PolicyRules& NodeRules();

@@ -1,5 +1,6 @@
 #include "reference/apiserver/auth/bootstrap_roles.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "reference/api/codecs/json.h"
@@ -17,6 +18,20 @@ Value BootstrapRole(std::string_view name) {
   }
   ADD_FAILURE() << "no role " << name;
   return {};
+}
+
+TEST(BootstrapRoles, EachStockControllerHasARoleBoundToItsServiceAccount) {
+  std::vector<std::string> bound;
+  for (const Value& object : BootstrapRbac()) {
+    const std::string name = object["metadata"]["name"].str();
+    if (object["kind"] != Value("ClusterRoleBinding") || !name.starts_with("system:controller:")) continue;
+    EXPECT_FALSE(BootstrapRole(object["roleRef"]["name"].AsString())["rules"].empty()) << name;
+    EXPECT_EQ("system:controller:" + object["subjects"][0]["name"].str(), name);
+    EXPECT_EQ(object["subjects"][0]["namespace"], Value("kube-system")) << name;
+    bound.push_back(object["subjects"][0]["name"].str());
+  }
+  EXPECT_THAT(bound, testing::IsSupersetOf({"deployment-controller", "generic-garbage-collector", "job-controller",
+                                            "namespace-controller", "node-controller", "root-ca-cert-publisher"}));
 }
 
 // https://kubernetes.io/docs/reference/access-authn-authz/rbac/#auto-reconciliation
