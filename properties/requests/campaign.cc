@@ -17,6 +17,13 @@ void Count(Tally& tally, const Outcome& outcome) {
   for (const std::string& reason : outcome.known) ++tally.known[reason];
 }
 
+// Status codes come first, then objects, then wording.
+int RankOf(const Finding& finding) {
+  const Exchange& exchange = finding.exchange;
+  if (exchange.answers[0]["code"] != exchange.answers[1]["code"]) return 0;
+  return DiffersInWordingOnly(exchange.differences) ? 2 : 1;
+}
+
 // Smaller, and seen once more; nothing for a difference that comes and goes.
 std::optional<Finding> Examine(Player& player, const CampaignOptions& options, uint64_t seed, const Sequence& sequence,
                                const std::string& signature) {
@@ -57,6 +64,7 @@ Tally Compare(Player& player, const CampaignOptions& options) {
       ++tally.unsteady[signature];
     }
   }
+  std::ranges::stable_sort(tally.findings, {}, RankOf);
   return tally;
 }
 

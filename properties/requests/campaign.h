@@ -24,9 +24,9 @@ struct Tally {
   int sequences = 0;
   size_t requests = 0;
   std::map<std::string, int> unsteady;  // signatures of differences that did not come again, of timing -> sequences
-  std::vector<Finding> findings;
-  std::map<std::string, int> known;  // reason -> sequences
-  std::string broken;                // why it ended early
+  std::vector<Finding> findings;        // differences of status codes first, those of wording last
+  std::map<std::string, int> known;     // reason -> sequences
+  std::string broken;                   // why it ended early
 };
 
 struct CampaignOptions {

@@ -34,17 +34,6 @@ void CompareInto(const std::string& at, const Value& first, const Value& second,
 
 std::string TextOf(const Value& value) { return value.is_string() ? value.str() : api::ToJson(value); }
 
-std::string WithoutIndexes(std::string_view at) {
-  std::string out;
-  for (size_t i = 0; i < at.size(); ++i) {
-    if (at[i] == '[')
-      i = std::min(at.find(']', i), at.size() - 1);
-    else
-      out += at[i];
-  }
-  return out;
-}
-
 std::vector<std::string> ListOf(const Value& value) {
   if (value.is_string()) return {value.str()};
   std::vector<std::string> list;
@@ -58,6 +47,24 @@ std::vector<Difference> Compare(const Value& first, const Value& second) {
   std::vector<Difference> differences;
   CompareInto("", first, second, differences);
   return differences;
+}
+
+std::string WithoutIndexes(std::string_view at) {
+  std::string out;
+  for (size_t i = 0; i < at.size(); ++i) {
+    if (at[i] == '[')
+      i = std::min(at.find(']', i), at.size() - 1);
+    else
+      out += at[i];
+  }
+  return out;
+}
+
+bool DiffersInWordingOnly(const std::vector<Difference>& differences) {
+  return std::ranges::all_of(differences, [](const Difference& difference) {
+    const std::string_view at = difference.at;
+    return at.ends_with(".message") || at.starts_with("body.details") || at.starts_with("warnings");
+  });
 }
 
 std::string Signature(const Request& request, const std::vector<Difference>& differences) {
@@ -137,6 +144,13 @@ bool KnownDifferences::Explains(const Entry& entry, const std::string& request, 
     if (!entry.texts[side].empty() && !Matches(entry.texts[side], TextOf(difference.values[side]))) return false;
   }
   return true;
+}
+
+std::string KnownDifferences::ReasonOf(std::string_view signature) const {
+  for (const Entry& entry : entries_) {
+    if (!entry.difference.empty() && entry.answer.empty() && Matches(entry.difference, signature)) return entry.reason;
+  }
+  return "";
 }
 
 std::vector<std::string> KnownDifferences::Explain(const Request& request, const std::vector<Difference>& differences,

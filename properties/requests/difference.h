@@ -18,6 +18,12 @@ struct Difference {
 
 std::vector<Difference> Compare(const api::Value& first, const api::Value& second);
 
+// "items.name" of "items[1].name".
+std::string WithoutIndexes(std::string_view at);
+
+// True if both servers did the same, and only their messages, the details of a refusal or their warnings differ.
+bool DiffersInWordingOnly(const std::vector<Difference>& differences);
+
 // The same for differences of one cause, mostly: what was asked, and what of the answers differs.
 std::string Signature(const Request& request, const std::vector<Difference>& differences);
 
@@ -31,6 +37,8 @@ class KnownDifferences {
   // The reasons of the entries when they explain all of the differences; else none.
   std::vector<std::string> Explain(const Request& request, const std::vector<Difference>& differences,
                                    const api::Value& answer = {}) const;
+  // The reason of the entry whose `difference` matches; "" if there is none.
+  std::string ReasonOf(std::string_view signature) const;
 
  private:
   struct Entry {

@@ -87,15 +87,33 @@ bool IsOfCustomKindsAlone(std::string_view name, const Value& value) {
   return name == "generation" || name == "." || ((written || name == "continue") && value.empty());
 }
 
-// Upstream takes the managers of a conflict from a hash map.
-Value SortedConflicts(const Value& causes) {
+// The order of causes means nothing, and upstream takes some of them from hash maps.
+Value SortedCauses(const Value& causes) {
   std::vector<Value> sorted(causes.items().begin(), causes.items().end());
-  const auto manager = [](const Value& cause) {
-    return cause["reason"] == Value("FieldManagerConflict") ? cause["message"].str() : "";
-  };
-  std::stable_sort(sorted.begin(), sorted.end(),
-                   [&](const Value& a, const Value& b) { return manager(a) < manager(b); });
+  std::ranges::stable_sort(sorted, {},
+                           [](const Value& cause) { return cause["field"].str() + " " + cause["message"].str(); });
   return Value::Array(std::move(sorted));
+}
+
+// The message of an invalid object repeats its causes in their order.
+Value WithSortedMessage(const Value& status) {
+  constexpr std::string_view kList = " is invalid: [";
+  const std::string_view message = status["message"].AsString();
+  const size_t list = message.find(kList);
+  if (list == std::string_view::npos || status["details"]["causes"].empty()) return status;
+  const Value causes = SortedCauses(status["details"]["causes"]);
+  std::vector<std::string> parts;
+  for (const Value& cause : causes.items()) parts.push_back(cause["field"].str() + ": " + cause["message"].str());
+  parts.erase(std::unique(parts.begin(), parts.end()), parts.end());
+  return status.With("message", std::string(message.substr(0, list + kList.size())) + Join(parts, ", ") + "]");
+}
+
+// "3m42s", "5h".
+bool IsAge(const Value& cell) {
+  const std::string_view text = cell.AsString();
+  return !text.empty() && std::isdigit(static_cast<unsigned char>(text.front())) != 0 &&
+         text.find_first_not_of("0123456789smhdy") == std::string_view::npos &&
+         std::isalpha(static_cast<unsigned char>(text.back())) != 0;
 }
 
 // How often a mistake in the metadata is found depends on the kind.
@@ -151,6 +169,21 @@ std::string NormalForm::Renamed(const std::string& what, const std::string& valu
 bool NormalForm::IsGiven(const Value& object) const {
   const std::string_view name = object["metadata"]["name"].AsString();
   return name == kPublishedName || given_.contains(name);
+}
+
+Value NormalForm::PlainTable(const Value& table) const {
+  std::vector<Value> columns;
+  for (const Value& column : table["columnDefinitions"].items()) columns.push_back(column.Without("description"));
+  std::vector<Value> rows;
+  for (const Value& row : table["rows"].items()) {
+    Value cells = row["cells"];
+    if (IsGiven(api::Obj({{"metadata", api::Obj({{"name", cells[0]}})}}))) continue;
+    for (size_t i = 1; i < cells.size(); ++i) {
+      if (IsAge(cells[i])) cells = cells.WithItem(i, "<age>");
+    }
+    rows.push_back(row.With("cells", cells));
+  }
+  return table.With("columnDefinitions", Value::Array(std::move(columns))).With("rows", Value::Array(std::move(rows)));
 }
 
 void NormalForm::LearnName(const Value& name, const Value& generate_name) {
@@ -227,10 +260,12 @@ Value NormalForm::WalkObject(std::string_view key, const Value& value) {
 
 Value NormalForm::Walk(std::string_view key, const Value& value) {
   if (value.is_string()) return Text(value.AsString());
+  if (value["kind"].AsString() == "Table") return WalkObject(key, PlainTable(value));
+  if (value["kind"].AsString() == "Status") return WalkObject(key, WithSortedMessage(value));
   if (value.is_object()) return WalkObject(key, value);
   if (!value.is_array()) return value;
   std::vector<Value> items;
-  Value sorted = key == "managedFields" ? SortedManagers(value) : key == "causes" ? SortedConflicts(value) : value;
+  Value sorted = key == "managedFields" ? SortedManagers(value) : key == "causes" ? SortedCauses(value) : value;
   if (key == "causes" && !same_kind_) sorted = EachOnce(sorted);
   for (const Value& item : sorted.items()) {
     if (key == "items" && IsGiven(item)) continue;

@@ -45,6 +45,8 @@ class NormalForm {
  private:
   api::Value Walk(std::string_view key, const api::Value& value);
   api::Value WalkObject(std::string_view key, const api::Value& value);
+  // Without the descriptions of columns, ages, and the rows of given objects.
+  api::Value PlainTable(const api::Value& table) const;
   std::string Text(std::string_view text);
   void LearnName(const api::Value& name, const api::Value& generate_name);
   std::string Renamed(const std::string& what, const std::string& value);

@@ -224,7 +224,7 @@ TEST(NormalForm, LeavesMapsWithoutEntriesToCustomKinds) {
                 {"fieldsV1":{"f:data":{".":{}}},"manager":"a"}]}})")));
 }
 
-TEST(NormalForm, OrdersTheManagersOfAConflictAlone) {
+TEST(NormalForm, IgnoresTheOrderOfCauses) {
   const auto conflict = [](const char* manager, const char* field) {
     return api::Obj({{"reason", "FieldManagerConflict"}, {"message", manager}, {"field", field}});
   };
@@ -235,7 +235,23 @@ TEST(NormalForm, OrdersTheManagersOfAConflictAlone) {
   const Value b = conflict("b", ".x");
   const Value more = conflict("b", ".y");
   EXPECT_EQ(normal({a, b, more}), normal({b, more, a}));
-  EXPECT_FALSE(normal({a, b, more}) == normal({a, more, b}));
+  EXPECT_EQ(normal({a, b, more}), normal({a, more, b}));
+  EXPECT_FALSE(normal({a, b, more}) == normal({a, b}));
+}
+
+TEST(NormalForm, IgnoresTheOrderOfCausesInTheMessage) {
+  const Value first = Json(R"({"kind":"Status","message":"Pod is invalid: [a: x, b: y]",
+      "details":{"causes":[{"field":"a","message":"x"},{"field":"b","message":"y"}]}})");
+  const Value second = Json(R"({"kind":"Status","message":"Pod is invalid: [b: y, a: x]",
+      "details":{"causes":[{"field":"b","message":"y"},{"field":"a","message":"x"}]}})");
+  EXPECT_EQ(NormalForm({}, 0).Of(second), first);
+}
+
+TEST(NormalForm, TablesLoseDescriptionsAgesAndTheRootCertificate) {
+  const Value table = Json(R"({"kind":"Table","columnDefinitions":[{"name":"Name","description":"long"}],
+      "rows":[{"cells":["a","2","3m42s"]},{"cells":["kube-root-ca.crt","1","5s"]}]})");
+  EXPECT_EQ(NormalForm({}, 0).Of(table),
+            Json(R"({"kind":"Table","columnDefinitions":[{"name":"Name"}],"rows":[{"cells":["a","2","<age>"]}]})"));
 }
 
 TEST(NormalForm, OrdersTheEventsOfEachObjectAlone) {

@@ -7,6 +7,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/compare/api_servers.h"
+#include "bindings/cli/compare/field_report.h"
 #include "bindings/cli/compare/find_kinds.h"
 #include "bindings/cli/compare/options.h"
 #include "bindings/cli/compare/side_by_side.h"
@@ -45,6 +46,52 @@ class CompareRun {
     if (!inputs.ok()) return Complain("compare", inputs.status().message(), kUsage);
     inputs_ = *std::move(inputs);
     if (Status status = Connect(); !status.ok()) return Complain("compare", status.message(), kEnvironment);
+    return options_.fields ? CompareFields() : CompareSequences();
+  }
+
+ private:
+  int CompareFields() {
+    requests::SweepOptions sweep{.objects = inputs_.objects, .namespaces = namespaces_};
+    if (!options_.phases.empty()) sweep.phases = {options_.phases.begin(), options_.phases.end()};
+    if (!options_.field.empty()) sweep.field = options_.field;
+    sweep.store_cluster_scoped = options_.allow_disruptive;
+    sweep.stopped = [this] { return interrupted_; };
+    progress_.Expect("objects", 2 * static_cast<int>(sweep.objects.size()), 1);
+    sweep.on_progress = [this, before = env_.Now()]() mutable {
+      const Time now = env_.Now();
+      progress_.Ended("objects", now - std::exchange(before, now), false, now);
+    };
+    FieldReport report{.servers = {servers_->Name(0), servers_->Name(1)}, .versions = VersionsOf(*servers_)};
+    report.sweep = requests::SweepFields(*servers_, sweep);
+    progress_.Finish();
+    report.command_of = [this](const requests::Trial& trial) { return CommandOf(options_, trial); };
+    for (requests::DifferenceGroup& group : report.sweep.agreement.groups()) {
+      const std::string reason = inputs_.known.ReasonOf(group.signature);
+      if (reason.empty()) {
+        report.differences.push_back(std::move(group));
+      } else {
+        report.known[reason] += group.examples.size();
+      }
+    }
+    return Conclude(report);
+  }
+
+  int Conclude(const FieldReport& report) const {
+    const requests::AgreementFigures& figures = report.sweep.agreement.figures();
+    const bool compared = figures.requests > 0 || figures.controllers.total > 0;
+    if (options_.output == "json") {
+      std::puts(api::ToPrettyJson(ToValue(report)).c_str());
+    } else if (compared || report.sweep.broken.empty()) {
+      std::fputs(ShowFieldReport(report).c_str(), stdout);
+    }
+    for (const std::string& left : report.sweep.left) Complain("compare", left, kEnvironment);
+    if (interrupted_) return kAborted;
+    if (!report.sweep.broken.empty()) return Complain("compare", report.sweep.broken, kEnvironment);
+    if (!compared) return Complain("compare", "nothing could be compared", kEnvironment);
+    return report.differences.empty() ? kPass : kFailures;
+  }
+
+  int CompareSequences() {
     const Result<Both<Subject>> subjects = FindKinds(*servers_, {options_.kind, inputs_.manifest, namespaces_});
     if (interrupted_) return kAborted;
     if (!subjects.ok()) return Complain("compare", subjects.status().message(), kEnvironment);
@@ -65,7 +112,6 @@ class CompareRun {
     return tally.findings.empty() ? kPass : kFailures;
   }
 
- private:
   Status Connect() {
     Both<ApiServer> servers;
     for (size_t side : {0, 1}) {
@@ -101,18 +147,23 @@ class CompareRun {
     };
     campaign.stopped = [this] { return interrupted_; };
     campaign.on_finding = [this](const requests::Finding& finding) {
-      if (!options_.output.empty()) return;
+      // Differences of wording wait until all others have been shown.
+      if (!options_.output.empty() || DiffersInWordingOnly(finding.exchange.differences)) return;
       progress_.Finish();
-      std::printf("%s  again: %s\n\n", ShowFinding(finding, comparison_).c_str(),
-                  CommandOf(options_, inputs_, finding).c_str());
-      std::fflush(stdout);
+      PrintFinding(finding);
     };
     progress_.Expect("sequences", campaign.seeds, 1);
     campaign.on_sequence = [this, before = env_.Now()](const requests::Tally&) mutable {
       const Time now = env_.Now();
-      if (isatty(STDERR_FILENO) != 0) progress_.Ended("sequences", now - std::exchange(before, now), false, now);
+      progress_.Ended("sequences", now - std::exchange(before, now), false, now);
     };
     return campaign;
+  }
+
+  void PrintFinding(const requests::Finding& finding) const {
+    std::printf("%s  again: %s\n\n", ShowFinding(finding, comparison_).c_str(),
+                CommandOf(options_, inputs_, finding).c_str());
+    std::fflush(stdout);
   }
 
   void Print(const requests::Tally& tally) const {
@@ -120,6 +171,9 @@ class CompareRun {
       const auto command = [this](const requests::Finding& finding) { return CommandOf(options_, inputs_, finding); };
       std::puts(api::ToPrettyJson(ToValue(tally, comparison_, command)).c_str());
     } else if (tally.broken.empty() || tally.sequences > 0) {
+      for (const requests::Finding& finding : tally.findings) {
+        if (DiffersInWordingOnly(finding.exchange.differences)) PrintFinding(finding);
+      }
       std::fputs(ShowSummary(tally, comparison_).c_str(), stdout);
     }
   }

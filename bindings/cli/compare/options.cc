@@ -4,6 +4,8 @@
 #include <optional>
 
 #include "bindings/cli/flags.h"
+#include "properties/requests/fields/samples.h"
+#include "properties/requests/fields/sweep.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
@@ -28,6 +30,16 @@ a proxy in front of it. On each server it works in a temporary namespace.
   --requests FILE                 send the requests in this file instead of random ones
   --known FILE                    known differences, with their reasons
   -o json                         machine-readable output
+
+With --fields, it changes one field at a time of a valid object of each built-in kind, and sends the results with dryRun
+as new objects, as updates and as updates of the status. It also compares what controllers make of each object.
+
+  --fields                        use this mode
+  --manifest FILE                 use the objects in this file instead of the built-in ones
+  --kind KIND,...                 only objects of these kinds, such as Deployment
+  --field PATH                    only changes of this field, such as 'spec.template.*'
+  --phases PHASE,...              only some of create, update, status and controllers
+  --allow-disruptive              also store cluster-scoped objects, which their updates need
 
 A file of requests is a list of {method, path, query, type, accept, body}. Paths are relative to the collection, and
 ${version:NAME}, ${uid:NAME} and ${continue} stand for values from the answers of each server.
@@ -71,6 +83,73 @@ std::string ForShell(const std::string& word) {
   return quoted + "'";
 }
 
+// Checks that each flag belongs to the mode.
+Status CheckMode(const CompareOptions& options) {
+  const CompareOptions unset;
+  if (!options.fields) {
+    const bool needs_fields = !options.field.empty() || !options.phases.empty() || options.allow_disruptive;
+    return needs_fields ? Invalid("--field, --phases and --allow-disruptive need --fields") : Status();
+  }
+  const bool draws = options.seed != unset.seed || options.seeds != unset.seeds || options.steps != unset.steps;
+  if (draws || !options.only.empty() || !options.requests.empty()) {
+    return Invalid("--seed, --seeds, --steps, --only and --requests cannot be used with --fields");
+  }
+  for (const std::string& phase : options.phases) {
+    if (requests::SweepOptions().phases.contains(phase)) continue;
+    return Invalid("--phases: expected create, update, status or controllers, got " + Quote(phase));
+  }
+  return {};
+}
+
+// The documents of a manifest file, with a List replaced by its items.
+Result<std::vector<api::Value>> ReadObjects(runtime::Disk& disk, const std::string& file) {
+  const Result<std::string> text = Text(disk, file);
+  const Result<std::vector<api::Value>> documents = text.ok() ? api::ParseYamlDocuments(*text) : text.status();
+  if (!documents.ok()) return Invalid(AboutFile(file, documents.status()));
+  std::vector<api::Value> objects;
+  for (const api::Value& document : *documents) {
+    const bool is_list = document["kind"].AsString().ends_with("List") && document["items"].is_array();
+    const api::Value items = is_list ? document["items"] : api::Arr({document});
+    for (const api::Value& object : items.items()) {
+      if (object["apiVersion"].AsString().empty() || object["kind"].AsString().empty() ||
+          object["metadata"]["name"].AsString().empty()) {
+        return Invalid(file + ": object " + std::to_string(objects.size() + 1) +
+                       " needs apiVersion, kind and metadata.name");
+      }
+      // An object that was exported from a cluster has these, and cannot be created with them.
+      objects.push_back(object.With(
+          "metadata", object["metadata"].Without("resourceVersion").Without("uid").Without("managedFields")));
+    }
+  }
+  if (objects.empty()) return Invalid(file + ": contains no objects");
+  return objects;
+}
+
+Result<std::vector<api::Value>> ObjectsForFields(runtime::Disk& disk, const CompareOptions& options) {
+  Result<std::vector<api::Value>> all =
+      options.manifest.empty() ? requests::BuiltinSamples() : ReadObjects(disk, options.manifest);
+  if (!all.ok() || options.kind.empty()) return all;
+  std::vector<api::Value> selected;
+  for (std::string_view kind : Split(options.kind, ',')) {
+    const size_t before = selected.size();
+    std::ranges::copy_if(*all, std::back_inserter(selected),
+                         [&](const api::Value& object) { return Lower(object["kind"].AsString()) == Lower(kind); });
+    if (selected.size() == before)
+      return Invalid("--kind: no object has the kind " + Quote(kind) +
+                     "; write it as in a manifest, such as Deployment");
+  }
+  return selected;
+}
+
+std::string Flag(std::string_view flag, const std::string& value) {
+  return value.empty() ? "" : " --" + std::string(flag) + " " + ForShell(value);
+}
+
+std::string CommandWithServers(const CompareOptions& options) {
+  return "kubeproof compare" + Flag("kubeconfig", options.kubeconfigs[0]) + Flag("context", options.contexts[0]) +
+         Flag("with", options.kubeconfigs[1]) + Flag("with-context", options.contexts[1]);
+}
+
 }  // namespace
 
 std::string_view CompareHelp() { return kHelp; }
@@ -102,6 +181,10 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   parser.Text("requests", &options.requests);
   parser.Text("known", &options.known);
   parser.List("only", &options.only);
+  parser.Boolean("fields", &options.fields);
+  parser.Text("field", &options.field);
+  parser.List("phases", &options.phases);
+  parser.Boolean("allow-disruptive", &options.allow_disruptive);
   parser.Integer("seed", &options.seed);
   parser.Integer("seeds", &options.seeds);
   parser.Integer("steps", &options.steps);
@@ -113,6 +196,7 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   if (options.seed < 0 || options.seeds < 1 || options.steps < 1) {
     return Invalid("--seeds and --steps must be at least 1, and --seed must not be negative");
   }
+  if (Status status = CheckMode(options); !status.ok()) return status;
   return options;
 }
 
@@ -124,6 +208,12 @@ Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOption
   Result<requests::KnownDifferences> differences = requests::KnownDifferences::Parse(*known);
   if (!differences.ok()) return about(options.known, differences.status());
   inputs.known = *std::move(differences);
+  if (options.fields) {
+    Result<std::vector<api::Value>> objects = ObjectsForFields(disk, options);
+    if (!objects.ok()) return objects.status();
+    inputs.objects = *std::move(objects);
+    return inputs;
+  }
   Result<std::string> manifest = Text(disk, options.manifest);
   Result<api::Value> object = manifest.ok() ? api::ParseYaml(*manifest) : manifest.status();
   if (!object.ok()) return about(options.manifest, object.status());
@@ -143,14 +233,8 @@ Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOption
 }
 
 std::string CommandOf(const CompareOptions& options, const CompareInputs& inputs, const requests::Finding& finding) {
-  std::string text = "kubeproof compare";
-  const auto add = [&](std::string_view flag, const std::string& value) {
-    if (!value.empty()) text += " --" + std::string(flag) + " " + ForShell(value);
-  };
-  add("kubeconfig", options.kubeconfigs[0]);
-  add("context", options.contexts[0]);
-  add("with", options.kubeconfigs[1]);
-  add("with-context", options.contexts[1]);
+  std::string text = CommandWithServers(options);
+  const auto add = [&](std::string_view flag, const std::string& value) { text += Flag(flag, value); };
   add("kind", options.kind);
   add("manifest", options.manifest);
   add("known", options.known);
@@ -162,6 +246,12 @@ std::string CommandOf(const CompareOptions& options, const CompareInputs& inputs
   for (size_t index : finding.kept) kept.push_back(std::to_string(inputs.only.empty() ? index : inputs.only[index]));
   add("only", Join(kept, ","));
   return text;
+}
+
+std::string CommandOf(const CompareOptions& options, const requests::Trial& trial) {
+  return CommandWithServers(options) + " --fields" + (options.allow_disruptive ? " --allow-disruptive" : "") +
+         Flag("manifest", options.manifest) + Flag("kind", trial.kind) + Flag("phases", trial.phase) +
+         Flag("field", trial.change.Field());
 }
 
 }  // namespace kp::cli

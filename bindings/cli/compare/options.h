@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "properties/requests/campaign.h"
+#include "properties/requests/fields/agreement.h"
 #include "reference/runtime/env.h"
 
 namespace kp::cli {
@@ -23,6 +24,11 @@ struct CompareOptions {
   int seeds = 100;
   int steps = 12;
   bool help = false;
+  // The mode that changes one field at a time, and its flags.
+  bool fields = false;
+  std::string field;
+  std::vector<std::string> phases;
+  bool allow_disruptive = false;
 };
 
 std::string_view CompareHelp();
@@ -36,11 +42,13 @@ struct CompareInputs {
   api::Value manifest;
   requests::Sequence sequence;  // of --requests
   std::vector<size_t> only;
+  std::vector<api::Value> objects;  // for --fields
 };
 Result<CompareInputs> ReadCompareInputs(runtime::Disk& disk, const CompareOptions& options);
 
 // The command that shows a finding again, for a shell.
 std::string CommandOf(const CompareOptions& options, const CompareInputs& inputs, const requests::Finding& finding);
+std::string CommandOf(const CompareOptions& options, const requests::Trial& trial);
 
 // "cannot read FILE" as it is, all else behind the file's name.
 std::string AboutFile(const std::string& file, const Status& status);

@@ -1,0 +1,26 @@
+// The output of `kubeproof compare --fields`.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "properties/requests/fields/sweep.h"
+
+namespace kp::cli {
+
+struct FieldReport {
+  requests::Both<std::string> servers;
+  requests::Both<std::string> versions;
+  requests::SweepResult sweep;
+  std::vector<requests::DifferenceGroup> differences;             // without the known ones
+  std::map<std::string, size_t> known;                            // reason -> requests
+  std::function<std::string(const requests::Trial&)> command_of;  // the command that repeats a request
+};
+
+// Each group of differences with an example, those of outcome first, and then the figures.
+std::string ShowFieldReport(const FieldReport& report);
+api::Value ToValue(const FieldReport& report);
+
+}  // namespace kp::cli
