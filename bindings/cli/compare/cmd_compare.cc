@@ -10,6 +10,7 @@
 #include "bindings/cli/compare/field_report.h"
 #include "bindings/cli/compare/find_kinds.h"
 #include "bindings/cli/compare/options.h"
+#include "bindings/cli/compare/releases.h"
 #include "bindings/cli/compare/side_by_side.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conform/progress.h"
@@ -119,7 +120,9 @@ class CompareRun {
       const std::string& context = options_.contexts[side];
       servers[side].name = context.empty() ? file : file + " (" + context + ")";
       servers[side].log_in = [this, side] {
-        return ReadKubeconfig(env_.disk(), options_.kubeconfigs[side], options_.contexts[side]);
+        const std::string& started = options_.started[side];
+        return ReadKubeconfig(env_.disk(), started.empty() ? options_.kubeconfigs[side] : started,
+                              options_.contexts[side]);
       };
       Result<client::KubeClientOptions> read = servers[side].log_in();
       if (!read.ok()) return {read.status().code(), AboutFile(file, read.status())};
@@ -199,12 +202,14 @@ class CompareRun {
 }  // namespace
 
 int RunCompare(int argc, char** argv) {
-  const Result<CompareOptions> options = ParseCompareOptions(argc, argv);
+  Result<CompareOptions> options = ParseCompareOptions(argc, argv);
   if (!options.ok()) return Complain("compare", options.status().message(), kUsage);
   if (options->help) {
     std::fputs(std::string(CompareHelp()).c_str(), stdout);
     return kPass;
   }
+  const auto clusters = StartReleases(*options);
+  if (!clusters.ok()) return Complain("compare", clusters.status().message(), kEnvironment);
   return CompareRun(*options).Run();
 }
 

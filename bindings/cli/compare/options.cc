@@ -19,6 +19,8 @@ Sends the same random requests to two API servers and shows where their answers 
 fewest requests that reproduce it. The servers may be two versions or distributions, or one cluster with and without
 a proxy in front of it. On each server it works in a temporary namespace.
 
+  --kubernetes VERSION|DIR        instead of --kubeconfig: start the control plane of this release of Kubernetes;
+                                  --with then names a second release, or a kubeconfig
   --context, --with-context NAME  contexts of the two kubeconfigs, instead of the current ones
   --kind KIND                     the objects to create and change, as RESOURCE or RESOURCE.GROUP (that of the manifest,
                                   or configmaps); preferably a kind that no controller changes
@@ -146,8 +148,9 @@ std::string Flag(std::string_view flag, const std::string& value) {
 }
 
 std::string CommandWithServers(const CompareOptions& options) {
-  return "kubeproof compare" + Flag("kubeconfig", options.kubeconfigs[0]) + Flag("context", options.contexts[0]) +
-         Flag("with", options.kubeconfigs[1]) + Flag("with-context", options.contexts[1]);
+  return "kubeproof compare" + Flag(options.starts_releases ? "kubernetes" : "kubeconfig", options.kubeconfigs[0]) +
+         Flag("context", options.contexts[0]) + Flag("with", options.kubeconfigs[1]) +
+         Flag("with-context", options.contexts[1]);
 }
 
 }  // namespace
@@ -173,6 +176,8 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   if (options.help) return options;
   Flags parser;
   parser.Text("kubeconfig", &options.kubeconfigs[0]);
+  std::string release;
+  parser.Text("kubernetes", &release);
   parser.Text("with", &options.kubeconfigs[1]);
   parser.Text("context", &options.contexts[0]);
   parser.Text("with-context", &options.contexts[1]);
@@ -189,6 +194,14 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   parser.Integer("seeds", &options.seeds);
   parser.Integer("steps", &options.steps);
   if (Status status = parser.Parse(static_cast<int>(rest.size()), rest.data()); !status.ok()) return status;
+  options.starts_releases = !release.empty();
+  if (options.starts_releases) {
+    if (!options.kubeconfigs[0].empty() || !options.contexts[0].empty()) {
+      return Invalid("--kubernetes cannot be used with --kubeconfig or --context");
+    }
+    if (options.kubeconfigs[1].empty()) return Invalid("--kubernetes needs --with: a second release, or a kubeconfig");
+    options.kubeconfigs[0] = release;
+  }
   if (options.kubeconfigs[0].empty() || options.kubeconfigs[1].empty()) {
     return Invalid("--kubeconfig FILE and --with FILE are required, one for each server");
   }

@@ -24,6 +24,9 @@ struct CompareOptions {
   int seeds = 100;
   int steps = 12;
   bool help = false;
+  // With --kubernetes, `kubeconfigs` has releases as the user named them, and `started` the files of their clusters.
+  bool starts_releases = false;
+  requests::Both<std::string> started;
   // The mode that changes one field at a time, and its flags.
   bool fields = false;
   std::string field;
