@@ -17,6 +17,26 @@ constexpr int kMostAttempts = 12;
 constexpr int kMostAtOnce = 2;  // one without an answer does not keep the others waiting
 constexpr size_t kMostWaiting = 20'000;
 
+// A scheduler reports as a client of events.k8s.io does: with eventTime and an action, and without source, count and
+// timestamps. Source: kubernetes pkg/scheduler/schedule_one.go and framework/preemption.
+api::Value AsEventOfScheduler(const api::Value& event, WallTime now) {
+  constexpr size_t kLongestNote = 1024;
+  const std::string_view reason = event["reason"].AsString();
+  const std::string_view message = event["message"].AsString();
+  const std::string note =
+      message.size() <= kLongestNote ? std::string(message) : std::string(message.substr(0, kLongestNote - 4)) + " ...";
+  return event.Without("source")
+      .Without("count")
+      .Without("firstTimestamp")
+      .Without("lastTimestamp")
+      .With("eventTime", FormatRfc3339Micro(now))
+      .With("action", reason == "Scheduled"   ? "Binding"
+                      : reason == "Preempted" ? "Preempting"
+                                              : "Scheduling")
+      .With("reportingInstance", event["reportingComponent"])
+      .With("message", note);
+}
+
 }  // namespace
 
 EventRecorder::EventRecorder(runtime::Env& env, KubeClient& client, std::string component, std::string host,
@@ -60,7 +80,11 @@ void EventRecorder::Count(const Note& note) {
 void EventRecorder::TellCount(const Note& note) {
   const Known& event = known_.at(note.identity);
   const api::Value patch =
-      api::Obj({{"count", event.count}, {"lastTimestamp", FormatRfc3339(env_.Wall())}, {"message", event.message}});
+      flow_ == EventFlow::kWhole
+          ? api::Obj(
+                {{"series", api::Obj({{"count", event.count}, {"lastObservedTime", FormatRfc3339Micro(env_.Wall())}})}})
+          : api::Obj(
+                {{"count", event.count}, {"lastTimestamp", FormatRfc3339(env_.Wall())}, {"message", event.message}});
   client_.Patch({kEvents, event.ns, event.name, ""}, PatchType::kMerge, patch, {},
                 alive_.Wrap([this, note, name = event.name](const api::ApiResult<api::Value>& result) {
                   // Events are deleted after an hour, or by somebody: what happens again then is news.
@@ -108,7 +132,7 @@ void EventRecorder::Create(const Note& note) {
     known_.erase(note.identity);
     return;
   }
-  waiting_.push_back({note, event});
+  waiting_.push_back({note, flow_ == EventFlow::kWhole ? AsEventOfScheduler(event, env_.Wall()) : event});
   StoreNext();
 }
 

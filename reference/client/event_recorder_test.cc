@@ -211,6 +211,16 @@ TEST_F(EventMemory, IsGivenUpForAFreshOneWhenItIsFull) {
   EXPECT_EQ(Asked(), "POST ") << "it shows as new";
 }
 
+TEST_F(EventMemory, ThoseOfASchedulerHaveAnEventTimeAndASeries) {
+  Record("again");
+  const Value event = kube_.requests.front().body;
+  EXPECT_TRUE(event.Has("eventTime") && event.Has("action"));
+  EXPECT_FALSE(event.Has("lastTimestamp") || event.Has("count") || event.Has("source"));
+  kube_.Answer(Value());
+  Record("again");
+  EXPECT_EQ(kube_.requests.front().body["series"]["count"], Value(2));
+}
+
 TEST_F(EventMemory, ManyAreStoredInTurn) {
   for (const char* message : {"1", "2", "3", "4"}) Record(message);
   EXPECT_EQ(kube_.requests.size(), 2U);

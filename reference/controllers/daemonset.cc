@@ -65,7 +65,10 @@ class DaemonSetController : public Controller {
       used.insert(std::string(set.Name()) + "-" + std::string(pod.Label(kRevisionHash)));
     }
     CleanUpRevisions(set, *revisions, used, plan);
+    const size_t writes = plan.writes.size();
     plan.SetStatus(kDaemonSets, set.object(), sync.Status());
+    // The status counts existing pods, so it also holds if a new one is refused.
+    if (plan.writes.size() > writes) plan.if_refused = RefusalReport{plan.writes.back(), ""};
     return plan;
   }
 

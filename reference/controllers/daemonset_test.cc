@@ -248,5 +248,13 @@ TEST_F(DaemonSetTest, WakesWhenANodeMayFitBetter) {
   EXPECT_THAT(woken(node, node.With({"status", "phase"}, "x")), IsEmpty());
 }
 
+TEST_F(DaemonSetTest, WritesItsStatusAlthoughItsPodsAreRefused) {
+  const Plan plan = Look();
+  ASSERT_TRUE(plan.if_refused);
+  const Value& status = plan.if_refused->write.body["status"];
+  EXPECT_TRUE(status.Has("observedGeneration"));
+  EXPECT_EQ(status["desiredNumberScheduled"], Value(3));
+}
+
 }  // namespace
 }  // namespace kp::controllers

@@ -113,6 +113,7 @@ Value StillDisrupted(const DisruptionBudgetView& budget, const std::vector<PodVi
 class DisruptionController : public Controller {
  public:
   std::string_view name() const override { return "disruption"; }
+  std::string reporter() const override { return "controllermanager"; }
 
   std::vector<Watch> watches() const override {
     std::vector<Watch> watches = {{kPodDisruptionBudgets, WakeItself}, {kPods, WakeForPod}};

@@ -361,5 +361,15 @@ TEST_F(JobTest, LetsPodsGoThatNoJobWillCount) {
   EXPECT_TRUE(Look().empty());
 }
 
+TEST_F(JobTest, StartsAlthoughItsPodsAreRefused) {
+  const Plan plan = Look();
+  ASSERT_TRUE(plan.if_refused);
+  const Value status = plan.if_refused->write.body["status"];
+  EXPECT_EQ(status["startTime"], Value(kJustNow));
+  EXPECT_FALSE(status.Has("active"));
+  Change({"status"}, status);
+  EXPECT_FALSE(Look().if_refused) << "the status is written once";
+}
+
 }  // namespace
 }  // namespace kp::controllers

@@ -66,7 +66,10 @@ class StatefulSetController : public Controller {
       for (const PodView& pod : pods) used.emplace(pod.Label(kRevisionHash));
       CleanUpRevisions(set, *revisions, used, plan);
     }
+    const size_t writes = plan.writes.size();
     plan.SetStatus(kStatefulSets, set.object(), StatefulSetStatus(set, *revisions, pods, now));
+    // The status counts existing pods, so it also holds if a new one is refused.
+    if (plan.writes.size() > writes) plan.if_refused = RefusalReport{plan.writes.back(), ""};
     return plan;
   }
 };

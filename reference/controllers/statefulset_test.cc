@@ -301,5 +301,13 @@ TEST_F(StatefulSetTest, OneThatGoesIsCountedAndNothingElse) {
   EXPECT_TRUE(Look().empty());
 }
 
+TEST_F(StatefulSetTest, WritesItsStatusAlthoughItsPodsAreRefused) {
+  const Plan plan = Look();
+  ASSERT_TRUE(plan.if_refused);
+  const Value& status = plan.if_refused->write.body["status"];
+  EXPECT_TRUE(status.Has("observedGeneration"));
+  EXPECT_TRUE(status.Has("updateRevision"));
+}
+
 }  // namespace
 }  // namespace kp::controllers

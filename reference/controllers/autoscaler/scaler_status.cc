@@ -23,6 +23,8 @@ Value ScalerStatus::Whole(int64_t replicas, int64_t desired, const std::vector<V
                       {"desiredReplicas", desired},
                       {"currentMetrics", metrics.empty() ? Value() : Value::Array(metrics)},
                       {"conditions", conditions_}});
+  // Autoscalers have a generation from 1.37 on.
+  if (scaler_.Generation() == 0) status = status.Without("observedGeneration");
   if (replicas > 0) status = status.With("currentReplicas", replicas);
   if (!scaler_.LastScaleTime().empty()) status = status.With("lastScaleTime", scaler_.LastScaleTime());
   return status;

@@ -293,6 +293,8 @@ void ControllerRunner::End(const std::string& key) {
     env_.Log(runtime::Severity::kDebug, controller_->name(), key + ": " + job.error);
     queue_.Done(key);
     queue_.AddRateLimited(key);
+    // The growing delay after refusals must not postpone a deadline.
+    if (!job.refusal.empty() && job.plan.requeue_after > Duration(0)) queue_.AddAfter(key, *job.plan.requeue_after);
   } else {
     queue_.Forget(key);
     queue_.Done(key);

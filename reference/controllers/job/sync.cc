@@ -277,6 +277,13 @@ void JobSync::WriteStatus(const std::optional<JobOutcome>& outcome) {
   } else if (!job_.IsBeingDeleted()) {
     noted = WithSuspension(job_, status, now_);
   }
+  if (const auto existing = static_cast<int64_t>(active_.size()); active_count_ > existing) {
+    // The Job starts, and its deadline runs, even if the new pods are refused.
+    const Value without_new = WithCount(noted.status, "active", existing);
+    if (without_new != job_.WorkloadStatus()) {
+      plan_.if_refused = RefusalReport{Write::UpdateStatus(client::kJobs, job_.object(), without_new), ""};
+    }
+  }
   if (noted.status == job_.WorkloadStatus()) return;
   if (noted.status.With("ready", job_.WorkloadStatus()["ready"]) == job_.WorkloadStatus()) {
     const Duration delay = ReadyDelay(active_, now_);

@@ -102,6 +102,10 @@ void PodResizer::OnApplied(const std::string& container, const std::string& id, 
       worker.SetActualResources(container, resources);
       Apply(container);
     }
+    const auto is_pending = [](const auto& each) { return each.second.actual_resources.has_value(); };
+    if (std::ranges::none_of(worker.state().containers, is_pending)) {
+      pod_.kubelet.events.Normal(worker.pod(), "ResizeCompleted", "Pod resize completed");
+    }
     return pod_.look_again();
   }
   const std::string why = "container " + container + ": " + status.message();
