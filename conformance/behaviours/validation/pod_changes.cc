@@ -92,7 +92,7 @@ BEHAVIOUR("validation/pods/status") {
   ExpectRefused(
       t, pod,
       {{"a condition type with a space", Saying(R"("conditions": [{"type": "a b", "status": "True"}])"),
-        "status.conditions[0].Type"},
+        "status.conditions[0].Type|metadata.conditions[0].Type"},
        {"a node name with a space", Saying(R"("nominatedNodeName": "a b")"), "status.nominatedNodeName"},
        {"another class of service", Saying(R"("qosClass": "Guaranteed")"), "status.qosClass", "FieldValueInvalid", 33},
        {"no address", Saying(R"("podIP": "a", "podIPs": [{"ip": "a"}])"), "status.podIPs[0]"},

@@ -64,9 +64,16 @@ BEHAVIOUR("validation/pods/init-containers") {
        {"a readiness probe of an init container", WithInit(In(kProbe, "readinessProbe")),
         "spec.initContainers[0].readinessProbe", kForbidden},
        {"a startup probe of an init container", WithInit(In(kProbe, "startupProbe")),
-        "spec.initContainers[0].startupProbe", kForbidden},
-       {"an unknown restart policy", WithInit(R"(, "restartPolicy": "Sometimes")"),
-        "spec.initContainers[0].restartPolicy", kNotSupported}});
+        "spec.initContainers[0].startupProbe", kForbidden}});
+  const Value unknown = WithInit(R"(, "restartPolicy": "Sometimes")");
+  if (!IsSince(t, 34) || IsSince(t, 35)) {
+    return ExpectRefused(
+        t, kPods, {{"an unknown restart policy", unknown, "spec.initContainers[0].restartPolicy", kNotSupported}});
+  }
+  // 1.34 drops every policy but Always while the feature gate ContainerRestartRules is off, and refuses it otherwise.
+  const Context::ApiResult answer = t.Create(kPods, unknown, {.dry_run = true});
+  t.Expect(answer.ok() ? !(*answer)["spec"]["initContainers"][0].Has("restartPolicy") : answer.error().code() == 422,
+           "an unknown restart policy is dropped or refused");
 }
 
 BEHAVIOUR("validation/pods/ports") {

@@ -60,9 +60,14 @@ BEHAVIOUR("validation/rbac/bindings") {
                   subject + ".apiGroup", kNotSupported},
                  {"no name", to(R"("kind": "Group")"), subject + ".name", kRequired},
                  {"an unknown subject", to(R"("kind": "Robot", "name": "a")"), subject + ".kind", kNotSupported},
-                 {"an unknown role", Binding(R"("kind": "Job", "name": "a")", account), "roleRef.kind", kNotSupported},
                  {"a role of no name", Binding(R"("kind": "Role", "name": "")", account), "roleRef.name", kRequired},
                  {"a slash in a role", Binding(R"("kind": "Role", "name": "a/b")", account), "roleRef.name"}});
+  // The escalation check comes before validation, and fails with 500 unless the user is in system:masters.
+  const Context::ApiResult unknown =
+      t.Create(kRoleBindings, Binding(R"("kind": "Job", "name": "a")", account), {.dry_run = true});
+  t.Expect(!unknown.ok() && (unknown.error().code() == 422 ||
+                             unknown.error().message().find("unsupported role reference kind") != std::string::npos),
+           "a binding of an unknown kind of role is refused");
   ExpectRefused(t, kClusterRoleBindings,
                 {{"an account of no namespace", to(account), subject + ".namespace", kRequired},
                  {"a role of no namespace", Binding(R"("kind": "Role", "name": "a")", R"("kind": "User", "name": "a")"),

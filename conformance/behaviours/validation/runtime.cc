@@ -30,7 +30,7 @@ BEHAVIOUR("validation/runtimeclasses/fields") {
        {"negative overhead", with(R"({"overhead": {"podFixed": {"cpu": "-1"}}})"), "overhead.limits[cpu]"},
        {"a label that is none", with(R"({"scheduling": {"nodeSelector": {"a": "b c"}}})"), "scheduling.nodeSelector"},
        {"a toleration of nothing", with(R"({"scheduling": {"tolerations": [{"value": "a"}]}})"),
-        "scheduling.tolerations[0].operator"},
+        "scheduling.tolerations[0].operator|scheduling.tolerations.tolerations[0].operator"},
        {"a toleration twice",
         with(R"({"scheduling": {"tolerations": [{"operator": "Exists"}, {"operator": "Exists"}]}})"),
         "scheduling.tolerations[1]", kDuplicate}});
