@@ -80,6 +80,21 @@ std::string GoField(const Message& root, const PathNode& path) {
   return innermost->name + "." + fields;
 }
 
+// The maps of quantities in these API groups are ResourceLists. Source: kubernetes
+// pkg/apis/*/v1/zz_generated.defaults.go.
+bool HasResourceLists(const Message& root) {
+  const std::string& name = root.openapi_name;
+  return name.starts_with("io.k8s.api.core.") || name.starts_with("io.k8s.api.apps.") ||
+         name.starts_with("io.k8s.api.batch.");
+}
+
+// The amounts of a ResourceList are rounded up to thousandths.
+Value InWholeMillis(const Value& amount) {
+  const std::string_view text = amount.AsString();
+  const bool is_finer = text.ends_with('u') || text.ends_with('n') || text.ends_with("e-6") || text.ends_with("e-9");
+  return is_finer ? Value(Quantity::FromMilli(Quantity::OrZero(amount).MilliValue()).ToString()) : amount;
+}
+
 // Values never cross threads.
 RecentResults<>& Recent() {
   static thread_local RecentResults recent;
@@ -211,6 +226,7 @@ class Canonicalizer {
       PathNode child = PathNode::Child(path, member.key.text());
       std::optional<Value> canonical = Item(field, member.value, child);
       if (!canonical) return std::nullopt;
+      if (field.type == FieldType::kQuantity && HasResourceLists(root_)) canonical = InWholeMillis(*canonical);
       changed = changed || !SameValue(*canonical, member.value);
       members.push_back({member.key, *std::move(canonical)});
     }
@@ -322,6 +338,10 @@ std::vector<std::string> DecodeReport::StrictErrors(const std::vector<std::strin
 
 bool SaysNothing(const Field& field, const Value& value) {
   if (field.pointer || field.keep_zero) return false;
+  // Kubernetes refuses these when they are empty, and accepts them when they are absent.
+  if ((field.shape == FieldShape::kList && field.name == "policies") ||
+      (field.shape == FieldShape::kMap && field.name == "overhead"))
+    return false;
   switch (value.type()) {
     case Value::Type::kBool: return !value.AsBool();
     case Value::Type::kInt: return value.AsInt() == 0;

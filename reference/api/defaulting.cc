@@ -75,7 +75,9 @@ class Defaulter {
   // The field's value with defaults; null where there is none.
   Value FieldValue(const Message& message, const Field& field, const Value& parent) const {
     const Value& value = parent[field.name];
-    bool absent = value.is_null();
+    // Go cannot tell the zero value of a field that is no pointer from an absent one.
+    const bool is_zero = field.keep_zero && !field.pointer && (value == Value("") || value == Value(0));
+    const bool absent = value.is_null() || is_zero;
     if (absent && field.default_value && DefaultHolds(message, field, parent)) {
       bool is_struct = field.type == FieldType::kMessage && field.shape == FieldShape::kSingle;
       return is_struct ? Part(*field.message, *field.default_value) : *field.default_value;

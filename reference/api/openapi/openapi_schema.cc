@@ -4,6 +4,8 @@
 
 #include "reference/api/custom_schema.h"
 #include "reference/api/openapi/custom_kind_schema.h"
+#include "reference/api/openapi/documented_enums.h"
+#include "reference/base/strings.h"
 
 namespace kp::api {
 namespace {
@@ -134,6 +136,17 @@ Value Property(const Field& field) {
   return MergeExtensions(field, std::move(schema));
 }
 
+Value WithDocumentedEnum(const Message& message, const Field& field, const Value& property) {
+  for (const DocumentedEnum& each : kDocumentedEnums) {
+    if (each.field != field.name || !message.openapi_name.ends_with(each.type)) continue;
+    const std::vector<std::string_view> names = Split(each.values, ',');
+    const Value values = Value::Array({names.begin(), names.end()});
+    if (field.shape == FieldShape::kSingle) return property.With("enum", values);
+    return property.With({field.shape == FieldShape::kList ? "items" : "additionalProperties", "enum"}, values);
+  }
+  return property;
+}
+
 Value GvkList(const GroupVersionKind& gvk, std::string_view kind) {
   return Arr({Obj({{"group", gvk.group}, {"kind", kind}, {"version", gvk.version}})});
 }
@@ -167,6 +180,7 @@ void OpenApiSchemas::AddMessage(const Message& message) {
   }
   for (const Field* field : message.json_fields()) {
     AddField(*field, properties);
+    properties.back().value = WithDocumentedEnum(message, *field, properties.back().value);
     if (field->listed_required) required.emplace_back(field->name);
   }
   Value schema = Obj({{"type", "object"}, {"description", message.description}});

@@ -100,6 +100,14 @@ void Conversion::Convert(const Objects& objects, const std::string& api_version,
               }));
 }
 
+ApiStatus CheckStoredVersion(const api::Kind& kind, const Value& stored) {
+  const api::CustomMessage* message = api::CustomMessageOf(kind);
+  if (message == nullptr || stored.is_null()) return {};
+  const auto is_its_version = [&](const api::Kind* version) { return IsIn(version->api_version(), stored); };
+  if (std::ranges::any_of(message->siblings, is_its_version)) return {};
+  return {500, "", "request to convert CR from an invalid group/version: " + stored["apiVersion"].str()};
+}
+
 Conversion* ConversionOf(const api::Kind& kind) {
   const api::CustomMessage* message = api::CustomMessageOf(kind);
   // Whoever made the message made both.

@@ -47,6 +47,9 @@ class Conversion : public api::CustomVersions {
   Alive alive_;
 };
 
+// Fails with 500 for an object that is stored in a version which its definition no longer has. `stored` may be null.
+api::ApiStatus CheckStoredVersion(const api::Kind& kind, const api::Value& stored);
+
 // Null for a kind without.
 Conversion* ConversionOf(const api::Kind& kind);
 

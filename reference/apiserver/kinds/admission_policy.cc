@@ -238,7 +238,7 @@ FieldCauses ValidateMutatingBinding(const Value& object) {
 
 FieldCauses ValidateValidatingStatus(const Value& object, const Value&) {
   FieldCauses causes;
-  RequireReasons(Checked(object["status"], "status", causes)["conditions"]);
+  CheckStandardConditions(Checked(object["status"], "status", causes)["conditions"]);
   return causes;
 }
 

@@ -47,6 +47,16 @@ void CheckEither(const Checked& target, std::string_view one, std::string_view o
   if (!exclusive.empty() && target[one].is_set() && target[other].is_set()) target[other].Forbidden(exclusive);
 }
 
+void CheckContainerResourceName(const Checked& name) {
+  const std::string_view text = name.text();
+  if (text.empty()) return;
+  name.Invalid(api::CheckQualifiedName(text));
+  const bool is_standard =
+      text == "cpu" || text == "memory" || text == "ephemeral-storage" || text.starts_with("hugepages-");
+  if (!is_standard && text.find('/') == std::string_view::npos)
+    name.Invalid("must be a standard resource for containers");
+}
+
 void CheckSource(const Checked& source, std::string_view type) {
   const Checked target = source["target"];
   const bool resource = type == "Resource" || type == "ContainerResource";
@@ -57,6 +67,7 @@ void CheckSource(const Checked& source, std::string_view type) {
     source["name"].Required("must specify a resource name");
   }
   if (type == "ContainerResource") {
+    CheckContainerResourceName(source["name"]);
     const Checked container = source["container"];
     if (container.empty()) container.Required("must specify a container");
     if (!container.empty()) container.Invalid(api::CheckDns1123Label(container.text()));

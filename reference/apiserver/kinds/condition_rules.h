@@ -1,11 +1,14 @@
-// Rules of conditions that only some kinds have. The schema has those of all.
+// Rules of conditions, which only some kinds check.
 #pragma once
 
 #include "reference/apiserver/kinds/checked.h"
 
 namespace kp::apiserver {
 
-// Each condition needs a reason. Source: ValidateConditions in k8s.io/apimachinery pkg/apis/meta/v1/validation.
-void RequireReasons(const Checked& conditions);
+// Source: ValidateConditions in k8s.io/apimachinery pkg/apis/meta/v1/validation.
+void CheckStandardConditions(const Checked& conditions);
+
+// The `validate_status` hook of kinds whose conditions only need a type, and each type once.
+api::FieldCauses CheckConditionTypes(const api::Value& object, const api::Value& old);
 
 }  // namespace kp::apiserver

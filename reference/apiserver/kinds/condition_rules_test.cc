@@ -7,14 +7,20 @@
 namespace kp::apiserver {
 namespace {
 
-TEST(Conditions, NeedAReasonInSomeKinds) {
-  const api::Value object = FromYaml("{status: {conditions: [{type: Ready, status: 'True'}]}}");
+TEST(Conditions, AreCheckedInSomeKinds) {
+  const std::string whole = "{type: Ready, status: 'True', reason: Known, lastTransitionTime: '2025-01-01T00:00:00Z'}";
   for (const auto& [kind, group] :
        {std::pair("PodDisruptionBudget", "policy"), {"ValidatingAdmissionPolicy", "admissionregistration.k8s.io"}}) {
-    const KindHooks& hooks = HooksFor(kind, group);
-    EXPECT_EQ(Listed(hooks.validate_status(object, {})), "status.conditions[0].reason Required") << kind;
-    EXPECT_EQ(Listed(hooks.validate_status(FromYaml("{status: {conditions: [{type: Ready, reason: Known}]}}"), {})),
-              "");
+    const auto judge = [&hooks = HooksFor(kind, group)](const std::string& conditions) {
+      return Listed(hooks.validate_status(FromYaml("{status: {conditions: [" + conditions + "]}}"), {}),
+                    "status.conditions");
+    };
+    ExpectComplaints(
+        judge,
+        {{whole, ""},
+         {whole + "," + whole, "[1].type Duplicate"},
+         {"{type: Ready}", "[0].status NotSupported, [0].lastTransitionTime Required, [0].reason Required"},
+         {"{type: a b, status: 'True', reason: a b, lastTransitionTime: x}", "[0].type Invalid, [0].reason Invalid"}});
   }
   EXPECT_EQ(HooksFor("ServiceCIDR", "networking.k8s.io").validate_status, nullptr);
 }

@@ -76,7 +76,8 @@ void CheckZone(const Checked& zone) {
   if (!std::ranges::all_of(Split(name, '/'), IsPartOfZone)) return zone.Invalid("unknown time zone " + name);
   if (Lower(name) == "local") {
     zone.Invalid("timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
-  } else if (FindTimeZone(name) == nullptr) {
+  } else if (FindTimeZone(name) == nullptr || name.starts_with("posix/") || name.starts_with("right/")) {
+    // These two directories exist on some machines, and not in the images of Kubernetes.
     zone.Invalid("unknown time zone " + name);
   }
 }

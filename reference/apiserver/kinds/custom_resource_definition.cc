@@ -73,9 +73,6 @@ void CheckName(const Checked& name, const api::NameErrors& errors, const std::st
 }
 
 void CheckNames(const Checked& names) {
-  for (const char* field : {"plural", "singular", "kind", "listKind"}) {
-    if (names[field].empty()) names[field].Required();
-  }
   for (const char* field : {"plural", "singular"}) {
     if (!names[field].empty()) CheckName(names[field], api::CheckDns1035Label(names[field].text()));
   }
@@ -155,6 +152,9 @@ FieldCauses ValidateDefinition(const Value& object) {
     group.Invalid("should be a domain with at least one dot");
   }
   CheckChoice(spec["scope"], {"Cluster", "Namespaced"});
+  for (const char* field : {"plural", "singular", "kind", "listKind"}) {
+    if (spec["names"][field].empty()) spec["names"][field].Required();
+  }
   CheckNames(spec["names"]);
   CheckDefinedVersions(spec, causes);
   CheckConversion(spec["conversion"]);
@@ -183,6 +183,12 @@ std::vector<std::string> WarnOfNew(const Value& object, const Value& old) {
   return warnings;
 }
 
+FieldCauses ValidateStatusOfDefinition(const Value& object, const Value& /*old*/) {
+  FieldCauses causes;
+  CheckNames(Checked(object["status"], "status", causes)["acceptedNames"]);
+  return causes;
+}
+
 FieldCauses ValidateChange(const Value& object, const Value& old) {
   FieldCauses causes;
   const Checked spec(object["spec"], "spec", causes);
@@ -207,6 +213,7 @@ KindHooks CustomResourceDefinitionHooks() {
           .prepare_update = PrepareChange,
           .validate = ValidateDefinition,
           .validate_update = ValidateChange,
+          .validate_status = ValidateStatusOfDefinition,
           .warn = WarnOfNew,
           .mark_deleting = MarkDefinition,
           .validate_ignores_status = true,

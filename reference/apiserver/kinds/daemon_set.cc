@@ -32,6 +32,12 @@ Value PrepareCreate(const HookContext& /*context*/, const Value& object) {
 }
 
 ApiResult<Value> AdmitUpdate(const HookContext& /*context*/, const Value& object, const Value& old) {
+  if (const Value& sent = object["metadata"]["annotations"][kTemplateGeneration];
+      sent.is_string() && !ParseInt(sent.AsString())) {
+    return api::ApiStatus::BadRequest(
+        "DaemonSet in version \"v1\" cannot be handled as a DaemonSet: strconv.ParseInt: parsing " +
+        Quote(sent.AsString()) + ": invalid syntax");
+  }
   const bool changed = object["spec"]["template"] != old["spec"]["template"];
   return WithTemplateGeneration(object, TemplateGeneration(old) + (changed ? 1 : 0));
 }

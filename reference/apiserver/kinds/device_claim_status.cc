@@ -76,7 +76,7 @@ void CheckReports(const Checked& status) {
     const Value id(IdOf(device.value()));
     if (allocated.count(id.str()) == 0) device.Holding(id).Invalid("must be an allocated device in the claim");
     HasAtMost(device["conditions"], kMaxConditions);
-    RequireReasons(device["conditions"]);
+    CheckStandardConditions(device["conditions"]);
     HasAtMost(device["networkData"]["ips"], kMaxAddresses);
   }
 }

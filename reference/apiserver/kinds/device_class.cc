@@ -46,7 +46,7 @@ FieldCauses ValidateRuleStatus(const Value& object, const Value&) {
   FieldCauses causes;
   const Checked conditions = Checked(object["status"], "status", causes)["conditions"];
   HasAtMost(conditions, kMaxConditions);
-  RequireReasons(conditions);
+  CheckStandardConditions(conditions);
   return causes;
 }
 

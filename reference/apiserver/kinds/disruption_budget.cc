@@ -25,12 +25,17 @@ FieldCauses Validate(const Value& object) {
 
 FieldCauses ValidateStatus(const Value& object, const Value&) {
   FieldCauses causes;
-  RequireReasons(Checked(object["status"], "status", causes)["conditions"]);
+  CheckStandardConditions(Checked(object["status"], "status", causes)["conditions"]);
   return causes;
 }
 
 }  // namespace
 
-KindHooks PodDisruptionBudgetHooks() { return {.validate = Validate, .validate_status = ValidateStatus}; }
+KindHooks PodDisruptionBudgetHooks() {
+  return {.check_name = api::CheckPathSegment,
+          .validate = Validate,
+          .validate_status = ValidateStatus,
+          .version_required = true};
+}
 
 }  // namespace kp::apiserver

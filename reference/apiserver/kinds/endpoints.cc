@@ -60,6 +60,7 @@ void CheckSliceAddress(const Value& address, const Value& type, const std::strin
                        FieldCauses& causes) {
   const std::string field = api::IndexPath(list, index);
   if (type == Value("FQDN")) return CheckDomain(address, field, causes);
+  if (type != Value("IPv4") && type != Value("IPv6")) return;  // the schema reports the type
   CheckText(address, field, api::CheckEndpointIp, causes);
   const std::optional<IpAddress> parsed = IpAddress::Parse(address.AsString());
   if (!parsed) return;

@@ -3,6 +3,7 @@
 
 #include "reference/apiserver/fairness/level_condition.h"
 #include "reference/apiserver/kinds/checked.h"
+#include "reference/apiserver/kinds/condition_rules.h"
 #include "reference/apiserver/kinds/hooks.h"
 
 namespace kp::apiserver {
@@ -132,6 +133,8 @@ Value PrepareCreate(const HookContext& context, const Value& object) {
 
 }  // namespace
 
-KindHooks FlowSchemaHooks() { return {.prepare_create = PrepareCreate, .validate = Validate}; }
+KindHooks FlowSchemaHooks() {
+  return {.prepare_create = PrepareCreate, .validate = Validate, .validate_status = CheckConditionTypes};
+}
 
 }  // namespace kp::apiserver

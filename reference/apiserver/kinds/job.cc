@@ -42,7 +42,7 @@ Value PrepareCreate(const HookContext& /*context*/, const Value& object) {
   if (object["spec"]["manualSelector"].AsBool()) return out;
   Value labels = object["spec"]["template"]["metadata"]["labels"];
   for (const OwnLabel& label : kOwnLabels) {
-    if (!labels.Has(label.key)) labels = labels.With(label.key, object["metadata"][label.field]);
+    if (!labels.Has(label.key)) labels = labels.With(label.key, object["metadata"][label.field].AsString());
   }
   out = out.With("spec", out["spec"].With("template", out["spec"]["template"].With({"metadata", "labels"}, labels)));
   if (out["spec"]["selector"]["matchLabels"].Has(kUidLabel)) return out;
@@ -76,7 +76,7 @@ void CheckOwnLabels(const Checked& job) {
   const Checked labels = spec["template"]["metadata"]["labels"];
   Value own = Value::EmptyObject();
   for (const OwnLabel& label : kOwnLabels) {
-    const Value& expected = metadata[label.field];
+    const Value expected(metadata[label.field].AsString());
     own = own.With(label.key, expected);
     const Value& held = labels.value()[label.key];
     if (held.is_null()) {
@@ -108,7 +108,7 @@ FieldCauses Validate(const Value& object) {
   if (!selector.is_set()) selector.Required();
   const Checked labels = job["spec"]["template"]["metadata"]["labels"];
   const Result<api::Selector> selected = api::Selector::FromLabelSelector(selector.value());
-  if (selector.is_set() && selected.ok() && !selected->Matches(labels.value())) {
+  if (!selector.is_set() || (selected.ok() && !selected->Matches(labels.value()))) {
     labels.Invalid("`selector` does not match template `labels`");
   }
   return causes;
@@ -154,6 +154,11 @@ FieldCauses ValidateUpdate(const Value& object, const Value& old) {
     } else if (completions.is_set() && completions.value() != spec["parallelism"].value()) {
       completions.Invalid("can only be modified in tandem with spec.parallelism");
     }
+  }
+  // These may change in the template of a CronJob, so the schema does not mark them.
+  for (const char* field :
+       {"backoffLimitPerIndex", "completionMode", "managedBy", "podFailurePolicy", "selector", "successPolicy"}) {
+    if (spec[field].value() != before[field]) spec[field].Invalid("field is immutable");
   }
   const Value& pods = spec["template"].value();
   const Value allowed = HasNoPods(old) ? WithFreedom(before["template"], pods) : before["template"];

@@ -38,7 +38,7 @@ void CheckIndexed(const Checked& spec) {
   if (spec["parallelism"].number() > kMaxParallelism) {
     spec["parallelism"].Invalid(AtMost(kMaxParallelism) + " when completion mode is Indexed");
   }
-  if (completions.is_set() && failed.number() > completions.number()) {
+  if (completions.is_set() && failed.is_set() && failed.number() > completions.number()) {
     failed.Invalid("must be less than or equal to completions");
   }
   if (failed.number() > kMaxFailedIndexes) failed.Invalid(AtMost(kMaxFailedIndexes));

@@ -156,15 +156,21 @@ FieldCauses ValidateUpdate(const Value& object, const Value& old) {
 }
 
 // podCIDR and the first of podCIDRs are one thing, whichever of them a client knows.
-Value Defaults(const Value& object) {
+Value WithRangesInStep(const Value& object) {
   const Value& spec = object["spec"];
-  if (!spec["podCIDR"].empty() && spec["podCIDRs"].empty()) {
+  if (!spec["podCIDR"].empty() && spec["podCIDRs"][0] != spec["podCIDR"]) {
     return object.With({"spec", "podCIDRs"}, api::Arr({spec["podCIDR"]}));
   }
   if (spec["podCIDR"].empty() && !spec["podCIDRs"].empty()) {
     return object.With({"spec", "podCIDR"}, spec["podCIDRs"][0]);
   }
   return object;
+}
+
+Value Defaults(const Value& object) {
+  const Value& status = object["status"];
+  const bool lacks_allocatable = !status["capacity"].empty() && !status.Has("allocatable");
+  return WithRangesInStep(lacks_allocatable ? object.With({"status", "allocatable"}, status["capacity"]) : object);
 }
 
 // Kubelets are no longer configured by the API.

@@ -6,6 +6,7 @@
 
 #include "reference/api/ip_address.h"
 #include "reference/apiserver/kinds/checked.h"
+#include "reference/apiserver/kinds/field_pattern.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -94,7 +95,45 @@ void CheckVariables(const Checked& object) {
   }
 }
 
+// HPAScaleToZero.
+void CheckMinReplicas(const Checked& object) {
+  const Checked least = object["spec"]["minReplicas"];
+  if (least.value() == Value(0)) least.Invalid("must be greater than or equal to 1");
+}
+
+// ContainerRestartRules.
+void CheckRestartPolicies(const Checked& spec) {
+  ForEachField(spec, "containers.restartPolicy",
+               [](const Checked& policy) { policy.Forbidden("may not be set for non-init containers"); });
+  ForEachField(spec, "initContainers.restartPolicy", [](const Checked& policy) {
+    if (policy.text() == "Never" || policy.text() == "OnFailure") policy.NotSupported({"Always"});
+  });
+}
+
+// One cause for the whole spec stands for those of its immutable fields.
+void JoinImmutableFields(FieldCauses& causes) {
+  const auto is_immutable = [](const FieldCause& cause) {
+    return cause.field.starts_with("spec.") && cause.message.ends_with("field is immutable");
+  };
+  if (std::erase_if(causes, is_immutable) == 0) return;
+  causes.push_back(api::ForbiddenCause(
+      "spec",
+      "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', "
+      "'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"));
+}
+
+// MutableCSINodeAllocatableCount.
+void CheckAllocatableStays(const Checked& drivers, const Value& old) {
+  for (const Checked& driver : drivers) {
+    for (const Value& before : old.items()) {
+      if (driver["name"].value() != before["name"] || driver["allocatable"].value() == before["allocatable"]) continue;
+      drivers.Holding(driver.value()).Invalid("field is immutable");
+    }
+  }
+}
+
 constexpr OlderRule kOlderRules[] = {
+    {37, "autoscaling", "HorizontalPodAutoscaler", CheckMinReplicas},
     {36, "", "Service", CheckServiceName},
     {34, "", "Service", CheckTraffic},
     {32, "", "Pod", CheckVariables},
@@ -109,11 +148,37 @@ FieldCauses AsOfRelease(const api::Kind& kind, const Value& object, FieldCauses 
     const bool holds = kind.release < rule.until && rule.group == kind.gvk.group && rule.kind == kind.gvk.kind;
     if (holds) rule.check(Checked(object, "", causes));
   }
+  if (const std::string_view pods = PodSpecPattern(kind); kind.release < 34 && !pods.empty()) {
+    ForEachField(Checked(object, "", causes), pods, CheckRestartPolicies);
+  }
+  if (kind.release >= 35) return causes;
+  // The length of a label was counted in "characters".
+  constexpr std::string_view kBytes = " bytes";
+  for (FieldCause& cause : causes) {
+    if (cause.message.find("must be no more than") == std::string::npos || !cause.message.ends_with(kBytes)) continue;
+    cause.message.replace(cause.message.size() - kBytes.size(), kBytes.size(), " characters");
+  }
+  return causes;
+}
+
+FieldCauses UpdateAsOfRelease(const api::Kind& kind, const Value& object, const Value& old, FieldCauses causes) {
+  if (kind.gvk.kind == "StatefulSet") {
+    // No release validates the claim templates again.
+    const auto is_in_claim = [](const FieldCause& cause) {
+      return cause.field.starts_with("spec.volumeClaimTemplates[");
+    };
+    std::erase_if(causes, is_in_claim);
+    if (kind.today != nullptr && kind.release < 37) JoinImmutableFields(causes);
+  }
+  if (kind.gvk.kind == "CSINode" && kind.today != nullptr && kind.release < 35) {
+    CheckAllocatableStays(Checked(object["spec"]["drivers"], "spec.drivers", causes), old["spec"]["drivers"]);
+  }
   return causes;
 }
 
 bool IsWarningOfLater(std::string_view warning, const api::Kind& kind) {
   if (kind.today == nullptr) return false;
+  if (warning.starts_with("spec.externalIPs is deprecated")) return kind.release < 36;
   const size_t deprecated = warning.find("deprecated");
   const size_t release = deprecated == std::string_view::npos ? deprecated : warning.find("v1.", deprecated);
   if (release == std::string_view::npos) return false;

@@ -56,6 +56,12 @@ Value PrepareCreate(const HookContext&, const Value& object) {
   return WithSources(object).With({"status", "phase"}, "Pending");
 }
 
+// A client may know only one of the two fields.
+Value PrepareUpdate(const HookContext&, const Value& object, const Value& /*old*/) {
+  const Value& spec = object["spec"];
+  return spec.Has("dataSource") == spec.Has("dataSourceRef") ? object : WithSources(object);
+}
+
 ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   const ApiStatus limited = CheckLimits(LimitRangesIn(context, object), "persistentvolumeclaims", object);
   if (!limited.ok()) return limited;
@@ -142,9 +148,16 @@ FieldCauses ValidateStatus(const Value& object, const Value&) {
       CheckResourceAmount("storage", amount.value, at, causes);
     }
   }
+  for (const char* list : {"allocatedResources", "allocatedResourceStatuses"}) {
+    for (const api::Member& entry : status[list].members()) {
+      const std::string_view name = entry.key.text();
+      if (name == "storage" || name.find('/') != std::string_view::npos) continue;
+      causes.push_back(api::NotSupportedCause(api::ChildPath("status", list), Value(name), {"storage"}));
+    }
+  }
   for (const api::Member& state : status["allocatedResourceStatuses"].members()) {
     if (std::find(kStates.begin(), kStates.end(), state.value.AsString()) != kStates.end()) continue;
-    causes.push_back(api::NotSupportedCause("status.allocatedResourceStatus", Value(state.key.text()), kStates));
+    causes.push_back(api::NotSupportedCause("status.allocatedResourceStatuses", Value(state.key.text()), kStates));
   }
   return causes;
 }
@@ -169,6 +182,7 @@ void CheckClaimSpec(const Checked& spec) {
 
 KindHooks PersistentVolumeClaimHooks() {
   return {.prepare_create = PrepareCreate,
+          .prepare_update = PrepareUpdate,
           .admit_create = AdmitCreate,
           .admit_update = AdmitUpdate,
           .validate = Validate,

@@ -43,7 +43,9 @@ Value Defaults(const Value& object) {
   const Value& spec = object["spec"];
   const Value* known = spec.empty() ? nullptr : recent.Find(nullptr, spec);
   if (known != nullptr) return object.With("spec", *known);
-  const Value filled = DefaultOfPodOnly(DefaultPodSpec(spec));
+  Value filled = DefaultOfPodOnly(DefaultPodSpec(spec));
+  if (spec.Has("overhead")) filled = filled.With("overhead", spec["overhead"]);  // admission refuses an empty one
+  if (spec["terminationGracePeriodSeconds"].AsInt() < 0) filled = filled.With("terminationGracePeriodSeconds", 1);
   if (!spec.empty()) recent.Keep(nullptr, spec, filled);
   return object.With("spec", filled);
 }
@@ -53,13 +55,6 @@ Value PrepareCreate(const HookContext& context, const Value& object) {
   return WithGatedCondition(WithAppArmorFields(context, pod).With({"status", "phase"}, "Pending"), context.now);
 }
 
-// A client that does not know the field leaves it out.
-Value PrepareUpdate(const HookContext& /*context*/, const Value& object, const Value& old) {
-  const Value& resources = old["spec"]["resources"];
-  return resources.is_null() || object["spec"].Has("resources") ? object
-                                                                : object.With({"spec", "resources"}, resources);
-}
-
 // A client that does not know the field leaves it out of the status, too.
 // Source: kubernetes pkg/registry/core/pod/strategy.go, preserveOldObservedGeneration.
 Value KeepGeneration(const Value& now, const Value& old) {
@@ -67,7 +62,20 @@ Value KeepGeneration(const Value& now, const Value& old) {
   return now.Has(kField) || !old.Has(kField) ? now : now.With(kField, old[kField]);
 }
 
-Value PrepareStatus(const HookContext& /*context*/, const Value& object, const Value& old) {
+// podIP and the first of podIPs are one thing. Where they disagree, podIP counts: older clients know only that one.
+Value WithAddressesInStep(const Value& object) {
+  const Value& address = object["status"]["podIP"];
+  const Value& first = object["status"]["podIPs"][0]["ip"];
+  if (address == first) return object;
+  if (!address.empty()) return object.With({"status", "podIPs"}, api::Arr({api::Obj({{"ip", address}})}));
+  return first.empty() ? object : object.With({"status", "podIP"}, first);
+}
+
+Value PrepareStatus(const HookContext& /*context*/, const Value& sent, const Value& old) {
+  Value object = WithAddressesInStep(sent);
+  const Value& qos_class = old["status"]["qosClass"];
+  if (object["status"]["qosClass"].empty() && !qos_class.empty())
+    object = object.With({"status", "qosClass"}, qos_class);
   if (!old["status"].Has("observedGeneration")) return object;
   Value status = KeepGeneration(object["status"], old["status"]);
   for (size_t i = 0; i < status["conditions"].size(); ++i) {
@@ -99,6 +107,21 @@ Value WithTolerations(const Value& spec) {
   const Value& own = spec["tolerations"];
   const Value tolerations = own.empty() ? usual : FullTolerations(own);
   return tolerations.empty() ? spec : spec.With("tolerations", tolerations);
+}
+
+// What defaulting and admission gave to the new pod need not be repeated. Neither need a field that the client does not
+// know.
+Value PrepareUpdate(const HookContext& /*context*/, const Value& object, const Value& old) {
+  Value spec = object["spec"];
+  if (spec == old["spec"] || !spec.is_object()) return object;
+  for (std::string_view field : {"resources", "priority", "preemptionPolicy"}) {
+    if (!spec.Has(field) && old["spec"].Has(field)) spec = spec.With(field, old["spec"][field]);
+  }
+  if (spec["overhead"].empty()) spec = spec.Without("overhead");
+  if (spec["tolerations"] != old["spec"]["tolerations"]) spec = WithTolerations(spec);
+  const bool same_containers =
+      spec["containers"] == old["spec"]["containers"] && spec["initContainers"] == old["spec"]["initContainers"];
+  return object.With("spec", same_containers ? spec : WithRequestsFromLimits(spec));
 }
 
 // What all volumes with a token hold: that, ca.crt and namespace.
@@ -155,6 +178,16 @@ std::vector<ObjectKey> References(const Value& object) {
   return keys;
 }
 
+// Kubernetes admits a pod before it generates the name, so its refusals have the prefix, and those of one owner are
+// equal.
+std::string_view NameAtAdmission(const Value& object) {
+  constexpr size_t kSuffix = 5;
+  const std::string_view name = object["metadata"]["name"].AsString();
+  const std::string_view prefix = object["metadata"]["generateName"].AsString();
+  const bool generated = !prefix.empty() && name.starts_with(prefix) && name.size() == prefix.size() + kSuffix;
+  return generated ? prefix : name;
+}
+
 ApiResult<Value> WithServiceAccount(const HookContext& context, const Value& object) {
   const Value& meta = object["metadata"];
   Value spec = object["spec"];
@@ -163,7 +196,7 @@ ApiResult<Value> WithServiceAccount(const HookContext& context, const Value& obj
   const Value account = context.Find({&ServiceAccountKind(), meta["namespace"].str(), name});
   // The default account is made by a controller; a namespace that is younger than it can have pods.
   if (account.is_null() && name != "default") {
-    return ApiStatus::Forbidden("", "pods", meta["name"].AsString(),
+    return ApiStatus::Forbidden("", "pods", NameAtAdmission(object),
                                 "error looking up service account " + meta["namespace"].str() + "/" + name +
                                     ": serviceaccount \"" + name + "\" not found");
   }
@@ -185,8 +218,8 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   const bool mirrors = object["metadata"]["annotations"].Has("kubernetes.io/config.mirror");
   const bool has_account = !mirrors && (context.admission == nullptr || context.admission->Runs("ServiceAccount"));
   ApiResult<Value> spec = has_account ? WithServiceAccount(context, object) : ApiResult<Value>(object["spec"]);
-  if (spec.ok()) spec = WithPriority(context, object["metadata"]["name"].AsString(), *spec);
-  if (spec.ok()) spec = WithRuntimeClass(context, object["metadata"]["name"].AsString(), WithTolerations(*spec));
+  if (spec.ok()) spec = WithPriority(context, NameAtAdmission(object), *spec);
+  if (spec.ok()) spec = WithRuntimeClass(context, NameAtAdmission(object), WithTolerations(*spec));
   if (!spec.ok()) return spec;
   const LimitRanges ranges = LimitRangesIn(context, object);
   const bool labels = context.release >= kFirstToLabelTopology;
@@ -216,9 +249,6 @@ void CheckPodOnly(const Checked& spec) {
         container["image"].Invalid("must not have leading or trailing whitespace");
       }
     }
-  }
-  if (spec["terminationGracePeriodSeconds"].number() < 0) {
-    spec["terminationGracePeriodSeconds"].Invalid("must be greater than or equal to 0");
   }
   if (!spec["nodeName"].empty() && !spec["schedulingGates"].empty()) {
     spec["nodeName"].Forbidden("cannot be set until all schedulingGates have been cleared");

@@ -149,7 +149,8 @@ void CheckContainers(const Checked& spec) {
 
 Value WithEphemeralContainersOf(const Value& pod, const Value& other) {
   const Value& containers = other["spec"]["ephemeralContainers"];
-  return containers.empty() ? pod : pod.With({"spec", "ephemeralContainers"}, containers);
+  return containers.empty() ? pod.Without({"spec", "ephemeralContainers"})
+                            : pod.With({"spec", "ephemeralContainers"}, containers);
 }
 
 FieldCauses CheckEphemeralContainers(const Value& pod, const Value& old) {

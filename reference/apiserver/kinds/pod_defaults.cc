@@ -2,6 +2,7 @@
 // SetDefaults_Pod; pkg/apis/core/v1/conversion.go Convert_v1_PodSpec_To_core_PodSpec.
 #include "reference/apiserver/kinds/pod_defaults.h"
 
+#include <algorithm>
 #include <string_view>
 #include <vector>
 
@@ -42,10 +43,23 @@ bool MovesWithTime(std::string_view image) {
   return tagged ? name.substr(colon + 1) == "latest" : digest == std::string_view::npos;
 }
 
-const char* PullPolicyOf(const Value& image) { return MovesWithTime(image.AsString()) ? "Always" : "IfNotPresent"; }
+// Whether the text can be a reference to an image. Only the registry's name and the tag may have capitals.
+bool IsImageName(std::string_view image) {
+  constexpr size_t kLongest = 255;
+  constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:@[]";
+  const size_t slash = image.find('/');
+  std::string_view repository = slash == std::string_view::npos ? image : image.substr(slash + 1);
+  repository = repository.substr(0, repository.find_first_of(":@"));
+  return image.find_first_not_of(kAllowed) == std::string_view::npos && repository.size() <= kLongest &&
+         std::ranges::none_of(repository, [](char c) { return c >= 'A' && c <= 'Z'; });
+}
+
+const char* PullPolicyOf(const Value& image) {
+  return IsImageName(image.AsString()) && MovesWithTime(image.AsString()) ? "Always" : "IfNotPresent";
+}
 
 Value DefaultVolume(const Value& volume) {
-  if (volume.size() <= 1) return volume.With("emptyDir", Value::EmptyObject());
+  if (volume.size() == (volume.Has("name") ? 1U : 0U)) return volume.With("emptyDir", Value::EmptyObject());
   const Value& image = volume["image"];
   if (image["reference"].empty() || !image["pullPolicy"].empty()) return volume;
   return volume.With({"image", "pullPolicy"}, PullPolicyOf(image["reference"]));
@@ -69,6 +83,7 @@ Value WithOwnRequests(const Value& spec) {
 
 Value DefaultPodSpec(const Value& spec) {
   Value out = spec;
+  if (out.Has("overhead") && out["overhead"].empty()) out = out.Without("overhead");
   if (!out["volumes"].empty()) out = out.With("volumes", Mapped(out["volumes"], DefaultVolume));
   // The older name of a field is kept beside it.
   const Value& account = out["serviceAccountName"].empty() ? out["serviceAccount"] : out["serviceAccountName"];

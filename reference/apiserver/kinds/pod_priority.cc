@@ -70,7 +70,7 @@ ApiResult<Value> WithPriority(const HookContext& context, std::string_view name,
     return refuse("the integer value of priority", std::to_string(spec["priority"].AsInt()), std::to_string(priority));
   }
   const std::string policy(found["preemptionPolicy"].AsString("PreemptLowerPriority"));
-  if (!spec["preemptionPolicy"].empty() && spec["preemptionPolicy"].AsString() != policy) {
+  if (spec.Has("preemptionPolicy") && spec["preemptionPolicy"].AsString() != policy) {
     return refuse("the string value of PreemptionPolicy", spec["preemptionPolicy"].str(), policy);
   }
   const Value out = spec.With("priority", priority).With("preemptionPolicy", policy);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "reference/api/quantity.h"
+#include "reference/apiserver/kinds/pod_resources.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -66,7 +67,10 @@ ApiResult<Value> WithRuntimeClass(const HookContext& context, std::string_view n
   }
   Value out = spec;
   const Value& overhead = runtime["overhead"];
-  if (overhead.is_null() && !spec["overhead"].empty()) {
+  // Kubernetes checks this after validation, which reports an invalid overhead.
+  api::FieldCauses invalid;
+  CheckOverhead(Checked(spec["overhead"], "spec.overhead", invalid), spec["overhead"]);
+  if (overhead.is_null() && spec.Has("overhead") && invalid.empty()) {
     return refuse("pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead");
   }
   if (!overhead.is_null()) {

@@ -116,6 +116,9 @@ FieldCauses CheckWorkload(const Value& object, std::string_view kind, std::strin
     } else if (selected.ok() && !selected->Matches(labels.value())) {
       labels.Invalid("`selector` does not match template `labels`");
     }
+    if (!selected.ok() && kind != "daemonset") selector.Invalid("invalid label selector");
+  } else {
+    labels.Invalid("`selector` does not match template `labels`");
   }
   const Checked pod = spec["template"]["spec"];
   const Checked restart = pod["restartPolicy"];

@@ -120,6 +120,9 @@ FieldCauses CheckPodStatusUpdate(const Value& object, const Value& old) {
   CheckClaims(now["resourceClaimStatuses"], spec["resourceClaims"]);
   CheckAddresses(now["podIPs"]);
   CheckAddresses(now["hostIPs"]);
+  if (const Checked hosts = now["hostIPs"]; !hosts.empty() && hosts.Item(0)["ip"].text() != now["hostIP"].text()) {
+    hosts.Item(0)["ip"].Invalid("must be equal to `hostIP`");
+  }
   return causes;
 }
 

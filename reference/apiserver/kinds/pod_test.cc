@@ -64,7 +64,7 @@ TEST(Pod, SaysWhatATemplateMayLeaveOpen) {
       "volumes: [{name: v, projected: {sources: [{configMap: {name: m}}, {serviceAccountToken: "
       "{path: t}}]}}]";
   ExpectComplaints(judge, {{"terminationGracePeriodSeconds: 0", ""},
-                           {"terminationGracePeriodSeconds: -1", "terminationGracePeriodSeconds Invalid"},
+                           {"terminationGracePeriodSeconds: -1", ""},
                            {"volumes: [{name: v, image: {}}]", "volumes[0].image.reference Required"},
                            {"serviceAccountName: a, " + token, ""},
                            {token, "volumes[0].projected.sources[1].serviceAccountToken Forbidden"},

@@ -60,7 +60,9 @@ FieldCauses CheckPodUpdate(const Value& object, const Value& old) {
   const Checked metadata(object["metadata"], "metadata", causes);
   CheckPodAnnotationsUpdate(metadata["annotations"], old["metadata"]["annotations"]);
   CheckNumber(now["containers"], before["containers"]);
+  if (now["containers"].size() != before["containers"].size()) return causes;
   CheckNumber(now["initContainers"], before["initContainers"]);
+  if (now["initContainers"].size() != before["initContainers"].size()) return causes;
   CheckDeadline(now["activeDeadlineSeconds"], before["activeDeadlineSeconds"]);
   CheckOldTolerations(now["tolerations"], before["tolerations"]);
 
@@ -72,9 +74,7 @@ FieldCauses CheckPodUpdate(const Value& object, const Value& old) {
   if (grace.AsInt() < 0 && spec["terminationGracePeriodSeconds"].AsInt() == 1) {
     spec = WithField(spec, before, "terminationGracePeriodSeconds");
   }
-  const bool same_containers = spec["containers"].size() == before["containers"].size() &&
-                               spec["initContainers"].size() == before["initContainers"].size();
-  if (same_containers && spec != before) {
+  if (spec != before) {
     now.Forbidden(
         "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,"
         "`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),"

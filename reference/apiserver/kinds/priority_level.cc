@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "reference/apiserver/kinds/checked.h"
+#include "reference/apiserver/kinds/condition_rules.h"
 #include "reference/apiserver/kinds/hooks.h"
 
 namespace kp::apiserver {
@@ -91,6 +92,6 @@ FieldCauses Validate(const Value& object) {
 
 }  // namespace
 
-KindHooks PriorityLevelConfigurationHooks() { return {.validate = Validate}; }
+KindHooks PriorityLevelConfigurationHooks() { return {.validate = Validate, .validate_status = CheckConditionTypes}; }
 
 }  // namespace kp::apiserver

@@ -124,7 +124,7 @@ void CheckSubject(const Value& subject, bool cluster, const std::string& path, F
     if (!group.empty()) causes.push_back(api::NotSupportedCause(path + ".apiGroup", group, {""}));
     // That of a RoleBinding has one to fall back to.
     if (cluster && subject["namespace"].empty()) causes.push_back(api::RequiredCause(path + ".namespace"));
-  } else if (group != Value(kGroup)) {
+  } else if ((subject["kind"] == Value("User") || subject["kind"] == Value("Group")) && group != Value(kGroup)) {
     causes.push_back(api::NotSupportedCause(path + ".apiGroup", group, {std::string(kGroup)}));
   }
 }

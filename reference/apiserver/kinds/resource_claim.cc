@@ -42,8 +42,12 @@ Value FillSpec(const Value& spec) {
   return requests.empty() ? spec : spec.With({"devices", "requests"}, requests);
 }
 
-Value FillClaim(const Value& object) { return object.With("spec", FillSpec(object["spec"])); }
-Value FillTemplate(const Value& object) { return object.With({"spec", "spec"}, FillSpec(object["spec"]["spec"])); }
+Value FillClaim(const Value& object) {
+  return object["spec"].is_null() ? object : object.With("spec", FillSpec(object["spec"]));
+}
+Value FillTemplate(const Value& object) {
+  return object["spec"]["spec"].is_null() ? object : object.With({"spec", "spec"}, FillSpec(object["spec"]["spec"]));
+}
 
 // Attributes that constraints look at.
 std::set<std::string> ConstrainedAttributes(const Checked& constraints) {
@@ -152,6 +156,12 @@ FieldCauses ValidateTemplate(const Value& object) {
   FieldCauses causes;
   const Checked spec(object["spec"], "spec", causes);
   CheckLabels(spec["metadata"]["labels"].value(), "spec.metadata.labels", causes);
+  for (const api::Member& member : spec["metadata"].value().members()) {
+    const std::string_view field = member.key.text();
+    // Upstream spells the field so.
+    if (field != "labels" && field != "annotations")
+      spec["metadata"][field == "uid" ? "uID" : field].Forbidden("cannot be set");
+  }
   CheckSpec(spec["spec"]);
   return causes;
 }

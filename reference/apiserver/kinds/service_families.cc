@@ -62,7 +62,7 @@ void CheckAddressList(const Value& spec, FieldCauses& causes) {
     if (!families.insert(family.str()).second) {
       causes.push_back(api::InvalidCause(path, addresses, "may specify no more than one IP for each IP family"));
     }
-    if (addresses[i] != Value("None") && !expected.is_null() && family != expected) {
+    if (addresses[i] != Value("None") && api::ParseIpFamily(expected.AsString()) && family != expected) {
       causes.push_back(api::InvalidCause(api::IndexPath(path, i), addresses[i],
                                          "expected an " + expected.str() + " value as indicated by `ipFamilies`"));
     }
@@ -76,7 +76,7 @@ Value WithFamilies(const Value& service) {
   if (spec["type"] == Value("ExternalName")) return service;
   const bool only_a_name = IsOnlyAName(service);
   Value out = service;
-  if (spec["ipFamilyPolicy"].empty()) {
+  if (spec["ipFamilyPolicy"].is_null()) {
     out = out.With({"spec", "ipFamilyPolicy"}, only_a_name ? "RequireDualStack" : "SingleStack");
   }
   Value families = spec["ipFamilies"];

@@ -134,7 +134,7 @@ Value KeptByService(const Value& service, const Value& old) {
   if (NeedsHealthCheck(out) && NeedsHealthCheck(old) && out["spec"]["healthCheckNodePort"].AsInt() == 0) {
     out = out.With({"spec", "healthCheckNodePort"}, old["spec"]["healthCheckNodePort"]);
   }
-  if (!IsExternalName(out) && out["spec"]["ipFamilyPolicy"].empty() && !old["spec"]["ipFamilyPolicy"].empty()) {
+  if (!IsExternalName(out) && out["spec"]["ipFamilyPolicy"].is_null() && !old["spec"]["ipFamilyPolicy"].empty()) {
     out = out.With({"spec", "ipFamilyPolicy"}, old["spec"]["ipFamilyPolicy"]);
   }
   // The second family and its address go with the wish for them.

@@ -58,6 +58,19 @@ Value Completed(const Value& object) {
   return object.With({"spec", "template", "spec"}, pod);
 }
 
+// The name of a claim template becomes that of a volume, and is reported there.
+void CheckClaimNames(const Checked& spec) {
+  for (const Checked& volume : spec["template"]["spec"]["volumes"].Holding(spec["volumeClaimTemplates"].value())) {
+    const Checked name = volume["name"].Holding(volume.value()["metadata"]["name"]);
+    if (name.empty()) {
+      name.Required();
+      volume["persistentVolumeClaim"]["claimName"].Required();
+    } else {
+      name.Invalid(api::CheckDns1123Label(name.text()));
+    }
+  }
+}
+
 void CheckStrategy(const Checked& strategy) {
   const std::string_view type = strategy["type"].text();
   const Checked rolling = strategy["rollingUpdate"];
@@ -81,6 +94,7 @@ FieldCauses Validate(const Value& object) {
   }
   CheckStrategy(spec["updateStrategy"]);
   for (const Checked& claim : spec["volumeClaimTemplates"]) CheckClaimSpec(claim["spec"]);
+  CheckClaimNames(spec);
   const Checked service = spec["serviceName"];
   if (!service.empty()) service.Invalid(api::CheckDns1123Label(service.text()));
   return causes;

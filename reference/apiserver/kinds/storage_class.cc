@@ -42,6 +42,9 @@ FieldCauses Validate(const Value& object) {
   const Checked root(object, "", causes);
   CheckDriverField(root["provisioner"]);
   CheckDriverParameters(root["parameters"]);
+  const Checked policy = root["reclaimPolicy"];
+  if (!policy.empty() && policy.text() != "Delete" && policy.text() != "Retain")
+    policy.NotSupported({"Delete", "Retain"});
   // An empty term is taken for a twin as well.
   std::set<std::string> terms = {""};
   const Value& topologies = object["allowedTopologies"];

@@ -93,7 +93,8 @@ TEST(StorageVersionMigration, EndsOnce) {
   const auto judge = [](const std::string& given) {
     const size_t slash = given.find(" / ");
     const auto migration = [](const std::string& type) {
-      return FromYaml("{spec: {}, status: {conditions: [{type: " + type + ", status: 'True', reason: Known}]}}");
+      return FromYaml("{spec: {}, status: {conditions: [{type: " + type +
+                      ", status: 'True', reason: Known, lastTransitionTime: x}]}}");
     };
     return Listed(HooksFor("StorageVersionMigration", "storagemigration.k8s.io")
                       .validate_status(migration(given.substr(slash + 3)), migration(given.substr(0, slash))));

@@ -48,7 +48,7 @@ FieldCauses ValidateStatus(const Value& object, const Value& old) {
   const Checked version = status["resourceVersion"];
   const Checked conditions = status["conditions"];
   const Value& before = old["status"]["resourceVersion"];
-  RequireReasons(conditions);
+  CheckStandardConditions(conditions);
   if (!IsNumber(version.text())) version.Invalid("resource version is not well formed: " + version.value().str());
   if (!before.empty() && version.value() != before) version.Invalid("field is immutable");
   if (Has(object, "Succeeded") && Has(object, "Failed")) {

@@ -80,11 +80,12 @@ TEST(PersistentVolumeClaim, ItsStatusCountsStorage) {
     return Listed(HooksFor("PersistentVolumeClaim").validate_status(FromYaml("status: {" + status + "}"), Value()),
                   "status.");
   };
-  ExpectComplaints(judge, {{"capacity: {storage: 1}, allocatedResources: {storage: 1}", ""},
-                           {"capacity: {storage: -1}", "capacity[storage] Invalid"},
-                           {"allocatedResources: {storage: -1}", "allocatedResources[storage] Invalid"},
-                           {"allocatedResourceStatuses: {storage: NodeResizePending}", ""},
-                           {"allocatedResourceStatuses: {storage: Waiting}", "allocatedResourceStatus NotSupported"}});
+  ExpectComplaints(judge,
+                   {{"capacity: {storage: 1}, allocatedResources: {storage: 1}", ""},
+                    {"capacity: {storage: -1}", "capacity[storage] Invalid"},
+                    {"allocatedResources: {storage: -1}", "allocatedResources[storage] Invalid"},
+                    {"allocatedResourceStatuses: {storage: NodeResizePending}", ""},
+                    {"allocatedResourceStatuses: {storage: Waiting}", "allocatedResourceStatuses NotSupported"}});
 }
 
 TEST(PersistentVolumeClaim, OlderClientsKnowClaimsAndSnapshots) {

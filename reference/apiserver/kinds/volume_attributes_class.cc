@@ -23,6 +23,10 @@ FieldCauses Validate(const Value& object) {
   return causes;
 }
 
+api::ApiResult<Value> AdmitCreate(const HookContext&, const Value& object) {
+  return WithFinalizer(object, "kubernetes.io/vac-protection");
+}
+
 FieldCauses ValidateUpdate(const Value& object, const Value& old) {
   FieldCauses causes;
   const Checked root(object, "", causes);
@@ -54,7 +58,8 @@ void CheckDriverParameters(const Checked& parameters) {
 }
 
 KindHooks VolumeAttributesClassHooks() {
-  return {.validate = Validate, .validate_update = ValidateUpdate, .returns_deleted = true};
+  return {
+      .admit_create = AdmitCreate, .validate = Validate, .validate_update = ValidateUpdate, .returns_deleted = true};
 }
 
 }  // namespace kp::apiserver

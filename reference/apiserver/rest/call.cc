@@ -121,7 +121,9 @@ void Call::Begin(int code) {
 
 void Call::AnswerValue(int code, const Value& value) {
   if (audit != nullptr && audit->has_response()) audit->SetResponse(*api::ParseJson(Print({}, value)));
-  AnswerBytes(code, StandardHeaders(form.ContentType()), Print(form, value));
+  const bool is_older = kind != nullptr && kind->today != nullptr;
+  AnswerBytes(code, StandardHeaders(form.ContentType()),
+              is_older ? PrintAsOf(kind->release, form, value) : Print(form, value));
 }
 
 void Call::AnswerObject(int code, const api::Kind& object_kind, const Value& object, WallTime now) {

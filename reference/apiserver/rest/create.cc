@@ -12,6 +12,7 @@
 #include "reference/apiserver/admission/privileged.h"
 #include "reference/apiserver/apply/field_managers.h"
 #include "reference/apiserver/auth/node_restriction.h"
+#include "reference/apiserver/kinds/gated_values.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/metadata_rules.h"
 #include "reference/apiserver/rest/owner_references.h"
@@ -140,7 +141,7 @@ namespace {
 // What the server makes of `object` before anybody else is asked.
 ApiResult<Value> AdmittedNew(const HookContext& context, const api::Kind& kind, const Value& object) {
   const KindHooks& hooks = HooksOf(kind);
-  Value built = StampNew(kind, object, *context.random, context.now);
+  Value built = StampNew(kind, WithoutGatedValues(kind, object, Value()), *context.random, context.now);
   if (kind.HasStatus() && !hooks.created_with_status) built = api::KeepStatus(kind, built, Value());
   if (hooks.prepare_create) built = hooks.prepare_create(context, built);
   built = WithDefaults(kind, built);

@@ -82,6 +82,13 @@ std::string Print(const MediaForm& form, const Value& value) {
   return InSyntax(form, std::move(json));
 }
 
+std::string PrintAsOf(int release, const MediaForm& form, const Value& value) {
+  if (form.syntax == Syntax::kProtobuf) return Print(form, value);
+  std::string json;
+  api::AppendTypedJson(json, api::RegistryOf(release), value);
+  return InSyntax(form, std::move(json));
+}
+
 Value Shaped(const api::Kind& kind, const MediaForm& form, const Value& stored, WallTime now, bool with_columns) {
   const Value object = api::FromStoredForm(kind, stored);
   switch (form.shape) {

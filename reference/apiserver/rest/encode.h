@@ -15,6 +15,8 @@ namespace kp::apiserver {
 
 // `value` as bytes of the form's syntax: an object of a built-in kind, or any document but for protobuf.
 std::string Print(const MediaForm& form, const api::Value& value);
+// The same without the empty fields that Go writes only in releases after 1.`release`.
+std::string PrintAsOf(int release, const MediaForm& form, const api::Value& value);
 
 // The object itself, a Table of one row or its metadata. Columns head the Table unless told otherwise.
 api::Value Shaped(const api::Kind& kind, const MediaForm& form, const api::Value& object, WallTime now,

@@ -54,9 +54,13 @@ bool HasItem(const Value& list, const Value& item) {
   return std::any_of(list.items().begin(), list.items().end(), [&](const Value& held) { return held == item; });
 }
 
-// Those without a domain are the server's own. Leases, old events and custom kinds are not checked for that.
+// Those without a domain are the server's own. Some kinds, old events and custom kinds are not checked for that.
 bool KnowsFinalizers(const api::Kind& kind) {
-  return kind.gvk.kind != "Lease" && !IsOldEvent(kind) && api::BuiltinRegistry().FindKind(kind.gvk) != nullptr;
+  constexpr std::string_view kLenientGroups[] = {
+      "admissionregistration.k8s.io", "apiextensions.k8s.io", "apiregistration.k8s.io",
+      "coordination.k8s.io",          "node.k8s.io",          "policy"};
+  const bool is_lenient = std::ranges::find(kLenientGroups, kind.gvk.group) != std::end(kLenientGroups);
+  return !is_lenient && !IsOldEvent(kind) && api::BuiltinRegistry().FindKind(kind.gvk) != nullptr;
 }
 
 void CheckFinalizers(const api::Kind& kind, const Value& finalizers, FieldCauses& causes) {
@@ -78,7 +82,7 @@ Value StampNew(const api::Kind& kind, const Value& object, Random& random, WallT
     meta = meta.Without(key);
   }
   meta = meta.With("uid", random.Uuid()).With("creationTimestamp", FormatRfc3339(now));
-  meta = kind.has_generation ? meta.With("generation", 1) : meta.Without("generation");
+  if (kind.has_generation) meta = meta.With("generation", 1);
   return object.With("metadata", meta);
 }
 
@@ -103,6 +107,10 @@ FieldCauses CheckMetadata(const api::Kind& kind, const Value& object) {
   const Value& meta = object["metadata"];
   CheckName(kind, meta, causes);
   if (kind.namespaced && meta["namespace"].empty()) causes.push_back(api::RequiredCause("metadata.namespace"));
+  if (meta["generation"].AsInt() < 0) {
+    causes.push_back(
+        api::InvalidCause("metadata.generation", meta["generation"], "must be greater than or equal to 0"));
+  }
   CheckLabels(meta["labels"], "metadata.labels", causes);
   CheckAnnotations(meta["annotations"], causes);
   for (api::FieldCause& cause : CheckOwners(meta["ownerReferences"])) causes.push_back(std::move(cause));

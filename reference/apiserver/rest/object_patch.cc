@@ -84,6 +84,11 @@ ApiResult<PatchBody> PatchBody::Parse(const Call& call, PatchForm form) {
 ApiResult<Value> PatchObject(Call& call, const api::Kind& kind, const Value& current, const PatchBody& body) {
   ApiResult<Value> patched = Apply(kind, current, body);
   if (!patched.ok()) return patched;
+  if (const Value& named = (*patched)["kind"];
+      !named.empty() && current.Has("kind") && named != current["kind"] && api::CustomSchemaOf(kind) == nullptr) {
+    return Undecodable(body, *patched,
+                       "no kind " + api::ToJson(named) + " is registered for version " + Quote(kind.api_version()));
+  }
   api::DecodeReport report;
   Value canonical = api::CanonicalizeChanged(kind, *patched, current, report);
   if (!report.type_errors.empty()) {

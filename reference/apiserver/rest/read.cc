@@ -10,6 +10,14 @@ using api::Value;
 
 namespace {
 
+ApiStatus CheckStoredVersions(const api::Kind& kind, const ListPage& page) {
+  if (api::CustomMessageOf(kind) == nullptr) return {};
+  for (const Value& item : page.items) {
+    if (ApiStatus status = CheckStoredVersion(kind, item); !status.ok()) return status;
+  }
+  return {};
+}
+
 void GetNotOlderThan(Backend& backend, const SharedCall& call, int64_t revision) {
   const ObjectKey key = KeyOf(*call);
   Selection one{.kind = key.kind, .ns = key.ns, .labels = {}, .fields = {}};
@@ -20,6 +28,7 @@ void GetNotOlderThan(Backend& backend, const SharedCall& call, int64_t revision)
     if (page->items.empty()) {
       return call->Answer(ApiStatus::NotFound(key.kind->gvk.group, key.kind->plural, key.name));
     }
+    if (ApiStatus status = CheckStoredVersions(*key.kind, *page); !status.ok()) return call->Answer(status);
     call->AnswerObject(200, *key.kind, page->items[0], backend.env.Wall());
   };
   backend.lister.ListOnceThere(one, options, backend.alive.Wrap(answer));
@@ -35,7 +44,8 @@ void GetResource(Backend& backend, const SharedCall& call) {
   const WatchCache::Entry* cached = backend.storage.Cache(*key.kind).Find(key.CacheKey());
   const bool is_known =
       ConversionOf(*key.kind) == nullptr || (cached && ConversionOf(*key.kind)->Knows(*key.kind, {cached->object}));
-  if (call->request.Query("resourceVersion") == "0" && cached && is_known) {
+  if (call->request.Query("resourceVersion") == "0" && cached && is_known &&
+      CheckStoredVersion(*key.kind, cached->object).ok()) {
     return call->AnswerObject(200, *key.kind, cached->object, backend.env.Wall());
   }
   backend.storage.Get(key, backend.alive.Wrap([&backend, call](const ApiResult<Value>& object) {
@@ -52,6 +62,8 @@ void ListResource(Backend& backend, const SharedCall& call) {
   backend.lister.ListOnceThere(*selection, *options,
                                backend.alive.Wrap([&backend, call](const ApiResult<ListPage>& page) {
                                  if (!page.ok()) return call->Answer(page.error());
+                                 if (ApiStatus status = CheckStoredVersions(*call->kind, *page); !status.ok())
+                                   return call->Answer(status);
                                  call->AnswerList(*page, backend.env.Wall());
                                }));
 }

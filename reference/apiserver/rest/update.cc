@@ -14,6 +14,7 @@
 #include "reference/apiserver/auth/node_restriction.h"
 #include "reference/apiserver/custom/object_rules.h"
 #include "reference/apiserver/custom/write_conversions.h"
+#include "reference/apiserver/kinds/gated_values.h"
 #include "reference/apiserver/kinds/older_rules.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/create.h"
@@ -128,6 +129,27 @@ bool SharesMetadata(const Value& object, const Value& old) {
   });
 }
 
+// Updates of these kinds only check that generateName could be part of a path. The others check all metadata again.
+bool TakesAnyPrefix(const api::Kind& kind) {
+  constexpr std::string_view kKinds[] = {"APIService",
+                                         "CSIDriver",
+                                         "CronJob",
+                                         "CustomResourceDefinition",
+                                         "DaemonSet",
+                                         "Deployment",
+                                         "HorizontalPodAutoscaler",
+                                         "Lease",
+                                         "PodTemplate",
+                                         "PriorityClass",
+                                         "ReplicaSet",
+                                         "ResourceQuota",
+                                         "ResourceSlice",
+                                         "Service",
+                                         "ServiceCIDR",
+                                         "StatefulSet"};
+  return std::ranges::find(kKinds, kind.gvk.kind) != std::end(kKinds);
+}
+
 // What `old` was stored with does not keep it from being changed elsewhere: an older release allowed it. Rules that see
 // nothing new are left out.
 FieldCauses CheckChanged(const api::Kind& kind, const Value& object, const Value& old) {
@@ -135,6 +157,10 @@ FieldCauses CheckChanged(const api::Kind& kind, const Value& object, const Value
   const bool same_metadata = SharesMetadata(object, old);
   const bool same_for_hook = hooks.validate_ignores_status && same_metadata && object["spec"].SameNode(old["spec"]);
   FieldCauses causes = same_metadata ? FieldCauses() : CheckMetadata(kind, object);
+  if (!causes.empty() && TakesAnyPrefix(kind) &&
+      api::CheckPathSegment(object["metadata"]["generateName"].AsString()).empty()) {
+    std::erase_if(causes, [](const api::FieldCause& cause) { return cause.field == "metadata.generateName"; });
+  }
   Append(causes, api::Validate(kind, object, old));
   if (hooks.validate && !same_for_hook) Append(causes, hooks.validate(object));
   causes = AsOfRelease(kind, object, std::move(causes));
@@ -154,7 +180,7 @@ FieldCauses CheckUpdate(const api::Kind& kind, const WriteTarget& target, const 
   if (hooks.validate_update && target.object()) Append(causes, hooks.validate_update(built, WithDefaults(kind, old)));
   if (hooks.validate_status && target.status) Append(causes, hooks.validate_status(built, old));
   if (target.part != nullptr && target.part->validate) Append(causes, target.part->validate(built, old));
-  return causes;
+  return UpdateAsOfRelease(kind, built, old, std::move(causes));
 }
 
 // The same for a custom kind. Rules that the stored object breaks as well become warnings.
@@ -174,6 +200,7 @@ ApiResult<Value> AdmittedChange(const HookContext& context, const api::Kind& kin
                                 const Value& object, const Value& old) {
   const KindHooks& hooks = HooksOf(kind);
   Value built = TakeTarget(kind, target, KeepIdentity(object, old), old);
+  if (!target.status) built = WithoutGatedValues(kind, built, old);
   if (ApiStatus status = RestrictNodeUpdate(context, kind, built, old); !status.ok()) return status;
   if (hooks.prepare_update && target.object()) built = hooks.prepare_update(context, built, old);
   if (hooks.prepare_status && target.status) built = hooks.prepare_status(context, built, old);

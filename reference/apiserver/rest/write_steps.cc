@@ -11,6 +11,7 @@
 #include "reference/apiserver/custom/write_conversions.h"
 #include "reference/apiserver/kinds/idle_fields.h"
 #include "reference/apiserver/kinds/older_rules.h"
+#include "reference/apiserver/kinds/reported_causes.h"
 #include "reference/apiserver/rest/metadata_rules.h"
 #include "reference/apiserver/rest/object_patch.h"
 #include "reference/apiserver/rest/write_options.h"
@@ -99,7 +100,8 @@ FieldCauses CheckObject(const api::Kind& kind, const Value& object) {
 }
 
 ApiStatus Invalid(const api::Kind& kind, const Value& object, FieldCauses causes) {
-  return ApiStatus::Invalid(kind.gvk.group, kind.gvk.kind, MetadataView(object).Name(), std::move(causes));
+  return ApiStatus::Invalid(kind.gvk.group, kind.gvk.kind, MetadataView(object).Name(),
+                            AsReported(kind, object, std::move(causes)));
 }
 
 void Warn(const HookContext& context, const api::Kind& kind, const Value& object, const Value& old) {

@@ -116,6 +116,9 @@ void Storage::Read(const SharedWrite& write) {
 
 void Storage::Attempt(const SharedWrite& write, Current current) {
   const api::Kind& kind = *write->key.kind;
+  if (ApiStatus status = CheckStoredVersion(kind, current.object); !status.ok()) {
+    return current.fresh ? write->done(status) : Read(write);
+  }
   Conversion* conversion = ConversionOf(kind);
   if (conversion != nullptr && !conversion->Knows(kind, {current.object})) {
     return conversion->Learn(kind, {current.object}, alive_.Wrap([this, write, current](const ApiStatus& learnt) {
@@ -280,6 +283,7 @@ void Storage::Get(const ObjectKey& key, Completion<ApiResult<Value>> done) {
                    return done(ApiStatus::NotFound(key.kind->gvk.group, key.kind->plural, key.name));
                  Result<Value> object = Cache(*key.kind).Decode(range->kvs[0]);
                  if (!object.ok()) return done(StoreError(object.status()));
+                 if (ApiStatus status = CheckStoredVersion(*key.kind, *object); !status.ok()) return done(status);
                  Conversion* conversion = ConversionOf(*key.kind);
                  if (conversion == nullptr) return done(std::move(*object));
                  conversion->Learn(*key.kind, {*object}, [done, read = *object](const ApiStatus& learnt) {

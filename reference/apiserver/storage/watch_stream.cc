@@ -18,6 +18,8 @@ constexpr size_t kHighWater = 1024 * 1024;
 constexpr Duration kDrainCheck = 10ms;
 // Upstream's interval; watch requests without timeout live 30 to 60 minutes.
 constexpr Duration kBookmarkInterval = 60s;
+// One more is sent this long before the timeout, so that the client resumes from a recent version.
+constexpr Duration kLastBookmark = 2s;
 
 }  // namespace
 
@@ -53,6 +55,12 @@ void WatchStream::Start() {
   cache_.Subscribe(this);
   timeout_timer_.Start(request_.timeout, [this] { End(); });
   if (request_.bookmarks) bookmark_timer_.Start(kBookmarkInterval, [this] { OnBookmarkDue(); });
+  if (request_.bookmarks && request_.timeout > kLastBookmark) {
+    timeout_timer_.Start(request_.timeout - kLastBookmark, [this] {
+      timeout_timer_.Start(kLastBookmark, [this] { End(); });
+      OnBookmarkDue();
+    });
+  }
   Pump();
 }
 
