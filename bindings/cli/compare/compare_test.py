@@ -65,10 +65,10 @@ class Pair(unittest.TestCase):
         return path
 
     def compare(self, first, second, *flags):
-        """Its exit code and what it printed on either stream."""
+        """Its exit code and what it printed on either stream, without the progress lines of a slow run."""
         run = subprocess.run([self.program, "compare", "--kubeconfig", first, "--with", second, *flags],
                              capture_output=True, text=True, timeout=120, check=False)
-        return run.returncode, run.stdout, run.stderr
+        return run.returncode, run.stdout, re.sub(r"(?m)^\[\d+/\d+\].*\n", "", run.stderr)
 
 
 class EqualClusters(Pair):
@@ -94,10 +94,35 @@ class EqualClusters(Pair):
         code, out, error = self.compare(self.first, self.second, "--kind=serviceaccounts", "--seeds=5")
         self.assertEqual((0, ""), (code, error), out)
 
+    def test_fields_of_equal_clusters_agree(self) -> None:
+        code, out, error = self.compare(self.first, self.second, "--fields", "--kind=Job,PriorityClass",
+                                        "--field=spec.b*", "--allow-disruptive", "-o", "json")
+        self.assertEqual((0, ""), (code, error), out)
+        answer = json.loads(out)
+        self.assertEqual((2, []), (answer["kinds"], answer["differences"]))
+        self.assertEqual({"equal": answer["requests"], "total": answer["requests"]}, answer["agreement"]["outcome"])
+        self.assertEqual({"equal": 3, "total": 3}, answer["agreement"]["controllers"])
+        self.assertEqual([], Api(self.first).namespaces() + Api(self.second).namespaces())
+        classes = "/apis/scheduling.k8s.io/v1/priorityclasses?labelSelector=kubeproof.dev/comparison"
+        self.assertEqual([], Api(self.first).call(classes)["items"])
+
+    def test_fields_of_a_manifest_with_several_objects(self) -> None:
+        others = "---\n{apiVersion: v1, kind: List, items: [{apiVersion: a.test/v1, kind: Cup, metadata: {name: c}}]}"
+        code, out, error = self.compare(self.first, self.second, "--fields", "--manifest", self.file("m", ROLE + others))
+        self.assertEqual((0, ""), (code, error), out)
+        self.assertIn("note: Cup c: neither server has this kind in a.test/v1", out)
+        self.assertRegex(out, r"1 kind, \d+ requests, 0 differences\n$")
+        code, _, error = self.compare(self.first, self.second, "--fields", "--manifest", self.file("m", others))
+        self.assertEqual(3, code)
+        self.assertIn("nothing could be compared", error)
+
     def test_usage_is_checked_before_anything_is_sent(self):
         for flags, words in (
                 (["--only=99"], "--only: there is no request 99"), (["--seeds=0"], "--seeds and --steps"),
                 (["-o", "yaml"], "-o must be json"), (["--manifest=/no"], "open /no: no such file"),
+                (["--field=spec"], "need --fields"), (["--fields", "--seeds=3"], "cannot be used with --fields"),
+                (["--fields", "--phases=delete"], "--phases: expected"), (["--fields", "--kind=pods"], "no object has"),
+                (["--fields", "--manifest", self.file("a.yaml", "a: b")], "object 1 needs apiVersion, kind and"),
                 (["--requests", self.file("empty.yaml", "[]")], "contains no requests"),
                 (["--manifest", self.file("none.yaml", "a: b")], "expected one object with apiVersion and kind"),
                 (["--known", self.file("known.yaml", "- {request: x}")], "needs a reason, and either difference or")):

@@ -45,7 +45,10 @@ Value WithoutTokenVolumeName(const Value& pod) {
 }
 
 Value ComparableObject(const Value& object) {
-  const Value plain = object.Without({"metadata", "managedFields"}).Without({"metadata", "resourceVersion"});
+  Value plain = object;
+  // A dry run may echo selfLink, which is never stored.
+  for (std::string_view field : {"managedFields", "resourceVersion", "selfLink"})
+    plain = plain.Without({"metadata", field});
   const std::string_view kind = object["kind"].AsString();
   if (kind == "Service") return WithoutAllocations(plain);
   if (kind == "Pod") return WithoutTokenVolumeName(plain);

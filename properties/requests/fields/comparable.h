@@ -10,8 +10,8 @@
 namespace kp::requests {
 
 // An answer in normal form (normal_form.h) with the namespace `ns` named as in the samples. Allocated addresses and
-// ports, the name of the token volume, the requester's identity, resourceVersion and managedFields are masked or
-// removed. `sent` is the request's object.
+// ports, the name of the token volume, the requester's identity, resourceVersion, selfLink and managedFields are masked
+// or removed. `sent` is the request's object.
 api::Value ComparableAnswer(const Answer& answer, std::string_view ns, const api::Value& sent);
 
 // What controllers made of `object`: its status without messages, its finalizers, and the number of its dependents of
