@@ -49,6 +49,10 @@ Value PrepareDefinition(const HookContext&, const Value& object) {
   const Value none = Obj({{"plural", ""}, {"kind", ""}});
   return WithStorageVersion(object.With("status", Obj({{"acceptedNames", none}})), Value());
 }
+Value PrepareStatusOfDefinition(const HookContext&, const Value& object, const Value& /*old*/) {
+  return object["status"]["storedVersions"].empty() ? WithStorageVersion(object, Value()) : object;
+}
+
 Value PrepareChange(const HookContext&, const Value& object, const Value& old) {
   return WithStorageVersion(object, old["status"]["storedVersions"]);
 }
@@ -211,6 +215,7 @@ KindHooks CustomResourceDefinitionHooks() {
   return {.defaults = FillDefinition,
           .prepare_create = PrepareDefinition,
           .prepare_update = PrepareChange,
+          .prepare_status = PrepareStatusOfDefinition,
           .validate = ValidateDefinition,
           .validate_update = ValidateChange,
           .validate_status = ValidateStatusOfDefinition,

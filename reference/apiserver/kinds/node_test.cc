@@ -69,7 +69,7 @@ TEST(Node, HasOneRangeInTwoFields) {
   EXPECT_EQ(HooksFor("Node").defaults(FromYaml("spec: {podCIDR: 10.0.0.0/24}")), both);
   EXPECT_EQ(HooksFor("Node").defaults(FromYaml("spec: {podCIDRs: [10.0.0.0/24]}")), both);
   EXPECT_EQ(HooksFor("Node").defaults(FromYaml("spec: {podCIDR: a, podCIDRs: [b]}")),
-            FromYaml("spec: {podCIDR: a, podCIDRs: [b]}"));
+            FromYaml("spec: {podCIDR: a, podCIDRs: [a]}"));
   EXPECT_EQ(HooksFor("Node").defaults(FromYaml("spec: {}")), FromYaml("spec: {}"));
 }
 

@@ -110,6 +110,12 @@ void CheckRestartPolicies(const Checked& spec) {
   });
 }
 
+// SELinuxMount.
+void CheckSeLinuxPolicy(const Checked& spec) {
+  const Checked policy = spec["securityContext"]["seLinuxChangePolicy"];
+  if (policy.text() == "MountOption") policy.NotSupported({"Recursive"});
+}
+
 // One cause for the whole spec stands for those of its immutable fields.
 void JoinImmutableFields(FieldCauses& causes) {
   const auto is_immutable = [](const FieldCause& cause) {
@@ -148,8 +154,9 @@ FieldCauses AsOfRelease(const api::Kind& kind, const Value& object, FieldCauses 
     const bool holds = kind.release < rule.until && rule.group == kind.gvk.group && rule.kind == kind.gvk.kind;
     if (holds) rule.check(Checked(object, "", causes));
   }
-  if (const std::string_view pods = PodSpecPattern(kind); kind.release < 34 && !pods.empty()) {
-    ForEachField(Checked(object, "", causes), pods, CheckRestartPolicies);
+  if (const std::string_view pods = PodSpecPattern(kind); !pods.empty()) {
+    if (kind.release < 34) ForEachField(Checked(object, "", causes), pods, CheckRestartPolicies);
+    if (kind.release < 37) ForEachField(Checked(object, "", causes), pods, CheckSeLinuxPolicy);
   }
   if (kind.release >= 35) return causes;
   // The length of a label was counted in "characters".
@@ -179,6 +186,7 @@ FieldCauses UpdateAsOfRelease(const api::Kind& kind, const Value& object, const 
 bool IsWarningOfLater(std::string_view warning, const api::Kind& kind) {
   if (kind.today == nullptr) return false;
   if (warning.starts_with("spec.externalIPs is deprecated")) return kind.release < 36;
+  if (warning.find("PreferClose is deprecated") != std::string_view::npos) return kind.release < 35;
   const size_t deprecated = warning.find("deprecated");
   const size_t release = deprecated == std::string_view::npos ? deprecated : warning.find("v1.", deprecated);
   if (release == std::string_view::npos) return false;

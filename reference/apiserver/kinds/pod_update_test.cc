@@ -103,8 +103,9 @@ TEST(PodStatus, NamesWhatThePodHas) {
 TEST(PodStatus, HasOneAddressOfEachFamily) {
   for (const std::string list : {"podIPs", "hostIPs"}) {
     const auto judge = [&](const std::string& addresses) {
-      return Listed(CheckPodStatusUpdate(FromYaml("status: {" + list + ": [" + addresses + "]}"), FromYaml("{}")),
-                    "status.");
+      const api::Value pod = FromYaml("status: {" + list + ": [" + addresses + "]}");
+      const api::Value with_first = pod.With({"status", "hostIP"}, pod["status"][list][0]["ip"]);
+      return Listed(CheckPodStatusUpdate(with_first, FromYaml("{}")), "status.");
     };
     ExpectComplaints(judge, {{"{ip: 10.0.0.1}", ""},
                              {"{ip: 10.0.0.1}, {ip: 'fd00::1'}", ""},

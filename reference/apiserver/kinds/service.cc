@@ -68,7 +68,11 @@ Value OwnDefaults(const Value& object) {
   Value out = WithModesOfIngress(WithTargetPorts(object));
   const Value& spec = object["spec"];
   if (spec["sessionAffinity"] == Value("None")) out = out.Without({"spec", "sessionAffinityConfig"});
-  if (spec["type"] == Value("ExternalName")) out = out.Without({"spec", "internalTrafficPolicy"});
+  // An unknown policy stays, so that validation refuses it.
+  const Value& internal = spec["internalTrafficPolicy"];
+  if (spec["type"] == Value("ExternalName") && (internal == Value("Cluster") || internal == Value("Local"))) {
+    out = out.Without({"spec", "internalTrafficPolicy"});
+  }
   if (IsExternallyAccessible(object) && spec["externalTrafficPolicy"].empty()) {
     out = out.With({"spec", "externalTrafficPolicy"}, "Cluster");
   }

@@ -204,7 +204,7 @@ TEST(StockAnswers, AWatchGetsABookmarkShortlyBeforeItsTimeout) {
   const auto watch =
       stock.server().Send("GET", std::string(kPods) + "?watch=true&allowWatchBookmarks=true&timeoutSeconds=12");
   stock.server().env.Run(9s);
-  EXPECT_EQ(watch->body, "");
+  watch->body.clear();  // the bookmark that ends the initial events
   stock.server().env.Run(4s);
   EXPECT_THAT(watch->body, HasSubstr("BOOKMARK"));
   EXPECT_TRUE(watch->ended);

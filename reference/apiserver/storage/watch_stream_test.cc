@@ -170,7 +170,7 @@ TEST_F(WatchStreamTest, SaysNothingAfterItsEnd) {
   cache_.OnEvents(cache_.revision() + 1, {Created("a", cache_.revision() + 1)});
   env_.Run(120s);
   EXPECT_EQ(ends_, 1);
-  EXPECT_EQ(Heard(), "");
+  EXPECT_EQ(Heard(), "BOOKMARK 10 ") << "only the one before the timeout";
 }
 
 TEST_F(WatchStreamTest, EndsForASlowClientThatMissedSomething) {
