@@ -98,7 +98,7 @@ TEST(ControllerResult, HasConditionsByTypeAndCountsDependents) {
 }
 
 SweepOptions SweepOf(std::string_view kind) {
-  SweepOptions options{.namespaces = {"one", "other"}};
+  SweepOptions options{.namespaces = {"sweep-1", "sweep-2"}};
   for (const Value& sample : BuiltinSamples()) {
     if (kind.empty() || sample["kind"].AsString() == kind) options.objects.push_back(sample);
   }
@@ -139,7 +139,7 @@ TEST(SweepFields, StoresNoClusterScopedObjectUnlessAllowed) {
   TestServers servers;
   SweepOptions options = SweepOf("PriorityClass");
   options.on_progress = [&] {
-    const Call get{"GET", "/apis/scheduling.k8s.io/v1/priorityclasses/one", "", "application/json", ""};
+    const Call get{"GET", "/apis/scheduling.k8s.io/v1/priorityclasses/sweep-1", "", "application/json", ""};
     EXPECT_EQ(servers.Ask({get, get})[0].status, 404);
   };
   EXPECT_THAT(SweepFields(servers, options).notes, ElementsAre(HasSubstr("--allow-disruptive")));
