@@ -528,6 +528,16 @@
   in: reference/apiserver/kinds/pod_update.cc
   function: FieldCauses CheckPodUpdate(
   insert: return {};
+- name: deletion-lengthens-the-grace-period
+  breaks: a second deletion can ask for a longer grace period
+  by: [pods/deletion/a-later-one-can-only-shorten]
+  changes:
+    - in: reference/apiserver/rest/object_delete.cc
+      replace: '*options.grace_seconds < left'
+      with: '*options.grace_seconds != left'
+    - in: reference/apiserver/rest/object_delete.cc
+      replace: grace >= before
+      with: grace == before
 - name: pod-grace-is-never-zero
   breaks: a deletion without grace waits all the same
   by: [pods/deletion/without-grace-is-at-once]

@@ -124,7 +124,7 @@
     if (turn.clock.now < *state_.stop_deadline) return;
 - name: kubelet-ignores-a-shorter-grace
   breaks: a second deletion does not hasten the end
-  by: [pods/deletion/a-later-one-can-only-shorten]
+  by: [pods/deletion/a-shorter-period-ends-the-pod-sooner]
   in: reference/kubelet/pods/container_stop.cc
   replace: '&& !sooner'
 - name: kubelet-forgets-the-last-status

@@ -18,7 +18,7 @@ Exchange MustSend(Context& t, const std::string& method, const std::string& targ
   Exchange exchange = Send(t, method, target, options);
   if (exchange.status == status) return exchange;
   t.Fail(method + " " + target + ": expected " + std::to_string(status) + ", got " + std::to_string(exchange.status) +
-         ": " + exchange.text.substr(0, 500));
+         ": " + (exchange.body.is_object() ? exchange.text : exchange.text.substr(0, 500)));
 }
 
 std::string PathTo(Context& t, const client::Resource& resource, const std::string& name) {

@@ -628,9 +628,18 @@
   source: [UP:POD-19, UP:GRACE]
   given: a pod that is being deleted
   when: it is deleted again, with a longer and with a shorter grace period
-  then: only the shorter one takes effect
+  then: only the shorter one changes its deletionGracePeriodSeconds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/deletion/a-shorter-period-ends-the-pod-sooner
+  level: should
+  source: [UP:POD-19, UP:GRACE]
+  given: a pod that ignores SIGTERM and is being deleted with a long grace period
+  when: it is deleted again with a short one
+  then: it is gone after the short one
+  needs: [nodes>=1]
+  runs_on: [sim, process]
 
 - id: pods/deletion/without-grace-is-at-once
   level: must

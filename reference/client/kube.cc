@@ -278,7 +278,8 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
 
   std::unique_ptr<transport::HttpCall> DialWebSocket(const std::string& target, const std::string& protocols,
                                                      UpgradeDone done) override {
-    HttpClientRequest request = MakeRequest("GET", target, "", "application/json", "");
+    // The API server passes the header on to the kubelet, whose streams have no media type.
+    HttpClientRequest request = MakeRequest("GET", target, "", "application/json, */*", "");
     Random keys = env_.random().Fork("client/websocket");
     wire::AddWebSocketRequest(protocols, keys, request.headers);
     const std::string& server = servers_[++last_socket_ % servers_.size()];

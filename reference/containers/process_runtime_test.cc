@@ -126,7 +126,7 @@ TEST_F(ProcessRuntimeTest, VolumesInMemoryBelongToTheirGroup) {
     const std::string path = name == std::string("open") ? "/open" : "/v";
     writer.mounts.push_back({name, {VolumePlace::Kind::kMemory, "", "", false}, path, "", false});
   }
-  EXPECT_EQ(OutputOf(writer), "stdout F 2777 0:2000\nstdout F 644 1000:2000\nstdout F 777 0:0\n");
+  EXPECT_EQ(OutputOf(writer), "stdout F 3777 0:2000\nstdout F 644 1000:2000\nstdout F 1777 0:0\n");
 }
 
 TEST_F(ProcessRuntimeTest, HostPathsAreWhatTheirTypeSays) {

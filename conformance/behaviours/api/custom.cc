@@ -265,6 +265,19 @@ BEHAVIOUR("config/quota/counts-objects-of-custom-kinds") {
   };
   t.MustCreate(kind.resource, kind.Object("before", "{size: 1}"));
   t.MustCreate(client::kResourceQuotas, Named("q").With({"spec", "hard", limit}, "2"));
+  // The controller discovers new kinds twice a minute, and then leaves their quotas alone until these change, or for
+  // five minutes. Source: Sync and NewController in pkg/controller/resourcequota/resource_quota_controller.go.
+  int changes = 0;
+  t.Eventually(
+      "the quota controller discovers the kind",
+      [&] {
+        t.Sleep(std::min(++changes * 100ms, 2000ms));
+        if (t.MustGet(client::kResourceQuotas, "q")["status"]["used"].Has(limit)) return true;
+        const Value hard = Obj({{"count/secrets", std::to_string(100 + changes)}});
+        t.MustPatch(client::kResourceQuotas, "q", client::PatchType::kMerge, Obj({{"spec", Obj({{"hard", hard}})}}));
+        return false;
+      },
+      90s);
   await_used("1");
   AwaitKnown(t, client::kResourceQuotas, [&](const Value& quota) { return quota["status"]["used"].Has(limit); });
   t.Once([&] {

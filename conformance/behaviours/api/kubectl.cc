@@ -108,8 +108,14 @@ BEHAVIOUR("api/kubectl/scale-of-a-controller-that-serves") {
   t.MustCreate(kReplicationControllers, Controller(2));
   for (const int replicas : {2, 1, 2}) {
     t.Step("scale to " + std::to_string(replicas));
-    Value scale = t.Must(t.Get(kReplicationControllers, "web", "scale"), "read its scale");
-    t.Must(t.Update(kReplicationControllers, scale.With({"spec", "replicas"}, replicas), "scale"), "scale it");
+    // The controller's own writes of the status conflict with an update, and kubectl then reads the scale again.
+    Context::ApiResult scaled = Value();
+    t.Eventually("an update of the latest scale meets no conflict", [&] {
+      const Value scale = t.Must(t.Get(kReplicationControllers, "web", "scale"), "read its scale");
+      scaled = t.Update(kReplicationControllers, scale.With({"spec", "replicas"}, replicas), "scale");
+      return scaled.ok() || scaled.error().code() != 409;
+    });
+    t.Must(scaled, "scale it");
     for (const Value& pod : AwaitPods(t, static_cast<size_t>(replicas))) {
       t.ExpectEq(AwaitPage(t, kPods, NameOf(pod) + ":8080", "/").text, NameOf(pod) + "\n", "what the pod answers");
     }

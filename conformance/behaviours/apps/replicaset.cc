@@ -210,14 +210,15 @@ BEHAVIOUR("apps/replicaset/reports-status") {
 }
 
 BEHAVIOUR("apps/replicaset/counts-as-available-after-min-ready-seconds") {
-  t.Once([&] {
-    t.MustCreate(kReplicaSets, ReplicaSet("web", 1, Web()).With({"spec", "minReadySeconds"}, 4));
-    Value ready = AwaitReady(t, "web", 1);
-    t.ExpectEq(ready.At({"status", "availableReplicas"}).AsInt(), int64_t{0},
-               "available replicas when it became ready");
-  });
-  t.EventuallyObject(kReplicaSets, "web", "the replica counts as available", [](const Value& s) {
-    return s.At({"status", "availableReplicas"}).AsInt() == 1;
+  // However late the controller and the test look at the pod, this time has not passed.
+  t.MustCreate(kReplicaSets, ReplicaSet("web", 1, Web()).With({"spec", "minReadySeconds"}, 3600));
+  const Value ready = AwaitReady(t, "web", 1);
+  t.ExpectEq(ready.At({"status", "availableReplicas"}).AsInt(), int64_t{0}, "available replicas when it became ready");
+  t.Step("shorten the time, and add a replica for which only its passing wakes the controller");
+  t.MustPatch(kReplicaSets, "web", client::PatchType::kMerge,
+              Obj({{"spec", Obj({{"minReadySeconds", 4}, {"replicas", 2}})}}));
+  t.EventuallyObject(kReplicaSets, "web", "the replicas count as available", [](const Value& s) {
+    return s.At({"status", "availableReplicas"}).AsInt() == 2;
   });
 }
 

@@ -35,9 +35,9 @@ std::string NameAt(const std::string& time) {
 }
 
 // As if it had last run two years ago, so that a Job is due at once.
-void MakeOverdue(Context& t) {
+void MakeOverdue(Context& t, const Value& status = Value::EmptyObject()) {
   const std::string last = std::to_string(std::stoi(LastTime(t)) - 2) + "-07-01T00:00:00Z";
-  const Value patch = Obj({{"status", Obj({{"lastScheduleTime", last}})}});
+  const Value patch = Obj({{"status", status.With("lastScheduleTime", last)}});
   t.Must(t.Patch(kCronJobs, "tick", client::PatchType::kMerge, patch, "status"), "write that it last ran long ago");
 }
 
@@ -81,10 +81,14 @@ BEHAVIOUR("batch/cronjob/starts-one-job-for-each-time") {
   t.MustCreate(kCronJobs, Yearly());
   MakeOverdue(t);
   t.Eventually("one Job, although two years were missed", [&] { return Jobs(t).size() == 1; });
+  const auto knows_the_time = [&](const Value& now) {
+    return now["status"]["lastScheduleTime"].AsString() == LastTime(t);
+  };
+  t.EventuallyObject(kCronJobs, "tick", "the status has the time", knows_the_time);
   t.Step("forget that it was started");
-  MakeOverdue(t);
-  t.EventuallyObject(kCronJobs, "tick", "the time is known again",
-                     [&](const Value& now) { return now["status"]["lastScheduleTime"].AsString() == LastTime(t); });
+  // The controller does nothing for a time whose Job is in `active`. Source: syncCronJob in pkg/controller/cronjob.
+  MakeOverdue(t, Obj({{"active", nullptr}}));
+  t.EventuallyObject(kCronJobs, "tick", "the time is known again", knows_the_time);
   t.ExpectEq(Jobs(t).size(), size_t{1}, "number of Jobs");
 }
 

@@ -24,6 +24,16 @@ Value Needing(const Value& container, const Value& requests, const Value& limits
   return limits.is_null() ? needing : needing.With({"resources", "limits"}, limits);
 }
 
+// Admission reads quotas from a cache, which may still show an earlier usage than a GET does.
+void CreateWithinQuota(Context& t, const client::Resource& resource, const Value& object) {
+  Context::ApiResult made = Value();
+  t.Eventually("the quota admits " + NameOf(object), [&] {
+    made = t.Create(resource, object);
+    return made.ok() || made.error().message().find("exceeded quota") == std::string::npos;
+  });
+  t.Must(made, "create " + resource.plural + "/" + NameOf(object));
+}
+
 }  // namespace
 
 BEHAVIOUR("config/quota/refuses-what-does-not-fit") {
@@ -127,7 +137,7 @@ BEHAVIOUR("config/quota/has-room-again-for-what-is-gone") {
   t.ExpectError(t.Create(kServices, HeadlessService("b")), 403, "Forbidden", "exceeded quota");
   t.MustDelete(kServices, "a");
   AwaitUse(t, "few", Obj({{"services", "0"}}));
-  t.MustCreate(kServices, HeadlessService("b"));
+  CreateWithinQuota(t, kServices, HeadlessService("b"));
 }
 
 BEHAVIOUR("config/quota/pods-that-ended-hold-nothing") {
@@ -136,7 +146,7 @@ BEHAVIOUR("config/quota/pods-that-ended-hold-nothing") {
   t.EventuallyObject(kPods, "a", "it ended",
                      [](const Value& pod) { return pod["status"]["phase"].AsString() == "Succeeded"; });
   AwaitUse(t, "few", Obj({{"count/pods", "1"}, {"pods", "0"}}));
-  t.MustCreate(kPods, Pod("b"));
+  CreateWithinQuota(t, kPods, Pod("b"));
 }
 
 BEHAVIOUR("config/quota/can-be-less-than-what-is-used") {

@@ -45,10 +45,23 @@ BEHAVIOUR("pods/deletion/ends-when-the-containers-have") {
 BEHAVIOUR("pods/deletion/a-later-one-can-only-shorten") {
   t.KeepContainersAlive();
   RunStubborn(t, "p");
+  const auto period_after = [&](int64_t seconds) {
+    return t.Must(t.Delete(kPods, "p", Grace(seconds)), "delete the pod")
+        .At({"metadata", "deletionGracePeriodSeconds"});
+  };
+  t.InTime([&] {
+    t.ExpectEq(period_after(40), 40, "deletionGracePeriodSeconds");
+    t.ExpectEq(period_after(300), 40, "deletionGracePeriodSeconds after a request for a longer period");
+    t.ExpectEq(period_after(30), 30, "deletionGracePeriodSeconds after a request for a shorter period");
+  });
+}
+
+// The upstream kubelet waits for the first period: https://github.com/kubernetes/kubernetes/issues/83916
+BEHAVIOUR("pods/deletion/a-shorter-period-ends-the-pod-sooner") {
+  t.KeepContainersAlive();
+  RunStubborn(t, "p");
   t.MustDelete(kPods, "p", Grace(200));
-  t.MustDelete(kPods, "p", Grace(300));
-  t.ExpectEq(t.MustGet(kPods, "p").At({"metadata", "deletionGracePeriodSeconds"}), 200,
-             "deletionGracePeriodSeconds after a request for a longer period");
+  t.Always("it exists during the first period", [&] { return t.Get(kPods, "p").ok(); });
   t.MustDelete(kPods, "p", Grace(1));
   t.EventuallyGone(kPods, "p");
 }

@@ -120,7 +120,9 @@ BEHAVIOUR("pods/files/in-scratch-volumes-keep-their-modes") {
                               .With({"spec", "securityContext"}, Obj({{"runAsUser", user}}))
                               .With({"spec", "volumes"}, Arr({scratch})));
       const std::string seen = StatusOf(AwaitPhase(t, name, "Succeeded"), "c")["state"]["terminated"]["message"].str();
-      t.Expect(seen.starts_with("/v: mode 40777 "), name + ": everybody may write there: " + seen);
+      // A kubelet leaves the sticky bit of a new tmpfs as it is. Source: setupDir in pkg/volume/emptydir/empty_dir.go.
+      const bool is_sticky = *medium != 0 && seen.starts_with("/v: mode 41777 ");
+      t.Expect(is_sticky || seen.starts_with("/v: mode 40777 "), name + ": everybody may write there: " + seen);
       for (const char* mode : {"0644", "0666", "0777"}) {
         const std::string file = std::string("/v/") + mode + ": mode 10" + mode + " ";
         const size_t at = seen.find(file);

@@ -185,7 +185,8 @@ BEHAVIOUR("pods/volumes/keep-what-is-immutable") {
   t.MustDelete(kConfigMaps, "settings");
   t.MustCreate(kConfigMaps, with("new"));
   KeepsPhase(t, "p", "Running");
-  t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+  // Not by force: a kubelet keeps its copy of an immutable object for as long as any of its pods refers to it.
+  t.MustDelete(kPods, "p", {.grace_period_seconds = 1});
   t.EventuallyGone(kPods, "p");
   t.MustCreate(kPods, reader(Once(Mounting("c", {"await", "/v/a", "new"}))));
   AwaitTheFiles(t);

@@ -1,4 +1,6 @@
 // authorization.k8s.io: may somebody do that, and what may I do. Both are answered and not stored.
+#include <algorithm>
+
 #include "reference/apiserver/auth/authz.h"
 #include "reference/apiserver/endpoints/endpoint.h"
 #include "reference/apiserver/rest/body.h"
@@ -45,6 +47,20 @@ api::FieldCauses CheckSpec(const std::string& kind, const Value& spec) {
   return causes;
 }
 
+// Source: kubernetes pkg/apis/authorization/validation/validation.go.
+void CheckMetadata(const std::string& kind, const Value& metadata, api::FieldCauses& causes) {
+  const bool is_local = kind == "LocalSubjectAccessReview";
+  const auto is_set = [&](const api::Member& field) {
+    const std::string_view name = field.key.text();
+    const bool is_cleared =
+        name == "managedFields" || name == "namespace" || name == "uid" || name == "creationTimestamp";
+    return !field.value.empty() && field.value != Value(0) && !is_cleared;
+  };
+  if (std::ranges::none_of(metadata.members(), is_set)) return;
+  causes.push_back(
+      api::InvalidCause("metadata", metadata, is_local ? "must be empty except for namespace" : "must be empty"));
+}
+
 Value RulesStatus(const PolicyRules& rules) {
   std::vector<Value> resources;
   std::vector<Value> paths;
@@ -63,6 +79,7 @@ void ReviewAccess(Backend& backend, const SharedCall& call) {
   const Value& spec = (*review)["spec"];
   const std::string& name = call->kind->gvk.kind;
   api::FieldCauses causes = CheckSpec(name, spec);
+  CheckMetadata(name, (*review)["metadata"], causes);
   if (name == "LocalSubjectAccessReview" && spec["resourceAttributes"]["namespace"].AsString() != call->info.ns) {
     causes.push_back(api::InvalidCause("spec.resourceAttributes.namespace", spec["resourceAttributes"]["namespace"],
                                        "must match metadata.namespace"));

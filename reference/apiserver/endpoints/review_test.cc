@@ -89,6 +89,20 @@ TEST_F(ReviewTest, RefusesWhatIsNoQuestion) {
   EXPECT_EQ(status("subjectaccessreviews", R"("user":"bob",)" + pods), 201) << "of any namespace";
 }
 
+// Observed on Kubernetes 1.34.3.
+TEST_F(ReviewTest, RejectsMetadata) {
+  const auto ask = [&](const std::string& resource, const std::string& metadata) {
+    const std::string spec = R"({"user":"bob","resourceAttributes":{"verb":"get","namespace":"default"}})";
+    return t_.Do("POST", kAuthorization + resource, R"({"metadata":)" + metadata + R"(,"spec":)" + spec + "}");
+  };
+  for (const char* resource :
+       {"subjectaccessreviews", "selfsubjectaccessreviews", "namespaces/default/localsubjectaccessreviews"}) {
+    EXPECT_THAT(ask(resource, R"({"labels":{"a":"b"}})")->body, HasSubstr("must be empty")) << resource;
+    EXPECT_EQ(ask(resource, R"({"name":"a"})")->status, 422) << resource;
+    EXPECT_EQ(ask(resource, R"({"namespace":"default","creationTimestamp":null})")->status, 201) << resource;
+  }
+}
+
 TEST_F(ReviewTest, ListsTheRulesThatHoldInANamespace) {
   const auto rules = [&](const std::string& ns) {
     const Value status = Ask("selfsubjectrulesreviews", R"("namespace":")" + ns + "\"")->Json()["status"];

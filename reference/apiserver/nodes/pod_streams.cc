@@ -41,6 +41,14 @@ ApiResult<std::string> PortsForKubelet(const transport::HttpRequest& request) {
   return ports;
 }
 
+// Upstream passes the Accept header on to the kubelet, whose streams have no media type, unless it translates version 5
+// of the protocol itself. Observed on Kubernetes 1.34.3.
+bool AcceptsStream(const transport::HttpRequest& request) {
+  const std::string_view accept = request.headers.Get("accept");
+  return accept.empty() || accept.find("*/*") != std::string_view::npos ||
+         request.headers.Get("sec-websocket-protocol").find("v5.channel.k8s.io") != std::string_view::npos;
+}
+
 void OnNoAnswer(Call& call, const Status& why) {
   call.Answer(ApiStatus::InternalError("the kubelet does not answer: " + why.message()));
 }
@@ -88,6 +96,7 @@ ApiStatus PodStreams::Open(const SharedCall& call, const Value& pod) {
   if (!target.ok()) return target.error();
   const ApiResult<std::string> address = kubelets_.AddressFor(pod);
   if (!address.ok()) return address.error();
+  if (IsUpgrade(call->request) && !AcceptsStream(call->request)) return ApiStatus::NotAcceptable({"*/*"});
   transport::HttpClientRequest request{.method = call->request.method, .target = *target};
   request.headers = AboutUpgrade(call->request.headers);
   upgrades_.Join(call, {.address = *address,

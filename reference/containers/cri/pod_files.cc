@@ -50,7 +50,7 @@ Status PodFiles::Limit(const std::string& pod_uid, const std::string& volume, in
   if (Status made = SetUp(pod_uid, volume, place); !made.ok()) return made;
   const std::string path = PathOf(pod_uid, volume, place);
   if (IsMountPoint(path)) return Status::Ok();  // since an earlier sandbox of the pod
-  const std::string options = "mode=0777,size=" + std::to_string(bytes);
+  const std::string options = "mode=1777,size=" + std::to_string(bytes);
   if (mount("tmpfs", path.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, options.c_str()) == 0) return Status::Ok();
   return SystemError("mount " + path);
 }

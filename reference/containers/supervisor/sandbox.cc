@@ -77,8 +77,8 @@ Status Connect(const PodSpec& pod, Netlink& node) {
 // Only this pod's containers see them, and they go with it.
 Status MountMemory(const MemoryMount& memory) {
   if (Status made = MakeFolders(memory.path); !made.ok()) return made;
-  std::string data = memory.for_anyone ? "mode=1777" : "mode=0777";
-  if (memory.group >= 0) data = "mode=2777,gid=" + std::to_string(memory.group);
+  std::string data = "mode=1777";
+  if (memory.group >= 0) data = "mode=3777,gid=" + std::to_string(memory.group);
   if (memory.limit > 0) data += ",size=" + std::to_string(memory.limit);
   const unsigned long flags = memory.for_anyone ? kHarmless : MS_NOSUID | MS_NODEV;
   if (mount("tmpfs", memory.path.c_str(), "tmpfs", flags, data.c_str()) == 0) return Status::Ok();
@@ -130,7 +130,7 @@ Status MakeTracedSandbox(const PodSpec& pod) {
   for (const MemoryMount& memory : pod.memory) {
     if (Status made = MakeFolders(memory.path); !made.ok()) return made;
     const bool given = memory.group < 0 || chown(memory.path.c_str(), 0, static_cast<gid_t>(memory.group)) == 0;
-    const mode_t mode = memory.for_anyone ? 01777 : memory.group >= 0 ? 02777 : 0777;
+    const mode_t mode = memory.group >= 0 ? 03777 : 01777;
     if (!given || chmod(memory.path.c_str(), mode) != 0) return SystemError("make the volume " + memory.path);
   }
   return Status::Ok();
