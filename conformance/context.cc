@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "conformance/explanation.h"
+#include "conformance/footprint.h"
+#include "conformance/reaction_times.h"
 #include "conformance/recording_watcher.h"
 #include "conformance/refusal.h"
 #include "conformance/test_image.h"
@@ -37,6 +40,18 @@ std::string AfterLostAnswer(const ApiStatus& error) {
   return "no response to a write, which may have been carried out; its repetition got " + error.ToString();
 }
 
+template <typename Result>
+void NoteWrite(std::string_view method, const std::string& target, const Value& object, const Result& result) {
+  Footprint* footprint = Footprint::Current();
+  if (footprint != nullptr && (result.ok() || !IsVerdict(result.error()))) footprint->Wrote(method, target, object);
+}
+
+// The response to such a request comes from a pod or a node, which does not know the kubeconfig's user.
+bool IsProxied(std::string_view target) {
+  const std::string_view path = target.substr(0, target.find('?'));
+  return path.ends_with("/proxy") || path.find("/proxy/") != std::string_view::npos;
+}
+
 }  // namespace
 
 Context::Context(fixtures::Cluster& cluster, std::string id, uint64_t seed)
@@ -65,6 +80,11 @@ class Context::Truce {
 
 const std::string& Context::ns() {
   if (!ns_.empty()) return ns_;
+  if (Footprint::Current() != nullptr) ns_ = Footprint::Current()->TakeSpare();
+  if (!ns_.empty()) {
+    made_.push_back({client::kNamespaces, "", ns_, ""});
+    return ns_;
+  }
   const std::string name = UniqueName("kp");
   const Value object = Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", Obj({{"name", name}})}});
   Must(CreateAt({client::kNamespaces, "", "", ""}, object), "create namespace " + name);
@@ -119,6 +139,8 @@ void Context::CheckAnswer(const ApiResult& result) {
 // What is found by it when the test could not remove it. What a namespace holds goes with it.
 Value Context::Labelled(const ObjectRef& ref, const Value& object) const {
   if (mark_.empty() || ref.resource.namespaced || !ref.subresource.empty()) return object;
+  // Reviews have no name and are not stored, and the server rejects them if they have any metadata.
+  if (NameOf(object).empty() && object["metadata"]["generateName"].empty()) return object;
   Value labels = object["metadata"]["labels"];
   if (!labels.is_object()) labels = Value::EmptyObject();
   if (ref.resource == client::kNamespaces) {
@@ -170,6 +192,7 @@ Context::ApiResult Context::DeleteAt(const ObjectRef& ref, const client::DeleteO
     ++calls;
     client().Delete(ref, options, std::move(done));
   });
+  NoteWrite("DELETE", client::PathOf(ref), {}, result);
   // An earlier try of ours may have been carried out without an answer.
   if (!result.ok() && result.error().code() == 404 && calls > 1) return Value::EmptyObject();
   return result;
@@ -186,6 +209,7 @@ Context::ApiResult Context::CreateAt(const ObjectRef& ref, const Value& object, 
     ++calls;
     client().Create(ref, body, options, std::move(done));
   });
+  if (!options.dry_run) NoteWrite("POST", client::PathOf(ref), object, calls > 1 ? ApiResult(object) : result);
   if (result.ok() || calls < 2 || result.error().code() != 409) return result;
   // Ours, if it carries our token: an earlier try was carried out and its answer lost.
   ApiResult there = GetAt({ref.resource, ref.ns, name, ""});
@@ -217,6 +241,7 @@ Context::ApiResult Context::Update(const Resource& resource, const Value& object
     ++calls;
     client().Update(ref, body, options, std::move(done));
   });
+  if (!options.dry_run) NoteWrite("PUT", client::PathOf(ref), object, result);
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
   if (result.error().code() != 409) return result;
@@ -235,6 +260,7 @@ Context::ApiResult Context::Patch(const Resource& resource, const std::string& n
     ++calls;
     client().Patch(ref, type, patch, options, std::move(done));
   });
+  if (!options.dry_run) NoteWrite("PATCH", client::PathOf(ref), patch, result);
   if (result.ok() || calls < 2) return result;
   if (gate_ && result.error().code() == 404) Inconclusive(AfterLostAnswer(result.error()));
   // Done twice, other patches end where they would; the operations of this kind need not.
@@ -255,6 +281,10 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
   using Answer = api::ApiResult<transport::HttpResponse>;
   const bool changes = method != "GET" && method != "POST" && target.find("dryRun=All") == std::string::npos;
   if (changes) CheckOwn(target);
+  if (Footprint::Current() != nullptr && method != "GET" && target.find("dryRun=All") == std::string::npos) {
+    const Result<Value> object = api::ParseJson(body);
+    Footprint::Current()->Wrote(method, target, object.ok() ? *object : Value());
+  }
   Time deadline = cluster_.env().Now() + kCallBudget;
   for (bool is_repeated = false;; is_repeated = true) {
     auto answer = std::make_shared<std::optional<Answer>>();
@@ -263,7 +293,7 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
     const Answer last = came ? **answer : client::Unreachable(Status(Code::kDeadlineExceeded, "no answer"));
     const ApiStatus error = !last.ok() ? last.error() : last->status >= 400 ? client::RefusalOf(*last) : ApiStatus();
     if (error.ok() || !IsLost(error) || cluster_.env().Now() >= deadline) {
-      if (!error.ok()) CheckRefusal(error);
+      if (!error.ok() && !(error.code() == 401 && IsProxied(target))) CheckRefusal(error);
       if (!last.ok()) CheckAnswer(error);
       const bool may_be_own_doing = error.code() == 404 || error.code() == 409;
       if (gate_ && is_repeated && method != "GET" && may_be_own_doing) Inconclusive(AfterLostAnswer(error));
@@ -278,8 +308,14 @@ std::unique_ptr<Watcher> Context::Watch(const Resource& resource, const client::
     if (type == client::EventType::kDeleted) timeline_.SawDeleted(Elapsed(), object);
     if (type == client::EventType::kAdded || type == client::EventType::kModified) timeline_.Saw(Elapsed(), object);
   };
-  auto watcher =
-      std::make_unique<RecordingWatcher>(cluster_.env(), client(), Ref(resource, ""), options, std::move(saw));
+  client::WatchOptions from = options;
+  // A real server may carry out the test's next write before it starts the watch, and then skips the first states of
+  // the object. While there are no objects, a watch from the version of a list is equivalent and misses nothing.
+  if (!mark_.empty() && !identity_client_ && options.resource_version.empty() && !options.send_initial_events) {
+    const ApiResult list = List(resource, {options.label_selector, options.field_selector});
+    if (list.ok() && (*list)["items"].empty()) from.resource_version = (*list)["metadata"]["resourceVersion"].str();
+  }
+  auto watcher = std::make_unique<RecordingWatcher>(cluster_.env(), client(), Ref(resource, ""), from, std::move(saw));
   watcher->Open(Repeats());
   return watcher;
 }
@@ -351,6 +387,9 @@ void Context::InTime(const std::function<void()>& calls) {
     if (end.kind == TestEnd::Kind::kFailed && gate_ && gate_.overlapped(began)) {
       throw TestEnd{TestEnd::Kind::kInconclusive, "a fault overlapped a time limit: " + end.message};
     }
+    if (end.kind == TestEnd::Kind::kFailed && !mark_.empty() && !IsTimeout(end.message)) {
+      end.message.insert(0, kMissedTimeLimit);
+    }
     throw;
   }
 }
@@ -376,42 +415,12 @@ void Context::Every(Duration period, std::function<void()> chore) {
   chores_.back()->Run();
 }
 
-void Context::Fail(std::string message) { throw TestEnd{TestEnd::Kind::kFailed, std::move(message)}; }
-
-void Context::NotApplicable(std::string why) { throw TestEnd{TestEnd::Kind::kInapplicable, std::move(why)}; }
-
-void Context::Inconclusive(std::string why) { throw TestEnd{TestEnd::Kind::kInconclusive, std::move(why)}; }
-
-void Context::Expect(bool holds, std::string_view what) {
-  if (!holds) Fail("expected: " + std::string(what));
-}
-
-void Context::ExpectEq(const Value& actual, const Value& expected, std::string_view what) {
-  if (actual == expected) return;
-  Fail(std::string(what) + ": expected " + api::ToJson(expected) + ", got " + api::ToJson(actual));
-}
-
-void Context::ExpectError(const ApiResult& result, int code, std::string_view reason, std::string_view text) {
-  std::string wanted = std::to_string(code) + (reason.empty() ? "" : " " + std::string(reason));
-  if (result.ok()) Fail("expected " + wanted + ", but the call succeeded");
-  const ApiStatus& status = result.error();
-  bool matches = status.code() == code && (reason.empty() || status.reason() == reason) &&
-                 status.message().find(text) != std::string::npos;
-  if (matches) return;
-  Fail("expected " + wanted + (text.empty() ? "" : " with \"" + std::string(text) + "\"") + ", got " +
-       status.ToString());
-}
-
-ApiStatus Context::MustFail(const ApiResult& result, int code, std::string_view reason, std::string_view text) {
-  ExpectError(result, code, reason, text);
-  return result.error();
-}
-
 void Context::Eventually(std::string_view what, const std::function<bool()>& holds, Duration within) {
   Truce truce(*this);
-  if (within == kUsualWait && (cluster_.backend() == fixtures::Backend::kRemote || cluster_.Has("stock")))
-    within *= kPatience;
-  Time deadline = cluster_.env().Now() + within;
+  const bool is_stock = cluster_.backend() == fixtures::Backend::kRemote || cluster_.Has("stock");
+  if (within == kUsualWait && is_stock) within *= kPatience;
+  const Time began = cluster_.env().Now();
+  const Time deadline = began + within;
   // Polls more and more rarely: quick answers stay quick, long waits stay cheap.
   Duration pause = 2ms;
   while (!holds()) {
@@ -419,7 +428,9 @@ void Context::Eventually(std::string_view what, const std::function<bool()>& hol
       Fail("within " + FormatDuration(within) + " expected: " + std::string(what));
     }
     Sleep(pause);
-    pause = std::min(pause * 2, Duration(100ms));
+    // The polls of many waiting tests are a noticeable load for a small API server.
+    const Duration longest = mark_.empty() ? Duration(0) : (cluster_.env().Now() - began) / 20;
+    pause = std::min(pause * 2, std::clamp(longest, Duration(100ms), Duration(500ms)));
   }
 }
 
@@ -448,7 +459,7 @@ Value Context::EventuallyObject(const Resource& resource, const std::string& nam
         },
         within);
   } catch (TestEnd& end) {
-    end.message += "; last seen: " + (last.is_null() ? std::string("nothing") : api::ToJson(last));
+    end.message += "\nlast seen: " + (last.is_null() ? "no " + resource.plural + "/" + name : DescribeObject(last));
     throw;
   }
   return last;
@@ -472,6 +483,11 @@ void Context::Sleep(Duration time) {
 void Context::CleanUp() {
   chores_.clear();
   identity_client_.reset();
+  Footprint* footprint = Footprint::Current();
+  if (footprint != nullptr && HasNamespace() && footprint->Recycle(cluster_, ns_)) {
+    std::erase_if(made_,
+                  [this](const ObjectRef& ref) { return ref.resource == client::kNamespaces && ref.name == ns_; });
+  }
   auto left = std::make_shared<size_t>(made_.size());
   for (const ObjectRef& ref : made_) {
     cluster_.client().Delete(ref, {}, [left](const ApiResult&) { --*left; });
@@ -480,6 +496,7 @@ void Context::CleanUp() {
   if (mark_.empty() && cluster_.backend() == fixtures::Backend::kSim) return Sleep(1ms);
   // The cluster lives on, and what is left there, such as an APIService, can be in the way of other tests.
   cluster_.Pump([&] { return *left == 0; }, kFarewell);
+  if (footprint != nullptr) footprint->Vacate(cluster_);
 }
 
 }  // namespace kp::conformance

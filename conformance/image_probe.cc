@@ -156,7 +156,7 @@ ImageProbe ProbeTestImage(Context& t, const std::function<bool()>& patient) {
       }
       if (!patient()) troubles[i] = "the time ran out before the pod could start";
       if (t.cluster().env().Now() > deadline) {
-        troubles[i] = "the pod did not start within " + FormatDuration(kPatience);
+        troubles[i] = kDidNotStart + FormatDuration(kPatience);
       }
       if (troubles[i].empty()) t.Sleep(kLookEvery);
     }

@@ -10,6 +10,9 @@
 
 namespace kp::conformance {
 
+// Part of the trouble with a pod about which the kubelet reports nothing wrong.
+inline constexpr char kDidNotStart[] = "the pod did not start within ";
+
 struct ImageProbe {
   int nodes = 0;             // that can run the tests' pods
   std::string trouble = {};  // why some of them cannot run the test image, as the kubelet reports it; "": all can

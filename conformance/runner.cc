@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <exception>
 
+#include "conformance/explanation.h"
+
 namespace kp::conformance {
 namespace {
 
@@ -70,6 +72,13 @@ void LookAround(const Job& job, Context& context, TestResult& result) {
   }
 }
 
+// Before the test's namespace is deleted.
+void Explain(Context& context, TestResult& result) {
+  if (result.outcome != Outcome::kFail) return;
+  result.message = WithoutRawJson(result.message);
+  if (context.HasNamespace()) result.message += DescribeNamespace(context.cluster(), context.ns());
+}
+
 }  // namespace
 
 TestResult ResultOf(const Job& job) {
@@ -91,6 +100,7 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   result.outcome = Outcome::kPass;
   if (disturbance.begin) disturbance.begin();
   RunBody(job, context, result);
+  Explain(context, result);
   LookAround(job, context, result);
   if (disturbance.end && !disturbance.end()) Fail(result, "the cluster did not recover after the last fault");
   Narrate(context, result);

@@ -121,8 +121,10 @@ TEST(Summary, SaysTheVerdictTheCountsAndTheFailures) {
 
 ## Failed
 
-- **apps/replicaset/adopts** on sim (fail, seed 7 and 1 more): no owner \| &lt;none> after 2 s
+- **apps/replicaset/adopts** on sim (fail, seed 7 and 1 more): no owner \| &lt;none>
   replay: `kubeproof conform --id apps/replicaset/adopts --seed 7`
+
+      after 2 s
 )");
 }
 
@@ -144,6 +146,29 @@ TEST(Passed, NeedsAPassAndNoFailure) {
   RunRecord run;
   run.results = {Make("a/b/c", "sim", 1, Outcome::kNotApplicable)};
   EXPECT_FALSE(Passed(run));
+}
+
+TEST(Passed, NeedsAVerdictOnMostTestsOfARemoteCluster) {
+  const auto passes = [](const char* backend, size_t passed, size_t inconclusive) {
+    RunRecord run;
+    run.results.assign(passed, Make("a/b/c", backend, 1, Outcome::kPass));
+    run.results.resize(passed + inconclusive, Make("a/b/d", backend, 1, Outcome::kInconclusive));
+    run.results.resize(2000, Make("a/b/e", backend, 1, Outcome::kNotApplicable));
+    return Passed(run);
+  };
+  EXPECT_TRUE(passes("remote", 95, 5));
+  EXPECT_FALSE(passes("remote", 94, 6));
+  EXPECT_TRUE(passes("remote", 1, 3));
+  EXPECT_FALSE(passes("remote", 1, 4));
+  EXPECT_TRUE(passes("sim", 1, 40));
+}
+
+TEST(Summary, NamesAnOutageOnce) {
+  RunRecord run;
+  run.results = {Make("cluster/health/scheduler", "remote", 0, Outcome::kFail, "the scheduler does not work")};
+  const std::string summary = RenderSummary(run);
+  EXPECT_THAT(summary, StartsWith("# kubeproof: FAIL\n\n1 fail\n\n**The cluster is broken:** the scheduler does not"));
+  EXPECT_EQ(summary.find("scheduler"), summary.rfind("scheduler"));
 }
 
 TEST(FailedIds, AreThoseWithoutAGoodVerdict) {

@@ -1,5 +1,7 @@
 #include "reports/results.h"
 
+#include "reports/verdict.h"
+
 namespace kp::reports {
 
 std::string_view OutcomeName(Outcome outcome) {
@@ -45,7 +47,7 @@ std::set<std::string> FailedIds(const RunRecord& run) {
 bool Passed(const RunRecord& run) {
   const Counts counts = CountOutcomes(run);
   return !counts.contains(Outcome::kFail) && counts.contains(Outcome::kPass) && run.aborted.empty() &&
-         run.mutant.empty();
+         run.mutant.empty() && TooManyInconclusive(run).empty();
 }
 
 }  // namespace kp::reports

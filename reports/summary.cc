@@ -2,6 +2,7 @@
 
 #include "reference/base/strings.h"
 #include "reports/render.h"
+#include "reports/verdict.h"
 
 namespace kp::reports {
 namespace {
@@ -62,6 +63,7 @@ std::string AreaTable(const RunRecord& run) {
 std::string FailedList(const RunRecord& run) {
   std::map<std::pair<std::string, std::string>, std::vector<const TestResult*>> failures;
   for (const TestResult& result : run.results) {
+    if (IsOutage(result)) continue;
     if (result.outcome == Outcome::kFail || result.outcome == Outcome::kInconclusive) {
       failures[{result.id, result.backend}].push_back(&result);
     }
@@ -73,16 +75,32 @@ std::string FailedList(const RunRecord& run) {
     text += "- **" + key.first + "** on " + key.second + " (" + std::string(OutcomeName(first.outcome)) + ", seed " +
             std::to_string(first.seed);
     if (results.size() > 1) text += " and " + std::to_string(results.size() - 1) + " more";
-    text += "): " + Cell(first.message) + "\n";
+    const size_t first_line = std::min(first.message.find('\n'), first.message.size());
+    text += "): " + Cell(first.message.substr(0, first_line)) + "\n";
     if (!first.recipe.empty()) text += "  replay: " + CodeSpan(first.recipe) + "\n";
+    if (first_line == first.message.size()) continue;
+    // The explanation is an indented code block within the list item.
+    for (std::string_view line : Split(std::string_view(first.message).substr(first_line), '\n')) {
+      text += (line.empty() ? "" : "      " + std::string(line)) + "\n";
+    }
   }
   return text;
+}
+
+// The reasons for the verdict that are not those of single tests.
+std::string CommonCauses(const RunRecord& run) {
+  std::string text;
+  for (const TestResult& result : run.results) {
+    if (IsOutage(result)) text += "**The cluster is broken:** " + Cell(result.message) + "\n\n";
+  }
+  const std::string too_many = TooManyInconclusive(run);
+  return too_many.empty() ? text : text + too_many + "\n\n";
 }
 
 }  // namespace
 
 std::string RenderSummary(const RunRecord& run) {
-  std::string text = "# kubeproof: " + Verdict(run) + "\n\n" + CountsText(run) + "\n\n";
+  std::string text = "# kubeproof: " + Verdict(run) + "\n\n" + CountsText(run) + "\n\n" + CommonCauses(run);
   text += "- tool: " + Cell(run.tool) + "\n";
   text += "- server: " + Cell(run.server) + "\n";
   text += "- back ends: " + Cell(Join(run.backends, ", ")) + "\n";

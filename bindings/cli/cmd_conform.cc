@@ -11,6 +11,7 @@
 #include "bindings/cli/conform/conform_options.h"
 #include "bindings/cli/conform/conform_plan.h"
 #include "bindings/cli/conform/determinism.h"
+#include "bindings/cli/conform/failure_list.h"
 #include "bindings/cli/conform/fault_tally.h"
 #include "bindings/cli/conform/job_results.h"
 #include "bindings/cli/conform/kept_worlds.h"
@@ -21,6 +22,7 @@
 #include "bindings/cli/run_folder.h"
 #include "bindings/cli/version.h"
 #include "conformance/expected_failure.h"
+#include "conformance/guest_run.h"
 #include "conformance/known_deviations.h"
 #include "conformance/note.h"
 #include "conformance/test_image.h"
@@ -38,7 +40,8 @@ using fixtures::Backend;
 using reports::Outcome;
 using reports::RunRecord;
 
-constexpr size_t kShownObstacles = 10;
+// The cluster sets the pace, not this machine.
+constexpr int kGuestWorkers = 14;
 
 int Complain(ExitCode code, const std::string& message) {
   std::fprintf(stderr, "kubeproof conform: %s\n", message.c_str());
@@ -151,7 +154,7 @@ class ConformRun {
     // Not before the tests can start: a run that checks nothing must not hide the last report.
     Result<std::string> folder = MakeRunFolder(options_.out, run_.started);
     if (!folder.ok()) return Complain(kEnvironment, folder.error().message());
-    RunJobs();
+    RunJobs(entries);
     for (auto& host : hosts_) CleanUp(*host);
     std::ranges::stable_sort(run_.results, {}, [](const reports::TestResult& r) {
       return std::tuple(std::string_view(r.id), std::string_view(r.test), std::string_view(r.backend), r.seed);
@@ -171,12 +174,13 @@ class ConformRun {
   }
 
   // Simulated time is all work; in real time a test mostly waits.
-  int Workers(const BackendHost& host) const {
+  int Workers(BackendHost& host) const {
     if (host.OneAtATime()) return 1;
     if (options_.jobs > 0) return options_.jobs;
     // Each test has its own cluster then, and stock components that restart keep a core busy.
     const ClusterShape& shape = options_.shape;
     if (shape.stock.given() && (shape.faults || !shape.experiment.empty())) return Cores();
+    if (host.Guest() != nullptr) return kGuestWorkers;
     return host.backend() == Backend::kSim ? Cores() : 4 * Cores();
   }
 
@@ -217,7 +221,7 @@ class ConformRun {
     if (aborted && host.backend() == Backend::kRemote) {
       progress_.Say(run_.aborted + "; removing the objects that the tests created");
     }
-    const Status removed = host.CleanUp(aborted ? kTimeToGo : Duration(0));
+    const Status removed = host.CleanUp(aborted || host.Guest() != nullptr ? kTimeToGo : Duration(0));
     if (!removed.ok()) progress_.Say(removed.message());
   }
 
@@ -245,7 +249,7 @@ class ConformRun {
     if (pool_ != nullptr) pool_->Stop();
   }
 
-  void RunJobs() {
+  void RunJobs(const std::vector<const Entry*>& entries) {
     for (const PlannedJob& planned : plan_.jobs) progress_.Expect(planned.job.backend, 1, Workers(*planned.host));
     progress_.Say("checking " + std::to_string(run_.behaviours.size()) + " behaviours on " +
                   Join(run_.backends, " and ") + ": " + std::to_string(plan_.jobs.size()) + " tests, seed " +
@@ -255,18 +259,26 @@ class ConformRun {
       limit.Start(options_.timeout, [this] { Abort("timed out after " + FormatDuration(options_.timeout)); });
     }
     std::vector<bool> done(plan_.jobs.size());
-    for (const auto& host : hosts_) RunJobsOf(*host, done);
+    for (const auto& host : hosts_) {
+      if (!run_.aborted.empty()) break;
+      if (host->Guest() != nullptr) {
+        RunJobsAsGuest(*host, entries, done);
+      } else {
+        RunJobsOf(*host, done);
+      }
+    }
     progress_.Finish();
     for (size_t i = 0; i < done.size(); ++i) {
       if (done[i]) continue;
       reports::TestResult result = conformance::ResultOf(plan_.jobs[i].job);
-      result.message = "the run ended before this test could finish";
+      const conformance::GuestRun* guest = plan_.jobs[i].host->Guest();
+      result.message = guest != nullptr && guest->WasBlocked(i) ? "not run, because the cluster is broken"
+                                                                : "the run ended before this test could finish";
       run_.results.push_back(std::move(result));
     }
   }
 
   void RunJobsOf(BackendHost& host, std::vector<bool>& done) {
-    if (!run_.aborted.empty()) return;
     std::vector<size_t> jobs;
     for (size_t i = 0; i < plan_.jobs.size(); ++i) {
       if (plan_.jobs[i].host == &host) jobs.push_back(i);
@@ -287,18 +299,50 @@ class ConformRun {
         take_next, [this](size_t index) { return RunAndPrint(plan_.jobs[index]); },
         [&](size_t index, JobEnd end) {
           done[index] = true;
-          Take(index, std::move(end));
+          Take(ResultOfEnd(plan_.jobs[index].job, std::move(end)).result);
         });
     pool_ = nullptr;
   }
 
-  void Take(size_t index, JobEnd end) {
-    const Duration took = end.duration;
-    reports::TestResult result = ResultOfEnd(plan_.jobs[index].job, std::move(end)).result;
+  void RunJobsAsGuest(BackendHost& host, const std::vector<const Entry*>& entries, std::vector<bool>& done) {
+    conformance::GuestRun& guest = *host.Guest();
+    std::map<size_t, const Entry*> tests;
+    for (size_t i = 0; i < plan_.jobs.size(); ++i) {
+      if (plan_.jobs[i].host == &host) tests[i] = plan_.jobs[i].entry;
+    }
+    guest.Begin(std::move(tests), entries);
+    JobPool pool(env_,
+                 {.workers = Workers(host), .deadline = options_.job_timeout, .poll = [&] { return guest.Poll(); }});
+    pool_ = &pool;
+    const auto take_next = [&] {
+      const std::optional<size_t> next = guest.Next();
+      if (next) host.Renew();
+      return next;
+    };
+    const bool has_ended = pool.Run(
+        take_next, [this](size_t index) { return RunAndPrint(plan_.jobs[index]); },
+        [&](size_t index, JobEnd end) {
+          auto result = guest.Judge(index, ResultOfEnd(plan_.jobs[index].job, std::move(end)).result);
+          done[index] = result.has_value();
+          if (result) Take(std::move(*result));
+        });
+    pool_ = nullptr;
+    if (has_ended) guest.CheckFailures();
+    for (reports::TestResult& outage : guest.Finish(host.name())) {
+      run_.behaviours.push_back({.id = outage.id,
+                                 .level = "must",
+                                 .given = "a cluster on which tests fail, or whose nodes are not ready",
+                                 .when = "its components are checked one by one",
+                                 .then = "this component does its work"});
+      run_.results.push_back(std::move(outage));
+    }
+  }
+
+  void Take(reports::TestResult result) {
     conformance::Excuse(conformance::BuiltinCatalogue(), env_.Wall(), result);
     conformance::ApplyDeviations(expected_, run_.started, result);
     const bool failed = result.outcome == Outcome::kFail;
-    progress_.Ended(result.backend, took, failed, env_.Now());
+    progress_.Ended(result.backend, result.duration, failed, env_.Now());
     faults_.Count(result);
     tls_worlds_ +=
         std::ranges::any_of(result.timeline, [](const auto& e) { return e.object == kWorld && e.event == "tls"; });
@@ -316,43 +360,11 @@ class ConformRun {
     result.timeline.clear();
   }
 
-  // Each failing behaviour once a back end, with its first failure and how often.
-  void PrintFailures() const {
-    std::map<std::pair<std::string, std::string>, std::vector<const reports::TestResult*>> failures;
-    for (const reports::TestResult& result : run_.results) {
-      if (result.outcome == Outcome::kFail) failures[{result.id, result.backend}].push_back(&result);
-    }
-    if (!failures.empty()) std::printf("failed:\n");
-    for (const auto& [key, results] : failures) {
-      const reports::TestResult& first = *results.front();
-      std::printf("  %s (%s%s)\n", key.first.c_str(), key.second.c_str(),
-                  results.size() > 1 ? (", " + std::to_string(results.size()) + " times").c_str() : "");
-      const std::string_view message = first.message;
-      std::printf("    %s\n", std::string(message.substr(0, std::min<size_t>(message.find('\n'), 300))).c_str());
-      std::printf("    again: %s\n", first.recipe.c_str());
-    }
-  }
-
-  // What kept tests from a verdict, the most frequent reasons first.
-  void PrintObstacles() const {
-    std::map<std::string, int> counts;
-    for (const reports::TestResult& result : run_.results) {
-      if (result.outcome != Outcome::kInconclusive) continue;
-      std::string_view reason = result.message;
-      reason = reason.substr(0, std::min({reason.find(conformance::kMayBeWhy), reason.find('\n'), size_t{300}}));
-      ++counts[std::string(reason)];
-    }
-    std::vector<std::pair<int, std::string>> reasons;
-    for (const auto& [reason, count] : counts) reasons.emplace_back(count, reason);
-    std::ranges::stable_sort(reasons, std::greater(), &std::pair<int, std::string>::first);
-    if (reasons.size() > kShownObstacles) reasons.resize(kShownObstacles);
-    if (!reasons.empty()) std::printf("no verdict:\n");
-    for (const auto& [count, reason] : reasons) std::printf("%5d  %s\n", count, reason.c_str());
-  }
-
   void PrintSummary(const std::string& folder) const {
-    PrintFailures();
-    PrintObstacles();
+    std::printf("%s", ListFailures(run_).c_str());
+    for (const auto& host : hosts_) {
+      if (host->Guest() != nullptr) std::printf("%s", host->Guest()->summary().c_str());
+    }
     std::printf("%s", faults_.Table().c_str());
     for (const std::string& backend : run_.backends) {
       std::map<Outcome, int> counts;

@@ -59,7 +59,10 @@
   function verdict() {
     const counts = tally(all);
     const failed = counts.fail || 0;
-    const good = !failed && counts.pass && !run.aborted && !run.mutant;
+    // The rule of TooManyInconclusive in reports/verdict.h.
+    const remote = tally(run.results.filter((r) => r.backend === "remote"));
+    const doubtful = remote.inconclusive > 3 && remote.inconclusive * 20 > judged(remote);
+    const good = !failed && counts.pass && !run.aborted && !run.mutant && !doubtful;
     const checked = judged(counts);
     const title = failed
       ? [h("b", {}, failed + " of " + plural(checked, "behaviour")), failed === 1 ? " does not hold" : " do not hold"]
@@ -73,6 +76,8 @@
     return h("section", {class: "verdict " + tone},
       run.mutant ? h("div", {class: "stamp"}, "Mutant ", h("code", {}, run.mutant), " was enabled: this run tests the tests, not a cluster") : null,
       run.aborted ? h("div", {class: "stamp"}, "Aborted: " + run.aborted) : null,
+      ...run.results.filter((r) => r.id.startsWith("cluster/health/")).map((r) =>
+        h("div", {class: "stamp"}, "The cluster is broken: " + r.message)),
       h("h1", {}, title),
       h("p", {class: "lead"}, plural(run.results.length, "test run") + " of " + plural(all.length, "behaviour") + " on " +
         run.backends.join(", ") + " in " + time(run.duration_ms) + "."),

@@ -20,6 +20,10 @@ namespace kp::chaos {
 class BrokenApi;
 }
 
+namespace kp::conformance {
+class GuestRun;
+}
+
 namespace kp::cli {
 
 // Whether simulated connections are real TLS: a handshake costs more than most tests, so one world in ten has it.
@@ -74,6 +78,8 @@ class BackendHost {
   virtual void Renew() {}
   // In a worker.
   virtual reports::TestResult Run(const conformance::Job& job, const conformance::Entry& entry) = 0;
+  // After Start: what paces and judges the tests on a real cluster; null where they need neither.
+  virtual conformance::GuestRun* Guest() { return nullptr; }
   // True where one test at a time may run: what it does to the whole store must not meet another one.
   virtual bool OneAtATime() const { return false; }
   // Whose server answers; after Start.

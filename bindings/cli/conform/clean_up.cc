@@ -6,7 +6,9 @@
 #include <set>
 
 #include "conformance/context.h"
+#include "conformance/footprint.h"
 #include "reference/api/codecs/json.h"
+#include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
@@ -19,7 +21,7 @@ using client::ObjectRef;
 using client::Resource;
 
 constexpr Duration kCallBudget = 30s;
-constexpr Duration kLookEvery = 500ms;
+constexpr Duration kLookEvery = 2s;
 constexpr std::string_view kPrefix = "kubeproof-";
 constexpr size_t kDrawn = 6;
 constexpr std::string_view kFinalizer = "kubeproof.test/";  // those of tests begin so
@@ -37,7 +39,7 @@ class Sweeper {
  public:
   explicit Sweeper(fixtures::Cluster& cluster) : cluster_(cluster) {}
 
-  // Of all kinds whose objects are in no namespace, and can be listed and deleted.
+  // Of all kinds whose objects can be listed and deleted.
   Status Discover() {
     std::vector<std::string> paths = {"/api/v1"};
     const std::vector<Value> groups = Get({"/apis"}, kPlain);
@@ -53,9 +55,11 @@ class Sweeper {
           return std::ranges::any_of(kind["verbs"].items(), [&](const Value& each) { return each.AsString() == verb; });
         };
         const std::string plural = kind["name"].str();
-        if (kind["namespaced"].AsBool() || !can("list") || !can("delete")) continue;
-        kinds_.push_back({slash == std::string::npos ? "" : version.substr(0, slash),
-                          slash == std::string::npos ? version : version.substr(slash + 1), plural, false});
+        if (!can("list") || !can("delete")) continue;
+        const bool namespaced = kind["namespaced"].AsBool();
+        (namespaced ? namespaced_kinds_ : kinds_)
+            .push_back({slash == std::string::npos ? "" : version.substr(0, slash),
+                        slash == std::string::npos ? version : version.substr(slash + 1), plural, namespaced});
       }
     }
     SpareMachines();
@@ -89,24 +93,15 @@ class Sweeper {
     });
   }
 
-  // A test that was killed may have left a finalizer that nobody else takes away: on the namespace, or on one of the
-  // few kinds that tests hold so.
+  // A test that was killed may have left a finalizer that nobody else removes: on a cluster-scoped object, on its
+  // namespace, or on an object in it.
   void Release(const std::vector<Thing>& things) {
-    std::vector<std::string> paths;
     for (const Thing& thing : things) {
+      ReleaseObject(client::PathOf(thing.ref), thing.object);
       if (thing.ref.resource != client::kNamespaces) continue;
-      ReleaseNamespace(thing.ref.name);
-      for (const Resource& kind : {client::kConfigMaps, client::kSecrets}) {
-        paths.push_back(client::PathOf({kind, thing.ref.name, "", ""}));
-      }
-    }
-    const std::vector<Value> lists = Get(paths, kNamesOnly);
-    for (size_t i = 0; i < lists.size(); ++i) {
-      for (const Value& item : lists[i]["items"].items()) {
-        if (!IsHeld(item["metadata"]["finalizers"])) continue;
-        const std::string path = paths[i] + "/" + item["metadata"]["name"].str();
-        Send("PATCH", path, "application/merge-patch+json", Obj({{"metadata", Obj({{"finalizers", nullptr}})}}));
-      }
+      const Value ns = Get({client::PathOf(thing.ref)}, kPlain)[0];
+      ReleaseNamespace(ns);
+      if (api::HasCondition(ns, "NamespaceFinalizersRemaining", "True")) ReleaseContent(ns);
     }
   }
 
@@ -135,9 +130,28 @@ class Sweeper {
                                [](const Value& name) { return name.AsString().starts_with(kFinalizer); });
   }
 
-  void ReleaseNamespace(const std::string& name) {
-    const std::string path = client::PathOf({client::kNamespaces, "", name, ""});
-    const Value object = Get({path}, kPlain)[0];
+  void ReleaseObject(const std::string& path, const Value& object) {
+    if (const auto patch = conformance::ReleasingPatch(object))
+      Send("PATCH", path, "application/merge-patch+json", *patch);
+  }
+
+  // The namespace controller names the resources that are left.
+  void ReleaseContent(const Value& ns) {
+    const std::string_view remaining = api::ConditionOf(ns, "NamespaceContentRemaining")["message"].AsString();
+    std::vector<std::string> paths;
+    for (const Resource& kind : namespaced_kinds_) {
+      if (remaining.find(kind.plural) == std::string_view::npos) continue;
+      paths.push_back(client::PathOf({kind, ns["metadata"]["name"].str(), "", ""}));
+    }
+    const std::vector<Value> lists = Get(paths, kNamesOnly);
+    for (size_t i = 0; i < lists.size(); ++i) {
+      for (const Value& item : lists[i]["items"].items())
+        ReleaseObject(paths[i] + "/" + item["metadata"]["name"].str(), item);
+    }
+  }
+
+  void ReleaseNamespace(const Value& object) {
+    const std::string path = client::PathOf({client::kNamespaces, "", object["metadata"]["name"].str(), ""});
     if (!IsHeld(object["spec"]["finalizers"])) return;
     std::vector<Value> others;  // the cluster's own have still to do their work
     for (const Value& name : object["spec"]["finalizers"].items()) {
@@ -173,7 +187,8 @@ class Sweeper {
   }
 
   fixtures::Cluster& cluster_;
-  std::vector<Resource> kinds_;
+  std::vector<Resource> kinds_;  // cluster-scoped
+  std::vector<Resource> namespaced_kinds_;
   std::set<std::string, std::less<>> spared_;  // marks that are none
 };
 
@@ -200,16 +215,20 @@ std::string_view MarkIn(std::string_view name) {
   return is_mark ? name.substr(0, size) : "";
 }
 
-Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark,
-                                                 const std::function<bool()>& patient) {
+Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
+                                                 const std::function<bool()>& interrupted) {
   Sweeper sweeper(cluster);
   if (Status known = sweeper.Discover(); !known.ok()) return known;
   Result<std::vector<Thing>> things = sweeper.Find(mark);
-  while (things.ok() && !things->empty()) {
+  Time last_progress = cluster.env().Now();
+  size_t fewest = things.ok() ? things->size() : 0;
+  for (Duration pause = 50ms; things.ok() && !things->empty(); pause = std::min(pause * 2, kLookEvery)) {
+    if (things->size() < fewest) last_progress = cluster.env().Now();
+    fewest = std::min(fewest, things->size());
     sweeper.Delete(*things);
     sweeper.Release(*things);
-    if (!patient()) break;
-    cluster.Pump([] { return false; }, kLookEvery);
+    if (cluster.env().Now() - last_progress >= patience || interrupted()) break;
+    cluster.Pump([] { return false; }, pause);
     things = sweeper.Find(mark);
   }
   if (!things.ok()) return things.status();

@@ -22,9 +22,9 @@ std::string DrawMark(Random& random);
 // That of the run that made something of this name; "" for what no test has made.
 std::string_view MarkIn(std::string_view name);
 
-// Removes what has `mark`, or with "" that of any run, and waits until it is gone, for as long as `patient` says so.
-// What is still there: "namespaces/kubeproof-7x2kfq-kp-5h2k9sbd".
-Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark,
-                                                 const std::function<bool()>& patient);
+// Removes what has `mark`, or with "" that of any run, and waits until it is gone, or until nothing has gone for
+// `patience`. Returns what is still there: "namespaces/kubeproof-7x2kfq-kp-5h2k9sbd".
+Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
+                                                 const std::function<bool()>& interrupted);
 
 }  // namespace kp::cli

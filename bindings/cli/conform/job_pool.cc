@@ -23,6 +23,7 @@ namespace {
 // A stack trace and some log lines; a worker may write more than anybody reads.
 constexpr size_t kKeptStderr = 8192;
 constexpr Duration kExitPeriod = 5ms;
+constexpr Duration kPollPeriod = 20ms;
 
 struct Pipe {
   int read_end;
@@ -274,6 +275,8 @@ void JobPool::Start(std::vector<size_t> jobs, const Work& work) {
 bool JobPool::Run(const Next& next, const Work& work, const OnEnd& on_end) {
   bool exhausted = false;
   while (!stopped_) {
+    const bool has_waiting = options_.poll && options_.poll();
+    if (has_waiting) exhausted = false;
     while (!exhausted && running_.size() < static_cast<size_t>(options_.workers)) {
       std::vector<size_t> jobs;
       while (jobs.size() < options_.batch && !exhausted) {
@@ -283,13 +286,13 @@ bool JobPool::Run(const Next& next, const Work& work, const OnEnd& on_end) {
       }
       if (!jobs.empty()) Start(std::move(jobs), work);
     }
-    if (running_.empty()) return true;
+    if (running_.empty() && !has_waiting) return true;
     auto ended = running_.end();
     const auto find_ended = [&] {
       ended = std::ranges::find_if(running_, [](const auto& worker) { return worker->job_ended(); });
       return ended != running_.end() || stopped_;
     };
-    const Status status = env_.RunUntil(find_ended, 1h);
+    const Status status = env_.RunUntil(find_ended, options_.poll ? kPollPeriod : Duration(1h));
     if (status.code() == Code::kAborted) stopped_ = true;
     if (ended == running_.end() || stopped_) continue;
     Worker& worker = **ended;

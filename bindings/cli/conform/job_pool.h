@@ -33,6 +33,9 @@ struct JobPoolOptions {
   // How many jobs a process does, one after another: a new one costs more than a small simulation. Jobs are
   // planned that much ahead.
   size_t batch = 1;
+  // Whether jobs are waiting for something other than a free worker. If it is set, it is called several times a second,
+  // and `next` is asked again each time.
+  std::function<bool()> poll = {};
 };
 
 class JobPool {

@@ -148,5 +148,20 @@ TEST_F(JobPoolTest, RunsNoMoreAtATimeThanAsked) {
   EXPECT_EQ(most, 2);
 }
 
+TEST_F(JobPoolTest, WaitsForJobsThatMayNotStartYet) {
+  int polls = 0;
+  bool has_started = false;
+  JobPool pool(env_, {.poll = [&] { return ++polls > 0 && !has_started; }});
+  std::string output;
+  const auto next = [&]() -> std::optional<size_t> {
+    if (polls < 3 || has_started) return std::nullopt;
+    has_started = true;
+    return 0;
+  };
+  EXPECT_TRUE(pool.Run(
+      next, [](size_t) { return "done"; }, [&](size_t, const JobEnd& end) { output = end.output; }));
+  EXPECT_EQ(output, "done");
+}
+
 }  // namespace
 }  // namespace kp::cli

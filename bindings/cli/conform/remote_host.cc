@@ -7,6 +7,7 @@
 #include "bindings/cli/conform/cluster_survey.h"
 #include "bindings/cli/kubeconfig_login.h"
 #include "conformance/admission_changes.h"
+#include "conformance/guest_run.h"
 #include "conformance/image_probe.h"
 #include "conformance/obstacles.h"
 #include "conformance/test_image.h"
@@ -21,14 +22,12 @@ namespace {
 using conformance::Capabilities;
 using conformance::Entry;
 using conformance::Job;
+using conformance::RunsPods;
 using containers::IsInterrupted;
 using reports::TestResult;
 
 // How long a server may be away before a run gives it up.
 constexpr Duration kAway = 30s;
-
-// Whether the behaviour's test runs pods there: what asks the cluster's DNS does so from one.
-bool RunsPods(const Entry& entry) { return Needed(entry, "nodes") > 0 || Needed(entry, "dns") > 0; }
 
 class RemoteHost : public BackendHost {
  public:
@@ -68,7 +67,9 @@ class RemoteHost : public BackendHost {
   Status Start() override {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
-    conformance::Context context(**cluster, "admission", (*cluster)->env().random().Next());
+    observed_ = std::move(*cluster);
+    guest_.emplace(*observed_, conformance::GuestOptions{mark_, shape_.namespace_labels, IsInterrupted});
+    conformance::Context context(*observed_, "admission", observed_->env().random().Next());
     context.KeepToOwn(mark_, shape_.namespace_labels);
     try {
       (void)context.ns();
@@ -77,6 +78,7 @@ class RemoteHost : public BackendHost {
       const api::Value pod = api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}});
       admission_ = conformance::ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
     } catch (const conformance::TestEnd& end) {
+      is_broken_ = conformance::IsTimeout(end.message) && guest_->FindOutage();
       // Who may make no pods is told so when a test wants one.
       if (context.HasNamespace()) return Status::Ok();
       return {Code::kPermissionDenied, "no test can make its namespace: " + end.message +
@@ -136,21 +138,17 @@ class RemoteHost : public BackendHost {
       result.message = std::string(kClusterLost) + cluster.status().message();
       return result;
     }
-    // The names of an earlier run may still be in use there.
     Job own = job;
-    own.salt = (*cluster)->env().random().Next();
-    own.mark = mark_;
-    own.namespace_labels = shape_.namespace_labels;
     own.obstacle = [this](conformance::Context& context) { return conformance::ObstacleOf(context, admission_); };
-    return conformance::RunJob(own, **cluster);
+    return guest_->Run(own, **cluster);
   }
+
+  conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
 
   Status CleanUp(Duration patience) override {
     auto cluster = Connect();
     if (!cluster.ok()) return Left(cluster.status().message());
-    runtime::Env& env = (*cluster)->env();
-    const Time end = env.Now() + patience;
-    const auto left = RemoveLeftovers(**cluster, mark_, [&] { return env.Now() < end && !IsInterrupted(); });
+    const auto left = RemoveLeftovers(**cluster, mark_, patience, IsInterrupted);
     if (!left.ok()) return Left(left.status().message());
     // What nobody waits for goes by itself.
     const bool gone = left->empty() || patience == Duration(0);
@@ -164,6 +162,10 @@ class RemoteHost : public BackendHost {
   }
 
   std::string ServerIdentity() const override { return identity_; }
+  // "1.34.3" of "v1.34.3-eks-1234 at 10.0.0.1:6443".
+  std::string ServerVersion() const override {
+    return identity_.starts_with('v') ? identity_.substr(1, identity_.find_first_not_of("0123456789.", 1) - 1) : "";
+  }
   std::string RecipeFlags() const override {
     return Where() + (shape_.slow ? " --slow" : "") + (shape_.allow_disruptive ? " --allow-disruptive" : "") +
            (shape_.docker_config.empty() ? "" : " --docker-config " + shape_.docker_config) + LabelFlags();
@@ -214,7 +216,17 @@ class RemoteHost : public BackendHost {
     }
   }
 
+  // Pods that never start are no reason to leave tests out: the cluster is broken, or it was slow for a while.
   conformance::ImageProbe ProbeImage() {
+    if (is_broken_) return {options_.nodes};
+    const conformance::ImageProbe probe = TryImage();
+    const bool has_timed_out = conformance::IsTimeout(probe.trouble) ||
+                               (probe.trouble + probe.others).find(conformance::kDidNotStart) != std::string::npos;
+    if (!has_timed_out) return probe;
+    return guest_->FindOutage() ? conformance::ImageProbe{options_.nodes} : TryImage();
+  }
+
+  conformance::ImageProbe TryImage() {
     auto cluster = Connect();
     if (!cluster.ok()) return {.trouble = cluster.status().message()};
     conformance::Context context(**cluster, "image", (*cluster)->env().random().Next());
@@ -235,6 +247,9 @@ class RemoteHost : public BackendHost {
   bool dual_stack_ = false;
   std::vector<std::string> admission_;  // what it changes
   std::optional<conformance::ImageProbe> image_;
+  std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
+  std::optional<conformance::GuestRun> guest_;
+  bool is_broken_ = false;  // already at the start
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 cluster of `kubeproof up` as a stranger, interrupted and killed."""
 
 import argparse
+import http.client
 import http.server
 import json
 import os
@@ -361,6 +362,55 @@ class Stranger(Conform):
         ids = ["api/policy/refuses-what-breaks-a-rule", "pods/standards/refuse-what-their-level-forbids"]
         results, _ = self.outcomes(self.file("config", self.stand_before(lambda *_: None)), ids)
         self.assertEqual(["pass", "pass"], [results[each]["outcome"] for each in ids], results)
+
+    def test_many_inconclusive_tests_are_no_pass(self) -> None:
+        def judge(method: str, path: str, _headers: dict[str, str], _body: bytes) -> object:
+            return refusal("Unauthorized", 401) if creates("configmaps", method, path) else None
+
+        kubeconfig = self.file("config", self.stand_before(judge))
+        code, out, error = self.conform("--kubeconfig", kubeconfig, "--focus", "api/object/")
+        self.assertEqual(1, code, out + error)
+        self.assertRegex(out, r"\d+ of \d+ tests are inconclusive, and a run passes with at most 5 %\n")
+        self.assertRegex(out, r"remote: +\d+ pass")
+        self.assertNotIn("failed:", out)
+
+    def test_a_run_shares_namespaces_and_leaves_none(self) -> None:
+        created = []
+
+        def judge(method: str, path: str, _headers: dict[str, str], _body: bytes) -> None:
+            if creates("namespaces", method, path):
+                created.append(path)
+
+        kubeconfig = self.file("config", self.stand_before(judge))
+        code, out, error = self.conform("--kubeconfig", kubeconfig, "--focus", "api/object/", "--jobs=2")
+        self.assertEqual(0, code, out + error)
+        self.assertLess(len(created), int(re.search(r"(\d+) pass", out).group(1)))
+        self.assertRegex(out, r"median reaction times: a write .*\npeak load: \d+ terminating namespaces")
+        self.assertEqual([], self.api.made_by_tests())
+
+    def test_a_failure_on_a_healthy_cluster_explains_itself(self) -> None:
+        def judge(method: str, path: str, _headers: dict[str, str], body: bytes) -> object:
+            is_of_test = creates("pods", method, path) and json.loads(body)["metadata"]["name"] == "p"
+            return body.replace(b'"name":"c"', b'"name":"other"') if is_of_test else None
+
+        kubeconfig = self.file("config", self.stand_before(judge))
+        code, out, error = self.conform("--kubeconfig", kubeconfig, "--id", "pods/status/of-a-running-pod")
+        self.assertEqual(1, code, out + error)
+        self.assertRegex(out, r"pods:\n +Pod p: Running on \S+\n +container other: running, ready\n")
+        self.assertNotIn("the cluster is broken", out)
+
+    def test_streams_refuse_a_client_that_accepts_only_json_as_in_kubernetes(self) -> None:
+        pods = "/api/v1/namespaces/default/pods"
+        self.api.call(pods, {"metadata": {"name": "echo"}, "spec": {"containers": [{"name": "c", "image": "i"}]}})
+        self.assertTrue(wait_until(lambda: self.api.call(pods + "/echo")["status"]["phase"] == "Running", 30))
+        for version, accept, status in ((4, "application/json", 406), (4, "application/json, */*", 101),
+                                        (5, "application/json", 101)):
+            connection = http.client.HTTPSConnection(self.api.server[8:], context=self.api.context, timeout=30)
+            self.addCleanup(connection.close)
+            connection.request("GET", pods + "/echo/exec?stdout=true&command=true", headers={
+                "accept": accept, "connection": "Upgrade", "upgrade": "websocket", "sec-websocket-version": "13",
+                "sec-websocket-key": "A" * 22 + "==", "sec-websocket-protocol": f"v{version}.channel.k8s.io"})
+            self.assertEqual(status, connection.getresponse().status, (version, accept))
 
     def start(self):
         """A run whose tests have made something."""

@@ -1,0 +1,222 @@
+#include "conformance/guest_run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/direct_call.h"
+#include "conformance/explanation.h"
+#include "conformance/footprint.h"
+#include "conformance/test_image.h"
+#include "reports/verdict.h"
+
+namespace kp::conformance {
+namespace {
+
+using reports::Outcome;
+using reports::TestResult;
+
+// For the probes, for a health check, and for the tests that create a second namespace.
+constexpr int kReservedNamespaces = 3;
+constexpr int kMostPodsPerNode = 12;
+constexpr Duration kBetweenHealthChecks = 2min;
+// A health check waits this long on a cluster that was slow lately: a component may be restarting.
+constexpr Duration kPatienceUnderLoad = 3min;
+constexpr Duration kStuckAfter = 3min;
+// The object of the timeline entry by which a worker hands a namespace back.
+constexpr std::string_view kSpareEntry = "spare namespace";
+
+bool NeedsCapability(const Entry& entry, std::string_view capability) {
+  return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
+}
+
+bool RunsAlone(const Entry& entry) { return NeedsCapability(entry, "disruption"); }
+bool NeedsScheduler(const Entry& entry) { return RunsPods(entry) || entry.area() == "scheduling"; }
+
+// Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
+bool SharesNamespace(const Entry& entry) {
+  return !RunsPods(entry) && (entry.area() == "api" || entry.area() == "validation" || entry.area() == "config");
+}
+
+}  // namespace
+
+bool RunsPods(const Entry& entry) { return NeedsCapability(entry, "nodes") || NeedsCapability(entry, "dns"); }
+
+int PodTestsAtOnce(int nodes, Duration pod_start_time) {
+  constexpr Duration kPrompt = 6s;
+  const int most = std::clamp(5 * nodes, 5, 12);
+  return pod_start_time <= kPrompt ? most : std::max(2, static_cast<int>(most * kPrompt / pod_start_time));
+}
+
+GuestRun::GuestRun(fixtures::Cluster& cluster, GuestOptions options)
+    : cluster_(cluster), options_(std::move(options)) {}
+
+// Null if the user may not create it: the run then goes without measurements.
+const ProbeSite* GuestRun::Site() {
+  if (!site_) site_ = CreateProbeSite(cluster_, options_.mark, options_.namespace_labels);
+  return site_->ok() ? &**site_ : nullptr;
+}
+
+bool GuestRun::FindOutage() {
+  has_unchecked_failure_ = false;
+  if (!outages_.empty() || Site() == nullptr) return !outages_.empty();
+  HealthCheckOptions check{.nodes = checks_nodes_, .interrupted = options_.interrupted};
+  const Time now = cluster_.env().Now();
+  if (meter_ && !OverloadDuring(meter_->times(), now - kPatienceUnderLoad, now).empty()) {
+    check.patience = kPatienceUnderLoad;
+  }
+  outages_ = CheckHealth(cluster_, *Site(), check);
+  last_check_ = cluster_.env().Now();
+  return !outages_.empty();
+}
+
+void GuestRun::Begin(std::map<size_t, const Entry*> tests, const std::vector<const Entry*>& selection) {
+  tests_ = std::move(tests);
+  for (const auto& [index, entry] : tests_) waiting_.push_back(index);
+  // Tests with pods take longest, so they start first, and the others fill the gaps.
+  std::ranges::stable_sort(waiting_, {}, [this](size_t index) {
+    return std::pair(RunsAlone(*tests_.at(index)), !RunsPods(*tests_.at(index)));
+  });
+  checks_nodes_ = std::ranges::any_of(selection, [](const Entry* entry) { return NeedsScheduler(*entry); });
+  const api::Value nodes = ReadDirectly(cluster_, "/api/v1/nodes");
+  nodes_ = static_cast<int>(std::ranges::count_if(nodes["items"].items(), TakesTestPods));
+  if (checks_nodes_ && std::ranges::any_of(nodes["items"].items(), IsDown)) FindOutage();
+  census_.emplace(cluster_, options_.mark);
+  if (Site() == nullptr) return;
+  meter_.emplace(cluster_, *Site());
+  meter_->MeasureControlPlane();
+  if (std::ranges::any_of(tests_, [](const auto& test) { return RunsPods(*test.second); })) meter_->MeasurePods();
+}
+
+bool GuestRun::Poll() {
+  cluster_.Pump([] { return false; }, 2ms);
+  CheckStuckNamespaces();
+  std::erase_if(waiting_, [this](size_t index) { return WasBlocked(index); });
+  return !waiting_.empty();
+}
+
+bool GuestRun::IsBlocked(const Entry& entry) const {
+  return std::ranges::any_of(outages_, [&](const Outage& outage) {
+    return outage.blocks == Outage::Blocks::kAll || (outage.blocks == Outage::Blocks::kPods && NeedsScheduler(entry));
+  });
+}
+
+// Every namespace that exists now may be terminating a moment later.
+bool GuestRun::HasRoomForNamespace() const {
+  const int alive = static_cast<int>(running_.size() + spares_.size());
+  return census_->terminating() + alive + kReservedNamespaces < kMostTerminatingNamespaces;
+}
+
+// The run would otherwise wait for ever.
+void GuestRun::CheckStuckNamespaces() {
+  const auto is_stuck = [this] {
+    return running_.empty() && !waiting_.empty() && !HasRoomForNamespace() &&
+           cluster_.env().Now() - census_->last_progress() > kStuckAfter;
+  };
+  if (!is_stuck()) return;
+  if (FindOutage() && std::ranges::all_of(waiting_, [this](size_t index) { return WasBlocked(index); })) return;
+  if (!is_stuck()) return;
+  std::string evidence = "no namespace has finished terminating for " + FormatDuration(kStuckAfter);
+  if (!census_->terminating_names().empty()) {
+    const api::Value ns = ReadDirectly(cluster_, "/api/v1/namespaces/" + *census_->terminating_names().begin());
+    if (!ns.is_null()) evidence += ", such as " + DescribeObject(ns);
+  }
+  outages_.push_back({"namespaces", evidence, Outage::Blocks::kAll});
+}
+
+bool GuestRun::MayStart(const Entry& entry) const {
+  if (IsBlocked(entry)) return false;
+  if (!HasRoomForNamespace() && (spares_.empty() || !SharesNamespace(entry))) return false;
+  int pod_tests = 0;
+  for (const auto& [index, began] : running_) {
+    if (RunsAlone(entry) || RunsAlone(*tests_.at(index))) return false;
+    pod_tests += RunsPods(*tests_.at(index)) ? 1 : 0;
+  }
+  if (!RunsPods(entry) || pod_tests == 0) return true;
+  return pod_tests < PodTestsAtOnce(nodes_, meter_ ? meter_->PodStartTime() : Duration(0)) &&
+         census_->pods() < kMostPodsPerNode * std::max(nodes_, 1);
+}
+
+std::optional<size_t> GuestRun::Next() {
+  const auto next = std::ranges::find_if(waiting_, [this](size_t index) { return MayStart(*tests_.at(index)); });
+  if (next == waiting_.end()) return std::nullopt;
+  const size_t index = *next;
+  waiting_.erase(next);
+  next_shares_ = SharesNamespace(*tests_.at(index));
+  next_spare_.clear();
+  if (next_shares_ && !spares_.empty()) {
+    next_spare_ = std::move(spares_.back());
+    spares_.pop_back();
+  }
+  running_[index] = cluster_.env().Now();
+  return index;
+}
+
+TestResult GuestRun::Run(Job job, fixtures::Cluster& cluster) const {
+  // The names of an earlier run may still be in use there.
+  job.salt = cluster.env().random().Next();
+  job.mark = options_.mark;
+  job.namespace_labels = options_.namespace_labels;
+  Footprint footprint({options_.mark, next_shares_, next_spare_});
+  TestResult result = RunJob(job, cluster);
+  if (!footprint.spare().empty()) result.timeline.push_back({{}, std::string(kSpareEntry), "", footprint.spare()});
+  return result;
+}
+
+void GuestRun::TakeSpareFrom(TestResult& result) {
+  if (result.timeline.empty() || result.timeline.back().object != kSpareEntry) return census_->ExpectDeletion();
+  spares_.push_back(std::move(result.timeline.back().detail));
+  result.timeline.pop_back();
+}
+
+std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result) {
+  const Time began = running_.extract(index).mapped();
+  const Time ended = began + result.duration;
+  TakeSpareFrom(result);
+  const auto first_attempt = repeated_.find(index);
+  if (first_attempt != repeated_.end()) {
+    result.steps.insert(result.steps.begin(), {{}, "the first attempt had no verdict", first_attempt->second, true});
+  }
+  const bool hit_obstacle = result.message.find(std::string(kMayBeWhy) + "within ") != std::string::npos;
+  if (result.outcome != Outcome::kFail && !hit_obstacle) return result;
+  has_unchecked_failure_ = true;
+  if (!IsTimeout(result.message) && !hit_obstacle) return result;
+  // No test starts during the check, so that the cluster has less and less to do.
+  if (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks) FindOutage();
+  if (!outages_.empty() || hit_obstacle || !meter_) return result;
+  const std::string evidence = OverloadDuring(meter_->times(), began, ended);
+  if (evidence.empty()) return result;
+  result.outcome = Outcome::kInconclusive;
+  result.message = "the cluster was overloaded" + std::string(kMayBeWhy) + result.message +
+                   "\nmeasured during the test: " + evidence;
+  if (first_attempt != repeated_.end()) return result;
+  repeated_[index] = result.message;
+  waiting_.push_back(index);
+  return std::nullopt;
+}
+
+void GuestRun::CheckFailures() {
+  if (has_unchecked_failure_) FindOutage();
+}
+
+std::vector<TestResult> GuestRun::Finish(std::string_view backend) {
+  const std::string reactions = meter_ ? SummarizeReactions(meter_->times()) : "";
+  if (!reactions.empty()) summary_ = "median reaction times: " + reactions + "\n";
+  summary_ += "peak load: " + std::to_string(census_->most_terminating()) + " terminating namespaces, " +
+              std::to_string(census_->most_pods()) + " pods\n";
+  if (!repeated_.empty()) {
+    summary_ +=
+        "tests that ran again after a timeout on the overloaded cluster: " + std::to_string(repeated_.size()) + "\n";
+  }
+  meter_.reset();
+  census_.reset();
+  std::vector<TestResult> results;
+  for (const Outage& outage : outages_) {
+    results.push_back({.id = std::string(reports::kOutagePrefix) + outage.component,
+                       .backend = std::string(backend),
+                       .outcome = Outcome::kFail,
+                       .message = outage.evidence});
+  }
+  return results;
+}
+
+}  // namespace kp::conformance
