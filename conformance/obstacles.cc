@@ -85,7 +85,10 @@ std::string ObstacleOfPods(std::string_view area, const std::vector<Value>& pods
       const bool waits =
           condition["type"] == Value("PodScheduled") && condition["status"] == Value("False") && !is_idle;
       const auto is_said = [&](std::string_view words) { return Has(message, words); };
-      if (waits && std::ranges::any_of(kNoRoom, is_said))
+      // The taint of a control plane node is in the message of every pod that selects no node at all.
+      const bool selects_none =
+          is_said("didn't match Pod's node affinity") && !is_said("Too many pods") && !is_said("Insufficient ");
+      if (waits && !selects_none && std::ranges::any_of(kNoRoom, is_said))
         return "no node has enough free resources for pod " + NameIn(pod) + ": " + message;
     }
   }

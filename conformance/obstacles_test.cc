@@ -43,6 +43,9 @@ TEST(Obstacles, ArePodsThatNoNodeHasRoomFor) {
   EXPECT_EQ(ObstacleOfPods("scheduling", {pod}), "");
   const Value idle = pod.With({"spec", "nodeSelector"}, Obj({{"kubeproof.test/no-node", "has-this"}}));
   EXPECT_EQ(ObstacleOfPods("apps", {idle}), "");
+  const Value unmatched = pod["status"]["conditions"][0].With(
+      "message", "1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.");
+  EXPECT_EQ(ObstacleOfPods("apps", {pod.With({"status", "conditions"}, Arr({unmatched}))}), "");
 }
 
 TEST(Obstacles, AreChangesOfPodsWhereThereIsOne) {

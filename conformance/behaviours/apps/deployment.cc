@@ -246,8 +246,10 @@ BEHAVIOUR("apps/deployment/tells-when-the-deadline-passes") { Overdue(t); }
 
 BEHAVIOUR("apps/deployment/a-new-template-gets-time-of-its-own") {
   auto watch = t.Watch(kDeployments, {.resource_version = VersionOf(Overdue(t))});
-  Restart(t, "1");
-  const Value generation = t.MustGet(kDeployments, "web").At({"metadata", "generation"});
+  // A slow controller would exceed the short deadline again before it writes its first status.
+  const Value spec = Obj({{"progressDeadlineSeconds", 600}}).With({"template", "metadata", "annotations", "new"}, "1");
+  const Value generation =
+      t.MustPatch(kDeployments, "web", client::PatchType::kMerge, Obj({{"spec", spec}})).At({"metadata", "generation"});
   Value first;
   t.Eventually("the controller has seen the new template", [&] {
     for (const WatchRecord& record : watch->events()) {

@@ -88,8 +88,12 @@ BEHAVIOUR("batch/cronjob/starts-one-job-for-each-time") {
   t.Step("forget that it was started");
   // The controller does nothing for a time whose Job is in `active`. Source: syncCronJob in pkg/controller/cronjob.
   MakeOverdue(t, Obj({{"active", nullptr}}));
-  t.EventuallyObject(kCronJobs, "tick", "the time is known again", knows_the_time);
-  t.ExpectEq(Jobs(t).size(), size_t{1}, "number of Jobs");
+  // The controller of 1.34.3 reports the Job that it has forgotten, but its request for that Job fails.
+  const Value cron = t.EventuallyObject(kCronJobs, "tick", "the controller finds the Job again", [&](const Value& now) {
+    return knows_the_time(now) || !EventsAbout(t, now, "UnexpectedJob").empty();
+  });
+  t.Always("there is one Job, and no failed attempt to create another",
+           [&] { return Jobs(t).size() == 1 && EventsAbout(t, cron, "FailedCreate").empty(); });
 }
 
 BEHAVIOUR("batch/cronjob/follows-its-time-zone") {
