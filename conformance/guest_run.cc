@@ -56,13 +56,25 @@ const ProbeSite* GuestRun::Site() {
   return site_->ok() ? &**site_ : nullptr;
 }
 
+ReactionTimes GuestRun::AllReactions() const {
+  ReactionTimes times = census_ ? census_->deletion_times() : ReactionTimes();
+  if (meter_) times.insert(times.end(), meter_->times().begin(), meter_->times().end());
+  return times;
+}
+
 bool GuestRun::FindOutage() {
   has_unchecked_failure_ = false;
   if (!outages_.empty() || Site() == nullptr) return !outages_.empty();
   HealthCheckOptions check{.nodes = checks_nodes_, .interrupted = options_.interrupted};
   const Time now = cluster_.env().Now();
-  if (meter_ && !OverloadDuring(meter_->times(), now - kPatienceUnderLoad, now).empty()) {
+  const bool has_backlog = census_ && census_->terminating() > kReservedNamespaces;
+  if (has_backlog || !OverloadDuring(AllReactions(), now - kPatienceUnderLoad, now).empty()) {
     check.patience = kPatienceUnderLoad;
+  }
+  if (census_) {
+    check.saw_namespace_go = [this, before = census_->deletion_times().size()] {
+      return census_->deletion_times().size() > before;
+    };
   }
   outages_ = CheckHealth(cluster_, *Site(), check);
   last_check_ = cluster_.env().Now();
@@ -116,8 +128,8 @@ void GuestRun::CheckStuckNamespaces() {
   if (FindOutage() && std::ranges::all_of(waiting_, [this](size_t index) { return WasBlocked(index); })) return;
   if (!is_stuck()) return;
   std::string evidence = "no namespace has finished terminating for " + FormatDuration(kStuckAfter);
-  if (!census_->terminating_names().empty()) {
-    const api::Value ns = ReadDirectly(cluster_, "/api/v1/namespaces/" + *census_->terminating_names().begin());
+  if (!census_->SomeTerminating().empty()) {
+    const api::Value ns = ReadDirectly(cluster_, "/api/v1/namespaces/" + census_->SomeTerminating());
     if (!ns.is_null()) evidence += ", such as " + DescribeObject(ns);
   }
   outages_.push_back({"namespaces", evidence, Outage::Blocks::kAll});
@@ -183,7 +195,9 @@ std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result) {
   // No test starts during the check, so that the cluster has less and less to do.
   if (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks) FindOutage();
   if (!outages_.empty() || hit_obstacle || !meter_) return result;
-  const std::string evidence = OverloadDuring(meter_->times(), began, ended);
+  // A backlog of the namespace controller delays no other test.
+  const bool deletes_namespaces = tests_.at(index)->area() == "namespaces";
+  const std::string evidence = OverloadDuring(deletes_namespaces ? AllReactions() : meter_->times(), began, ended);
   if (evidence.empty()) return result;
   result.outcome = Outcome::kInconclusive;
   result.message = "the cluster was overloaded" + std::string(kMayBeWhy) + result.message +
@@ -199,7 +213,7 @@ void GuestRun::CheckFailures() {
 }
 
 std::vector<TestResult> GuestRun::Finish(std::string_view backend) {
-  const std::string reactions = meter_ ? SummarizeReactions(meter_->times()) : "";
+  const std::string reactions = SummarizeReactions(AllReactions());
   if (!reactions.empty()) summary_ = "median reaction times: " + reactions + "\n";
   summary_ += "peak load: " + std::to_string(census_->most_terminating()) + " terminating namespaces, " +
               std::to_string(census_->most_pods()) + " pods\n";

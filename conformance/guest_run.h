@@ -63,6 +63,7 @@ class GuestRun {
 
  private:
   const ProbeSite* Site();
+  ReactionTimes AllReactions() const;
   bool IsBlocked(const Entry& entry) const;
   bool HasRoomForNamespace() const;
   bool MayStart(const Entry& entry) const;

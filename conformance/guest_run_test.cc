@@ -42,6 +42,14 @@ void TimesOutUnderLoad(Context& t) {
   EXPECT_TRUE(t.cluster().faults()->Resume("controller-manager-0").ok());
   TimesOut(t);
 }
+void TimesOutAfterSlowNamespace(Context& t) {
+  const Value held = ObjectNamed("a").With({"metadata", "finalizers"}, api::Arr({"other.io/hold"}));
+  t.MustCreate(client::kConfigMaps, held);
+  t.MustDelete(client::kNamespaces, t.ns());
+  t.Sleep(40s);
+  t.MustPatch(client::kConfigMaps, "a", client::PatchType::kMerge, held.With({"metadata", "finalizers"}, nullptr));
+  TimesOut(t);
+}
 void FailsUnderLoad(Context& t) {
   EXPECT_THROW(TimesOutUnderLoad(t), TestEnd);
   t.ExpectEq(1, 2, "the number");
@@ -138,6 +146,16 @@ TEST_F(GuestRunTest, ATimeoutUnderLoadIsRepeatedOnceAndThenInconclusive) {
   EXPECT_EQ(results[0].outcome, Outcome::kInconclusive);
   EXPECT_THAT(results[0].message, HasSubstr("measured during the test: a controller's reaction took up to "));
   EXPECT_EQ(attempts_, 2);
+}
+
+TEST_F(GuestRunTest, ASlowNamespaceExcusesATestOfNamespaces) {
+  const TestResult result = RunTests({.id = "namespaces/a/b"}, 1, TimesOutAfterSlowNamespace).back();
+  EXPECT_EQ(result.outcome, Outcome::kInconclusive);
+  EXPECT_THAT(result.message, HasSubstr("deleting a namespace took up to "));
+}
+
+TEST_F(GuestRunTest, ASlowNamespaceExcusesNoOtherTest) {
+  EXPECT_EQ(RunTests(api_, 1, TimesOutAfterSlowNamespace).back().outcome, Outcome::kFail);
 }
 
 TEST_F(GuestRunTest, AWrongValueUnderLoadIsAFailure) {

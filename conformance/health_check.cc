@@ -136,7 +136,8 @@ class HealthCheck {
     const Value empty = Obj({{"metadata", Obj({{"name", ns}, {"labels", site_.labels}})}});
     if (CallDirectly(cluster_, {"POST", "/api/v1/namespaces", empty}).ok() &&
         CallDirectly(cluster_, {"DELETE", "/api/v1/namespaces/" + ns}).ok()) {
-      probes_.push_back({"controllers", "namespace", "/api/v1/namespaces/" + ns, IsAbsent});
+      const auto works = [this](const Value& now) { return now.is_null() || options_.saw_namespace_go(); };
+      probes_.push_back({"controllers", "namespace", "/api/v1/namespaces/" + ns, works});
     }
   }
 

@@ -23,6 +23,8 @@ struct HealthCheckOptions {
   Duration patience = 60s;  // for the components, and again for the network
   bool nodes = true;        // also checks the scheduler, the kubelets, the pod network, Services and DNS
   std::function<bool()> interrupted = [] { return false; };
+  // Whether any other namespace has finished terminating meanwhile. The probe's own may be at the end of a long queue.
+  std::function<bool()> saw_namespace_go = [] { return false; };
 };
 
 // Returns as soon as everything has worked once. A probe that the user may not create is left out, and an interrupted

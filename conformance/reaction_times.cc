@@ -15,8 +15,11 @@ struct ReactionKind {
 
 // In the order of Reaction. The limit of a write is the upstream SLO for its 99th percentile, and that of a pod is
 // twice the SLO. Source: https://github.com/kubernetes/community/blob/master/sig-scalability/slos/slos.md
-constexpr ReactionKind kReactionKinds[] = {
-    {"a write", 1s}, {"a controller's reaction", 5s}, {"scheduling a pod", 5s}, {"starting a pod", 10s}};
+constexpr ReactionKind kReactionKinds[] = {{"a write", 1s},
+                                           {"a controller's reaction", 5s},
+                                           {"scheduling a pod", 5s},
+                                           {"starting a pod", 10s},
+                                           {"deleting a namespace", 30s}};
 
 const ReactionKind& KindOf(Reaction reaction) { return kReactionKinds[static_cast<size_t>(reaction)]; }
 

@@ -9,7 +9,7 @@
 
 namespace kp::conformance {
 
-enum class Reaction : unsigned char { kWrite, kController, kScheduling, kPodStart };
+enum class Reaction : unsigned char { kWrite, kController, kScheduling, kPodStart, kNamespaceDeletion };
 
 // Only reactions that completed are recorded: a component that never reacts is broken, not overloaded.
 struct ReactionTime {

@@ -53,14 +53,23 @@ void RunCensus::ListNamespaces() {
 }
 
 void RunCensus::OnNamespaces(const Value& list) {
-  std::set<std::string> terminating;
+  const Time now = cluster_.env().Now();
+  std::map<std::string, Time> terminating;
   std::map<std::string, int> pods;
   for (const Value& item : list["items"].items()) {
     const std::string name = item["metadata"]["name"].str();
     pods[name] = pods_[name];
-    if (!item["metadata"]["deletionTimestamp"].is_null()) terminating.insert(name);
+    if (!item["metadata"]["deletionTimestamp"].is_null()) terminating[name] = now;
   }
-  if (terminating_.empty() || !std::ranges::includes(terminating, terminating_)) last_progress_ = cluster_.env().Now();
+  if (terminating_.empty()) last_progress_ = now;
+  for (const auto& [name, since] : terminating_) {
+    if (terminating.contains(name)) {
+      terminating[name] = since;
+      continue;
+    }
+    deletion_times_.push_back({Reaction::kNamespaceDeletion, since, now});
+    last_progress_ = now;
+  }
   terminating_ = std::move(terminating);
   pods_ = std::move(pods);
   most_terminating_ = std::max(most_terminating_, static_cast<int>(terminating_.size()));

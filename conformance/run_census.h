@@ -3,9 +3,9 @@
 #pragma once
 
 #include <map>
-#include <set>
 #include <string>
 
+#include "conformance/reaction_times.h"
 #include "fixtures/cluster.h"
 
 namespace kp::conformance {
@@ -23,7 +23,9 @@ class RunCensus {
   int most_pods() const { return most_pods_; }
   // When a namespace last finished terminating, or none was terminating.
   Time last_progress() const { return last_progress_; }
-  const std::set<std::string>& terminating_names() const { return terminating_; }
+  // "" if none is terminating.
+  std::string SomeTerminating() const { return terminating_.empty() ? "" : terminating_.begin()->first; }
+  const ReactionTimes& deletion_times() const { return deletion_times_; }
 
  private:
   void ListNamespaces();
@@ -32,7 +34,8 @@ class RunCensus {
 
   fixtures::Cluster& cluster_;
   const std::string mark_;
-  std::set<std::string> terminating_;
+  std::map<std::string, Time> terminating_;  // since when
+  ReactionTimes deletion_times_;
   std::map<std::string, int> pods_;  // by namespace; all of the run's are there
   int deletions_ = 0;
   int listed_deletions_ = 0;
