@@ -52,8 +52,10 @@ std::string ReasonText(const Value& state) {
   return parts.empty() ? "" : " (" + Join(parts, ": ") + ")";
 }
 
+bool HasParts(const Value& value) { return (value.is_object() || value.is_array()) && !value.empty(); }
+
 void Flatten(const std::string& path, const Value& value, Fields& fields) {
-  if (value.size() == 0) {
+  if (!HasParts(value)) {
     fields[path] = OnOneLine(api::ToJson(value));
     return;
   }
@@ -198,7 +200,7 @@ std::string DescribeDifference(const Value& expected, const Value& actual) {
   const std::string wanted = api::ToJson(expected);
   const std::string got = api::ToJson(actual);
   const auto is_small = [](const Value& value, const std::string& json) {
-    return value.size() == 0 || json.size() <= kLongestInlineJson;
+    return !HasParts(value) || json.size() <= kLongestInlineJson;
   };
   if (is_small(expected, wanted) && is_small(actual, got)) return "expected " + wanted + ", got " + got;
   Fields expected_fields;
@@ -241,7 +243,7 @@ std::string DescribeNamespace(fixtures::Cluster& cluster, const std::string& ns)
   const Value list = ReadDirectly(cluster, path + "/pods");
   if (list.is_null()) return "";
   std::vector<Value> pods(list["items"].items().begin(), list["items"].items().end());
-  std::ranges::stable_partition(pods, [](const Value& pod) { return !api::HasCondition(pod, "Ready", "True"); });
+  std::ranges::stable_sort(pods, {}, [](const Value& pod) { return api::HasCondition(pod, "Ready", "True"); });
   Lines described;
   for (const Value& pod : pods) described.push_back(DescribePod(pod));
   std::string text = pods.empty() ? "" : "\npods:" + Indented(described, kMostPodsShown);
