@@ -1,7 +1,6 @@
 #include "conformance/context.h"
 
 #include <algorithm>
-#include <map>
 
 #include "conformance/explanation.h"
 #include "conformance/footprint.h"
