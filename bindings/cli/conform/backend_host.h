@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "bindings/cli/stock/stock_flags.h"
 #include "bindings/cli/store/etcd_access.h"
@@ -55,6 +56,8 @@ struct ClusterShape {
   std::string cni;                 // of real containers: as ProcessClusterOptions has it
   StockFlags stock;                // on processes; `etcd_binary` is their store then
   int apiservers = 1;              // on processes
+
+  std::vector<std::string> required_add_ons;  // of a remote cluster: their behaviours run without detection
 };
 
 class BackendHost {

@@ -6,6 +6,7 @@
 #include "bindings/cli/conform/clean_up.h"
 #include "bindings/cli/flags.h"
 #include "bindings/cli/upgrade/release_flag.h"
+#include "conformance/add_ons.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 
@@ -57,6 +58,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Boolean("check-determinism", &options.check_determinism);
   flags.Boolean("transcripts", &options.transcripts);
   flags.Boolean("slow", &options.shape.slow);
+  flags.List("require-add-ons", &options.shape.required_add_ons);
   flags.Boolean("allow-disruptive", &options.shape.allow_disruptive);
   flags.Integer("jobs", &options.jobs);
   flags.Text("timeout", &texts.timeout);
@@ -263,6 +265,13 @@ Status CheckTogether(const ConformOptions& options) {
   if (options.shape.nodes < 0 || options.shape.nodes > 100) return Invalid("--nodes: expected 0 to 100");
   if (!remote && !options.shape.namespace_labels.empty())
     return Invalid("--namespace-labels works only with --kubeconfig");
+  if (!remote && !options.shape.required_add_ons.empty())
+    return Invalid("--require-add-ons works only with --kubeconfig");
+  for (const std::string& add_on : options.shape.required_add_ons) {
+    if (std::ranges::count(conformance::kAddOns, add_on) > 0) continue;
+    const std::vector<std::string> known(std::begin(conformance::kAddOns), std::end(conformance::kAddOns));
+    return Invalid("--require-add-ons: expected some of " + Join(known, ", ") + ", got " + Quote(add_on));
+  }
   if (options.shape.faults && remote) {
     return Invalid(
         "--faults breaks clusters of our own: --backend sim or process; on others, --allow-disruptive has the "
@@ -319,6 +328,8 @@ where:
   --docker-config FILE                credentials for the image's registry, added to the namespace of each test
   --namespace-labels KEY=VALUE,...    for the tests' namespaces, if a policy requires labels, or to disable sidecars
                                       (istio-injection=disabled)
+  --require-add-ons NAME,...          run the tests of these add-ons even if they are not detected: ingress,
+                                      default-storage-class, load-balancer, metrics-api, network-policies
   --members N, --nodes N              size of local clusters (default: 1 and 3; 3 members with --faults)
   --kubernetes VERSION|DIR            check this release of Kubernetes, as local processes: a version such as 1.34.3,
                                       which is installed with micromamba, or a directory of binaries

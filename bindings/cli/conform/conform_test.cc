@@ -160,6 +160,10 @@ TEST(ConformOptions, SayInOneLineWhatIsWrong) {
        "that "
        "cordon, taint and delete nodes"},
       {{"--kubeconfig", "f", "--namespace-labels", "a"}, "--namespace-labels: expected KEY=VALUE, got \"a\""},
+      {{"--require-add-ons", "ingress"}, "--require-add-ons works only with --kubeconfig"},
+      {{"--kubeconfig", "f", "--require-add-ons", "dns"},
+       "--require-add-ons: expected some of default-storage-class, ingress, load-balancer, metrics-api, "
+       "network-policies, got \"dns\""},
       {{"--namespace-labels", "a=b"}, "--namespace-labels works only with --kubeconfig"},
       {{"--seed", "-1"}, "--seed: expected a number, got \"-1\""},
       {{"--seeds", "0"}, "--seeds: expected at least 1"},

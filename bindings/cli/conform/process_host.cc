@@ -80,6 +80,9 @@ class ProcessHost : public BackendHost {
                            {"disruption", 1},
                            {"dns", 1},
                            {"static-pods", 1},
+                           {"default-storage-class", 1},
+                           {"metrics-api", 1},
+                           {"network-policies", 1},
                            {"identities", 1},
                            {"simulated-runtime", 1},
                            {"minor-release", stock_.any() ? stock_.release.minor : shape_.release}};

@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <optional>
 
+#include "bindings/cli/conform/add_on_survey.h"
 #include "bindings/cli/conform/backend_host.h"
 #include "bindings/cli/conform/clean_up.h"
 #include "bindings/cli/conform/cluster_survey.h"
 #include "bindings/cli/kubeconfig_login.h"
+#include "conformance/add_ons.h"
 #include "conformance/admission_changes.h"
 #include "conformance/guest_run.h"
 #include "conformance/image_probe.h"
@@ -106,14 +108,26 @@ class RemoteHost : public BackendHost {
     Capabilities offers = {
         {"nodes", options_.nodes}, {"dns", std::min(options_.nodes, 1)}, {"identities", 1}, {"logs", 1}};
     if (const auto release = conformance::MinorRelease(identity_)) offers["minor-release"] = *release;
-    if (dual_stack_) offers["dual-stack"] = 1;
+    offers[dual_stack_ ? "dual-stack" : "single-stack"] = 1;
+    for (const std::string_view add_on : conformance::kAddOns) offers[std::string(add_on)] = 1;  // see Lacks
     if (shape_.slow) offers["fast-time"] = 1;
     if (shape_.allow_disruptive) offers["disruption"] = 1;
     return offers;
   }
 
-  // The image is tried when the first test wants it.
   std::optional<std::string> Lacks(const Entry& entry) override {
+    if (auto lack = LackOfImage(entry)) return lack;
+    return add_ons_.Lacks(entry, [this](std::string_view add_on) -> std::optional<std::string> {
+      auto cluster = Connect();
+      if (!cluster.ok()) return std::nullopt;
+      conformance::Context context(**cluster, "add-ons", (*cluster)->env().random().Next());
+      context.KeepToOwn(mark_, shape_.namespace_labels);
+      return conformance::LackOfAddOn(context, add_on, image_ ? image_->selector : api::Value());
+    });
+  }
+
+  // The image is tried when the first test wants it.
+  std::optional<std::string> LackOfImage(const Entry& entry) {
     if (!RunsPods(entry)) return std::nullopt;
     if (!image_) image_ = ProbeImage();
     if (!image_->trouble.empty()) return std::string(kNoImage) + conformance::TestImage() + ": " + image_->trouble;
@@ -167,7 +181,9 @@ class RemoteHost : public BackendHost {
     return identity_.starts_with('v') ? identity_.substr(1, identity_.find_first_not_of("0123456789.", 1) - 1) : "";
   }
   std::string RecipeFlags() const override {
-    return Where() + (shape_.slow ? " --slow" : "") + (shape_.allow_disruptive ? " --allow-disruptive" : "") +
+    const std::string add_ons = Join(shape_.required_add_ons, ",");
+    return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
+           (shape_.allow_disruptive ? " --allow-disruptive" : "") +
            (shape_.docker_config.empty() ? "" : " --docker-config " + shape_.docker_config) + LabelFlags();
   }
 
@@ -250,6 +266,7 @@ class RemoteHost : public BackendHost {
   std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
   std::optional<conformance::GuestRun> guest_;
   bool is_broken_ = false;  // already at the start
+  AddOnSurvey add_ons_{shape_.required_add_ons};
 };
 
 }  // namespace

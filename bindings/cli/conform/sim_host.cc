@@ -49,6 +49,10 @@ class SimHost : public BackendHost {
             {"static-pods", 1},
             {"joining-node", 1},
             {"cloud", 1},
+            {"load-balancer", 1},
+            {"default-storage-class", 1},
+            {"metrics-api", 1},
+            {"network-policies", 1},
             {"storage-driver", 1},
             {"device-driver", 1},
             {"outside-identities", 1},
@@ -150,7 +154,7 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
   options.ingress = Needed(entry, "ingress") > 0;
   options.static_pods = Needed(entry, "static-pods") > 0;
   options.joining = Needed(entry, "joining-node") > 0;
-  options.cloud = Needed(entry, "cloud") > 0;
+  options.cloud = Needed(entry, "cloud") > 0 || entry.id.starts_with("services/load-balancer/");
   options.storage_driver = Needed(entry, "storage-driver") > 0;
   options.device_driver = Needed(entry, "device-driver") > 0;
   options.outside_identities = Needed(entry, "outside-identities") > 0;

@@ -1,0 +1,28 @@
+// The add-ons that a user's cluster lacks. Each is looked for once, when the first behaviour needs it.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/catalogue.h"
+
+namespace kp::cli {
+
+class AddOnSurvey {
+ public:
+  // As conformance::LackOfAddOn; it may throw TestEnd.
+  using Detect = std::function<std::optional<std::string>(std::string_view add_on)>;
+
+  // The `required` add-ons count as present.
+  explicit AddOnSurvey(const std::vector<std::string>& required);
+
+  std::optional<std::string> Lacks(const conformance::Entry& entry, const Detect& detect);
+
+ private:
+  std::map<std::string, std::optional<std::string>> lacks_;
+};
+
+}  // namespace kp::cli
