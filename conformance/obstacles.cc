@@ -37,10 +37,14 @@ std::vector<Value> All(Context& t, const client::Resource& resource) {
 
 std::string NameIn(const Value& object) { return object["metadata"]["name"].str(); }
 
+// Context annotates what a test creates.
+bool IsOfTest(const Value& object) { return object["metadata"]["annotations"].Has("kubeproof.test/call"); }
+
 // What somebody has put into the test's new namespace.
 std::string Furniture(Context& t, std::string_view area) {
   const auto first = [&](const client::Resource& resource, const char* kind) {
-    const std::vector<Value> found = All(t, resource);
+    std::vector<Value> found = All(t, resource);
+    std::erase_if(found, IsOfTest);
     return found.empty() ? "" : "new namespaces on this cluster contain " + std::string(kind) + " " + NameIn(found[0]);
   };
   if (area == "config") return "";
@@ -97,6 +101,9 @@ std::string ObstacleOfPods(std::string_view area, const std::vector<Value>& pods
 
 std::string ObstacleOf(Context& t, const std::vector<std::string>& admission) {
   if (!t.HasNamespace()) return "";
+  for (const StepRecord& step : t.steps()) {
+    if (step.text.starts_with(kRelayLost)) return step.text;
+  }
   const std::string_view area = std::string_view(t.id()).substr(0, t.id().find('/'));
   if (std::string found = ObstacleInEvents(area, All(t, client::kEvents)); !found.empty()) return found;
   const std::vector<Value> pods = All(t, client::kPods);

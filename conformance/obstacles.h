@@ -8,6 +8,9 @@
 
 namespace kp::conformance {
 
+// The beginning of the step by which a test records that its servers were cut off from the cluster.
+inline constexpr std::string_view kRelayLost = "the exec stream to the test's relay was lost: ";
+
 // For a test that has failed, as long as what it made is there: in one sentence what may have failed it and is no
 // behaviour of Kubernetes; "" when there is nothing of the kind. `admission`: see ChangesByAdmission.
 std::string ObstacleOf(Context& t, const std::vector<std::string>& admission);

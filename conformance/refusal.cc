@@ -27,7 +27,10 @@ bool IsPassing(const api::ApiStatus& status) {
 
 bool IsOfOwnPolicy(const api::ApiStatus& refusal, std::string_view id, const std::string& mark) {
   const std::string policy = PolicyIn(refusal.message());
+  // The webhooks of tests have names below example.com.
+  const bool has_webhooks = id.starts_with("api/webhook/");
   return policy.starts_with("ValidatingAdmissionPolicy '" + mark) ||
+         (has_webhooks && policy.find(".example.com\" denied the request") != std::string::npos) ||
          (policy.starts_with("violates PodSecurity") && id.starts_with("pods/standards/"));
 }
 

@@ -18,7 +18,8 @@ bool IsPassing(const api::ApiStatus& status);
 std::optional<TestEnd> EndOfGuest(const api::ApiStatus& refusal, bool is_other);
 
 // The refusal comes from a policy that the test with this `id` has set up: an admission policy whose name begins with
-// the run's `mark`, or the level of Pod Security that the tests of these standards give their namespaces.
+// the run's `mark`, a webhook of the tests of webhooks, or the level of Pod Security that the tests of these standards
+// give their namespaces.
 bool IsOfOwnPolicy(const api::ApiStatus& refusal, std::string_view id, const std::string& mark);
 
 // The part of a message that comes from a webhook or policy of the cluster; "" if there is none.

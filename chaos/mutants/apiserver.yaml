@@ -176,6 +176,8 @@
   by:
     - api/kind/each-is-watched-and-deleted-as-a-collection
     - api/kind/each-has-a-whole-life
+    - api/kind/nodes-and-address-ranges-have-a-whole-life
+    - api/custom/definitions-are-listed-and-have-a-status
   in: reference/apiserver/rest/delete.cc
   replace: DeleteItems(backend, call, options, std::make_shared<ListPage>(std::move(*page)));
   with: call->AnswerList(*page, backend.env.Wall());

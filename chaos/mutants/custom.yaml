@@ -174,3 +174,25 @@
   in: reference/apiserver/apply/typed_place.cc
   replace: 'open == nullptr || !open->others ||'
   with: 'open != nullptr || !message.is_kind ||'
+- name: custom-older-documents-have-no-schema
+  breaks: OpenAPI 2 publishes each custom kind as an object without fields
+  by: [api/custom/each-version-and-kind-is-published]
+  in: reference/api/openapi/custom_kind_schema.cc
+  replace: if (source[kPreserve].AsBool())
+  with: if (source.is_object())
+- name: custom-older-documents-close-open-schemas
+  breaks: OpenAPI 2 lists the known fields of an object that preserves unknown ones
+  by: [api/custom/open-schemas-take-any-field]
+  in: reference/api/openapi/custom_kind_schema.cc
+  replace: schema = schema.Without("items").Without("properties");
+- name: custom-objects-have-no-name-to-select
+  breaks: a field selector for metadata.name matches no custom object
+  by: [api/custom/objects-are-watched-by-name]
+  in: reference/apiserver/rest/selection.cc
+  before: if (label == "metadata.name") return object["metadata"]["name"].AsString();
+  insert: if (kind.gvk.kind == "Thing") return {};
+- name: custom-kinds-have-no-short-names
+  breaks: the short names of a CRD are not in discovery
+  by: [api/custom/kinds-are-in-aggregated-discovery]
+  in: reference/custom/custom_kind.cc
+  replace: kind.short_names = Texts(names["shortNames"]);

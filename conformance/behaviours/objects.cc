@@ -24,6 +24,8 @@ Value Workload(std::string_view kind, std::string_view name, int replicas, const
 
 }  // namespace
 
+bool IsRemote(Context& t) { return t.cluster().backend() == fixtures::Backend::kRemote; }
+
 Value Named(std::string_view name) { return Obj({{"metadata", Obj({{"name", name}})}}); }
 
 Value WithLabels(const Value& object, const Value& labels) {

@@ -16,6 +16,9 @@ using api::HasCondition;
 using api::Obj;
 using api::Value;
 
+// Whether the cluster is a user's, which others use and which has its own add-ons.
+bool IsRemote(Context& t);
+
 // A merge of `labels` into an object's metadata.
 Value WithLabels(const Value& object, const Value& labels);
 // {"metadata": {"name": name}}.

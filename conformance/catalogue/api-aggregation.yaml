@@ -6,7 +6,8 @@
   given: an APIService whose Service leads to another server
   when: "its group is requested with GET, POST, PUT, PATCH and DELETE"
   then: the server behind receives method, path, query and body, and the client its status, headers and body
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/names-the-user
   level: must
@@ -14,7 +15,8 @@
   given: an extension server that trusts the authority in kube-system/extension-apiserver-authentication
   when: a user requests something of its group
   then: the request comes with a certificate of that authority and with the user's name and groups, if the user may do it
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/passes-a-stream-on-as-it-comes
   level: must
@@ -22,7 +24,8 @@
   given: a watch on a resource of another server
   when: that server sends an event
   then: it arrives while the stream goes on, and the watch ends with the stream
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/passes-upgrades-on
   level: must
@@ -30,7 +33,8 @@
   given: a resource of another server that speaks WebSocket
   when: a client opens one
   then: it speaks with that server, which knows the user
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/says-why-it-is-unavailable
   level: must
@@ -38,6 +42,7 @@
   given: an APIService with a Service
   when: "the Service, its port, its EndpointSlices, their endpoints or the group are missing"
   then: "Available is False, with the reason ServiceNotFound, ServicePortError, EndpointsNotFound, MissingEndpoints or FailedDiscoveryCheck; and else True"
+  needs: [nodes>=1, disruption]
   runs_on: [sim, process]
 
 - id: api/aggregation/an-unavailable-one-harms-itself-alone
@@ -46,6 +51,7 @@
   given: an extension server that has gone
   when: its group and others are requested
   then: its group gets 503 and is stale in discovery until the server is back; the others work
+  needs: [nodes>=1, disruption]
   runs_on: [sim, process]
 
 - id: api/aggregation/verifies-the-server-behind
@@ -53,7 +59,8 @@
   source: ["UP:AGG-06"]
   given: an extension server whose certificate is not from caBundle
   when: the API server connects to it
-  then: it is not available, unless insecureSkipTLSVerify is true
+  then: requests get 503, unless insecureSkipTLSVerify is true
+  needs: [nodes>=1, disruption]
   runs_on: [sim, process]
 
 - id: api/aggregation/is-in-all-documents
@@ -62,6 +69,7 @@
   given: an extension server with discovery and OpenAPI documents
   when: its APIService is created, and deleted later
   then: the API server's own documents list its group, resources and schemas in the meantime
+  needs: [nodes>=1]
   runs_on: [sim, process]
 
 - id: api/aggregation/priorities-give-the-order
@@ -94,4 +102,5 @@
   given: an APIService
   when: a condition is written to it, and to its status
   then: only the write to the status counts, and that one leaves the spec alone
+  needs: [disruption]
   runs_on: [sim, process]

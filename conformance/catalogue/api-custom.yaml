@@ -244,3 +244,58 @@
   when: two managers apply different fields, and then the same list
   then: the fields merge, and the list is a conflict
   runs_on: [sim, process, remote]
+- id: api/custom/each-version-and-kind-is-published
+  level: must
+  source: ["UP:CRD-03", "UP:CRD-24"]
+  maps_to:
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] updates the published spec when one version gets renamed"
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for CRD with validation schema"
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for multiple CRDs of different groups"
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for multiple CRDs of same group and version but different kinds"
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for multiple CRDs of same group but different versions"
+  given: CRDs of different groups, of the same group, and with two versions
+  when: a version is renamed, and a CRD is deleted
+  then: OpenAPI 2 has the schema of each version and kind while it exists
+  runs_on: [sim, process, remote]
+- id: api/custom/open-schemas-take-any-field
+  level: must
+  source: ["UP:CRD-06", "UP:CRD-19", "UP:CRD-03"]
+  since: "1.27"
+  maps_to:
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for CRD preserving unknown fields at the schema root"
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for CRD preserving unknown fields in an embedded object"
+    - "[sig-api-machinery] CustomResourcePublishOpenAPI [Privileged:ClusterAdmin] works for CRD without validation schema"
+    - "[sig-api-machinery] FieldValidation should create/apply a CR with unknown fields for CRD with no validation schema"
+  given: a CRD that preserves unknown fields, at the root or in a nested object
+  when: objects with such fields are created and applied with strict validation
+  then: they are stored with these fields, and OpenAPI 2 does not restrict the fields there
+  runs_on: [sim, process, remote]
+- id: api/custom/kinds-are-in-aggregated-discovery
+  level: must
+  source: ["UP:CRD-03"]
+  since: "1.30"
+  maps_to:
+    - "[sig-api-machinery] AggregatedDiscovery should support raw aggregated discovery request for CRDs"
+  given: a CRD
+  when: the aggregated discovery document is read
+  then: it has the resource with its kind, scope and short names
+  runs_on: [sim, process, remote]
+- id: api/custom/definitions-are-listed-and-have-a-status
+  level: must
+  source: ["UP:CRD-21", API-VERBS]
+  maps_to:
+    - "[sig-api-machinery] CustomResourceDefinition resources [Privileged:ClusterAdmin] Simple CustomResourceDefinition getting/updating/patching custom resource definition status sub-resource works"
+    - "[sig-api-machinery] CustomResourceDefinition resources [Privileged:ClusterAdmin] Simple CustomResourceDefinition listing custom resource definition objects works"
+  given: CRDs with a label
+  when: they are listed, their status is updated and patched, and they are deleted as a collection
+  then: the list has all of them, the status has the new conditions, and they are gone
+  runs_on: [sim, process, remote]
+- id: api/custom/objects-are-watched-by-name
+  level: must
+  source: ["UP:CRD-SERVED"]
+  maps_to:
+    - "[sig-api-machinery] CustomResourceDefinition Watch [Privileged:ClusterAdmin] CustomResourceDefinition Watch watch on custom resource definition objects"
+  given: two custom objects that are created and deleted
+  when: each is watched by its name
+  then: each watch has the creation and the deletion of its own object only
+  runs_on: [sim, process, remote]

@@ -16,7 +16,7 @@
   given: a cluster
   when: FlowSchemas and PriorityLevelConfigurations are read
   then: the mandatory and the suggested ones are there
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/fairness/schemas-sort-requests
   level: must

@@ -40,14 +40,11 @@
     - "[sig-network] Endpoints should test the lifecycle of an Endpoint"
     - "[sig-network] Ingress API should support creating Ingress API operations"
     - "[sig-network] IngressClass API should support creating IngressClass API operations"
-    - "[sig-network] ServiceCIDR and IPAddress API should support IPAddress API operations"
-    - "[sig-network] ServiceCIDR and IPAddress API should support ServiceCIDR API operations"
     - "[sig-network] Services should delete a collection of services"
     - "[sig-network] Services should find a service from listing all namespaces"
     - "[sig-node] ConfigMap should run through a ConfigMap lifecycle"
     - "[sig-node] ConfigMap should update ConfigMap successfully [NodeConformance]"
     - "[sig-node] Lease lease API should be available"
-    - "[sig-node] Node Lifecycle should run through the lifecycle of a node"
     - "[sig-node] PodTemplates should delete a collection of pod templates"
     - "[sig-node] PodTemplates should replace a pod template"
     - "[sig-node] PodTemplates should run the lifecycle of PodTemplates"
@@ -73,7 +70,7 @@
   given: every kind except Namespace
   when: "an object is created, read, listed in the whole cluster, patched, replaced and deleted, and another one is deleted with all that have its label"
   then: "discovery lists these verbs, each takes effect, and a watch delivers all changes"
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/kind/each-status-is-read-and-written
   level: must
@@ -95,7 +92,6 @@
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should validate Statefulset Status endpoints"
     - "[sig-auth] PodCertificateRequest API [Privileged:ClusterAdmin] should support PodCertificateRequest API operations"
     - "[sig-network] Ingress API should support creating Ingress API operations"
-    - "[sig-network] ServiceCIDR and IPAddress API should support ServiceCIDR API operations"
     - "[sig-network] Services should complete a service status lifecycle"
     - "[sig-node] Pods should patch a pod status"
     - "[sig-node] Pods should run through the lifecycle of Pods and PodStatus"
@@ -104,4 +100,16 @@
   given: every kind with a status subresource
   when: "the status is read, replaced and patched"
   then: "discovery lists these verbs, and others see what was written"
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
+- id: api/kind/nodes-and-address-ranges-have-a-whole-life
+  level: must
+  source: [API-VERBS]
+  maps_to:
+    - "[sig-network] ServiceCIDR and IPAddress API should support IPAddress API operations"
+    - "[sig-network] ServiceCIDR and IPAddress API should support ServiceCIDR API operations"
+    - "[sig-node] Node Lifecycle should run through the lifecycle of a node"
+  given: a Node, a ServiceCIDR and an IPAddress, as far as the release has these kinds
+  when: each is created, read, listed, watched, patched, updated and deleted, and its status is written
+  then: all of that succeeds, and others see it
+  needs: [disruption]
+  runs_on: [sim, process, remote]

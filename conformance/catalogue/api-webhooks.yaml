@@ -9,7 +9,8 @@
   given: a validating webhook that refuses some ConfigMaps
   when: such a ConfigMap is created, replaced, patched or applied
   then: the request is refused with the webhook's code and message, until the configuration is gone
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/refuses-deletions
   level: must
@@ -18,7 +19,8 @@
   given: a validating webhook that refuses the deletion of one of two objects
   when: the object is deleted, alone and with its collection
   then: it stays, and the other one goes
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/receives-the-request
   level: must
@@ -27,7 +29,8 @@
   given: a validating webhook that refuses everything without a reason
   when: a Service is created in a dry run
   then: the webhook has received the object with defaults, its resource, the operation and the user
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/is-asked-about-what-its-rules-name
   level: must
@@ -36,7 +39,8 @@
   given: webhooks for some operations, resources, labels and namespaces
   when: objects with and without the labels are written
   then: only requests that match in everything are refused, by the labels before or after the change
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/follows-its-conditions
   level: must
@@ -51,7 +55,8 @@
   given: a webhook with a condition in CEL
   when: objects are created for which the condition holds, does not hold, or fails
   then: the webhook is asked where it holds, a failure refuses the request, and an expression that is none the configuration
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/configurations-come-and-go-together
   level: must
@@ -63,7 +68,8 @@
   given: several webhook configurations with a label
   when: they are listed, and deleted as a collection
   then: the list has them all, and none is in effect afterwards
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/follows-its-configuration
   level: must
@@ -74,7 +80,8 @@
   given: a webhook that refuses new objects
   when: its rules are changed to updates, and back
   then: new objects are accepted, and refused again
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/has-no-say-about-webhooks
   level: must
@@ -85,7 +92,8 @@
   given: a webhook that refuses every operation on webhook configurations
   when: a configuration is created and deleted
   then: both succeed, and the webhook is not asked
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/changes-objects-in-turn
   level: must
@@ -97,7 +105,8 @@
   given: two mutating webhooks, of which the second adds a key where the first has added one
   when: a ConfigMap is created, and another is patched
   then: both keys are stored; the configurations are asked in the order of their names
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/changed-objects-get-defaults
   level: must
@@ -108,7 +117,8 @@
   given: a mutating webhook that adds an init container to pods
   when: a pod is created
   then: the new container has its defaults
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/what-it-makes-must-be-valid
   level: must
@@ -117,7 +127,8 @@
   given: mutating webhooks whose patches do not apply
   when: objects are created
   then: the requests fail with code 500
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/is-asked-again-after-changes
   level: must
@@ -126,7 +137,8 @@
   given: a mutating webhook with reinvocationPolicy IfNeeded, and a later one that changes the object
   when: an object is created
   then: the first one is asked again and sees the change; with Never it is not
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/failures-refuse-or-are-ignored
   level: must
@@ -135,7 +147,8 @@
   given: a webhook that answers nonsense, nothing, an error, or another question
   when: an object is created
   then: the request fails with code 500 and the reason, or goes on where failurePolicy is Ignore
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/must-be-who-it-is-trusted-to-be
   level: must
@@ -144,7 +157,8 @@
   given: a webhook whose certificate is of another authority than its caBundle
   when: an object is created
   then: the request fails, and the webhook receives nothing
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/that-cannot-be-reached-closes-the-door
   level: must
@@ -166,7 +180,8 @@
   given: a webhook that takes two seconds to answer
   when: it has one second, with failurePolicy Fail and Ignore, and then more
   then: the request fails, goes on without it, and waits for it
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/keeps-nobody-else-waiting
   level: must
@@ -175,7 +190,8 @@
   given: a webhook that never answers
   when: a request waits for it, and another object is created
   then: the other request is answered meanwhile
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/dry-runs-have-no-side-effects
   level: must
@@ -184,7 +200,8 @@
   given: a webhook without side effects on dry runs
   when: objects are created in a dry run, and for good
   then: the webhook is told which it is
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/warns-clients
   level: must
@@ -193,7 +210,8 @@
   given: a webhook that accepts an object with a warning
   when: it is created
   then: the client receives the warning
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/conversion/objects-have-all-versions
   level: must
@@ -204,7 +222,8 @@
   given: a custom kind with two versions and a conversion webhook
   when: objects are read, created, replaced, patched and deleted in both versions
   then: each version has them in its own form
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/conversion/lists-mix-stored-versions
   level: must
@@ -215,7 +234,8 @@
   given: such a kind with objects that were stored in different versions
   when: they are listed in either version
   then: all have the form of that version
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/conversion/watches-tell-their-version
   level: must
@@ -224,7 +244,8 @@
   given: a watch of such a kind in the version that is not stored
   when: an object is changed and deleted in the other version
   then: the events have the object in the version of the watch
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/conversion/managers-conflict-across-versions
   level: must
@@ -233,7 +254,8 @@
   given: an object with managers in two versions, between which a webhook moves fields
   when: a write changes a field
   then: it conflicts with, or takes the field from, exactly those managers for whose version an owned field changes
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/conversion/apply-removes-fields-across-versions
   level: must
@@ -242,7 +264,8 @@
   given: a field that two appliers own, in versions in which it has different names
   when: one after the other no longer applies it
   then: it is removed with the last one, also if that one has moved to the other version
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/conversion/fails-with-its-webhook
   level: must
@@ -251,7 +274,8 @@
   given: a conversion webhook that refuses, leaves objects out, or renames them
   when: an object is read in the version that is not stored
   then: the request fails with code 500 and the reason; the other version is there all the time
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/is-asked-about-connections
   level: must
@@ -262,7 +286,8 @@
   given: a webhook that refuses CONNECT on pods/attach
   when: a client attaches to a pod
   then: it is refused, and the webhook has received the options of the connection
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/is-asked-about-subresources
   level: must
@@ -271,7 +296,8 @@
   given: a webhook that refuses changes of the status of pods, and evictions
   when: a pod is evicted, its status changed, and its labels
   then: only the labels change
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/refuses-custom-objects
   level: must
@@ -282,7 +308,8 @@
   given: a webhook that refuses some custom objects, with a rule for one of their versions
   when: such an object is created, changed in either version, and deleted
   then: it is refused, and the webhook has received it in the version of its rule
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/changes-custom-objects
   level: must
@@ -295,7 +322,8 @@
   given: a webhook that adds to custom objects what their schema knows, and what it does not
   when: objects are created and changed, also after another version is stored
   then: they have what the schema knows
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/refuses-definitions
   level: must
@@ -306,7 +334,8 @@
   given: a webhook that refuses CustomResourceDefinitions with a label
   when: one is created
   then: it is refused
-  runs_on: [sim, process]
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: api/webhook/is-found-by-its-service
   level: must
@@ -315,7 +344,8 @@
   given: a webhook behind a Service, with a certificate for the name of the Service
   when: an object is created
   then: the webhook is asked
-  runs_on: [sim]
+  needs: [nodes>=1]
+  runs_on: [sim, remote]
 
 - id: api/webhook/is-asked-at-a-plain-path
   level: must

@@ -783,7 +783,7 @@
   given: "each kind that has no tests of its own, from StatefulSet to StorageVersionMigration"
   when: an object is created, read, listed, replaced and deleted
   then: it is there with its changes until then, and gone afterwards
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/kind/each-is-patched-and-applied
   level: must
@@ -791,7 +791,7 @@
   given: the same kinds
   when: "an object is applied by two managers, and patched by a merge and a strategic merge"
   then: "the first apply creates it, the second one conflicts, and both patches are taken"
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/kind/each-is-watched-and-deleted-as-a-collection
   level: must
@@ -799,7 +799,7 @@
   given: a watch of each of the same kinds
   when: an object is created, and deleted with all that have its label
   then: the watch tells of both
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/kind/each-keeps-its-status-apart
   level: must
@@ -807,7 +807,7 @@
   given: the same kinds, as far as they have a status
   when: it is sent with a new object, then to its subresource, then the object is changed
   then: only the subresource writes it, and nothing else
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/event/one-object-in-two-groups
   level: must
@@ -879,8 +879,8 @@
   given: the continue token of a page and a resourceVersion that the store has since compacted
   when: the list is continued, or requested at that resourceVersion
   then: 410 Expired, with a token to continue with a newer, inconsistent state
-  needs: [store]
-  runs_on: [sim]
+  needs: [fast-time]
+  runs_on: [sim, remote]
 
 - id: api/watch/forgotten-version-is-410-in-the-stream
   level: must

@@ -305,8 +305,8 @@
   given: two nodes, one of them with a pod that uses a Secret and a ConfigMap
   when: their kubelets read these and others, and request tokens
   then: the pod's node can read what the pod uses and get tokens bound to it; everything else gets 403
-  needs: [identities]
-  runs_on: [sim, process]
+  needs: [identities, disruption]
+  runs_on: [sim, process, remote]
 
 - id: auth/node/reads-what-containers-refer-to
   level: must
@@ -314,8 +314,8 @@
   given: a pod with environment variables from Secrets and ConfigMaps, a projected volume and an image pull secret
   when: the kubelet of its node reads them
   then: it can read those that the pod refers to, and gets 403 for others
-  needs: [identities]
-  runs_on: [sim, process]
+  needs: [identities, disruption]
+  runs_on: [sim, process, remote]
 
 - id: auth/node/loses-what-its-pods-no-longer-use
   level: must
@@ -323,8 +323,8 @@
   given: two pods on a node that use the same Secret
   when: one pod is deleted, then the other
   then: the node's kubelet can read the Secret until both are gone
-  needs: [identities]
-  runs_on: [sim, process]
+  needs: [identities, disruption]
+  runs_on: [sim, process, remote]
 
 - id: auth/node/writes-only-about-itself
   level: must
@@ -332,5 +332,5 @@
   given: two nodes, one of them with a pod
   when: "their kubelets write to nodes, labels, taints and pods"
   then: a node can change its own status and unrestricted labels, and the status of its own pods; everything else gets 403
-  needs: [identities]
-  runs_on: [sim, process]
+  needs: [identities, disruption]
+  runs_on: [sim, process, remote]

@@ -52,8 +52,8 @@
   given: a Deployment with one replica, and a metric whose value is three times the target for each pod
   when: an autoscaler follows it
   then: there are three replicas, and they stay
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/follow-the-cpu
   level: must
@@ -62,7 +62,7 @@
   given: a Deployment whose pods use five times the CPU that they request
   when: an autoscaler wants a utilization of 100 percent, with at most three replicas
   then: there are three, and the status has the utilization
-  needs: [nodes>=1, fast-time]
+  needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/stay-while-a-metric-is-near-its-target
@@ -72,8 +72,8 @@
   given: a metric that is five percent above its target
   when: an autoscaler follows it
   then: the number of replicas stays
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/have-a-tolerance-of-their-own
   level: must
@@ -92,8 +92,8 @@
   given: two metrics, of which one asks for two replicas and one for four
   when: an autoscaler follows both
   then: there are four
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/do-not-shrink-while-a-metric-is-unknown
   level: must
@@ -102,8 +102,8 @@
   given: an autoscaler with a metric that nobody serves
   when: its other metric asks for fewer replicas, and later for more
   then: the number stays at first, with the condition FailedGetExternalMetric, and grows later
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/take-unready-pods-for-idle
   level: must
@@ -111,7 +111,7 @@
   given: a Deployment with a busy pod and three that are not ready
   when: an autoscaler follows their CPU
   then: it neither adds nor removes pods, because the others count as idle
-  needs: [nodes>=1, fast-time]
+  needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/replicas/take-unmeasured-pods-for-busy
@@ -130,8 +130,8 @@
   given: a metric that asks for ten replicas
   when: an autoscaler with at most three follows it
   then: there are three, and ScalingLimited has the reason TooManyReplicas
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/are-brought-into-the-bounds-without-metrics
   level: must
@@ -151,7 +151,7 @@
   when: an autoscaler follows a metric that asks for three
   then: there are none, and ScalingActive has the reason ScalingDisabled
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/go-to-zero-and-come-back
   level: must
@@ -170,8 +170,8 @@
   given: an autoscaler that has changed the number of replicas
   when: it is deleted
   then: the number stays
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/of-every-kind-with-a-scale
   level: must
@@ -180,8 +180,8 @@
   given: a ReplicaSet, a StatefulSet and a ReplicationController with one replica
   when: an autoscaler follows a metric that asks for three
   then: each of them gets three
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/rates/double-at-most
   level: must
@@ -190,8 +190,8 @@
   given: a Deployment with three replicas, and a metric that asks for a hundred
   when: an autoscaler without rules of its own follows it
   then: it asks for six first, and ScalingLimited has the reason ScaleUpLimit
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/rates/add-what-policies-allow-in-a-period
   level: must
@@ -200,8 +200,8 @@
   given: policies that allow one more pod, or twice as many, in a minute
   when: a metric asks for a hundred replicas
   then: two replicas become four at once, and eight after a minute
-  needs: [nodes>=1, fast-time]
-  runs_on: [sim, process]
+  needs: [nodes>=1, fast-time, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/rates/take-the-smallest-change-of-min
   level: must
@@ -210,8 +210,8 @@
   given: policies that allow one more pod, or twice as many, and selectPolicy Min
   when: a metric asks for a hundred replicas
   then: two replicas become three
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/rates/a-direction-can-be-disabled
   level: must
@@ -220,8 +220,8 @@
   given: a scaleDown with selectPolicy Disabled
   when: a metric asks for fewer replicas
   then: the number stays, and ScalingLimited has the reason ScaleDownLimit
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/rates/shrink-after-five-minutes
   level: must
@@ -230,7 +230,7 @@
   given: a Deployment with three replicas, and a metric that asks for one
   when: an autoscaler without rules of its own follows it
   then: there are three for five minutes, with the condition ScaleDownStabilized, and one after that
-  needs: [nodes>=1, fast-time]
+  needs: [nodes>=1, fast-time, disruption]
   runs_on: [sim, process]
 
 - id: autoscaling/rates/wait-for-a-window
@@ -240,8 +240,8 @@
   given: a scaleDown with a stabilization window of a minute
   when: a metric asks for fewer replicas
   then: the number stays for a minute
-  needs: [nodes>=1, fast-time]
-  runs_on: [sim, process]
+  needs: [nodes>=1, fast-time, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/status/says-what-was-seen-and-done
   level: must
@@ -250,8 +250,8 @@
   given: an autoscaler that has changed the number of replicas
   when: it is read
   then: its status has both numbers, the metric and the time, and an event has the new size with the reason
-  needs: [nodes>=1, fast-time]
-  runs_on: [sim, process]
+  needs: [nodes>=1, fast-time, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/status/a-missing-target
   level: must
@@ -269,7 +269,7 @@
   given: a Deployment whose containers request no CPU
   when: an autoscaler follows their utilization
   then: ScalingActive is false with the reason FailedGetResourceMetric, and names the container
-  needs: [nodes>=1, fast-time]
+  needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process, remote]
 
 - id: autoscaling/status/two-for-the-same-pods
@@ -278,8 +278,8 @@
   given: an autoscaler
   when: another one is created for the same pods
   then: neither of them scales, and ScalingActive has the reason AmbiguousSelector in both
-  needs: [nodes>=1, fast-time]
-  runs_on: [sim, process]
+  needs: [nodes>=1, fast-time, disruption]
+  runs_on: [sim, process, remote]
 
 - id: autoscaling/metrics/of-pods
   level: must
@@ -308,7 +308,7 @@
   given: pods with a busy and an idle container
   when: an autoscaler follows the CPU of the idle one
   then: two replicas become one
-  needs: [nodes>=1, fast-time]
+  needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process, remote]
 
 - id: autoscaling/metrics/can-be-read-by-clients

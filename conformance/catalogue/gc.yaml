@@ -125,7 +125,7 @@
   given: two objects whose owners are in an aggregated API
   when: one of the owners is deleted
   then: only its dependent is deleted
-  needs: [alone, fast-time]
+  needs: [fast-time, alone]
   runs_on: [sim]
 
 - id: gc/delete/takes-dependents-in-aggregated-apis
@@ -134,7 +134,7 @@
   given: two owners whose dependents are in an aggregated API
   when: one of the owners is deleted
   then: only its dependent is deleted
-  needs: [alone, fast-time]
+  needs: [fast-time, alone]
   runs_on: [sim]
 
 - id: gc/delete/goes-on-without-an-aggregated-api
@@ -143,5 +143,5 @@
   given: an aggregated API that has become unavailable
   when: objects are deleted in the foreground
   then: those without dependents in this API go at once, and the others when its APIService is deleted
-  needs: [alone, fast-time]
+  needs: [fast-time, alone]
   runs_on: [sim]

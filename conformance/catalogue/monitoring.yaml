@@ -4,7 +4,7 @@
   given: an API server
   when: it refuses a create and a get
   then: apiserver_request_total counts them by resource, scope, HTTP verb and code, and a histogram has their durations
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: monitoring/scheduler/counts-attempts-and-waiting-pods
   level: must

@@ -18,7 +18,7 @@
   given: an APIService that is not available
   when: a namespace is deleted
   then: it stays, with the condition NamespaceDeletionDiscoveryFailure, until the API is available
-  needs: [alone, fast-time]
+  needs: [fast-time, alone]
   runs_on: [sim]
 
 - id: namespaces/meta/changes-as-other-objects-do
@@ -39,5 +39,5 @@
   given: objects of an aggregated API in a namespace, with and without the verbs watch and deletecollection
   when: the namespace is deleted
   then: they are deleted before it
-  needs: [alone, fast-time]
+  needs: [fast-time, alone]
   runs_on: [sim]

@@ -5,4 +5,4 @@
   when: its node is read a little later
   then: the node's status lists the pod's image and its size
   needs: [nodes>=1, fast-time]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]

@@ -25,7 +25,7 @@
   when: the nodes are read
   then: each has its own subnet for pods
   needs: [nodes>=2]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: nodes/registration/pod-subnet-stays
   level: must
@@ -34,7 +34,7 @@
   when: the subnet is changed
   then: "422, and the subnet stays"
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: nodes/admission/refuses-what-does-not-fit
   level: must

@@ -9,7 +9,7 @@
   when: programs in this pod and in one without the setting read it
   then: only the first pod has the new value
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: pods/kernel/settings-that-reach-others-are-refused
   level: must
@@ -18,7 +18,7 @@
   when: a pod with one is created
   then: it fails with the reason SysctlForbidden
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: pods/kernel/host-name-can-be-the-full-one
   level: must
@@ -27,7 +27,7 @@
   when: a program in it reads the host name, without and with setHostnameAsFQDN
   then: it is the pod's name, and the fully qualified name
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: pods/kernel/sure-pods-go-last-when-memory-runs-out
   level: must
@@ -36,4 +36,4 @@
   when: programs in them read their OOM score adjustment
   then: the kernel would kill the first pod last and the third pod first
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]

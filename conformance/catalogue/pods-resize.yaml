@@ -38,7 +38,7 @@
   when: one is to get what the other has, and the other is deleted
   then: the condition PodResizePending has the reason Deferred; afterwards the first pod gets it
   needs: [nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: pods/resize/is-a-generation-of-the-pod
   level: must

@@ -18,4 +18,4 @@
   when: a pod that uses it is created
   then: it runs
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]

@@ -176,4 +176,4 @@
   when: a user other than root accesses it in a pod with fsGroup
   then: this user can read the files
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]

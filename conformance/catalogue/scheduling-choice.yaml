@@ -147,7 +147,7 @@
   when: two pods with a volume each are created for it
   then: the first is scheduled, and the second waits
   needs: [registered-nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: scheduling/volumes/take-their-pods-to-their-zone
   level: must
@@ -156,7 +156,7 @@
   when: a pod that uses the volume is created
   then: it goes to the node in that zone
   needs: [registered-nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: scheduling/volumes/wait-for-room-in-the-storage
   level: must
@@ -165,7 +165,7 @@
   when: a pod that uses the claim is created
   then: it waits until a CSIStorageCapacity has room, and then the claim gets the node
   needs: [registered-nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/of-replicas-takes-the-least-and-once
   level: must

@@ -14,5 +14,5 @@
   given: a Service of type LoadBalancer with an address
   when: it becomes one of type ClusterIP
   then: it has no external address any more
-  needs: [cloud]
-  runs_on: [sim]
+  needs: [load-balancer]
+  runs_on: [sim, remote]

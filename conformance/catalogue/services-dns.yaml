@@ -81,7 +81,7 @@
   when: a name made of an address, such as 10-244-3-7, is resolved below the namespace's pod domain
   then: it resolves to that address; below a missing namespace, NXDOMAIN
   needs: [dns]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: services/dns/tells-its-version
   level: must

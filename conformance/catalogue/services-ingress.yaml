@@ -6,8 +6,8 @@
   given: an Ingress with Exact paths, one of which ends in a slash
   when: paths that are the same, longer, shorter or in capitals are requested
   then: only the same path reaches the pod, with any query; the others get 404
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/prefix-matches-whole-path-elements
   level: must
@@ -15,8 +15,8 @@
   given: an Ingress with Prefix paths, one of which ends in a slash
   when: paths below them, beside them and in capitals are requested
   then: whole elements match, with or without a slash at the end; the others get 404
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/longest-path-wins-then-exact
   level: must
@@ -24,8 +24,8 @@
   given: an Ingress with nested prefixes, and an Exact path that equals one of them
   when: paths that several of them match are requested
   then: the longest match gets the request, and of two equal ones the Exact one
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/implementation-specific-path-matches-itself
   level: should
@@ -33,8 +33,8 @@
   given: an Ingress with a plain path of the type ImplementationSpecific
   when: this path and another one are requested
   then: this one reaches the pod, and the other gets 404
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/routes-by-host
   level: must
@@ -42,8 +42,8 @@
   given: an Ingress with rules for two hosts, and one without a host
   when: these hosts, also in capitals and with a port, and others are requested
   then: each host reaches its own pod; others reach only what the rule without a host has
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/wildcard-covers-one-label
   level: must
@@ -51,8 +51,8 @@
   given: an Ingress with a wildcard host, and a precise host that it covers
   when: names with no, one and two labels in place of the wildcard are requested
   then: only those with one label match, and the precise host has priority
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/default-backend-gets-the-rest
   level: must
@@ -60,8 +60,8 @@
   given: an Ingress with a default backend, first without rules and then with one
   when: any hosts and paths are requested
   then: the default backend gets all that no rule matches
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/follows-changes-and-deletion
   level: must
@@ -69,8 +69,8 @@
   given: two Ingresses for different hosts
   when: one gets another backend, and is then deleted
   then: its requests reach the new backend, and then get 404; the other one goes on
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/finds-the-port-by-name-or-number
   level: must
@@ -78,8 +78,8 @@
   given: an Ingress that names a port of a Service by name and by number
   when: the Service is created later, with two ports that lead to others of the pod
   then: both reach the target port; the number of the target port reaches nothing
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/passes-requests-and-responses-on
   level: must
@@ -87,8 +87,8 @@
   given: an Ingress for a pod that shows what it receives
   when: requests with different methods, a query and a User-Agent are sent
   then: the pod gets them unchanged in HTTP/1.1; responses have its status, Content-Length, Content-Type, Date and Server
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/sets-forwarded-headers
   level: may
@@ -105,8 +105,8 @@
   given: an Ingress for a Service with four pods
   when: many requests are sent
   then: each pod answers some
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/uses-only-ready-pods
   level: must
@@ -114,8 +114,8 @@
   given: an Ingress for a Service with a ready pod, and one that serves but is not ready
   when: requests are sent
   then: only the ready pod answers
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/passes-over-a-pod-that-refuses
   level: may
@@ -141,8 +141,8 @@
   given: an Ingress with Secrets for a host and for a wildcard, and one that is missing
   when: clients ask for these hosts by HTTPS
   then: each can verify the certificate of its host; the missing Secret harms no other host
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/takes-up-a-renewed-certificate
   level: should
@@ -150,8 +150,8 @@
   given: an Ingress with a Secret for TLS
   when: the Secret gets another certificate
   then: new connections show it
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/speaks-http2
   level: may
@@ -168,8 +168,8 @@
   given: Ingresses of another controller's class, by field and by annotation, and of a class that does not exist
   when: one of the default class is served
   then: the others get no requests and no address
-  needs: [ingress]
-  runs_on: [sim, process]
+  needs: [ingress, nodes>=1]
+  runs_on: [sim, process, remote]
 
 - id: services/ingress/has-an-address-while-it-is-served
   level: should

@@ -5,8 +5,8 @@
   given: a Service of type LoadBalancer with two ready pods
   when: a pod connects to its address
   then: both pods answer
-  needs: [cloud]
-  runs_on: [sim]
+  needs: [nodes>=1, load-balancer]
+  runs_on: [sim, remote]
 
 - id: services/load-balancer/external-ips-lead-to-its-pods
   level: must
@@ -14,8 +14,8 @@
   given: a Service with an external IP
   when: a pod connects to this address
   then: the Service's pod answers
-  needs: [cloud]
-  runs_on: [sim]
+  needs: [nodes>=1]
+  runs_on: [sim, remote]
 
 - id: services/load-balancer/has-a-finalizer
   level: must
@@ -41,8 +41,8 @@
   given: a Service of type LoadBalancer with externalTrafficPolicy Local and one pod
   when: its health check node port is asked
   then: the node of the pod answers 200 until the pod is gone, and other nodes 503
-  needs: [nodes>=2, cloud]
-  runs_on: [sim]
+  needs: [nodes>=2]
+  runs_on: [sim, remote]
 
 - id: services/load-balancer/health-check-port-goes-with-the-local-policy
   level: must
@@ -50,8 +50,8 @@
   given: a Service with a health check node port
   when: its externalTrafficPolicy becomes Cluster
   then: the port is closed
-  needs: [nodes>=2, cloud]
-  runs_on: [sim]
+  needs: [nodes>=2]
+  runs_on: [sim, remote]
 
 - id: services/balancing/round-robin-takes-turns
   level: must

@@ -6,7 +6,8 @@
   given: two pods that serve a page, and a policy without ingress rules that selects one of them
   when: other pods connect to both, and again when the policy is deleted
   then: nobody reaches the selected pod while the policy exists; the other one is always reached
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/allow-pods-by-their-labels
   level: must
@@ -14,7 +15,8 @@
   given: a policy that allows connections from pods with a label
   when: pods with and without it connect
   then: only those with the label reach the server
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/allow-namespaces-by-their-labels
   level: must
@@ -22,7 +24,8 @@
   given: a policy with a peer that has both a namespaceSelector and a podSelector
   when: the namespace gets the label, and loses it again
   then: pods with the label of the podSelector reach the server while the namespace has its own, others never
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/add-up
   level: must
@@ -30,7 +33,8 @@
   given: a pod that a policy without rules selects
   when: other policies that select it allow some pods, and then all
   then: each connection that one of the policies allows succeeds
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/are-about-ports
   level: must
@@ -38,7 +42,8 @@
   given: a server at port 80, for connections and for datagrams
   when: a policy allows ports by number, by name, by range and by protocol
   then: exactly what it allows reaches the server; TCP is the default
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/say-where-pods-may-connect-to
   level: must
@@ -46,7 +51,8 @@
   given: a policy with an egress rule
   when: a pod that it selects and another one connect to several servers
   then: the selected pod reaches only what the rule allows; the other one reaches all
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/allow-what-is-behind-a-service
   level: must
@@ -54,7 +60,8 @@
   given: a Service whose port is not that of its pods, and an egress rule for the pods and their port
   when: a selected pod connects to the Service
   then: it reaches the pod behind it
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/ask-both-sides
   level: must
@@ -62,7 +69,8 @@
   given: policies for the egress of a client and for the ingress of a server
   when: one of them allows the connection, and then both
   then: it succeeds only when both do
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/follow-the-labels-of-pods
   level: must
@@ -70,7 +78,8 @@
   given: a policy that closes pods with a label
   when: a pod loses the label, and gets it back
   then: it is open without the label, and closed with it
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/leave-the-own-node-out
   level: must
@@ -78,7 +87,8 @@
   given: a namespace whose pods nobody may connect to
   when: a pod with a readiness probe starts there, and a program of its node connects to it
   then: it becomes ready, and answers its node
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/know-addresses-with-exceptions
   level: must
@@ -94,7 +104,8 @@
   given: a server that may connect to nobody, and a client to which nobody may connect
   when: the client asks the server, over TCP and UDP
   then: the replies arrive
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/hold-from-the-first-connection
   level: must
@@ -102,4 +113,5 @@
   given: a policy that is in force on a node, and forbids all egress
   when: the init container of a new pod that it selects connects
   then: it does not get through
-  runs_on: [sim, process]
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]

@@ -45,7 +45,7 @@
   given: "a Service with publishNotReadyAddresses"
   when: "101 pods match it"
   then: "there are two EndpointSlices, one with a hundred endpoints"
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: services/slices/leave-out-pods-without-a-node
   level: must

@@ -23,7 +23,7 @@
   when: Services request IPv6, both families, and both families if available
   then: the first two get 422, the third gets an IPv4 address
   needs: [single-stack]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: services/address/is-allocated-and-unique
   level: must

@@ -6,8 +6,8 @@
   given: a bound volume of a CSI driver
   when: a pod with its claim gets a node, and is deleted later
   then: a VolumeAttachment for the node exists as long as the pod; the node's status lists the volume once it is attached
-  needs: [registered-nodes>=1]
-  runs_on: [sim, process]
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: storage/attachment/is-for-one-node-at-a-time
   level: must
@@ -15,8 +15,8 @@
   given: a pod with a ReadWriteOnce volume of a CSI driver
   when: a pod on another node uses it as well
   then: the second pod gets an event that names the first, and the volume once the first is gone
-  needs: [registered-nodes>=1]
-  runs_on: [sim, process]
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: storage/attachment/of-a-shared-volume-is-for-many-nodes
   level: must
@@ -24,8 +24,8 @@
   given: a ReadWriteMany volume of a CSI driver
   when: pods on two nodes use it
   then: it is attached to both
-  needs: [registered-nodes>=1]
-  runs_on: [sim, process]
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: storage/attachment/is-not-made-for-drivers-that-need-none
   level: must
@@ -33,8 +33,8 @@
   given: a CSIDriver with attachRequired false
   when: a pod uses a volume of it
   then: there is no VolumeAttachment
-  needs: [registered-nodes>=1]
-  runs_on: [sim, process]
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: storage/attachment/stays-while-the-node-has-the-volume-mounted
   level: must
@@ -42,8 +42,8 @@
   given: a node whose status.volumesInUse has a volume
   when: the pod that used the volume is deleted
   then: the volume stays attached until the node's status does not list it any more
-  needs: [registered-nodes>=1]
-  runs_on: [sim, process]
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: storage/attachment/is-taken-from-a-dead-node-after-six-minutes
   level: must
@@ -51,7 +51,7 @@
   given: a node that is not ready and has a volume mounted that no pod needs
   when: six minutes have passed
   then: the volume is detached
-  needs: [registered-nodes>=1, fast-time]
+  needs: [registered-nodes>=1, fast-time, disruption]
   runs_on: [sim, process]
 
 - id: storage/attachment/is-taken-from-a-node-out-of-service
@@ -61,8 +61,8 @@
   given: a node that has a volume mounted that no pod needs
   when: it gets the taint node.kubernetes.io/out-of-service
   then: the volume is detached immediately
-  needs: [registered-nodes>=1]
-  runs_on: [sim, process]
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/grows-with-its-volume
   level: must
@@ -70,8 +70,8 @@
   given: a bound claim whose class has allowVolumeExpansion
   when: it requests more storage
   then: volume and claim get the new size, and no condition says that the claim is still growing
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, default-storage-class]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/grows-only-where-its-class-allows-it
   level: must
@@ -87,7 +87,7 @@
   given: a claim of a CSI driver's volume that requests more storage
   when: the volume has grown, and its file system has not
   then: an event says that an external controller is awaited, and the claim's capacity stays as it was
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/gets-a-default-class-that-comes-later
   level: must
@@ -114,7 +114,7 @@
   given: a volume of a CSI driver with the reclaim policy Delete, and its claim
   when: the claim is deleted while the driver's provisioner does not run
   then: the volume is Released, and does not fail
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/volume/lies-where-its-class-allows-it
   level: must
@@ -132,7 +132,7 @@
   given: a VolumeAttributesClass that a claim names
   when: it is deleted
   then: it is Terminating until the claim is gone
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/snapshot/has-no-kind-without-its-definitions
   level: should

@@ -80,7 +80,7 @@
   when: it is deleted
   then: it is Terminating until the pod is gone
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/stays-until-its-pod-is-deleted
   level: must
@@ -89,7 +89,7 @@
   when: the claim is deleted
   then: it is Terminating until the pod is deleted
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/is-not-held-by-a-pod-without-a-node
   level: must
@@ -97,7 +97,7 @@
   given: a claim without a volume, and a pod that waits for it
   when: the claim is deleted
   then: it is gone immediately
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/is-released-by-a-pod-recreated-while-the-watch-was-lost
   level: must
@@ -115,8 +115,8 @@
   given: a pod with an ephemeral volume and a claim template
   when: it is created
   then: the claim POD-VOLUME is created from the template, the pod runs with it, and the claim is deleted with the pod
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, default-storage-class]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/of-another-is-no-ephemeral-volume
   level: must
@@ -126,7 +126,7 @@
   when: the pod is created
   then: it is not scheduled, and its condition gives the reason
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/waits-for-its-first-consumer
   level: must
@@ -134,8 +134,8 @@
   given: a storage class with WaitForFirstConsumer
   when: a claim is created
   then: it is Pending, with an event, until a pod uses it; then it gets a volume on the pod's node
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, default-storage-class]
+  runs_on: [sim, process, remote]
 
 - id: storage/claim/holds-its-pod-back-until-it-is-bound
   level: must
@@ -153,7 +153,7 @@
   when: a second pod uses it too
   then: the second pod waits until the first is gone
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: storage/volume/keeps-files-from-pod-to-pod
   level: must
@@ -161,8 +161,8 @@
   given: a file that a pod wrote to the volume of its claim
   when: the pod is deleted and another uses the claim
   then: it finds the file
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, default-storage-class]
+  runs_on: [sim, process, remote]
 
 - id: storage/volume/can-be-a-raw-device
   level: must
@@ -213,8 +213,8 @@
   given: a volume that was provisioned for a claim
   when: the claim is deleted
   then: the volume is deleted too
-  needs: [nodes>=1]
-  runs_on: [sim, process]
+  needs: [nodes>=1, default-storage-class]
+  runs_on: [sim, process, remote]
 
 - id: storage/volume/keeps-its-source
   level: must

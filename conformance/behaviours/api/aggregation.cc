@@ -58,6 +58,15 @@ Value DiscoveredVersion(Context& t, const std::string& group) {
   return {};
 }
 
+Value AwaitFreshness(Context& t, const std::string& group, const std::string& freshness) {
+  Value found;
+  t.Eventually("discovery calls the API " + freshness, [&] {
+    found = DiscoveredVersion(t, group);
+    return found["freshness"] == Value(freshness);
+  });
+  return found;
+}
+
 }  // namespace
 
 BEHAVIOUR("api/aggregation/passes-requests-on") {
@@ -69,11 +78,12 @@ BEHAVIOUR("api/aggregation/passes-requests-on") {
     for (const char* method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {
       t.Step(method);
       const ExchangeOptions options{.content_type = "application/json", .body = method[0] == 'P' ? "{\"a\": 1}" : ""};
-      const Exchange answer = MustSend(t, method, path + "?limit=7&labelSelector=a%3Db", 207, options);
+      // Kubernetes sorts the parameters.
+      const Exchange answer = MustSend(t, method, path + "?labelSelector=a%3Db&limit=7", 207, options);
       t.ExpectEq(answer.text, "as it is", "body");
       t.ExpectEq(answer.headers.Get("x-of"), "dreams", "a header of the answer");
       t.ExpectEq(dreams.Last(path).method, method, "method");
-      t.ExpectEq(dreams.Last(path).target, path + "?limit=7&labelSelector=a%3Db", "path and query");
+      t.ExpectEq(dreams.Last(path).target, path + "?labelSelector=a%3Db&limit=7", "path and query");
       t.ExpectEq(dreams.Last(path).body, options.body, "body of the request");
     }
   });
@@ -165,11 +175,17 @@ BEHAVIOUR("api/aggregation/passes-upgrades-on") {
     if (socket) socket->Write(std::make_shared<const std::string>("hello"));
   });
   dreams.Install();
+  // The user's name depends on the kubeconfig.
+  const std::string plain = dreams.path() + "/dreams";
+  dreams.Serve(plain, Always(200, {}, "{}"));
+  MustSend(t, "GET", plain, 200);
+  const std::string user(dreams.Last(plain).headers.Get("x-remote-user"));
+  t.Expect(!user.empty(), "a plain request names its user");
   t.Once([&] {
     client::Socket client(t.cluster().env(), t.cluster().client(), path, "");
     t.Eventually("the server behind speaks", [&] { return !client.messages().empty(); });
     t.ExpectEq(client.messages()[0], "hello", "message");
-    t.ExpectEq(dreams.Last(path).headers.Get("x-remote-user"), "kubernetes-admin", "X-Remote-User");
+    t.ExpectEq(dreams.Last(path).headers.Get("x-remote-user"), user, "X-Remote-User");
   });
   socket.reset();
 }
@@ -179,11 +195,11 @@ BEHAVIOUR("api/aggregation/says-why-it-is-unavailable") {
   t.MustCreate(kAPIServices, dreams.ApiService());
   dreams.AwaitCondition("False", "ServiceNotFound");
   t.Step("a Service with another port");
-  const Value ports = Arr({Obj({{"name", "https"}, {"port", dreams.server().port() == 443 ? 444 : 443}})});
+  const Value ports = Arr({Obj({{"name", "https"}, {"port", dreams.port() == 443 ? 444 : 443}})});
   t.MustCreate(kServices, Named(OwnServer::kService).With("spec", Obj({{"ports", ports}})));
   dreams.AwaitCondition("False", "ServicePortError");
   t.Step("the right port, and no server");
-  const Value port = Obj({{"name", "https"}, {"port", dreams.server().port()}, {"protocol", "TCP"}});
+  const Value port = Obj({{"name", "https"}, {"port", dreams.port()}, {"protocol", "TCP"}});
   t.MustPatch(kServices, OwnServer::kService, PatchType::kMerge, Obj({{"spec", Obj({{"ports", Arr({port})}})}}));
   dreams.AwaitCondition("False", "EndpointsNotFound");
   const Value slice = Named("s")
@@ -194,11 +210,9 @@ BEHAVIOUR("api/aggregation/says-why-it-is-unavailable") {
   t.MustCreate(kEndpointSlices, slice);
   dreams.AwaitCondition("False", "MissingEndpoints");
   t.Step("a server that answers");
+  const Value spec = dreams.ServiceSpec();
   t.MustPatch(kServices, OwnServer::kService, PatchType::kMerge,
-              Obj({{"spec", Obj({{"type", "ExternalName"},
-                                 {"externalName", dreams.server().host()},
-                                 {"clusterIP", ""},
-                                 {"clusterIPs", nullptr}})}}));
+              Obj({{"spec", NeedsRelay(t) ? spec : spec.With("clusterIP", "").With("clusterIPs", nullptr)}}));
   dreams.AwaitCondition("True", "Passed");
   t.Step("a server that does not know the group");
   dreams.Serve(dreams.path(), Always(404, {}, ""));
@@ -216,11 +230,12 @@ BEHAVIOUR("api/aggregation/an-unavailable-one-harms-itself-alone") {
   t.MustPatch(kAPIServices, dreams.name(), PatchType::kMerge, Obj({{"spec", Obj({{"versionPriority", 11}})}}));
   dreams.AwaitCondition("False", "FailedDiscoveryCheck");
   t.Once([&] {
-    t.ExpectEq(MustSend(t, "GET", dreams.path() + "/dreams", 503).text, "service unavailable\n", "answer");
+    t.Eventually("the API answers 503 \"service unavailable\"",
+                 [&] { return MustSend(t, "GET", dreams.path() + "/dreams", 503).text == "service unavailable\n"; });
     t.MustCreate(kConfigMaps, ConfigMap("a"));
     MustSend(t, "GET", "/apis/apps/v1", 200);
   });
-  t.ExpectEq(DiscoveredVersion(t, dreams.group())["freshness"], "Stale", "freshness in discovery");
+  AwaitFreshness(t, dreams.group(), "Stale");
   t.Step("it comes back");
   t.Expect(dreams.server().Open().ok(), "the same port is free");
   dreams.AwaitCondition("True", "Passed");
@@ -250,13 +265,24 @@ BEHAVIOUR("namespaces/delete/waits-for-unavailable-apis") {
 BEHAVIOUR("api/aggregation/verifies-the-server-behind") {
   OwnServer dreams(t);
   OwnServer other(t);
+  const std::string path = dreams.path() + "/dreams";
+  dreams.Serve(path, Always(200, {}, "{}"));
   dreams.MakeService();
   const Value api = dreams.ApiService();
   t.MustCreate(kAPIServices, api.With({"spec", "caBundle"}, Base64Encode(other.server().ca_pem())));
-  dreams.AwaitCondition("False", "FailedDiscoveryCheck");
+  // The availability check of older releases accepts any certificate.
+  t.EventuallyObject(kAPIServices, dreams.name(), "its server was checked", [](const Value& now) {
+    const std::string reason = ConditionOf(now, "Available")["reason"].str();
+    return reason == "FailedDiscoveryCheck" || reason == "Passed";
+  });
+  t.Once([&] {
+    t.Eventually("the API is known", [&] { return Send(t, "GET", path).status != 404; });
+    t.Always("requests get 503", [&] { return Send(t, "GET", path).status == 503; });
+  });
   t.MustPatch(kAPIServices, dreams.name(), PatchType::kMerge,
               Obj({{"spec", Obj({{"caBundle", nullptr}, {"insecureSkipTLSVerify", true}})}}));
   dreams.AwaitCondition("True", "Passed");
+  t.Eventually("requests reach the server", [&] { return Send(t, "GET", path).status == 200; });
 }
 
 BEHAVIOUR("api/aggregation/is-in-all-documents") {
@@ -264,7 +290,8 @@ BEHAVIOUR("api/aggregation/is-in-all-documents") {
   const std::string path = dreams.path() + "/dreams";
   const std::string key = dreams.path().substr(1);
   const Value link = Obj({{"serverRelativeURL", "/openapi/v3/" + key + "?hash=1"}});
-  const Value reference = Obj({{"$ref", "#/definitions/test.Dream"}});
+  const Value response = Obj({{"description", "OK"}, {"schema", Obj({{"$ref", "#/definitions/test.Dream"}})}});
+  const Value reference = Value::EmptyObject().With({"get", "responses", "200"}, response);
   const transport::Headers json{{"content-type", "application/json"}};
   dreams.Serve("/openapi/v3", Always(200, json, api::ToJson(Obj({{"paths", Obj({{key, link}})}}))));
   dreams.Serve("/openapi/v3/" + key, Always(200, json, "{\"openapi\": \"3.0.0\"}"));
@@ -278,12 +305,11 @@ BEHAVIOUR("api/aggregation/is-in-all-documents") {
   PlaceOf(t, GroupsIn(MustSend(t, "GET", "/apis", 200).body), dreams.group());
   t.ExpectEq(MustSend(t, "GET", "/apis/" + dreams.group(), 200).body.At({"preferredVersion", "version"}), "v1",
              "preferred");
-  const Value found = DiscoveredVersion(t, dreams.group());
-  t.ExpectEq(found["freshness"], "Current", "freshness");
+  const Value found = AwaitFreshness(t, dreams.group(), "Current");
   const Value& resource = found["resources"][0];
   t.ExpectEq(resource["resource"], "dreams", "resource");
-  t.ExpectEq(resource["responseKind"], Obj({{"group", dreams.group()}, {"version", "v1"}, {"kind", "Dream"}}),
-             "its kind");
+  // Kubernetes leaves out the group and the version, as the server's own document does.
+  t.ExpectEq(resource["responseKind"]["kind"], "Dream", "its kind");
   t.ExpectEq(resource["subresources"][0]["subresource"], "status", "subresource");
   t.Step("OpenAPI");
   t.Eventually("the index of OpenAPI 3 has the group", [&] {
@@ -302,7 +328,7 @@ BEHAVIOUR("api/aggregation/is-in-all-documents") {
     return std::ranges::count(names, dreams.group()) == 0 && DiscoveredVersion(t, dreams.group()).is_null() &&
            !MustSend(t, "GET", "/openapi/v3", 200).body["paths"].Has(key);
   });
-  MustSend(t, "GET", dreams.path(), 404);
+  t.Eventually("its path answers 404", [&] { return Send(t, "GET", dreams.path()).status == 404; });
 }
 
 BEHAVIOUR("api/aggregation/priorities-give-the-order") {

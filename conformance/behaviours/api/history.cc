@@ -13,6 +13,15 @@ namespace {
 
 Value OfData(std::string_view value) { return Obj({{"data", Obj({{"k", value}})}}); }
 
+// By default, an API server compacts every five minutes, up to the revision that it saw five minutes before.
+void AwaitCompaction(Context& t, const client::ListOptions& old) {
+  for (int waited = 0; waited < 11 * 60; waited += 10) {
+    if (!t.List(kConfigMaps, old).ok()) return;
+    t.Sleep(10s);
+  }
+  t.NotApplicable("the cluster keeps old versions for more than 11 minutes");
+}
+
 }  // namespace
 
 BEHAVIOUR("api/list/forgotten-versions-are-410") {
@@ -22,11 +31,15 @@ BEHAVIOUR("api/list/forgotten-versions-are-410") {
   std::string token = page.At({"metadata", "continue"}).str();
   t.MustPatch(kConfigMaps, "a", PatchType::kMerge, OfData("2"));
   t.MustPatch(kConfigMaps, "a", PatchType::kMerge, OfData("3"));
-  CompactStore(t);
   client::ListOptions exact{.resource_version = VersionOf(old), .resource_version_match = "Exact"};
+  client::ListOptions next{.limit = 1, .continue_token = token};
+  if (IsRemote(t)) {
+    AwaitCompaction(t, next);
+  } else {
+    CompactStore(t);
+  }
   t.ExpectError(t.List(kConfigMaps, exact), 410, "Expired");
   t.Step("continue at a compacted resourceVersion");
-  client::ListOptions next{.limit = 1, .continue_token = token};
   api::ApiStatus status = t.MustFail(t.List(kConfigMaps, next), 410, "Expired");
   t.Expect(!status.continue_token().empty(), "the response has a token to continue with");
   next.continue_token = status.continue_token();

@@ -71,7 +71,8 @@ std::vector<Text> Workloads() {
 std::vector<Text> Networks() {
   return {
       {client::kNetworkPolicies, "NetworkPolicy", "spec: {podSelector: {matchLabels: {no: pod}}}"},
-      {client::kIngresses, "Ingress", "spec: {defaultBackend: {service: {name: a, port: {number: 1}}}}",
+      {client::kIngresses, "Ingress",
+       "spec: {ingressClassName: none.example.com, defaultBackend: {service: {name: a, port: {number: 1}}}}",
        "{loadBalancer: {ingress: [{ip: 192.0.2.1}]}}"},
       {client::kIngressClasses, "IngressClass", "spec: {controller: example.com/none}"},
       {client::kIPAddresses, "IPAddress", "spec: {parentRef: {resource: dreams, name: a}}"},
@@ -213,6 +214,10 @@ KindSample SampleOf(Context& t, const Text& text) {
                      .With("metadata", Obj({{"name", name}, {"labels", Obj({{"kp", mark}})}}));
   if (object["kind"] == Value("ClusterTrustBundle")) object = object.With({"spec", "trustBundle"}, kRoot);
   if (kind == "APIService") object = object.With({"spec", "group"}, mark);
+  if (kind == "ServiceCIDR" && IsRemote(t) && t.cluster().Has("disruption")) {
+    // The Services of others would get addresses of a new range, and keep it from being deleted.
+    object = object.With("spec", t.MustGet(client::kServiceCIDRs, "kubernetes")["spec"]);
+  }
   return {text.resource, object, text.status.empty() ? Value() : Parsed(text.status)};
 }
 
@@ -223,11 +228,18 @@ void AddSamples(Context& t, const std::vector<Text>& texts, std::vector<KindSamp
       api::RegistryOf(static_cast<int>(std::clamp<int64_t>(release, kOldestRelease, kNewestRelease)));
   for (const Text& text : texts) {
     const api::GroupVersionKind gvk{std::string(text.resource.group), std::string(text.resource.version), text.kind};
-    if (registry.FindKind(gvk) != nullptr) samples.push_back(SampleOf(t, text));
+    if (registry.FindKind(gvk) == nullptr) continue;
+    const KindSample sample = SampleOf(t, text);
+    if (!IsRemote(t) || !IsClusterWide(sample) || t.cluster().Has("disruption")) samples.push_back(sample);
   }
 }
 
 }  // namespace
+
+bool IsClusterWide(const KindSample& sample) {
+  const client::Resource& kind = sample.resource;
+  return kind == client::kNodes || kind == client::kServiceCIDRs || kind == client::kIPAddresses;
+}
 
 std::vector<KindSample> KindSamples(Context& t) {
   std::vector<KindSample> samples;

@@ -34,25 +34,37 @@ Value SetKey(std::string_view key, std::string_view value) {
 }
 
 OwnWebhook::OwnWebhook(Context& t, Decide decide, const std::string& service) : t_(t) {
+  const std::string relay = NeedsRelay(t) ? "webhook-" + t.random().NameSuffix(5) : "";
   auto server = fixtures::WebhookServer::Start(
       t.cluster(),
       [kept = questions_, decide = std::move(decide)](const std::string&, const Value& question) {
         kept->push_back(question);
         return decide(question);
       },
-      service);
+      relay.empty() ? service : relay + "." + t.ns() + ".svc");
   if (!server.ok()) t.Fail(server.status().message());
   server_ = std::move(*server);
+  if (relay.empty()) return;
+  relay_ = std::make_unique<RelayedService>(t, relay, server_->Address());
+  relay_->Expose();
+}
+
+Value OwnWebhook::ClientConfig(const std::string& path) const {
+  const Value trust = Obj({{"caBundle", server_->CaBundle()}});
+  return relay_ ? trust.With("service", relay_->Reference(path))
+                : trust.With("url", "https://" + server_->Address() + path);
 }
 
 Value OwnWebhook::Hook(std::string_view name, const Value& operations, const Value& resources) const {
+  return HookFor(t_, name, operations, resources).With("clientConfig", ClientConfig("/" + std::string(name)));
+}
+
+Value HookFor(Context& t, std::string_view name, const Value& operations, const Value& resources) {
   const Value rule = Obj(
       {{"operations", operations}, {"apiGroups", Arr({""})}, {"apiVersions", Arr({"v1"})}, {"resources", resources}});
   return Obj({{"name", std::string(name) + ".example.com"},
-              {"clientConfig", Obj({{"url", "https://" + server_->Address() + "/" + std::string(name)},
-                                    {"caBundle", server_->CaBundle()}})},
               {"rules", Arr({rule})},
-              {"namespaceSelector", Obj({{"matchLabels", Obj({{"kubernetes.io/metadata.name", t_.ns()}})}})},
+              {"namespaceSelector", Obj({{"matchLabels", Obj({{"kubernetes.io/metadata.name", t.ns()}})}})},
               {"sideEffects", "None"},
               {"admissionReviewVersions", Arr({"v1"})}});
 }

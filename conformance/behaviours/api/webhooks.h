@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "conformance/behaviours/api/relayed_service.h"
 #include "conformance/behaviours/objects.h"
 #include "fixtures/webhook_server.h"
 
@@ -21,14 +22,19 @@ WebhookAnswer Change(const Value& question, const Value& json_patch);
 // A JSON patch that sets a key of a ConfigMap which has data.
 Value SetKey(std::string_view key, std::string_view value);
 
+// An element of `webhooks` without its clientConfig, for requests about `resources` of the core group in the test's
+// namespace. All others would be slowed down, or worse.
+Value HookFor(Context& t, std::string_view name, const Value& operations, const Value& resources);
+
 // A server that keeps what it was asked.
 class OwnWebhook {
  public:
   using Decide = std::function<WebhookAnswer(const Value& question)>;
   OwnWebhook(Context& t, Decide decide, const std::string& service = "");
 
-  // An element of `webhooks` for requests about `resources` of the core group in the test's namespace. All others
-  // would be slowed down, or worse.
+  // A URL, or a Service where the cluster needs a relay.
+  Value ClientConfig(const std::string& path) const;
+  // HookFor with the clientConfig of this server.
   Value Hook(std::string_view name, const Value& operations, const Value& resources) const;
   const fixtures::WebhookServer& server() const { return *server_; }
   const std::deque<Value>& questions() const { return *questions_; }
@@ -38,6 +44,7 @@ class OwnWebhook {
   Context& t_;
   std::shared_ptr<std::deque<Value>> questions_ = std::make_shared<std::deque<Value>>();
   std::unique_ptr<fixtures::WebhookServer> server_;
+  std::unique_ptr<RelayedService> relay_;
 };
 
 enum class WebhookKind : unsigned char { kMutating, kValidating };

@@ -1,5 +1,7 @@
 // Webhooks that convert custom objects between the versions of their kind. Those of the tests have `host: "a:1"` in v1,
 // and `host: a`, `port: "1"` in v2. What v1 calls `admin`, v2 calls `owner`.
+#include <exception>
+#include <memory>
 #include <set>
 
 #include "conformance/behaviour.h"
@@ -43,10 +45,30 @@ WebhookAnswer Converted(const Value& question) {
             Obj({{"uid", request["uid"]}, {"result", Obj({{"status", "Success"}})}, {"convertedObjects", objects}})}}));
 }
 
+// Turns conversion off when a test ends early. Objects that nobody can read would block the deletion of their CRD and
+// of their namespace, and delay the garbage collector of the whole cluster.
+class Farewell {
+ public:
+  Farewell(Context& t, std::string definition) : t_(t), definition_(std::move(definition)) {}
+  ~Farewell() {
+    if (std::uncaught_exceptions() == 0) return;
+    const Value none = Obj({{"spec", Obj({{"conversion", Obj({{"strategy", "None"}, {"webhook", nullptr}})}})}});
+    const auto done = std::make_shared<bool>(false);
+    t_.cluster().client().Patch({kCustomResourceDefinitions, "", definition_, ""}, client::PatchType::kMerge, none, {},
+                                [done](const Context::ApiResult&) { *done = true; });
+    t_.cluster().Pump([&] { return *done; }, 10s);
+  }
+
+ private:
+  Context& t_;
+  const std::string definition_;
+};
+
 struct TwoVersions {
   client::Resource first;
   client::Resource second;
   std::string definition;
+  std::unique_ptr<const Farewell> farewell;
 
   Value Object(std::string_view name, std::string_view host) const {
     return Named(name).With("apiVersion", first.GroupVersion()).With("kind", "Site").With("host", host);
@@ -62,8 +84,7 @@ TwoVersions Define(Context& t, const OwnWebhook& webhook) {
                 {"storage", stored},
                 {"schema", Obj({{"openAPIV3Schema", *api::ParseYaml(schema)}})}});
   };
-  const Value server =
-      Obj({{"url", "https://" + webhook.server().Address() + "/convert"}, {"caBundle", webhook.server().CaBundle()}});
+  const Value server = webhook.ClientConfig("/convert");
   const Value conversion =
       Obj({{"strategy", "Webhook"},
            {"webhook", Obj({{"clientConfig", server}, {"conversionReviewVersions", Arr({"v1"})}})}});
@@ -76,7 +97,10 @@ TwoVersions Define(Context& t, const OwnWebhook& webhook) {
                                                .With("apiVersion", "apiextensions.k8s.io/v1")
                                                .With("kind", "CustomResourceDefinition")
                                                .With("spec", spec));
-  const TwoVersions kind{{group, "v1", "sites", true}, {group, "v2", "sites", true}, "sites." + group};
+  TwoVersions kind{{group, "v1", "sites", true},
+                   {group, "v2", "sites", true},
+                   "sites." + group,
+                   std::make_unique<const Farewell>(t, "sites." + group)};
   t.Eventually("its objects are served", [&] { return t.List(kind.first).ok() && t.List(kind.second).ok(); });
   return kind;
 }

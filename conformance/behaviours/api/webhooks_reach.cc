@@ -52,6 +52,22 @@ Value ForThings(const OwnWebhook& webhook, const client::Resource& things, const
   return webhook.Hook("things", operations, Arr({"things"})).With("rules", Arr({rule}));
 }
 
+// Creates the Service "hook" with the address of the server as its endpoint, and returns its clientConfig.
+Value ExposeByHand(Context& t, const OwnWebhook& webhook) {
+  const std::string address = webhook.server().Address();
+  const size_t colon = address.find(':');
+  const Value port = Obj({{"name", "https"}, {"port", *ParseInt(address.substr(colon + 1))}, {"protocol", "TCP"}});
+  t.MustCreate(client::kServices, Named("hook").With("spec", Obj({{"ports", Arr({port.With("port", 443)})}})));
+  const Value endpoint = Obj({{"addresses", Arr({address.substr(0, colon)})}});
+  t.MustCreate(client::kEndpointSlices, Named("hook")
+                                            .With({"metadata", "labels"}, Obj({{"kubernetes.io/service-name", "hook"}}))
+                                            .With("addressType", "IPv4")
+                                            .With("ports", Arr({port}))
+                                            .With("endpoints", Arr({endpoint})));
+  return Obj({{"service", Obj({{"namespace", t.ns()}, {"name", "hook"}, {"path", "/check"}})},
+              {"caBundle", webhook.server().CaBundle()}});
+}
+
 }  // namespace
 
 BEHAVIOUR("api/webhook/is-asked-about-connections") {
@@ -161,18 +177,7 @@ BEHAVIOUR("api/webhook/refuses-definitions") {
 BEHAVIOUR("api/webhook/is-found-by-its-service") {
   const std::string service = "hook." + t.ns() + ".svc";
   const OwnWebhook webhook(t, DenyAll, service);
-  const std::string address = webhook.server().Address();
-  const size_t colon = address.find(':');
-  const Value port = Obj({{"name", "https"}, {"port", *ParseInt(address.substr(colon + 1))}, {"protocol", "TCP"}});
-  t.MustCreate(client::kServices, Named("hook").With("spec", Obj({{"ports", Arr({port.With("port", 443)})}})));
-  const Value endpoint = Obj({{"addresses", Arr({address.substr(0, colon)})}});
-  t.MustCreate(client::kEndpointSlices, Named("hook")
-                                            .With({"metadata", "labels"}, Obj({{"kubernetes.io/service-name", "hook"}}))
-                                            .With("addressType", "IPv4")
-                                            .With("ports", Arr({port}))
-                                            .With("endpoints", Arr({endpoint})));
-  const Value place = Obj({{"service", Obj({{"namespace", t.ns()}, {"name", "hook"}, {"path", "/check"}})},
-                           {"caBundle", webhook.server().CaBundle()}});
+  const Value place = NeedsRelay(t) ? webhook.ClientConfig("/check") : ExposeByHand(t, webhook);
   Configure(t, WebhookKind::kValidating,
             Arr({webhook.Hook("served", Arr({"CREATE"}), Arr({"configmaps"})).With("clientConfig", place)}));
   t.Eventually("the webhook is in effect", [&] {

@@ -123,8 +123,9 @@ BEHAVIOUR("api/webhook/is-asked-about-what-its-rules-name") {
   webhook.Forget();
   Configure(t, WebhookKind::kValidating,
             Arr({webhook.Hook("other", Arr({"CREATE"}), Arr({"secrets"})).With("namespaceSelector", here),
-                 webhook.Hook("here", Arr({"CREATE"}), Arr({"endpoints"}))}));
-  (void)AwaitWebhookRefusal(t, client::kEndpoints, Named("a"));
+                 webhook.Hook("here", Arr({"CREATE"}), Arr({"podtemplates"}))}));
+  (void)AwaitWebhookRefusal(t, client::kPodTemplates,
+                            Named("a").With("template", PodTemplate(labelled["matchLabels"])));
   t.MustCreate(client::kSecrets, Named("free"));
 }
 
@@ -209,14 +210,22 @@ BEHAVIOUR("api/webhook/has-no-say-about-webhooks") {
                           {"apiGroups", Arr({"admissionregistration.k8s.io"})},
                           {"apiVersions", Arr({"*"})},
                           {"resources", Arr({"*"})}});
-  const Value about_all = webhook.Hook("all", Arr({"*"}), Arr({"configmaps"}));
+  // A namespaceSelector does not apply to configurations, so a label keeps those of others out of it.
+  const std::string name = t.UniqueName("hooks");
+  const Value labels = Obj({{"webhooks", name}});
+  const Value about_all =
+      webhook.Hook("all", Arr({"*"}), Arr({"configmaps"})).With({"objectSelector", "matchLabels"}, labels);
   Configure(t, WebhookKind::kValidating,
             Arr({about_all.With("rules", Arr({rule})), webhook.Hook("here", Arr({"*"}), Arr({"configmaps"}))}));
   (void)AwaitWebhookRefusal(t, kConfigMaps, ConfigMap("a"));
   webhook.Forget();
-  const std::string name = Configure(t, WebhookKind::kMutating, Arr({about_all}));
+  t.MustCreate(client::kMutatingWebhookConfigurations,
+               WithLabels(Named(name), labels).With("webhooks", Arr({about_all})));
   t.MustDelete(client::kMutatingWebhookConfigurations, name);
-  t.Expect(webhook.questions().empty(), "it is not asked");
+  // Controllers may write ConfigMaps in the namespace meanwhile.
+  for (const Value& question : webhook.questions()) {
+    t.ExpectEq(question["request"]["kind"]["kind"], "ConfigMap", "the kind that it is asked about");
+  }
 }
 
 }  // namespace kp::conformance

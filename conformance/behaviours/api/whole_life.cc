@@ -64,65 +64,81 @@ void Replace(Context& t, const KindSample& sample, std::string_view what, const 
   });
 }
 
+void ExpectWholeLife(Context& t, const KindSample& sample) {
+  const client::Resource& resource = sample.resource;
+  const std::string name = NameOf(sample.object);
+  t.ExpectEq(VerbsOf(t, resource, std::string(resource.plural)),
+             "create,delete,deletecollection,get,list,patch,update,watch", "verbs that discovery tells");
+  const std::string version = VersionOf(t.Must(t.List(resource), "list"));
+  const client::WatchOptions since{.label_selector = SelectorOf(sample), .resource_version = version};
+  auto watch = t.Watch(resource, since);
+  const Value made = t.MustCreate(resource, sample.object);
+  t.ExpectEq(UidOf(t.MustGet(resource, name)), UidOf(made), "get");
+  const Value everywhere = t.Must(t.ListAt({resource, "", "", ""}, {.label_selector = SelectorOf(sample)}), "list");
+  t.ExpectEq(everywhere["items"].size(), size_t{1}, "objects with its label in the whole cluster");
+  t.MustPatch(resource, name, PatchType::kMerge, Annotated("1"));
+  t.ExpectEq(t.MustGet(resource, name).At({"metadata", "annotations", "k"}), "1", "patch");
+  Replace(t, sample, "an update of the latest version is taken", {"metadata", "annotations", "k"}, "2");
+  t.ExpectEq(t.MustGet(resource, name).At({"metadata", "annotations", "k"}), "2", "update");
+  t.MustDelete(resource, name, kAtOnce);
+  t.EventuallyGone(resource, name);
+  t.MustCreate(resource, sample.object);
+  const std::string query = "?propagationPolicy=Background&gracePeriodSeconds=0&labelSelector=kp%3D";
+  MustSend(t, "DELETE", PathTo(t, resource) + query + SelectorOf(sample).substr(3), 200);
+  t.EventuallyGone(resource, name);
+  t.Eventually("the watch has told of its creation, its changes and its end", [&] {
+    if (watch->ended()) watch = t.Watch(resource, since);
+    const std::vector<WatchRecord>& events = watch->events();
+    const auto has = [&](client::EventType type) {
+      return std::ranges::any_of(events, [&](const WatchRecord& event) { return event.type == type; });
+    };
+    return has(client::EventType::kAdded) && has(client::EventType::kModified) && has(client::EventType::kDeleted);
+  });
+}
+
+void ExpectWritableStatus(Context& t, const KindSample& sample) {
+  if (sample.status.is_null()) return;
+  const client::Resource& resource = sample.resource;
+  const std::string name = NameOf(sample.object);
+  t.ExpectEq(VerbsOf(t, resource, std::string(resource.plural) + "/status"), "get,patch,update",
+             "verbs that discovery tells for the status");
+  const Value made = t.MustCreate(resource, sample.object);
+  t.ExpectEq(UidOf(t.Must(t.Get(resource, name, "status"), "get status")), UidOf(made), "the object that it is of");
+  // Its controller may write its own view over it, so that a later read would not show it.
+  const client::WatchOptions since{.label_selector = SelectorOf(sample), .resource_version = VersionOf(made)};
+  auto watch = t.Watch(resource, since);
+  Replace(t, sample, "an update of the latest status is taken", {"status"}, sample.status, "status");
+  t.Eventually("others see the new status", [&] {
+    if (watch->ended()) watch = t.Watch(resource, since);
+    return std::ranges::any_of(watch->events(),
+                               [&](const WatchRecord& event) { return Shows(event.object, sample.status); });
+  });
+  const Value patch = Obj({{"status", sample.status}});
+  const Value patched = t.Must(t.Patch(resource, name, PatchType::kMerge, patch, "status"), "patch of status");
+  t.Expect(Shows(patched, sample.status), "the patched status is answered");
+  t.MustDelete(resource, name, kAtOnce);
+  t.EventuallyGone(resource, name);
+}
+
 }  // namespace
 
 BEHAVIOUR("api/kind/each-has-a-whole-life") {
   ForEachSample(t, [&](const KindSample& sample) {
-    const client::Resource& resource = sample.resource;
-    const std::string name = NameOf(sample.object);
-    t.ExpectEq(VerbsOf(t, resource, std::string(resource.plural)),
-               "create,delete,deletecollection,get,list,patch,update,watch", "verbs that discovery tells");
-    const std::string version = VersionOf(t.Must(t.List(resource), "list"));
-    const client::WatchOptions since{.label_selector = SelectorOf(sample), .resource_version = version};
-    auto watch = t.Watch(resource, since);
-    const Value made = t.MustCreate(resource, sample.object);
-    t.ExpectEq(UidOf(t.MustGet(resource, name)), UidOf(made), "get");
-    const Value everywhere = t.Must(t.ListAt({resource, "", "", ""}, {.label_selector = SelectorOf(sample)}), "list");
-    t.ExpectEq(everywhere["items"].size(), size_t{1}, "objects with its label in the whole cluster");
-    t.MustPatch(resource, name, PatchType::kMerge, Annotated("1"));
-    t.ExpectEq(t.MustGet(resource, name).At({"metadata", "annotations", "k"}), "1", "patch");
-    Replace(t, sample, "an update of the latest version is taken", {"metadata", "annotations", "k"}, "2");
-    t.ExpectEq(t.MustGet(resource, name).At({"metadata", "annotations", "k"}), "2", "update");
-    t.MustDelete(resource, name, kAtOnce);
-    t.EventuallyGone(resource, name);
-    t.MustCreate(resource, sample.object);
-    const std::string query = "?propagationPolicy=Background&gracePeriodSeconds=0&labelSelector=kp%3D";
-    MustSend(t, "DELETE", PathTo(t, resource) + query + SelectorOf(sample).substr(3), 200);
-    t.EventuallyGone(resource, name);
-    t.Eventually("the watch has told of its creation, its changes and its end", [&] {
-      if (watch->ended()) watch = t.Watch(resource, since);
-      const std::vector<WatchRecord>& events = watch->events();
-      const auto has = [&](client::EventType type) {
-        return std::ranges::any_of(events, [&](const WatchRecord& event) { return event.type == type; });
-      };
-      return has(client::EventType::kAdded) && has(client::EventType::kModified) && has(client::EventType::kDeleted);
-    });
+    if (!IsClusterWide(sample)) ExpectWholeLife(t, sample);
   });
 }
 
 BEHAVIOUR("api/kind/each-status-is-read-and-written") {
   ForEachSample(t, [&](const KindSample& sample) {
-    if (sample.status.is_null()) return;
-    const client::Resource& resource = sample.resource;
-    const std::string name = NameOf(sample.object);
-    t.ExpectEq(VerbsOf(t, resource, std::string(resource.plural) + "/status"), "get,patch,update",
-               "verbs that discovery tells for the status");
-    const Value made = t.MustCreate(resource, sample.object);
-    t.ExpectEq(UidOf(t.Must(t.Get(resource, name, "status"), "get status")), UidOf(made), "the object that it is of");
-    // Its controller may write its own view over it, so that a later read would not show it.
-    const client::WatchOptions since{.label_selector = SelectorOf(sample), .resource_version = VersionOf(made)};
-    auto watch = t.Watch(resource, since);
-    Replace(t, sample, "an update of the latest status is taken", {"status"}, sample.status, "status");
-    t.Eventually("others see the new status", [&] {
-      if (watch->ended()) watch = t.Watch(resource, since);
-      return std::ranges::any_of(watch->events(),
-                                 [&](const WatchRecord& event) { return Shows(event.object, sample.status); });
-    });
-    const Value patch = Obj({{"status", sample.status}});
-    const Value patched = t.Must(t.Patch(resource, name, PatchType::kMerge, patch, "status"), "patch of status");
-    t.Expect(Shows(patched, sample.status), "the patched status is answered");
-    t.MustDelete(resource, name, kAtOnce);
-    t.EventuallyGone(resource, name);
+    if (!IsClusterWide(sample)) ExpectWritableStatus(t, sample);
+  });
+}
+
+BEHAVIOUR("api/kind/nodes-and-address-ranges-have-a-whole-life") {
+  ForEachSample(t, [&](const KindSample& sample) {
+    if (!IsClusterWide(sample)) return;
+    ExpectWholeLife(t, sample);
+    ExpectWritableStatus(t, sample);
   });
 }
 

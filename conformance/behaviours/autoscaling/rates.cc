@@ -22,7 +22,7 @@ BEHAVIOUR("autoscaling/rates/double-at-most") {
   ServeMetrics(t, "queue", {"jobs=1000"});
   MakeWeb(t, 3);
   t.MustCreate(kHorizontalPodAutoscalers,
-               WithBounds(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}), 1, 100));
+               WithBounds(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}), 1, 25));
   const Value scaler = AwaitCondition(t, "ScalingLimited", "True ScaleUpLimit");
   // Other steps may have followed the first one.
   const int64_t desired = scaler["status"]["desiredReplicas"].AsInt();

@@ -1,5 +1,7 @@
 #include "conformance/behaviours/autoscaling/scaling.h"
 
+#include "conformance/behaviours/autoscaling/external_metrics.h"
+
 namespace kp::conformance {
 
 using client::kDeployments;
@@ -56,6 +58,7 @@ Value MetricsPod(std::string_view name, const std::vector<std::string>& metrics)
 }
 
 void ServeMetrics(Context& t, std::string_view name, const std::vector<std::string>& metrics) {
+  if (IsRemote(t)) return ServeExternalMetrics(t, metrics);
   t.MustCreate(kPods, MetricsPod(name, metrics));
   t.EventuallyObject(kPods, std::string(name), "it is ready", IsReady);
 }

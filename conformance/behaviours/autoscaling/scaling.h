@@ -26,6 +26,7 @@ Value MakeWeb(Context& t, int replicas, const std::vector<std::string>& args = {
 // A pod that serves metrics as the words say, "jobs=30" or "requests_total=0+5", and is asked for them.
 Value MetricsPod(std::string_view name, const std::vector<std::string>& metrics);
 Value WithMetrics(const Value& pod);  // the annotations alone
+// On a user's cluster, where nothing scrapes that pod, the test serves them as external metrics.
 void ServeMetrics(Context& t, std::string_view name, const std::vector<std::string>& metrics);
 // In place of those that the pod has served so far.
 void ChangeMetrics(Context& t, const std::string& name, const std::vector<std::string>& metrics);

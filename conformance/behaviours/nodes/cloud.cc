@@ -83,12 +83,15 @@ BEHAVIOUR("services/load-balancer/has-an-address-of-its-own") {
 }
 
 BEHAVIOUR("services/load-balancer/gives-its-address-back") {
-  t.MustCreate(kServices, Balanced("a"));
-  AwaitAddress(t, "a");
+  // Where load balancers share the addresses of nodes, port 80 may be taken.
+  t.MustCreate(kServices, Balanced("a").With({"spec", "ports"}, Arr({Obj({{"port", 18321}})})));
+  const auto has_address = [](const Value& service) { return !service["status"]["loadBalancer"]["ingress"].empty(); };
+  const Duration within = IsRemote(t) ? Duration(4min) : Duration(30s);
+  t.EventuallyObject(kServices, "a", "it gets an address", has_address, within);
   t.MustPatch(kServices, "a", client::PatchType::kMerge, Obj({{"spec", Obj({{"type", "ClusterIP"}})}}));
-  t.EventuallyObject(kServices, "a", "it has no address and no finalizer any more", [](const Value& service) {
-    return AddressOf(service).empty() && service["metadata"]["finalizers"].empty();
-  });
+  t.EventuallyObject(
+      kServices, "a", "it has no address and no finalizer any more",
+      [&](const Value& service) { return !has_address(service) && service["metadata"]["finalizers"].empty(); }, within);
 }
 
 }  // namespace kp::conformance

@@ -24,6 +24,14 @@ std::vector<Value> RealNodes(Context& t) {
   return nodes;
 }
 
+// Many network plugins assign addresses without such subnets.
+std::vector<Value> NodesWithSubnets(Context& t) {
+  std::vector<Value> nodes = RealNodes(t);
+  const auto has_subnet = [](const Value& node) { return !node["spec"]["podCIDR"].empty(); };
+  if (IsRemote(t) && std::ranges::none_of(nodes, has_subnet)) t.NotApplicable("the cluster gives its nodes no podCIDR");
+  return nodes;
+}
+
 // One that is ready: elsewhere some may be away.
 std::string SomeNode(Context& t) {
   for (const Value& node : RealNodes(t)) {
@@ -128,7 +136,7 @@ BEHAVIOUR("nodes/heartbeat/status-is-restored") {
 
 BEHAVIOUR("nodes/registration/pod-subnets-differ") {
   std::set<std::string> subnets;
-  std::vector<Value> nodes = RealNodes(t);
+  std::vector<Value> nodes = NodesWithSubnets(t);
   for (const Value& node : nodes) {
     Value with = t.EventuallyObject(kNodes, NameOf(node), "the node has a subnet for its pods",
                                     [](const Value& n) { return !n["spec"]["podCIDR"].empty(); });
@@ -139,11 +147,12 @@ BEHAVIOUR("nodes/registration/pod-subnets-differ") {
 }
 
 BEHAVIOUR("nodes/registration/pod-subnet-stays") {
-  Value node = RealNodes(t)[0];
+  Value node = NodesWithSubnets(t)[0];
   node = t.EventuallyObject(kNodes, NameOf(node), "the node has a subnet for its pods",
                             [](const Value& n) { return !n["spec"]["podCIDR"].empty(); });
   Value other = Obj({{"spec", Obj({{"podCIDR", "192.0.2.0/24"}, {"podCIDRs", Arr({"192.0.2.0/24"})}})}});
-  t.ExpectError(t.Patch(kNodes, NameOf(node), client::PatchType::kMerge, other), 422, "Invalid");
+  t.ExpectError(t.Patch(kNodes, NameOf(node), client::PatchType::kMerge, other, "", {.dry_run = IsRemote(t)}), 422,
+                "Invalid");
   t.ExpectEq(t.MustGet(kNodes, NameOf(node))["spec"]["podCIDR"], node["spec"]["podCIDR"], "the subnet");
 }
 

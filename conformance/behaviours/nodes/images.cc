@@ -24,6 +24,8 @@ BEHAVIOUR("nodes/images/are-told-with-the-node") {
   t.EventuallyObject(
       client::kNodes, pod["spec"]["nodeName"].str(), "its status names " + image,
       [&](const Value& node) {
+        // The default of nodeStatusMaxImages. A kubelet lists the largest images.
+        if (node["status"]["images"].size() >= 50) t.NotApplicable("the node has more images than it lists");
         return std::ranges::any_of(node["status"]["images"].items(), [&](const Value& known) {
           return Names(known, image.substr(0, image.rfind(':'))) && known["sizeBytes"].AsInt() > 0;
         });

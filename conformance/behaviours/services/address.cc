@@ -71,12 +71,16 @@ BEHAVIOUR("services/defaults/session-affinity-lasts-three-hours") {
 
 BEHAVIOUR("services/address/is-of-a-family-that-the-cluster-has") {
   const Value service = Service("s", Web());
-  Refused(t, service.With({"spec", "ipFamilies"}, Arr({"IPv6"})), "spec.ipFamilies[0]",
+  const Value made =
+      t.MustCreate(kServices, Service("both", Web()).With({"spec", "ipFamilyPolicy"}, "PreferDualStack"));
+  // Before 1.33, nothing else shows that a cluster has both.
+  if (IsRemote(t) && made["spec"]["clusterIPs"].size() == 2) t.NotApplicable("the cluster has both address families");
+  const bool is_ipv6 = made["spec"]["clusterIP"].AsString().find(':') != std::string_view::npos;
+  t.ExpectEq(made["spec"]["ipFamilies"], Arr({is_ipv6 ? "IPv6" : "IPv4"}), "the families of one that would like both");
+  Refused(t, service.With({"spec", "ipFamilies"}, Arr({is_ipv6 ? "IPv4" : "IPv6"})), "spec.ipFamilies[0]",
           "not configured on this cluster");
   Refused(t, service.With({"spec", "ipFamilyPolicy"}, "RequireDualStack"), "spec.ipFamilyPolicy",
           "not configured for dual-stack services");
-  const Value made = t.MustCreate(kServices, service.With({"spec", "ipFamilyPolicy"}, "PreferDualStack"));
-  t.ExpectEq(made["spec"]["ipFamilies"], Arr({"IPv4"}), "the families of one that would like both");
 }
 
 BEHAVIOUR("services/address/is-allocated-and-unique") {

@@ -55,6 +55,17 @@ std::vector<std::string> Ask(Context& t, const std::string& host, int times, con
   return answers;
 }
 
+std::string GetFromPod(Context& t, const std::string& target) {
+  const std::string name = t.UniqueName("asker");
+  t.MustCreate(kPods, WithPolicy(PodOf(name, {Container("c", {"tell", kGet, target})}), "Never"));
+  const Value ended = t.EventuallyObject(kPods, name, "has asked", [](const Value& asker) {
+    return HasPhase(asker, "Succeeded") || HasPhase(asker, "Failed");
+  });
+  (void)t.Delete(kPods, name);
+  const std::string words = StatusOf(ended, "c")["state"]["terminated"]["message"].str();
+  return ParseInt(words.substr(0, 3)) ? words : "";
+}
+
 Names Asked(Context& t, const std::string& host, const Asker& asker) {
   const std::vector<std::string> answers = Ask(t, host, kOften, asker);
   return {answers.begin(), answers.end()};

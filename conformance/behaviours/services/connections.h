@@ -33,6 +33,9 @@ struct Asker {
 std::vector<std::string> Ask(Context& t, const std::string& host, int times, const Asker& asker);
 inline constexpr char kNobody[] = "nobody";
 
+// The status code, a line end and the body that a new pod gets from "ADDRESS:PORT/PATH"; "" without a response.
+std::string GetFromPod(Context& t, const std::string& target);
+
 using Names = std::set<std::string>;
 // Who answered when it was asked often.
 Names Asked(Context& t, const std::string& host, const Asker& asker = {});

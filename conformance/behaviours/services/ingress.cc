@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "conformance/add_ons.h"
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/pods/pods.h"
@@ -19,8 +20,11 @@ using fixtures::SiteCertificate;
 
 namespace {
 
-constexpr char kSite[] = "shop.example.com";
 constexpr char kIngressName[] = "site";
+
+// Each test has its own domain, because one controller may serve all Ingresses of a cluster at one address.
+std::string DomainOf(Context& t) { return t.ns() + ".example.com"; }
+std::string SiteOf(Context& t) { return "shop." + DomainOf(t); }
 
 Value BackendTo(std::string_view service, const Value& port = Obj({{"number", 80}})) {
   return Obj({{"service", Obj({{"name", service}, {"port", port}})}});
@@ -43,16 +47,41 @@ Value IngressTo(std::string_view service) {
 }
 
 Value AwaitAddress(Context& t, const std::string& name = kIngressName) {
-  return t.EventuallyObject(kIngresses, name, "the Ingress has an address", [](const Value& ingress) {
-    return !ingress.At({"status", "loadBalancer", "ingress"}).empty();
-  });
+  return t.EventuallyObject(
+      kIngresses, name, "the Ingress has an address",
+      [](const Value& ingress) {
+        return !ingress.At({"status", "loadBalancer", "ingress"}).empty();
+      },
+      IsRemote(t) ? Duration(4min) : Duration(30s));
+}
+
+// An address that only pods can reach is no fault of the cluster. One that nobody can reach is.
+void AwaitReach(Context& t, const Value& ingress) {
+  const auto answers = [&] { return fixtures::AskIngress(t.cluster(), ingress, {SiteOf(t)}).ok(); };
+  const std::string address = fixtures::HttpAddressOf(ingress);
+  t.Eventually(
+      "the Ingress answers at " + address,
+      [&] {
+        if (answers()) return true;
+        if (GetFromPod(t, address).empty()) return false;
+        if (!answers()) t.NotApplicable("pods reach the Ingress at " + address + ", but this machine does not");
+        return true;
+      },
+      3min);
 }
 
 // The Ingress with its address.
 Value Expose(Context& t, const Value& ingress) {
-  t.MustCreate(kIngresses, ingress);
-  return AwaitAddress(t, NameOf(ingress));
+  if (!IsRemote(t)) return AwaitAddress(t, NameOf(t.MustCreate(kIngresses, ingress)));
+  const Value usual = UsualIngressClass(t.MustList(kIngressClasses));
+  t.Expect(!usual.is_null(), "the cluster has a default IngressClass, or a single one");
+  t.MustCreate(kIngresses, ingress.With({"spec", "ingressClassName"}, NameOf(usual)));
+  const Value served = AwaitAddress(t, NameOf(ingress));
+  AwaitReach(t, served);
+  return served;
 }
+
+Value ExposeWeb(Context& t) { return Expose(t, IngressWith(Arr({WholeHost(SiteOf(t), "web")}))); }
 
 Value TlsEntry(std::string_view host, std::string_view secret) {
   return Obj({{"hosts", Arr({host})}, {"secretName", secret}});
@@ -62,7 +91,8 @@ Value TlsEntry(std::string_view host, std::string_view secret) {
 Value ExposeSecurely(Context& t, const SiteCertificate& site) {
   CreateApps(t, {"web"});
   t.MustCreate(client::kSecrets, TlsSecret("tls", site));
-  return Expose(t, IngressWith(Arr({WholeHost(kSite, "web")})).With({"spec", "tls"}, Arr({TlsEntry(kSite, "tls")})));
+  return Expose(
+      t, IngressWith(Arr({WholeHost(SiteOf(t), "web")})).With({"spec", "tls"}, Arr({TlsEntry(SiteOf(t), "tls")})));
 }
 
 // The Deployment and the Service "web". Returns when all of its pods answer.
@@ -71,11 +101,11 @@ Value ExposeReplicas(Context& t, size_t replicas) {
   const Value deployment = Deployment("web", static_cast<int>(replicas), Web());
   t.MustCreate(client::kDeployments, deployment.With({"spec", "template", "spec"}, Server("web")["spec"]));
   t.MustCreate(client::kServices, Service("web", Web()));
-  Value ingress = Expose(t, IngressTo("web"));
+  Value ingress = ExposeWeb(t);
   t.Eventually("each pod gets some of the requests", [&] {
     std::set<std::string> pods;
     for (int i = 0; i < 50 && pods.size() < replicas; ++i) {
-      const std::string answer = Visit(t, ingress, {kSite});
+      const std::string answer = Visit(t, ingress, {SiteOf(t)});
       if (!answer.starts_with("web-")) return false;
       pods.insert(answer);
     }
@@ -114,94 +144,109 @@ Value WithClassAnnotation(const Value& ingress, std::string_view name) {
 }  // namespace
 
 BEHAVIOUR("services/ingress/exact-path-matches-only-itself") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const Value paths = Arr({PathRule("Exact", "/cart", "web"), PathRule("Exact", "/help/", "web")});
-  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(kSite, paths)}))),
-               {{{kSite, "/cart"}, "web"},
-                {{kSite, "/cart?item=1"}, "web"},
-                {{kSite, "/help/"}, "web"},
-                {{kSite, "/cart/"}, "404"},
-                {{kSite, "/cart/1"}, "404"},
-                {{kSite, "/CART"}, "404"},
-                {{kSite, "/help"}, "404"},
-                {{kSite, "/other"}, "404"}});
+  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
+               {{{host, "/cart"}, "web"},
+                {{host, "/cart?item=1"}, "web"},
+                {{host, "/help/"}, "web"},
+                {{host, "/cart/"}, "404"},
+                {{host, "/cart/1"}, "404"},
+                {{host, "/CART"}, "404"},
+                {{host, "/help"}, "404"},
+                {{host, "/other"}, "404"}});
 }
 
 BEHAVIOUR("services/ingress/prefix-matches-whole-path-elements") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const Value paths = Arr({PathRule("Prefix", "/cart", "web"), PathRule("Prefix", "/help/pay/", "web")});
-  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(kSite, paths)}))),
-               {{{kSite, "/cart"}, "web"},
-                {{kSite, "/cart/"}, "web"},
-                {{kSite, "/cart/1/2"}, "web"},
-                {{kSite, "/help/pay"}, "web"},
-                {{kSite, "/help/pay/"}, "web"},
-                {{kSite, "/cartoon"}, "404"},
-                {{kSite, "/CART"}, "404"},
-                {{kSite, "/help"}, "404"}});
+  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
+               {{{host, "/cart"}, "web"},
+                {{host, "/cart/"}, "web"},
+                {{host, "/cart/1/2"}, "web"},
+                {{host, "/help/pay"}, "web"},
+                {{host, "/help/pay/"}, "web"},
+                {{host, "/cartoon"}, "404"},
+                {{host, "/CART"}, "404"},
+                {{host, "/help"}, "404"}});
 }
 
 BEHAVIOUR("services/ingress/longest-path-wins-then-exact") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"short", "long", "exact"});
   const Value paths = Arr({PathRule("Prefix", "/", "short"), PathRule("Prefix", "/cart/pay", "long"),
                            PathRule("Exact", "/cart/pay", "exact"), PathRule("Prefix", "/cart", "short")});
-  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(kSite, paths)}))),
-               {{{kSite, "/cart/1"}, "short"},
-                {{kSite, "/cart/pay/card"}, "long"},
-                {{kSite, "/cart/pay/"}, "long"},
-                {{kSite, "/cart/pay"}, "exact"},
-                {{kSite, "/other"}, "short"}});
+  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
+               {{{host, "/cart/1"}, "short"},
+                {{host, "/cart/pay/card"}, "long"},
+                {{host, "/cart/pay/"}, "long"},
+                {{host, "/cart/pay"}, "exact"},
+                {{host, "/other"}, "short"}});
 }
 
 BEHAVIOUR("services/ingress/implementation-specific-path-matches-itself") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const Value paths = Arr({PathRule("ImplementationSpecific", "/cart", "web")});
-  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(kSite, paths)}))),
-               {{{kSite, "/cart"}, "web"}, {{kSite, "/other"}, "404"}});
+  ExpectRoutes(t, Expose(t, IngressWith(Arr({HostRule(host, paths)}))),
+               {{{host, "/cart"}, "web"}, {{host, "/other"}, "404"}});
 }
 
 BEHAVIOUR("services/ingress/routes-by-host") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"shop", "blog", "any"});
-  const Value rules = Arr({HostRule("", Arr({PathRule("Prefix", "/any", "any")})), WholeHost(kSite, "shop"),
-                           WholeHost("blog.example.com", "blog")});
+  const Value rules = Arr({HostRule("", Arr({PathRule("Prefix", "/any", "any")})), WholeHost(host, "shop"),
+                           WholeHost("blog." + DomainOf(t), "blog")});
   ExpectRoutes(t, Expose(t, IngressWith(rules)),
-               {{{kSite}, "shop"},
-                {{"blog.example.com"}, "blog"},
-                {{"Blog.Example.COM:8080"}, "blog"},
-                {{"other.example.com", "/any"}, "any"},
-                {{"other.example.com"}, "404"},
-                {{"www.shop.example.com"}, "404"}});
+               {{{host}, "shop"},
+                {{"blog." + DomainOf(t)}, "blog"},
+                {{"Blog." + t.ns() + ".Example.COM:8080"}, "blog"},
+                {{"other." + DomainOf(t), "/any"}, "any"},
+                {{"other." + DomainOf(t)}, "404"},
+                {{"www.shop." + DomainOf(t)}, "404"}});
 }
 
 BEHAVIOUR("services/ingress/wildcard-covers-one-label") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"wild", "shop"});
-  ExpectRoutes(
-      t, Expose(t, IngressWith(Arr({WholeHost("*.example.com", "wild"), WholeHost(kSite, "shop")}))),
-      {{{"blog.example.com"}, "wild"}, {{kSite}, "shop"}, {{"www.blog.example.com"}, "404"}, {{"example.com"}, "404"}});
+  ExpectRoutes(t, Expose(t, IngressWith(Arr({WholeHost("*." + DomainOf(t), "wild"), WholeHost(host, "shop")}))),
+               {{{"blog." + DomainOf(t)}, "wild"},
+                {{host}, "shop"},
+                {{"www.blog." + DomainOf(t)}, "404"},
+                {{DomainOf(t)}, "404"}});
 }
 
 BEHAVIOUR("services/ingress/default-backend-gets-the-rest") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"rest", "cart"});
   const Value ingress = Expose(t, IngressTo("rest"));
-  ExpectRoutes(t, ingress, {{{kSite, "/cart"}, "rest"}, {{"192.0.2.1"}, "rest"}});
-  const Value rules = Arr({HostRule(kSite, Arr({PathRule("Prefix", "/cart", "cart")}))});
+  ExpectRoutes(t, ingress, {{{host, "/cart"}, "rest"}, {{"192.0.2.1"}, "rest"}});
+  const Value rules = Arr({HostRule(host, Arr({PathRule("Prefix", "/cart", "cart")}))});
   t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, IngressWith(rules));
   ExpectRoutes(t, ingress,
-               {{{kSite, "/cart"}, "cart"}, {{kSite, "/other"}, "rest"}, {{"blog.example.com", "/cart"}, "rest"}});
+               {{{host, "/cart"}, "cart"}, {{host, "/other"}, "rest"}, {{"blog." + DomainOf(t), "/cart"}, "rest"}});
 }
 
 BEHAVIOUR("services/ingress/follows-changes-and-deletion") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"old", "new"});
-  const Value ingress = Expose(t, IngressWith(Arr({WholeHost(kSite, "old")})));
-  Expose(t, IngressWith(Arr({WholeHost("blog.example.com", "old")})).With({"metadata", "name"}, "other"));
-  ExpectRoutes(t, ingress, {{{kSite}, "old"}, {{"blog.example.com"}, "old"}});
-  t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, IngressWith(Arr({WholeHost(kSite, "new")})));
-  ExpectRoutes(t, ingress, {{{kSite}, "new"}});
+  const Value ingress = Expose(t, IngressWith(Arr({WholeHost(host, "old")})));
+  const Value other =
+      Expose(t, IngressWith(Arr({WholeHost("blog." + DomainOf(t), "old")})).With({"metadata", "name"}, "other"));
+  ExpectRoutes(t, ingress, {{{host}, "old"}});
+  ExpectRoutes(t, other, {{{"blog." + DomainOf(t)}, "old"}});
+  t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, IngressWith(Arr({WholeHost(host, "new")})));
+  ExpectRoutes(t, ingress, {{{host}, "new"}});
   t.MustDelete(kIngresses, kIngressName);
-  ExpectRoutes(t, ingress, {{{kSite}, "404"}, {{"blog.example.com"}, "old"}});
+  // Its address may go with it.
+  t.Eventually("the deleted Ingress leads to no pod", [&] { return Visit(t, ingress, {host}) != "new"; });
+  ExpectRoutes(t, other, {{{host}, "404"}, {{"blog." + DomainOf(t)}, "old"}});
 }
 
 BEHAVIOUR("services/ingress/finds-the-port-by-name-or-number") {
+  const std::string host = SiteOf(t);
   t.KeepContainersAlive();
   const Value containers = Arr({Container("a", {"http", "--port=8001"})});
   t.MustCreate(client::kPods, Pod("web", Web()).With({"spec", "containers"}, containers));
@@ -210,27 +255,28 @@ BEHAVIOUR("services/ingress/finds-the-port-by-name-or-number") {
   };
   const Value paths = Arr({to("/name", Obj({{"name", "page"}})), to("/number", Obj({{"number", 81}})),
                            to("/target", Obj({{"number", 8001}}))});
-  const Value ingress = Expose(t, IngressWith(Arr({HostRule(kSite, paths)})));
+  const Value ingress = Expose(t, IngressWith(Arr({HostRule(host, paths)})));
   t.Step("the Service comes after the Ingress");
   const Value ports = Arr({Obj({{"name", "other"}, {"port", 80}, {"targetPort", 8000}}),
                            Obj({{"name", "page"}, {"port", 81}, {"targetPort", 8001}})});
   t.MustCreate(client::kServices, Service("web", Web()).With({"spec", "ports"}, ports));
-  ExpectRoutes(t, ingress, {{{kSite, "/name"}, "web"}, {{kSite, "/number"}, "web"}});
-  t.Expect(Visit(t, ingress, {kSite, "/target"}) != "web", "a number is a port of the Service, not of the pod");
+  ExpectRoutes(t, ingress, {{{host, "/name"}, "web"}, {{host, "/number"}, "web"}});
+  t.Expect(Visit(t, ingress, {host, "/target"}) != "web", "a number is a port of the Service, not of the pod");
 }
 
 BEHAVIOUR("services/ingress/passes-requests-and-responses-on") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
-  const Value ingress = Expose(t, IngressTo("web"));
+  const Value ingress = ExposeWeb(t);
   for (const std::string method : {"GET", "POST", "PUT", "PATCH", "DELETE"}) {
-    const std::string head = ReceivedHead(t, ingress, {kSite, "?q=a%20b", method, {{"user-agent", "visitor/1"}}});
-    for (const std::string& line : {Lower(method) + " /request?q=a%20b http/1.1", std::string("host: ") + kSite,
-                                    std::string("user-agent: visitor/1")}) {
+    const std::string head = ReceivedHead(t, ingress, {host, "?q=a%20b", method, {{"user-agent", "visitor/1"}}});
+    for (const std::string& line :
+         {Lower(method) + " /request?q=a%20b http/1.1", "host: " + host, std::string("user-agent: visitor/1")}) {
       ExpectLine(t, head, line);
     }
   }
   t.Eventually("the response has the pod's status, and the headers Content-Length, Content-Type, Date and Server", [&] {
-    const auto response = fixtures::AskIngress(t.cluster(), ingress, {kSite, "/status/418"});
+    const auto response = fixtures::AskIngress(t.cluster(), ingress, {host, "/status/418"});
     const auto has = [&](const char* name) { return response->headers.Has(name); };
     return response.ok() && response->status == 418 && has("content-length") && has("content-type") && has("date") &&
            has("server");
@@ -238,47 +284,51 @@ BEHAVIOUR("services/ingress/passes-requests-and-responses-on") {
 }
 
 BEHAVIOUR("services/ingress/sets-forwarded-headers") {
-  const SiteCertificate site = CertificateOf(t, kSite);
+  const std::string host = SiteOf(t);
+  const SiteCertificate site = CertificateOf(t, host);
   const Value ingress = ExposeSecurely(t, site);
   const std::string plain =
-      ReceivedHead(t, ingress, {kSite, "", "GET", {{"x-forwarded-for", "192.0.2.9"}, {"x-forwarded-proto", "https"}}});
+      ReceivedHead(t, ingress, {host, "", "GET", {{"x-forwarded-for", "192.0.2.9"}, {"x-forwarded-proto", "https"}}});
   ExpectLine(t, plain, "x-forwarded-proto: http");
-  ExpectLine(t, plain, std::string("x-forwarded-host: ") + kSite);
+  ExpectLine(t, plain, "x-forwarded-host: " + host);
   t.Expect(plain.find("\nx-forwarded-for: 1") != std::string::npos, "the pod learns the client's address");
   t.Expect(plain.find("192.0.2.9") == std::string::npos, "a client cannot claim another address");
-  ExpectLine(t, ReceivedHead(t, ingress, {.host = kSite, .target = "", .ca_pem = site.ca_pem}),
+  ExpectLine(t, ReceivedHead(t, ingress, {.host = host, .target = "", .ca_pem = site.ca_pem}),
              "x-forwarded-proto: https");
 }
 
 BEHAVIOUR("services/ingress/spreads-requests-over-all-pods") { ExposeReplicas(t, 4); }
 
 BEHAVIOUR("services/ingress/uses-only-ready-pods") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   t.MustCreate(client::kPods, WithProbe(Pod("unready", Web(), {"http"}), "readinessProbe", "false", 1));
   AwaitPhase(t, "unready", "Running");
   AwaitEndpoints(t, 2);
-  const Value ingress = Expose(t, IngressTo("web"));
-  ExpectRoutes(t, ingress, {{{kSite}, "web"}});
+  const Value ingress = ExposeWeb(t);
+  ExpectRoutes(t, ingress, {{{host}, "web"}});
   t.Always(
-      "the pod that is not ready gets no request", [&] { return Visit(t, ingress, {kSite}) != "unready"; }, 500ms);
+      "the pod that is not ready gets no request", [&] { return Visit(t, ingress, {host}) != "unready"; }, 500ms);
 }
 
 BEHAVIOUR("services/ingress/passes-over-a-pod-that-refuses") {
+  const std::string host = SiteOf(t);
   t.Once([&] {
     CreateApps(t, {"web"});
     t.MustCreate(client::kPods, Pod("deaf", Web()));
     AwaitReadyPod(t, "deaf");
-    const Value ingress = Expose(t, IngressTo("web"));
+    const Value ingress = ExposeWeb(t);
     t.Eventually("both pods are ready endpoints", [&] {
       const std::vector<Value> endpoints = t.MustList(client::kEndpoints);
       return endpoints.size() == 1 && endpoints[0]["subsets"][0]["addresses"].size() == 2;
     });
-    ExpectRoutes(t, ingress, {{{kSite}, "web"}});
-    for (int i = 0; i < 20; ++i) t.ExpectEq(Visit(t, ingress, {kSite, "/", "POST"}), "web", "who answers a POST");
+    ExpectRoutes(t, ingress, {{{host}, "web"}});
+    for (int i = 0; i < 20; ++i) t.ExpectEq(Visit(t, ingress, {host, "/", "POST"}), "web", "who answers a POST");
   });
 }
 
 BEHAVIOUR("services/ingress/loses-no-request-in-a-rollout") {
+  const std::string host = SiteOf(t);
   t.Once([&] {
     const Value ingress = ExposeReplicas(t, 3);
     std::set<std::string> old;
@@ -290,7 +340,7 @@ BEHAVIOUR("services/ingress/loses-no-request-in-a-rollout") {
     while (std::ranges::any_of(t.MustList(client::kPods), is_old)) {
       t.Expect(t.cluster().env().Now() < deadline, "the old pods go");
       for (int i = 0; i < 20; ++i) {
-        const std::string answer = Visit(t, ingress, {kSite});
+        const std::string answer = Visit(t, ingress, {host});
         t.Expect(answer.starts_with("web-"), "a pod answers each request, not " + answer);
         t.Sleep(2ms);
       }
@@ -299,54 +349,64 @@ BEHAVIOUR("services/ingress/loses-no-request-in-a-rollout") {
 }
 
 BEHAVIOUR("services/ingress/chooses-the-certificate-by-server-name") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
-  const SiteCertificate shop = CertificateOf(t, kSite);
-  const SiteCertificate wild = CertificateOf(t, "*.example.com");
+  const SiteCertificate shop = CertificateOf(t, host);
+  const SiteCertificate wild = CertificateOf(t, "*." + DomainOf(t));
   t.MustCreate(client::kSecrets, TlsSecret("shop", shop));
   t.MustCreate(client::kSecrets, TlsSecret("wild", wild));
-  const Value tls =
-      Arr({TlsEntry("example.org", "missing"), TlsEntry("*.example.com", "wild"), TlsEntry(kSite, "shop")});
-  ExpectRoutes(t, Expose(t, IngressTo("web").With({"spec", "tls"}, tls)),
-               {{{.host = kSite, .ca_pem = shop.ca_pem}, "web"},
-                {{.host = "blog.example.com", .ca_pem = wild.ca_pem}, "web"},
-                {{"example.org"}, "web"}});
+  const std::string blog = "blog." + DomainOf(t);
+  const Value tls = Arr({TlsEntry("*." + DomainOf(t), "wild"), TlsEntry(host, "shop")});
+  const Value rules = Arr({WholeHost("*." + DomainOf(t), "web"), WholeHost(host, "web")});
+  const Value ingress = Expose(t, IngressWith(rules).With({"spec", "tls"}, tls));
+  const std::vector<Routed> secure = {{{.host = host, .ca_pem = shop.ca_pem}, "web"},
+                                      {{.host = blog, .ca_pem = wild.ca_pem}, "web"}};
+  ExpectRoutes(t, ingress, secure);
+  if (IsRemote(t)) return;  // Kubernetes does not say what a missing Secret leads to
+  t.Step("add a host whose Secret is missing");
+  const Value more = IngressTo("web").With({"spec", "tls"}, Arr({TlsEntry("example.org", "missing"), tls[0], tls[1]}));
+  t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge, more);
+  ExpectRoutes(t, ingress, {{{"example.org"}, "web"}, secure[0], secure[1]});
 }
 
 BEHAVIOUR("services/ingress/takes-up-a-renewed-certificate") {
-  const SiteCertificate first = CertificateOf(t, kSite);
+  const std::string host = SiteOf(t);
+  const SiteCertificate first = CertificateOf(t, host);
   const Value ingress = ExposeSecurely(t, first);
-  ExpectRoutes(t, ingress, {{{.host = kSite, .ca_pem = first.ca_pem}, "web"}});
-  const SiteCertificate second = CertificateOf(t, kSite);
+  ExpectRoutes(t, ingress, {{{.host = host, .ca_pem = first.ca_pem}, "web"}});
+  const SiteCertificate second = CertificateOf(t, host);
   t.MustPatch(client::kSecrets, "tls", client::PatchType::kMerge, TlsSecret("tls", second));
-  ExpectRoutes(t, ingress, {{{.host = kSite, .ca_pem = second.ca_pem}, "web"}});
+  ExpectRoutes(t, ingress, {{{.host = host, .ca_pem = second.ca_pem}, "web"}});
 }
 
 BEHAVIOUR("services/ingress/speaks-http2") {
-  const SiteCertificate site = CertificateOf(t, kSite);
+  const std::string host = SiteOf(t);
+  const SiteCertificate site = CertificateOf(t, host);
   const Value ingress = ExposeSecurely(t, site);
   const transport::Headers cookies = {{"cookie", "a=1"}, {"cookie", "b=2"}};
-  ExpectRoutes(t, ingress, {{{.host = kSite, .http2 = true}, "web"}});
-  const std::string head = ReceivedHead(t, ingress, {kSite, "", "GET", cookies, site.ca_pem, true});
-  ExpectLine(t, head, std::string("host: ") + kSite);
+  ExpectRoutes(t, ingress, {{{.host = host, .http2 = true}, "web"}});
+  const std::string head = ReceivedHead(t, ingress, {host, "", "GET", cookies, site.ca_pem, true});
+  ExpectLine(t, head, "host: " + host);
   ExpectLine(t, head, "cookie: a=1; b=2");
 }
 
 BEHAVIOUR("services/ingress/leaves-other-classes-alone") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
   const std::string other = NameOf(
       t.MustCreate(kIngressClasses, Named(t.UniqueName("other")).With({"spec", "controller"}, "example.com/nobody")));
-  const auto of_host = [](const std::string& name) {
-    return IngressWith(Arr({WholeHost(name + ".example.com", "web")})).With({"metadata", "name"}, name);
+  const auto of_host = [&t](const std::string& name) {
+    return IngressWith(Arr({WholeHost(name + "." + DomainOf(t), "web")})).With({"metadata", "name"}, name);
   };
   t.MustCreate(kIngresses, of_host("other").With({"spec", "ingressClassName"}, other));
   t.MustCreate(kIngresses, of_host("unknown").With({"spec", "ingressClassName"}, "no-such-class"));
   t.MustCreate(kIngresses, WithClassAnnotation(of_host("annotated"), other));
   const Value ingress = Expose(t, of_host("shop"));
   ExpectRoutes(t, ingress,
-               {{{kSite}, "web"},
-                {{"other.example.com"}, "404"},
-                {{"unknown.example.com"}, "404"},
-                {{"annotated.example.com"}, "404"}});
+               {{{host}, "web"},
+                {{"other." + DomainOf(t)}, "404"},
+                {{"unknown." + DomainOf(t)}, "404"},
+                {{"annotated." + DomainOf(t)}, "404"}});
   for (const char* name : {"other", "unknown", "annotated"}) {
     t.Expect(t.MustGet(kIngresses, name).At({"status", "loadBalancer", "ingress"}).empty(),
              std::string(name) + " has no address");
@@ -354,15 +414,16 @@ BEHAVIOUR("services/ingress/leaves-other-classes-alone") {
 }
 
 BEHAVIOUR("services/ingress/has-an-address-while-it-is-served") {
+  const std::string host = SiteOf(t);
   CreateApps(t, {"web"});
-  const Value ingress = Expose(t, IngressTo("web"));
-  ExpectRoutes(t, ingress, {{{kSite}, "web"}});
+  const Value ingress = ExposeWeb(t);
+  ExpectRoutes(t, ingress, {{{host}, "web"}});
   t.MustPatch(kIngresses, kIngressName, client::PatchType::kMerge,
               Obj({{"spec", Obj({{"ingressClassName", "no-such-class"}})}}));
   t.EventuallyObject(kIngresses, kIngressName, "with another class it loses the address", [](const Value& now) {
     return now.At({"status", "loadBalancer", "ingress"}).empty();
   });
-  ExpectRoutes(t, ingress, {{{kSite}, "404"}});
+  ExpectRoutes(t, ingress, {{{host}, "404"}});
 }
 
 BEHAVIOUR("services/ingress/gets-the-default-class") {

@@ -4,6 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/connections.h"
+#include "conformance/test_image.h"
 #include "fixtures/outside_client.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -87,13 +88,16 @@ struct HealthPort {
 
 HealthPort BalanceLocally(Context& t) {
   CreateServers(t, {"a"});
-  const Value service =
-      t.MustCreate(client::kServices, BalancedService().With({"spec", "externalTrafficPolicy"}, "Local"));
+  Value local = BalancedService().With({"spec", "externalTrafficPolicy"}, "Local");
+  // The port is the business of the nodes. With this class, no cloud creates a load balancer.
+  if (IsRemote(t)) local = local.With({"spec", "loadBalancerClass"}, "kubeproof.test/none");
+  const Value service = t.MustCreate(client::kServices, local);
   const std::string port = std::to_string(service.At({"spec", "healthCheckNodePort"}).AsInt());
   const Value pod =
       t.EventuallyObject(client::kPods, "a", "it runs", [](const Value& p) { return HasPhase(p, "Running"); });
   HealthPort ports;
   for (const Value& node : t.MustList(client::kNodes)) {
+    if (!TakesTestPods(node) || node.At({"status", "nodeInfo", "kubeletVersion"}).empty()) continue;
     for (const Value& address : node.At({"status", "addresses"}).items()) {
       if (address["type"].str() != "InternalIP") continue;
       (NameOf(node) == pod.At({"spec", "nodeName"}).str() ? ports.with_pod : ports.without) =
@@ -104,9 +108,28 @@ HealthPort BalanceLocally(Context& t) {
   return ports;
 }
 
+// The tester may have no route to the nodes of a user's cluster, so a pod asks there.
+Result<transport::HttpResponse> AskHealth(Context& t, const std::string& address) {
+  if (!IsRemote(t)) return fixtures::GetFromOutside(t.cluster(), address, "/healthz");
+  const std::string answer = GetFromPod(t, address + "/healthz");
+  if (answer.size() < 4) return Status(Code::kUnavailable, "no response");
+  return transport::HttpResponse{static_cast<int>(ParseInt(answer.substr(0, 3)).value_or(0)), {}, answer.substr(4)};
+}
+
+// At a port that the other load balancers of the cluster are unlikely to have, for some share the nodes' addresses.
+std::string BalanceAnywhere(Context& t) {
+  const int port = 20000 + static_cast<int>(t.random().Below(10000));
+  t.MustCreate(client::kServices,
+               BalancedService().With({"spec", "ports"}, Arr({Obj({{"port", port}, {"targetPort", 80}})})));
+  const Value place = IngressOf(t.EventuallyObject(
+      client::kServices, kBalanced, "it has an address", [](const Value& now) { return !IngressOf(now).is_null(); },
+      5min));
+  return At(place[place.Has("ip") ? "ip" : "hostname"].str(), std::to_string(port));
+}
+
 void ExpectHealth(Context& t, const std::string& address, int status, int endpoints) {
   t.Eventually(address + " answers " + std::to_string(status), [&] {
-    const auto response = fixtures::GetFromOutside(t.cluster(), address, "/healthz");
+    const auto response = AskHealth(t, address);
     if (!response.ok() || response->status != status) return false;
     const Result<Value> body = api::ParseJson(response->body);
     return body.ok() && (*body)["localEndpoints"].AsInt(-1) == endpoints &&
@@ -117,13 +140,23 @@ void ExpectHealth(Context& t, const std::string& address, int status, int endpoi
 }  // namespace
 
 BEHAVIOUR("services/load-balancer/address-leads-to-its-pods") {
-  const std::string address = Balance(t, "", {"a", "b"});
+  CreateServers(t, {"a", "b"});
+  const std::string address = IsRemote(t) ? BalanceAnywhere(t) : Balance(t, "", {});
+  // The name of a cloud's load balancer may take minutes to resolve.
+  if (IsRemote(t))
+    t.Eventually(
+        "the address answers", [&] { return !GetFromPod(t, address).empty(); }, 4min);
   ExpectAnswers(t, address, {"a", "b"}, "both pods answer at the address");
 }
 
 BEHAVIOUR("services/load-balancer/external-ips-lead-to-its-pods") {
   CreateServers(t, {"a"});
-  t.MustCreate(client::kServices, Service(kBalanced, Web()).With({"spec", "externalIPs"}, Arr({"198.51.100.7"})));
+  const auto made =
+      t.Create(client::kServices, Service(kBalanced, Web()).With({"spec", "externalIPs"}, Arr({"198.51.100.7"})));
+  // The admission plugin DenyServiceExternalIPs.
+  if (IsRemote(t) && !made.ok() && made.error().code() == 403) t.NotApplicable(made.error().message());
+  if (t.Must(made, "create the Service")["spec"]["ipFamilies"][0] == Value("IPv6"))
+    t.NotApplicable("Services are of IPv6 here");
   ExpectAnswers(t, "198.51.100.7:80", {"a"}, "the pod answers at the external IP");
 }
 
@@ -156,7 +189,10 @@ BEHAVIOUR("services/load-balancer/health-check-port-goes-with-the-local-policy")
   const HealthPort ports = BalanceLocally(t);
   ExpectHealth(t, ports.with_pod, 200, 1);
   ChangeService(t, Obj({{"spec", Obj({{"externalTrafficPolicy", "Cluster"}})}}));
-  t.Eventually("the port is closed", [&] { return !fixtures::ConnectFromOutside(t.cluster(), ports.with_pod).ok(); });
+  t.Eventually("the port is closed", [&] {
+    return IsRemote(t) ? !AskHealth(t, ports.with_pod).ok()
+                       : !fixtures::ConnectFromOutside(t.cluster(), ports.with_pod).ok();
+  });
 }
 
 BEHAVIOUR("services/balancing/round-robin-takes-turns") {

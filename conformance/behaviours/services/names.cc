@@ -124,8 +124,17 @@ BEHAVIOUR("services/dns/tells-missing-names-from-missing-records") {
 
 BEHAVIOUR("services/dns/pods-have-names") {
   Resolver dns(t);
-  AwaitAnswer(t, dns, "10-244-3-7." + t.ns() + ".pod." + dns.domain(), "A", {"10.244.3.7"});
-  AwaitAnswer(t, dns, "10-244-3-7.no-such-namespace.pod." + dns.domain(), "A", {"NXDOMAIN"});
+  // A name server may answer only for pods that exist.
+  std::string address = "10.244.3.7";
+  if (IsRemote(t)) {
+    t.MustCreate(client::kPods, Pod("p"));
+    address = t.EventuallyObject(client::kPods, "p", "the pod is ready", IsReady)["status"]["podIP"].str();
+    if (address.find(':') != std::string::npos) t.NotApplicable("the first address of pods is of IPv6");
+  }
+  std::string label = address;
+  std::ranges::replace(label, '.', '-');
+  AwaitAnswer(t, dns, label + "." + t.ns() + ".pod." + dns.domain(), "A", {address});
+  AwaitAnswer(t, dns, label + ".no-such-namespace.pod." + dns.domain(), "A", {"NXDOMAIN"});
 }
 
 BEHAVIOUR("services/dns/tells-its-version") {

@@ -34,12 +34,24 @@ std::string Visit(Context& t, const Entrance& entrance, const IngressRequest& re
   return response->status == 200 ? std::string(Trim(response->body)) : std::to_string(response->status);
 }
 
+namespace {
+
+// Whether the answer is that of a default backend of the whole cluster: every host gets it, and from no pod of the
+// test.
+bool IsOfCluster(Context& t, const Entrance& entrance, const std::string& answer) {
+  const auto is_its_page = [&](const Value& pod) { return NameOf(pod) == answer; };
+  return answer == Visit(t, entrance, {t.ns() + ".invalid"}) &&
+         std::ranges::none_of(t.MustList(client::kPods), is_its_page);
+}
+
+}  // namespace
+
 void ExpectRoutes(Context& t, const Entrance& entrance, const std::vector<Routed>& routes) {
   std::string wrong;
   const auto is_right = [&](const Routed& route) {
     const std::string answer = Visit(t, entrance, route.request);
     wrong = route.request.host + route.request.target + " is answered by " + route.answer + ", not by " + answer;
-    return answer == route.answer;
+    return answer == route.answer || (route.answer == "404" && IsRemote(t) && IsOfCluster(t, entrance, answer));
   };
   try {
     t.Eventually("routes", [&] { return std::ranges::all_of(routes, is_right); });

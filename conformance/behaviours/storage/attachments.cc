@@ -21,6 +21,14 @@ struct DriverVolume {
   std::string name;
 };
 
+// With the annotation by which a kubelet leaves attachments to the controller.
+std::string ManagedNode(Context& t) {
+  std::string node = BareNode(t);
+  const Value managed = Obj({{"volumes.kubernetes.io/controller-managed-attach-detach", "true"}});
+  t.MustPatch(kNodes, node, PatchType::kMerge, Obj({{"metadata", Obj({{"annotations", managed}})}}));
+  return node;
+}
+
 // A volume with claim "a".
 DriverVolume BoundVolume(Context& t, std::string_view mode) {
   const DriverVolume volume{t.UniqueName("driver"), t.UniqueName("volume")};
@@ -104,7 +112,7 @@ DriverVolume LeftMounted(Context& t, const std::string& node) {
 }  // namespace
 
 BEHAVIOUR("storage/attachment/lasts-as-long-as-a-pod-needs-it") {
-  const std::string node = BareNode(t);
+  const std::string node = ManagedNode(t);
   const DriverVolume volume = BoundVolume(t, "ReadWriteOnce");
   t.MustCreate(kPods, PodWithVolume("p", node));
   const Value attachment = AwaitAttachment(t, volume, node);
@@ -120,11 +128,11 @@ BEHAVIOUR("storage/attachment/lasts-as-long-as-a-pod-needs-it") {
 }
 
 BEHAVIOUR("storage/attachment/is-for-one-node-at-a-time") {
-  const std::string first = BareNode(t);
-  const std::string second = BareNode(t);
+  const std::string first = ManagedNode(t);
+  const std::string second = ManagedNode(t);
   const DriverVolume volume = BoundVolume(t, "ReadWriteOnce");
   t.MustCreate(kPods, PodWithVolume("p1", first));
-  AwaitAttachment(t, volume, first);
+  SayAttached(t, AwaitAttachment(t, volume, first));
   const Value waiting = t.MustCreate(kPods, PodWithVolume("p2", second));
   t.Eventually("the second pod is told who has the volume", [&] {
     const auto events = EventsAbout(t, waiting, "FailedAttachVolume");
@@ -134,22 +142,22 @@ BEHAVIOUR("storage/attachment/is-for-one-node-at-a-time") {
   });
   t.Expect(AttachmentOf(t, volume, second).is_null(), "the volume is attached to one node only");
   t.MustDelete(kPods, "p1", {.grace_period_seconds = 0});
-  AwaitAttachment(t, volume, second);
+  SayAttached(t, AwaitAttachment(t, volume, second));
   t.Expect(AttachmentOf(t, volume, first).is_null(), "the first node has given it back");
 }
 
 BEHAVIOUR("storage/attachment/of-a-shared-volume-is-for-many-nodes") {
-  const std::string first = BareNode(t);
-  const std::string second = BareNode(t);
+  const std::string first = ManagedNode(t);
+  const std::string second = ManagedNode(t);
   const DriverVolume volume = BoundVolume(t, "ReadWriteMany");
   t.MustCreate(kPods, PodWithVolume("p1", first));
   t.MustCreate(kPods, PodWithVolume("p2", second));
-  AwaitAttachment(t, volume, first);
-  AwaitAttachment(t, volume, second);
+  SayAttached(t, AwaitAttachment(t, volume, first));
+  SayAttached(t, AwaitAttachment(t, volume, second));
 }
 
 BEHAVIOUR("storage/attachment/is-not-made-for-drivers-that-need-none") {
-  const std::string node = BareNode(t);
+  const std::string node = ManagedNode(t);
   const DriverVolume volume = BoundVolume(t, "ReadWriteOnce");
   t.MustCreate(kCSIDrivers, Named(volume.driver).With({"spec", "attachRequired"}, false));
   t.MustCreate(kPods, PodWithVolume("p", node));
@@ -159,14 +167,14 @@ BEHAVIOUR("storage/attachment/is-not-made-for-drivers-that-need-none") {
 }
 
 BEHAVIOUR("storage/attachment/stays-while-the-node-has-the-volume-mounted") {
-  const std::string node = BareNode(t);
+  const std::string node = ManagedNode(t);
   const DriverVolume volume = LeftMounted(t, node);
   SayMounted(t, node, volume, false);
   AwaitDetached(t, volume, node);
 }
 
 BEHAVIOUR("storage/attachment/is-taken-from-a-dead-node-after-six-minutes") {
-  const std::string node = BareNode(t);
+  const std::string node = ManagedNode(t);
   const DriverVolume volume = LeftMounted(t, node);
   SayUnready(t, node);
   StaysAttached(t, volume, node, 5min);
@@ -175,7 +183,7 @@ BEHAVIOUR("storage/attachment/is-taken-from-a-dead-node-after-six-minutes") {
 }
 
 BEHAVIOUR("storage/attachment/is-taken-from-a-node-out-of-service") {
-  const std::string node = BareNode(t);
+  const std::string node = ManagedNode(t);
   const DriverVolume volume = LeftMounted(t, node);
   AddTaint(t, node,
            Obj({{"key", "node.kubernetes.io/out-of-service"}, {"value", "nodeshutdown"}, {"effect", "NoExecute"}}));

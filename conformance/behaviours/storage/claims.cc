@@ -24,9 +24,7 @@ void StaysPending(Context& t, const std::string& claim) {
 // A pod that runs this, and is in this phase then, keeps its claim until it is deleted itself.
 void ExpectHeldBy(Context& t, const std::vector<std::string>& args, const std::string& phase) {
   t.KeepContainersAlive();
-  const std::string group = t.UniqueName("class");
-  t.MustCreate(kStorageClasses, LocalClass(group, "Immediate"));
-  t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
+  MakeStaticClaim(t, "a");
   t.MustCreate(kPods, PodWithClaim("p", "a", args));
   AwaitPhase(t, "p", phase);
   t.MustDelete(kPersistentVolumeClaims, "a");
@@ -49,24 +47,20 @@ Value PodWithEphemeralVolume(const std::string& storage_class, const std::vector
 
 BEHAVIOUR("storage/claim/is-made-for-an-ephemeral-volume") {
   t.KeepContainersAlive();
-  const std::string group = t.UniqueName("class");
-  t.MustCreate(kStorageClasses, LocalClass(group, "WaitForFirstConsumer"));
+  const std::string group = NameOf(ProvisioningClass(t, "WaitForFirstConsumer"));
   const Value pod = t.MustCreate(kPods, PodWithEphemeralVolume(group, {"write", "/data/f", "text"}));
   const Value claim =
       t.EventuallyObject(kPersistentVolumeClaims, "p-data", "it exists", [](const Value&) { return true; });
   t.ExpectEq(claim["metadata"]["labels"]["app"], "web", "the label of the template");
   t.ExpectEq(claim["metadata"]["ownerReferences"][0]["uid"], UidOf(pod), "its owner");
-  AwaitPhase(t, "p", "Succeeded");
+  AwaitConsumer(t, "p", "Succeeded");
   t.MustDelete(kPods, "p");
   t.EventuallyGone(kPersistentVolumeClaims, "p-data");
 }
 
 BEHAVIOUR("storage/claim/of-another-is-no-ephemeral-volume") {
-  const std::string group = t.UniqueName("class");
-  t.MustCreate(kStorageClasses, LocalClass(group, "Immediate"));
-  t.MustCreate(kPersistentVolumeClaims, Claim("p-data", group, "1Gi"));
-  AwaitBinding(t, "p-data");
-  t.MustCreate(kPods, PodWithEphemeralVolume(group, {"write", "/data/f", "text"}));
+  MakeStaticClaim(t, "p-data");
+  t.MustCreate(kPods, PodWithEphemeralVolume(t.UniqueName("class"), {"write", "/data/f", "text"}));
   const Value waiting = t.EventuallyObject(kPods, "p", "it cannot be scheduled", [](const Value& pod) {
     return pod["status"]["conditions"][0]["reason"].AsString() == "Unschedulable";
   });
@@ -207,14 +201,16 @@ BEHAVIOUR("storage/claim/is-released-by-a-pod-recreated-while-the-watch-was-lost
 
 BEHAVIOUR("storage/claim/waits-for-its-first-consumer") {
   t.KeepContainersAlive();
-  const std::string group = t.UniqueName("class");
-  t.MustCreate(kStorageClasses, LocalClass(group, "WaitForFirstConsumer"));
-  const Value claim = t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
+  const Value storage_class = ProvisioningClass(t, "WaitForFirstConsumer");
+  if (storage_class["volumeBindingMode"] == Value("Immediate"))
+    t.NotApplicable("the default StorageClass binds at once");
+  const Value claim = t.MustCreate(kPersistentVolumeClaims, Claim("a", NameOf(storage_class), "1Gi"));
   AwaitEvent(t, claim, "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
   StaysPending(t, "a");
   t.MustCreate(kPods, PodWithClaim("p", "a", {"write", "/data/f", "text"}));
-  const Value pod = AwaitPhase(t, "p", "Succeeded");
+  const Value pod = AwaitConsumer(t, "p", "Succeeded");
   const Value volume = t.MustGet(kPersistentVolumes, AwaitBinding(t, "a"));
+  if (IsRemote(t)) return;  // its volumes may be in a zone, or anywhere
   const Value& place = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
   t.ExpectEq(place["values"][0], pod["spec"]["nodeName"], "the node that the volume is on");
 }
@@ -237,10 +233,7 @@ BEHAVIOUR("storage/claim/holds-its-pod-back-until-it-is-bound") {
 
 BEHAVIOUR("storage/claim/of-one-pod-is-not-shared") {
   t.KeepContainersAlive();
-  const std::string group = t.UniqueName("class");
-  t.MustCreate(kStorageClasses, LocalClass(group, "Immediate"));
-  t.MustCreate(kPersistentVolumeClaims,
-               Claim("a", group, "1Gi").With({"spec", "accessModes"}, Arr({"ReadWriteOncePod"})));
+  MakeStaticClaim(t, "a", "ReadWriteOncePod");
   t.MustCreate(kPods, PodWithClaim("first", "a", {"sleep"}));
   AwaitPhase(t, "first", "Running");
   t.MustCreate(kPods, PodWithClaim("second", "a", {"true"}));

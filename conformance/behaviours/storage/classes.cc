@@ -22,15 +22,24 @@ const Value& SizeOf(const Value& claim) { return claim["status"]["capacity"]["st
 }  // namespace
 
 BEHAVIOUR("storage/claim/grows-with-its-volume") {
-  const std::string group = t.UniqueName("class");
-  t.MustCreate(kStorageClasses, LocalClass(group, "Immediate").With("allowVolumeExpansion", true));
-  t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
+  const Value storage_class = ProvisioningClass(t, "Immediate");
+  if (!storage_class["allowVolumeExpansion"].AsBool()) t.NotApplicable("the default StorageClass allows no expansion");
+  t.MustCreate(kPersistentVolumeClaims, Claim("a", NameOf(storage_class), "1Gi"));
+  if (IsRemote(t)) {
+    // Most file systems grow only while a node has them mounted.
+    t.MustCreate(client::kPods, PodWithClaim("p", "a", {"sleep"}));
+    AwaitConsumer(t, "p", "Running");
+  }
   const std::string volume = AwaitBinding(t, "a");
+  if (IsRemote(t) && SizeOf(t.MustGet(kPersistentVolumeClaims, "a")) != Value("1Gi")) {
+    t.NotApplicable("the default StorageClass has no volumes as small as 1Gi");
+  }
   t.MustPatch(kPersistentVolumeClaims, "a", PatchType::kMerge, Asking("3Gi"));
-  const Value grown = t.EventuallyObject(kPersistentVolumeClaims, "a", "it has grown",
-                                         [](const Value& claim) { return SizeOf(claim) == Value("3Gi"); });
+  const Value grown = t.EventuallyObject(
+      kPersistentVolumeClaims, "a", "it has grown", [](const Value& claim) { return SizeOf(claim) == Value("3Gi"); },
+      StorageTime(t));
   t.Expect(grown["status"]["conditions"].empty(), "no condition says that it is still growing");
-  if (IsSince(t, 32)) {
+  if (IsSince(t, 32) && !IsRemote(t)) {  // it depends on the release of the driver's resizer
     t.ExpectEq(grown["status"]["allocatedResources"]["storage"], "3Gi", "what the storage was asked for");
   }
   t.ExpectEq(t.MustGet(kPersistentVolumes, volume)["spec"]["capacity"]["storage"], "3Gi", "the volume's capacity");

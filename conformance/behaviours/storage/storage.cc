@@ -1,5 +1,6 @@
 #include "conformance/behaviours/storage/storage.h"
 
+#include "conformance/add_ons.h"
 #include "reference/client/local_storage.h"
 
 namespace kp::conformance {
@@ -24,6 +25,35 @@ Value Claim(std::string_view name, const Value& storage_class, std::string_view 
 
 Value LocalClass(std::string_view name, std::string_view binding_mode) {
   return Named(name).With("provisioner", client::kLocalStorage).With("volumeBindingMode", binding_mode);
+}
+
+Value ProvisioningClass(Context& t, std::string_view binding_mode) {
+  if (!IsRemote(t)) {
+    return t.MustCreate(kStorageClasses,
+                        LocalClass(t.UniqueName("class"), binding_mode).With("allowVolumeExpansion", true));
+  }
+  const Value found = DefaultStorageClass(t.MustList(kStorageClasses));
+  t.Expect(!found.is_null(), "the cluster has a default StorageClass");
+  if (found["reclaimPolicy"] == Value("Retain")) t.NotApplicable("the default StorageClass would retain the volume");
+  return found;
+}
+
+void MakeStaticClaim(Context& t, std::string_view claim, std::string_view access_mode) {
+  const std::string name = t.UniqueName("volume");
+  const Value modes = Arr({access_mode});
+  t.MustCreate(
+      kPersistentVolumes,
+      HostVolume(name, name, "1Gi").With({"spec", "hostPath", "path"}, "/tmp").With({"spec", "accessModes"}, modes));
+  t.MustCreate(kPersistentVolumeClaims, Claim(claim, name, "1Gi").With({"spec", "accessModes"}, modes));
+  AwaitBinding(t, std::string(claim));
+}
+
+Duration StorageTime(Context& t) { return IsRemote(t) ? Duration(4min) : Duration(30s); }
+
+Value AwaitConsumer(Context& t, const std::string& pod, std::string_view phase) {
+  return t.EventuallyObject(
+      client::kPods, pod, "the pod is " + std::string(phase), [&](const Value& now) { return HasPhase(now, phase); },
+      StorageTime(t));
 }
 
 bool SaysBound(const Value& object) { return object["status"]["phase"].AsString() == "Bound"; }

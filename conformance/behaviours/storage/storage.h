@@ -22,6 +22,15 @@ Value Claim(std::string_view name, const Value& storage_class, std::string_view 
 // Of the storage that a kubeproof node has built in.
 Value LocalClass(std::string_view name, std::string_view binding_mode);
 
+// A class that provisions volumes. On a user's cluster it is the default class, which may have another binding mode.
+Value ProvisioningClass(Context& t, std::string_view binding_mode);
+// Creates a volume for the nodes' /tmp, which needs no provisioner, and a claim that only this volume fits.
+void MakeStaticClaim(Context& t, std::string_view claim, std::string_view access_mode = "ReadWriteOnce");
+// The time that a provisioner, or a pod with one of its volumes, may take.
+Duration StorageTime(Context& t);
+// Waits for a pod with a provisioned volume.
+Value AwaitConsumer(Context& t, const std::string& pod, std::string_view phase);
+
 bool SaysBound(const Value& object);
 // Both sides say so, and name each other; the volume's name.
 std::string AwaitBinding(Context& t, const std::string& claim);

@@ -25,16 +25,24 @@ std::string MakeLocalClaim(Context& t, const Value& storage_class) {
   return AwaitBinding(t, "a");
 }
 
+// Pod "writer" has written /data/f to the volume of claim "a"; returns the name of that volume.
+std::string WriteToNewVolume(Context& t) {
+  const std::string group = NameOf(ProvisioningClass(t, "Immediate"));
+  t.MustCreate(kPersistentVolumeClaims, Claim("a", group, "1Gi"));
+  t.MustCreate(kPods, PodWithClaim("writer", "a", {"write", "/data/f", "text"}));
+  AwaitConsumer(t, "writer", "Succeeded");
+  return AwaitBinding(t, "a");
+}
+
 }  // namespace
 
 BEHAVIOUR("storage/volume/keeps-files-from-pod-to-pod") {
   t.KeepContainersAlive();
-  MakeLocalClaim(t, LocalClass(t.UniqueName("class"), "Immediate"));
-  t.MustCreate(kPods, PodWithClaim("writer", "a", {"write", "/data/f", "text"}));
-  AwaitPhase(t, "writer", "Succeeded");
+  WriteToNewVolume(t);
   t.MustDelete(kPods, "writer");
   t.EventuallyGone(kPods, "writer");
   t.MustCreate(kPods, PodWithClaim("reader", "a", {"tell", "cat", "/data/f"}));
+  AwaitConsumer(t, "reader", "Succeeded");
   t.ExpectEq(TextSeenBy(t, "reader"), "text\n", "what the second pod finds");
 }
 
@@ -94,10 +102,13 @@ BEHAVIOUR("storage/volume/is-released-and-kept") {
 }
 
 BEHAVIOUR("storage/volume/goes-with-its-claim-when-made-for-it") {
-  const std::string name = MakeLocalClaim(t, LocalClass(t.UniqueName("class"), "Immediate"));
-  t.ExpectEq(name, "pvc-" + UidOf(t.MustGet(kPersistentVolumeClaims, "a")), "the name of a volume that was made");
+  t.KeepContainersAlive();
+  const std::string name = WriteToNewVolume(t);
+  // Other provisioners may choose other names.
+  if (!IsRemote(t)) t.ExpectEq(name, "pvc-" + UidOf(t.MustGet(kPersistentVolumeClaims, "a")), "the name of the volume");
+  t.MustDelete(kPods, "writer");
   t.MustDelete(kPersistentVolumeClaims, "a");
-  t.EventuallyGone(kPersistentVolumes, name);
+  t.EventuallyGone(kPersistentVolumes, name, StorageTime(t));
 }
 
 BEHAVIOUR("storage/volume/keeps-its-source") {
