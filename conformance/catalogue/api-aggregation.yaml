@@ -70,7 +70,7 @@
   when: its APIService is created, and deleted later
   then: the API server's own documents list its group, resources and schemas in the meantime
   needs: [nodes>=1]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/priorities-give-the-order
   level: must
