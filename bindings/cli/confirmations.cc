@@ -14,9 +14,16 @@ namespace {
 
 // The capabilities that Kubernetes itself does not bring, and what provides them.
 constexpr std::pair<std::string_view, std::string_view> kAddOnsByCapability[] = {
-    {"cloud", "a cloud controller manager"}, {"storage-driver", "a CSI driver"},
-    {"device-driver", "a DRA driver"},       {"ingress", "an Ingress or Gateway controller"},
-    {"audit-webhook", "an audit webhook"},   {"outside-identities", "an OIDC provider or authentication webhook"},
+    {"cloud", "a cloud controller manager"},
+    {"storage-driver", "a CSI driver"},
+    {"device-driver", "a DRA driver"},
+    {"default-storage-class", "a volume provisioner"},
+    {"metrics-api", "a metrics server"},
+    {"load-balancer", "a load balancer"},
+    {"network-policies", "a network plugin with NetworkPolicies"},
+    {"ingress", "an Ingress or Gateway controller"},
+    {"audit-webhook", "an audit webhook"},
+    {"outside-identities", "an OIDC provider or authentication webhook"},
 };
 
 bool HasNeed(const conformance::Entry& entry, std::string_view capability) {

@@ -288,7 +288,7 @@
   given: two pods that serve a metric, each half as much again as its target
   when: an autoscaler follows it
   then: it asks for a third one, and its status has the average
-  needs: [nodes>=1]
+  needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/metrics/of-an-object
@@ -298,7 +298,7 @@
   given: a metric of a Service that is three times the target for each pod, and the same of another Service
   when: an autoscaler follows the first one
   then: there are three replicas
-  needs: [nodes>=1]
+  needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/metrics/of-one-container
@@ -318,7 +318,7 @@
   given: pods that serve metrics in the form of Prometheus
   when: custom.metrics.k8s.io and external.metrics.k8s.io are asked for them
   then: they have a value of each pod, of the namespace, and of each time series, by selectors
-  needs: [nodes>=1]
+  needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/metrics/rates-of-counters
@@ -328,7 +328,7 @@
   given: a pod that serves a counter, requests_total
   when: custom.metrics.k8s.io is asked for requests_per_second
   then: it has the counter's growth in a second
-  needs: [nodes>=1]
+  needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/metrics/also-in-the-form-of-heapster
@@ -337,7 +337,7 @@
   given: two running pods (Heapster was a service of its own, and is no part of Kubernetes any more)
   when: a metric of both is read at /api/v1/model/namespaces/NAMESPACE/pod-list/POD,POD/metrics/NAME
   then: there is a value with its time for each
-  needs: [nodes>=1]
+  needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
   profile: roadmap
 

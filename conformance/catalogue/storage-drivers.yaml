@@ -122,7 +122,7 @@
   given: a storage class with allowedTopologies and mountOptions
   when: volumes are made for claims before their pods exist
   then: they are in an allowed place, and have the mount options
-  needs: [nodes>=2]
+  needs: [nodes>=2, default-storage-class]
   runs_on: [sim, process]
 
 - id: storage/attributes/class-stays-while-a-claim-names-it

@@ -6,7 +6,7 @@
   given: a running pod with a claim and an emptyDir
   when: the kubelet's summary and metrics are read through the API server
   then: the summary has both volumes, and the metrics those of the claim
-  needs: [nodes>=1]
+  needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process]
 
 - id: storage/statistics/come-from-the-driver

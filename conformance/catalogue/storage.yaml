@@ -105,7 +105,7 @@
   given: a deleted claim that a running pod still uses
   when: the pod is deleted and recreated without the claim while the controllers are paused, and their watches have expired when they resume
   then: the claim is gone
-  needs: [nodes>=1, store, alone, faults]
+  needs: [nodes>=1, store, alone, faults, default-storage-class]
   runs_on: [sim, process]
 
 - id: storage/claim/is-made-for-an-ephemeral-volume
@@ -179,7 +179,7 @@
   given: a node with a taint that keeps pods away
   when: a volume is provisioned from the nodes' local storage before its pod exists
   then: the pod can run with it
-  needs: [nodes>=1]
+  needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process]
 
 - id: storage/volume/is-released-and-kept
@@ -239,5 +239,5 @@
   given: a volume with ReadOnlyMany as its only access mode
   when: a program writes to it
   then: the write fails
-  needs: [nodes>=1]
+  needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process]

@@ -88,6 +88,10 @@ class ProcessHost : public BackendHost {
                            {"minor-release", stock_.any() ? stock_.release.minor : shape_.release}};
     offers[HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack"] = 1;
     if (shape_.slow) offers["fast-time"] = 1;
+    // These add-ons are parts of the bundled components.
+    using enum fixtures::StockComponent;
+    if (stock_.Has(kControllerManager) || stock_.Has(kKubelet)) offers.erase("default-storage-class");
+    if (stock_.Has(kApiserver)) offers.erase("metrics-api");
     if (shape_.real_containers) offers.erase("simulated-runtime");
     if (shape_.real_containers) offers["logs"] = 1;
     if (shape_.real_containers && shape_.etcd_servers.empty()) offers["ingress"] = 1;
@@ -105,6 +109,11 @@ class ProcessHost : public BackendHost {
     if (!stock.ok()) return stock.status();
     stock_ = *std::move(stock);
     return ReadExperimentOf(shape_, experiment_);
+  }
+  // On a busy machine a stock component may lose its Lease and exit. The cluster starts it again only while it is
+  // pumped.
+  void Renew() override {
+    if (stock_.any()) shared_->posix_env().RunFor(1ms);
   }
   TestResult Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
