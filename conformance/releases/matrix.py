@@ -113,7 +113,7 @@ def print_table(runs: dict[str, Run]) -> None:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--kubeproof", default=str(ROOT / "build/release/kubeproof"), help="the binary")
-    parser.add_argument("--releases", default=RELEASES, help=f"the oldest first (default: {RELEASES})")
+    parser.add_argument("--versions", default=RELEASES, help=f"the oldest first (default: {RELEASES})")
     parser.add_argument("--setups", default=SETUPS, help=f"some of {SETUPS} (default: all)")
     parser.add_argument("--etcd", default=shutil.which("etcd"), help="of the kubeadm cluster (default: from PATH)")
     parser.add_argument("--out", default="runs/matrix", help="directory for the reports (default: runs/matrix)")
@@ -134,7 +134,7 @@ def parse_arguments() -> argparse.Namespace:
 
 def main() -> int:
     options = parse_arguments()
-    releases = options.releases.split(",")
+    releases = options.versions.split(",")
     passed = {directory: "fail" not in outcomes(read(directory)).values() for directory in options.earlier}
     if not options.earlier:
         passed = dict(run(options, release, setup) for setup in options.setups
