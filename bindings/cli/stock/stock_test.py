@@ -28,7 +28,7 @@ PREVIOUS = "1.33.4"
 CONTROL_PLANE = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 PATIENCE = 300
 PODS = "/api/v1/namespaces/default/pods"
-SAMPLE = ("api/object/create-twice-conflicts,apps/replicaset/adopts-matching-orphan,"
+SAMPLE = ("api/object/create-answers-201,apps/replicaset/adopts-matching-orphan,"
           "apps/deployment/rolls-out-a-new-template")
 program = ""
 
