@@ -24,9 +24,20 @@ CONFIRMED = HERE / "confirmed.txt"
 KUBEADM = ROOT / "fixtures/kubeadm/cluster"
 RELEASES = "1.30.3,1.32.3,1.34.3"
 SETUPS = "control-plane,kubelets,kubeadm"
+ETCD_MODULE = "go.etcd.io/etcd/server/v3"
+ETCD_VERSION = "v3.7.4"
 OUTCOMES = ("pass", "fail", "inconclusive", "expected-failure", "not-applicable")
 
 Run = dict[str, Any]
+
+
+def build_etcd(directory: Path) -> str:
+    """Debian's etcd is too old: without its progress notifications, the API server cannot start some watches."""
+    directory.mkdir()
+    for command in (["mod", "init", "peer"], ["get", f"{ETCD_MODULE}@{ETCD_VERSION}"],
+                    ["build", "-mod=mod", "-o", "etcd", ETCD_MODULE]):
+        subprocess.run(["go", *command], cwd=directory, check=True)
+    return str(directory / "etcd")
 
 
 @contextlib.contextmanager
@@ -37,6 +48,7 @@ def kubeadm_cluster(program: str, release: str, etcd: str) -> Iterator[Path]:
         subprocess.run(["micromamba", "create", "--quiet", "--yes", "--prefix", binaries, "--channel", "conda-forge",
                         f"kubernetes-server={release}", f"kubernetes-client={release}", "coredns"], check=True)
         subprocess.run([program, "image", "export", "kubeproof/testpod", image], check=True)
+        etcd = etcd or build_etcd(Path(temporary, "etcd"))
         try:
             subprocess.run([KUBEADM, "up", cluster, binaries / "bin", etcd, binaries / "bin/coredns"], check=True)
             subprocess.run([KUBEADM, "load", cluster, image], check=True)
@@ -115,7 +127,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--kubeproof", default=str(ROOT / "build/release/kubeproof"), help="the binary")
     parser.add_argument("--versions", default=RELEASES, help=f"the oldest first (default: {RELEASES})")
     parser.add_argument("--setups", default=SETUPS, help=f"some of {SETUPS} (default: all)")
-    parser.add_argument("--etcd", default=shutil.which("etcd"), help="of the kubeadm cluster (default: from PATH)")
+    parser.add_argument("--etcd", default="", help=f"of the kubeadm cluster (default: {ETCD_VERSION}, built with Go)")
     parser.add_argument("--out", default="runs/matrix", help="directory for the reports (default: runs/matrix)")
     parser.add_argument("--record", action="store_true", help=f"update {CONFIRMED.name}")
     parser.add_argument("--from", dest="earlier", nargs="+", default=[], metavar="DIR", type=Path,
@@ -127,8 +139,9 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"--setups: expected some of {SETUPS}, got {', '.join(unknown)}")
     if not options.earlier and options.setups != ["control-plane"] and os.geteuid() != 0:
         parser.error("the setups kubelets and kubeadm need root; without it, use --setups control-plane")
-    if not options.earlier and "kubeadm" in options.setups and not (options.etcd and shutil.which("micromamba")):
-        parser.error("the setup kubeadm needs etcd and micromamba")
+    has_tools = shutil.which("micromamba") and (options.etcd or shutil.which("go"))
+    if not options.earlier and "kubeadm" in options.setups and not has_tools:
+        parser.error("the setup kubeadm needs micromamba, and Go or --etcd")
     return options
 
 
