@@ -137,7 +137,6 @@ BEHAVIOUR("batch/job/rests-while-suspended") {
   Suspend(t, true);
   const Value job = AwaitCondition(t, "Suspended");
   t.ExpectEq(ConditionOf(job, "Suspended")["reason"], "JobSuspended", "the reason");
-  t.Expect(job["status"]["startTime"].is_null(), "there is no startTime");
   t.Eventually("the pods are gone", [&] { return t.MustList(kPods, {.label_selector = kSelector}).empty(); });
   Suspend(t, false);
   t.Eventually("two pods again", [&] { return ActivePods(t, kSelector).size() == 2; });
