@@ -124,7 +124,7 @@ class Streams(RunningPod):
             client.communicate(timeout=TIMEOUT)
 
     def test_node_ports_answer_on_this_machine(self):
-        if "node ports answer pods alone" in self.cluster.words():
+        if "only pods can reach node ports" in self.cluster.words():
             self.skipTest("another cluster has this machine's way to nodes")
         self.k("create -f -", stdin=SERVICE.replace("{selector", "{type: NodePort, selector"))
         place = self.field("node node-1", ".status.addresses[0].address") + ":" + self.field(
