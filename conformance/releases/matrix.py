@@ -105,7 +105,7 @@ def record_confirmations(records: list[Run], path: Path) -> None:
     table = {words[0]: set(words[1:]) for words in (line.split() for line in lines if not line.startswith("#"))}
     for record in records:
         release = release_of(record)
-        marks = {"pass": {release}, "expected-failure": {"!" + release}, "fail": set()}
+        marks: dict[str, set[str]] = {"pass": {release}, "expected-failure": {"!" + release}, "fail": set()}
         for behaviour, outcome in outcomes(record).items():
             if outcome in marks:
                 table[behaviour] = table.get(behaviour, set()) - {release, "!" + release} | marks[outcome]

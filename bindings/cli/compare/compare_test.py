@@ -108,7 +108,8 @@ class EqualClusters(Pair):
 
     def test_fields_of_a_manifest_with_several_objects(self) -> None:
         others = "---\n{apiVersion: v1, kind: List, items: [{apiVersion: a.test/v1, kind: Cup, metadata: {name: c}}]}"
-        code, out, error = self.compare(self.first, self.second, "--fields", "--manifest", self.file("m", ROLE + others))
+        manifest = self.file("m", ROLE + others)
+        code, out, error = self.compare(self.first, self.second, "--fields", "--manifest", manifest)
         self.assertEqual((0, ""), (code, error), out)
         self.assertIn("note: Cup c: neither server has this kind in a.test/v1", out)
         self.assertRegex(out, r"1 kind, \d+ requests, 0 differences\n$")

@@ -16,9 +16,8 @@ const std::vector<ControllerRole>& ControllerRoles() {
        {"delete,get,list,watch @ certificates.k8s.io @ certificatesigningrequests",
         "update @ certificates.k8s.io @ certificatesigningrequests/approval,certificatesigningrequests/status",
         "approve @ certificates.k8s.io @ signers @ kubernetes.io/kube-apiserver-client-kubelet",
-        "sign @ certificates.k8s.io @ signers @ "
-        "kubernetes.io/kube-apiserver-client,kubernetes.io/kube-apiserver-client-kubelet,kubernetes.io/"
-        "kubelet-serving,kubernetes.io/legacy-unknown",
+        ("sign @ certificates.k8s.io @ signers @ kubernetes.io/kube-apiserver-client,"
+         "kubernetes.io/kube-apiserver-client-kubelet,kubernetes.io/kubelet-serving,kubernetes.io/legacy-unknown"),
         "create @ authorization.k8s.io @ subjectaccessreviews", kEvents}},
       {"clusterrole-aggregation-controller",
        {"escalate,get,list,patch,update,watch @ rbac.authorization.k8s.io @ clusterroles"}},
