@@ -834,9 +834,16 @@
   breaks: the role view shows Secrets
   by: [auth/rbac/default-roles-allow-what-they-say]
   in: reference/apiserver/auth/bootstrap_roles.cc
-  function: ToValue
-  before: Value made = api::Obj(
-  insert: if (role.name.ends_with("view")) rules.push_back(Rule("get,list,watch @ core @ secrets").ToValue());
+  replace: static const auto* objects = new std::vector<Value>(AllObjects());
+  with: |
+    static const auto* objects = [] {
+      auto* all = new std::vector<Value>(AllObjects());
+      for (Value& object : *all) {
+        if (!object["metadata"]["name"].AsString().ends_with("view") || !object.Has("rules")) continue;
+        object = object.With("rules", object["rules"].Append(Rule("get,list,watch @ core @ secrets").ToValue()));
+      }
+      return all;
+    }();
 - name: rbac-ignores-groups
   breaks: a binding of a group has no effect
   by: [auth/rbac/subjects-are-users-groups-and-accounts]
@@ -883,8 +890,8 @@
   breaks: a workload need not select the pods that it makes
   by: [apps/replicaset/selector-must-match-template]
   in: reference/apiserver/kinds/pod_spec.cc
-  replace: if (selector.value().is_object())
-  with: if (false)
+  replace: selected.ok() && !selected->Matches(labels.value())
+  with: 'false'
 - name: pod-takes-any-volume-for-a-device
   breaks: volumeDevices may name any volume
   by: [pods/volumes/are-devices-by-claims-alone]
