@@ -261,7 +261,13 @@ class Canonicalizer {
   Value Schema(const Field& field, const Value& value, const PathNode& path) {
     const size_t reported = report_.unknown_fields.size();
     Value known = Fields(SchemaType(), value, path);
-    if (field.name != "openAPIV3Schema") report_.unknown_fields.resize(reported);
+    if (field.name != "openAPIV3Schema") {
+      report_.unknown_fields.resize(reported);
+      return known;
+    }
+    for (const std::string_view keyword : kRootKeywordsKeptEmpty) {
+      if (!value[keyword].is_null() && !known.Has(keyword)) known = known.With(keyword, value[keyword]);
+    }
     return known;
   }
 
@@ -340,7 +346,7 @@ bool SaysNothing(const Field& field, const Value& value) {
   if (field.pointer || field.keep_zero) return false;
   // Kubernetes refuses these when they are empty, and accepts them when they are absent.
   if ((field.shape == FieldShape::kList && field.name == "policies") ||
-      (field.shape == FieldShape::kMap && field.name == "overhead"))
+      (field.shape == FieldShape::kMap && (field.name == "overhead" || field.name == "dependencies")))
     return false;
   switch (value.type()) {
     case Value::Type::kBool: return !value.AsBool();

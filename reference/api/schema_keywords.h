@@ -14,6 +14,10 @@ inline bool HoldsSchema(const Field& field) {
   return name == "openAPIV3Schema" || name == "items" || name == "additionalProperties" || name == "additionalItems";
 }
 
+// At the root of a schema, Kubernetes tells these keywords with an empty value from absent ones.
+inline constexpr std::string_view kRootKeywordsKeptEmpty[] = {
+    "allOf", "anyOf", "oneOf", "enum", "definitions", "patternProperties", "x-kubernetes-list-map-keys"};
+
 // JSONSchemaProps, or one of the types in which protobuf has the choices.
 inline const Message& SchemaType(std::string_view name = "JSONSchemaProps") {
   return *BuiltinRegistry().FindMessage("io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1", name);

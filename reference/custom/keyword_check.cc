@@ -31,8 +31,11 @@ class KeywordCheck {
     OneOf("type", schema_["type"], {"array", "boolean", "integer", "number", "object", "string"});
     for (const std::string keyword :
          {"id", "additionalItems", "patternProperties", "definitions", "dependencies", "$ref"}) {
-      if (schema_.Has(keyword)) Forbidden(keyword, keyword + " is not supported");
+      const bool says_nothing =
+          (keyword == "patternProperties" || keyword == "definitions") && schema_[keyword].empty();
+      if (schema_.Has(keyword) && !says_nothing) Forbidden(keyword, keyword + " is not supported");
     }
+    if (schema_.Has("$schema")) Forbidden("$schema", "OpenAPIV3Schema 'schema' is not supported");
     if (schema_["type"] == Value("null"))
       Forbidden("type", "type cannot be set to null, use nullable as an alternative");
     if (schema_["items"].is_array()) Forbidden("items", "items must be a schema object and not an array");

@@ -225,9 +225,27 @@ FieldCauses CheckRootForStatus(const Value& schema, const std::string& path) {
                               "subresource is enabled")};
   }
   // The status is checked alone, so nothing at the root may tie it to the rest.
-  for (const char* keyword : {"default", "enum", "maxProperties", "minProperties", "allOf", "oneOf", "anyOf", "not",
-                              "additionalProperties", "nullable", "x-kubernetes-embedded-resource",
-                              "x-kubernetes-int-or-string", "x-kubernetes-map-type", "$schema"}) {
+  for (const char* keyword : {"default",
+                              "enum",
+                              "maxProperties",
+                              "minProperties",
+                              "allOf",
+                              "oneOf",
+                              "anyOf",
+                              "not",
+                              "additionalProperties",
+                              "nullable",
+                              "x-kubernetes-embedded-resource",
+                              "x-kubernetes-int-or-string",
+                              "x-kubernetes-map-type",
+                              "$schema",
+                              "$ref",
+                              "id",
+                              "additionalItems",
+                              "definitions",
+                              "dependencies",
+                              "patternProperties",
+                              "x-kubernetes-list-map-keys"}) {
     if (!schema.Has(keyword)) continue;
     return {api::InvalidCause(
         path, api::Obj({{keyword, schema[keyword]}}),

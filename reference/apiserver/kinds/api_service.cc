@@ -65,6 +65,9 @@ FieldCauses ValidateApiService(const Value& object) {
   const Checked name(object["metadata"]["name"], "metadata.name", causes);
   const std::string expected = spec["version"].value().str() + "." + spec["group"].value().str();
   if (name.text() != expected) name.Invalid("must be `spec.version+\".\"+spec.group`: " + Quote(expected));
+  const Checked prefix(object["metadata"]["generateName"], "metadata.generateName", causes);
+  if (!prefix.empty() && prefix.text() != expected)
+    prefix.Invalid("must be `spec.version+\".\"+spec.group`: " + Quote(expected));
   CheckApiGroup(spec);
   const Checked version = spec["version"];
   version.Invalid(api::CheckDns1035Label(version.text()));

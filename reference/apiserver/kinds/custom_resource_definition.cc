@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "reference/api/schema_keywords.h"
 #include "reference/apiserver/custom/api_approval.h"
 #include "reference/apiserver/custom/defined_versions.h"
 #include "reference/apiserver/custom/definition_status.h"
@@ -22,9 +23,23 @@ namespace {
 
 constexpr char kCleanup[] = "customresourcecleanup.apiextensions.k8s.io";
 
+// The decoder has kept these, because they are an error beside the status subresource. Elsewhere they say nothing.
+Value WithoutEmptyRootKeywords(const Value& object) {
+  Value versions = object["spec"]["versions"];
+  for (size_t i = 0; i < versions.size(); ++i) {
+    if (versions[i]["subresources"].Has("status")) continue;
+    for (const std::string_view keyword : api::kRootKeywordsKeptEmpty) {
+      const Value& schema = versions[i]["schema"]["openAPIV3Schema"];
+      if (!schema.Has(keyword) || !schema[keyword].empty()) continue;
+      versions = versions.WithItem(i, versions[i].Without({"schema", "openAPIV3Schema", keyword}));
+    }
+  }
+  return versions.SameNode(object["spec"]["versions"]) ? object : object.With({"spec", "versions"}, versions);
+}
+
 Value FillDefinition(const Value& object) {
   const Value& names = object["spec"]["names"];
-  Value filled = object;
+  Value filled = object["spec"]["versions"].empty() ? object : WithoutEmptyRootKeywords(object);
   const std::string kind = names["kind"].str();
   if (names["singular"].empty() && !kind.empty()) filled = filled.With({"spec", "names", "singular"}, Lower(kind));
   if (names["listKind"].empty() && !kind.empty()) filled = filled.With({"spec", "names", "listKind"}, kind + "List");
@@ -118,7 +133,6 @@ void CheckConversion(const Checked& conversion) {
 
 // Objects that are stored in a version could no longer be read without it.
 void CheckStoredVersions(const Checked& stored, const Value& versions) {
-  if (stored.empty()) return stored.Invalid("must have at least one stored version");
   for (const Checked& name : stored) {
     const auto is_it = [&name](const Value& version) { return version["name"] == name.value(); };
     if (std::ranges::any_of(versions.items(), is_it)) continue;
@@ -143,10 +157,12 @@ FieldCauses ValidateDefinition(const Value& object) {
   FieldCauses causes;
   const Checked spec(object["spec"], "spec", causes);
   const Checked group = spec["group"];
+  const bool is_stored = !object["metadata"]["resourceVersion"].empty();
   const std::string name = spec["names"]["plural"].value().str() + "." + group.value().str();
-  if (object["metadata"]["name"].AsString() != name) {
-    causes.push_back(
-        api::InvalidCause("metadata.name", object["metadata"]["name"], "must be spec.names.plural+\".\"+spec.group"));
+  for (const std::string field : {"name", "generateName"}) {
+    const Value& given = object["metadata"][field];
+    if (given.AsString() == name || (field == "generateName" && (given.empty() || is_stored))) continue;
+    causes.push_back(api::InvalidCause("metadata." + field, given, "must be spec.names.plural+\".\"+spec.group"));
   }
   if (group.empty()) {
     group.Required();
@@ -162,7 +178,8 @@ FieldCauses ValidateDefinition(const Value& object) {
   CheckNames(spec["names"]);
   CheckDefinedVersions(spec, causes);
   CheckConversion(spec["conversion"]);
-  CheckStoredVersions(Checked(object["status"], "status", causes)["storedVersions"], spec["versions"].value());
+  const Checked stored = Checked(object["status"], "status", causes)["storedVersions"];
+  if (stored.empty()) stored.Invalid("must have at least one stored version");
   CheckApproval(object, causes);
   if (spec["preserveUnknownFields"].flag()) {
     spec["preserveUnknownFields"].Invalid(
@@ -204,6 +221,7 @@ FieldCauses ValidateChange(const Value& object, const Value& old) {
     keep(spec["scope"], old["spec"]["scope"]);
     keep(spec["names"]["kind"], old["spec"]["names"]["kind"]);
   }
+  CheckStoredVersions(Checked(object["status"], "status", causes)["storedVersions"], spec["versions"].value());
   keep(spec["group"], old["spec"]["group"]);
   keep(spec["names"]["plural"], old["spec"]["names"]["plural"]);
   return causes;

@@ -140,8 +140,14 @@ FieldCauses Validate(const Value& object) {
   return causes;
 }
 
+Value NameIfUnnamed(const HookContext& context, const Value& object) {
+  return object["metadata"]["name"].empty() ? object.With({"metadata", "name"}, context.random->Uuid()) : object;
+}
+
 }  // namespace
 
-KindHooks LimitRangeHooks() { return {.defaults = Defaults, .validate = Validate, .create_on_update = true}; }
+KindHooks LimitRangeHooks() {
+  return {.defaults = Defaults, .prepare_create = NameIfUnnamed, .validate = Validate, .create_on_update = true};
+}
 
 }  // namespace kp::apiserver

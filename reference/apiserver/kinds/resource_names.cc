@@ -75,7 +75,8 @@ void CheckQuotaResourceName(std::string_view name, const std::string& field, Fie
 void CheckResourceAmount(std::string_view name, const Value& amount, const std::string& field, FieldCauses& causes) {
   const Quantity quantity = Quantity::OrZero(amount);
   if (quantity.Sign() < 0) causes.push_back(api::InvalidCause(field, amount, "must be greater than or equal to 0"));
-  if ((kCounted.contains(name) || IsExtendedResource(name)) && !quantity.IsWhole()) {
+  // As in Kubernetes, a count whose thousandths overflow is not whole.
+  if ((kCounted.contains(name) || IsExtendedResource(name)) && quantity.MilliValue() % 1000 != 0) {
     causes.push_back(api::InvalidCause(field, amount, "must be an integer"));
   }
 }

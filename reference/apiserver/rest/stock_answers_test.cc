@@ -199,6 +199,35 @@ TEST(StockAnswers, AnObjectOfARemovedVersionCannotBeRead) {
   EXPECT_EQ(stock.Patch("/apis/a.test/v2/cups", "metadata: {labels: {a: b}}"), "500");
 }
 
+TEST(StockAnswers, AnEmptyKeywordAtTheRootOfASchemaIsAnErrorOnlyBesideAStatus) {
+  const auto create = [](const std::string& keyword, const std::string& subresources) {
+    const Value definition = *api::ParseYaml(
+        "{metadata: {name: cups.a.test}, spec: {group: a.test, scope: Cluster, names: {plural: cups, kind: Cup}, "
+        "versions: "
+        "[{name: v1, served: true, storage: true, subresources: {" +
+        subresources + "}, schema: {openAPIV3Schema: {type: object, " + keyword + "}}}]}}");
+    return Stock().server().Do("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                               api::ToJson(definition));
+  };
+  for (const char* keyword : {"allOf: []", "enum: []", "definitions: {}"}) {
+    EXPECT_EQ(create(keyword, "status: {}")->status, 422) << keyword;
+    const auto accepted = create(keyword, "");
+    EXPECT_EQ(accepted->status, 201) << keyword;
+    EXPECT_EQ(accepted->Json()["spec"]["versions"][0]["schema"]["openAPIV3Schema"], api::Obj({{"type", "object"}}));
+  }
+  EXPECT_EQ(create("properties: {a: {type: object, dependencies: {}}}", "")->status, 422);
+  EXPECT_EQ(create("properties: {a: {type: object, $schema: b}}", "")->status, 422);
+}
+
+TEST(StockAnswers, OfHugeCountsAndMissingNames) {
+  Stock stock;
+  EXPECT_EQ(stock.Create("/api/v1/namespaces/default/resourcequotas", "spec: {hard: {pods: 1Ei}}"),
+            "422 spec.hard[pods]");
+  const auto unnamed = stock.server().Do("POST", "/api/v1/namespaces/default/limitranges", R"({"spec":{"limits":[]}})");
+  EXPECT_EQ(unnamed->status, 201);
+  EXPECT_EQ(unnamed->Json()["metadata"]["name"].str().size(), 36);
+}
+
 TEST(StockAnswers, AWatchGetsABookmarkShortlyBeforeItsTimeout) {
   Stock stock;
   const auto watch =
