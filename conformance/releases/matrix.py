@@ -1,13 +1,14 @@
 #!/usr/bin/python3
 """Runs the catalogue on real releases of Kubernetes, and prints a table of the outcomes.
 
-Each release runs as a stock control plane with simulated nodes. The newest one also runs with stock kubelets, and as a
-kubeadm cluster that has no kubeproof component; these two need root. The exit code is 1 if a run does not pass.
+Each release runs as a stock control plane with simulated nodes. The newest one also runs with stock kubelets, and as
+kubeadm clusters that have no kubeproof component; these need root. The exit code is 1 if a run does not pass.
 """
 
 import argparse
 import collections
 import contextlib
+import functools
 import json
 import os
 import re
@@ -18,12 +19,22 @@ import tempfile
 from pathlib import Path
 from typing import Any, Iterator
 
+import yaml
+from breakages import KUBEADM, check_breakages
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 CONFIRMED = HERE / "confirmed.txt"
-KUBEADM = ROOT / "fixtures/kubeadm/cluster"
 RELEASES = "1.30.3,1.32.3,1.34.3"
-SETUPS = "control-plane,kubelets,kubeadm"
+# The flags of `conform` for each setup.
+STOCK_SETUPS = {"control-plane": ["--slow"], "kubelets": ["--slow", "--real-containers"]}
+KUBEADM_SETUPS = {"kubeadm": [], "disruptive": ["--slow", "--allow-disruptive"], "broken": [],
+                  "dual-stack": ["--slow", "--focus", "services/dual-stack/*"]}
+SETUPS = ",".join([*STOCK_SETUPS, *KUBEADM_SETUPS])
+# The behaviours of these areas that run pods are about the kubelet or the proxy.
+AREAS_OF_NODES = ("config", "monitoring", "nodes", "pods", "services", "storage")
+# Beside stock components, bundled ones provide these.
+BUNDLED_ADD_ONS = {"dns", "ingress", "network-policies", "simulated-runtime"}
 ETCD_MODULE = "go.etcd.io/etcd/server/v3"
 ETCD_VERSION = "v3.7.4"
 OUTCOMES = ("pass", "fail", "inconclusive", "expected-failure", "not-applicable")
@@ -41,7 +52,7 @@ def build_etcd(directory: Path) -> str:
 
 
 @contextlib.contextmanager
-def kubeadm_cluster(program: str, release: str, etcd: str) -> Iterator[Path]:
+def kubeadm_cluster(program: str, release: str, etcd: str, dual_stack: bool) -> Iterator[Path]:
     """One control plane node and two workers, which have the test image."""
     with tempfile.TemporaryDirectory(prefix="kubeproof-matrix-") as temporary:
         binaries, cluster, image = (Path(temporary, name) for name in ("binaries", f"lab{os.getpid()}", "testpod.tar"))
@@ -50,26 +61,53 @@ def kubeadm_cluster(program: str, release: str, etcd: str) -> Iterator[Path]:
         subprocess.run([program, "image", "export", "kubeproof/testpod", image], check=True)
         etcd = etcd or build_etcd(Path(temporary, "etcd"))
         try:
-            subprocess.run([KUBEADM, "up", cluster, binaries / "bin", etcd, binaries / "bin/coredns"], check=True)
+            subprocess.run([KUBEADM, "up", cluster, binaries / "bin", etcd, binaries / "bin/coredns"], check=True,
+                           env={**os.environ, "DUAL_STACK": "yes" if dual_stack else ""})
             subprocess.run([KUBEADM, "load", cluster, image], check=True)
             yield cluster
         finally:
             subprocess.run([KUBEADM, "down", cluster], check=False)
 
 
-def run(options: argparse.Namespace, release: str, setup: str) -> tuple[Path, bool]:
-    """The directory of the report, and whether the run passed."""
+def report_directory(options: argparse.Namespace, release: str, setup: str) -> Path:
+    print(f"== Kubernetes {release}, {setup}", flush=True)
     out = Path(options.out, f"{release}-{setup}").resolve()
     shutil.rmtree(out, ignore_errors=True)
-    conform = [options.kubeproof, "conform", "--out", str(out), *options.flags]
-    print(f"== Kubernetes {release}, {setup}", flush=True)
-    if setup == "kubeadm":
-        with kubeadm_cluster(options.kubeproof, release, options.etcd) as cluster:
-            code = subprocess.call([str(KUBEADM), "run", str(cluster), *conform, f"--kubeconfig={cluster}/kubeconfig"])
-    else:
-        containers = ["--real-containers"] if setup == "kubelets" else []
-        code = subprocess.call([*conform, "--kubernetes", release, *containers])
-    return out, code == 0
+    return out
+
+
+def run_stock(options: argparse.Namespace, release: str, setup: str) -> dict[Path, bool]:
+    """The directory of the report, and whether the run passed."""
+    out = report_directory(options, release, setup)
+    flags = ["--out", str(out), "--kubernetes", release, *STOCK_SETUPS[setup], *options.flags]
+    return {out: subprocess.call([options.kubeproof, "conform", *flags]) == 0}
+
+
+def run_kubeadm(options: argparse.Namespace, release: str, setups: list[str]) -> dict[Path, bool]:
+    """Runs the setups one after another on one cluster."""
+    passed: dict[Path, bool] = {}
+    if not setups:
+        return passed
+    with kubeadm_cluster(options.kubeproof, release, options.etcd, setups == ["dual-stack"]) as cluster:
+        for setup in setups:
+            out = report_directory(options, release, setup)
+            flags = ["--out", str(out), f"--kubeconfig={cluster}/kubeconfig", *KUBEADM_SETUPS[setup], *options.flags]
+            if setup == "broken":
+                passed[out] = check_breakages(options.kubeproof, cluster, out)
+            else:
+                passed[out] = subprocess.call([KUBEADM, "run", cluster, options.kubeproof, "conform", *flags]) == 0
+    return passed
+
+
+def run_matrix(options: argparse.Namespace) -> dict[Path, bool]:
+    releases = options.versions.split(",")
+    passed: dict[Path, bool] = {}
+    for setup in (each for each in STOCK_SETUPS if each in options.setups):
+        for release in releases if setup == "control-plane" else releases[-1:]:
+            passed |= run_stock(options, release, setup)
+    for sharing in (("kubeadm", "disruptive", "broken"), ("dual-stack",)):
+        passed |= run_kubeadm(options, releases[-1], [setup for setup in sharing if setup in options.setups])
+    return passed
 
 
 def read(directory: Path) -> Run:
@@ -90,6 +128,23 @@ def release_of(record: Run) -> str:
     return found[1]
 
 
+@functools.cache
+def capabilities() -> dict[str, set[str]]:
+    """What each behaviour of the catalogue needs."""
+    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in (ROOT / "conformance/catalogue").glob("*.yaml")]
+    entries = [entry for file in files if isinstance(file, list) for entry in file if "then" in entry]
+    return {entry["id"]: {need.partition(">=")[0] for need in entry.get("needs", [])} for entry in entries}
+
+
+def speaks_for(record: Run, behaviour: str) -> bool:
+    """A test that a bundled component has passed says nothing about Kubernetes."""
+    if record["backends"] == ["remote"]:
+        return True
+    needs = capabilities().get(behaviour, set())
+    is_about_nodes = behaviour.partition("/")[0] in AREAS_OF_NODES and bool(needs & {"nodes", "static-pods"})
+    return not needs & BUNDLED_ADD_ONS and (not is_about_nodes or "kubelet " in record["server"])
+
+
 def outcomes(record: Run) -> dict[str, str]:
     """The worst outcome of each behaviour's tests."""
     order = ("fail", "inconclusive", "expected-failure", "skipped", "pass", "not-applicable")
@@ -107,7 +162,7 @@ def record_confirmations(records: list[Run], path: Path) -> None:
         release = release_of(record)
         marks: dict[str, set[str]] = {"pass": {release}, "expected-failure": {"!" + release}, "fail": set()}
         for behaviour, outcome in outcomes(record).items():
-            if outcome in marks:
+            if outcome in marks and speaks_for(record, behaviour):
                 table[behaviour] = table.get(behaviour, set()) - {release, "!" + release} | marks[outcome]
     rows = [" ".join([behaviour, *sorted(releases, key=lambda word: word.lstrip("!"))])
             for behaviour, releases in sorted(table.items()) if releases]
@@ -132,27 +187,25 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--record", action="store_true", help=f"update {CONFIRMED.name}")
     parser.add_argument("--from", dest="earlier", nargs="+", default=[], metavar="DIR", type=Path,
                         help="take the results of these runs instead of running anything")
-    parser.add_argument("flags", nargs="*", help="after --: flags for `kubeproof conform`, such as --slow")
+    parser.add_argument("flags", nargs="*", help="after --: flags for `kubeproof conform`, such as --area apps")
     options = parser.parse_args()
     options.setups = options.setups.split(",")
     if unknown := set(options.setups) - set(SETUPS.split(",")):
         parser.error(f"--setups: expected some of {SETUPS}, got {', '.join(unknown)}")
     if not options.earlier and options.setups != ["control-plane"] and os.geteuid() != 0:
-        parser.error("the setups kubelets and kubeadm need root; without it, use --setups control-plane")
+        parser.error("all setups but control-plane need root; without it, use --setups control-plane")
     has_tools = shutil.which("micromamba") and (options.etcd or shutil.which("go"))
-    if not options.earlier and "kubeadm" in options.setups and not has_tools:
-        parser.error("the setup kubeadm needs micromamba, and Go or --etcd")
+    if not options.earlier and set(KUBEADM_SETUPS) & set(options.setups) and not has_tools:
+        parser.error("kubeadm clusters need micromamba, and Go or --etcd")
     return options
 
 
 def main() -> int:
     options = parse_arguments()
-    releases = options.versions.split(",")
     passed = {directory: "fail" not in outcomes(read(directory)).values() for directory in options.earlier}
     if not options.earlier:
-        passed = dict(run(options, release, setup) for setup in options.setups
-                      for release in (releases if setup == "control-plane" else releases[-1:]))
-    runs = {directory.name: read(directory) for directory in passed}
+        passed = run_matrix(options)
+    runs = {directory.name: read(directory) for directory in passed if not directory.name.endswith("-broken")}
     print_table(runs)
     if options.record:
         record_confirmations(list(runs.values()), CONFIRMED)

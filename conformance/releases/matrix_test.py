@@ -34,6 +34,15 @@ class Confirmations(unittest.TestCase):
         self.assertEqual(self.recorded("a 1.30.3 1.32.3\nb 1.32.3\n", run(a=["fail"], b=["not-applicable"])),
                          "a 1.30.3\nb 1.32.3\n")
 
+    def test_bundled_nodes_and_add_ons_confirm_nothing_about_themselves(self):
+        pod, name, rollout = ("pods/status/of-a-running-pod", "services/dns/resolves-a-service",
+                              "apps/deployment/rolls-out-a-new-template")
+        passes = {each: ["pass"] for each in (pod, name, rollout)}
+        for record, confirmed in ((run(**passes), [rollout]),
+                                  (run(STOCK.replace(";", ", kubelet v1.32.3;"), **passes), [rollout, pod]),
+                                  (run("v1.32.3 at 192.0.2.1:6443", "remote", **passes), [rollout, pod, name])):
+            self.assertEqual(self.recorded("", record).split()[::2], confirmed)
+
     def test_a_remote_cluster_speaks_for_its_release(self):
         self.assertEqual(matrix.release_of(run("v1.34.3 at 192.0.2.1:6443, as user a", "remote")), "1.34.3")
 
