@@ -29,7 +29,6 @@ bool NeedsCapability(const Entry& entry, std::string_view capability) {
   return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
 }
 
-bool RunsAlone(const Entry& entry) { return NeedsCapability(entry, "disruption"); }
 bool NeedsScheduler(const Entry& entry) { return RunsPods(entry) || entry.area() == "scheduling"; }
 
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
@@ -135,8 +134,16 @@ void GuestRun::CheckStuckNamespaces() {
   outages_.push_back({"namespaces", evidence, Outage::Blocks::kAll});
 }
 
+bool GuestRun::RunsAlone(const Entry& entry) const {
+  return options_.isolates_disruption && NeedsCapability(entry, "disruption");
+}
+
 bool GuestRun::MayStart(const Entry& entry) const {
   if (IsBlocked(entry)) return false;
+  if (options_.has_own_cluster(entry)) {
+    const auto has_own = [this](const auto& test) { return options_.has_own_cluster(*tests_.at(test.first)); };
+    return std::ranges::count_if(running_, has_own) < options_.most_own_clusters;
+  }
   if (!HasRoomForNamespace() && (spares_.empty() || !SharesNamespace(entry))) return false;
   int pod_tests = 0;
   for (const auto& [index, began] : running_) {
@@ -153,7 +160,7 @@ std::optional<size_t> GuestRun::Next() {
   if (next == waiting_.end()) return std::nullopt;
   const size_t index = *next;
   waiting_.erase(next);
-  next_shares_ = SharesNamespace(*tests_.at(index));
+  next_shares_ = SharesNamespace(*tests_.at(index)) && !options_.has_own_cluster(*tests_.at(index));
   next_spare_.clear();
   if (next_shares_ && !spares_.empty()) {
     next_spare_ = std::move(spares_.back());

@@ -31,6 +31,10 @@ struct GuestOptions {
   std::string mark;  // see Context::KeepToOwn
   api::Value namespace_labels = {};
   std::function<bool()> interrupted = [] { return false; };
+  bool isolates_disruption = true;  // disruptive tests run one at a time
+  // Tests that start a cluster of their own beside this one, and how many of them may run at once.
+  std::function<bool(const Entry&)> has_own_cluster = [](const Entry&) { return false; };
+  int most_own_clusters = 1;
 };
 
 class GuestRun {
@@ -66,6 +70,7 @@ class GuestRun {
   ReactionTimes AllReactions() const;
   bool IsBlocked(const Entry& entry) const;
   bool HasRoomForNamespace() const;
+  bool RunsAlone(const Entry& entry) const;
   bool MayStart(const Entry& entry) const;
   void CheckStuckNamespaces();
   void TakeSpareFrom(reports::TestResult& result);

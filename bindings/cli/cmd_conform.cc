@@ -180,7 +180,8 @@ class ConformRun {
     // Each test has its own cluster then, and stock components that restart keep a core busy.
     const ClusterShape& shape = options_.shape;
     if (shape.stock.given() && (shape.faults || !shape.experiment.empty())) return Cores();
-    if (host.Guest() != nullptr) return kGuestWorkers;
+    if (host.Guest() != nullptr)
+      return host.backend() == Backend::kRemote ? kGuestWorkers : kGuestWorkers + 2 * Cores();
     return host.backend() == Backend::kSim ? Cores() : 4 * Cores();
   }
 

@@ -315,10 +315,7 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::Process
   Result<std::unique_ptr<fixtures::ProcessIngress>> ingress = std::unique_ptr<fixtures::ProcessIngress>();
   if (up.ingress) ingress = fixtures::ProcessIngress::Offer(cluster, std::move(options));
   if (!ingress.ok()) return Status(ingress.status().code(), "--ingress-ports: " + ingress.status().message());
-  // The bundled controller manager provisions these volumes, and the bundled kubelet mounts them.
-  const bool has_storage = !cluster.stock().Has(fixtures::StockComponent::kControllerManager) &&
-                           !cluster.stock().Has(fixtures::StockComponent::kKubelet);
-  Status offered = has_storage ? fixtures::OfferStorage(cluster) : Status::Ok();
+  Status offered = fixtures::HasLocalStorage(cluster.stock()) ? fixtures::OfferStorage(cluster) : Status::Ok();
   if (offered.ok() && up.ingress) offered = (*ingress)->AwaitClass();
   if (!offered.ok()) return offered;
   return ingress;

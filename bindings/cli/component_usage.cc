@@ -69,7 +69,7 @@ are accepted and ignored.
 constexpr std::string_view kControllerManager = R"(usage: kubeproof controller-manager --kubeconfig FILE [flags]
 Runs the controllers. Flags are those of kube-controller-manager; those without a meaning here are accepted and ignored.
 
-  --controllers NAME,...     '*' for all but bootstrapsigner and tokencleaner, '-NAME' to leave one out
+  --controllers NAME,...     '*' for all but bootstrapsigner, tokencleaner and local-provisioner; '-NAME' leaves one out
   --leader-elect=BOOL        only one of several instances is active (true)
   --identity NAME            name of this instance in the leader election; only for one that never runs twice: it
                              resumes its leadership immediately after a restart

@@ -22,8 +22,6 @@ constexpr std::pair<std::string_view, std::string_view> kAddOnsByCapability[] = 
     {"load-balancer", "a load balancer"},
     {"network-policies", "a network plugin with NetworkPolicies"},
     {"ingress", "an Ingress or Gateway controller"},
-    {"audit-webhook", "an audit webhook"},
-    {"outside-identities", "an OIDC provider or authentication webhook"},
 };
 
 bool HasNeed(const conformance::Entry& entry, std::string_view capability) {
@@ -33,9 +31,9 @@ bool HasNeed(const conformance::Entry& entry, std::string_view capability) {
 }  // namespace
 
 std::string_view NameOf(Confirmation::State state) {
-  constexpr std::string_view kNames[] = {"confirmed",       "store",        "roadmap",
-                                         "newer",           "needs-add-on", "needs-simulated-time",
-                                         "known-deviation", "unconfirmed"};
+  constexpr std::string_view kNames[] = {"confirmed",       "store",           "roadmap",
+                                         "newer",           "needs-add-on",    "needs-simulated-time",
+                                         "needs-simulator", "known-deviation", "unconfirmed"};
   return kNames[static_cast<size_t>(state)];
 }
 
@@ -72,6 +70,10 @@ Confirmation Confirmations::Of(const conformance::Entry& entry) const {
   }
   if (entry.runs_on == std::vector<std::string>{"sim"} && HasNeed(entry, "fast-time")) {
     return {kSimulatedTime, {}, "needs simulated time"};
+  }
+  if (HasNeed(entry, "simulated-runtime")) return {kSimulator, {}, "needs simulated containers"};
+  if (entry.runs_on == std::vector<std::string>{"sim"} && HasNeed(entry, "faults")) {
+    return {kSimulator, {}, "needs the faults of a simulated network"};
   }
   return {kUnconfirmed, {}, "not confirmed"};
 }

@@ -16,6 +16,7 @@ struct Confirmation {
     kNewer,
     kAddOn,
     kSimulatedTime,
+    kSimulator,  // it scripts containers, or makes the network lose a single request
     kDeviation,  // the releases that ran it have a known bug
     kUnconfirmed,
   };

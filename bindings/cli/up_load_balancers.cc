@@ -64,7 +64,7 @@ Status UpLoadBalancers::Start(fixtures::ProcessCluster& cluster, const fixtures:
   const std::string cloud = cluster.folder() + "/cloud.yaml";
   Status status = fixtures::WriteWhole(cluster.env().disk(), cloud, "loadBalancers: " + pool + "\n");
   if (!status.ok()) return status;
-  status = cluster.AddComponent("cloud-controller-manager-0", fixtures::ControllerManagerIdentity(),
+  status = cluster.AddComponent("cloud-controller-manager-0", cluster.AddOnIdentity(),
                                 {"cloud-controller-manager", "--controllers=service", "--cloud-config=" + cloud,
                                  "--leader-elect=false", "--secure-port=0"});
   if (!nodes_have_networks) {
@@ -76,7 +76,7 @@ Status UpLoadBalancers::Start(fixtures::ProcessCluster& cluster, const fixtures:
   const Status routed =
       machine_reaches_nodes ? RouteMachineToBalancer() : Status(Code::kUnavailable, "it does not reach the nodes");
   if (!routed.ok()) tell("pods reach load balancers, but this machine does not: " + routed.message());
-  return cluster.AddComponent("load-balancer-0", fixtures::ControllerManagerIdentity(),
+  return cluster.AddComponent("load-balancer-0", cluster.AddOnIdentity(),
                               {"load-balancer", "--addresses=" + pool, "--network-namespace=" + cluster.WireNetwork()});
 }
 

@@ -94,6 +94,7 @@
   given: a cluster that serves metrics.k8s.io itself
   when: an APIService for that group is created, and deleted later
   then: its server answers in the meantime
+  needs: [metrics-api]
   runs_on: [sim]  # other tests of a shared cluster need the metrics
 
 - id: api/aggregation/has-a-status-of-its-own

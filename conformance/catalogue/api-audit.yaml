@@ -13,7 +13,7 @@
   when: each of them creates an object
   then: the events have nothing of it but its name, or the object as it was sent, or also as it was answered
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/the-first-matching-rule-counts
   level: must
@@ -22,7 +22,7 @@
   when: this user patches and reads an object, and somebody else reads it
   then: only the user's own read is recorded
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/events-say-who-did-what
   level: must
@@ -31,7 +31,7 @@
   when: the user deletes an object that does not exist
   then: the event has the user, the verb, the object, the addresses, the times, and the status that was answered
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/tells-why-requests-are-allowed
   level: must
@@ -40,7 +40,7 @@
   when: the user reads both
   then: one event names the binding, the role and the subject that allow it; the other one says that it was forbidden
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/watches-begin-and-end
   level: must
@@ -49,7 +49,7 @@
   when: the user lists objects, and watches them for a while
   then: the watch has an event of its own when it begins, and the last one when it ends
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/failed-logins-are-recorded
   level: must
@@ -58,7 +58,7 @@
   when: somebody requests it with a wrong token
   then: there is one event, without a user, with the status 401
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/names-who-is-impersonated
   level: must
@@ -67,7 +67,7 @@
   when: the user acts as somebody else
   then: the event has both
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/leaves-out-what-the-policy-omits
   level: must
@@ -76,7 +76,7 @@
   when: this user and another one create an object
   then: only the events of the other one have them
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/has-what-patches-and-deletions-ask-for
   level: must
@@ -85,7 +85,7 @@
   when: the user patches and deletes an object
   then: the events have the patch and the options of the deletion
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/has-what-pod-standards-say
   level: must
@@ -94,7 +94,7 @@
   when: a pod is created that meets only the former
   then: the event names the standard that is enforced, and the violations of the other one
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/has-what-policies-say
   level: must
@@ -103,7 +103,7 @@
   when: an object is created that breaks its rule
   then: the object is accepted, and the event has the annotation and the broken rule
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/has-what-webhooks-say
   level: must
@@ -112,7 +112,7 @@
   when: it changes a new object
   then: the event has the annotation, the patch, and that the webhook has changed the object
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/audit/answers-that-break-off-are-panics
   level: should
@@ -121,4 +121,4 @@
   when: that server breaks the answer off
   then: the last event has the stage Panic and the code 500
   needs: [audit-webhook]
-  runs_on: [sim]
+  runs_on: [sim, process]

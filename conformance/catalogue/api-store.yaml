@@ -41,4 +41,4 @@
   when: one of them is killed, an object changes, and the other one is killed after the first is back
   then: the first one has the object as it was changed
   needs: [apiservers>=2, alone, faults]
-  runs_on: [sim]
+  runs_on: [sim, process]

@@ -21,7 +21,7 @@
   when: a watch over a WebSocket starts from it
   then: its only message is an ERROR event with code 410
   needs: [store, faults]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/streams/a-token-may-come-as-a-protocol
   level: must

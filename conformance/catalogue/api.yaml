@@ -889,7 +889,7 @@
   when: a watch starts from it
   then: the stream contains one ERROR event with a Status 410 Expired, and ends
   needs: [store, faults]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: api/watch/bookmarks-cover-what-was-sent-and-no-more
   level: must

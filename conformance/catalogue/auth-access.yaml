@@ -25,7 +25,7 @@
   when: a client shows a token of that issuer
   then: "the rules say who it is; an expired token, one for somebody else, and one that breaks a rule get 401"
   needs: [outside-identities]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: auth/oidc/new-keys-of-an-issuer-are-found
   level: must
@@ -34,7 +34,7 @@
   when: the issuer signs with a new key
   then: its tokens are good without a restart
   needs: [outside-identities]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: auth/webhooks/say-whose-a-token-is
   level: must
@@ -43,7 +43,7 @@
   when: a client shows a token that only the webhook knows, several times
   then: it is who the webhook says, and the webhook is asked once; a token that it does not know gets 401
   needs: [outside-identities]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: auth/webhooks/say-what-users-may-do
   level: must
@@ -52,4 +52,4 @@
   when: a user without a role requests something
   then: the webhook decides, once for equal requests, and SubjectAccessReviews agree with it
   needs: [outside-identities]
-  runs_on: [sim]
+  runs_on: [sim, process]

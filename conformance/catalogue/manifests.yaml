@@ -7,7 +7,7 @@
   when: they are sent
   then: each mistake is rejected with its line or field, and nothing is stored; manifests without a mistake are accepted
   needs: [alone]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: manifests/roadmap/mended-they-work
   level: must
@@ -16,7 +16,7 @@
   when: they are created
   then: pods run, claims are bound, Deployments are available
   needs: [alone, nodes>=1]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: manifests/roadmap/pod-security-policies-name-their-successor
   level: must

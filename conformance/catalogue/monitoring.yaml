@@ -13,7 +13,7 @@
   when: the scheduler is scraped
   then: it has counted its attempts by result, and reports the waiting pods by queue until they are deleted
   needs: [nodes>=1, metrics-ports]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: monitoring/controllers/report-their-queues
   level: must
@@ -22,7 +22,7 @@
   when: the controller manager is scraped
   then: it says that it leads, and the queue "replicaset" has counted adds, retries, waits and work
   needs: [metrics-ports]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: monitoring/dns/counts-queries-by-type-and-code
   level: must
@@ -40,7 +40,7 @@
   when: /metrics is read with certificates, tokens and without credentials
   then: only users who may get the path /metrics get it; /healthz is open to everybody
   needs: [identities, metrics-ports]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: monitoring/access/kubelets-need-permission-for-their-node
   level: must

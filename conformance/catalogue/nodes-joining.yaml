@@ -6,7 +6,7 @@
   when: it starts
   then: it gets a certificate, registers its node, and runs pods
   needs: [nodes>=1, joining-node]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: nodes/joining/renews-its-certificate-in-time
   level: must
@@ -24,4 +24,4 @@
   when: somebody approves its request
   then: the certificate has the addresses of its node, and the API server can read logs from it
   needs: [nodes>=1, joining-node]
-  runs_on: [sim]
+  runs_on: [sim, process]

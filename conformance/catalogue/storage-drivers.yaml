@@ -97,7 +97,7 @@
   when: a default storage class is created
   then: the first claim gets it
   needs: [alone]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: storage/claim/names-who-is-to-make-its-volume
   level: must
@@ -141,7 +141,7 @@
   when: snapshots are listed, and a claim wants to be filled from one
   then: the request gets 404, and the claim stays Pending
   needs: [alone]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: storage/driver/volume-comes-and-goes-with-its-claim
   level: must

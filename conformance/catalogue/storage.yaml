@@ -63,7 +63,7 @@
   when: claims are created
   then: a claim without a class gets it, a claim with an empty class name does not
   needs: [alone]
-  runs_on: [sim]
+  runs_on: [sim, process]
 
 - id: storage/claim/keeps-its-spec
   level: must

@@ -33,6 +33,7 @@
   ENTRY(MakeNodeIpamController)        /* a subnet for the pods of each node */          \
   ENTRY(MakeVolumeBinder)              /* binds claims to volumes */                     \
   ENTRY(MakeVolumeExpander)            /* lets volumes grow for their claims */          \
+  ENTRY(MakeLocalProvisioning)         /* creates volumes beside a stock binder */       \
   ENTRY(MakeAttachDetachController)    /* has volumes attached to nodes */               \
   ENTRY(MakeAttributesClassProtection) /* keeps classes that volumes have */             \
   ENTRY(MakeClaimProtection)           /* keeps claims that pods use */                  \

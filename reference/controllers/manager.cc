@@ -14,8 +14,11 @@
 namespace kp::controllers {
 namespace {
 
-// As upstream, not part of "*": whoever lets nodes join by tokens names them.
-bool IsOnRequest(std::string_view name) { return name == "bootstrapsigner" || name == "tokencleaner"; }
+// As upstream, not part of "*": whoever lets nodes join by tokens names them. The volume binder has the last one built
+// in.
+bool IsOnRequest(std::string_view name) {
+  return name == "bootstrapsigner" || name == "tokencleaner" || name == "local-provisioner";
+}
 
 bool IsSelected(const std::vector<std::string>& choice, std::string_view name) {
   bool all = false;

@@ -4,10 +4,12 @@
 #include <algorithm>
 
 #include "bindings/cli/conform/backend_host.h"
+#include "bindings/cli/conform/clean_up.h"
 #include "bindings/cli/conform/container_lacks.h"
 #include "bindings/cli/stock/start_slot.h"
 #include "chaos/experiments/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
+#include "conformance/guest_run.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/processes/process_ingress.h"
 #include "fixtures/remote_cluster.h"
@@ -15,6 +17,7 @@
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"
 #include "reference/containers/kernel/cgroup.h"
+#include "reference/containers/kernel/interruption.h"
 
 namespace kp::cli {
 
@@ -30,20 +33,18 @@ constexpr Duration kStartBudget = 60s;
 // A stock API server that is killed more often than this never serves.
 constexpr Duration kStockRestart = 20s;
 
+// The capabilities that the shared cluster lacks, and a cluster of a test's own has.
+constexpr const char* kOfOwnCluster[] = {
+    "alone", "faults", "ingress", "apiservers", "audit-webhook", "outside-identities", "metrics-ports", "joining-node"};
+
+// How many stock control planes may start at once.
+int StartSlots() { return std::max(1, static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)) / 2); }
+
 TestResult SetupFailed(const Job& job, const Status& status) {
   TestResult result = conformance::ResultOf(job);
   result.outcome = reports::Outcome::kFail;
   result.message = std::string(kSetupFailed) + status.message();
   return result;
-}
-
-TestResult RunConnected(const Job& job, fixtures::RemoteClusterOptions options) {
-  auto cluster = fixtures::RemoteCluster::Connect(std::move(options));
-  if (!cluster.ok()) return SetupFailed(job, cluster.status());
-  // The names of an earlier run may still be in use there.
-  Job salted = job;
-  salted.salt = (*cluster)->env().random().Next();
-  return conformance::RunJob(salted, **cluster);
 }
 
 // Null for a behaviour that does not need it.
@@ -70,8 +71,18 @@ class ProcessHost : public BackendHost {
     auto cluster = fixtures::ProcessCluster::Start(OptionsFor(shape_.members, shape_.nodes));
     if (!cluster.ok()) return cluster.status();
     shared_ = std::move(*cluster);
-    return shared_->AwaitReady(StartBudget());
+    const Status ready = shared_->AwaitReady(StartBudget());
+    // Under faults every test has its own cluster, and is expected to be slow.
+    if (!ready.ok() || !stock_.any() || shape_.faults || experiment_) return ready;
+    guest_.emplace(*shared_, conformance::GuestOptions{
+                                 .mark = DrawMark(shared_->env().random()),
+                                 .interrupted = containers::IsInterrupted,
+                                 .isolates_disruption = false,
+                                 .has_own_cluster = [this](const Entry& entry) { return NeedsOwnCluster(entry); },
+                                 .most_own_clusters = 4 * StartSlots()});
+    return ready;
   }
+  conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
   Capabilities Offers(const Entry& entry) const override {
     Capabilities offers = {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},
                            {"members", shape_.members},
@@ -84,19 +95,25 @@ class ProcessHost : public BackendHost {
                            {"metrics-api", 1},
                            {"network-policies", 1},
                            {"identities", 1},
+                           {"audit-webhook", 1},
+                           {"outside-identities", 1},
+                           {"metrics-ports", 1},
+                           {"apiservers", std::max<int64_t>(shape_.apiservers, Needed(entry, "apiservers"))},
                            {"simulated-runtime", 1},
                            {"minor-release", stock_.any() ? stock_.release.minor : shape_.release}};
     offers[HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack"] = 1;
     if (shape_.slow) offers["fast-time"] = 1;
     // These add-ons are parts of the bundled components.
     using enum fixtures::StockComponent;
-    if (stock_.Has(kControllerManager) || stock_.Has(kKubelet)) offers.erase("default-storage-class");
+    if (!fixtures::HasLocalStorage(stock_)) offers.erase("default-storage-class");
+    if (stock_.Has(kKubelet)) offers["joining-node"] = 1;
+    if (shape_.real_containers && !stock_.Has(kApiserver)) offers.erase("apiservers");
     if (stock_.Has(kApiserver)) offers.erase("metrics-api");
     if (shape_.real_containers) offers.erase("simulated-runtime");
     if (shape_.real_containers) offers["logs"] = 1;
     if (shape_.real_containers && shape_.etcd_servers.empty()) offers["ingress"] = 1;
     if (!shape_.etcd_servers.empty()) {
-      offers.erase("alone");
+      for (const char* of_own_cluster : kOfOwnCluster) offers.erase(of_own_cluster);
       if (shape_.ip_family != "dual") offers.erase("dual-stack");
     } else {
       offers["faults"] = 1;
@@ -117,25 +134,24 @@ class ProcessHost : public BackendHost {
   }
   TestResult Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
-    const int nodes = static_cast<int>(std::max<int64_t>(shape_.nodes, NeededNodes(entry)));
-    const int members = static_cast<int>(std::max<int64_t>(shape_.members, Needed(entry, "members")));
-    const bool more_families = HasTwoFamilies(shape_, entry) && shape_.ip_family != "dual";
-    const bool larger = nodes > shape_.nodes || members > shape_.members || more_families;
-    if (shape_.faults || larger || BreaksByItself(entry) || Needed(entry, "alone") + Needed(entry, "ingress") > 0) {
-      fixtures::ProcessClusterOptions alone = OptionsFor(members, nodes);
-      alone.dual_stack = HasTwoFamilies(shape_, entry);
-      alone.store_only = entry.area() == kStoreArea;
-      return RunAlone(job, entry, std::move(alone));
-    }
+    if (NeedsOwnCluster(entry)) return RunAlone(job, entry, OwnOptionsFor(entry, shape_.members, shape_.nodes));
     fixtures::RemoteClusterOptions options = shared_->ForWorkers();
     if (shape_.slow) options.capabilities.insert("fast-time");
-    return RunConnected(job, std::move(options));
+    options.capabilities.insert("disruption");
+    auto cluster = fixtures::RemoteCluster::Connect(std::move(options));
+    if (!cluster.ok()) return SetupFailed(job, cluster.status());
+    if (guest_) return guest_->Run(job, **cluster);
+    // The names of an earlier run may still be in use there.
+    Job salted = job;
+    salted.salt = (*cluster)->env().random().Next();
+    return conformance::RunJob(salted, **cluster);
   }
   std::optional<std::string> Lacks(const Entry& entry) override {
     if (stock_.any() && entry.area() == kStoreArea) return "it checks the store and not Kubernetes";
     if (!shape_.real_containers) return std::nullopt;
     if (stock_.Has(fixtures::StockComponent::kKubelet)) {
       if (entry.id.starts_with("services/policies/")) return "nodes with stock kubelets enforce no NetworkPolicies";
+      if (entry.id.starts_with("storage/volume/lies-where-")) return "the volumes of stock kubelets have no topology";
       if (HasTwoFamilies(shape_, entry)) return "nodes with stock kubelets have no IPv6";
       return std::nullopt;
     }
@@ -189,10 +205,7 @@ class ProcessHost : public BackendHost {
   Result<std::unique_ptr<fixtures::ProcessCluster>> StartReady(const Job& job,
                                                                fixtures::ProcessClusterOptions options) const {
     containers::Fd slot;
-    if (stock_.any()) {
-      const int slots = std::max(1, static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)) / 2);
-      slot = TakeStartSlot(shared_->folder(), slots, StableHash(job.behaviour.name(), job.seed));
-    }
+    if (stock_.any()) slot = TakeStartSlot(shared_->folder(), StartSlots(), StableHash(job.behaviour.name(), job.seed));
     auto started = fixtures::ProcessCluster::Start(std::move(options));
     if (!started.ok()) return started;
     if (Status ready = (*started)->AwaitReady(StartBudget()); !ready.ok()) return ready;
@@ -222,6 +235,26 @@ class ProcessHost : public BackendHost {
     return options;
   }
 
+  bool NeedsOwnCluster(const Entry& entry) const {
+    const bool more_families = HasTwoFamilies(shape_, entry) && shape_.ip_family != "dual";
+    const bool larger = NeededNodes(entry) > shape_.nodes || Needed(entry, "members") > shape_.members || more_families;
+    return shape_.faults || larger ||
+           std::ranges::any_of(kOfOwnCluster, [&](const char* capability) { return Needed(entry, capability) > 0; });
+  }
+
+  fixtures::ProcessClusterOptions OwnOptionsFor(const Entry& entry, int members, int nodes) const {
+    fixtures::ProcessClusterOptions options = OptionsFor(std::max(members, static_cast<int>(Needed(entry, "members"))),
+                                                         std::max(nodes, static_cast<int>(NeededNodes(entry))));
+    options.apiservers = std::max(options.apiservers, static_cast<int>(Needed(entry, "apiservers")));
+    options.dual_stack = HasTwoFamilies(shape_, entry);
+    options.store_only = entry.area() == kStoreArea;
+    options.audited = Needed(entry, "audit-webhook") > 0;
+    options.outside_identities = Needed(entry, "outside-identities") > 0;
+    options.metrics = Needed(entry, "metrics-ports") > 0;
+    options.joining = Needed(entry, "joining-node") > 0;
+    return options;
+  }
+
   // On a cluster of its own, which it may break.
   TestResult RunAlone(const Job& job, const Entry& entry, fixtures::ProcessClusterOptions options) const {
     auto started = StartReady(job, std::move(options));
@@ -246,12 +279,8 @@ class ProcessHost : public BackendHost {
 
   TestResult RunUnderExperiment(const Job& job, const Entry& entry) const {
     const auto api = experiment_->BreaksApi() ? std::make_shared<chaos::BrokenApi>() : nullptr;
-    const int64_t members = std::max<int64_t>(experiment_->members, Needed(entry, "members"));
-    const int64_t nodes = std::max<int64_t>(experiment_->nodes, NeededNodes(entry));
-    fixtures::ProcessClusterOptions options = OptionsFor(static_cast<int>(members), static_cast<int>(nodes));
+    fixtures::ProcessClusterOptions options = OwnOptionsFor(entry, experiment_->members, experiment_->nodes);
     options.breakable_store = true;
-    options.dual_stack = HasTwoFamilies(shape_, entry);
-    options.store_only = entry.area() == kStoreArea;
     if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/true);
     auto started = StartReady(job, std::move(options));
     if (!started.ok()) return SetupFailed(job, started.status());
@@ -266,6 +295,7 @@ class ProcessHost : public BackendHost {
   const bool has_groups_ = !containers::FindWritableHierarchies().empty();
   std::optional<Status> ipv6_;  // why real containers have none
   std::unique_ptr<fixtures::ProcessCluster> shared_;
+  std::optional<conformance::GuestRun> guest_;  // with stock components
 };
 
 }  // namespace

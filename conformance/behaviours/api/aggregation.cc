@@ -208,11 +208,12 @@ BEHAVIOUR("api/aggregation/says-why-it-is-unavailable") {
                           .With("endpoints", Value::EmptyArray())
                           .With("ports", Arr({Obj({{"name", "https"}, {"port", 443}})}));
   t.MustCreate(kEndpointSlices, slice);
+  t.MustCreate(client::kEndpoints, Named(OwnServer::kService));  // which releases before 1.34 read instead
   dreams.AwaitCondition("False", "MissingEndpoints");
   t.Step("a server that answers");
   const Value spec = dreams.ServiceSpec();
   t.MustPatch(kServices, OwnServer::kService, PatchType::kMerge,
-              Obj({{"spec", NeedsRelay(t) ? spec : spec.With("clusterIP", "").With("clusterIPs", nullptr)}}));
+              Obj({{"spec", spec.Has("ports") ? spec : spec.With("clusterIP", "").With("clusterIPs", nullptr)}}));
   dreams.AwaitCondition("True", "Passed");
   t.Step("a server that does not know the group");
   dreams.Serve(dreams.path(), Always(404, {}, ""));

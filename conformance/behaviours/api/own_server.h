@@ -10,6 +10,7 @@
 #include "conformance/behaviours/api/relayed_service.h"
 #include "conformance/behaviours/objects.h"
 #include "fixtures/extension_server.h"
+#include "fixtures/stock/relay.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -57,6 +58,7 @@ class OwnServer {
   int port() const { return NeedsRelay(t_) ? RelayedService::kPort : server_->port(); }
   // The spec of a Service that leads to the server. Starts the relay, where the cluster needs one.
   Value ServiceSpec() {
+    if (t_.cluster().Has("stock-apiserver")) return MakeEndpoints();
     if (!NeedsRelay(t_)) return Obj({{"type", "ExternalName"}, {"externalName", server_->host()}});
     const std::string address = server_->host() + ":" + std::to_string(server_->port());
     if (!relay_) relay_ = std::make_unique<RelayedService>(t_, kService, address);
@@ -116,6 +118,17 @@ class OwnServer {
   void SetVerbs(Value verbs) { verbs_ = std::move(verbs); }
 
  private:
+  // An API server that routes to endpoints does not resolve an ExternalName. Returns the spec of their Service.
+  Value MakeEndpoints() {
+    const Value ports = Arr({Obj({{"name", "https"}, {"port", port()}, {"protocol", "TCP"}})});
+    const Value addresses = Arr({Obj({{"ip", fixtures::kTesterEndpoint}})});
+    const Value endpoints = Named(kService).With("subsets", Arr({Obj({{"addresses", addresses}, {"ports", ports}})}));
+    t_.Must(t_.Patch(client::kEndpoints, kService, client::PatchType::kApply,
+                     endpoints.With("apiVersion", "v1").With("kind", "Endpoints"), "",
+                     {.field_manager = "test", .force = true}),
+            "write the Endpoints");
+    return Obj({{"ports", ports}});
+  }
   void Answer(const transport::HttpRequest& request, const std::shared_ptr<transport::HttpResponder>& responder) {
     requests_[request.path] = request;
     const auto found = handlers_.find(request.path);
