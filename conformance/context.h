@@ -47,7 +47,9 @@ struct WatchRecord {
 class Watcher {
  public:
   virtual ~Watcher() = default;
+  // Without bookmarks, which a server may send at any time.
   virtual const std::vector<WatchRecord>& events() const = 0;
+  virtual const std::vector<WatchRecord>& events_with_bookmarks() const = 0;
   virtual bool ended() const = 0;
   virtual const api::ApiStatus& end_status() const = 0;
 };

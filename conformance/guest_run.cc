@@ -29,6 +29,8 @@ bool NeedsCapability(const Entry& entry, std::string_view capability) {
   return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
 }
 
+// A cluster has only one API for external metrics.
+bool ServesMetrics(const Entry& entry) { return entry.area() == "autoscaling" && NeedsCapability(entry, "disruption"); }
 bool NeedsScheduler(const Entry& entry) { return RunsPods(entry) || entry.area() == "scheduling"; }
 
 // Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
@@ -135,7 +137,8 @@ void GuestRun::CheckStuckNamespaces() {
 }
 
 bool GuestRun::RunsAlone(const Entry& entry) const {
-  return options_.isolates_disruption && NeedsCapability(entry, "disruption");
+  // An API that is unavailable holds up the deletion of all namespaces.
+  return NeedsCapability(entry, "disruption") && (!options_.is_disposable || entry.id.starts_with("api/aggregation/"));
 }
 
 bool GuestRun::MayStart(const Entry& entry) const {
@@ -147,7 +150,9 @@ bool GuestRun::MayStart(const Entry& entry) const {
   if (!HasRoomForNamespace() && (spares_.empty() || !SharesNamespace(entry))) return false;
   int pod_tests = 0;
   for (const auto& [index, began] : running_) {
+    if (options_.has_own_cluster(*tests_.at(index))) continue;
     if (RunsAlone(entry) || RunsAlone(*tests_.at(index))) return false;
+    if (ServesMetrics(entry) && ServesMetrics(*tests_.at(index))) return false;
     pod_tests += RunsPods(*tests_.at(index)) ? 1 : 0;
   }
   if (!RunsPods(entry) || pod_tests == 0) return true;

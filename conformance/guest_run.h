@@ -31,8 +31,9 @@ struct GuestOptions {
   std::string mark;  // see Context::KeepToOwn
   api::Value namespace_labels = {};
   std::function<bool()> interrupted = [] { return false; };
-  bool isolates_disruption = true;  // disruptive tests run one at a time
-  // Tests that start a cluster of their own beside this one, and how many of them may run at once.
+  // The cluster exists only for the run, so disruptive tests may run beside others that they do not disturb.
+  bool is_disposable = false;
+  // Tests that use another cluster beside this one, and how many of them may run at once.
   std::function<bool(const Entry&)> has_own_cluster = [](const Entry&) { return false; };
   int most_own_clusters = 1;
 };

@@ -23,7 +23,8 @@ void RecordingWatcher::OnEvent(client::EventType type, api::Value object) {
   if (!version.empty()) options_.resource_version = version;
   options_.send_initial_events = options_.send_initial_events && version.empty();
   saw_(type, object);
-  events_.push_back({type, std::move(object)});
+  all_events_.push_back({type, object});
+  if (type != client::EventType::kBookmark) events_.push_back({type, std::move(object)});
 }
 
 void RecordingWatcher::OnEnd(const api::ApiStatus& end) {

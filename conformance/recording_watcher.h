@@ -22,6 +22,7 @@ class RecordingWatcher : public Watcher, private client::KubeWatchHandler {
     watch_ = client_.Watch(ref_, options_, this);
   }
   const std::vector<WatchRecord>& events() const override { return events_; }
+  const std::vector<WatchRecord>& events_with_bookmarks() const override { return all_events_; }
   bool ended() const override { return ended_; }
   const api::ApiStatus& end_status() const override { return status_; }
 
@@ -35,6 +36,7 @@ class RecordingWatcher : public Watcher, private client::KubeWatchHandler {
   Saw saw_;
   bool resumes_ = false;
   std::vector<WatchRecord> events_;
+  std::vector<WatchRecord> all_events_;
   bool ended_ = false;
   api::ApiStatus status_;
   api::ApiStatus refusal_;  // told in the stream: the version is too old

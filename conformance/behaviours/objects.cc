@@ -26,6 +26,8 @@ Value Workload(std::string_view kind, std::string_view name, int replicas, const
 
 bool IsRemote(Context& t) { return t.cluster().backend() == fixtures::Backend::kRemote; }
 
+bool HasStockApiserver(Context& t) { return IsRemote(t) || t.cluster().Has("stock-apiserver"); }
+
 Value Named(std::string_view name) { return Obj({{"metadata", Obj({{"name", name}})}}); }
 
 Value WithLabels(const Value& object, const Value& labels) {

@@ -18,6 +18,8 @@ using api::Value;
 
 // Whether the cluster is a user's, which others use and which has its own add-ons.
 bool IsRemote(Context& t);
+// False where the API server is the bundled one, which has the metrics APIs built in.
+bool HasStockApiserver(Context& t);
 
 // A merge of `labels` into an object's metadata.
 Value WithLabels(const Value& object, const Value& labels);

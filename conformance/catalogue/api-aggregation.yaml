@@ -43,7 +43,7 @@
   when: "the Service, its port, its EndpointSlices, their endpoints or the group are missing"
   then: "Available is False, with the reason ServiceNotFound, ServicePortError, EndpointsNotFound, MissingEndpoints or FailedDiscoveryCheck; and else True"
   needs: [nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/an-unavailable-one-harms-itself-alone
   level: must
@@ -52,7 +52,7 @@
   when: its group and others are requested
   then: its group gets 503 and is stale in discovery until the server is back; the others work
   needs: [nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/verifies-the-server-behind
   level: must
@@ -61,7 +61,7 @@
   when: the API server connects to it
   then: requests get 503, unless insecureSkipTLSVerify is true
   needs: [nodes>=1, disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: api/aggregation/is-in-all-documents
   level: must
@@ -104,4 +104,4 @@
   when: a condition is written to it, and to its status
   then: only the write to the status counts, and that one leaves the spec alone
   needs: [disruption]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]

@@ -106,7 +106,7 @@
   given: a further ServiceCIDR with a /64 of IPv6
   when: a Service asks for an address of it, and the range is deleted
   then: the address has an IPAddress, and the range stays until the Service is gone
-  needs: [dual-stack]
+  needs: [dual-stack, alone]
   runs_on: [sim, process]
 
 - id: services/dual-stack/each-family-has-its-slices

@@ -80,4 +80,5 @@
   given: an address outside of the cluster's range for Services
   when: a ServiceCIDR that holds it is created, and deleted while a Service has the address
   then: Services can have addresses of the range, each of which is an IPAddress; the range stays until none is left
+  needs: [alone]  # other tests' Services may get addresses of the range
   runs_on: [sim, process]

@@ -74,12 +74,14 @@ class ProcessHost : public BackendHost {
     const Status ready = shared_->AwaitReady(StartBudget());
     // Under faults every test has its own cluster, and is expected to be slow.
     if (!ready.ok() || !stock_.any() || shape_.faults || experiment_) return ready;
-    guest_.emplace(*shared_, conformance::GuestOptions{
-                                 .mark = DrawMark(shared_->env().random()),
-                                 .interrupted = containers::IsInterrupted,
-                                 .isolates_disruption = false,
-                                 .has_own_cluster = [this](const Entry& entry) { return NeedsOwnCluster(entry); },
-                                 .most_own_clusters = 4 * StartSlots()});
+    guest_.emplace(*shared_, conformance::GuestOptions{.mark = DrawMark(shared_->env().random()),
+                                                       .interrupted = containers::IsInterrupted,
+                                                       .is_disposable = true,
+                                                       .has_own_cluster =
+                                                           [this](const Entry& entry) {
+                                                             return NeedsOwnCluster(entry) || NeedsMoreFamilies(entry);
+                                                           },
+                                                       .most_own_clusters = 4 * StartSlots()});
     return ready;
   }
   conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
@@ -131,16 +133,18 @@ class ProcessHost : public BackendHost {
   // pumped.
   void Renew() override {
     if (stock_.any()) shared_->posix_env().RunFor(1ms);
+    if (dual_stack_ != nullptr) dual_stack_->posix_env().RunFor(1ms);
   }
   TestResult Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
-    if (NeedsOwnCluster(entry)) return RunAlone(job, entry, OwnOptionsFor(entry, shape_.members, shape_.nodes));
-    fixtures::RemoteClusterOptions options = shared_->ForWorkers();
+    if (NeedsOwnCluster(entry) || (NeedsMoreFamilies(entry) && dual_stack_ == nullptr))
+      return RunAlone(job, entry, OwnOptionsFor(entry, shape_.members, shape_.nodes));
+    fixtures::RemoteClusterOptions options = (NeedsMoreFamilies(entry) ? dual_stack_ : shared_)->ForWorkers();
     if (shape_.slow) options.capabilities.insert("fast-time");
     options.capabilities.insert("disruption");
     auto cluster = fixtures::RemoteCluster::Connect(std::move(options));
     if (!cluster.ok()) return SetupFailed(job, cluster.status());
-    if (guest_) return guest_->Run(job, **cluster);
+    if (guest_ && !NeedsMoreFamilies(entry)) return guest_->Run(job, **cluster);
     // The names of an earlier run may still be in use there.
     Job salted = job;
     salted.salt = (*cluster)->env().random().Next();
@@ -148,6 +152,10 @@ class ProcessHost : public BackendHost {
   }
   std::optional<std::string> Lacks(const Entry& entry) override {
     if (stock_.any() && entry.area() == kStoreArea) return "it checks the store and not Kubernetes";
+    if (stock_.any() && Needed(entry, "ingress") + Needed(entry, "network-policies") > 0) {
+      return "it checks a bundled add-on and not Kubernetes";
+    }
+    if (guest_ && NeedsMoreFamilies(entry) && !NeedsOwnCluster(entry) && !shape_.real_containers) ShareDualStack(entry);
     if (!shape_.real_containers) return std::nullopt;
     if (stock_.Has(fixtures::StockComponent::kKubelet)) {
       if (entry.id.starts_with("services/policies/")) return "nodes with stock kubelets enforce no NetworkPolicies";
@@ -235,11 +243,21 @@ class ProcessHost : public BackendHost {
     return options;
   }
 
+  bool NeedsMoreFamilies(const Entry& entry) const {
+    return HasTwoFamilies(shape_, entry) && shape_.ip_family != "dual";
+  }
+
+  // Stock components start slowly, so the tests with IPv6 share a second cluster. If it fails, each starts its own.
+  void ShareDualStack(const Entry& entry) {
+    if (std::exchange(has_tried_dual_stack_, true)) return;
+    auto started = fixtures::ProcessCluster::Start(OwnOptionsFor(entry, shape_.members, shape_.nodes));
+    if (started.ok() && (*started)->AwaitReady(StartBudget()).ok()) dual_stack_ = std::move(*started);
+  }
+
   bool NeedsOwnCluster(const Entry& entry) const {
-    const bool more_families = HasTwoFamilies(shape_, entry) && shape_.ip_family != "dual";
-    const bool larger = NeededNodes(entry) > shape_.nodes || Needed(entry, "members") > shape_.members || more_families;
-    return shape_.faults || larger ||
-           std::ranges::any_of(kOfOwnCluster, [&](const char* capability) { return Needed(entry, capability) > 0; });
+    const auto needs = [&](const char* capability) { return Needed(entry, capability) > 0; };
+    return shape_.faults || NeededNodes(entry) > shape_.nodes || Needed(entry, "members") > shape_.members ||
+           std::ranges::any_of(kOfOwnCluster, needs);
   }
 
   fixtures::ProcessClusterOptions OwnOptionsFor(const Entry& entry, int members, int nodes) const {
@@ -295,6 +313,8 @@ class ProcessHost : public BackendHost {
   const bool has_groups_ = !containers::FindWritableHierarchies().empty();
   std::optional<Status> ipv6_;  // why real containers have none
   std::unique_ptr<fixtures::ProcessCluster> shared_;
+  std::unique_ptr<fixtures::ProcessCluster> dual_stack_;
+  bool has_tried_dual_stack_ = false;
   std::optional<conformance::GuestRun> guest_;  // with stock components
 };
 

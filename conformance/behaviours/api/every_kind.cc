@@ -2,6 +2,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/kinds.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/behaviours/validation/rules.h"
 
 namespace kp::conformance {
 
@@ -94,6 +95,8 @@ BEHAVIOUR("api/kind/each-keeps-its-status-apart") {
     const std::string field(sample.status.members()[0].key.text());
     const Value& wanted = sample.status[field];
     const Value made = t.MustCreate(sample.resource, sample.object.With("status", sample.status));
+    // Source: the feature gate ServiceCIDRStatusFieldWiping.
+    if (sample.resource == client::kServiceCIDRs && !IsSince(t, 36)) return Remove(t, sample);
     t.Expect(made["status"][field] != wanted, "a new object does not bring its " + field + " along");
     const Value patch = Obj({{"status", sample.status}, {"spec", Value()}});
     const Value answer = t.Must(t.Patch(sample.resource, name, PatchType::kMerge, patch, "status"), "patch of status");

@@ -69,7 +69,7 @@ BEHAVIOUR("api/watch/bookmarks-cover-what-was-sent-and-no-more") {
   Value bookmark;
   const auto has_come = [&] {
     if (watch->ended()) watch = t.Watch(kConfigMaps, {.resource_version = version});
-    for (const WatchRecord& event : watch->events()) {
+    for (const WatchRecord& event : watch->events_with_bookmarks()) {
       if (event.type == client::EventType::kBookmark) bookmark = event.object;
     }
     return !bookmark.is_null();
@@ -88,10 +88,7 @@ BEHAVIOUR("api/watch/bookmarks-cover-what-was-sent-and-no-more") {
   t.MustCreate(kConfigMaps, ConfigMap("b"));
   t.Eventually("a watch from the bookmark delivers the next change", [&] {
     if (next->ended()) next = t.Watch(kConfigMaps, {.resource_version = VersionOf(bookmark)});
-    for (const WatchRecord& event : next->events()) {
-      if (event.type != client::EventType::kBookmark) return NameOf(event.object) == "b";
-    }
-    return false;
+    return !next->events().empty() && NameOf(next->events()[0].object) == "b";
   });
 }
 

@@ -43,15 +43,12 @@ class Stream {
  public:
   Stream(Context& t, client::WatchOptions options) : t_(t), options_(std::move(options)) { Open(); }
 
-  // All but bookmarks.
   std::vector<WatchRecord> Changes() {
     if (watch_->ended() && watch_->end_status().code() >= 400 && !client::IsUnreachable(watch_->end_status())) {
       t_.Fail("the watch was refused: " + watch_->end_status().ToString());
     }
     if (watch_->ended()) Open();
-    std::vector<WatchRecord> changes = watch_->events();
-    std::erase_if(changes, [](const WatchRecord& event) { return event.type == client::EventType::kBookmark; });
-    return changes;
+    return watch_->events();
   }
 
   std::vector<WatchRecord> Await(size_t count) {
@@ -69,7 +66,7 @@ class Stream {
     return Join(texts, ", ");
   }
 
-  const std::vector<WatchRecord>& raw() const { return watch_->events(); }
+  const std::vector<WatchRecord>& raw() const { return watch_->events_with_bookmarks(); }
 
  private:
   void Open() { watch_ = t_.Watch(kConfigMaps, options_); }

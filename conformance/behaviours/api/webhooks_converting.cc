@@ -183,18 +183,13 @@ BEHAVIOUR("api/conversion/watches-tell-their-version") {
   const TwoVersions kind = Define(t, webhook);
   t.MustCreate(kind.first, kind.Object("a", "web:80"));
   const auto watcher = t.Watch(kind.second);
-  const auto changes = [&] {
-    auto events = watcher->events();
-    std::erase_if(events, [](const auto& event) { return event.type == client::EventType::kBookmark; });
-    return events;
-  };
-  t.Eventually("the object that was there", [&] { return !changes().empty(); });
-  t.ExpectEq(changes()[0].object["port"], "80", "port");
+  t.Eventually("the object that was there", [&] { return !watcher->events().empty(); });
+  t.ExpectEq(watcher->events()[0].object["port"], "80", "port");
   t.MustPatch(kind.first, "a", client::PatchType::kMerge, Obj({{"host", "web:81"}}));
   t.MustDelete(kind.first, "a");
-  t.Eventually("a change and a deletion", [&] { return changes().size() >= 3; });
+  t.Eventually("a change and a deletion", [&] { return watcher->events().size() >= 3; });
   for (size_t i = 1; i < 3; ++i) {
-    const Value object = changes()[i].object;
+    const Value object = watcher->events()[i].object;
     t.ExpectEq(object["apiVersion"], kind.second.GroupVersion(), "apiVersion");
     t.ExpectEq(object["port"], "81", "port");
   }

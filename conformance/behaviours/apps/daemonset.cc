@@ -58,7 +58,6 @@ size_t LeastServedNodes(Context& t, const std::function<void()>& roll_out) {
   t.Eventually("the watch has delivered the new pods", [&] { return CreatedPods(*watch).size() >= pods.size(); });
   size_t least = pods.size();
   for (const WatchRecord& record : watch->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     pods[UidOf(record.object)] = record.object;
     if (record.type == client::EventType::kDeleted) pods.erase(UidOf(record.object));
     std::set<std::string> served;

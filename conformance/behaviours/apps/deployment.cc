@@ -113,7 +113,6 @@ BEHAVIOUR("apps/deployment/keeps-within-surge-and-unavailable") {
   std::map<std::string, int64_t> wanted;
   for (const Value& set : sets.before) wanted[UidOf(set)] = set["spec"]["replicas"].AsInt();
   for (const WatchRecord& record : sets.after->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     const bool gone = record.type == client::EventType::kDeleted;
     wanted[UidOf(record.object)] = gone ? 0 : record.object["spec"]["replicas"].AsInt();
     int64_t together = 0;
@@ -125,7 +124,6 @@ BEHAVIOUR("apps/deployment/keeps-within-surge-and-unavailable") {
   for (const Value& pod : pods.before) live[UidOf(pod)] = pod;
   t.ExpectEq(live.size(), size_t{4}, "pods before the rollout");
   for (const WatchRecord& record : pods.after->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     std::string uid = UidOf(record.object);
     bool gone = record.type == client::EventType::kDeleted || IsTerminating(record.object);
     if (gone) {

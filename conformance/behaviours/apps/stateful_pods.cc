@@ -99,7 +99,6 @@ BEHAVIOUR("apps/statefulset/replaces-several-at-once-when-asked") {
   std::map<std::string, bool> serves = {{"m-0", true}, {"m-1", true}, {"m-2", true}};
   int64_t fewest = 3;
   for (const WatchRecord& record : pods->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     serves[NameOf(record.object)] =
         record.type != client::EventType::kDeleted && IsReady(record.object) && !IsTerminating(record.object);
     fewest = std::min<int64_t>(fewest, std::ranges::count_if(serves, [](const auto& pod) { return pod.second; }));

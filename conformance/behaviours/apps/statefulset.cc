@@ -83,7 +83,6 @@ BEHAVIOUR("apps/statefulset/starts-pods-in-order") {
   t.Eventually("the watch has delivered all pods", [&] { return CreatedPods(*pods).size() >= 3; });
   std::set<std::string> ready;
   for (const WatchRecord& record : pods->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     const std::string name = NameOf(record.object);
     for (std::string before = "db-0"; before < name; ++before.back()) {
       t.Expect(ready.contains(before), before + " is ready before there is " + name);
@@ -110,7 +109,6 @@ BEHAVIOUR("apps/statefulset/stops-pods-from-the-last") {
   // The next one is asked to stop when the one before is gone.
   std::string last = "db-2";
   for (const WatchRecord& record : pods->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     if (IsTerminating(record.object)) t.Expect(NameOf(record.object) >= last, last + " is gone before the next stops");
     if (record.type == client::EventType::kDeleted) --last.back();
   }

@@ -84,7 +84,7 @@ BEHAVIOUR("autoscaling/replicas/are-brought-into-the-bounds-without-metrics") {
 }
 
 BEHAVIOUR("autoscaling/replicas/of-zero-switch-it-off") {
-  if (!IsRemote(t)) ServeMetrics(t, "queue", {"jobs=30"});  // the condition does not depend on it
+  if (!HasStockApiserver(t)) ServeMetrics(t, "queue", {"jobs=30"});  // the condition does not depend on it
   MakeWeb(t, 0);
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
   AwaitCondition(t, "ScalingActive", "False ScalingDisabled");

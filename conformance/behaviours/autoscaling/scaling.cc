@@ -58,12 +58,13 @@ Value MetricsPod(std::string_view name, const std::vector<std::string>& metrics)
 }
 
 void ServeMetrics(Context& t, std::string_view name, const std::vector<std::string>& metrics) {
-  if (IsRemote(t)) return ServeExternalMetrics(t, metrics);
+  if (HasStockApiserver(t)) return ServeExternalMetrics(t, metrics);
   t.MustCreate(kPods, MetricsPod(name, metrics));
   t.EventuallyObject(kPods, std::string(name), "it is ready", IsReady);
 }
 
 void ChangeMetrics(Context& t, const std::string& name, const std::vector<std::string>& metrics) {
+  if (HasStockApiserver(t)) t.NotApplicable("the test cannot change the metrics that it serves to this API server");
   t.MustDelete(kPods, name, {.grace_period_seconds = 0});
   t.EventuallyGone(kPods, name);
   ServeMetrics(t, name, metrics);

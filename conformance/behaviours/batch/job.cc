@@ -62,7 +62,6 @@ BEHAVIOUR("batch/job/runs-until-enough-pods-have-succeeded") {
   t.Step("replay the history of the pods: never more than 2 at work");
   std::set<std::string> active;
   for (const WatchRecord& record : pods->events()) {
-    if (record.type == client::EventType::kBookmark) continue;
     const bool is_over = record.type == client::EventType::kDeleted || HasEnded(record.object);
     is_over ? active.erase(UidOf(record.object)) : active.insert(UidOf(record.object)).second;
     t.Expect(active.size() <= 2, "at most 2 pods at work, not " + std::to_string(active.size()));

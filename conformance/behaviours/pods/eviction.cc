@@ -236,7 +236,6 @@ size_t LeastReady(const std::vector<WatchRecord>& records, size_t replicas) {
   size_t least = replicas;
   bool is_complete = false;
   for (const WatchRecord& record : records) {
-    if (record.type == client::EventType::kBookmark) continue;
     const bool counts =
         record.type != client::EventType::kDeleted && IsReady(record.object) && !IsTerminating(record.object);
     counts ? ready.insert(UidOf(record.object)).second : ready.erase(UidOf(record.object)) > 0;
