@@ -4,6 +4,7 @@
 #include <array>
 #include <limits>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "reference/base/strings.h"
@@ -14,7 +15,9 @@
 namespace kp::cel {
 namespace {
 
+// As in cel-go.
 constexpr int kDeepest = 250;
+constexpr size_t kMostCharacters = 100'000;
 
 // Of operators with two sides, the weakest first.
 struct Level {
@@ -69,8 +72,51 @@ class Parser {
     return false;
   }
 
+  std::nullptr_t TooDeep() { return Fail(Here().at, "expression recursion limit exceeded: 250"); }
+
+  // A chain such as a + b + c or a.b.c makes the tree deeper with each link. Null if it is too deep to be walked.
+  ExprPtr Linked(ExprPtr expr) {
+    if (expr == nullptr) return nullptr;
+    return HeightOf(*expr) > 2 * kDeepest ? TooDeep() : std::move(expr);
+  }
+
+  // Remembered, because each link of a chain asks again.
+  static int HeightOf(Expr& expr) {
+    if (expr.height > 0) return expr.height;
+    int below = 0;
+    for (const ExprPtr& part : expr.parts) below = std::max(below, HeightOf(*part));
+    if (const Loop* loop = expr.loop.get()) {
+      for (const ExprPtr* part : {&loop->range, &loop->initial, &loop->condition, &loop->step, &loop->result}) {
+        if (*part != nullptr) below = std::max(below, HeightOf(**part));
+      }
+    }
+    return expr.height = below + 1;
+  }
+
+  // `operators[i]` is the position of the one between the terms i and i + 1.
+  static ExprPtr Balanced(const std::string& name, std::span<ExprPtr> terms, std::span<const size_t> operators) {
+    if (terms.size() == 1) return std::move(terms[0]);
+    const size_t middle = operators.size() / 2;
+    ExprPtr left = Balanced(name, terms.first(middle + 1), operators.first(middle));
+    return Call(operators[middle], name, std::move(left),
+                Balanced(name, terms.subspan(middle + 1), operators.subspan(middle + 1)));
+  }
+
+  // Any number of terms can be joined by && or ||.
+  ExprPtr Logical(size_t level) {
+    const std::string symbol(kLevels[level].symbols[0]);
+    std::vector<ExprPtr> terms;
+    std::vector<size_t> operators;
+    do {
+      if (!terms.empty()) operators.push_back(tokens_[next_ - 1].at);
+      terms.push_back(Operation(level + 1));
+      if (terms.back() == nullptr) return nullptr;
+    } while (Take(symbol));
+    return Linked(Balanced("_" + symbol + "_", terms, operators));
+  }
+
   ExprPtr Expression() {
-    if (++depth_ > kDeepest) return Fail(Here().at, "expression recursion limit exceeded: 250");
+    if (++depth_ > kDeepest) return TooDeep();
     ExprPtr condition = Operation(0);
     if (condition != nullptr && Is("?")) {
       const size_t at = tokens_[next_++].at;
@@ -86,6 +132,7 @@ class Parser {
 
   ExprPtr Operation(size_t level) {
     if (level == kLevels.size()) return Unary();
+    if (level < 2) return Logical(level);
     ExprPtr left = Operation(level + 1);
     while (left != nullptr) {
       const auto& symbols = kLevels[level].symbols;
@@ -95,7 +142,7 @@ class Parser {
       ExprPtr right = Operation(level + 1);
       if (right == nullptr) return nullptr;
       const std::string name = *symbol == "in" ? kIn : "_" + std::string(*symbol) + "_";
-      left = Call(at, name, std::move(left), std::move(right));
+      left = Linked(Call(at, name, std::move(left), std::move(right)));
     }
     return left;
   }
@@ -127,12 +174,12 @@ class Parser {
     while (expr != nullptr) {
       const size_t at = Here().at;
       if (Take(".")) {
-        expr = AfterDot(at, std::move(expr));
+        expr = Linked(AfterDot(at, std::move(expr)));
       } else if (Take("[")) {
         const bool is_optional = Take("?");
         ExprPtr index = Expression();
         if (index == nullptr || !Expect("]")) return nullptr;
-        expr = Call(at, is_optional ? kOptionalIndex : kIndex, std::move(expr), std::move(index));
+        expr = Linked(Call(at, is_optional ? kOptionalIndex : kIndex, std::move(expr), std::move(index)));
       } else if (Is("{") && options_.objects && !NameOf(*expr).empty()) {
         expr = Fields(at, NameOf(*expr));
       } else if (Is("{") && (expr->kind == Expr::Kind::kName || expr->kind == Expr::Kind::kSelect)) {
@@ -274,6 +321,10 @@ class Parser {
 }  // namespace
 
 Result<ExprPtr> Parse(std::string_view source, const ParseOptions& options) {
+  if (const size_t size = CountCharacters(source); size > kMostCharacters) {
+    return Status(Code::kInvalidArgument, "ERROR: <input>:-1:0: expression code point size exceeds limit: size: " +
+                                              std::to_string(size) + ", limit " + std::to_string(kMostCharacters));
+  }
   Result<std::vector<Token>> tokens = Tokenize(source);
   if (!tokens.ok()) return tokens.status();
   return Parser(source, std::move(*tokens), options).Run();

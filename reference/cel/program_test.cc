@@ -95,6 +95,23 @@ TEST(Cel, FindsMistakesBeforeItEvaluates) {
   EXPECT_THAT(Outcome(std::string(300, '(') + "1" + std::string(300, ')')), HasSubstr("recursion limit exceeded"));
 }
 
+std::string Chain(const std::string& first, const std::string& link, int links) {
+  std::string text = first;
+  for (int i = 0; i < links; ++i) text += link;
+  return text;
+}
+
+TEST(Cel, TakesLongLogicalChainsAndRefusesOtherDeepTreesBriefly) {
+  EXPECT_EQ(Outcome(Chain("false", "||false", 10000) + "||true"), "true");
+  EXPECT_EQ(Outcome(Chain("1", "+1", 249)), "250");
+  for (const std::string& deep :
+       {Chain("1", "+1", 20000), Chain("self", ".a", 20000), Chain("self", "[0]", 20000),
+        Chain("[1]", ".map(x,x)", 5000), Chain("", "(", 20000), Chain("true", "&&true", 20000)}) {
+    EXPECT_THAT(Outcome(deep), HasSubstr("limit")) << deep.substr(0, 20);
+    EXPECT_LT(Outcome(deep).size(), 200U) << deep.substr(0, 20);
+  }
+}
+
 TEST(Cel, StopsAtALimit) {
   const Environment environment;
   const Result<Program> program =

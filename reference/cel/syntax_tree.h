@@ -33,6 +33,7 @@ struct Expr {
   std::vector<bool> optional;  // of a list or map: items that are left out when they are an empty optional
   bool member = false;
   bool tests = false;
+  int height = 0;  // of the tree below it, where the parser has measured it
   std::unique_ptr<Loop> loop;
 };
 

@@ -22,6 +22,20 @@ namespace {
 constexpr std::string_view kTagPrefix = "tag:yaml.org,2002:";
 // Nodes after all aliases are expanded: a few lines of aliases of aliases would make billions.
 constexpr size_t kMaxNodes = 1'000'000;
+// The bytes of text that aliases may add to all documents of an input together.
+constexpr size_t kMaxAliasedBytes = 32 << 20;
+
+// Without punctuation, but at least one for each node. It takes no longer than the limit allows.
+void AddTextSize(const Value& value, size_t& size) {
+  size += 1 + (value.is_string() ? value.AsString().size() : 0);
+  for (const Value& item : value.items()) {
+    if (size <= kMaxAliasedBytes) AddTextSize(item, size);
+  }
+  for (const Member& member : value.members()) {
+    size += member.key.text().size();
+    if (size <= kMaxAliasedBytes) AddTextSize(member.value, size);
+  }
+}
 
 // The library writes the escapes \N and \_ as single bytes (and \L and \P, which nobody uses, as
 // something else altogether).
@@ -63,7 +77,11 @@ class Builder : public YAML::EventHandler {
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     auto found = anchors_.find(anchor);
     if (found == anchors_.end()) throw YAML::ParserException(mark, "an anchor contains itself");
-    Put(mark, found->second.value, 0, found->second.nodes);
+    if (frames_.size() + found->second.depth > options_.max_depth)
+      throw YAML::ParserException(mark, "exceeded max depth");
+    AddTextSize(found->second.value, aliased_bytes_);
+    if (aliased_bytes_ > kMaxAliasedBytes) throw YAML::ParserException(mark, "document contains excessive aliasing");
+    Put(mark, found->second.value, 0, found->second.nodes, found->second.depth);
   }
 
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -82,7 +100,7 @@ class Builder : public YAML::EventHandler {
   }
   void OnSequenceEnd() override {
     Frame frame = Close();
-    Put(frame.mark, Value::Array(std::move(frame.items)), frame.anchor, frame.nodes);
+    Put(frame.mark, Value::Array(std::move(frame.items)), frame.anchor, frame.nodes, frame.depth);
   }
   void OnMapStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                   YAML::EmitterStyle::value) override {
@@ -95,7 +113,7 @@ class Builder : public YAML::EventHandler {
     for (const Member& member : merged.members()) {
       if (!frame.keys.contains(member.key.text())) frame.members.push_back(member);
     }
-    Put(frame.mark, Value::Object(std::move(frame.members)), frame.anchor, frame.nodes);
+    Put(frame.mark, Value::Object(std::move(frame.members)), frame.anchor, frame.nodes, frame.depth);
   }
 
  private:
@@ -104,6 +122,7 @@ class Builder : public YAML::EventHandler {
     YAML::anchor_t anchor = 0;
     bool is_map = false;
     size_t nodes = 1;
+    size_t depth = 1;
     std::vector<Value> items;
     std::vector<Member> members;
     std::vector<Member> merged;  // from "<<", the first of equal keys last
@@ -114,6 +133,7 @@ class Builder : public YAML::EventHandler {
   struct Anchored {
     Value value;
     size_t nodes = 0;
+    size_t depth = 0;  // of nested lists and mappings
   };
 
   bool ExpectsKey() const { return !frames_.empty() && frames_.back().is_map && !frames_.back().key; }
@@ -175,14 +195,15 @@ class Builder : public YAML::EventHandler {
     return frame;
   }
 
-  void Put(const YAML::Mark& mark, Value value, YAML::anchor_t anchor, size_t nodes) {
-    if (anchor != 0) anchors_[anchor] = {value, nodes};
+  void Put(const YAML::Mark& mark, Value value, YAML::anchor_t anchor, size_t nodes, size_t depth = 0) {
+    if (anchor != 0) anchors_[anchor] = {value, nodes, depth};
     if (frames_.empty()) {
       root_ = std::move(value);
       return;
     }
     Frame& frame = frames_.back();
     frame.nodes += nodes;
+    frame.depth = std::max(frame.depth, depth + 1);
     if (frame.nodes > kMaxNodes) throw YAML::ParserException(mark, "document contains excessive aliasing");
     if (!frame.is_map) {
       frame.items.push_back(std::move(value));
@@ -221,6 +242,7 @@ class Builder : public YAML::EventHandler {
   std::optional<size_t> document_start_;
   std::vector<Frame> frames_;
   std::map<YAML::anchor_t, Anchored> anchors_;
+  size_t aliased_bytes_ = 0;
   Value root_;
 };
 

@@ -206,6 +206,22 @@ TEST(Yaml, AliasesOfAliasesAreStopped) {
   EXPECT_TRUE(AsJson(text).ends_with("document contains excessive aliasing"));
 }
 
+TEST(Yaml, AliasesMayNotMultiplyLongTextOrDepth) {
+  const auto repeated = [](int times) {
+    std::string text = "a: &a " + std::string(20000, 'x') + "\nb: [";
+    for (int i = 0; i < times; ++i) text += "*a,";
+    return text + "]\n";
+  };
+  EXPECT_TRUE(ParseYaml(repeated(100)).ok());
+  EXPECT_TRUE(AsJson(repeated(2000)).ends_with("document contains excessive aliasing"));
+  std::string nested = "a0: &a0 x\n";
+  for (int i = 1; i < 20; ++i) {
+    nested += "a" + std::to_string(i) + ": &a" + std::to_string(i) + " " + std::string(90, '[') + "*a" +
+              std::to_string(i - 1) + std::string(90, ']') + "\n";
+  }
+  EXPECT_TRUE(AsJson(nested).ends_with("exceeded max depth"));
+}
+
 TEST(Yaml, DepthIsLimited) {
   EXPECT_TRUE(AsJson(std::string(300, '[') + std::string(300, ']')).ends_with("exceeded max depth"));
   EXPECT_TRUE(ParseYaml("- - 1", {.max_depth = 2}).ok());
