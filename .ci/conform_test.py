@@ -168,13 +168,25 @@ class Conform(unittest.TestCase):
         self.assertIn("skipped", {r["outcome"] for r in record["results"]})
 
     def test_ctrl_c_reports_what_is_there(self):
-        with subprocess.Popen([PROGRAM, "conform", "--backend", "sim", "--seeds", "500", "--out", "x"], cwd=self.folder,
+        with subprocess.Popen([PROGRAM, "conform", "--backend", "sim", "--seeds", "100000", "--out", "x"], cwd=self.folder,
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as run:
             run.stderr.readline()  # "checking ..."
             run.send_signal(signal.SIGINT)
             run.communicate(timeout=60)
         self.assertEqual(run.returncode, 4)
-        self.assertEqual(self.results("x")["aborted"], "interrupted")
+        record = self.results("x")
+        self.assertEqual(record["aborted"], "interrupted")
+        skipped = [(each["id"], each["test"]) for each in record["results"] if "of 100000 seeds" in each["message"]]
+        self.assertGreater(len(skipped), 1000)
+        self.assertEqual(len(skipped), len(set(skipped)))
+
+    def test_ctrl_c_ends_other_campaigns_with_a_summary(self):
+        for arguments in (["run", "--seeds", "100000", "--time", "1s"], ["properties"]):
+            with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdout=subprocess.PIPE, text=True) as run:
+                run.stdout.readline()  # it is at work
+                run.send_signal(signal.SIGINT)
+                self.assertRegex(run.stdout.read(), r"(?m)^interrupted .* of ")
+                self.assertEqual(run.wait(), 4, arguments)
 
     def test_the_simulator_is_deterministic(self):
         run = self.run_it("conform", "--backend", "sim", "--id", SAMPLE[2], "--faults", "--check-determinism")

@@ -82,13 +82,17 @@ bool GuestRun::FindOutage() {
   return !outages_.empty();
 }
 
-void GuestRun::Begin(std::map<size_t, const Entry*> tests, const std::vector<const Entry*>& selection) {
-  tests_ = std::move(tests);
-  for (const auto& [index, entry] : tests_) waiting_.push_back(index);
+void GuestRun::Add(const std::map<size_t, const Entry*>& tests) {
+  tests_.insert(tests.begin(), tests.end());
+  for (const auto& [index, entry] : tests) waiting_.push_back(index);
   // Tests with pods take longest, so they start first, and the others fill the gaps.
   std::ranges::stable_sort(waiting_, {}, [this](size_t index) {
     return std::pair(RunsAlone(*tests_.at(index)), !RunsPods(*tests_.at(index)));
   });
+}
+
+void GuestRun::Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection) {
+  Add(tests);
   checks_nodes_ = std::ranges::any_of(selection, [](const Entry* entry) { return NeedsScheduler(*entry); });
   const api::Value nodes = ReadDirectly(cluster_, "/api/v1/nodes");
   nodes_ = static_cast<int>(std::ranges::count_if(nodes["items"].items(), TakesTestPods));

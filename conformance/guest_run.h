@@ -47,7 +47,9 @@ class GuestRun {
 
   // `tests` are the entries of the jobs, by their index. `selection` includes those that are not applicable, perhaps
   // only because nodes are down.
-  void Begin(std::map<size_t, const Entry*> tests, const std::vector<const Entry*>& selection);
+  void Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection);
+  // Further tests of the same selection, such as those of the next seed.
+  void Add(const std::map<size_t, const Entry*>& tests);
   // Lets the measurements progress; call it several times a second. Returns whether tests are still waiting.
   bool Poll();
   // The test that may start now.
@@ -63,6 +65,7 @@ class GuestRun {
 
   // Whether an outage kept the test from running.
   bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }
+  bool has_outage() const { return !outages_.empty(); }
   // Lines about the cluster's reaction times and the run's load.
   const std::string& summary() const { return summary_; }
 

@@ -116,7 +116,8 @@ void PrintList(const std::vector<const Entry*>& entries) {
 }
 
 void PrintDryRun(const Plan& plan) {
-  for (const PlannedJob& planned : plan.jobs) {
+  for (size_t index = 0; index < plan.size(); ++index) {
+    const PlannedJob planned = plan.At(index);
     std::printf("would run       %-8s seed %-4llu %s\n", planned.job.backend.c_str(),
                 static_cast<unsigned long long>(planned.job.seed), planned.job.behaviour.name().c_str());
   }
@@ -124,7 +125,7 @@ void PrintDryRun(const Plan& plan) {
     std::printf("%-15s %-8s           %s: %s\n", std::string(reports::OutcomeName(result.outcome)).c_str(),
                 result.backend.c_str(), result.id.c_str(), result.message.c_str());
   }
-  std::printf("dry run: %zu tests would run; nothing was checked\n", plan.jobs.size());
+  std::printf("dry run: %zu tests would run; nothing was checked\n", plan.size());
 }
 
 // One run of the command, after its arguments made sense.
@@ -251,35 +252,45 @@ class ConformRun {
   }
 
   void RunJobs(const std::vector<const Entry*>& entries) {
-    for (const PlannedJob& planned : plan_.jobs) progress_.Expect(planned.job.backend, 1, Workers(*planned.host));
+    for (const PlannedJob& planned : plan_.jobs)
+      progress_.Expect(planned.job.backend, plan_.seeds, Workers(*planned.host));
     progress_.Say("checking " + std::to_string(run_.behaviours.size()) + " behaviours on " +
-                  Join(run_.backends, " and ") + ": " + std::to_string(plan_.jobs.size()) + " tests, seed " +
+                  Join(run_.backends, " and ") + ": " + std::to_string(plan_.size()) + " tests, seed " +
                   std::to_string(options_.seed));
     runtime::Timer limit(env_);
     if (options_.timeout > Duration(0)) {
       limit.Start(options_.timeout, [this] { Abort("timed out after " + FormatDuration(options_.timeout)); });
     }
-    std::vector<bool> done(plan_.jobs.size());
+    ended_.assign(plan_.jobs.size(), 0);
     for (const auto& host : hosts_) {
       if (!run_.aborted.empty()) break;
       if (host->Guest() != nullptr) {
-        RunJobsAsGuest(*host, entries, done);
+        RunJobsAsGuest(*host, entries);
       } else {
-        RunJobsOf(*host, done);
+        RunJobsOf(*host);
       }
     }
     progress_.Finish();
-    for (size_t i = 0; i < done.size(); ++i) {
-      if (done[i]) continue;
-      reports::TestResult result = conformance::ResultOf(plan_.jobs[i].job);
+    CountUnfinished();
+  }
+
+  // One entry for each test, however many of its seeds are left.
+  void CountUnfinished() {
+    for (size_t i = 0; i < ended_.size(); ++i) {
+      const int left = plan_.seeds - ended_[i];
+      if (left == 0) continue;
+      reports::TestResult result =
+          conformance::ResultOf(plan_.At(i + static_cast<size_t>(ended_[i]) * ended_.size()).job);
       const conformance::GuestRun* guest = plan_.jobs[i].host->Guest();
       result.message = guest != nullptr && guest->WasBlocked(i) ? "not run, because the cluster is broken"
                                                                 : "the run ended before this test could finish";
+      if (plan_.seeds > 1)
+        result.message += " (" + std::to_string(left) + " of " + std::to_string(plan_.seeds) + " seeds)";
       run_.results.push_back(std::move(result));
     }
   }
 
-  void RunJobsOf(BackendHost& host, std::vector<bool>& done) {
+  void RunJobsOf(BackendHost& host) {
     std::vector<size_t> jobs;
     for (size_t i = 0; i < plan_.jobs.size(); ++i) {
       if (plan_.jobs[i].host == &host) jobs.push_back(i);
@@ -292,26 +303,31 @@ class ConformRun {
     pool_ = &pool;
     size_t next = 0;
     const auto take_next = [&]() -> std::optional<size_t> {
-      if (next >= jobs.size()) return std::nullopt;
+      if (next >= jobs.size() * static_cast<size_t>(plan_.seeds)) return std::nullopt;
       host.Renew();
-      return jobs[next++];
+      const size_t turn = next++;
+      return turn / jobs.size() * plan_.jobs.size() + jobs[turn % jobs.size()];
     };
     pool.Run(
-        take_next, [this](size_t index) { return RunAndPrint(plan_.jobs[index]); },
+        take_next, [this](size_t index) { return RunAndPrint(plan_.At(index)); },
         [&](size_t index, JobEnd end) {
-          done[index] = true;
-          Take(ResultOfEnd(plan_.jobs[index].job, std::move(end)).result);
+          ++ended_[index % ended_.size()];
+          Take(ResultOfEnd(plan_.At(index).job, std::move(end)).result);
         });
     pool_ = nullptr;
   }
 
-  void RunJobsAsGuest(BackendHost& host, const std::vector<const Entry*>& entries, std::vector<bool>& done) {
-    conformance::GuestRun& guest = *host.Guest();
+  std::map<size_t, const Entry*> TestsOf(const BackendHost& host, int round) const {
     std::map<size_t, const Entry*> tests;
     for (size_t i = 0; i < plan_.jobs.size(); ++i) {
-      if (plan_.jobs[i].host == &host) tests[i] = plan_.jobs[i].entry;
+      if (plan_.jobs[i].host == &host) tests[static_cast<size_t>(round) * plan_.jobs.size() + i] = plan_.jobs[i].entry;
     }
-    guest.Begin(std::move(tests), entries);
+    return tests;
+  }
+
+  void RunJobsAsGuest(BackendHost& host, const std::vector<const Entry*>& entries) {
+    conformance::GuestRun& guest = *host.Guest();
+    guest.Begin(TestsOf(host, 0), entries);
     JobPool pool(env_,
                  {.workers = Workers(host), .deadline = options_.job_timeout, .poll = [&] { return guest.Poll(); }});
     pool_ = &pool;
@@ -320,13 +336,18 @@ class ConformRun {
       if (next) host.Renew();
       return next;
     };
-    const bool has_ended = pool.Run(
-        take_next, [this](size_t index) { return RunAndPrint(plan_.jobs[index]); },
-        [&](size_t index, JobEnd end) {
-          auto result = guest.Judge(index, ResultOfEnd(plan_.jobs[index].job, std::move(end)).result);
-          done[index] = result.has_value();
-          if (result) Take(std::move(*result));
-        });
+    const auto work = [this](size_t index) { return RunAndPrint(plan_.At(index)); };
+    const auto judge = [&](size_t index, JobEnd end) {
+      auto result = guest.Judge(index, ResultOfEnd(plan_.At(index).job, std::move(end)).result);
+      if (!result) return;
+      ++ended_[index % ended_.size()];
+      Take(std::move(*result));
+    };
+    bool has_ended = pool.Run(take_next, work, judge);
+    for (int round = 1; round < plan_.seeds && has_ended && !guest.has_outage(); ++round) {
+      guest.Add(TestsOf(host, round));
+      has_ended = pool.Run(take_next, work, judge);
+    }
     pool_ = nullptr;
     if (has_ended) guest.CheckFailures();
     for (reports::TestResult& outage : guest.Finish(host.name())) {
@@ -396,6 +417,7 @@ class ConformRun {
   std::vector<std::unique_ptr<BackendHost>>& hosts_;
   runtime::posix::PosixEnv env_;
   JobPool* pool_ = nullptr;  // while jobs run
+  std::vector<int> ended_;   // for each of the plan's jobs, how many seeds have a result
   Progress progress_;
   Time started_;
   RunRecord run_;

@@ -6,6 +6,7 @@
 #include "bindings/cli/flags.h"
 #include "properties/property.h"
 #include "reference/base/mutant.h"
+#include "reference/containers/kernel/interruption.h"
 
 namespace kp::cli {
 namespace {
@@ -13,6 +14,37 @@ namespace {
 int Complain(const std::string& message) {
   std::fprintf(stderr, "kubeproof properties: %s\n", message.c_str());
   return kUsage;
+}
+
+// `seeds` is 0 for as many as each property asks for.
+int CheckAll(const std::vector<const properties::Property*>& chosen, uint64_t first_seed, int seeds) {
+  containers::DeferInterruptions();
+  int broken = 0;
+  int held = 0;
+  for (const properties::Property* property : chosen) {
+    const int wanted = seeds > 0 ? seeds : property->seeds;
+    std::optional<properties::Violation> violation;
+    for (int tried = 0; tried < wanted && !violation; ++tried) {
+      if (containers::IsInterrupted()) {
+        std::printf("interrupted after %d of %d seeds of %s: of %zu properties, %d hold and %d are broken\n", tried,
+                    wanted, property->id.c_str(), chosen.size(), held, broken);
+        return kAborted;
+      }
+      violation = properties::Check(*property, first_seed + static_cast<uint64_t>(tried), 1);
+    }
+    if (violation) {
+      std::printf("BROKEN  %s  seed %llu: %s\n", property->id.c_str(), static_cast<unsigned long long>(violation->seed),
+                  violation->text.c_str());
+    } else {
+      std::printf("holds   %s  (%d seeds): %s\n", property->id.c_str(), wanted, property->law.c_str());
+    }
+    std::fflush(stdout);
+    ++(violation ? broken : held);
+  }
+  if (!ActiveMutant().empty()) {
+    std::printf("mutant %s was enabled: this run tests the properties, not the code\n", ActiveMutant().c_str());
+  }
+  return broken > 0 || !ActiveMutant().empty() ? kFailures : kPass;
 }
 
 }  // namespace
@@ -48,22 +80,7 @@ int RunProperties(int argc, char** argv) {
       if (property.stops.empty()) chosen.push_back(&property);  // the others would stop this process too
     }
   }
-  int broken = 0;
-  for (const properties::Property* property : chosen) {
-    const int tried = seeds > 0 ? seeds : property->seeds;
-    const auto violation = properties::Check(*property, static_cast<uint64_t>(seed), tried);
-    if (violation) {
-      std::printf("BROKEN  %s  seed %llu: %s\n", property->id.c_str(), static_cast<unsigned long long>(violation->seed),
-                  violation->text.c_str());
-    } else {
-      std::printf("holds   %s  (%d seeds): %s\n", property->id.c_str(), tried, property->law.c_str());
-    }
-    broken += violation ? 1 : 0;
-  }
-  if (!ActiveMutant().empty()) {
-    std::printf("mutant %s was enabled: this run tests the properties, not the code\n", ActiveMutant().c_str());
-  }
-  return broken > 0 || !ActiveMutant().empty() ? kFailures : kPass;
+  return CheckAll(chosen, static_cast<uint64_t>(seed), seeds);
 }
 
 }  // namespace kp::cli

@@ -50,7 +50,7 @@ constexpr const char* kHelp =
     "  --shrink=false   do not shrink a failing simulated run; by default the result is DIR/replay.jsonl\n"
     "  --replay FILE    repeat a run that was shrunk\n"
     "\n"
-    "exit code: 0 valid, 1 invalid, 2 usage error, 3 problem of the environment, 4 unknown\n";
+    "exit code: 0 valid, 1 invalid, 2 usage error, 3 problem of the environment, 4 unknown or interrupted\n";
 
 struct RunFlags {
   std::string workload = "register";
@@ -345,7 +345,12 @@ Status ChooseBackend(const std::string& given, const workloads::Workload& worklo
 int RunSeeds(RunFlags flags, const chaos::RunOptions& options) {
   int code = kPass;
   for (int left = flags.seeds; left > 0 && code == kPass; --left, ++flags.seed) {
-    const ProcessEnd end = InOwnProcess([&] { return RunAndJudge(flags, options); });
+    const ProcessEnd end = InInterruptibleProcess([&] { return RunAndJudge(flags, options); });
+    if (end.interrupted) {
+      std::printf("interrupted during seed %d: %d of %d runs were valid, and the others have no verdict\n", flags.seed,
+                  flags.seeds - left, flags.seeds);
+      return kAborted;
+    }
     code = end.code;
     if (end.signal.empty()) continue;
     std::printf("seed %d: the run crashed (%s): the output above shows a bug in the cluster or in kubeproof\n",

@@ -51,17 +51,20 @@ int64_t Needed(const Entry& entry, std::string_view capability) {
   return 0;
 }
 
+PlannedJob Plan::At(size_t index) const {
+  PlannedJob planned = jobs[index % jobs.size()];
+  planned.job = MakeJob(*planned.host, planned.job.behaviour, planned.job.seed + index / jobs.size());
+  return planned;
+}
+
 Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours,
               const std::vector<std::unique_ptr<BackendHost>>& hosts, SeedRange seeds) {
   std::map<std::string_view, std::vector<Behaviour>> tests;
   for (const Behaviour& behaviour : behaviours) tests[behaviour.id].push_back(behaviour);
   Plan plan;
-  for (int i = 0; i < seeds.count; ++i) {
-    for (const auto& host : hosts) {
-      for (const Entry* entry : entries) {
-        PlanOne(*entry, tests[entry->id], *host, seeds.first + static_cast<uint64_t>(i), plan);
-      }
-    }
+  plan.seeds = seeds.count;
+  for (const auto& host : hosts) {
+    for (const Entry* entry : entries) PlanOne(*entry, tests[entry->id], *host, seeds.first, plan);
   }
   return plan;
 }

@@ -18,8 +18,14 @@ struct PlannedJob {
   BackendHost* host = nullptr;
 };
 
+// Its size does not depend on the number of seeds.
 struct Plan {
-  std::vector<PlannedJob> jobs;
+  // Counts the jobs of all seeds; those of one seed come before those of the next.
+  size_t size() const { return jobs.size() * static_cast<size_t>(seeds); }
+  PlannedJob At(size_t index) const;
+
+  std::vector<PlannedJob> jobs;  // of the first seed
+  int seeds = 1;
   // Not applicable, or without a test: results that need no run.
   std::vector<reports::TestResult> settled;
 };

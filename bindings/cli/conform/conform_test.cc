@@ -203,11 +203,12 @@ TEST(ConformPlan, IsEveryTestWithEverySeed) {
   const Entry entry{.id = "a/b/c", .runs_on = {"sim"}};
   const Plan plan = PlanOf(entry, {{.id = "a/b/c"}, {.id = "a/b/c", .variant = "again"}, {.id = "a/b/d"}}, {5, 2});
   std::vector<std::string> jobs;
-  for (const PlannedJob& planned : plan.jobs) {
+  for (size_t index = 0; index < plan.size(); ++index) {
+    const PlannedJob planned = plan.At(index);
     jobs.push_back(planned.job.behaviour.name() + " " + std::to_string(planned.job.seed));
   }
   EXPECT_THAT(jobs, ElementsAre("a/b/c 5", "a/b/c#again 5", "a/b/c 6", "a/b/c#again 6"));
-  EXPECT_EQ(plan.jobs[2].job.recipe, "kubeproof conform --backend sim --id a/b/c --seed 6");
+  EXPECT_EQ(plan.At(2).job.recipe, "kubeproof conform --backend sim --id a/b/c --seed 6");
 }
 
 TEST(ConformPlan, SettlesWhatNeedsNoRun) {

@@ -73,7 +73,7 @@ std::map<size_t, std::pair<std::string, std::string>> RunTwice(runtime::posix::P
   pool.Run([&] { return next < 2 * which.size() ? std::optional(next++) : std::nullopt; },
            [&](size_t index) {
              if (index % 2 == 1) DisturbProcess();
-             return Transcript(plan.jobs[which[index / 2]], options.shape, with_entries);
+             return Transcript(plan.At(which[index / 2]), options.shape, with_entries);
            },
            [&](size_t index, JobEnd end) {
              auto& [first, second] = transcripts[which[index / 2]];
@@ -88,24 +88,24 @@ std::map<size_t, std::pair<std::string, std::string>> RunTwice(runtime::posix::P
 int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   std::vector<size_t> all;
-  for (size_t i = 0; i < plan.jobs.size(); ++i) all.push_back(i);
+  for (size_t i = 0; i < plan.size(); ++i) all.push_back(i);
   int differing = 0;
   for (const auto& [index, transcripts] : RunTwice(env, plan, options, all, false)) {
     if (transcripts.first == transcripts.second) continue;
     ++differing;
-    std::printf("%s (seed %llu): %s    and: %s", plan.jobs[index].job.behaviour.name().c_str(),
-                static_cast<unsigned long long>(plan.jobs[index].job.seed), transcripts.first.c_str(),
+    std::printf("%s (seed %llu): %s    and: %s", plan.At(index).job.behaviour.name().c_str(),
+                static_cast<unsigned long long>(plan.At(index).job.seed), transcripts.first.c_str(),
                 transcripts.second.c_str());
     const auto again = RunTwice(env, plan, options, {index}, true);
     std::printf("  %s\n", FirstDifference(again.at(index).first, again.at(index).second).c_str());
   }
-  std::printf("%zu simulated worlds run twice, %d with two different transcripts\n", plan.jobs.size(), differing);
+  std::printf("%zu simulated worlds run twice, %d with two different transcripts\n", plan.size(), differing);
   return differing == 0 && !plan.jobs.empty() ? kPass : kFailures;
 }
 
 int PrintTranscripts(const Plan& plan, const ConformOptions& options) {
   runtime::posix::PosixEnv env({.name = "kubeproof"});
-  std::vector<std::string> lines(plan.jobs.size(), "no result\n");
+  std::vector<std::string> lines(plan.size(), "no result\n");
   const int workers = options.jobs > 0 ? options.jobs : 2;
   // An emulator, for which this is made, translates the program anew in each process. The last processes should end
   // together all the same.
@@ -117,7 +117,7 @@ int PrintTranscripts(const Plan& plan, const ConformOptions& options) {
   size_t next = 0;
   bool all = true;
   pool.Run([&] { return next < lines.size() ? std::optional(next++) : std::nullopt; },
-           [&](size_t index) { return Transcript(plan.jobs[index], options.shape, false); },
+           [&](size_t index) { return Transcript(plan.At(index), options.shape, false); },
            [&](size_t index, JobEnd end) {
              if (end.kind == JobEnd::Kind::kDone) {
                lines[index] = std::move(end.output);
@@ -126,8 +126,8 @@ int PrintTranscripts(const Plan& plan, const ConformOptions& options) {
              }
            });
   for (size_t i = 0; i < lines.size(); ++i) {
-    std::printf("%s seed %llu: %s", plan.jobs[i].job.behaviour.name().c_str(),
-                static_cast<unsigned long long>(plan.jobs[i].job.seed), lines[i].c_str());
+    std::printf("%s seed %llu: %s", plan.At(i).job.behaviour.name().c_str(),
+                static_cast<unsigned long long>(plan.At(i).job.seed), lines[i].c_str());
   }
   return all ? kPass : kFailures;
 }

@@ -94,9 +94,11 @@ Result<bool> MutantRun::Run() {
 std::vector<PlannedJob> MutantRun::JobsOf(const std::vector<std::string>& ids, bool faults, uint64_t first_seed) {
   std::vector<const Entry*> entries;
   std::ranges::copy_if(entries_, std::back_inserter(entries), [&](const Entry* e) { return Contains(ids, e->id); });
-  return MakePlan(entries, conformance::RegisteredBehaviours(), faults ? faulted_ : plain_,
-                  faults ? SeedRange{first_seed, options_.seeds} : SeedRange{1, 1})
-      .jobs;
+  const Plan plan = MakePlan(entries, conformance::RegisteredBehaviours(), faults ? faulted_ : plain_,
+                             faults ? SeedRange{first_seed, options_.seeds} : SeedRange{1, 1});
+  std::vector<PlannedJob> jobs;
+  for (size_t index = 0; index < plan.size(); ++index) jobs.push_back(plan.At(index));
+  return jobs;
 }
 
 void MutantRun::PlanNamed(size_t mutant) {

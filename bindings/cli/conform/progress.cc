@@ -19,8 +19,8 @@ std::string RoughTime(Duration time) {
 Progress::Progress(bool terminal, Time start) : terminal_(terminal), start_(start), last_line_(start) {}
 
 std::string Progress::Line(Time now) const {
-  int ended = 0;
-  int expected = 0;
+  int64_t ended = 0;
+  int64_t expected = 0;
   Duration left{};
   bool known = true;
   for (const auto& [name, group] : groups_) {

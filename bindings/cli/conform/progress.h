@@ -15,7 +15,7 @@ class Progress {
 
   // Jobs differ in length by what they run on, so time to finish is reckoned for each group, of which so many
   // run at a time.
-  void Expect(const std::string& group, int jobs, int workers) {
+  void Expect(const std::string& group, int64_t jobs, int workers) {
     groups_[group].expected += jobs;
     groups_[group].workers = workers;
   }
@@ -29,9 +29,9 @@ class Progress {
 
  private:
   struct Group {
-    int expected = 0;
+    int64_t expected = 0;
     int workers = 1;
-    int ended = 0;
+    int64_t ended = 0;
     Duration spent{};
   };
 
