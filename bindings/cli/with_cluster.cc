@@ -3,17 +3,15 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <cstdio>
-#include <cstring>
 #include <string_view>
 
 #include "bindings/cli/commands.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reference/runtime/subprocess/subprocess.h"
 
 namespace kp::cli {
 namespace {
@@ -37,33 +35,14 @@ void PassSignalsOn() {
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaction(signal, &action, nullptr);
 }
 
-std::vector<char*> Arguments(const std::vector<std::string>& words) {
-  std::vector<char*> arguments;
-  for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
-  arguments.push_back(nullptr);
-  return arguments;
-}
-
-int AwaitEnd(pid_t pid) {
-  int status = 0;
-  while (waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-  return WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
-}
-
 // Its standard output is `output`.
-pid_t StartCluster(const std::vector<std::string>& flags, int output) {
-  std::vector<std::string> words = {"kubeproof"};
+Result<runtime::Subprocess> StartCluster(const std::vector<std::string>& flags, int output) {
+  std::vector<std::string> words = {"/proc/self/exe"};
   if (const std::string mutant(ActiveMutant()); !mutant.empty()) words.insert(words.end(), {"--mutant", mutant});
   words.insert(words.end(), {"up", "--die-with-parent"});
   words.insert(words.end(), flags.begin(), flags.end());
-  const std::vector<char*> arguments = Arguments(words);
-  const pid_t pid = fork();
-  if (pid != 0) return pid;
-  setpgid(0, 0);  // Ctrl-C is for the command, which may still need the cluster to clean up
-  dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
-  dup2(output, STDOUT_FILENO);
-  execv("/proc/self/exe", arguments.data());
-  _exit(kEnvironment);
+  // Ctrl-C is for the command, which may still need the cluster to clean up.
+  return runtime::Subprocess::Start(words, {.output = output, .has_own_group = true});
 }
 
 // Sets what `line` exports: "export KUBECONFIG=/a b", "export A=1 B=2". False for other lines.
@@ -95,24 +74,21 @@ bool AwaitCluster(std::FILE* output, bool store_only) {
 }
 
 int RunCommand(const std::vector<std::string>& command) {
-  const std::vector<char*> arguments = Arguments(command);
   shares_terminal = 1;
-  const pid_t pid = fork();
-  if (pid == 0) {
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_DFL);
-    execvp(arguments[0], arguments.data());
-    std::fprintf(stderr, "kubeproof up: run %s: %s\n", arguments[0], std::strerror(errno));
-    _exit(kNotFound);
+  auto program = runtime::Subprocess::Start(command, {.input = runtime::SubprocessOptions::kInherited});
+  if (!program.ok()) {
+    std::fprintf(stderr, "kubeproof up: run %s: %s\n", command[0].c_str(), program.status().message().c_str());
+    return kNotFound;
   }
-  receiver = pid;
-  return AwaitEnd(pid);
+  receiver = program->pid();
+  return program->Wait();
 }
 
-void StopCluster(pid_t cluster) {
+void StopCluster(runtime::Subprocess& cluster) {
   shares_terminal = 0;
-  receiver = cluster;
-  kill(cluster, SIGTERM);
-  AwaitEnd(cluster);
+  receiver = cluster.pid();
+  cluster.Signal(SIGTERM);
+  cluster.Wait();
 }
 
 }  // namespace
@@ -120,14 +96,15 @@ void StopCluster(pid_t cluster) {
 int RunWithCluster(const ClusterCommand& wanted) {
   int ends[2];
   if (pipe2(ends, O_CLOEXEC) != 0) return kEnvironment;
-  const pid_t cluster = StartCluster(wanted.flags, ends[1]);
+  Result<runtime::Subprocess> cluster = StartCluster(wanted.flags, ends[1]);
   close(ends[1]);
-  receiver = cluster;
+  if (!cluster.ok()) return kEnvironment;
+  receiver = cluster->pid();
   PassSignalsOn();
   std::FILE* output = fdopen(ends[0], "r");  // open until the cluster has ended, which may still write
-  if (!AwaitCluster(output, wanted.store_only)) return AwaitEnd(cluster);
+  if (!AwaitCluster(output, wanted.store_only)) return cluster->Wait();
   const int code = RunCommand(wanted.command);
-  StopCluster(cluster);
+  StopCluster(*cluster);
   std::fclose(output);
   return code;
 }

@@ -1,16 +1,14 @@
 #include "reference/proxy/kernel/command.h"
 
-#include <spawn.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <memory>
 
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/containers/network_visit.h"
+#include "reference/runtime/subprocess/subprocess.h"
 
 namespace kp::proxy {
 
@@ -23,7 +21,7 @@ constexpr Duration kPeriod = 2ms;
 
 struct Running {
   std::string name;
-  pid_t pid = 0;
+  std::optional<runtime::Subprocess> process;
   Fd output{memfd_create("output", MFD_CLOEXEC)};
   Completion<Result<std::string>> done;
 };
@@ -35,8 +33,9 @@ std::string Content(const Fd& file) {
   return text;
 }
 
-// Of one that has ended with this status.
-Result<std::string> AnswerOf(const Running& running, int status) {
+// Waits for its end.
+Result<std::string> AnswerOf(Running& running) {
+  const int status = running.process->Wait();
   std::string text = Content(running.output);
   if (status == 0) return text;
   return Status(Code::kUnknown, running.name + ": " + std::string(Trim(text)));
@@ -44,9 +43,8 @@ Result<std::string> AnswerOf(const Running& running, int status) {
 
 void Await(runtime::Env& env, const std::shared_ptr<Running>& running) {
   env.After(kPeriod, [&env, running] {
-    int status = 0;
-    if (waitpid(running->pid, &status, WNOHANG) == 0) return Await(env, running);
-    running->done(AnswerOf(*running, status));
+    if (running->process->Running()) return Await(env, running);
+    running->done(AnswerOf(*running));
   });
 }
 
@@ -60,17 +58,11 @@ Status Start(const std::string& network, const std::vector<std::string>& words, 
   lseek(text.get(), 0, SEEK_SET);
   const containers::NetworkVisit visit(network);
   if (!visit.status().ok()) return visit.status();
-  std::vector<char*> arguments;
-  for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
-  arguments.push_back(nullptr);
-  posix_spawn_file_actions_t files;
-  posix_spawn_file_actions_init(&files);
-  posix_spawn_file_actions_adddup2(&files, text.get(), STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&files, running.output.get(), STDOUT_FILENO);
-  posix_spawn_file_actions_adddup2(&files, running.output.get(), STDERR_FILENO);
-  const int error = posix_spawnp(&running.pid, arguments[0], &files, nullptr, arguments.data(), environ);
-  posix_spawn_file_actions_destroy(&files);
-  return error == 0 ? Status::Ok() : SystemError("run " + words[0], error);
+  const int output = running.output.get();
+  const auto process = runtime::Subprocess::Start(words, {.input = text.get(), .output = output, .errors = output});
+  if (!process.ok()) return {Code::kNotFound, "run " + words[0] + ": " + Lower(process.status().message())};
+  running.process = *process;
+  return Status::Ok();
 }
 
 }  // namespace
@@ -90,10 +82,7 @@ Result<std::string> RunCommandNow(const std::string& network, const std::vector<
   Running running;
   running.name = words[0];
   if (Status started = Start(network, words, input, running); !started.ok()) return started;
-  int status = 0;
-  while (waitpid(running.pid, &status, 0) < 0 && errno == EINTR) {
-  }
-  return AnswerOf(running, status);
+  return AnswerOf(running);
 }
 
 }  // namespace kp::proxy
