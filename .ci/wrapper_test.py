@@ -43,7 +43,8 @@ STAND_INS = {
     "g++": '''absent() { [[ " $MISSING " == *" $1 "* ]]; }
 case "$1" in -print-file-name=*) absent "${1#*=}" && echo "${1#*=}" || echo "/lib/${1#*=}"; exit ;; esac
 while read -r line; do [[ "$line" != \\"* ]] || ! absent "${line//\\"/}" || echo "$line"; done''',
-    "apt-get": '''echo "apt-get $*" >> "$LOG"
+    "apt-get": '''[[ "${*: -2}" == "-o DPkg::Path="*/.ci/no-services:* ]] || exit 100
+echo "apt-get ${*:1:$#-2}" >> "$LOG"
 [ "$1" != update ] || touch "$LOG.updated"
 [ "$1" = install ] || exit 0
 for package in $UNKNOWN; do
