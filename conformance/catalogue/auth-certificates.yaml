@@ -119,7 +119,7 @@
   when: two hours have passed
   then: only the pending one is still there
   needs: [fast-time]
-  runs_on: [sim, process, remote]
+  runs_on: [sim]  # it waits for two hours
 
 - id: auth/trust-bundles/cluster-publishes-its-root
   level: must

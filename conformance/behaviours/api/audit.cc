@@ -94,8 +94,7 @@ BEHAVIOUR("api/audit/events-say-who-did-what") {
   const auto receiver = StartReceiver(t);
   const std::string path = PathTo(t, kConfigMaps, "none") + "?dryRun=All";
   const Value event = LastEvent(t, *receiver, AuditReceiver::kMetadata, "DELETE", path);
-  t.ExpectEq(event["apiVersion"], "audit.k8s.io/v1", "apiVersion");
-  t.ExpectEq(event["kind"], "Event", "kind");
+  t.Expect(!event.Has("kind"), "the items of an EventList do not repeat its kind");
   t.ExpectEq(event["level"], "Metadata", "level");
   t.ExpectEq(event["verb"], "delete", "verb");
   t.ExpectEq(event["requestURI"], path, "requestURI");

@@ -30,10 +30,18 @@ Value WhoIs(Context& t, const std::string& token) {
   return info;
 }
 
+// Kubernetes looks for an issuer that was away at its start every ten seconds.
+void AwaitIssuer(Context& t, const IdentityServer& identities) {
+  t.Eventually("the API server accepts the issuer's tokens", [&] {
+    return WhoIs(t, identities.Issue(Obj({{"sub", "jane"}})))["username"] == Value("outside:jane");
+  });
+}
+
 }  // namespace
 
 BEHAVIOUR("auth/oidc/tokens-of-a-known-issuer-name-users") {
   const auto identities = StartIdentities(t);
+  AwaitIssuer(t, *identities);
   const Value jane = WhoIs(t, identities->Issue(Obj({{"sub", "jane"}, {"roles", Arr({"a", "b"})}, {"team", "red"}})));
   t.ExpectEq(jane["username"], "outside:jane", "username");
   t.ExpectEq(jane["groups"], Arr({"a", "b", "system:authenticated"}), "groups");
@@ -48,11 +56,10 @@ BEHAVIOUR("auth/oidc/tokens-of-a-known-issuer-name-users") {
 
 BEHAVIOUR("auth/oidc/new-keys-of-an-issuer-are-found") {
   const auto identities = StartIdentities(t);
-  t.ExpectEq(WhoIs(t, identities->Issue(Obj({{"sub", "jane"}})))["username"], "outside:jane", "username");
+  AwaitIssuer(t, *identities);
+  t.Step("the issuer changes its key");
   identities->ChangeKey();
-  t.Eventually("a token with the new key is good", [&] {
-    return WhoIs(t, identities->Issue(Obj({{"sub", "jane"}})))["username"] == Value("outside:jane");
-  });
+  AwaitIssuer(t, *identities);
 }
 
 BEHAVIOUR("auth/webhooks/say-whose-a-token-is") {

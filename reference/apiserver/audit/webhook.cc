@@ -59,6 +59,7 @@ class AuditWebhook : public AuditSink {
   using Waiter = std::function<void(bool)>;
 
   static Value ListOf(std::vector<Value> events) {
+    for (Value& event : events) event = event.Without("apiVersion").Without("kind");
     return api::Obj({{"apiVersion", "audit.k8s.io/v1"},
                      {"kind", "EventList"},
                      {"metadata", Value::EmptyObject()},
