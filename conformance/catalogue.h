@@ -65,13 +65,6 @@ struct Entry {
   std::string_view area() const { return std::string_view(id).substr(0, id.find('/')); }
 };
 
-// A known failure that is not fixed yet. After its date it counts as a failure again.
-struct ExpectedFailure {
-  std::string backend;
-  std::string reason;
-  WallTime until{};
-};
-
 struct Source {
   std::string id;
   std::string words;
@@ -81,9 +74,8 @@ struct Source {
 struct Catalogue {
   std::map<std::string, Entry, std::less<>> entries;
   std::map<std::string, Source, std::less<>> sources;
-  std::map<std::string, std::string, std::less<>> retired;                     // id -> reason
-  std::multimap<std::string, ExpectedFailure, std::less<>> expected_failures;  // by id
-  std::map<std::string, std::string, std::less<>> official;                    // test -> what it needs to be covered
+  std::map<std::string, std::string, std::less<>> retired;   // id -> reason
+  std::map<std::string, std::string, std::less<>> official;  // test -> what it needs to be covered
 };
 
 // (file name, text). The part of a name after the last '/' tells what a file holds.

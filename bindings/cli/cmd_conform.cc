@@ -21,7 +21,6 @@
 #include "bindings/cli/rootless.h"
 #include "bindings/cli/run_folder.h"
 #include "bindings/cli/version.h"
-#include "conformance/expected_failure.h"
 #include "conformance/guest_run.h"
 #include "conformance/known_deviations.h"
 #include "conformance/note.h"
@@ -361,7 +360,6 @@ class ConformRun {
   }
 
   void Take(reports::TestResult result) {
-    conformance::Excuse(conformance::BuiltinCatalogue(), env_.Wall(), result);
     conformance::ApplyDeviations(expected_, run_.started, result);
     const bool failed = result.outcome == Outcome::kFail;
     progress_.Ended(result.backend, result.duration, failed, env_.Now());

@@ -3,8 +3,8 @@
 #include <deque>
 #include <fstream>
 
-#include "bindings/cli/tar.h"
 #include "reference/base/strings.h"
+#include "reference/containers/images/tar.h"
 
 namespace kp::cli {
 
@@ -96,13 +96,15 @@ std::deque<Piece> Archive(const fs::path& run, const std::vector<fs::path>& file
   std::deque<Piece> pieces;
   for (const fs::path& file : files) {
     Piece piece = PieceOf(run / file);
-    std::string header = TarHeader((run.filename() / file).string(), piece.size, ModifiedSeconds(piece.file));
-    if (header.empty()) continue;
-    pieces.push_back({.text = std::move(header), .file = {}});
+    const containers::TarEntry entry{.name = (run.filename() / file).string(),
+                                     .mode = 0644,
+                                     .size = piece.size,
+                                     .modified = ModifiedSeconds(piece.file)};
+    pieces.push_back({.text = containers::TarHeader(entry), .file = {}});
     pieces.push_back(piece);
-    pieces.push_back({.text = TarPadding(piece.size), .file = {}});
+    pieces.push_back({.text = containers::TarPadding(piece.size), .file = {}});
   }
-  pieces.push_back({.text = TarEnd(), .file = {}});
+  pieces.push_back({.text = containers::TarWriter().Finish(), .file = {}});
   return pieces;
 }
 

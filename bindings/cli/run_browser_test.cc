@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "bindings/cli/run_folder.h"
-#include "bindings/cli/tar.h"
+#include "reference/containers/images/tar.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/run_files.h"
 
@@ -82,19 +82,13 @@ TEST_F(Browser, SendsARunAsAnArchive) {
   const transport::HttpResponse archive = Get("/one?download=tar");
   EXPECT_EQ(archive.headers.Get("content-disposition"), "attachment; filename=\"one.tar\"");
   std::string names;
+  constexpr size_t kTarBlock = 512;
   for (size_t at = 0; at + kTarBlock < archive.body.size() && archive.body[at] != '\0';) {
     names += std::string(archive.body.c_str() + at) + ' ';
     const size_t size = std::stoul(archive.body.substr(at + 124, 11), nullptr, 8);
-    at += kTarBlock + size + TarPadding(size).size();
+    at += kTarBlock + size + containers::TarPadding(size).size();
   }
   EXPECT_EQ(names, "one/history.jsonl one/logs/store-0.log one/report.html one/verdicts.json ");
-}
-
-TEST(Tar, SplitsLongNamesAndRefusesLongerOnes) {
-  const std::string folder(90, 'a');
-  const std::string file(60, 'b');
-  EXPECT_STREQ(TarHeader(folder + "/" + file, 1, 0).c_str(), file.c_str());
-  EXPECT_EQ(TarHeader(std::string(101, 'c'), 1, 0), "");
 }
 
 TEST(Browsers, OnlyLocalNamesAreThisMachine) {

@@ -30,6 +30,13 @@ class Alive {
     };
   }
 
+  // For code that calls out and may be destroyed meanwhile: `auto watch = alive_.Watch(); call(); if (!watch) return;`
+  struct Watcher {
+    std::weak_ptr<char> token;
+    explicit operator bool() const { return !token.expired(); }
+  };
+  Watcher Watch() const { return {token_}; }
+
   // Drops every callback wrapped so far; later ones work.
   void Reset() { token_ = std::make_shared<char>(); }
 

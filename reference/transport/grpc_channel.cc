@@ -4,7 +4,6 @@
 #include "reference/base/completion.h"
 #include "reference/transport/client_core.h"
 #include "reference/transport/grpc.h"
-#include "reference/transport/guard.h"
 #include "reference/wire/grpc_frame.h"
 
 namespace kp::transport {
@@ -146,7 +145,7 @@ class StreamCall final : public GrpcClientStream, public ClientCallEvents {
   GrpcClientStreamHandler* handler_;
   StreamActions actions_;
   bool ended_ = false;
-  Life life_;
+  Alive life_;
 };
 
 class Channel final : public GrpcChannel {

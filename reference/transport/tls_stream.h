@@ -6,7 +6,6 @@
 
 #include "reference/base/completion.h"
 #include "reference/runtime/env.h"
-#include "reference/transport/guard.h"
 #include "reference/wire/tls.h"
 
 namespace kp::transport {
@@ -49,7 +48,7 @@ class LayeredStream : public runtime::Stream, protected runtime::StreamHandler {
   bool close_told_ = false;
   Status close_reason_;
   Alive alive_;
-  Life life_;
+  Alive life_;
 };
 
 // TLS over `inner`; the handshake is done.

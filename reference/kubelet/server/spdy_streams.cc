@@ -3,8 +3,8 @@
 #include <set>
 #include <utility>
 
+#include "reference/base/completion.h"
 #include "reference/kubelet/server/remote_streams.h"
-#include "reference/transport/guard.h"
 #include "reference/wire/spdy.h"
 
 namespace kp::kubelet {
@@ -107,7 +107,7 @@ class SpdyStreams final : public RemoteStreams, private runtime::StreamHandler {
   std::set<std::string> missing_;        // types that were announced and not yet opened
   std::map<std::string, uint32_t> ids_;  // by type
   TerminalSizes sizes_;
-  transport::Life life_;
+  Alive life_;
 };
 
 }  // namespace

@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
+#include "reference/base/completion.h"
 #include "reference/kubelet/server/remote_streams.h"
-#include "reference/transport/guard.h"
 #include "reference/wire/channels.h"
 
 namespace kp::kubelet {
@@ -96,7 +96,7 @@ class WebSocketStreams final : public RemoteStreams, private runtime::StreamHand
   RemoteStreamsHandler* handler_ = nullptr;
   TerminalSizes sizes_;
   Alive alive_;
-  transport::Life life_;
+  Alive life_;
 };
 
 }  // namespace
