@@ -409,10 +409,10 @@ kp_folder(reference/client/csi LIGHT DEPENDS reference/client LIBS kp_csi_proto 
 kp_folder(reference/controllers RECURSE DEPENDS reference/client/csi reference/custom TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/scheduler RECURSE WHOLE DEPENDS reference/cel reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/apiserver RECURSE DEPENDS reference/custom reference/client TEST_DEPENDS reference/runtime/sim)
-kp_folder(reference/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
-kp_embed(generated/federation_definition.cc kp::federation EmbeddedDefinition reference/federation/placements.yaml)
-kp_folder(reference/federation LIGHT DEPENDS reference/client SOURCES ${CMAKE_BINARY_DIR}/generated/federation_definition.cc)
-kp_folder(reference/ingress RECURSE DEPENDS reference/client LIBS ${KP_RE2}
+kp_folder(reference/addons/dns LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
+kp_embed(generated/federation_definition.cc kp::federation EmbeddedDefinition reference/addons/federation/placements.yaml)
+kp_folder(reference/addons/federation LIGHT DEPENDS reference/client SOURCES ${CMAKE_BINARY_DIR}/generated/federation_definition.cc)
+kp_folder(reference/addons/ingress RECURSE DEPENDS reference/client LIBS ${KP_RE2}
           TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
 kp_proto(kp_dra_proto reference/kubelet/devices/dra.proto)
 kp_light(kp_dra_proto)
@@ -433,7 +433,7 @@ kp_folder(reference/containers/registry LIGHT DEPENDS reference/transport refere
 kp_folder(reference/containers LIGHT DEPENDS reference/kubelet reference/containers/registry reference/containers/traced
           LIBS ${KP_SECCOMP}
           TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
-kp_embed_program(reference/containers/supervisor_process.cc KP_SUPERVISOR pod-supervisor)
+kp_embed_program(reference/containers/runtime/supervisor_process.cc KP_SUPERVISOR pod-supervisor)
 kp_proto(kp_cri_proto reference/containers/cri/runtime.proto)
 kp_light(kp_cri_proto)
 kp_folder(reference/containers/cri LIGHT DEPENDS reference/containers LIBS kp_cri_proto
@@ -441,16 +441,16 @@ kp_folder(reference/containers/cri LIGHT DEPENDS reference/containers LIBS kp_cr
 kp_folder(reference/proxy LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
 kp_folder(reference/proxy/kernel LIGHT DEPENDS reference/proxy reference/containers
           TEST_DEPENDS reference/runtime/posix reference/runtime/sim)
-kp_folder(reference/balancer LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
-kp_folder(reference/balancer/kernel LIGHT DEPENDS reference/balancer reference/containers)
-kp_folder(reference/bgp LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
-kp_folder(reference/firewall LIGHT DEPENDS reference/proxy TEST_DEPENDS reference/runtime/sim reference/proxy/kernel)
+kp_folder(reference/addons/balancer LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
+kp_folder(reference/addons/balancer/kernel LIGHT DEPENDS reference/addons/balancer reference/containers)
+kp_folder(reference/addons/bgp LIGHT DEPENDS reference/client TEST_DEPENDS reference/runtime/sim)
+kp_folder(reference/addons/firewall LIGHT DEPENDS reference/proxy TEST_DEPENDS reference/runtime/sim reference/proxy/kernel)
 file(GLOB testpod CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} fixtures/testpod/*.cc)
 kp_static_program(testpod SOURCES ${testpod})
 if(KP_X86_64)
   target_compile_options(testpod PRIVATE -march=x86-64)  # other clusters' nodes may be older, or emulated
 endif()
-kp_embed_program(fixtures/bundled_images.cc KP_TESTPOD testpod)
+kp_embed_program(fixtures/cluster/bundled_images.cc KP_TESTPOD testpod)
 
 file(GLOB catalogue CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} conformance/catalogue/*.yaml)
 kp_embed(generated/conformance_catalogue.cc kp::conformance EmbeddedCatalogue ${catalogue})
@@ -461,9 +461,9 @@ if(rapidcheck_FOUND)
   kp_folder(properties/api LIGHT DEPENDS reference/api LIBS rapidcheck)
 endif()
 kp_folder(properties/controllers LIGHT DEPENDS reference/controllers reference/runtime/sim)
-kp_folder(fixtures LIGHT RECURSE DEPENDS reference/apiserver reference/containers/cri reference/controllers reference/dns
-          reference/firewall reference/kubelet reference/proxy reference/proxy/kernel reference/scheduler reference/store
-          reference/balancer/kernel reference/bgp reference/federation reference/ingress reference/metrics/state
+kp_folder(fixtures LIGHT RECURSE DEPENDS reference/apiserver reference/containers/cri reference/controllers reference/addons/dns
+          reference/addons/firewall reference/kubelet reference/proxy reference/proxy/kernel reference/scheduler reference/store
+          reference/addons/balancer/kernel reference/addons/bgp reference/addons/federation reference/addons/ingress reference/metrics/state
           reference/runtime/posix reference/runtime/sim)
 file(GLOB expected CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} conformance/expected/*.yaml)
 kp_embed(generated/conformance_expected.cc kp::conformance EmbeddedDeviations ${expected})
@@ -504,7 +504,7 @@ kp_folder(chaos/operators LIGHT DEPENDS fixtures)
 file(GLOB experiments CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} chaos/experiments/*.yaml)
 kp_embed(generated/chaos_experiments.cc kp::chaos EmbeddedExperiments ${experiments})
 kp_embed(generated/chaos_experiment_schema.cc kp::chaos EmbeddedSchema chaos/experiments/runner/schema.yaml)
-kp_folder(chaos/agent LIGHT RECURSE DEPENDS reference/containers reference/dns reference/proxy/kernel TEST_DEPENDS reference/runtime/posix)
+kp_folder(chaos/agent LIGHT RECURSE DEPENDS reference/containers reference/addons/dns reference/proxy/kernel TEST_DEPENDS reference/runtime/posix)
 kp_folder(chaos/experiments/api LIGHT DEPENDS chaos/operators fixtures)
 kp_folder(chaos/experiments/runner LIGHT DEPENDS chaos/agent chaos/experiments/api chaos/operators chaos/run reference/custom reports
           SOURCES ${CMAKE_BINARY_DIR}/generated/chaos_experiments.cc ${CMAKE_BINARY_DIR}/generated/chaos_experiment_schema.cc)
@@ -516,8 +516,8 @@ file(GLOB scenarios CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} fixtures/scen
 kp_embed(generated/cli_scenarios.cc kp::cli EmbeddedScenarios ${scenarios})
 kp_embed(generated/cli_upgrades.cc kp::cli EmbeddedUpgrades chaos/experiments/upgrade/bundled.yaml
          chaos/experiments/upgrade/watched.yaml)
-kp_embed(generated/cli_cel_peer.cc kp::cli EmbeddedCelPeer bindings/cli/bench/cel_go/go.mod
-         bindings/cli/bench/cel_go/go.sum bindings/cli/bench/cel_go/main.go)
+kp_embed(generated/cli_cel_peer.cc kp::cli EmbeddedCelPeer reports/bench/cel_go/go.mod
+         reports/bench/cel_go/go.sum reports/bench/cel_go/main.go)
 set(monitoring alerts.yml dashboard.json pods/prometheus.yaml pods/rsyslog.yaml prometheus-files.yml prometheus.yml rsyslog.conf)
 list(TRANSFORM monitoring PREPEND fixtures/monitoring/)
 kp_embed(generated/cli_monitoring.cc kp::cli EmbeddedMonitoring ${monitoring})
@@ -560,13 +560,13 @@ set_tests_properties(torture PROPERTIES PROCESSORS 2 TIMEOUT 300)
 # Tests of real processes start the program itself.
 set_source_files_properties(fixtures/processes/process_cluster_test.cc fixtures/stores/foreign_store_test.cc
                             fixtures/stores/store_cluster_test.cc chaos/hunt/hunt_test.cc
-                            chaos/experiments/runner/steady_state_test.cc fixtures/service_browser_test.cc
+                            chaos/experiments/runner/steady_state_test.cc fixtures/clients/service_browser_test.cc
                             PROPERTIES COMPILE_DEFINITIONS KP_PROGRAM="$<TARGET_FILE:kubeproof>")
 if(rapidcheck_FOUND)
   add_dependencies(kp_fixtures_test kubeproof)
   add_dependencies(kp_chaos_hunt_test kubeproof)
   add_dependencies(kp_chaos_experiments_runner_test kubeproof)
-  add_test(NAME older_kernel COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/older_kernel_test.py
+  add_test(NAME older_kernel COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/older_kernel_test.py
                                      --kubeproof $<TARGET_FILE:kubeproof>
                                      --containers $<TARGET_FILE:kp_reference_containers_test>)
   set_tests_properties(older_kernel PROPERTIES PROCESSORS 2 TIMEOUT 300)
@@ -621,7 +621,7 @@ add_test(NAME conformance/dual-stack
          COMMAND kubeproof conform --backend process --real-containers --ip-family dual --out ${CMAKE_BINARY_DIR}/dual-stack
                  --id services/dual-stack/pods-reach-each-other-by-both-families,services/policies/keep-clients-out-in-both-families)
 add_test(NAME conformance/pod-networks
-         COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/pod_networks_test.py --kubeproof $<TARGET_FILE:kubeproof>)
+         COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/pod_networks_test.py --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(conformance/dual-stack PROPERTIES PROCESSORS 2 TIMEOUT 200 SKIP_RETURN_CODE 3)
 set_tests_properties(conformance/pod-networks PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
 add_test(NAME compare COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/compare/compare_test.py
@@ -630,13 +630,13 @@ set_tests_properties(compare PROPERTIES PROCESSORS 2 TIMEOUT 300)
 add_test(NAME conform/remote COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/conform/remote_test.py
                                      --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(conform/remote PROPERTIES PROCESSORS 2 TIMEOUT 300)
-add_test(NAME nodes COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/nodes_test.py
+add_test(NAME nodes COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/nodes_test.py
                             --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(nodes PROPERTIES PROCESSORS 2 TIMEOUT 300)
-add_test(NAME envtest COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/envtest_test.py
+add_test(NAME envtest COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/envtest_test.py
                               --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(envtest PROPERTIES PROCESSORS 2 TIMEOUT 300)
-add_test(NAME watch_crds COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/watch_crds_test.py
+add_test(NAME watch_crds COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/watch_crds_test.py
                                  --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(watch_crds PROPERTIES PROCESSORS 2 TIMEOUT 300)
 add_test(NAME hunt/operator COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chaos/operators/hunt_operator_test.py
@@ -657,13 +657,13 @@ add_test(NAME agent/undo COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chaos/a
 add_test(NAME agent/containerd COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/chaos/agent/containerd_test.py
                                        --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(agent agent/undo agent/containerd PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
-add_test(NAME storage_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/storage_driver_test.py
+add_test(NAME storage_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/storage_driver_test.py
                                      --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(storage_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
-add_test(NAME pressure COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/pressure_test.py
+add_test(NAME pressure COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/pressure_test.py
                                --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(pressure PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
-add_test(NAME federation COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/reference/federation/federation_test.py
+add_test(NAME federation COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/reference/addons/federation/federation_test.py
                                  --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(federation PROPERTIES TIMEOUT 300)
 foreach(part Alerts ByHand Discovery Logs StaticPods)
@@ -671,23 +671,23 @@ foreach(part Alerts ByHand Discovery Logs StaticPods)
                                            --kubeproof $<TARGET_FILE:kubeproof> ${part})
   set_tests_properties(monitoring/${part} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
-add_test(NAME ingress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/ingress_test.py
+add_test(NAME ingress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/ingress_test.py
                               --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(ingress PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
-add_test(NAME load_balancer COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/load_balancer_test.py
+add_test(NAME load_balancer COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/load_balancer_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(load_balancer PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
-add_test(NAME egress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/egress_test.py
+add_test(NAME egress COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/egress_test.py
                              --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(egress PROPERTIES PROCESSORS 2 TIMEOUT 400 SKIP_RETURN_CODE 77)
-add_test(NAME device_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/device_driver_test.py
+add_test(NAME device_driver COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/device_driver_test.py
                                     --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(device_driver PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
-add_test(NAME rootless COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/rootless_test.py
+add_test(NAME rootless COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/rootless_test.py
                                --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(rootless PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
 add_test(NAME traced COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/fixtures/ordinary_container.py
-                             /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/bindings/cli/traced_test.py
+                             /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/e2e/traced_test.py
                              --kubeproof $<TARGET_FILE:kubeproof>)
 set_tests_properties(traced PROPERTIES PROCESSORS 2 TIMEOUT 120 SKIP_RETURN_CODE 77)
 add_test(NAME conformance/clients COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/conformance/clients/clients_test.py

@@ -44,11 +44,11 @@ CONTAINERS = ["reference/containers", "reference/containers/images", "reference/
 # The store's folders, each of which may include those before it.
 STORE = [f"reference/store/{part}"
          for part in ("metrics", "messages", "disk", "state", "cluster", "backup", "member", "services", "gateway")]
-REFERENCE = [*COMPONENT, "reference/federation", "reference/metrics/state",
+REFERENCE = [*COMPONENT, "reference/addons/federation", "reference/metrics/state",
              "reference/store", *STORE, "reference/apiserver", "reference/scheduler",
              "reference/controllers", "reference/controllers/framework", "reference/kubelet", "reference/proxy",
-             "reference/proxy/kernel", "reference/firewall", "reference/dns", "reference/ingress",
-             "reference/balancer", "reference/balancer/kernel", "reference/bgp",
+             "reference/proxy/kernel", "reference/addons/firewall", "reference/addons/dns", "reference/addons/ingress",
+             "reference/addons/balancer", "reference/addons/balancer/kernel", "reference/addons/bgp",
              "reference/runtime/posix", "reference/runtime/sim", *CONTAINERS]
 ARROWS: dict[str, list[str]] = {
     "reference/base": [],
@@ -91,23 +91,23 @@ ARROWS: dict[str, list[str]] = {
     "reference/proxy": COMPONENT,
     "reference/proxy/kernel": [*COMPONENT, "reference/proxy", "reference/containers", "reference/containers/kernel",
                                "reference/containers/traced"],
-    "reference/firewall": [*COMPONENT, "reference/proxy"],
-    "reference/balancer": COMPONENT,
-    "reference/balancer/kernel": [BASE, "reference/balancer", "reference/containers", "reference/containers/kernel"],
-    "reference/bgp": COMPONENT,
-    "reference/dns": COMPONENT,
-    "reference/federation": COMPONENT,
-    "reference/ingress": COMPONENT,
+    "reference/addons/firewall": [*COMPONENT, "reference/proxy"],
+    "reference/addons/balancer": COMPONENT,
+    "reference/addons/balancer/kernel": [BASE, "reference/addons/balancer", "reference/containers", "reference/containers/kernel"],
+    "reference/addons/bgp": COMPONENT,
+    "reference/addons/dns": COMPONENT,
+    "reference/addons/federation": COMPONENT,
+    "reference/addons/ingress": COMPONENT,
     "fixtures": REFERENCE,
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.
     "chaos/operators": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/runtime/posix",
                         "reference/transport", "reference/client"],
     # It breaks a machine, for the cluster that it is a node of.
-    "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/dns",
+    "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
                     "reference/runtime"],
     "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
-                         "reference/containers/traced", "reference/dns", "reference/proxy", "reference/proxy/kernel"],
+                         "reference/containers/traced", "reference/addons/dns", "reference/proxy", "reference/proxy/kernel"],
     # It reads files by a schema and conditions in CEL, breaks simulated containers, and uses what else is in chaos.
     "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties",
                           "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
@@ -126,7 +126,7 @@ POSIX = ["reference/runtime/posix"]
 ROOTS = [*POSIX, "bindings", "fixtures/process", "fixtures/remote"]
 # Containers are processes, mounts and kernel interfaces. Time and chance come from Env there, too, but for the
 # supervisor, which has none.
-KERNEL = ["chaos/agent/host", "reference/containers", "reference/proxy/kernel", "reference/balancer/kernel",
+KERNEL = ["chaos/agent/host", "reference/containers", "reference/proxy/kernel", "reference/addons/balancer/kernel",
           "fixtures/testpod"]
 BANNED: dict[str, tuple[str, str, list[str]]] = {
     "clock": (r"\b(system|steady|high_resolution)_clock\b"

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "conformance/explanation.h"
-#include "conformance/footprint.h"
-#include "conformance/reaction_times.h"
+#include "conformance/guest/footprint.h"
+#include "conformance/guest/reaction_times.h"
+#include "conformance/guest/refusal.h"
 #include "conformance/recording_watcher.h"
-#include "conformance/refusal.h"
 #include "conformance/test_image.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"

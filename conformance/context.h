@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "conformance/timeline.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance {

@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "conformance/direct_call.h"
+#include "conformance/guest/direct_call.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"

@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "conformance/refusal.h"
+#include "conformance/guest/refusal.h"
 
 namespace kp::conformance {
 

@@ -9,7 +9,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/context.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 #include "reports/results.h"
 
 namespace kp::conformance {

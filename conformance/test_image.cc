@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "conformance/context.h"
-#include "conformance/image_probe.h"
+#include "conformance/guest/image_probe.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "bindings/cli/component.h"
-#include "bindings/cli/user_kubeconfig.h"
+#include "fixtures/user/user_kubeconfig.h"
 #include "reference/client/kubeconfig.h"
 
 namespace kp::cli {

@@ -8,13 +8,13 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/history_size.h"
 #include "bindings/cli/memory_bound.h"
-#include "bindings/cli/run_folder.h"
 #include "properties/checkers/linearizable.h"
 #include "properties/checkers/ties.h"
 #include "properties/history/independent.h"
 #include "properties/history/lint.h"
 #include "properties/linearizability/drawing.h"
 #include "reference/api/codecs/json.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

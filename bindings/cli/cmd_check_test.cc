@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "bindings/cli/dispatch.h"
-#include "bindings/cli/test_file.h"
+#include "fixtures/user/test_file.h"
 
 namespace kp::cli {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/rootless.h"
+#include "bindings/cli/up/rootless.h"
 #include "fixtures/network/way_out.h"
 #include "fixtures/rootless/own_root.h"
 #include "reference/containers/host_features.h"

@@ -4,14 +4,14 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "bindings/cli/bench/bench.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 #include "properties/raft/explore.h"
 #include "properties/raft/state_set.h"
 #include "properties/raft/traced_run.h"
 #include "reference/base/mutant.h"
+#include "reports/bench/bench.h"
 
 namespace kp::cli {
 namespace {

@@ -8,10 +8,9 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/image_export.h"
-#include "bindings/cli/image_folder.h"
-#include "bindings/cli/run_folder.h"
-#include "bindings/cli/user_network.h"
 #include "fixtures/rootless/own_root.h"
+#include "fixtures/user/image_folder.h"
+#include "fixtures/user/user_network.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/architecture.h"
 #include "reference/base/strings.h"
@@ -20,6 +19,7 @@
 #include "reference/containers/registry/access.h"
 #include "reference/containers/registry/image_pull.h"
 #include "reference/runtime/posix/signals.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 

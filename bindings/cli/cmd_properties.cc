@@ -3,7 +3,7 @@
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 #include "properties/property.h"
 #include "reference/base/mutant.h"
 #include "reference/containers/kernel/interruption.h"

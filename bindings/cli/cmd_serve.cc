@@ -3,8 +3,8 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/run_browser.h"
 #include "reference/base/strings.h"
+#include "reports/runs/run_browser.h"
 
 namespace kp::cli {
 

@@ -8,8 +8,8 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/store/torture_load.h"
 #include "chaos/faults/injector.h"
+#include "chaos/torture/torture_load.h"
 #include "fixtures/stores/store_cluster.h"
 #include "reference/base/mutant.h"
 

@@ -6,7 +6,7 @@
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
-#include "bindings/cli/kubeconfig_files.h"
+#include "fixtures/user/kubeconfig_files.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/runtime/posix/signals.h"
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 #include "reference/client/kube.h"
 #include "reference/runtime/actor.h"
 #include "reference/runtime/posix/posix_env.h"

@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "reference/addons/firewall/judgement.h"
 #include "reference/api/views/addresses.h"
 #include "reference/api/views/node.h"
 #include "reference/api/views/pod.h"
@@ -13,7 +14,6 @@
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
 #include "reference/client/resources.h"
-#include "reference/firewall/judgement.h"
 #include "reference/proxy/rules.h"
 
 namespace kp::cli {

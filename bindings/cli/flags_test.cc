@@ -1,4 +1,4 @@
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 
 #include <gtest/gtest.h>
 

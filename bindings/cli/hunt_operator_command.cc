@@ -6,10 +6,10 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/manifests.h"
-#include "bindings/cli/run_folder.h"
 #include "chaos/operators/hunt_operator.h"
+#include "fixtures/user/manifests.h"
 #include "reference/base/strings.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

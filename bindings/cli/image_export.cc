@@ -7,9 +7,9 @@
 
 #include <optional>
 
-#include "bindings/cli/docker_config.h"
-#include "bindings/cli/user_network.h"
-#include "fixtures/bundled_images.h"
+#include "fixtures/cluster/bundled_images.h"
+#include "fixtures/user/docker_config.h"
+#include "fixtures/user/user_network.h"
 #include "reference/containers/images/image_layout.h"
 #include "reference/containers/registry/access.h"
 #include "reference/containers/registry/pusher.h"

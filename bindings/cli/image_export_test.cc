@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "bindings/cli/test_file.h"
+#include "fixtures/user/test_file.h"
 
 namespace kp::cli {
 namespace {

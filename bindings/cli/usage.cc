@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "bindings/cli/component_usage.h"
+#include "bindings/cli/components/component_usage.h"
 
 namespace kp::cli {
 namespace {

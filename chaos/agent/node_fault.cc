@@ -5,8 +5,8 @@
 #include "chaos/agent/host/call_names.h"
 #include "chaos/agent/host/host_names.h"
 #include "chaos/agent/host/packet_selection.h"
+#include "reference/addons/dns/address.h"
 #include "reference/base/strings.h"
-#include "reference/dns/address.h"
 
 namespace kp::chaos {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::chaos {
 

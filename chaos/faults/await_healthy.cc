@@ -4,7 +4,7 @@
 #include <memory>
 #include <optional>
 
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 #include "reference/api/views/node.h"
 #include "reference/client/resources.h"
 

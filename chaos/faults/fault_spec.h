@@ -1,5 +1,5 @@
 // Faults as people write them, the same in the simulator and on processes: "kill:leader",
-// "partition:majority-ring:every=3s:for=1s". Names are those of fixtures/fault.h.
+// "partition:majority-ring:every=3s:for=1s". Names are those of fixtures/faults/fault.h.
 #pragma once
 
 #include <optional>
@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "fixtures/cluster.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/cluster/cluster.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::chaos {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/fault.h"
+#include "fixtures/faults/fault.h"
 
 namespace kp::chaos {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

@@ -11,7 +11,7 @@
 - name: apiserver-bind-twice
   breaks: a bound pod can be bound to another node
   by: [pods/binding/sets-the-node-once, scheduling/instances/two-at-once-bind-each-pod-once]
-  in: reference/apiserver/kinds/pod_binding.cc
+  in: reference/apiserver/kinds/core/pod/pod_binding.cc
   replace: if (!pod["spec"]["nodeName"].empty())
   with: if (false)
 - name: apiserver-bookmark-ahead
@@ -168,7 +168,7 @@
 - name: apiserver-deletes-initial-namespaces
   breaks: the namespaces default and kube-system can be deleted
   by: [namespaces/initial/exist-and-stay]
-  in: reference/apiserver/kinds/namespace.cc
+  in: reference/apiserver/kinds/core/namespace.cc
   function: AdmitDelete
   insert: return {};
 - name: apiserver-keeps-collections
@@ -257,13 +257,13 @@
 - name: apiserver-immutable-data-changes
   breaks: immutable ConfigMaps and Secrets can be changed
   by: [config/configmap/immutable-never-changes, config/secret/immutable-never-changes]
-  in: reference/apiserver/kinds/config_data.cc
+  in: reference/apiserver/kinds/core/config_data.cc
   replace: if (!old["immutable"].AsBool()) return causes;
   with: return causes;
 - name: apiserver-immutable-bytes-change
   breaks: the binaryData of an immutable ConfigMap can be changed
   by: [config/configmap/immutable-never-changes]
-  in: reference/apiserver/kinds/configmap.cc
+  in: reference/apiserver/kinds/core/configmap.cc
   replace: 'CheckImmutable(object, old, {"data", "binaryData"})'
   with: 'CheckImmutable(object, old, {"data"})'
 - name: apiserver-patch-deletes-one-of-a-key
@@ -300,7 +300,7 @@
 - name: apiserver-no-name-label
   breaks: namespaces lack the label of their name
   by: [namespaces/meta/name-label-always-holds-the-name]
-  in: reference/apiserver/kinds/namespace.cc
+  in: reference/apiserver/kinds/core/namespace.cc
   function: WithNameLabel
   insert: return object;
 - name: apiserver-pages-drift
@@ -319,7 +319,7 @@
 - name: apiserver-secret-without-its-keys
   breaks: a Secret may lack the keys that its type needs
   by: [config/secret/types-have-keys-they-must-have]
-  in: reference/apiserver/kinds/secret.cc
+  in: reference/apiserver/kinds/core/secret.cc
   function: RequireKey
   insert: return;
 - name: apiserver-short-tokens
@@ -340,7 +340,7 @@
 - name: apiserver-shows-string-data
   breaks: stringData of a Secret can be read
   by: [config/secret/string-data-is-merged-and-never-read]
-  in: reference/apiserver/kinds/secret.cc
+  in: reference/apiserver/kinds/core/secret.cc
   replace: return out.Without("stringData");
   with: return out;
 - name: apiserver-strict-is-lax
@@ -365,13 +365,13 @@
 - name: pod-names-its-own-priority
   breaks: a pod can have a priority that no class gives
   by: [pods/admission/priority-comes-from-a-class]
-  in: reference/apiserver/kinds/pod_priority.cc
+  in: reference/apiserver/kinds/core/pod/pod_priority.cc
   replace: if (spec.Has("priority") && spec["priority"] != Value(priority))
   with: if (false)
 - name: apiserver-takes-any-config-key
   breaks: keys of ConfigMaps and Secrets are not checked
   by: [config/configmap/keys-are-checked, config/secret/keys-are-checked]
-  in: reference/apiserver/kinds/config_data.cc
+  in: reference/apiserver/kinds/core/config_data.cc
   function: CheckConfigKeys
   insert: return;
 - name: apiserver-takes-any-continue
@@ -498,36 +498,36 @@
 - name: pod-defaults-nothing
   breaks: a pod gets no defaults that depend on other fields
   by: [pods/defaults/of-containers, pods/defaults/of-the-pod]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   function: Defaults
   insert: return object;
 - name: pod-tolerates-nothing
   breaks: admission adds no tolerations of lost nodes
   by: [pods/admission/tolerates-lost-nodes-for-five-minutes]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   function: WithTolerations
   insert: return spec;
 - name: pod-annotations-name-no-profile
   breaks: a profile of AppArmor that an annotation names is not in force
   by: [pods/admission/annotated-profiles-become-fields]
-  in: reference/apiserver/kinds/pod_profiles.cc
+  in: reference/apiserver/kinds/core/pod/pod_profiles.cc
   function: Value WithAppArmorFields(
   insert: return pod;
 - name: pod-mounts-one-token
   breaks: one container alone gets the token of the pod
   by: [pods/admission/mounts-a-token-of-its-account]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: if (!lacks(container)) continue;
   with: if (!lacks(container) || used) continue;
 - name: pod-mounts-no-token
   breaks: no token is mounted in pods
   by: [pods/admission/mounts-a-token-of-its-account]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: if (mount) spec = WithTokenMounted(context, spec);
 - name: pod-spec-is-mutable
   breaks: every field of a running pod can be changed
   by: [pods/update/image-may-change-others-may-not, pods/update/deadline-may-only-shrink]
-  in: reference/apiserver/kinds/pod_update.cc
+  in: reference/apiserver/kinds/core/pod/pod_update.cc
   function: FieldCauses CheckPodUpdate(
   insert: return {};
 - name: deletion-lengthens-the-grace-period
@@ -543,18 +543,18 @@
 - name: pod-grace-is-never-zero
   breaks: a deletion without grace waits all the same
   by: [pods/deletion/without-grace-is-at-once]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   function: GraceSeconds
   insert: requested.reset();
 - name: pod-waits-for-no-node
   breaks: a deletion waits for a kubelet where none is
   by: [pods/deletion/of-a-pod-without-node-is-at-once]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: if (object["spec"]["nodeName"].empty() || phase == "Failed" || phase == "Succeeded") return 0;
 - name: pod-requests-ignore-limits
   breaks: missing requests stay missing
   by: [pods/resources/requests-default-to-limits]
-  in: reference/apiserver/kinds/pod_defaults.cc
+  in: reference/apiserver/kinds/core/pod/pod_defaults.cc
   function: WithRequestsFromLimits
   insert: return spec;
 - name: pod-spec-is-unchecked
@@ -563,7 +563,7 @@
     - pods/resources/request-above-limit-is-refused
     - pods/probes/success-threshold-of-liveness-is-one
     - pods/sharing/not-with-pod-and-node-at-once
-  in: reference/apiserver/kinds/pod_spec.cc
+  in: reference/apiserver/kinds/core/pod/pod_spec.cc
   function: 'std::string_view path, std::string_view pod)'
   insert: return {};
 - name: pod-qos-ignores-limits
@@ -580,42 +580,42 @@
 - name: node-subnet-is-mutable
   breaks: a node's subnet can be changed
   by: [nodes/registration/pod-subnet-stays]
-  in: reference/apiserver/kinds/node.cc
+  in: reference/apiserver/kinds/core/node.cc
   function: ValidateUpdate
   insert: return {};
 - name: service-target-port-stays-empty
   breaks: targetPort is not defaulted
   by: [services/defaults/of-a-service]
-  in: reference/apiserver/kinds/service.cc
+  in: reference/apiserver/kinds/core/service.cc
   function: WithTargetPorts
   insert: return object;
 - name: service-affinity-has-no-timeout
   breaks: a Service with session affinity gets no default timeout
   by: [services/defaults/session-affinity-lasts-three-hours]
-  in: reference/apiserver/kinds/service.cc
+  in: reference/apiserver/kinds/core/service.cc
   replace: if (spec["sessionAffinity"] == Value("None"))
 - name: service-address-is-mutable
   breaks: a Service's address can be changed
   by: [services/address/is-immutable]
-  in: reference/apiserver/kinds/service_update.cc
+  in: reference/apiserver/kinds/core/service_update.cc
   function: void CheckAddresses(
   insert: return;
 - name: service-is-unchecked
   breaks: ports and type of a Service are not checked
   by: [services/ports/have-names-of-their-own, services/external-name/has-no-address, services/headless/has-no-address]
-  in: reference/apiserver/kinds/service_rules.cc
+  in: reference/apiserver/kinds/core/service_rules.cc
   function: FieldCauses CheckService(
   insert: return {};
 - name: service-takes-any-family
   breaks: a Service that wants IPv6 gets an IPv4 address in silence
   by: [services/address/is-of-a-family-that-the-cluster-has]
-  in: reference/apiserver/kinds/service_families.cc
+  in: reference/apiserver/kinds/core/service_families.cc
   replace: if (!Lacks(cluster, families[i])) continue;
   with: continue;
 - name: service-forgets-its-node-port
   breaks: an update without the node port gets another one
   by: [services/node-port/stays-on-update]
-  in: reference/apiserver/kinds/service_update.cc
+  in: reference/apiserver/kinds/core/service_update.cc
   function: Value WithNodePorts(
   insert: return object;
 - name: services-keep-node-ports-that-they-drop
@@ -644,36 +644,36 @@
 - name: pod-hides-its-gates
   breaks: a gated pod does not say why it waits
   by: [scheduling/gates/hold-a-pod-back]
-  in: reference/apiserver/kinds/pod_gates.cc
+  in: reference/apiserver/kinds/core/pod/pod_gates.cc
   function: WithGatedCondition
   insert: return pod;
 - name: pod-gets-gates-later
   breaks: scheduling gates can be added to a pod
   by: [pods/update/gates-may-only-go]
-  in: reference/apiserver/kinds/pod_gates.cc
+  in: reference/apiserver/kinds/core/pod/pod_gates.cc
   replace: if (std::ranges::find(before, gate) != before.end()) continue;
   with: continue;
 - name: deployment-may-stand-still
   breaks: neither surge nor unavailable pods are allowed, and that is taken
   by: [apps/deployment/zero-surge-and-zero-unavailable-is-invalid]
-  in: reference/apiserver/kinds/replicas.cc
+  in: reference/apiserver/kinds/apps/replicas.cc
   replace: if (AmountOf(unavailable.value()) == 0 && AmountOf(rolling["maxSurge"].value()) == 0)
   with: if (false)
 - name: namespace-finalizers-are-free
   breaks: anybody who may patch a namespace takes its finalizer
   by: [namespaces/meta/starts-active-with-its-finalizer]
-  in: reference/apiserver/kinds/namespace.cc
+  in: reference/apiserver/kinds/core/namespace.cc
   function: PrepareUpdate
   insert: return object;
 - name: pod-is-bound-by-no-patch
   breaks: a patch of spec.nodeName is refused
   by: [pods/binding/by-patch-of-the-node-name, scheduling/instances/a-stream-and-a-patch-are-enough]
-  in: reference/apiserver/kinds/pod_update.cc
+  in: reference/apiserver/kinds/core/pod/pod_update.cc
   replace: if (before["nodeName"].empty()) spec = WithField(spec, before, "nodeName");
 - name: pod-waits-when-it-has-ended
   breaks: a pod that has ended gets a grace period
   by: [pods/deletion/of-an-ended-pod-is-at-once]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: '|| phase == "Failed" || phase == "Succeeded"'
 - name: service-takes-any-address
   breaks: an address outside of the range is replaced in silence
@@ -742,7 +742,7 @@
 - name: event-lives-anywhere
   breaks: an event may be about an object of another namespace
   by: [api/event/lives-where-its-object-does]
-  in: reference/apiserver/kinds/event.cc
+  in: reference/apiserver/kinds/core/event.cc
   replace: if (!fits)
   with: if (false)
 - name: event-fields-select-nothing
@@ -876,7 +876,7 @@
 - name: configmap-grows-without-limit
   breaks: a ConfigMap may be larger than 1 MiB
   by: [config/configmap/holds-a-mebibyte-at-most]
-  in: reference/apiserver/kinds/configmap.cc
+  in: reference/apiserver/kinds/core/configmap.cc
   replace: if (total > kMaxConfigBytes)
   with: if (false)
 - name: watch-cache-skips-what-it-missed
@@ -889,43 +889,43 @@
 - name: workload-selects-other-pods
   breaks: a workload need not select the pods that it makes
   by: [apps/replicaset/selector-must-match-template]
-  in: reference/apiserver/kinds/pod_spec.cc
+  in: reference/apiserver/kinds/core/pod/pod_spec.cc
   replace: selected.ok() && !selected->Matches(labels.value())
   with: 'false'
 - name: pod-takes-any-volume-for-a-device
   breaks: volumeDevices may name any volume
   by: [pods/volumes/are-devices-by-claims-alone]
-  in: reference/apiserver/kinds/pod_mounts.cc
+  in: reference/apiserver/kinds/core/pod/pod_mounts.cc
   replace: else if (!volume->Has("persistentVolumeClaim") && !volume->Has("ephemeral"))
   with: else if (false)
 - name: pod-mounts-lead-anywhere
   breaks: a subPath may lead out of its volume
   by: [pods/volumes/have-no-parts-outside]
-  in: reference/apiserver/kinds/pod_mounts.cc
+  in: reference/apiserver/kinds/core/pod/pod_mounts.cc
   function: void CheckSubPaths(
   insert: return;
 - name: storage-is-not-protected
   breaks: claims and volumes have no finalizer
   by: [storage/claim/stays-while-a-pod-uses-it]
-  in: reference/apiserver/kinds/persistent_volume.cc
+  in: reference/apiserver/kinds/core/persistent_volume.cc
   function: WithFinalizer
   insert: return object;
 - name: claim-gets-no-default-class
   breaks: a claim without class gets none
   by: [storage/claim/gets-the-default-class]
-  in: reference/apiserver/kinds/persistent_volume_claim.cc
+  in: reference/apiserver/kinds/core/persistent_volume_claim.cc
   function: DefaultClass
   insert: return "";
 - name: claim-spec-is-mutable
   breaks: a claim can ask for something else
   by: [storage/claim/keeps-its-spec]
-  in: reference/apiserver/kinds/persistent_volume_claim.cc
+  in: reference/apiserver/kinds/core/persistent_volume_claim.cc
   replace: if (spec != before)
   with: if (false)
 - name: volume-source-is-mutable
   breaks: a volume can be moved
   by: [storage/volume/keeps-its-source]
-  in: reference/apiserver/kinds/persistent_volume.cc
+  in: reference/apiserver/kinds/core/persistent_volume.cc
   replace: if (source != VolumeSourceOf(before))
   with: if (false)
 - name: exec-guesses-the-container
@@ -1035,7 +1035,7 @@
 - name: quota-scopes-are-mutable
   breaks: the scopes of a quota can change
   by: [config/quota/scopes-choose-the-pods]
-  in: reference/apiserver/kinds/resource_quota.cc
+  in: reference/apiserver/kinds/core/resource_quota.cc
   function: ValidateUpdate
   insert: return {};
 - name: quota-asks-new-objects-alone
@@ -1047,60 +1047,60 @@
 - name: quota-limits-anything
   breaks: a quota takes names that mean nothing
   by: [config/quota/limits-what-there-is]
-  in: reference/apiserver/kinds/resource_names.cc
+  in: reference/apiserver/kinds/core/resource_names.cc
   function: void CheckQuotaResourceName(
   insert: return;
 - name: limits-give-nothing
   breaks: containers get no defaults
   by: [config/limits/give-containers-what-they-do-not-say, config/limits/a-default-may-contradict-a-request]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   function: WithLimitDefaults
   insert: return pod;
 - name: limits-default-to-nothing
   breaks: a LimitRange has the numbers that were written, and no others
   by: [config/limits/follow-from-each-other, config/limits/leave-what-exists-alone]
-  in: reference/apiserver/kinds/limit_range.cc
+  in: reference/apiserver/kinds/core/limit_range.cc
   function: Defaults
   insert: return object;
 - name: limits-have-no-least
   breaks: containers may be as small as they like
   by: [config/limits/refuse-what-is-too-small-or-too-large]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   function: CheckLeast
   insert: return;
 - name: limits-have-no-most
   breaks: containers may be as large as they like
   by: [config/limits/refuse-what-is-too-small-or-too-large, config/limits/bound-claims]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   function: CheckMost
   insert: return;
 - name: limits-have-no-ratio
   breaks: a limit may be any times its request
   by: [config/limits/bound-how-far-a-limit-exceeds-its-request]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   function: CheckRatio
   insert: return;
 - name: limits-forget-pods
   breaks: limits of pods have no effect
   by: [config/limits/add-up-the-containers-of-a-pod]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   replace: Judge(item, api::PodUse(spec, "requests"), api::PodUse(spec, "limits"), refusals).Check();
 - name: limits-ask-one-range
   breaks: only the first LimitRange of a namespace counts
   by: [config/limits/of-several-ranges-all-hold]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   replace: if (refusals.empty()) continue;
   with: if (refusals.empty()) break;
 - name: limits-need-no-order
   breaks: the least of a LimitRange may be above its most
   by: [config/limits/must-make-sense]
-  in: reference/apiserver/kinds/limit_range.cc
+  in: reference/apiserver/kinds/core/limit_range.cc
   function: ExpectOrder
   insert: return;
 - name: node-takes-pods-from-the-start
   breaks: pods come to a node that has never been ready
   by: [nodes/registration/keeps-pods-away-at-first]
-  in: reference/apiserver/kinds/node.cc
+  in: reference/apiserver/kinds/core/node.cc
   function: api::ApiResult<Value> AdmitCreate(
   insert: return object;
 - name: service-has-a-node-port-for-each-protocol
@@ -1133,7 +1133,7 @@
 - name: limits-ignore-init-containers
   breaks: init containers may be of any size
   by: [config/limits/are-for-init-containers-too]
-  in: reference/apiserver/kinds/limits.cc
+  in: reference/apiserver/kinds/core/limits.cc
   replace: 'for (const char* list : {"containers", "initContainers"})'
   with: 'for (const char* list : {"containers"})'
 - name: logs-take-any-option

@@ -2,7 +2,7 @@
 - name: autoscaler-has-no-default-metric
   breaks: an autoscaler without metrics follows half the CPU
   by: [autoscaling/object/watches-the-cpu-by-default]
-  in: reference/apiserver/kinds/autoscaler.cc
+  in: reference/apiserver/kinds/autoscaling/autoscaler.cc
   replace: out.With({"spec", "metrics"}, Parsed(kMetrics))
   with: out
 - name: autoscaler-v1-loses-metrics
@@ -14,19 +14,19 @@
 - name: autoscaler-bounds-are-not-compared
   breaks: maxReplicas may be below minReplicas
   by: [autoscaling/object/needs-bounds-that-fit]
-  in: reference/apiserver/kinds/autoscaler.cc
+  in: reference/apiserver/kinds/autoscaling/autoscaler.cc
   replace: if (least.is_set() && most.number() < least.number())
   with: if (false)
 - name: autoscaler-goes-to-zero-by-cpu
   breaks: an autoscaler that needs pods for its metrics may remove all of them
   by: [autoscaling/object/goes-to-zero-by-metrics-without-pods]
-  in: reference/apiserver/kinds/autoscaler.cc
+  in: reference/apiserver/kinds/autoscaling/autoscaler.cc
   replace: '!HasMetricWithoutPods(spec["metrics"])'
   with: 'false'
 - name: autoscaler-windows-have-no-limit
   breaks: a stabilization window may be longer than an hour
   by: [autoscaling/object/limits-windows-and-periods]
-  in: reference/apiserver/kinds/autoscaler.cc
+  in: reference/apiserver/kinds/autoscaling/autoscaler.cc
   replace: window.number() > kMaxWindowSeconds
   with: window.number() < 0
 - name: autoscaler-counts-one-replica-too-few

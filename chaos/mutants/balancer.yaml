@@ -42,48 +42,48 @@
 - name: balancer-forgets-turns
   breaks: round robin always picks the first endpoint
   by: [services/balancing/round-robin-takes-turns]
-  in: reference/balancer/picker.cc
+  in: reference/addons/balancer/picker.cc
   replace: picked->second.last_pick = ++picks_;
 
 - name: balancer-ignores-weights
   breaks: all endpoints have the same weight
   by: [services/balancing/weights-decide-the-shares]
-  in: reference/balancer/picker.cc
+  in: reference/addons/balancer/picker.cc
   replace: endpoints_[address].weight = weight;
   with: endpoints_[address].weight = std::min<int64_t>(weight, 1);
 
 - name: balancer-ignores-the-source
   breaks: the algorithm source takes turns
   by: [services/balancing/source-keeps-a-client-with-one-pod]
-  in: reference/balancer/picker.cc
+  in: reference/addons/balancer/picker.cc
   replace: return HashOf(FormatIpv4(client.address), address);
   with: return 0;
 
 - name: balancer-ignores-the-network
   breaks: the algorithm ip-hash takes turns
   by: [services/balancing/ip-hash-keeps-a-network-with-one-pod]
-  in: reference/balancer/picker.cc
+  in: reference/addons/balancer/picker.cc
   replace: return HashOf(FormatIpv4(client.address & kFirstThreeOctets), address);
   with: return kFirstThreeOctets;
 
 - name: balancer-hashes-the-query
   breaks: the query changes the endpoint of a path
   by: [services/balancing/uri-hash-keeps-a-path-with-one-pod]
-  in: reference/balancer/request_head.cc
+  in: reference/addons/balancer/request_head.cc
   replace: words[1].substr(0, words[1].find('?'))
   with: words[1]
 
 - name: balancer-ignores-connections
   breaks: the algorithm least-connections takes turns
   by: [services/balancing/least-connections-avoids-busy-pods]
-  in: reference/balancer/picker.cc
+  in: reference/addons/balancer/picker.cc
   replace: 'case Algorithm::kLeastConnections: return ConnectionsTo(address);'
   with: 'case Algorithm::kLeastConnections: return 0;'
 
 - name: balancer-uses-unready-pods
   breaks: a load balancer connects to pods that are not ready
   by: [services/balancing/leaves-out-pods-that-are-not-ready]
-  in: reference/balancer/plan.cc
+  in: reference/addons/balancer/plan.cc
   changes:
     - replace: if (!endpoint.Ready() && !(endpoint.Serving() && endpoint.Terminating())) continue;
     - replace: "(endpoint.Ready() ? ready : terminating)[address]"
@@ -92,7 +92,7 @@
 - name: balancer-opens-for-ranges-of-ipv6
   breaks: source ranges that are all of IPv6 admit everybody
   by: [services/balancing/admits-only-the-source-ranges]
-  in: reference/balancer/frontend.cc
+  in: reference/addons/balancer/frontend.cc
   replace: '!plan_.allows_all &&'
   with: '!plan_.sources.empty() &&'
 

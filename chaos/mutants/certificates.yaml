@@ -9,28 +9,28 @@
 - name: csr-names-whom-it-likes
   breaks: a request for a certificate keeps the groups that its writer claims
   by: [auth/certificates/request-names-its-writer]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   replace: if (!user->groups.empty()) spec = spec.With("groups", TextsOf(user->groups));
   with: if (!object["spec"]["groups"].is_null()) spec = spec.With("groups", object["spec"]["groups"]);
 
 - name: csr-anybody-approves
   breaks: the right to approve for a signer is not asked for
   by: [auth/certificates/approval-needs-its-right]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   replace: if (MayActForSigner(context, "approve", signer)) return {};
   with: if (context.user != nullptr) return {};
 
 - name: csr-anybody-signs
   breaks: the right to sign for a signer is not asked for
   by: [auth/certificates/signing-needs-its-right]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   replace: if (MayActForSigner(context, "sign", signer)) return {};
   with: if (context.user != nullptr) return {};
 
 - name: csr-approval-can-be-taken-back
   breaks: an approved request becomes one that nobody has decided
   by: [auth/certificates/decision-stands]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   function: void CheckKept(
   replace: "{\"Approved\", \"Denied\", \"Failed\"}"
   with: "{\"Denied\", \"Failed\"}"
@@ -38,13 +38,13 @@
 - name: csr-certificate-can-be-replaced
   breaks: a signer may set another certificate
   by: [auth/certificates/certificate-is-set-once]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   replace: if (!old.empty()) certificate.Forbidden("updates may not modify existing certificate content");
 
 - name: csr-makes-administrators
   breaks: a client certificate may be for the group system:masters
   by: [auth/certificates/nobody-asks-to-be-administrator]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   replace: if (std::ranges::find(groups, kMastersGroup) == groups.end()) return object;
   with: if (groups.size() < 9) return object;
 

@@ -62,12 +62,12 @@
 - name: pod-takes-nothing-from-its-class
   breaks: the overhead of a RuntimeClass is not that of its pods
   by: [pods/runtime/takes-over-what-its-class-says]
-  in: reference/apiserver/kinds/pod_runtime.cc
+  in: reference/apiserver/kinds/core/pod/pod_runtime.cc
   replace: if (!overhead["podFixed"].empty()) out = out.With("overhead", overhead["podFixed"]);
 - name: runtime-class-is-unchecked
   breaks: a RuntimeClass may have any handler
   by: [validation/runtimeclasses/fields]
-  in: reference/apiserver/kinds/runtime_class.cc
+  in: reference/apiserver/kinds/node/runtime_class.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: kubelet-tells-no-images
@@ -79,7 +79,7 @@
 - name: node-avoids-pods-without-a-reason
   breaks: a node's annotation preferAvoidPods may be anything
   by: [validation/nodes/avoided-pods]
-  in: reference/apiserver/kinds/node.cc
+  in: reference/apiserver/kinds/core/node.cc
   function: void CheckAvoidedPods(
   insert: return;
 - name: kubelet-calls-a-starting-sidecar-started
@@ -91,25 +91,25 @@
 - name: bindings-change-their-role
   breaks: the role of a binding can be changed
   by: [auth/rbac/role-ref-never-changes]
-  in: reference/apiserver/kinds/rbac.cc
+  in: reference/apiserver/kinds/rbac/rbac.cc
   function: ValidateBindingUpdate
   insert: return {};
 - name: pods-ignore-their-priority-class
   breaks: pods have the priority of no class but the system's
   by: [scheduling/priority/comes-with-the-class]
-  in: reference/apiserver/kinds/pod_priority.cc
+  in: reference/apiserver/kinds/core/pod/pod_priority.cc
   replace: const int64_t priority = found["value"].AsInt();
   with: const int64_t priority = found["metadata"].Has("uid") ? int64_t{0}:found["value"].AsInt();
 - name: priority-classes-of-the-system-can-go
   breaks: the PriorityClasses of the system can be deleted
   by: [scheduling/priority/has-classes-of-the-system]
-  in: reference/apiserver/kinds/priority_class.cc
+  in: reference/apiserver/kinds/scheduling/priority_class.cc
   function: ApiStatus AdmitDelete
   insert: return {};
 - name: priority-classes-are-unchecked
   breaks: a PriorityClass can have any value and name
   by: [validation/priorityclasses/fields]
-  in: reference/apiserver/kinds/priority_class.cc
+  in: reference/apiserver/kinds/scheduling/priority_class.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: scheduler-never-preempts
@@ -143,7 +143,7 @@
 - name: pods-do-not-know-their-zone
   breaks: pods do not get the labels of their node's zone
   by: [scheduling/assign/pods-are-labelled-with-their-zone]
-  in: reference/apiserver/kinds/pod_binding.cc
+  in: reference/apiserver/kinds/core/pod/pod_binding.cc
   function: Value WithTopologyOf
   insert: return object;
 - name: namespaces-end-for-their-controller-alone

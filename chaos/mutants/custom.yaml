@@ -100,7 +100,7 @@
 - name: custom-groups-need-no-approval
   breaks: anybody may define kinds in the groups of Kubernetes
   by: [api/custom/groups-of-kubernetes-need-approval]
-  in: reference/apiserver/kinds/custom_resource_definition.cc
+  in: reference/apiserver/kinds/apiextensions/custom_resource_definition.cc
   function: 'void CheckApproval('
   insert: 'return;'
 - name: custom-short-names-are-shared
@@ -111,7 +111,7 @@
 - name: custom-stored-versions-can-go
   breaks: a version can be dropped while objects are stored in it
   by: [api/custom/stored-versions-cannot-be-dropped]
-  in: reference/apiserver/kinds/custom_resource_definition.cc
+  in: reference/apiserver/kinds/apiextensions/custom_resource_definition.cc
   function: 'void CheckStoredVersions('
   insert: 'return;'
 - name: custom-ending-kinds-take-objects

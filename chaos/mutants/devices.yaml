@@ -29,7 +29,7 @@
 - name: device-conditions-are-not-checked
   breaks: a claim may have a condition that can never be evaluated
   by: [scheduling/devices/are-chosen-by-conditions]
-  in: reference/apiserver/kinds/device_rules.cc
+  in: reference/apiserver/kinds/resource/device_rules.cc
   replace: '!known.ok()'
   with: 'false'
 - name: device-taint-rules-add-nothing

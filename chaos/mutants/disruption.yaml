@@ -26,36 +26,36 @@
 - name: eviction-ignores-budgets
   breaks: an eviction is a deletion
   by: [pods/budget/refuses-evictions-until-it-is-changed, nodes/drain/keeps-enough-pods-ready]
-  in: reference/apiserver/kinds/pod_eviction.cc
+  in: reference/apiserver/kinds/core/pod/pod_eviction.cc
   function: bool IgnoresBudgets(
   insert: return true;
 - name: eviction-is-not-counted
   breaks: an eviction leaves disruptionsAllowed as it is
   by: [pods/budget/counts-each-eviction-at-once]
-  in: reference/apiserver/kinds/pod_eviction.cc
+  in: reference/apiserver/kinds/core/pod/pod_eviction.cc
   replace: view.DisruptionsAllowed() - 1
   with: view.DisruptionsAllowed()
 - name: eviction-trusts-an-old-status
   breaks: an eviction does not wait until the status of a changed budget is up to date
   by: [pods/budget/refuses-evictions-while-its-status-is-old]
-  in: reference/apiserver/kinds/pod_eviction.cc
+  in: reference/apiserver/kinds/core/pod/pod_eviction.cc
   replace: if (view.ObservedGeneration() < view.Generation()) return StillProcessed(view.Name());
 - name: eviction-of-pending-pods-needs-a-budget
   breaks: pending pods cannot be evicted without a budget
   by: [pods/budget/has-no-say-about-pods-that-do-not-run]
-  in: reference/apiserver/kinds/pod_eviction.cc
+  in: reference/apiserver/kinds/core/pod/pod_eviction.cc
   replace: view.Phase() == "Pending" || view.HasEnded()
   with: view.HasEnded()
 - name: eviction-counts-unready-pods
   breaks: a pod that is not ready cannot be evicted, though enough others are
   by: [pods/budget/lets-unready-pods-go-while-enough-are-ready]
-  in: reference/apiserver/kinds/pod_eviction.cc
+  in: reference/apiserver/kinds/core/pod/pod_eviction.cc
   replace: return view.AlwaysAllowsUnhealthy() || has_enough;
   with: return view.AlwaysAllowsUnhealthy() && has_enough;
 - name: eviction-ignores-the-unhealthy-policy
   breaks: unhealthyPodEvictionPolicy has no effect
   by: [pods/budget/may-always-let-unready-pods-go]
-  in: reference/apiserver/kinds/pod_eviction.cc
+  in: reference/apiserver/kinds/core/pod/pod_eviction.cc
   replace: view.AlwaysAllowsUnhealthy() || has_enough
   with: has_enough
 - name: eviction-asks-the-first-of-two-budgets

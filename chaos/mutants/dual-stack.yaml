@@ -31,13 +31,13 @@
 - name: services-get-both-families-unasked
   breaks: a Service without ipFamilyPolicy gets both families
   by: [services/dual-stack/a-service-has-one-family-unless-it-asks]
-  in: reference/apiserver/kinds/service_families.cc
+  in: reference/apiserver/kinds/core/service_families.cc
   replace: if (wants_both && families.size() == 1
   with: if (families.size() == 1
 - name: services-that-prefer-both-get-one
   breaks: PreferDualStack has no effect
   by: [services/dual-stack/a-service-gets-both-families-in-its-order]
-  in: reference/apiserver/kinds/service_families.cc
+  in: reference/apiserver/kinds/core/service_families.cc
   replace: '.AsString("SingleStack") != "SingleStack"'
   with: == Value("RequireDualStack")
 - name: second-addresses-are-never-returned
@@ -49,19 +49,19 @@
 - name: services-gain-no-family
   breaks: a change of ipFamilyPolicy adds no family
   by: [services/dual-stack/a-service-can-gain-the-second-family]
-  in: reference/apiserver/kinds/service_families.cc
+  in: reference/apiserver/kinds/core/service_families.cc
   replace: '|| StillPrefersBoth(service, old)) return service;'
   with: '|| !old.is_null()) return service;'
 - name: services-keep-their-second-address
   breaks: SingleStack does not take the second address away
   by: [services/dual-stack/a-service-can-give-up-the-second-family]
-  in: reference/apiserver/kinds/service_update.cc
+  in: reference/apiserver/kinds/core/service_update.cc
   replace: '{"ipFamilies", "clusterIPs"}'
   with: '{"ipFamilies"}'
 - name: services-drop-families-unchecked
   breaks: a family can be dropped without the policy SingleStack
   by: [services/dual-stack/families-do-not-change-by-accident]
-  in: reference/apiserver/kinds/service_update.cc
+  in: reference/apiserver/kinds/core/service_update.cc
   replace: if (!IsExternalName(service)) CheckRelease(spec, before, causes);
 - name: ranges-of-ipv6-are-never-needed
   breaks: a ServiceCIDR of IPv6 goes while its addresses are in use
@@ -89,19 +89,19 @@
 - name: dns-names-one-cluster-address
   breaks: the second address of a Service has no records
   by: [services/dual-stack/a-service-has-a-name-for-both-addresses]
-  in: reference/dns/service_records.cc
+  in: reference/addons/dns/service_records.cc
   replace: service.ClusterIps()
   with: std::vector{Value(service.ClusterIp())}
 - name: dns-ignores-slices-of-ipv6
   breaks: pods of headless Services have no AAAA records
   by: [services/dual-stack/headless-pods-have-names-in-both-families]
-  in: reference/dns/service_records.cc
+  in: reference/addons/dns/service_records.cc
   replace: if (!endpoint.Ready()) continue;
   with: if (!endpoint.Ready() || slice.AddressType() == "IPv6") continue;
 - name: pods-are-reached-at-one-address
   breaks: nobody answers at the second address of a pod
   by: [services/dual-stack/pods-reach-each-other-by-both-families]
-  in: fixtures/service_browser.cc
+  in: fixtures/clients/service_browser.cc
   replace: api::OfFamily(api::PodIpsOf(pod), address.family()) == address
   with: Ip::Parse(pod["status"]["podIP"].AsString()) == address
 - name: proxy-knows-ipv4-alone
@@ -125,18 +125,18 @@
 - name: firewall-leaves-ipv6-open
   breaks: IPv6 bypasses ingress policies
   by: [services/policies/keep-clients-out-in-both-families]
-  in: reference/firewall/policy_book.cc
+  in: reference/addons/firewall/policy_book.cc
   replace: if (!ingress.empty()) rules
   with: if (!ingress.empty() && address.is_v4()) rules
 - name: firewall-lets-ipv6-out
   breaks: IPv6 bypasses egress policies
   by: [services/policies/keep-clients-in-in-both-families]
-  in: reference/firewall/policy_book.cc
+  in: reference/addons/firewall/policy_book.cc
   replace: if (!egress.empty()) rules
   with: if (!egress.empty() && address.is_v4()) rules
 - name: firewall-mixes-families-up
   breaks: a block of one family allows all of the other
   by: [services/policies/a-block-is-of-one-family]
-  in: reference/firewall/node_rules.cc
+  in: reference/addons/firewall/node_rules.cc
   replace: if (permit.block) {
   with: if (permit.block && permit.block->family() == peer.family()) {

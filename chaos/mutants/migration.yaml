@@ -13,7 +13,7 @@
 - name: events-are-limited
   breaks: an API server takes only so many Events
   by: [api/event/neither-limited-nor-waited-for]
-  in: reference/apiserver/kinds/event.cc
+  in: reference/apiserver/kinds/core/event.cc
   function: FieldCauses ValidateCore
   insert: 'static int taken = 0; if (++taken > 100) return {api::InvalidCause("reason", "", "too many Events")};'
 - name: model-has-one-pod

@@ -20,7 +20,7 @@
 - name: dns-counts-all-answers-as-good
   breaks: the code of an answer is always counted as NOERROR
   by: [monitoring/dns/counts-queries-by-type-and-code]
-  in: reference/dns/query_stats.cc
+  in: reference/addons/dns/query_stats.cc
   replace: static_cast<uint8_t>(answer[3]) & 0xFU
   with: "0"
 

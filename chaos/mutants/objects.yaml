@@ -57,7 +57,7 @@
 - name: volume-phase-has-no-time
   breaks: a volume does not say since when it has its phase
   by: [storage/volume/says-since-when-it-has-its-phase]
-  in: reference/apiserver/kinds/persistent_volume.cc
+  in: reference/apiserver/kinds/core/persistent_volume.cc
   function: Value PrepareStatus(
   insert: return object;
 - name: job-deletion-warns-of-nothing
@@ -108,7 +108,7 @@
 - name: pods-are-scheduled-from-the-start
   breaks: a new pod is called scheduled before it has a node
   by: [pods/status/shows-where-it-stopped]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: .With({"status", "phase"}, "Pending")
   with: .With({"status", "phase"}, "Pending").With({"status", "conditions"}, api::Arr({api::Obj({{"type", "PodScheduled"}, {"status", "True"}})}))
 - name: scheduler-names-the-last-reason

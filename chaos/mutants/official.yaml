@@ -42,7 +42,7 @@
 - name: apiserver-knows-no-inline-drivers
   breaks: a pod cannot name a storage driver as the source of a volume
   by: [pods/volumes/may-be-of-a-driver]
-  in: reference/apiserver/kinds/pod_volumes.cc
+  in: reference/apiserver/kinds/core/pod/pod_volumes.cc
   replace: '"csi", "ephemeral"'
   with: '"ephemeral"'
 - name: endpointslice-waits-for-pods
@@ -68,13 +68,13 @@
 - name: csr-approval-loses-annotations
   breaks: annotations that come with an approval are dropped
   by: [auth/certificates/approval-and-status-are-parts-of-it]
-  in: reference/apiserver/kinds/signing_request.cc
+  in: reference/apiserver/kinds/certificates/signing_request.cc
   replace: sent.With("status", status), old
   with: old.With("status", status), old
 - name: pod-keeps-its-image
   breaks: the image of a pod cannot be changed
   by: [api/kubectl/run-and-replace-a-pod]
-  in: reference/apiserver/kinds/pod_update.cc
+  in: reference/apiserver/kinds/core/pod/pod_update.cc
   replace: WithOldImages(WithOldImages(object["spec"], before, "containers"), before, "initContainers")
   with: object["spec"]
 - name: proxy-forgets-the-port
@@ -108,7 +108,7 @@
 - name: pod-certificates-live-as-short-as-they-like
   breaks: a podCertificate volume may ask for a life of less than an hour
   by: [pods/certificates/life-has-bounds]
-  in: reference/apiserver/kinds/pod_projections.cc
+  in: reference/apiserver/kinds/core/pod/pod_projections.cc
   replace: life.is_set() && life.number() < kHour
   with: 'false'
 - name: proxy-knows-no-https

@@ -24,7 +24,7 @@
 - name: pod-gets-a-token-unasked
   breaks: automountServiceAccountToken of a service account has no effect
   by: [pods/admission/mounts-a-token-where-asked]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: 'pod_says.is_bool() ? pod_says.AsBool() : account["automountServiceAccountToken"].AsBool(true)'
   with: pod_says.AsBool(true)
 - name: quota-counts-outside-its-scope
@@ -59,7 +59,7 @@
 - name: resize-may-change-the-class
   breaks: a resize can make another class of service of a pod
   by: [pods/resize/replaces-the-resources-alone]
-  in: reference/apiserver/kinds/pod_resize.cc
+  in: reference/apiserver/kinds/core/pod/pod_resize.cc
   replace: if (qos != Value(api::QosClassOf(old["spec"])))
   with: if (false)
 - name: kubelet-asks-the-pod-for-its-user
@@ -77,7 +77,7 @@
 - name: pod-gets-no-logins-of-its-account
   breaks: imagePullSecrets of a service account have no effect
   by: [pods/admission/takes-over-from-its-account]
-  in: reference/apiserver/kinds/pod.cc
+  in: reference/apiserver/kinds/core/pod/pod.cc
   replace: 'if (spec["imagePullSecrets"].empty() && !account["imagePullSecrets"].empty()) {'
   with: if (false) {
 - name: endpoint-slices-hold-a-thousand

@@ -42,7 +42,7 @@
 - name: policies-have-any-expression
   breaks: a policy is stored with an expression that cannot be evaluated
   by: [api/policy/has-only-valid-expressions]
-  in: reference/apiserver/kinds/admission_policy.cc
+  in: reference/apiserver/kinds/admissionregistration/admission_policy.cc
   replace: causes.push_back(api::InvalidCause(place, api::AtDottedPath(policy, place), why));
 - name: policies-think-that-all-may
   breaks: expressions learn that every user may do everything

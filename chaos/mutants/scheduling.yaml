@@ -29,7 +29,7 @@
 - name: pods-have-any-priority-class
   breaks: pods can have a PriorityClass that does not exist
   by: [scheduling/priority/needs-a-class-that-exists]
-  in: reference/apiserver/kinds/pod_priority.cc
+  in: reference/apiserver/kinds/core/pod/pod_priority.cc
   replace: return ApiStatus::Forbidden("", "pods", name, "no PriorityClass with name " + wanted.str() + " was found");
   with: return spec;
 - name: scheduler-compares-all-revisions
@@ -38,7 +38,7 @@
     - scheduling/neighbours/compares-pods-of-one-revision
     - scheduling/spread/compares-pods-of-one-revision
   changes:  # the server writes them into the selector, and the scheduler would do without that
-    - in: reference/apiserver/kinds/pod_affinity.cc
+    - in: reference/apiserver/kinds/core/pod/pod_affinity.cc
       function: WithOwnLabels
       replace: if (!labels.Has(key.AsString())) continue;
       with: continue;

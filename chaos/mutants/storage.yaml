@@ -49,7 +49,7 @@
 - name: claim-grows-in-any-class
   breaks: claims may request more storage although their class forbids it
   by: [storage/claim/grows-only-where-its-class-allows-it]
-  in: reference/apiserver/kinds/persistent_volume_claim.cc
+  in: reference/apiserver/kinds/core/persistent_volume_claim.cc
   replace: if (Asked(object) <= Asked(old)) return object;
   with: return object;
 - name: claim-has-the-size-of-its-volume

@@ -31,83 +31,83 @@
 - name: service-ports-are-not-checked
   breaks: ports of Services may lead nowhere and be there twice
   by: [validation/services/ports, validation/services/node-ports]
-  in: reference/apiserver/kinds/service_rules.cc
+  in: reference/apiserver/kinds/core/service_rules.cc
   function: void CheckPorts(
   insert: return;
 - name: services-share-node-ports
   breaks: two ports of a new Service may ask for one port of the nodes
   by: [validation/services/node-ports]
-  in: reference/apiserver/kinds/service.cc
+  in: reference/apiserver/kinds/core/service.cc
   replace: if (asked.AsInt() == 0 ||
   with: if (true ||
 - name: external-names-are-not-checked
   breaks: an external name may be a URL
   by: [validation/services/external-names]
-  in: reference/apiserver/kinds/service_rules.cc
+  in: reference/apiserver/kinds/core/service_rules.cc
   function: void CheckExternalName(
   insert: return;
 - name: service-addresses-are-not-checked
   breaks: addresses of a Service may contradict each other
   by: [validation/services/addresses]
-  in: reference/apiserver/kinds/service_families.cc
+  in: reference/apiserver/kinds/core/service_families.cc
   function: void CheckAddressList(
   insert: return;
 - name: service-traffic-is-not-checked
   breaks: a Service of the cluster may say how it is reached from outside
   by: [validation/services/traffic-from-outside, validation/services/load-balancers]
-  in: reference/apiserver/kinds/service_rules.cc
+  in: reference/apiserver/kinds/core/service_rules.cc
   function: void CheckTraffic(
   insert: return;
 - name: service-selects-anything
   breaks: a Service may select labels that there cannot be
   by: [validation/services/selectors-and-affinity]
-  in: reference/apiserver/kinds/service_rules.cc
+  in: reference/apiserver/kinds/core/service_rules.cc
   replace: CheckLabels(spec["selector"], "spec.selector", causes);
 - name: service-changes-its-address
   breaks: the address of a Service can be changed
   by: [validation/services/changes]
-  in: reference/apiserver/kinds/service_update.cc
+  in: reference/apiserver/kinds/core/service_update.cc
   function: FieldCauses CheckServiceUpdate(
   insert: return {};
 - name: any-service-has-an-ingress
   breaks: the status of any Service may name a load balancer's address
   by: [validation/services/status]
-  in: reference/apiserver/kinds/service_rules.cc
+  in: reference/apiserver/kinds/core/service_rules.cc
   function: FieldCauses CheckServiceStatus(
   insert: return {};
 - name: service-keeps-useless-fields
   breaks: a Service keeps the fields of its former type
   by: [validation/services/drop-what-their-type-has-no-use-for]
-  in: reference/apiserver/kinds/service_update.cc
+  in: reference/apiserver/kinds/core/service_update.cc
   function: Value WithoutUseless(
   insert: return object;
 - name: headless-service-has-one-family
   breaks: a headless Service without selector has one address family
   by: [validation/services/headless-without-selector-have-both-families]
-  in: reference/apiserver/kinds/service_families.cc
+  in: reference/apiserver/kinds/core/service_families.cc
   function: bool IsOnlyAName(
   insert: return false;
 - name: affinity-settings-stay
   breaks: settings of an affinity stay without it
   by: [validation/services/affinity-settings-go-without-affinity]
-  in: reference/apiserver/kinds/service.cc
+  in: reference/apiserver/kinds/core/service.cc
   replace: if (spec["sessionAffinity"] == Value("None")) out = out.Without({"spec", "sessionAffinityConfig"});
 - name: endpoints-are-not-checked
   breaks: Endpoints may be without addresses, and their ports without names
   by: [validation/endpoints/subsets]
-  in: reference/apiserver/kinds/endpoints.cc
+  in: reference/apiserver/kinds/core/endpoints.cc
   function: FieldCauses ValidateEndpoints(
   insert: return {};
 - name: slices-are-not-checked
   breaks: EndpointSlices may have any address, port and place
   by: [validation/endpointslices/addresses, validation/endpointslices/ports, validation/endpointslices/places]
-  in: reference/apiserver/kinds/endpoints.cc
+  in: reference/apiserver/kinds/core/endpoints.cc
   function: FieldCauses ValidateSlice(
   insert: return {};
 - name: nodes-are-not-checked
   breaks: Nodes may have any taint, range and resource
   by: [validation/nodes/taints, validation/nodes/ranges-of-pods, validation/nodes/resources]
-  in: reference/apiserver/kinds/node.cc
+  in: reference/apiserver/kinds/core/node.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: node-loses-its-status
@@ -119,19 +119,19 @@
 - name: namespace-finalizers-are-not-checked
   breaks: a Namespace may be held by anything
   by: [validation/namespaces/finalizers]
-  in: reference/apiserver/kinds/namespace.cc
+  in: reference/apiserver/kinds/core/namespace.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: roles-are-not-checked
   breaks: rules of roles may be about nothing
   by: [validation/rbac/rules]
-  in: reference/apiserver/kinds/rbac.cc
+  in: reference/apiserver/kinds/rbac/rbac.cc
   function: FieldCauses ValidateRole(
   insert: return {};
 - name: subjects-are-not-checked
   breaks: a binding may name subjects of the wrong group
   by: [validation/rbac/bindings]
-  in: reference/apiserver/kinds/rbac.cc
+  in: reference/apiserver/kinds/rbac/rbac.cc
   function: void CheckSubject(
   insert: return;
 - name: account-needs-its-namespace
@@ -143,67 +143,67 @@
 - name: config-keys-are-not-checked
   breaks: entries of ConfigMaps may have any name
   by: [validation/configmaps/entries]
-  in: reference/apiserver/kinds/config_data.cc
+  in: reference/apiserver/kinds/core/config_data.cc
   function: void CheckConfigKeys(
   insert: return;
 - name: secret-types-are-not-checked
   breaks: a Secret may lack what its type promises
   by: [validation/secrets/types]
-  in: reference/apiserver/kinds/secret.cc
+  in: reference/apiserver/kinds/core/secret.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: quotas-are-not-checked
   breaks: quotas may limit anything, in any scope
   by: [validation/quotas/resources, validation/quotas/scopes]
-  in: reference/apiserver/kinds/resource_quota.cc
+  in: reference/apiserver/kinds/core/resource_quota.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: limits-are-not-checked
   breaks: limits may contradict each other
   by: [validation/limits/resources]
-  in: reference/apiserver/kinds/limit_range.cc
+  in: reference/apiserver/kinds/core/limit_range.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: volumes-are-not-checked
   breaks: a volume may be without size and place
   by: [validation/volumes/fields]
-  in: reference/apiserver/kinds/persistent_volume.cc
+  in: reference/apiserver/kinds/core/persistent_volume.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: volume-sources-are-not-checked
   breaks: a volume may have several places, or none
   by: [validation/volumes/sources]
-  in: reference/apiserver/kinds/volume_sources.cc
+  in: reference/apiserver/kinds/core/volume_sources.cc
   function: void CheckVolumeSource(
   insert: return;
 - name: volume-moves
   breaks: the place of a volume can be changed
   by: [validation/volumes/changes]
-  in: reference/apiserver/kinds/persistent_volume.cc
+  in: reference/apiserver/kinds/core/persistent_volume.cc
   function: FieldCauses ValidateUpdate(
   insert: return {};
 - name: claims-are-not-checked
   breaks: a claim may ask for nothing
   by: [validation/claims/fields]
-  in: reference/apiserver/kinds/persistent_volume_claim.cc
+  in: reference/apiserver/kinds/core/persistent_volume_claim.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: claim-changes
   breaks: what a claim asks for can be changed
   by: [validation/claims/changes]
-  in: reference/apiserver/kinds/persistent_volume_claim.cc
+  in: reference/apiserver/kinds/core/persistent_volume_claim.cc
   function: FieldCauses ValidateUpdate(
   insert: return {};
 - name: storage-classes-are-not-checked
   breaks: a StorageClass may name places that there cannot be
   by: [validation/storageclasses/fields]
-  in: reference/apiserver/kinds/storage_class.cc
+  in: reference/apiserver/kinds/storage/storage_class.cc
   function: FieldCauses Validate(
   insert: return {};
 - name: roll-outs-are-not-checked
   breaks: a roll-out may have steps that lead nowhere
   by: [validation/deployments/roll-outs]
-  in: reference/apiserver/kinds/replicas.cc
+  in: reference/apiserver/kinds/apps/replicas.cc
   function: FieldCauses CheckRollout(
   insert: return {};
 - name: selectors-are-not-checked
@@ -215,19 +215,19 @@
 - name: counts-contradict
   breaks: the status of a workload may count more ready pods than there are
   by: [validation/workloads/status]
-  in: reference/apiserver/kinds/replicas.cc
+  in: reference/apiserver/kinds/apps/replicas.cc
   function: FieldCauses CheckCounts(
   insert: return {};
 - name: events-are-not-checked
   breaks: events may say nothing
   by: [validation/events/fields, validation/events/live-with-their-object]
-  in: reference/apiserver/kinds/event.cc
+  in: reference/apiserver/kinds/core/event.cc
   function: FieldCauses ValidateBoth(
   insert: return {};
 - name: events-change
   breaks: all of an event can be changed
   by: [validation/events/changes]
-  in: reference/apiserver/kinds/event.cc
+  in: reference/apiserver/kinds/core/event.cc
   function: FieldCauses ValidateNewUpdate(
   insert: return {};
 - name: bounds-are-not-checked
@@ -239,25 +239,25 @@
 - name: service-fields-are-ignored-in-silence
   breaks: nobody is warned of fields of a Service that have no effect
   by: [validation/services/fields-without-effect, validation/services/fields-that-go]
-  in: reference/apiserver/kinds/network_warnings.cc
+  in: reference/apiserver/kinds/networking/network_warnings.cc
   function: std::vector<std::string> WarnOfService(
   insert: return {};
 - name: secret-pairs-are-not-read
   breaks: nobody is warned of a certificate without its key
   by: [validation/secrets/key-pairs]
-  in: reference/apiserver/kinds/secret.cc
+  in: reference/apiserver/kinds/core/secret.cc
   function: std::vector<std::string> Warn(
   insert: return {};
 - name: service-external-addresses-stay
   breaks: externalIPs pass for a field with a future
   by: [validation/services/fields-that-go]
-  in: reference/apiserver/kinds/network_warnings.cc
+  in: reference/apiserver/kinds/networking/network_warnings.cc
   replace: if (!spec["externalIPs"].empty() && !headless && !is_name)
   with: if (false)
 - name: volume-sources-never-age
   breaks: nobody is warned of storage that no longer works
   by: [validation/volumes/warnings]
-  in: reference/apiserver/kinds/storage_warnings.cc
+  in: reference/apiserver/kinds/storage/storage_warnings.cc
   function: std::vector<std::string> WarnOfVolume(
   insert: return {};
 - name: apiserver-endpoints-are-here-to-stay
@@ -275,5 +275,5 @@
 - name: volume-attributes-class-is-frozen
   breaks: a class of volume attributes cannot be replaced, though nothing changes
   by: [api/kind/each-is-kept-until-it-is-deleted]
-  in: reference/apiserver/kinds/volume_attributes_class.cc
+  in: reference/apiserver/kinds/storage/volume_attributes_class.cc
   replace: if (root[field].value() == old[field]) continue;

@@ -163,7 +163,7 @@
 - name: webhook-urls-are-not-checked
   breaks: the URL of a webhook may have a query
   by: [api/webhook/configurations-get-defaults-and-are-checked]
-  in: reference/apiserver/kinds/webhook_rules.cc
+  in: reference/apiserver/kinds/admissionregistration/webhook_rules.cc
   function: 'void CheckAddress('
   insert: 'return;'
 - name: apply-ignores-versions-of-managers

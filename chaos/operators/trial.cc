@@ -7,7 +7,7 @@
 
 #include "chaos/operators/faulty_api.h"
 #include "chaos/operators/world.h"
-#include "fixtures/pause_meter.h"
+#include "fixtures/faults/pause_meter.h"
 #include "fixtures/processes/process_cluster.h"
 #include "reference/base/strings.h"
 

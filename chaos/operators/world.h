@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "chaos/operators/state.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

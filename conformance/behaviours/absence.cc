@@ -1,6 +1,6 @@
 #include "conformance/behaviours/absence.h"
 
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
 

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "conformance/behaviours/objects.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
 

@@ -6,7 +6,7 @@
 #include "reference/apiserver/auth/bootstrap_roles.h"
 #include "reference/apiserver/auth/trust_config.h"
 #include "reference/apiserver/fairness/flow_defaults.h"
-#include "reference/apiserver/kinds/pod_priority.h"
+#include "reference/apiserver/kinds/core/pod/pod_priority.h"
 #include "reference/apiserver/rest/create.h"
 #include "reference/apiserver/rest/metadata_rules.h"
 

@@ -15,7 +15,7 @@
 #include "reference/containers/kernel/cgroup.h"
 #include "reference/containers/kernel/netlink.h"
 #include "reference/containers/kernel/user_namespace.h"
-#include "reference/containers/seccomp_profile.h"
+#include "reference/containers/seccomp/seccomp_profile.h"
 #include "reference/containers/traced/tracer.h"
 
 namespace kp::containers {

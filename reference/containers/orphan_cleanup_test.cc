@@ -8,7 +8,7 @@
 
 #include "reference/containers/images/test_folder.h"
 #include "reference/containers/kernel/pod_fields.h"
-#include "reference/containers/spawn.h"
+#include "reference/containers/runtime/spawn.h"
 
 namespace kp::containers {
 namespace {

@@ -1,11 +1,11 @@
 // Custom kinds: how fast definitions are installed and objects created, and what that costs the API server.
 #include <functional>
 
-#include "bindings/cli/bench/bench.h"
-#include "bindings/cli/bench/cluster_cost.h"
 #include "bindings/cli/bench/control_plane.h"
-#include "bindings/cli/store/store_usage.h"
 #include "reference/client/resources.h"
+#include "reports/bench/bench.h"
+#include "reports/bench/cluster_cost.h"
+#include "reports/bench/store_usage.h"
 
 namespace kp::cli {
 namespace {

@@ -2,12 +2,12 @@
 #include <fstream>
 #include <sstream>
 
-#include "bindings/cli/bench/bench.h"
-#include "bindings/cli/bench/cluster_cost.h"
 #include "bindings/cli/component.h"
 #include "fixtures/processes/process_child.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
+#include "reports/bench/bench.h"
+#include "reports/bench/cluster_cost.h"
 
 namespace kp::cli {
 namespace {

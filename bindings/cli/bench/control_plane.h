@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "fixtures/credentials.h"
+#include "fixtures/cluster/credentials.h"
 #include "fixtures/network/held_port.h"
 #include "fixtures/processes/process_child.h"
 #include "reference/client/kube.h"

@@ -6,14 +6,14 @@
 #include <utility>
 
 #include "bindings/cli/commands.h"
-#include "bindings/cli/compare/api_servers.h"
-#include "bindings/cli/compare/field_report.h"
-#include "bindings/cli/compare/find_kinds.h"
 #include "bindings/cli/compare/options.h"
 #include "bindings/cli/compare/releases.h"
-#include "bindings/cli/compare/side_by_side.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/conform/progress.h"
+#include "conformance/engine/progress.h"
+#include "properties/compare/api_servers.h"
+#include "properties/compare/field_report.h"
+#include "properties/compare/find_kinds.h"
+#include "properties/compare/side_by_side.h"
 #include "properties/requests/draw.h"
 #include "reference/api/codecs/json.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 #include "properties/requests/fields/samples.h"
 #include "properties/requests/fields/sweep.h"
 #include "reference/api/codecs/plain_text.h"

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "bindings/cli/stock/stock_release.h"
+#include "fixtures/options/stock_release.h"
 #include "fixtures/processes/process_cluster.h"
 
 namespace kp::cli {

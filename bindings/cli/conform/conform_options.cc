@@ -3,10 +3,10 @@
 #include <charconv>
 #include <string_view>
 
-#include "bindings/cli/conform/clean_up.h"
-#include "bindings/cli/flags.h"
 #include "bindings/cli/upgrade/release_flag.h"
-#include "conformance/add_ons.h"
+#include "conformance/engine/clean_up.h"
+#include "conformance/guest/add_ons.h"
+#include "fixtures/options/flags.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 

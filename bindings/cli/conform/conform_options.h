@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/conform/backend_host.h"
+#include "conformance/engine/backend_host.h"
 #include "conformance/selection.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::cli {
 

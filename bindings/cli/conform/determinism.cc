@@ -9,8 +9,8 @@
 #include <map>
 
 #include "bindings/cli/commands.h"
-#include "bindings/cli/conform/job_pool.h"
-#include "bindings/cli/conform/sim_host.h"
+#include "conformance/engine/job_pool.h"
+#include "conformance/engine/sim_host.h"
 
 namespace kp::cli {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "bindings/cli/conform/conform_options.h"
-#include "bindings/cli/conform/conform_plan.h"
+#include "conformance/engine/conform_plan.h"
 
 namespace kp::cli {
 

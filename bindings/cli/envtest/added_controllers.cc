@@ -11,14 +11,14 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/envtest/upstream_help.h"
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "bindings/cli/run_folder.h"
-#include "fixtures/cluster_dns.h"
-#include "fixtures/components.h"
-#include "fixtures/credentials.h"
-#include "fixtures/service_browser.h"
+#include "fixtures/clients/service_browser.h"
+#include "fixtures/cluster/cluster_dns.h"
+#include "fixtures/cluster/components.h"
+#include "fixtures/cluster/credentials.h"
 #include "reference/base/strings.h"
 #include "reference/kubelet/simulated/played_nodes.h"
 #include "reference/runtime/posix/signals.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

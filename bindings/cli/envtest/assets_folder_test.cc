@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "bindings/cli/run_folder.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 
 namespace kp::cli {
 

@@ -6,8 +6,8 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/run_folder.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

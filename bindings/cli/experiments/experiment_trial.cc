@@ -5,18 +5,18 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/experiments/local_runs.h"
-#include "bindings/cli/experiments/undo_guard.h"
-#include "bindings/cli/own_process.h"
-#include "bindings/cli/run_folder.h"
-#include "bindings/cli/user_kubeconfig.h"
 #include "bindings/cli/version.h"
+#include "chaos/experiments/host/local_runs.h"
+#include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/runner/disruption.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/shrink/reduce.h"
+#include "fixtures/user/own_process.h"
+#include "fixtures/user/user_kubeconfig.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

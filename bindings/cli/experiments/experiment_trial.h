@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "bindings/cli/experiments/experiment_cluster.h"
+#include "chaos/experiments/host/experiment_cluster.h"
 #include "chaos/experiments/runner/experiment.h"
 
 namespace kp::chaos {

@@ -5,7 +5,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/experiments/local_runs.h"
+#include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "bindings/cli/experiments/experiment_cluster.h"
+#include "chaos/experiments/host/experiment_cluster.h"
 
 namespace kp::cli {
 

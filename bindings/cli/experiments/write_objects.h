@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "bindings/cli/experiments/experiment_cluster.h"
+#include "chaos/experiments/host/experiment_cluster.h"
 #include "chaos/experiments/interop/translation.h"
 #include "chaos/experiments/schedule/schedule.h"
 

@@ -10,7 +10,7 @@
 #include "chaos/faults/random_faults.h"
 #include "chaos/mutants.h"
 #include "conformance/catalogue.h"
-#include "fixtures/fault.h"
+#include "fixtures/faults/fault.h"
 #include "properties/checkers/checker.h"
 #include "properties/linearizability/model.h"
 #include "properties/property.h"

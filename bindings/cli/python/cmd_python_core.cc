@@ -3,9 +3,9 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/python/held_cluster.h"
-#include "bindings/cli/python/method.h"
 #include "bindings/cli/version.h"
+#include "bindings/python/core/held_cluster.h"
+#include "bindings/python/core/method.h"
 #include "chaos/mutants.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"

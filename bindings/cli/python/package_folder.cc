@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "bindings/cli/image_folder.h"
-#include "bindings/cli/run_folder.h"
 #include "bindings/cli/version.h"
+#include "fixtures/user/image_folder.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 
 namespace kp::cli {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "bindings/cli/flags.h"
+#include "fixtures/options/flags.h"
 #include "reference/runtime/env.h"
 #include "reference/store/server.h"
 

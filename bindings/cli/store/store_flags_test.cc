@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "bindings/cli/test_file.h"
+#include "fixtures/user/test_file.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/sim/world.h"
 

@@ -4,13 +4,13 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/experiments/experiment_file.h"
-#include "bindings/cli/manifests.h"
 #include "bindings/cli/subcommand.h"
 #include "bindings/cli/upgrade/upgrade_flags.h"
+#include "chaos/experiments/host/experiment_file.h"
 #include "chaos/experiments/upgrade/watched_upgrade.h"
 #include "fixtures/disks/guarded_folder.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
+#include "fixtures/user/manifests.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <set>
 
-#include "bindings/cli/flags.h"
-#include "bindings/cli/stock/stock_release.h"
 #include "bindings/cli/upgrade/release_flag.h"
+#include "fixtures/options/flags.h"
+#include "fixtures/options/stock_release.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

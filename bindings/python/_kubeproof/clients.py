@@ -63,7 +63,7 @@ class Store(ClusterClient):
         return self._start(Pending(self._session), "store.call", method, json, seconds_of(timeout))
 
     def operate(self, operation: str, timeout: float) -> Pending:
-        """The same for what bindings/cli/python/store_operation.h has, in JSON. It results in a value."""
+        """The same for what bindings/python/core/store_operation.h has, in JSON. It results in a value."""
         pending = Pending(self._session)
         self._session.tell_text(f'[0,"store.operate",{pending.number},{self.number},{seconds_of(timeout)},{operation}]')
         return pending

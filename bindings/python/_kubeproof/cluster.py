@@ -132,7 +132,7 @@ class Cluster(Held):
         return self._ask("cluster.recipe")
 
     def has(self, capability: str) -> bool:
-        """See fixtures/cluster.h."""
+        """See fixtures/cluster/cluster.h."""
         return self._ask("cluster.has", capability)
 
 

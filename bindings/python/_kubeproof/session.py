@@ -1,6 +1,6 @@
 """The conversation with `kubeproof python-core`, the process that holds clusters and histories.
 
-bindings/cli/python/session.h describes the messages.
+bindings/python/core/session.h describes the messages.
 """
 
 from __future__ import annotations

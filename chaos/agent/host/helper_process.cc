@@ -13,7 +13,7 @@
 
 #include "chaos/agent/host/processes.h"
 #include "reference/containers/kernel/descriptors.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::chaos {
 

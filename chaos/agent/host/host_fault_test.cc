@@ -14,7 +14,7 @@
 #include "chaos/agent/host/out_of_memory.h"
 #include "chaos/agent/host/slow_disk.h"
 #include "chaos/agent/host/test_victim.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::chaos {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
-#include "reference/containers/spawn.h"
+#include "reference/containers/runtime/spawn.h"
 
 namespace kp::chaos {
 

@@ -8,7 +8,7 @@
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/stream_proxy.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::chaos {
 namespace {

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "chaos/agent/host/helper_process.h"
-#include "reference/dns/message.h"
+#include "reference/addons/dns/message.h"
 #include "reference/proxy/kernel/command.h"
 #include "reference/proxy/kernel/test_network.h"
 

@@ -4,9 +4,9 @@
 #include <fnmatch.h>
 
 #include "chaos/agent/host/packet_selection.h"
+#include "reference/addons/dns/address.h"
+#include "reference/addons/dns/message.h"
 #include "reference/base/strings.h"
-#include "reference/dns/address.h"
-#include "reference/dns/message.h"
 
 namespace kp::chaos {
 namespace {

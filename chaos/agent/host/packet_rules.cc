@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "reference/containers/kernel/netlink_socket.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/proxy/nft_batch.h"
 
 namespace kp::chaos {

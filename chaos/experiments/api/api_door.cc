@@ -7,7 +7,7 @@
 
 #include "chaos/experiments/api/tampering.h"
 #include "chaos/operators/relayed_request.h"
-#include "fixtures/credentials.h"
+#include "fixtures/cluster/credentials.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
 #include "reference/client/exec_call.h"

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "chaos/experiments/api/broken_api.h"
-#include "fixtures/way_to_api.h"
+#include "fixtures/cluster/way_to_api.h"
 
 namespace kp::chaos {
 

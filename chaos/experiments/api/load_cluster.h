@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "chaos/experiments/api/api_door.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

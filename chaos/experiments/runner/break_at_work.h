@@ -8,7 +8,7 @@
 
 #include "chaos/experiments/api/broken_api.h"
 #include "chaos/experiments/runner/experiment.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 #include "reference/base/completion.h"
 #include "reference/base/random.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "chaos/experiments/runner/fault_support.h"
-#include "fixtures/dns_client.h"
+#include "fixtures/clients/dns_client.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/custom_schema.h"
 #include "reference/base/strings.h"

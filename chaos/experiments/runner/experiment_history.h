@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

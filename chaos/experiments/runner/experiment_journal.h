@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "chaos/experiments/runner/experiment.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

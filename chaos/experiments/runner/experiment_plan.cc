@@ -7,7 +7,7 @@
 #include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/fault_support.h"
 #include "chaos/faults/targets.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"

@@ -14,7 +14,7 @@
 #include "chaos/experiments/runner/fault_course.h"
 #include "chaos/experiments/runner/steady_state.h"
 #include "chaos/operators/world.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {

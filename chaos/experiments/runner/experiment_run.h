@@ -10,7 +10,7 @@
 #include "chaos/experiments/runner/experiment.h"
 #include "chaos/experiments/runner/inquiry.h"
 #include "chaos/experiments/runner/stop_listener.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 #include "reports/results.h"
 
 namespace kp::chaos {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "chaos/operators/world.h"
-#include "fixtures/dns_client.h"
+#include "fixtures/clients/dns_client.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/cel/library/url.h"

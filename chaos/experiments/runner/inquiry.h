@@ -7,9 +7,9 @@
 #include <string_view>
 
 #include "chaos/experiments/runner/experiment.h"
-#include "fixtures/cluster.h"
-#include "fixtures/dns_question.h"
-#include "fixtures/pause_meter.h"
+#include "fixtures/clients/dns_question.h"
+#include "fixtures/cluster/cluster.h"
+#include "fixtures/faults/pause_meter.h"
 #include "fixtures/processes/process_child.h"
 
 namespace kp::chaos {

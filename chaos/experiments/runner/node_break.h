@@ -11,7 +11,7 @@
 #include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/runner/peer_choice.h"
 #include "chaos/faults/fault_spec.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

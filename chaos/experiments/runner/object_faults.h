@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "chaos/experiments/runner/safety.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 #include "reference/api/value.h"
 #include "reference/base/random.h"
 #include "reference/base/status.h"

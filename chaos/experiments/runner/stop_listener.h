@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

@@ -7,7 +7,7 @@
 
 #include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/upgrade/upgrade_steps.h"
-#include "fixtures/cluster.h"
+#include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
 

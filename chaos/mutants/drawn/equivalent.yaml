@@ -3,7 +3,7 @@
 - in: reference/store/messages/codec_encode.cc
   replace: out.Reserve(64);
   because: it saves an answer's header a second small allocation, and changes no byte of it
-- in: reference/containers/spawn.cc
+- in: reference/containers/runtime/spawn.cc
   replace: posix_spawnattr_setsigmask(&attributes, &none);
   because: with glibc, attributes that were just made block no signal either; POSIX does not promise it
 - in: reference/containers/images/tar.cc
@@ -18,7 +18,7 @@
   replace: if (now < next_sweep_) return;
   with: if (now <= next_sweep_) return;
   because: tokens that are over are refused in any case; they are swept out a nanosecond later
-- in: reference/apiserver/kinds/service.cc
+- in: reference/apiserver/kinds/core/service.cc
   replace: for (size_t i = 0; i < ingress.size() && object["spec"]["type"] == Value("LoadBalancer"); ++i) {
   with: for (size_t i = 0; i <= ingress.size() && object["spec"]["type"] == Value("LoadBalancer"); ++i) {
   because: the item behind the last is null, has no address, and is passed over
@@ -52,15 +52,15 @@
 - in: reference/proxy/rule_book.cc
   replace: if (own == Rules()) rules_.erase(service);
   because: it gives the memory of Services back that are gone
-- in: reference/dns/decode.cc
+- in: reference/addons/dns/decode.cc
   replace: for (int i = 0; i < questions && reader.status().ok(); ++i) {
   with: for (int i = 0; i < questions; ++i) {
   because: after the first mistake nothing more is read; the loop ends later
-- in: reference/dns/decode.cc
+- in: reference/addons/dns/decode.cc
   replace: for (int i = 0; i < count && reader.status().ok(); ++i) {
   with: for (int i = 0; i < count; ++i) {
   because: after the first mistake nothing more is read; the loop ends later
-- in: reference/dns/encode.cc
+- in: reference/addons/dns/encode.cc
   replace: if (known_.size() < kMostKnownNames && out_.size() <= kFarthestPointer) known_.emplace_back(rest, out_.size());
   with: if (out_.size() <= kFarthestPointer) known_.emplace_back(rest, out_.size());
   because: it bounds the time that a message of many names takes, and they are read alike
@@ -77,14 +77,14 @@
   replace: if (read_ == buffer_.size() || read_ > (1U << 20)) {
   with: if (read_ == buffer_.size()) {
   because: it only says how long bytes that were read are kept
-- in: reference/containers/node_network.cc
+- in: reference/containers/network/node_network.cc
   replace: for (int tries = 0; tries < 253; ++tries) {
   with: for (int tries = 0; tries <= 253; ++tries) {
   because: after one round each address was looked at, and one more look finds the same
 - in: reference/scheduler/scheduler.cc
   replace: if (posted_) return;
   because: it saves looking for pods several times where once is enough
-- in: reference/containers/seccomp_profile.cc
+- in: reference/containers/seccomp/seccomp_profile.cc
   replace: if (error == 0) error = seccomp_attr_set(filter, SCMP_FLTATR_CTL_OPTIMIZE, 2);
   because: the filter decides alike, only slower
 - in: reference/kubelet/simulated/sim_runtime.cc

@@ -6,7 +6,7 @@
 #include "conformance/behaviours/api/webhooks.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "conformance/behaviours/exchange.h"
-#include "fixtures/audit_receiver.h"
+#include "fixtures/servers/audit_receiver.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::conformance {

@@ -9,7 +9,7 @@
 
 #include "conformance/behaviours/api/relayed_service.h"
 #include "conformance/behaviours/objects.h"
-#include "fixtures/extension_server.h"
+#include "fixtures/servers/extension_server.h"
 #include "fixtures/stock/relay.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"

@@ -4,7 +4,7 @@
 
 #include "conformance/behaviours/api/webhooks.h"
 #include "conformance/behaviours/pods/pods.h"
-#include "conformance/obstacles.h"
+#include "conformance/guest/obstacles.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
 

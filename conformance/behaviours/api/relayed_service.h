@@ -6,7 +6,7 @@
 #include <string>
 
 #include "conformance/behaviours/objects.h"
-#include "fixtures/pod_relay.h"
+#include "fixtures/servers/pod_relay.h"
 
 namespace kp::conformance {
 

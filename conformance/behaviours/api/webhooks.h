@@ -9,7 +9,7 @@
 
 #include "conformance/behaviours/api/relayed_service.h"
 #include "conformance/behaviours/objects.h"
-#include "fixtures/webhook_server.h"
+#include "fixtures/servers/webhook_server.h"
 
 namespace kp::conformance {
 

@@ -1,5 +1,5 @@
 // The API server as an issuer of tokens that others verify.
-#include "fixtures/issuer.h"
+#include "fixtures/servers/issuer.h"
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/grants.h"

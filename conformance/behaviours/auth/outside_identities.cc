@@ -1,7 +1,7 @@
 // Users whom others know: an issuer of tokens, and webhooks.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/grants.h"
-#include "fixtures/identity_server.h"
+#include "fixtures/servers/identity_server.h"
 
 namespace kp::conformance {
 

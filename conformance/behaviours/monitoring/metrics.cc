@@ -9,7 +9,7 @@
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/resolver.h"
-#include "fixtures/metrics_ports.h"
+#include "fixtures/cluster/metrics_ports.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {

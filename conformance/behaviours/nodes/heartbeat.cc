@@ -4,7 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
 

@@ -6,7 +6,7 @@
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/test_image.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
 

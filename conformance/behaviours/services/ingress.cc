@@ -2,12 +2,12 @@
 #include <algorithm>
 #include <set>
 
-#include "conformance/add_ons.h"
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/connections.h"
 #include "conformance/behaviours/services/visits.h"
+#include "conformance/guest/add_ons.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 

@@ -5,7 +5,7 @@
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/connections.h"
 #include "conformance/test_image.h"
-#include "fixtures/outside_client.h"
+#include "fixtures/clients/outside_client.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 

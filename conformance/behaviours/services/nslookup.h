@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "fixtures/dns_client.h"
+#include "fixtures/clients/dns_client.h"
 
 namespace kp::conformance {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/context.h"
-#include "fixtures/dns_client.h"
+#include "fixtures/clients/dns_client.h"
 
 namespace kp::conformance {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "conformance/behaviours/objects.h"
-#include "fixtures/ingress_client.h"
+#include "fixtures/clients/ingress_client.h"
 
 namespace kp::conformance {
 

@@ -1,6 +1,6 @@
 #include "conformance/behaviours/storage/storage.h"
 
-#include "conformance/add_ons.h"
+#include "conformance/guest/add_ons.h"
 #include "reference/client/local_storage.h"
 
 namespace kp::conformance {

@@ -2,7 +2,7 @@
 #include <set>
 
 #include "conformance/behaviours/store/api.h"
-#include "fixtures/fault_port.h"
+#include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
 

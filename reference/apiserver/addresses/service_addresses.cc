@@ -5,7 +5,7 @@
 
 #include "reference/api/views/addresses.h"
 #include "reference/apiserver/addresses/service_ranges.h"
-#include "reference/apiserver/kinds/service_fields.h"
+#include "reference/apiserver/kinds/core/service_fields.h"
 #include "reference/apiserver/storage/storage.h"
 
 namespace kp::apiserver {

@@ -1,6 +1,6 @@
 // Binding: a pod gets its node, once. POST pods/<name>/binding and POST bindings.
 #include "reference/apiserver/endpoints/endpoint.h"
-#include "reference/apiserver/kinds/pod_binding.h"
+#include "reference/apiserver/kinds/core/pod/pod_binding.h"
 #include "reference/apiserver/rest/body.h"
 #include "reference/apiserver/rest/part_admission.h"
 #include "reference/base/strings.h"

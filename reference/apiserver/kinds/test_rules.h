@@ -14,8 +14,8 @@
 
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/field_cause.h"
+#include "reference/apiserver/kinds/core/pod/pod_spec.h"
 #include "reference/apiserver/kinds/hooks.h"
-#include "reference/apiserver/kinds/pod_spec.h"
 #include "reference/base/check.h"
 
 namespace kp::apiserver {

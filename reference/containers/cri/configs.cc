@@ -7,7 +7,7 @@
 #include "reference/base/strings.h"
 #include "reference/containers/cri/runtime.pb.h"
 #include "reference/containers/kernel/cgroup.h"
-#include "reference/containers/kernel_paths.h"
+#include "reference/containers/runtime/kernel_paths.h"
 #include "reference/kubelet/pods/resolver_config.h"
 
 namespace kp::containers {

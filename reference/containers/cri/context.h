@@ -9,7 +9,7 @@
 #include "reference/containers/cri/cgroup_driver.h"
 #include "reference/containers/cri/configs.h"
 #include "reference/containers/cri/pod_files.h"
-#include "reference/containers/image_garbage.h"
+#include "reference/containers/runtime/image_garbage.h"
 #include "reference/kubelet/runtime/containers.h"
 #include "reference/runtime/env.h"
 

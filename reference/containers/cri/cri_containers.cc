@@ -5,7 +5,7 @@
 
 #include "reference/containers/cri/mounts.h"
 #include "reference/containers/cri/runtime.pb.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::containers {
 

@@ -5,12 +5,12 @@
 #include <string>
 #include <vector>
 
-#include "reference/containers/container_probes.h"
 #include "reference/containers/cri/cri_images.h"
 #include "reference/containers/cri/cri_logs.h"
 #include "reference/containers/cri/cri_usage.h"
 #include "reference/containers/cri/cri_watch.h"
 #include "reference/containers/cri/pod_search.h"
+#include "reference/containers/runtime/container_probes.h"
 
 namespace kp::containers {
 

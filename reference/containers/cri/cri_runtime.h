@@ -13,7 +13,7 @@
 #include "reference/containers/cri/cri_streams.h"
 #include "reference/containers/cri/cri_usage.h"
 #include "reference/containers/cri/cri_volumes.h"
-#include "reference/containers/node_measure.h"
+#include "reference/containers/runtime/node_measure.h"
 #include "reference/kubelet/runtime.h"
 
 namespace kp::containers {

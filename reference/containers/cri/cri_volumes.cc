@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "reference/containers/disk_use.h"
+#include "reference/containers/volumes/disk_use.h"
 
 namespace kp::containers {
 

@@ -7,7 +7,7 @@
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
-#include "reference/containers/volume_writer.h"
+#include "reference/containers/volumes/volume_writer.h"
 
 namespace kp::containers {
 

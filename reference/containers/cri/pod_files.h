@@ -5,7 +5,7 @@
 #include <string>
 
 #include "reference/containers/cri/volume_part.h"
-#include "reference/containers/volume_folders.h"
+#include "reference/containers/volumes/volume_folders.h"
 #include "reference/kubelet/runtime.h"
 
 namespace kp::containers {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "reference/containers/cri/calls.h"
-#include "reference/containers/image_garbage.h"
+#include "reference/containers/runtime/image_garbage.h"
 
 namespace kp::containers {
 

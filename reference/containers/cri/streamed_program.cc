@@ -2,7 +2,7 @@
 
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/containers/registry/fetch.h"
 
 namespace kp::containers {

@@ -7,7 +7,7 @@
 
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/runtime/subprocess/subprocess.h"
 
 namespace kp::proxy {

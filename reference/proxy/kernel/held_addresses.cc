@@ -5,7 +5,7 @@
 
 #include "reference/base/ipv4.h"
 #include "reference/containers/kernel/netlink.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::proxy {
 

@@ -4,7 +4,7 @@
 #include <linux/ip_vs.h>
 
 #include "reference/base/strings.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::proxy {
 

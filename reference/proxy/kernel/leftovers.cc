@@ -1,7 +1,7 @@
 #include "reference/proxy/kernel/leftovers.h"
 
 #include "reference/containers/kernel/netlink.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/proxy/iptables.h"
 #include "reference/proxy/kernel/command.h"
 #include "reference/proxy/kernel/held_addresses.h"

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "reference/containers/kernel/files.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/containers/traced/service_table.h"
 #include "reference/proxy/userspace.h"
 

@@ -7,9 +7,9 @@
 #include <cstring>
 #include <set>
 
-#include "reference/containers/cluster_network.h"
 #include "reference/containers/images/test_folder.h"
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/cluster_network.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/containers/traced/guest_addresses.h"
 #include "reference/proxy/kernel/modes.h"
 #include "reference/runtime/posix/posix_env.h"

@@ -2,8 +2,8 @@
 
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/loopback_network.h"
-#include "reference/containers/network_visit.h"
-#include "reference/containers/node_network.h"
+#include "reference/containers/network/network_visit.h"
+#include "reference/containers/network/node_network.h"
 #include "reference/proxy/family_backends.h"
 #include "reference/proxy/iptables.h"
 #include "reference/proxy/kernel/command.h"

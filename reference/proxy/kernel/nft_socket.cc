@@ -5,7 +5,7 @@
 
 #include <cerrno>
 
-#include "reference/containers/network_visit.h"
+#include "reference/containers/network/network_visit.h"
 
 namespace kp::proxy {
 

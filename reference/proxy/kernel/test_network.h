@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "reference/base/ipv4.h"
-#include "reference/containers/cluster_network.h"
-#include "reference/containers/network_visit.h"
-#include "reference/containers/node_network.h"
+#include "reference/containers/network/cluster_network.h"
+#include "reference/containers/network/network_visit.h"
+#include "reference/containers/network/node_network.h"
 #include "reference/proxy/rules.h"
 
 namespace kp::proxy {

@@ -1,0 +1,211 @@
+// kubeproof behaviours: the catalogue with its tests, its last results, and what is still unproven.
+#include <algorithm>
+#include <cstdio>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "bindings/cli/commands.h"
+#include "conformance/behaviour.h"
+#include "conformance/catalogue.h"
+#include "conformance/engine/confirmations.h"
+#include "conformance/engine/kill_matrix.h"
+#include "conformance/engine/official_tests.h"
+#include "conformance/engine/uncited_ids.h"
+#include "fixtures/options/flags.h"
+#include "reference/base/strings.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::cli {
+namespace {
+
+using conformance::Behaviour;
+using conformance::Catalogue;
+using conformance::Entry;
+using conformance::Level;
+using reports::Outcome;
+
+constexpr const char* kBackends[] = {"sim", "process", "remote"};
+
+struct Row {
+  const Entry* entry = nullptr;
+  std::vector<std::string> tests;              // "file:line name"
+  std::map<std::string, std::string> results;  // by back end
+  bool proven = false;                         // some mutant failed it
+};
+
+// The worst of several seeds, in the order of interest.
+std::map<std::string, std::map<std::string, std::string>> LastResults(const reports::RunRecord& run) {
+  std::map<std::pair<std::string, std::string>, std::set<Outcome>> seen;
+  for (const reports::TestResult& result : run.results) seen[{result.id, result.backend}].insert(result.outcome);
+  std::map<std::string, std::map<std::string, std::string>> results;
+  for (const auto& [key, outcomes] : seen) {
+    const auto* worst =
+        std::ranges::find_if(reports::kOutcomes, [&outcomes = outcomes](Outcome o) { return outcomes.contains(o); });
+    results[key.first][key.second] = reports::OutcomeName(*worst);
+  }
+  return results;
+}
+
+using Tests = std::map<std::string, std::vector<std::string>, std::less<>>;  // by behaviour
+
+Tests BuiltinTests() {
+  Tests tests;
+  for (const Behaviour& behaviour : conformance::RegisteredBehaviours()) {
+    std::string where = std::string(behaviour.file) + ":" + std::to_string(behaviour.line);
+    if (!behaviour.variant.empty()) where += " " + std::string(behaviour.variant);
+    tests[std::string(behaviour.id)].push_back(std::move(where));
+  }
+  return tests;
+}
+
+// Behaviours that test files in Python declare, their tests and results: known from their last run.
+void AddPython(const reports::RunRecord& python, Catalogue& catalogue, Tests& tests,
+               std::optional<reports::RunRecord>& run) {
+  for (const reports::BehaviourNote& note : python.behaviours) {
+    Entry entry{.id = note.id, .given = note.given, .when = note.when, .then = note.then};
+    for (Level level : {Level::kMust, Level::kShould, Level::kMay}) {
+      if (conformance::LevelName(level) == note.level) entry.level = level;
+    }
+    for (const reports::SourceNote& source : note.sources) entry.sources.push_back(source.id);
+    catalogue.entries.try_emplace(note.id, std::move(entry));
+  }
+  if (!run) run.emplace();
+  for (const reports::TestResult& result : python.results) {
+    std::vector<std::string>& known = tests[result.id];
+    if (std::ranges::find(known, result.test) == known.end()) known.push_back(result.test);
+    run->results.push_back(result);
+  }
+}
+
+std::vector<Row> MakeRows(const Catalogue& catalogue, const Tests& tests, const std::optional<reports::RunRecord>& run,
+                          const std::optional<KillMatrix>& matrix) {
+  const auto results = run ? LastResults(*run) : std::map<std::string, std::map<std::string, std::string>>();
+  const std::set<std::string> proven = matrix ? Killers(*matrix) : std::set<std::string>();
+  std::vector<Row> rows;
+  for (const auto& [id, entry] : catalogue.entries) {
+    const auto tested = tests.find(id);
+    Row row{&entry, tested == tests.end() ? std::vector<std::string>() : tested->second, {}, proven.contains(id)};
+    for (const char* backend : kBackends) {
+      const auto found = results.find(id);
+      if (found != results.end() && found->second.contains(backend)) row.results[backend] = found->second.at(backend);
+    }
+    rows.push_back(std::move(row));
+  }
+  return rows;
+}
+
+bool IsUnproven(const Row& row) { return row.entry->level == Level::kMust && !row.tests.empty() && !row.proven; }
+
+void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  for (const Row& row : rows) {
+    nlohmann::ordered_json results = nlohmann::ordered_json::object();
+    for (const char* backend : kBackends) {
+      const auto found = row.results.find(backend);
+      results[backend] = found == row.results.end() ? nlohmann::ordered_json() : nlohmann::ordered_json(found->second);
+    }
+    nlohmann::ordered_json item = {{"id", row.entry->id},
+                                   {"level", conformance::LevelName(row.entry->level)},
+                                   {"source", row.entry->sources},
+                                   {"tests", row.tests},
+                                   {"results", results}};
+    const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
+    item["confirmation"] = NameOf(confirmation.state);
+    item["confirmed_by"] = confirmation.releases;
+    if (!confirmation.reason.empty()) item["not_confirmed"] = confirmation.reason;
+    if (!row.entry->untested.empty()) item["untested"] = row.entry->untested;
+    if (with_matrix) item["unproven"] = IsUnproven(row);
+    list.push_back(std::move(item));
+  }
+  std::printf("%s\n", nlohmann::ordered_json{{"behaviours", list}}.dump(2).c_str());
+}
+
+void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
+  std::printf("%-6s %-14s %-14s %-14s %s\n", "LEVEL", "SIM", "PROCESS", "REMOTE", "BEHAVIOUR  [CONFIRMED BY]");
+  std::map<Level, std::pair<int, int>> coverage;  // tested, all
+  std::map<Confirmation::State, int> confirmations;
+  int unproven = 0;
+  for (const Row& row : rows) {
+    const auto result = [&](const char* backend) {
+      const auto found = row.results.find(backend);
+      return found == row.results.end() ? std::string("-") : found->second;
+    };
+    std::string note;
+    if (!row.entry->untested.empty()) note = "  (untested: " + row.entry->untested + ")";
+    if (with_matrix && IsUnproven(row)) note = "  (unproven)";
+    const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
+    ++confirmations[confirmation.state];
+    note += "  [" + (confirmation.releases.empty() ? confirmation.reason : Join(confirmation.releases, " ")) + "]";
+    unproven += with_matrix && IsUnproven(row) ? 1 : 0;
+    std::printf("%-6s %-14s %-14s %-14s %s%s\n", std::string(conformance::LevelName(row.entry->level)).c_str(),
+                result("sim").c_str(), result("process").c_str(), result("remote").c_str(), row.entry->id.c_str(),
+                note.c_str());
+    auto& [tested, all] = coverage[row.entry->level];
+    tested += row.tests.empty() ? 0 : 1;
+    ++all;
+  }
+  for (const auto& [level, counts] : coverage) {
+    std::printf("%s: %d of %d tested\n", std::string(conformance::LevelName(level)).c_str(), counts.first,
+                counts.second);
+  }
+  std::vector<std::string> states;
+  for (const auto& [state, count] : confirmations) {
+    states.push_back(std::to_string(count) + " " + std::string(NameOf(state)));
+  }
+  std::printf("on real Kubernetes: %s\n", Join(states, ", ").c_str());
+  if (with_matrix) {
+    std::printf("`must` behaviours that no mutant fails: %d (unproven)\n", unproven);
+  } else {
+    std::printf("no kill matrix yet: run `kubeproof mutants` to see which tests can fail\n");
+  }
+}
+
+}  // namespace
+
+int RunBehaviours(int argc, char** argv) {
+  const auto complain = [](ExitCode code, const std::string& message) {
+    std::fprintf(stderr, "kubeproof behaviours: %s\n", message.c_str());
+    return code;
+  };
+  std::string output;
+  std::string results;
+  bool official = false;
+  bool uncited = false;
+  Flags flags;
+  flags.Text("output", &output);
+  flags.Boolean("official", &official);
+  flags.Boolean("uncited", &uncited);
+  flags.Text("results", &results);
+  std::vector<char*> arguments = WithLongOutput(argc, argv);
+  if (Status status = flags.Parse(static_cast<int>(arguments.size()), arguments.data()); !status.ok()) {
+    return complain(kUsage, status.message() + "; flags: -o json, --results FILE, --official, --uncited");
+  }
+  if (!output.empty() && output != "json") return complain(kUsage, "-o: expected json");
+  if (official && uncited) return complain(kUsage, "--official and --uncited cannot be used together");
+  if (uncited) {
+    const std::vector<UncitedId> ids = UncitedIds(conformance::BuiltinCatalogue());
+    std::printf("%s", (output == "json" ? UncitedIdsAsJson(ids) : UncitedIdsAsText(ids)).c_str());
+    return kPass;
+  }
+  if (official) {
+    const std::vector<OfficialTest> tests = OfficialTests(conformance::BuiltinCatalogue());
+    std::printf("%s", (output == "json" ? OfficialTestsAsJson(tests) : OfficialTestsAsText(tests)).c_str());
+    return kPass;
+  }
+  std::optional<reports::RunRecord> run = ReadLatestRun();
+  if (!results.empty()) {
+    Result<reports::RunRecord> chosen = ReadRun(results);
+    if (!chosen.ok()) return complain(kUsage, chosen.error().message());
+    run = std::move(chosen).value();
+  }
+  Catalogue catalogue = conformance::BuiltinCatalogue();
+  Tests tests = BuiltinTests();
+  if (const auto python = ReadLatestRun(kLatestOfPython)) AddPython(*python, catalogue, tests, run);
+  const std::optional<KillMatrix> matrix = ReadKillMatrix();
+  const std::vector<Row> rows = MakeRows(catalogue, tests, run, matrix);
+  output == "json" ? PrintJson(rows, matrix.has_value()) : PrintTable(rows, matrix.has_value());
+  return kPass;
+}
+
+}  // namespace kp::cli

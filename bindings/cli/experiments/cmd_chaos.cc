@@ -1,0 +1,314 @@
+// kubeproof chaos: experiments, which say in a file what has to hold and what is broken meanwhile.
+#include <algorithm>
+#include <cstdio>
+
+#include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
+#include "bindings/cli/experiments/compare_runs.h"
+#include "bindings/cli/experiments/experiment_trial.h"
+#include "bindings/cli/experiments/open_runs.h"
+#include "bindings/cli/experiments/write_objects.h"
+#include "bindings/cli/subcommand.h"
+#include "chaos/experiments/host/experiment_file.h"
+#include "chaos/experiments/runner/coverage.h"
+#include "chaos/experiments/runner/experiment_library.h"
+#include "chaos/experiments/runner/experiment_plan.h"
+#include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/fault_support.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+
+namespace kp::cli {
+namespace {
+
+using chaos::Experiment;
+
+struct ChaosFlags {
+  std::vector<std::string> experiments;  // files, or names in the library
+  TrialOptions trial;
+  bool allow_disruptive = false;
+  bool json = false;
+  std::string conform;  // an area of the catalogue
+  bool new_seed = false;
+  chaos::CronJobOptions schedule;
+  chaos::interop::GivenTargets targets;
+};
+
+// Among processes, only the store's members have links that the cluster itself can break.
+void GiveLinksOfKubeletsToAgents(Experiment& experiment) {
+  using enum fixtures::FaultKind;
+  for (chaos::PlannedBreak& fault : experiment.faults) {
+    if (!fault.process || !fault.process->target.starts_with("kubelet-")) continue;
+    const fixtures::FaultKind kind = fault.process->kind;
+    if (kind != kPartition && kind != kLoss && kind != kDelay && kind != kJitter) continue;
+    fault.node = chaos::OnRealNodes(*fault.process);
+    if (fault.node) fault.process.reset();
+  }
+}
+
+// Somebody else's cluster is broken by the agents of its nodes.
+Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
+  const Ground& ground = flags.trial.ground;
+  Result<Experiment> experiment = ReadExperiment(name, flags.targets);
+  if (!experiment.ok()) return experiment;
+  if (ground.foreign()) {
+    experiment->UseAgents();
+  } else if (ground.backend == "process") {
+    GiveLinksOfKubeletsToAgents(*experiment);
+  }
+  return experiment;
+}
+
+// One that --seed takes.
+uint64_t DrawSeed() {
+  runtime::posix::PosixEnv env({.name = "chaos"});
+  const uint64_t seed = 1 + env.random().Below(1'000'000'000);
+  std::printf("seed %s\n", std::to_string(seed).c_str());
+  return seed;
+}
+
+// A variable of a script that is not set must not mean the current context, all runs or any node.
+Status CheckValuesAreGiven(const std::vector<char*>& words) {
+  for (size_t i = 0; i < words.size(); ++i) {
+    for (const std::string flag : {"--context", "--run-id", "--pods", "--nodes"}) {
+      const bool is_empty =
+          Trim(words[i]) == flag + "=" || (words[i] == flag && i + 1 < words.size() && Trim(words[i + 1]).empty());
+      if (is_empty) return {Code::kInvalidArgument, flag + " must not be empty"};
+    }
+  }
+  return Status::Ok();
+}
+
+// `given` is the value of --backend.
+Status ChooseBackend(const std::string& given, Ground& ground) {
+  const bool is_stock = ground.stock_flags.given();
+  if (is_stock && (given == "sim" || ground.foreign())) {
+    return {Code::kInvalidArgument, "--kubernetes works only with --backend process"};
+  }
+  ground.backend = is_stock ? "process" : given.empty() ? ground.backend : given;
+  return ground.stock_flags.Check(/*real_containers=*/false);
+}
+
+Result<ChaosFlags> ParseFlags(int argc, char** argv) {
+  ChaosFlags flags;
+  std::vector<char*> rest;
+  for (int i = 0; i < argc; ++i) {
+    flags.trial.command += (i == 0 ? "kubeproof chaos " : " ") + std::string(argv[i]);
+    const bool is_name = i > 0 && argv[i][0] != '-';
+    const std::string_view before = i > 1 ? argv[i - 1] : "";
+    const bool is_value = before.starts_with("--") && before.find('=') == std::string_view::npos &&
+                          before != "--allow-disruptive" && before != "--json" && before != "--new-seed";
+    if (is_name && !is_value) {
+      flags.experiments.emplace_back(argv[i]);
+    } else {
+      rest.push_back(argv[i]);
+    }
+  }
+  int seed = 0;
+  Flags parser;
+  std::string backend;
+  parser.Choice("backend", {"sim", "process"}, &backend);
+  flags.trial.ground.stock_flags.AddTo(parser);
+  parser.Text("kubeconfig", &flags.trial.ground.kubeconfig);
+  parser.Text("etcd", &flags.trial.ground.etcd);
+  parser.Text("context", &flags.trial.ground.context);
+  parser.Boolean("allow-disruptive", &flags.allow_disruptive);
+  parser.Boolean("json", &flags.json);
+  parser.Text("conform", &flags.conform);
+  parser.Integer("seed", &seed);
+  parser.Integer("seeds", &flags.trial.seeds);
+  parser.Text("run-id", &flags.trial.run_id);
+  parser.Text("output", &flags.trial.output);
+  parser.Boolean("new-seed", &flags.new_seed);
+  const std::string_view action = argv[0];
+  if (action != "clean" && action != "stop") {  // they would seem to narrow these
+    parser.Text("pods", &flags.targets.pods);
+    parser.Text("nodes", &flags.targets.nodes);
+  }
+  if (action == "schedule") {
+    parser.Text("cron", &flags.schedule.cron);
+    parser.Text("time-zone", &flags.schedule.time_zone);
+    parser.Text("image", &flags.schedule.image);
+    parser.Text("namespace", &flags.schedule.ns);
+  }
+  if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
+  if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
+  if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
+  if (flags.new_seed && seed != 0) return Status(Code::kInvalidArgument, "--seed and --new-seed exclude each other");
+  Ground& ground = flags.trial.ground;
+  if (Status chosen = ChooseBackend(backend, ground); !chosen.ok()) return chosen;
+  if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
+    return Status(Code::kInvalidArgument,
+                  "--etcd needs --backend process, and works without --kubeconfig and --conform");
+  }
+  if (!flags.conform.empty() && !flags.targets.empty()) {
+    return Status(Code::kInvalidArgument, "--conform works without --pods and --nodes: see `chaos convert`");
+  }
+  flags.trial.seed = static_cast<uint64_t>(seed);
+  return flags;
+}
+
+void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& steps) {
+  std::printf("%s: %s\nhas to hold:\n", experiment.name.c_str(), experiment.about.c_str());
+  for (const chaos::Probe& probe : experiment.steady_state) {
+    const std::string allowed =
+        probe.may_fail_for > Duration(0) ? ", but for " + FormatDuration(probe.may_fail_for) : "";
+    std::printf("  %s%s\n", probe.name.c_str(), allowed.c_str());
+  }
+  std::puts("faults:");
+  for (const chaos::PlannedStep& step : steps) {
+    std::printf("  %s, %s\n    %s\n", step.fault.c_str(), step.when.c_str(), step.effect.c_str());
+    std::printf("    %s\n", step.mechanism.c_str());
+    if (!step.targets.empty()) std::printf("    chosen among: %s\n", Join(step.targets, ", ").c_str());
+    std::printf("    undone: %s\n", step.undone.c_str());
+    if (!step.needs.empty()) std::printf("    agents need: %s\n", step.needs.c_str());
+  }
+}
+
+int Plan(const ChaosFlags& flags) {
+  for (const std::string& name : flags.experiments) {
+    const auto experiment = ReadFor(flags, name);
+    if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
+    auto made = MakeCluster(*experiment, flags.trial.ground, experiment->seed);
+    if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);
+    if (Status able = chaos::CheckExperiment(*experiment, *made->cluster); !able.ok()) {
+      return Complain("chaos", able.message(), kUsage);
+    }
+    const auto steps = chaos::PlanExperiment(*experiment, *made->cluster);
+    if (!steps.ok()) return Complain("chaos", steps.status().message(), kEnvironment);
+    Show(*experiment, *steps);
+  }
+  return kPass;
+}
+
+// Whether it may break this cluster: one of the bundled ones, or one that somebody has named.
+Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
+  if (!flags.trial.ground.foreign()) return Status::Ok();
+  if (experiment.contexts.empty() && !flags.allow_disruptive) {
+    return {Code::kFailedPrecondition,
+            "this breaks things on a cluster of yours: see `chaos plan`, then add --allow-disruptive"};
+  }
+  return CheckContext(experiment, flags.trial.ground);
+}
+
+// Whether behaviours of the catalogue hold meanwhile, in place of the steady state.
+int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
+  const TrialOptions& trial = flags.trial;
+  if (trial.ground.foreign()) {
+    return Complain("chaos", "--conform works on the bundled cluster: --backend sim or process", kUsage);
+  }
+  std::vector<std::string> words = {"conform", "--area=" + flags.conform, "--experiment=" + name,
+                                    "--backend=" + trial.ground.backend, "--seeds=" + std::to_string(trial.seeds)};
+  if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
+  if (!trial.output.empty()) words.push_back("--out=" + trial.output);
+  // Each test has a cluster of its own, which waits for the faults most of the time.
+  if (trial.ground.backend == "process" && !trial.ground.stock.any()) words.emplace_back("--jobs=8");
+  std::ranges::copy(trial.ground.stock_flags.Words(), std::back_inserter(words));
+  return RunSubcommand(std::move(words));
+}
+
+int Run(const ChaosFlags& flags) {
+  int worst = kPass;
+  for (const std::string& name : flags.experiments) {
+    const auto experiment = ReadFor(flags, name);
+    if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
+    if (!flags.conform.empty()) {
+      worst = std::max(worst, RunConformUnder(name, flags));
+      continue;
+    }
+    if (Status allowed = Allows(*experiment, flags); !allowed.ok()) return Complain("chaos", allowed.message(), kUsage);
+    TrialOptions options = flags.trial;
+    if (options.seed == 0) options.seed = experiment->seed;
+    worst = std::max(worst, TryExperiment(*experiment, options));
+  }
+  return worst;
+}
+
+// Of these experiments, or of the library.
+int ShowCoverage(const ChaosFlags& flags) {
+  std::vector<Experiment> experiments;
+  for (const std::string& name : flags.experiments) {
+    auto experiment = ReadExperiment(name, flags.targets);
+    if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
+    experiments.push_back(*std::move(experiment));
+  }
+  if (experiments.empty()) {
+    for (const auto& [name, text] : chaos::Library()) experiments.push_back(*Experiment::Parse(text));
+  }
+  const std::vector<chaos::CoverageCell> cells = chaos::CoverageOf(experiments);
+  std::puts(flags.json ? api::ToPrettyJson(chaos::CoverageValue(cells)).c_str() : chaos::CoverageTable(cells).c_str());
+  return kPass;
+}
+
+int ListLibrary() {
+  for (const auto& [name, text] : chaos::Library()) {
+    std::printf("%-28s %s\n", std::string(name).c_str(), Experiment::Parse(text)->about.c_str());
+  }
+  return kPass;
+}
+
+int ListFaults() {
+  std::printf("%-15s %-12s %-12s %-12s\n", "", "sim", "process", "--kubeconfig");
+  size_t cells = 0;
+  size_t working = 0;
+  for (const chaos::SupportRow& row : chaos::SupportTable()) {
+    std::printf("%-15s", std::string(row.fault).c_str());
+    for (const chaos::Fidelity fidelity : row.on) {
+      const bool works = fidelity != chaos::Fidelity::kRefused;
+      std::printf(" %-12s", works ? std::string(NameOf(fidelity)).c_str() : "-");
+      ++cells;
+      working += works ? 1 : 0;
+    }
+    std::printf(" %s\n", std::string(row.summary).c_str());
+  }
+  std::printf("\n%zu of %zu work; `chaos plan` refuses the others, and these:\n", working, cells);
+  for (const auto& [name, why] : chaos::RefusedFaults()) {
+    std::printf("%-15s %s\n", std::string(name).c_str(), std::string(why).c_str());
+  }
+  return kPass;
+}
+
+}  // namespace
+
+int RunChaos(int argc, char** argv) {
+  const std::string_view action = argc > 1 ? argv[1] : "";
+  if (action == "library") return ListLibrary();
+  if (action == "faults") return ListFaults();
+  if (action == "schema") {
+    std::printf("%s\n", api::ToPrettyJson(chaos::ExperimentSchema()).c_str());
+    return kPass;
+  }
+  static constexpr std::string_view kActions[] = {"run",     "plan",    "list",     "clean",   "stop",
+                                                  "history", "compare", "coverage", "convert", "schedule"};
+  if (std::ranges::find(kActions, action) == std::end(kActions)) {
+    return Complain("chaos",
+                    "expected run, plan, schedule, convert, list, clean, stop, history, compare, coverage, library, "
+                    "faults or schema; see kubeproof chaos --help",
+                    kUsage);
+  }
+  auto flags = ParseFlags(argc - 1, argv + 1);
+  if (!flags.ok()) return Complain("chaos", flags.status().message(), kUsage);
+  const std::vector<std::string>& names = flags->experiments;
+  if (action == "list") return ListOpenRuns(flags->trial.ground);
+  if (action == "clean") return CleanOpenRuns(flags->trial.ground, flags->trial.run_id);
+  if (action == "stop") return StopRuns(flags->trial.ground, names);
+  if (action == "history") return ShowHistory(flags->trial.ground);
+  if (action == "coverage") return ShowCoverage(*flags);
+  if (action == "compare") {
+    if (names.empty() || names.size() > 2) return Complain("chaos", "expected one or two folders of runs", kUsage);
+    return CompareRuns(names[0], names.size() == 2 ? names[1] : "runs/latest");
+  }
+  if (names.empty()) return Complain("chaos", "expected a file, or a name of `chaos library`", kUsage);
+  if (action == "convert" || action == "schedule") {
+    if (names.size() > 1) return Complain("chaos", "expected one file", kUsage);
+    return action == "convert" ? PrintConverted(names[0], flags->targets)
+                               : PrintSchedule(names[0], flags->targets, flags->schedule, flags->trial.ground);
+  }
+  const Result<fixtures::StockOptions> stock = flags->trial.ground.stock_flags.Resolve();
+  if (!stock.ok()) return Complain("chaos", stock.status().message(), kEnvironment);
+  flags->trial.ground.stock = *stock;
+  if (flags->new_seed) flags->trial.seed = DrawSeed();
+  return action == "plan" ? Plan(*flags) : Run(*flags);
+}
+
+}  // namespace kp::cli

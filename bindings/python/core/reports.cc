@@ -1,0 +1,52 @@
+// The record of a run of Python tests, written as that of `kubeproof conform`, and recorded histories as those of
+// `kubeproof run`.
+#include "bindings/python/core/held_cluster.h"
+#include "bindings/python/core/history.h"
+#include "bindings/python/core/method.h"
+#include "conformance/note.h"
+#include "reports/render.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::python {
+namespace {
+
+// A record with nothing but the catalogue's note on this behaviour; "" when it has none.
+api::Value CatalogueNote(Session&, const std::string& id) {
+  const conformance::Catalogue& catalogue = conformance::BuiltinCatalogue();
+  const auto entry = catalogue.entries.find(id);
+  if (entry == catalogue.entries.end()) return "";
+  reports::RunRecord run;
+  run.behaviours.push_back(conformance::NoteOf(entry->second, catalogue));
+  return reports::RenderJson(run);
+}
+
+// The folder.
+api::Value WriteRun(Session&, const std::string& wanted, const std::string& json) {
+  const reports::RunRecord run = Must(reports::ParseJson(json));
+  const std::string folder = Must(cli::MakeRunFolder(wanted, run.started, cli::kLatestOfPython));
+  Must(cli::WriteRun(folder, run));
+  return folder;
+}
+
+// `about` has the fields of history::Recording without its events. `valid` is null for unknown.
+api::Value WriteHistory(Session&, const std::string& folder, const api::Value& about,
+                        const std::shared_ptr<History>& history, const std::string& checker, const api::Value& valid,
+                        const api::Value& details, const std::string& explanation) {
+  using checkers::Valid;
+  history::Recording recording = Must(history::FromHead(about));
+  recording.events = history->events;
+  const Valid known = valid.is_null() ? Valid::kUnknown : valid.AsBool() ? Valid::kTrue : Valid::kFalse;
+  const checkers::Verdict verdict{known, details, explanation};
+  Must(cli::WriteRecordedRun(folder, recording, {reports::JudgementOf(checker, verdict)}));
+  return nullptr;
+}
+
+}  // namespace
+
+void AddReports(Methods& methods) {
+  methods["catalogue_note"] = MethodOf(CatalogueNote);
+  methods["write_run"] = MethodOf(WriteRun);
+  methods["write_history"] = MethodOf(WriteHistory);
+}
+
+}  // namespace kp::python

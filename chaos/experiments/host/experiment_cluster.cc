@@ -1,0 +1,174 @@
+#include "chaos/experiments/host/experiment_cluster.h"
+
+#include <algorithm>
+
+#include "chaos/experiments/api/component_doors.h"
+#include "fixtures/cluster/remote_cluster.h"
+#include "fixtures/processes/process_cluster.h"
+#include "fixtures/simulated/sim_cluster.h"
+#include "fixtures/user/kubeconfig_login.h"
+#include "fixtures/user/user_kubeconfig.h"
+#include "reference/api/codecs/yaml.h"
+#include "reference/base/mutant.h"
+#include "reference/base/strings.h"
+#include "reference/runtime/posix/posix_env.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::cli {
+namespace {
+
+constexpr Duration kPatience = 60s;
+
+Status Simulate(const chaos::Experiment& experiment, const Ground& wanted, uint64_t seed, GroundCluster& ground) {
+  fixtures::SimClusterOptions options{.seed = seed,
+                                      .members = experiment.members,
+                                      .apiservers = wanted.apiservers,
+                                      .nodes = experiment.nodes,
+                                      .release = wanted.release};
+  options.store_only = experiment.store_only;
+  options.dns = experiment.NeedsDns();
+  if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/false);
+  auto cluster = std::make_unique<fixtures::SimCluster>(options);
+  if (!cluster->AwaitReady(kPatience)) return {Code::kUnavailable, "the simulated cluster does not get ready"};
+  ground.cluster = std::move(cluster);
+  return Status::Ok();
+}
+
+Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted, GroundCluster& ground) {
+  fixtures::ProcessClusterOptions options{.program = "/proc/self/exe",
+                                          .members = experiment.members,
+                                          .nodes = experiment.nodes,
+                                          .mutant = ActiveMutant(),
+                                          .breakable_store = true,
+                                          .etcd = wanted.etcd,
+                                          .release = wanted.release,
+                                          .apiservers = wanted.apiservers,
+                                          .stock = wanted.stock};
+  options.store_only = experiment.store_only;
+  if (experiment.store_only && wanted.stock.any()) {
+    return {Code::kInvalidArgument, experiment.name + " has only a store, so --kubernetes has no effect"};
+  }
+  options.real_containers = experiment.NeedsAgents(fixtures::Backend::kProcess) && !experiment.store_only;
+  if (Status able = CanRunAgents(); options.real_containers && !able.ok()) return able;
+  if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/true);
+  auto cluster = fixtures::ProcessCluster::Start(options);
+  if (!cluster.ok()) return cluster.status();
+  if (Status ready = (*cluster)->AwaitReady(wanted.stock.any() ? fixtures::kStockStartTimeout : kPatience); !ready.ok())
+    return ready;
+  ground.kubeconfig = (*cluster)->KubeconfigPath();
+  fixtures::ProcessCluster& started = **cluster;
+  ground.cluster = *std::move(cluster);
+  if (!options.real_containers) return Status::Ok();
+  auto agents = StartAgents(started);
+  if (agents.ok()) ground.agents = std::move(*agents);
+  return agents.status();
+}
+
+// Programs meet the same API as the components.
+Status LeadPrograms(GroundCluster& ground) {
+  auto door = ProgramDoor::Open(*ground.cluster, *ground.api);
+  if (!door.ok()) return door.status();
+  ground.door = std::move(*door);
+  return Status::Ok();
+}
+
+Result<GroundCluster> Connect(const std::shared_ptr<KubeconfigLogin>& login) {
+  const auto client = login->LogIn();
+  if (!client.ok()) return client.status();
+  fixtures::RemoteClusterOptions options{.client = *client};
+  options.renew = [login] {
+    login->Refused();
+    return login->LogIn();
+  };
+  options.nodes = 0;  // counted
+  options.capabilities = {"apiserver"};
+  auto cluster = fixtures::RemoteCluster::Connect(options);
+  if (!cluster.ok()) return cluster.status();
+  GroundCluster reached;
+  reached.cluster = *std::move(cluster);
+  return reached;
+}
+
+bool HasCommands(const chaos::Experiment& experiment) {
+  const auto is_command = [](const chaos::Probe& probe) { return !probe.command.empty(); };
+  return !experiment.programs.empty() || std::ranges::any_of(experiment.steady_state, is_command) ||
+         std::ranges::any_of(experiment.abort_if, is_command);
+}
+
+// Commands reach the cluster that the faults hit, whatever the current context of the user's own kubeconfig is.
+Status WriteKubeconfig(const KubeconfigLogin& login, GroundCluster& ground) {
+  const Result<std::string> text = login.ForPrograms();
+  if (!text.ok()) return text.status();
+  auto folder = fixtures::GuardedFolder::Make("/proc/self/exe");
+  if (!folder.ok()) return folder.status();
+  ground.folder = std::move(*folder);
+  ground.kubeconfig = ground.folder->path() + "/kubeconfig";
+  return WriteFile(ground.kubeconfig, *text);
+}
+
+}  // namespace
+
+std::vector<std::string> Ground::Flags() const {
+  std::vector<std::string> flags;
+  if (!foreign()) {
+    flags = {"--backend", backend};
+    if (!etcd.empty()) flags.insert(flags.end(), {"--etcd", etcd});
+    std::ranges::copy(stock_flags.Words(), std::back_inserter(flags));
+    return flags;
+  }
+  if (!kubeconfig.empty()) flags = {"--kubeconfig", kubeconfig};
+  if (!context.empty()) flags.insert(flags.end(), {"--context", context});
+  return flags;
+}
+
+Result<std::string> ContextOf(const Ground& ground) {
+  if (!ground.context.empty()) return ground.context;
+  runtime::posix::PosixEnv env({.name = "chaos"});
+  const auto text = ReadUserKubeconfig(env.disk(), ground.kubeconfig);
+  if (!text.ok()) return text.status();
+  const auto config = api::ParseYaml(*text);
+  return config.ok() ? (*config)["current-context"].str() : Result<std::string>(config.status());
+}
+
+Status CheckContext(const chaos::Experiment& experiment, const Ground& ground) {
+  const std::vector<std::string>& named = experiment.contexts;
+  if (named.empty()) return Status::Ok();
+  const auto context = ContextOf(ground);
+  if (!context.ok()) return context.status();
+  if (std::ranges::find(named, *context) != named.end()) return Status::Ok();
+  return {Code::kFailedPrecondition, experiment.name + " may run in " + Join(named, " and ") +
+                                         " alone, and this is the context " + Quote(*context)};
+}
+
+Result<GroundCluster> ReachCluster(const Ground& ground) {
+  Result<KubeconfigLogin> login = KubeconfigLogin::Read(ground.kubeconfig, ground.context);
+  if (!login.ok()) return login.status();
+  return Connect(std::make_shared<KubeconfigLogin>(*std::move(login)));
+}
+
+Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed) {
+  GroundCluster made;
+  if (ground.foreign()) {
+    Result<KubeconfigLogin> read = KubeconfigLogin::Read(ground.kubeconfig, ground.context);
+    if (!read.ok()) return read.status();
+    const auto login = std::make_shared<KubeconfigLogin>(*std::move(read));
+    auto reached = Connect(login);
+    if (!reached.ok()) return reached.status();
+    made = *std::move(reached);
+    if (ground.for_commands || HasCommands(experiment)) {
+      if (Status written = WriteKubeconfig(*login, made); !written.ok()) return written;
+    }
+  }
+  if (experiment.BreaksApi()) made.api = std::make_shared<chaos::BrokenApi>();
+  Status ready;
+  if (!ground.foreign()) {
+    ready =
+        ground.backend == "sim" ? Simulate(experiment, ground, seed, made) : StartProcesses(experiment, ground, made);
+  }
+  const bool has_programs = ground.foreign() || ground.backend != "sim";
+  if (ready.ok() && made.api && has_programs && !experiment.store_only) ready = LeadPrograms(made);
+  if (!ready.ok()) return ready;
+  return made;
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,53 @@
+// The cluster that an experiment breaks.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "chaos/experiments/api/broken_api.h"
+#include "chaos/experiments/host/local_agents.h"
+#include "chaos/experiments/host/program_door.h"
+#include "chaos/experiments/runner/experiment.h"
+#include "fixtures/cluster/cluster.h"
+#include "fixtures/options/stock_flags.h"
+#include "reference/base/kubernetes_version.h"
+
+namespace kp::cli {
+
+struct Ground {
+  std::string backend = "sim";  // or process: the bundled cluster
+  std::string kubeconfig;       // of somebody else's cluster; "": the bundled one
+  std::string context;
+  int release = kNewestRelease;  // that the bundled one plays
+  int apiservers = 1;            // of the bundled one
+  bool for_commands = false;     // others than those of the experiment need a kubeconfig
+  std::string etcd = {};         // a stock etcd's binary, in place of the bundled store
+  StockFlags stock_flags = {};
+  fixtures::StockOptions stock = {};  // what these flags have found
+
+  bool foreign() const { return !kubeconfig.empty() || !context.empty(); }
+  std::vector<std::string> Flags() const;  // as they are given
+};
+
+struct GroundCluster {
+  std::shared_ptr<chaos::BrokenApi> api;  // only where an experiment breaks it
+  std::unique_ptr<fixtures::Cluster> cluster;
+  std::string kubeconfig;                           // a file that leads straight to it; "": there is none
+  std::unique_ptr<fixtures::GuardedFolder> folder;  // of this file, on somebody else's cluster
+  std::unique_ptr<ProgramDoor> door;                // only where an experiment breaks the API for programs
+  LocalAgents agents;                               // only where it breaks real pods and nodes of the bundled cluster
+
+  std::string KubeconfigOfPrograms() const { return door ? door->kubeconfig() : kubeconfig; }
+};
+
+// Of somebody else's cluster: the context of its kubeconfig.
+Result<std::string> ContextOf(const Ground& ground);
+// The same: whether the experiment names this context, if it names any.
+Status CheckContext(const chaos::Experiment& experiment, const Ground& ground);
+// Somebody else's cluster.
+Result<GroundCluster> ReachCluster(const Ground& ground);
+// Ready, or the reason why it is not.
+Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed);
+
+}  // namespace kp::cli

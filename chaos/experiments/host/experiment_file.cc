@@ -1,0 +1,55 @@
+#include "chaos/experiments/host/experiment_file.h"
+
+#include <filesystem>
+
+#include "chaos/experiments/runner/experiment_library.h"
+#include "reference/base/strings.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::cli {
+
+using chaos::Experiment;
+using chaos::interop::GivenTargets;
+
+namespace {
+
+Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTargets& given) {
+  const auto translation = chaos::interop::Translate(text, given);
+  if (!translation.ok()) return translation.status();
+  if (!*translation && !given.empty()) {
+    return Status(Code::kInvalidArgument, "an Experiment names its own targets: --pods and --nodes are for Litmus");
+  }
+  Result<Experiment> experiment =
+      *translation ? Experiment::FromValue((*translation)->experiment) : Experiment::Parse(text);
+  if (!experiment.ok()) return experiment.status();
+  if (*translation) {
+    for (const std::string& line : (*translation)->differences) experiment->about += "\n  differs: " + line;
+  }
+  return ExperimentFile{*std::move(experiment), *translation};
+}
+
+}  // namespace
+
+Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTargets& given) {
+  std::error_code error;
+  if (!std::filesystem::exists(name, error)) {
+    const std::string_view text = chaos::LibraryText(name);
+    if (!text.empty()) return ParseExperimentFile(text, given);
+    return Status(Code::kNotFound,
+                  "no file " + Quote(name) + ", and no experiment of the library: see `chaos library`");
+  }
+  const Result<std::string> text = ReadText(name);
+  if (!text.ok()) return text.status();
+  Result<ExperimentFile> file = ParseExperimentFile(*text, given);
+  if (!file.ok()) return Status(file.status().code(), name + ": " + file.status().message());
+  return file;
+}
+
+Result<Experiment> ReadExperiment(const std::string& name, const GivenTargets& given) {
+  Result<ExperimentFile> file = ReadExperimentFile(name, given);
+  if (!file.ok()) return file.status();
+  if (file->experiment.faults.empty()) return Status(Code::kInvalidArgument, name + ": spec.faults: Required value");
+  return std::move(file->experiment);
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,49 @@
+#include "chaos/experiments/host/local_agents.h"
+
+#include <unistd.h>
+
+#include "chaos/agent/orders.h"
+#include "chaos/operators/world.h"
+#include "fixtures/processes/process_cluster.h"
+#include "reference/containers/host_features.h"
+
+namespace kp::cli {
+namespace {
+
+constexpr Duration kToReport = 30s;
+
+}  // namespace
+
+Status CanRunAgents() {
+  if (geteuid() != 0) return {Code::kPermissionDenied, "faults of real pods and nodes need root"};
+  const Status able = containers::CanRunContainers();
+  return able.ok() ? able
+                   : Status(able.code(), "faults of pods need real containers, and this host lacks " + able.message());
+}
+
+Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
+  chaos::World world(cluster);
+  const api::Value metadata = api::Obj({{"name", chaos::kAgentNamespace}});
+  const Status made = world.Apply(api::Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", metadata}}));
+  if (!made.ok()) return made;
+  LocalAgents agents;
+  for (int number = 1; number <= cluster.nodes(); ++number) {
+    const std::string node = "node-" + std::to_string(number);
+    auto agent = fixtures::ChildProcess::Start(
+        "/proc/self/exe",
+        {"agent", "--node=" + node, "--kubeconfig=" + cluster.KubeconfigPath(),
+         "--network=" + cluster.NetworkOf(number), "--journal=" + cluster.folder() + "/agent-" + node,
+         "--log-level=error", "--die-with-parent"},
+        {});
+    if (!agent.ok()) return agent.status();
+    agents.push_back(std::move(*agent));
+  }
+  const Time deadline = cluster.env().Now() + kToReport;
+  while (world.At(client::PathOf(chaos::AgentRef("")))["items"].size() < agents.size()) {
+    if (cluster.env().Now() > deadline) return Status(Code::kDeadlineExceeded, "the agents of the nodes do not report");
+    cluster.Pump([] { return false; }, 20ms);
+  }
+  return agents;
+}
+
+}  // namespace kp::cli

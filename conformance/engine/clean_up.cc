@@ -1,0 +1,240 @@
+#include "conformance/engine/clean_up.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <set>
+
+#include "conformance/context.h"
+#include "conformance/guest/footprint.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/views/conditions.h"
+#include "reference/base/strings.h"
+#include "reference/client/resources.h"
+
+namespace kp::cli {
+namespace {
+
+using api::Obj;
+using api::Value;
+using client::ObjectRef;
+using client::Resource;
+
+constexpr Duration kCallBudget = 30s;
+constexpr Duration kLookEvery = 2s;
+constexpr std::string_view kPrefix = "kubeproof-";
+constexpr size_t kDrawn = 6;
+constexpr std::string_view kFinalizer = "kubeproof.test/";  // those of tests begin so
+constexpr const char* kPlain = "application/json";
+// Of lists, names are enough.
+constexpr const char* kNamesOnly = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
+
+struct Thing {
+  ObjectRef ref;
+  Value object;
+  std::string name() const { return ref.resource.plural + "/" + ref.name; }
+};
+
+class Sweeper {
+ public:
+  explicit Sweeper(fixtures::Cluster& cluster) : cluster_(cluster) {}
+
+  // Of all kinds whose objects can be listed and deleted.
+  Status Discover() {
+    std::vector<std::string> paths = {"/api/v1"};
+    const std::vector<Value> groups = Get({"/apis"}, kPlain);
+    if (groups[0].is_null()) return {Code::kUnavailable, "the API server does not list its kinds"};
+    for (const Value& group : groups[0]["groups"].items()) {
+      paths.push_back("/apis/" + group.At({"preferredVersion", "groupVersion"}).str());
+    }
+    for (const Value& list : Get(paths, kPlain)) {
+      const std::string version = list["groupVersion"].str();
+      const size_t slash = version.find('/');
+      for (const Value& kind : list["resources"].items()) {
+        const auto can = [&](std::string_view verb) {
+          return std::ranges::any_of(kind["verbs"].items(), [&](const Value& each) { return each.AsString() == verb; });
+        };
+        const std::string plural = kind["name"].str();
+        if (!can("list") || !can("delete")) continue;
+        const bool namespaced = kind["namespaced"].AsBool();
+        (namespaced ? namespaced_kinds_ : kinds_)
+            .push_back({slash == std::string::npos ? "" : version.substr(0, slash),
+                        slash == std::string::npos ? version : version.substr(slash + 1), plural, namespaced});
+      }
+    }
+    SpareMachines();
+    return Status::Ok();
+  }
+
+  // kUnavailable when nobody can say what is there: most of what tests make is in their namespaces.
+  Result<std::vector<Thing>> Find(const std::string& mark) {
+    std::vector<std::string> paths;
+    for (const Resource& kind : kinds_) paths.push_back(client::PathOf({kind, "", "", ""}));
+    const std::vector<Value> lists = Get(paths, kNamesOnly);
+    std::vector<Thing> things;
+    bool has_namespaces = false;
+    for (size_t i = 0; i < lists.size(); ++i) {
+      has_namespaces = has_namespaces || (kinds_[i] == client::kNamespaces && !lists[i].is_null());
+      for (const Value& item : lists[i]["items"].items()) {
+        const std::string name = item["metadata"]["name"].str();
+        const std::string_view found = RunOf(item["metadata"]);
+        if (found.empty()) continue;
+        if (mark.empty() || found == mark) things.push_back({{kinds_[i], "", name, ""}, item});
+      }
+    }
+    if (!has_namespaces) return Status(Code::kUnavailable, "the namespaces there cannot be listed");
+    return things;
+  }
+
+  void Delete(const std::vector<Thing>& things) {
+    Await(things.size(), [&](size_t i, const Done& done) {
+      if (!things[i].object["metadata"]["deletionTimestamp"].is_null()) return done();
+      cluster_.client().Delete(things[i].ref, {}, [done](const auto&) { done(); });
+    });
+  }
+
+  // A test that was killed may have left a finalizer that nobody else removes: on a cluster-scoped object, on its
+  // namespace, or on an object in it.
+  void Release(const std::vector<Thing>& things) {
+    for (const Thing& thing : things) {
+      ReleaseObject(client::PathOf(thing.ref), thing.object);
+      if (thing.ref.resource != client::kNamespaces) continue;
+      const Value ns = Get({client::PathOf(thing.ref)}, kPlain)[0];
+      ReleaseNamespace(ns);
+      if (api::HasCondition(ns, "NamespaceFinalizersRemaining", "True")) ReleaseContent(ns);
+    }
+  }
+
+ private:
+  using Done = std::function<void()>;
+
+  // Earlier releases gave no label: by the name, which others may give as well.
+  std::string_view RunOf(const Value& metadata) const {
+    if (const Value& label = metadata["labels"][conformance::kRunLabel]; !label.is_null()) return label.AsString();
+    const std::string_view named = MarkIn(metadata["name"].AsString());
+    return spared_.contains(named) ? "" : named;
+  }
+
+  // Whole clusters may be called as runs are, "kubeproof-x7k2qd" say, and their machines and much else after them.
+  // Nodes that tests make have no kubelet.
+  void SpareMachines() {
+    const Value nodes = Get({client::PathOf({client::kNodes, "", "", ""})}, kPlain)[0];
+    for (const Value& node : nodes["items"].items()) {
+      if (node.At({"status", "nodeInfo", "kubeletVersion"}).AsString().empty()) continue;
+      spared_.emplace(MarkIn(node["metadata"]["name"].AsString()));
+    }
+  }
+
+  static bool IsHeld(const Value& finalizers) {
+    return std::ranges::any_of(finalizers.items(),
+                               [](const Value& name) { return name.AsString().starts_with(kFinalizer); });
+  }
+
+  void ReleaseObject(const std::string& path, const Value& object) {
+    if (const auto patch = conformance::ReleasingPatch(object))
+      Send("PATCH", path, "application/merge-patch+json", *patch);
+  }
+
+  // The namespace controller names the resources that are left.
+  void ReleaseContent(const Value& ns) {
+    const std::string_view remaining = api::ConditionOf(ns, "NamespaceContentRemaining")["message"].AsString();
+    std::vector<std::string> paths;
+    for (const Resource& kind : namespaced_kinds_) {
+      if (remaining.find(kind.plural) == std::string_view::npos) continue;
+      paths.push_back(client::PathOf({kind, ns["metadata"]["name"].str(), "", ""}));
+    }
+    const std::vector<Value> lists = Get(paths, kNamesOnly);
+    for (size_t i = 0; i < lists.size(); ++i) {
+      for (const Value& item : lists[i]["items"].items())
+        ReleaseObject(paths[i] + "/" + item["metadata"]["name"].str(), item);
+    }
+  }
+
+  void ReleaseNamespace(const Value& object) {
+    const std::string path = client::PathOf({client::kNamespaces, "", object["metadata"]["name"].str(), ""});
+    if (!IsHeld(object["spec"]["finalizers"])) return;
+    std::vector<Value> others;  // the cluster's own have still to do their work
+    for (const Value& name : object["spec"]["finalizers"].items()) {
+      if (!name.AsString().starts_with(kFinalizer)) others.push_back(name);
+    }
+    Send("PUT", path + "/finalize", "application/json",
+         object.With({"spec", "finalizers"}, Value::Array(std::move(others))));
+  }
+
+  void Send(const std::string& method, const std::string& path, const char* type, const Value& body) {
+    Await(1, [&](size_t, const Done& done) {
+      cluster_.client().Raw(method, path, type, "application/json", api::ToJson(body), [done](const auto&) { done(); });
+    });
+  }
+
+  // All at once; null for what cannot be read.
+  std::vector<Value> Get(const std::vector<std::string>& paths, const char* accept) {
+    auto answers = std::make_shared<std::vector<Value>>(paths.size());
+    Await(paths.size(), [&](size_t i, const Done& done) {
+      cluster_.client().Raw("GET", paths[i], "", accept, "", [answers, i, done](const auto& answer) {
+        const Result<Value> read = answer.ok() && answer->status == 200 ? api::ParseJson(answer->body) : Value();
+        if (read.ok()) (*answers)[i] = *read;
+        done();
+      });
+    });
+    return *answers;
+  }
+
+  void Await(size_t count, const std::function<void(size_t, const Done&)>& start) {
+    auto left = std::make_shared<size_t>(count);
+    for (size_t i = 0; i < count; ++i) start(i, [left] { --*left; });
+    cluster_.Pump([&] { return *left == 0; }, kCallBudget);
+  }
+
+  fixtures::Cluster& cluster_;
+  std::vector<Resource> kinds_;  // cluster-scoped
+  std::vector<Resource> namespaced_kinds_;
+  std::set<std::string, std::less<>> spared_;  // marks that are none
+};
+
+}  // namespace
+
+std::string DrawMark(Random& random) {
+  for (;;) {
+    const std::string mark = std::string(kPrefix) + random.NameSuffix(kDrawn);
+    if (MarkIn(mark + "-") == mark) return mark;
+  }
+}
+
+std::string_view MarkIn(std::string_view name) {
+  const size_t size = kPrefix.size() + kDrawn;
+  if (!name.starts_with(kPrefix) || name.size() <= size || name[size] != '-') return "";
+  // Words have vowels and no digits, and numbers of builds have no letters.
+  constexpr std::string_view kLetters = "bcdfghjklmnpqrstvwxz";
+  constexpr std::string_view kDigits = "2456789";
+  const auto is_letter = [&](char c) { return kLetters.find(c) != std::string_view::npos; };
+  const auto is_digit = [&](char c) { return kDigits.find(c) != std::string_view::npos; };
+  const std::string_view drawn = name.substr(kPrefix.size(), kDrawn);
+  const bool is_mark = std::ranges::any_of(drawn, is_letter) && std::ranges::any_of(drawn, is_digit) &&
+                       std::ranges::all_of(drawn, [&](char c) { return is_letter(c) || is_digit(c); });
+  return is_mark ? name.substr(0, size) : "";
+}
+
+Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
+                                                 const std::function<bool()>& interrupted) {
+  Sweeper sweeper(cluster);
+  if (Status known = sweeper.Discover(); !known.ok()) return known;
+  Result<std::vector<Thing>> things = sweeper.Find(mark);
+  Time last_progress = cluster.env().Now();
+  size_t fewest = things.ok() ? things->size() : 0;
+  for (Duration pause = 50ms; things.ok() && !things->empty(); pause = std::min(pause * 2, kLookEvery)) {
+    if (things->size() < fewest) last_progress = cluster.env().Now();
+    fewest = std::min(fewest, things->size());
+    sweeper.Delete(*things);
+    sweeper.Release(*things);
+    if (cluster.env().Now() - last_progress >= patience || interrupted()) break;
+    cluster.Pump([] { return false; }, pause);
+    things = sweeper.Find(mark);
+  }
+  if (!things.ok()) return things.status();
+  std::vector<std::string> names;
+  for (const Thing& thing : *things) names.push_back(thing.name());
+  return names;
+}
+
+}  // namespace kp::cli

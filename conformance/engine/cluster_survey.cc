@@ -1,0 +1,145 @@
+#include "conformance/engine/cluster_survey.h"
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "conformance/guest/image_probe.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+#include "reference/client/resources.h"
+
+namespace kp::cli {
+namespace {
+
+using api::Obj;
+using api::Value;
+using Answer = api::ApiResult<Value>;
+
+constexpr Duration kPatience = 30s;
+constexpr int64_t kMostNodes = 500;
+constexpr std::string_view kNobody = "system:anonymous";
+
+Answer Await(fixtures::Cluster& cluster, const std::function<void(client::ObjectDone)>& call) {
+  auto answer = std::make_shared<std::optional<Answer>>();
+  call([answer](Answer result) { *answer = std::move(result); });
+  if (cluster.Pump([&] { return answer->has_value(); }, kPatience)) return **answer;
+  return client::Unreachable(Status(Code::kDeadlineExceeded, "no answer within " + FormatDuration(kPatience)));
+}
+
+// Asks for something that is computed and not kept.
+Answer Review(fixtures::Cluster& cluster, const client::Resource& resource, const char* kind, const Value& spec) {
+  const Value bare = Obj({{"apiVersion", resource.GroupVersion()}, {"kind", kind}});
+  const Value object = spec.is_null() ? bare : bare.With("spec", spec);
+  return Await(cluster, [&](auto done) {
+    cluster.client().Create({resource, "", "", ""}, object, {}, std::move(done));
+  });
+}
+
+// Status and body of a GET; 0 without an answer.
+std::pair<int, std::string> Read(fixtures::Cluster& cluster, client::KubeClient& client, const std::string& path) {
+  using Response = api::ApiResult<transport::HttpResponse>;
+  auto answer = std::make_shared<std::optional<Response>>();
+  client.Raw("GET", path, "", "application/json", "", [answer](Response got) { *answer = std::move(got); });
+  if (!cluster.Pump([&] { return answer->has_value(); }, kPatience) || !(*answer)->ok()) return {0, ""};
+  return {(**answer)->status, (**answer)->body};
+}
+
+// By the API of 1.28, or what it was in the two releases before.
+std::string UserOf(fixtures::Cluster& cluster) {
+  for (const char* version : {"v1", "v1beta1", "v1alpha1"}) {
+    const client::Resource reviews{"authentication.k8s.io", version, "selfsubjectreviews", false};
+    const Answer answer = Review(cluster, reviews, "SelfSubjectReview", Value());
+    if (answer.ok()) return answer->At({"status", "userInfo", "username"}).str();
+    // Whoever is nobody may not even ask.
+    if (answer.error().message().find(kNobody) != std::string::npos) return std::string(kNobody);
+  }
+  return "";
+}
+
+// What every test does: it makes a namespace, and removes it.
+Status CheckRights(fixtures::Cluster& cluster, const ClusterSurvey& survey) {
+  const client::Resource reviews{"authorization.k8s.io", "v1", "selfsubjectaccessreviews", false};
+  for (const char* verb : {"create", "delete"}) {
+    const Value asked = Obj({{"resourceAttributes", Obj({{"verb", verb}, {"resource", "namespaces"}})}});
+    const Answer answer = Review(cluster, reviews, "SelfSubjectAccessReview", asked);
+    if (answer.ok() && answer->At({"status", "allowed"}).AsBool()) continue;
+    if (!answer.ok() && client::IsUnreachable(answer.error())) return {Code::kUnavailable, answer.error().message()};
+    if (!answer.ok() && answer.error().code() == 404) return Status::Ok();  // a server without authorization
+    if (survey.user == kNobody) {
+      return {Code::kUnauthenticated, survey.server +
+                                          " does not recognise the user in the kubeconfig: it treats the user as " +
+                                          survey.user + ", which may not " + verb + " namespaces"};
+    }
+    const std::string who = survey.user.empty() ? "the kubeconfig's user" : "user " + Quote(survey.user);
+    return {Code::kPermissionDenied, who + " may not " + verb + " namespaces at " + survey.server +
+                                         ", which every test does; cluster-admin may do all that tests do"};
+  }
+  return Status::Ok();
+}
+
+void CountNodes(fixtures::Cluster& cluster, ClusterSurvey& survey) {
+  const client::ListOptions some{.limit = kMostNodes};
+  const Answer list = Await(cluster, [&](auto done) {
+    cluster.client().List({client::kNodes, "", "", ""}, some, std::move(done));
+  });
+  if (!list.ok()) return;
+  survey.nodes = static_cast<int>((*list)["items"].size());
+  for (const Value& node : (*list)["items"].items()) {
+    if (!conformance::TakesPods(node)) continue;
+    ++survey.open_nodes;
+    const Value& info = node["status"]["nodeInfo"];
+    ++survey.architectures[info["operatingSystem"].str() + "/" + info["architecture"].str()];
+  }
+}
+
+// Before 1.33 there is no such object.
+bool HasTwoServiceRanges(fixtures::Cluster& cluster) {
+  const Answer range = Await(cluster, [&](auto done) {
+    cluster.client().Get({client::kServiceCIDRs, "", "kubernetes", ""}, std::move(done));
+  });
+  return range.ok() && (*range)["spec"]["cidrs"].size() > 1;
+}
+
+// Whose requests are answered for whom.
+void CheckIdentities(fixtures::Cluster& cluster, ClusterSurvey& survey) {
+  const auto stranger = cluster.ClientAs({.bearer_token = "kubeproof-nobody"});
+  if (stranger.ok() && Read(cluster, **stranger, "/version").first == 200) {
+    survey.no_credentials = "something in front of the API server gives every request its own credentials";
+  }
+  const auto other = cluster.ClientAs({.user = "kubeproof-nobody"});
+  const auto [status, body] =
+      other.ok() ? Read(cluster, **other, "/version") : std::pair(403, other.status().message());
+  if (status != 200 && body.find("impersonat") != std::string::npos) {
+    survey.no_impersonation = "the kubeconfig's user may not impersonate others";
+  }
+}
+
+}  // namespace
+
+Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster) {
+  ClusterSurvey survey;
+  survey.server = cluster.ServerIdentity();
+  survey.user = UserOf(cluster);
+  if (Status rights = CheckRights(cluster, survey); !rights.ok()) return rights;
+  const Result<Value> version = api::ParseJson(Read(cluster, cluster.client(), "/version").second);
+  if (version.ok()) survey.platform = (*version)["platform"].str();
+  CountNodes(cluster, survey);
+  survey.dual_stack = HasTwoServiceRanges(cluster);
+  CheckIdentities(cluster, survey);
+  return survey;
+}
+
+std::string ClusterSurvey::ToText() const {
+  std::string text = "cluster: " + server + (platform.empty() ? "" : " (" + platform + ")") +
+                     (user.empty() ? "" : ", as user " + user) + "\nnodes: ";
+  if (nodes < 0) return text + "not for this user to see";
+  std::vector<std::string> kinds;
+  for (const auto& [kind, count] : architectures) kinds.push_back(std::to_string(count) + " " + kind);
+  text += std::to_string(open_nodes) + " of " + std::to_string(nodes) + " are ready and take pods";
+  return text + (kinds.empty() ? "" : " (" + Join(kinds, ", ") + ")");
+}
+
+}  // namespace kp::cli

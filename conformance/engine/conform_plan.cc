@@ -1,0 +1,72 @@
+#include "conformance/engine/conform_plan.h"
+
+#include <map>
+
+#include "conformance/test_image.h"
+#include "reference/base/mutant.h"
+
+namespace kp::cli {
+
+using conformance::Behaviour;
+using conformance::Entry;
+using conformance::Job;
+using reports::Outcome;
+using reports::TestResult;
+
+namespace {
+
+Job MakeJob(const BackendHost& host, const Behaviour& behaviour, uint64_t seed) {
+  Job job;
+  job.behaviour = behaviour;
+  job.backend = host.name();
+  job.seed = seed;
+  const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
+  job.recipe = "kubeproof " + mutant + "conform " + host.RecipeFlags() + " --id " + std::string(behaviour.id);
+  if (conformance::TestImage() != conformance::kBundledImage) job.recipe += " --image " + conformance::TestImage();
+  if (host.backend() == fixtures::Backend::kSim) job.recipe += " --seed " + std::to_string(seed);
+  return job;
+}
+
+void PlanOne(const Entry& entry, const std::vector<Behaviour>& tests, BackendHost& host, uint64_t seed, Plan& plan) {
+  const auto settle = [&](Job job, Outcome outcome, std::string why) {
+    TestResult result = conformance::ResultOf(job);
+    result.outcome = outcome;
+    result.message = std::move(why);
+    plan.settled.push_back(std::move(result));
+  };
+  const auto inapplicable = conformance::NotApplicable(entry, host.name(), host.Offers(entry));
+  if (inapplicable) return settle(MakeJob(host, {.id = entry.id}, seed), Outcome::kNotApplicable, *inapplicable);
+  if (tests.empty()) {
+    return settle(MakeJob(host, {.id = entry.id}, seed), Outcome::kSkipped, "untested: " + entry.untested);
+  }
+  for (const Behaviour& test : tests) plan.jobs.push_back({MakeJob(host, test, seed), &entry, &host});
+}
+
+}  // namespace
+
+int64_t Needed(const Entry& entry, std::string_view capability) {
+  for (const conformance::Need& need : entry.needs) {
+    if (need.capability == capability) return need.at_least;
+  }
+  return 0;
+}
+
+PlannedJob Plan::At(size_t index) const {
+  PlannedJob planned = jobs[index % jobs.size()];
+  planned.job = MakeJob(*planned.host, planned.job.behaviour, planned.job.seed + index / jobs.size());
+  return planned;
+}
+
+Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours,
+              const std::vector<std::unique_ptr<BackendHost>>& hosts, SeedRange seeds) {
+  std::map<std::string_view, std::vector<Behaviour>> tests;
+  for (const Behaviour& behaviour : behaviours) tests[behaviour.id].push_back(behaviour);
+  Plan plan;
+  plan.seeds = seeds.count;
+  for (const auto& host : hosts) {
+    for (const Entry* entry : entries) PlanOne(*entry, tests[entry->id], *host, seeds.first, plan);
+  }
+  return plan;
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,43 @@
+// From what was asked for to a list of jobs. Pure.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "conformance/catalogue.h"
+#include "conformance/engine/backend_host.h"
+#include "conformance/runner.h"
+#include "reports/results.h"
+
+namespace kp::cli {
+
+struct PlannedJob {
+  conformance::Job job;
+  const conformance::Entry* entry = nullptr;
+  BackendHost* host = nullptr;
+};
+
+// Its size does not depend on the number of seeds.
+struct Plan {
+  // Counts the jobs of all seeds; those of one seed come before those of the next.
+  size_t size() const { return jobs.size() * static_cast<size_t>(seeds); }
+  PlannedJob At(size_t index) const;
+
+  std::vector<PlannedJob> jobs;  // of the first seed
+  int seeds = 1;
+  // Not applicable, or without a test: results that need no run.
+  std::vector<reports::TestResult> settled;
+};
+
+struct SeedRange {
+  uint64_t first = 1;
+  int count = 1;
+};
+
+// Seeds vary simulated worlds; on real ones each behaviour runs once a seed all the same, as asked.
+Plan MakePlan(const std::vector<const conformance::Entry*>& entries,
+              const std::vector<conformance::Behaviour>& behaviours,
+              const std::vector<std::unique_ptr<BackendHost>>& hosts, SeedRange seeds);
+
+}  // namespace kp::cli

@@ -1,0 +1,325 @@
+// The back end of local processes: one cluster that all tests share, or one of a test's own.
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "chaos/experiments/api/component_doors.h"
+#include "chaos/faults/nemesis.h"
+#include "conformance/engine/backend_host.h"
+#include "conformance/engine/clean_up.h"
+#include "conformance/engine/container_lacks.h"
+#include "conformance/guest/guest_run.h"
+#include "fixtures/cluster/remote_cluster.h"
+#include "fixtures/options/start_slot.h"
+#include "fixtures/processes/process_cluster.h"
+#include "fixtures/processes/process_ingress.h"
+#include "reference/base/mutant.h"
+#include "reference/base/strings.h"
+#include "reference/containers/host_features.h"
+#include "reference/containers/kernel/cgroup.h"
+#include "reference/containers/kernel/interruption.h"
+
+namespace kp::cli {
+
+using chaos::FaultKind;
+using conformance::Capabilities;
+using conformance::Entry;
+using conformance::Job;
+using reports::TestResult;
+
+namespace {
+
+constexpr Duration kStartBudget = 60s;
+// A stock API server that is killed more often than this never serves.
+constexpr Duration kStockRestart = 20s;
+
+// The capabilities that the shared cluster lacks, and a cluster of a test's own has.
+constexpr const char* kOfOwnCluster[] = {
+    "alone", "faults", "ingress", "apiservers", "audit-webhook", "outside-identities", "metrics-ports", "joining-node"};
+
+// How many stock control planes may start at once.
+int StartSlots() { return std::max(1, static_cast<int>(sysconf(_SC_NPROCESSORS_ONLN)) / 2); }
+
+TestResult SetupFailed(const Job& job, const Status& status) {
+  TestResult result = conformance::ResultOf(job);
+  result.outcome = reports::Outcome::kFail;
+  result.message = std::string(kSetupFailed) + status.message();
+  return result;
+}
+
+// Null for a behaviour that does not need it.
+Result<std::unique_ptr<fixtures::ProcessIngress>> OfferIngressFor(const Entry& entry,
+                                                                  fixtures::ProcessCluster& cluster) {
+  if (Needed(entry, "ingress") == 0) return std::unique_ptr<fixtures::ProcessIngress>();
+  auto offer = fixtures::ProcessIngress::Offer(cluster, {});
+  const Status status = offer.ok() ? (*offer)->AwaitClass() : offer.status();
+  if (!status.ok()) return status;
+  return offer;
+}
+
+Status TryIpv6() {
+  const auto network = containers::ClusterNetwork::Create(1);
+  return network.ok() ? (*network)->AddIpv6() : network.status();
+}
+
+class ProcessHost : public BackendHost {
+ public:
+  explicit ProcessHost(const ClusterShape& shape) : shape_(shape) {}
+
+  fixtures::Backend backend() const override { return fixtures::Backend::kProcess; }
+  Status Start() override {
+    auto cluster = fixtures::ProcessCluster::Start(OptionsFor(shape_.members, shape_.nodes));
+    if (!cluster.ok()) return cluster.status();
+    shared_ = std::move(*cluster);
+    const Status ready = shared_->AwaitReady(StartBudget());
+    // Under faults every test has its own cluster, and is expected to be slow.
+    if (!ready.ok() || !stock_.any() || shape_.faults || experiment_) return ready;
+    guest_.emplace(*shared_, conformance::GuestOptions{.mark = DrawMark(shared_->env().random()),
+                                                       .interrupted = containers::IsInterrupted,
+                                                       .is_disposable = true,
+                                                       .has_own_cluster =
+                                                           [this](const Entry& entry) {
+                                                             return NeedsOwnCluster(entry) || NeedsMoreFamilies(entry);
+                                                           },
+                                                       .most_own_clusters = 4 * StartSlots()});
+    return ready;
+  }
+  conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
+  Capabilities Offers(const Entry& entry) const override {
+    Capabilities offers = {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},
+                           {"members", shape_.members},
+                           {"store", 1},
+                           {"alone", 1},
+                           {"disruption", 1},
+                           {"dns", 1},
+                           {"static-pods", 1},
+                           {"default-storage-class", 1},
+                           {"metrics-api", 1},
+                           {"network-policies", 1},
+                           {"identities", 1},
+                           {"audit-webhook", 1},
+                           {"outside-identities", 1},
+                           {"metrics-ports", 1},
+                           {"apiservers", std::max<int64_t>(shape_.apiservers, Needed(entry, "apiservers"))},
+                           {"simulated-runtime", 1},
+                           {"minor-release", stock_.any() ? stock_.release.minor : shape_.release}};
+    offers[HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack"] = 1;
+    if (shape_.slow) offers["fast-time"] = 1;
+    // These add-ons are parts of the bundled components.
+    using enum fixtures::StockComponent;
+    if (!fixtures::HasLocalStorage(stock_)) offers.erase("default-storage-class");
+    if (stock_.Has(kKubelet)) offers["joining-node"] = 1;
+    if (shape_.real_containers && !stock_.Has(kApiserver)) offers.erase("apiservers");
+    if (stock_.Has(kApiserver)) offers.erase("metrics-api");
+    if (shape_.real_containers) offers.erase("simulated-runtime");
+    if (shape_.real_containers) offers["logs"] = 1;
+    if (shape_.real_containers && shape_.etcd_servers.empty()) offers["ingress"] = 1;
+    if (!shape_.etcd_servers.empty()) {
+      for (const char* of_own_cluster : kOfOwnCluster) offers.erase(of_own_cluster);
+      if (shape_.ip_family != "dual") offers.erase("dual-stack");
+    } else {
+      offers["faults"] = 1;
+      offers["members"] = std::max<int64_t>(shape_.members, Needed(entry, "members"));
+    }
+    return offers;
+  }
+  Status Look() override {
+    Result<fixtures::StockOptions> stock = shape_.stock.Resolve();
+    if (!stock.ok()) return stock.status();
+    stock_ = *std::move(stock);
+    return ReadExperimentOf(shape_, experiment_);
+  }
+  // On a busy machine a stock component may lose its Lease and exit. The cluster starts it again only while it is
+  // pumped.
+  void Renew() override {
+    if (stock_.any()) shared_->posix_env().RunFor(1ms);
+    if (dual_stack_ != nullptr) dual_stack_->posix_env().RunFor(1ms);
+  }
+  TestResult Run(const Job& job, const Entry& entry) override {
+    if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
+    if (NeedsOwnCluster(entry) || (NeedsMoreFamilies(entry) && dual_stack_ == nullptr))
+      return RunAlone(job, entry, OwnOptionsFor(entry, shape_.members, shape_.nodes));
+    fixtures::RemoteClusterOptions options = (NeedsMoreFamilies(entry) ? dual_stack_ : shared_)->ForWorkers();
+    if (shape_.slow) options.capabilities.insert("fast-time");
+    options.capabilities.insert("disruption");
+    auto cluster = fixtures::RemoteCluster::Connect(std::move(options));
+    if (!cluster.ok()) return SetupFailed(job, cluster.status());
+    if (guest_ && !NeedsMoreFamilies(entry)) return guest_->Run(job, **cluster);
+    // The names of an earlier run may still be in use there.
+    Job salted = job;
+    salted.salt = (*cluster)->env().random().Next();
+    return conformance::RunJob(salted, **cluster);
+  }
+  std::optional<std::string> Lacks(const Entry& entry) override {
+    if (stock_.any() && entry.area() == kStoreArea) return "it checks the store and not Kubernetes";
+    if (stock_.any() && Needed(entry, "ingress") + Needed(entry, "network-policies") > 0) {
+      return "it checks a bundled add-on and not Kubernetes";
+    }
+    if (guest_ && NeedsMoreFamilies(entry) && !NeedsOwnCluster(entry) && !shape_.real_containers) ShareDualStack(entry);
+    if (!shape_.real_containers) return std::nullopt;
+    if (stock_.Has(fixtures::StockComponent::kKubelet)) {
+      if (entry.id.starts_with("services/policies/")) return "nodes with stock kubelets enforce no NetworkPolicies";
+      if (entry.id.starts_with("storage/volume/lies-where-")) return "the volumes of stock kubelets have no topology";
+      if (HasTwoFamilies(shape_, entry)) return "nodes with stock kubelets have no IPv6";
+      return std::nullopt;
+    }
+    if (!shape_.cni.empty() && entry.id.starts_with("services/policies/"))
+      return "with --cni, the nodes enforce no NetworkPolicies";
+    if (Needed(entry, "dual-stack") > 0) {
+      if (!ipv6_)
+        ipv6_ = shape_.traced ? Status(Code::kUnimplemented, "containers run without namespaces here, and have no IPv6")
+                              : TryIpv6();
+      if (!ipv6_->ok()) return ipv6_->message();
+    }
+    return LackOfContainers(entry.id, {shape_.traced, has_groups_});
+  }
+  std::string Remarks() const override {
+    if (!shape_.traced) return "";
+    return "containers run without namespaces here, and have no " + std::string(containers::kLacksOfTraced);
+  }
+  std::string ServerIdentity() const override {
+    if (!shared_) return "";
+    return shared_->ServerIdentity() + (shape_.traced ? ", containers without namespaces" : "");
+  }
+  // Bundled components beside stock ones may hide a known deviation, so a mix is a version of its own.
+  std::string ServerVersion() const override {
+    if (!stock_.any()) return "";
+    const bool whole = std::ranges::includes(stock_.components, fixtures::StockControlPlane());
+    return stock_.release.version.substr(1) + (whole ? "" : "+mixed");
+  }
+  std::string RecipeFlags() const override {
+    const ClusterShape usual;
+    std::string flags = "--backend process";
+    for (const std::string& word : shape_.stock.Words()) flags += " " + word;
+    if (!shape_.etcd_binary.empty()) flags += " --etcd " + shape_.etcd_binary;
+    if (shape_.apiservers != usual.apiservers) flags += " --apiservers " + std::to_string(shape_.apiservers);
+    if (shape_.faults) flags += " --faults";
+    if (!shape_.experiment.empty()) flags += " --experiment " + shape_.experiment;
+    if (shape_.slow) flags += " --slow";
+    if (shape_.real_containers) flags += " --real-containers";
+    if (!shape_.cni.empty()) flags += " --cni " + shape_.cni;
+    if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
+    if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
+    if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
+    if (!shape_.etcd_servers.empty()) flags += " --etcd-servers " + shape_.etcd_servers;
+    if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
+    return flags;
+  }
+
+ private:
+  Duration StartBudget() const { return stock_.any() ? fixtures::kStockStartTimeout : kStartBudget; }
+
+  // A cluster of a test's own.
+  Result<std::unique_ptr<fixtures::ProcessCluster>> StartReady(const Job& job,
+                                                               fixtures::ProcessClusterOptions options) const {
+    containers::Fd slot;
+    if (stock_.any()) slot = TakeStartSlot(shared_->folder(), StartSlots(), StableHash(job.behaviour.name(), job.seed));
+    auto started = fixtures::ProcessCluster::Start(std::move(options));
+    if (!started.ok()) return started;
+    if (Status ready = (*started)->AwaitReady(StartBudget()); !ready.ok()) return ready;
+    return started;
+  }
+
+  fixtures::ProcessClusterOptions OptionsFor(int members, int nodes) const {
+    fixtures::ProcessClusterOptions options;
+    options.program = "/proc/self/exe";
+    options.members = members;
+    options.nodes = nodes;
+    options.mutant = ActiveMutant();
+    options.real_containers = shape_.real_containers;
+    options.traced = shape_.traced;
+    options.static_pods = true;
+    options.cni = shape_.cni;
+    options.dual_stack = shape_.ip_family == "dual";
+    options.release = shape_.release;
+    options.apiservers = shape_.apiservers;
+    options.stock = stock_;
+    options.etcd = shape_.etcd_binary;
+    options.breakable_store = !options.etcd.empty();
+    for (std::string_view server : Split(shape_.etcd_servers, ',')) {
+      ConsumePrefix(server, "http://");
+      if (!server.empty()) options.etcd_servers.emplace_back(server);
+    }
+    return options;
+  }
+
+  bool NeedsMoreFamilies(const Entry& entry) const {
+    return HasTwoFamilies(shape_, entry) && shape_.ip_family != "dual";
+  }
+
+  // Stock components start slowly, so the tests with IPv6 share a second cluster. If it fails, each starts its own.
+  void ShareDualStack(const Entry& entry) {
+    if (std::exchange(has_tried_dual_stack_, true)) return;
+    auto started = fixtures::ProcessCluster::Start(OwnOptionsFor(entry, shape_.members, shape_.nodes));
+    if (started.ok() && (*started)->AwaitReady(StartBudget()).ok()) dual_stack_ = std::move(*started);
+  }
+
+  bool NeedsOwnCluster(const Entry& entry) const {
+    const auto needs = [&](const char* capability) { return Needed(entry, capability) > 0; };
+    return shape_.faults || NeededNodes(entry) > shape_.nodes || Needed(entry, "members") > shape_.members ||
+           std::ranges::any_of(kOfOwnCluster, needs);
+  }
+
+  fixtures::ProcessClusterOptions OwnOptionsFor(const Entry& entry, int members, int nodes) const {
+    fixtures::ProcessClusterOptions options = OptionsFor(std::max(members, static_cast<int>(Needed(entry, "members"))),
+                                                         std::max(nodes, static_cast<int>(NeededNodes(entry))));
+    options.apiservers = std::max(options.apiservers, static_cast<int>(Needed(entry, "apiservers")));
+    options.dual_stack = HasTwoFamilies(shape_, entry);
+    options.store_only = entry.area() == kStoreArea;
+    options.audited = Needed(entry, "audit-webhook") > 0;
+    options.outside_identities = Needed(entry, "outside-identities") > 0;
+    options.metrics = Needed(entry, "metrics-ports") > 0;
+    options.joining = Needed(entry, "joining-node") > 0;
+    return options;
+  }
+
+  // On a cluster of its own, which it may break.
+  TestResult RunAlone(const Job& job, const Entry& entry, fixtures::ProcessClusterOptions options) const {
+    auto started = StartReady(job, std::move(options));
+    if (!started.ok()) return SetupFailed(job, started.status());
+    fixtures::ProcessCluster& cluster = **started;
+    const auto ingress = OfferIngressFor(entry, cluster);
+    if (!ingress.ok()) return SetupFailed(job, ingress.status());
+    if (!shape_.faults || BreaksByItself(entry)) return conformance::RunJob(job, cluster);
+    chaos::NemesisOptions nemesis_options{.seed = StableHash(job.behaviour.name(), job.seed)};
+    nemesis_options.schedule.choices = {{FaultKind::kKill}, {FaultKind::kPause}};
+    if (stock_.any()) {
+      nemesis_options.schedule.slow_restart = kStockRestart;
+      nemesis_options.recovery = StartBudget();
+    }
+    chaos::Nemesis nemesis(cluster, std::move(nemesis_options));
+    conformance::Disturbance disturbance = DisturbanceOf(nemesis);
+    for (std::function<bool()>* heal : {&disturbance.gate.settle, &disturbance.end}) {
+      *heal = [&, heal_faults = *heal] { return heal_faults() && cluster.AwaitStockComponents(StartBudget()).ok(); };
+    }
+    return conformance::RunJob(job, cluster, disturbance);
+  }
+
+  TestResult RunUnderExperiment(const Job& job, const Entry& entry) const {
+    const auto api = experiment_->BreaksApi() ? std::make_shared<chaos::BrokenApi>() : nullptr;
+    fixtures::ProcessClusterOptions options = OwnOptionsFor(entry, experiment_->members, experiment_->nodes);
+    options.breakable_store = true;
+    if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/true);
+    auto started = StartReady(job, std::move(options));
+    if (!started.ok()) return SetupFailed(job, started.status());
+    const auto ingress = OfferIngressFor(entry, **started);
+    if (!ingress.ok()) return SetupFailed(job, ingress.status());
+    return cli::RunUnderExperiment(*experiment_, **started, api.get(), job);
+  }
+
+  ClusterShape shape_;
+  fixtures::StockOptions stock_;
+  std::optional<chaos::Experiment> experiment_;
+  const bool has_groups_ = !containers::FindWritableHierarchies().empty();
+  std::optional<Status> ipv6_;  // why real containers have none
+  std::unique_ptr<fixtures::ProcessCluster> shared_;
+  std::unique_ptr<fixtures::ProcessCluster> dual_stack_;
+  bool has_tried_dual_stack_ = false;
+  std::optional<conformance::GuestRun> guest_;  // with stock components
+};
+
+}  // namespace
+
+std::unique_ptr<BackendHost> MakeProcessHost(const ClusterShape& shape) { return std::make_unique<ProcessHost>(shape); }
+
+}  // namespace kp::cli

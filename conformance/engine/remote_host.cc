@@ -1,0 +1,277 @@
+// The back end that is somebody else's cluster, given by a kubeconfig.
+#include <algorithm>
+#include <optional>
+
+#include "conformance/engine/add_on_survey.h"
+#include "conformance/engine/backend_host.h"
+#include "conformance/engine/clean_up.h"
+#include "conformance/engine/cluster_survey.h"
+#include "conformance/guest/add_ons.h"
+#include "conformance/guest/admission_changes.h"
+#include "conformance/guest/guest_run.h"
+#include "conformance/guest/image_probe.h"
+#include "conformance/guest/obstacles.h"
+#include "conformance/test_image.h"
+#include "fixtures/cluster/remote_cluster.h"
+#include "fixtures/user/kubeconfig_login.h"
+#include "reference/base/strings.h"
+#include "reference/client/resources.h"
+#include "reference/containers/kernel/interruption.h"
+
+namespace kp::cli {
+namespace {
+
+using conformance::Capabilities;
+using conformance::Entry;
+using conformance::Job;
+using conformance::RunsPods;
+using containers::IsInterrupted;
+using reports::TestResult;
+
+// How long a server may be away before a run gives it up.
+constexpr Duration kAway = 30s;
+
+class RemoteHost : public BackendHost {
+ public:
+  explicit RemoteHost(const ClusterShape& shape) : shape_(shape) {
+    options_.renew = [this] {
+      login_->Refused();
+      return login_->LogIn();
+    };
+  }
+
+  fixtures::Backend backend() const override { return fixtures::Backend::kRemote; }
+
+  Status Look() override {
+    if (Status read = ReadKubeconfig(); !read.ok()) return read;
+    options_.nodes = 0;  // counted, which tells a stranger
+    options_.capabilities = {"identities"};
+    if (shape_.slow) options_.capabilities.insert("fast-time");
+    if (shape_.allow_disruptive) options_.capabilities.insert("disruption");
+    auto cluster = Connect();
+    if (!cluster.ok()) return cluster.status();
+    mark_ = DrawMark((*cluster)->env().random());
+    const Result<ClusterSurvey> survey = SurveyCluster(**cluster);
+    if (!survey.ok()) return survey.status();
+    identity_ = survey->server + (survey->user.empty() ? "" : ", as user " + survey->user);
+    options_.no_impersonation = survey->no_impersonation;
+    options_.no_credentials = survey->no_credentials;
+    dual_stack_ = survey->dual_stack;
+    options_.nodes = survey->nodes < 0 ? 1 : survey->open_nodes;  // a test that finds none says so
+    introduction_ = survey->ToText() + "\nall that tests make there has " + mark_ +
+                    " in its name; after a run that was killed, remove it by: " + CleanUpCommand();
+    return Status::Ok();
+  }
+
+  std::string Introduction() const override { return introduction_; }
+
+  // A look at what the cluster's own rules make of the tests' namespaces and pods.
+  Status Start() override {
+    auto cluster = Connect();
+    if (!cluster.ok()) return cluster.status();
+    observed_ = std::move(*cluster);
+    guest_.emplace(*observed_, conformance::GuestOptions{mark_, shape_.namespace_labels, IsInterrupted});
+    conformance::Context context(*observed_, "admission", observed_->env().random().Next());
+    context.KeepToOwn(mark_, shape_.namespace_labels);
+    try {
+      (void)context.ns();
+      const api::Value spec = conformance::TestPodSpec(api::Arr({conformance::TestContainer("c", {})}))
+                                  .With("nodeSelector", api::Obj({{"kubeproof.test/no-node", "has-this"}}));
+      const api::Value pod = api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}});
+      admission_ = conformance::ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
+    } catch (const conformance::TestEnd& end) {
+      is_broken_ = conformance::IsTimeout(end.message) && guest_->FindOutage();
+      // Who may make no pods is told so when a test wants one.
+      if (context.HasNamespace()) return Status::Ok();
+      return {Code::kPermissionDenied, "no test can make its namespace: " + end.message +
+                                           "; where a policy requires labels, set them with --namespace-labels"};
+    }
+    return Status::Ok();
+  }
+
+  std::string Remarks() const override {
+    std::vector<std::string> remarks;
+    if (!admission_.empty()) {
+      remarks.push_back("admission on this cluster changes pods: " + Join(admission_, ", ") +
+                        "\n  a test with pods that fails has no verdict; labels may keep it away: --namespace-labels");
+    }
+    if (image_ && !image_->selector.is_null()) {
+      remarks.push_back("the tests' pods run on " + std::to_string(image_->nodes) + " nodes of " +
+                        image_->selector["kubernetes.io/os"].str() + "/" +
+                        image_->selector["kubernetes.io/arch"].str() + "; " + conformance::TestImage() +
+                        " is not for others: " + image_->others);
+    }
+    return Join(remarks, "\n");
+  }
+
+  Capabilities Offers(const Entry&) const override {
+    Capabilities offers = {
+        {"nodes", options_.nodes}, {"dns", std::min(options_.nodes, 1)}, {"identities", 1}, {"logs", 1}};
+    if (const auto release = conformance::MinorRelease(identity_)) offers["minor-release"] = *release;
+    offers[dual_stack_ ? "dual-stack" : "single-stack"] = 1;
+    for (const std::string_view add_on : conformance::kAddOns) offers[std::string(add_on)] = 1;  // see Lacks
+    if (shape_.slow) offers["fast-time"] = 1;
+    if (shape_.allow_disruptive) offers["disruption"] = 1;
+    return offers;
+  }
+
+  std::optional<std::string> Lacks(const Entry& entry) override {
+    if (auto lack = LackOfImage(entry)) return lack;
+    return add_ons_.Lacks(entry, [this](std::string_view add_on) -> std::optional<std::string> {
+      auto cluster = Connect();
+      if (!cluster.ok()) return std::nullopt;
+      conformance::Context context(**cluster, "add-ons", (*cluster)->env().random().Next());
+      context.KeepToOwn(mark_, shape_.namespace_labels);
+      return conformance::LackOfAddOn(context, add_on, image_ ? image_->selector : api::Value());
+    });
+  }
+
+  // The image is tried when the first test wants it.
+  std::optional<std::string> LackOfImage(const Entry& entry) {
+    if (!RunsPods(entry)) return std::nullopt;
+    if (!image_) image_ = ProbeImage();
+    if (!image_->trouble.empty()) return std::string(kNoImage) + conformance::TestImage() + ": " + image_->trouble;
+    const int64_t needed = Needed(entry, "nodes");
+    if (image_->selector.is_null() || needed <= image_->nodes) return std::nullopt;
+    return "needs " + std::to_string(needed) + " nodes of a platform that the test image is for";
+  }
+
+  // An error is the job's to tell: it asks again.
+  void Renew() override { (void)LogIn(); }
+
+  TestResult Run(const Job& job, const Entry& entry) override {
+    // What is about the scheduler's choice runs no pods, and has all nodes.
+    if (image_ && RunsPods(entry) && !image_->selector.is_null()) {
+      conformance::UseTestNodes(image_->selector);
+      options_.nodes = image_->nodes;
+    }
+    auto cluster = Connect();
+    if (!cluster.ok()) {
+      TestResult result = conformance::ResultOf(job);
+      result.outcome = reports::Outcome::kInconclusive;
+      result.message = std::string(kClusterLost) + cluster.status().message();
+      return result;
+    }
+    Job own = job;
+    own.obstacle = [this](conformance::Context& context) { return conformance::ObstacleOf(context, admission_); };
+    return guest_->Run(own, **cluster);
+  }
+
+  conformance::GuestRun* Guest() override { return guest_ ? &*guest_ : nullptr; }
+
+  Status CleanUp(Duration patience) override {
+    auto cluster = Connect();
+    if (!cluster.ok()) return Left(cluster.status().message());
+    const auto left = RemoveLeftovers(**cluster, mark_, patience, IsInterrupted);
+    if (!left.ok()) return Left(left.status().message());
+    // What nobody waits for goes by itself.
+    const bool gone = left->empty() || patience == Duration(0);
+    return gone ? Status::Ok() : Left(Join(*left, ", ") + " still there");
+  }
+
+  Status RemoveRun(const std::string& mark) {
+    if (Status read = ReadKubeconfig(); !read.ok()) return read;
+    mark_ = mark;
+    return CleanUp(kTimeToGo);
+  }
+
+  std::string ServerIdentity() const override { return identity_; }
+  // "1.34.3" of "v1.34.3-eks-1234 at 10.0.0.1:6443".
+  std::string ServerVersion() const override {
+    return identity_.starts_with('v') ? identity_.substr(1, identity_.find_first_not_of("0123456789.", 1) - 1) : "";
+  }
+  std::string RecipeFlags() const override {
+    const std::string add_ons = Join(shape_.required_add_ons, ",");
+    return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
+           (shape_.allow_disruptive ? " --allow-disruptive" : "") +
+           (shape_.docker_config.empty() ? "" : " --docker-config " + shape_.docker_config) + LabelFlags();
+  }
+
+ private:
+  std::string Where() const {
+    const std::string file = shape_.kubeconfig.empty() ? "--backend remote" : "--kubeconfig " + shape_.kubeconfig;
+    return file + (shape_.context.empty() ? "" : " --context " + shape_.context);
+  }
+  std::string LabelFlags() const {
+    std::string flags;
+    for (const api::Member& label : shape_.namespace_labels.members()) {
+      flags += " --namespace-labels " + std::string(label.key.text()) + "=" + label.value.str();
+    }
+    return flags;
+  }
+  std::string CleanUpCommand() const {
+    return "kubeproof conform " + Where() + " --clean-up" + (mark_.empty() ? "" : "=" + mark_);
+  }
+  Status Left(const std::string& why) const {
+    return {Code::kUnavailable, why + "; to remove what the tests have made: " + CleanUpCommand()};
+  }
+
+  Status ReadKubeconfig() {
+    Result<KubeconfigLogin> login = KubeconfigLogin::Read(shape_.kubeconfig, shape_.context);
+    if (!login.ok()) return login.status();
+    login_ = std::move(*login);
+    return Status::Ok();
+  }
+
+  Status LogIn() {
+    Result<client::KubeClientOptions> client = login_->LogIn();
+    if (!client.ok()) return client.status();
+    options_.client = std::move(*client);
+    return Status::Ok();
+  }
+
+  // A server that is away may come back.
+  Result<std::unique_ptr<fixtures::RemoteCluster>> Connect() {
+    runtime::posix::PosixEnv clock({.name = "kubeproof"});
+    const Time end = clock.Now() + (mark_.empty() ? Duration(0) : kAway);
+    for (;;) {
+      if (Status login = LogIn(); !login.ok()) return login;
+      auto cluster = fixtures::RemoteCluster::Connect(options_);
+      if (cluster.ok() || cluster.status().code() == Code::kUnauthenticated || clock.Now() >= end) return cluster;
+      (void)clock.RunUntil([] { return false; }, 1s);
+    }
+  }
+
+  // Pods that never start are no reason to leave tests out: the cluster is broken, or it was slow for a while.
+  conformance::ImageProbe ProbeImage() {
+    if (is_broken_) return {options_.nodes};
+    const conformance::ImageProbe probe = TryImage();
+    const bool has_timed_out = conformance::IsTimeout(probe.trouble) ||
+                               (probe.trouble + probe.others).find(conformance::kDidNotStart) != std::string::npos;
+    if (!has_timed_out) return probe;
+    return guest_->FindOutage() ? conformance::ImageProbe{options_.nodes} : TryImage();
+  }
+
+  conformance::ImageProbe TryImage() {
+    auto cluster = Connect();
+    if (!cluster.ok()) return {.trouble = cluster.status().message()};
+    conformance::Context context(**cluster, "image", (*cluster)->env().random().Next());
+    context.KeepToOwn(mark_, shape_.namespace_labels);
+    try {
+      return conformance::ProbeTestImage(context, [] { return !IsInterrupted(); });
+    } catch (const conformance::TestEnd& end) {
+      return {.trouble = end.message};
+    }
+  }
+
+  ClusterShape shape_;
+  std::optional<KubeconfigLogin> login_;
+  fixtures::RemoteClusterOptions options_;
+  std::string mark_;
+  std::string identity_;
+  std::string introduction_;
+  bool dual_stack_ = false;
+  std::vector<std::string> admission_;  // what it changes
+  std::optional<conformance::ImageProbe> image_;
+  std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection
+  std::optional<conformance::GuestRun> guest_;
+  bool is_broken_ = false;  // already at the start
+  AddOnSurvey add_ons_{shape_.required_add_ons};
+};
+
+}  // namespace
+
+std::unique_ptr<BackendHost> MakeRemoteHost(const ClusterShape& shape) { return std::make_unique<RemoteHost>(shape); }
+Status RemoveRun(const ClusterShape& shape, const std::string& mark) { return RemoteHost(shape).RemoveRun(mark); }
+
+}  // namespace kp::cli

@@ -1,0 +1,184 @@
+#include "conformance/engine/sim_host.h"
+
+#include <algorithm>
+
+#include "chaos/experiments/api/component_doors.h"
+#include "chaos/faults/nemesis.h"
+
+namespace kp::cli {
+
+using conformance::Entry;
+using conformance::Job;
+using reports::Outcome;
+using reports::TestResult;
+
+namespace {
+
+// What a failed test shows of the components' logs.
+constexpr size_t kShownLogLines = 60;
+constexpr size_t kShownDebugLines = 2000;  // asked for
+// Where a fault took an answer that a test cannot do without, it meets other faults next.
+constexpr uint64_t kMostAttempts = 8;
+
+TestResult NotReady(const Job& job) {
+  TestResult result = conformance::ResultOf(job);
+  result.outcome = Outcome::kFail;
+  result.message = std::string(kSetupFailed) + "the cluster was not ready in time";
+  return result;
+}
+
+class SimHost : public BackendHost {
+ public:
+  explicit SimHost(const ClusterShape& shape) : shape_(shape) {}
+
+  fixtures::Backend backend() const override { return fixtures::Backend::kSim; }
+  Status Look() override { return ReadExperimentOf(shape_, experiment_); }
+  // A cluster of a job's own is as large as its behaviour needs.
+  conformance::Capabilities Offers(const Entry& entry) const override {
+    return {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},
+            {"members", std::max<int64_t>(shape_.members, Needed(entry, "members"))},
+            {"apiservers", std::max<int64_t>(1, Needed(entry, "apiservers"))},
+            {"fast-time", 1},
+            {"faults", 1},
+            {"store", 1},
+            {"alone", 1},
+            {"disruption", 1},
+            {"dns", 1},
+            {HasTwoFamilies(shape_, entry) ? "dual-stack" : "single-stack", 1},
+            {"ingress", 1},
+            {"static-pods", 1},
+            {"joining-node", 1},
+            {"cloud", 1},
+            {"load-balancer", 1},
+            {"default-storage-class", 1},
+            {"metrics-api", 1},
+            {"network-policies", 1},
+            {"storage-driver", 1},
+            {"device-driver", 1},
+            {"outside-identities", 1},
+            {"audit-webhook", 1},
+            {"metrics-ports", 1},
+            {"identities", 1},
+            {"logs", 1},
+            {"simulated-runtime", 1},
+            {"minor-release", shape_.release}};
+  }
+  TestResult Run(const Job& job, const Entry& entry) override {
+    if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
+    Job attempt = job;
+    while (true) {
+      fixtures::SimCluster cluster(SimOptions(shape_, entry, job));
+      TestResult result = RunInSim(cluster, shape_, entry, attempt);
+      if (!shape_.faults || result.outcome != Outcome::kInconclusive || ++attempt.salt == kMostAttempts) return result;
+    }
+  }
+  std::string ServerIdentity() const override { return fixtures::SimulatedIdentity(shape_.release); }
+  std::string RecipeFlags() const override {
+    const ClusterShape usual;
+    std::string flags = "--backend sim";
+    if (shape_.faults) flags += " --faults";
+    if (!shape_.experiment.empty()) flags += " --experiment " + shape_.experiment;
+    if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
+    if (shape_.tls == TlsChoice::kAlways) flags += " --tls always";
+    if (shape_.tls == TlsChoice::kNever) flags += " --tls never";
+    if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
+    if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
+    if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
+    return flags;
+  }
+
+ private:
+  TestResult RunUnderExperiment(const Job& job, const Entry& entry) const {
+    const auto api = experiment_->BreaksApi() ? std::make_shared<chaos::BrokenApi>() : nullptr;
+    fixtures::SimClusterOptions options = SimOptions(shape_, entry, job);
+    options.members = std::max(options.members, experiment_->members);
+    options.nodes = std::max(options.nodes, experiment_->nodes);
+    if (api) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/false);
+    fixtures::SimCluster cluster(options);
+    if (!cluster.AwaitReady()) return NotReady(job);
+    return cli::RunUnderExperiment(*experiment_, cluster, api.get(), job);
+  }
+
+  ClusterShape shape_;
+  std::optional<chaos::Experiment> experiment_;
+};
+
+TestResult RunBroken(fixtures::SimCluster& cluster, const Job& job) {
+  chaos::Nemesis nemesis(cluster, {.seed = StableHash(job.behaviour.name(), job.seed) ^ job.salt});
+  TestResult result = conformance::RunJob(job, cluster, DisturbanceOf(nemesis));
+  for (const auto& [name, tally] : nemesis.tallies()) {
+    result.timeline.push_back({{}, std::string(kFaultsInjected), name, std::to_string(tally.begun)});
+  }
+  for (const auto& [name, tally] : nemesis.tallies()) {
+    if (tally.bit > 0) result.timeline.push_back({{}, std::string(kFaultsBit), name, std::to_string(tally.bit)});
+  }
+  for (const auto& [effect, count] : cluster.faults()->Effects()) {
+    if (count > 0) result.timeline.push_back({{}, std::string(kFaultEffects), effect, std::to_string(count)});
+  }
+  return result;
+}
+
+void ShowLog(fixtures::SimCluster& cluster, runtime::Severity level, TestResult& result) {
+  const auto& lines = cluster.world().log_lines();
+  const size_t shown = level < runtime::Severity::kWarning ? kShownDebugLines : kShownLogLines;
+  const size_t first = lines.size() > shown ? lines.size() - shown : 0;
+  const Duration end = result.timeline.empty() ? Duration(0) : result.timeline.back().at;
+  for (size_t i = first; i < lines.size(); ++i) result.timeline.push_back({end, "log", "line", lines[i]});
+}
+
+}  // namespace
+
+conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis) {
+  conformance::Disturbance disturbance;
+  disturbance.gate.settle = [&] { return nemesis.Settle(); };
+  disturbance.gate.spare = [&](std::string_view component) { nemesis.Spare(component); };
+  disturbance.gate.overlapped = [&](Time since) { return nemesis.Overlapped(since); };
+  disturbance.gate.resume = [&] { nemesis.Start(); };
+  disturbance.begin = [&] { nemesis.Start(); };
+  disturbance.end = [&] { return nemesis.Settle(); };
+  disturbance.log = [&] { return nemesis.log(); };
+  return disturbance;
+}
+
+fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& entry, const Job& job) {
+  fixtures::SimClusterOptions options;
+  options.seed = StableHash(job.behaviour.name(), job.seed);
+  options.tls = shape.tls == TlsChoice::kDrawn ? Random(options.seed).Fork("tls").Below(10) == 0
+                                               : shape.tls == TlsChoice::kAlways;
+  options.least_severity = shape.log_level;
+  options.members = static_cast<int>(std::max<int64_t>(shape.members, Needed(entry, "members")));
+  options.nodes = static_cast<int>(std::max<int64_t>(shape.nodes, NeededNodes(entry)));
+  options.apiservers = static_cast<int>(std::max<int64_t>(1, Needed(entry, "apiservers")));
+  options.dual_stack = HasTwoFamilies(shape, entry);
+  options.dns = Needed(entry, "dns") > 0;
+  options.ingress = Needed(entry, "ingress") > 0;
+  options.static_pods = Needed(entry, "static-pods") > 0;
+  options.joining = Needed(entry, "joining-node") > 0;
+  options.cloud = Needed(entry, "cloud") > 0 || entry.id.starts_with("services/load-balancer/");
+  options.storage_driver = Needed(entry, "storage-driver") > 0;
+  options.device_driver = Needed(entry, "device-driver") > 0;
+  options.outside_identities = Needed(entry, "outside-identities") > 0;
+  options.audited = Needed(entry, "audit-webhook") > 0;
+  options.metrics_ports = Needed(entry, "metrics-ports") > 0;
+  options.tls = options.tls && !options.outside_identities;
+  options.store_only = entry.area() == kStoreArea;
+  options.release = shape.release;
+  return options;
+}
+
+TestResult RunInSim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job) {
+  TestResult result;
+  if (!cluster.AwaitReady()) {
+    result = NotReady(job);
+  } else {
+    result = shape.faults && !BreaksByItself(entry) ? RunBroken(cluster, job) : conformance::RunJob(job, cluster);
+  }
+  if (cluster.has_tls())
+    result.timeline.insert(result.timeline.begin(), {{}, std::string(kWorld), "tls", "on every connection"});
+  if (result.outcome == Outcome::kFail) ShowLog(cluster, shape.log_level, result);
+  return result;
+}
+
+std::unique_ptr<BackendHost> MakeSimHost(const ClusterShape& shape) { return std::make_unique<SimHost>(shape); }
+
+}  // namespace kp::cli

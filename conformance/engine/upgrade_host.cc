@@ -1,0 +1,112 @@
+// Behaviours while their cluster is upgraded. A test meets one step each time that it waits for something, and is
+// repeated on new clusters until it has met all steps, there and back.
+#include <utility>
+
+#include "chaos/experiments/upgrade/upgrade_rounds.h"
+#include "conformance/engine/sim_host.h"
+#include "fixtures/processes/process_cluster.h"
+#include "reference/base/mutant.h"
+
+namespace kp::cli {
+
+using conformance::Entry;
+using conformance::Job;
+using reports::Outcome;
+using reports::TestResult;
+
+namespace {
+
+constexpr Duration kUntilReady = 60s;
+// Where a step took an answer that the test cannot do without, it comes at another moment next.
+constexpr uint64_t kMostMoments = 8;
+
+conformance::Disturbance DisturbanceOf(chaos::UpgradeRounds& rounds) {
+  conformance::Disturbance disturbance;
+  disturbance.gate.settle = [&] { return rounds.Settle(); };
+  disturbance.gate.spare = [&](std::string_view) { rounds.SpareKubelets(); };
+  disturbance.gate.overlapped = [&](Time since) { return rounds.Overlapped(since); };
+  disturbance.gate.resume = [&] { rounds.Start(); };
+  disturbance.begin = [&] { rounds.Start(); };
+  disturbance.end = [&] { return rounds.End(); };
+  disturbance.log = [&] { return rounds.TakeLog(); };
+  return disturbance;
+}
+
+class UpgradeHost : public BackendHost {
+ public:
+  UpgradeHost(ClusterShape shape, std::unique_ptr<BackendHost> usual)
+      : shape_(std::move(shape)), usual_(std::move(usual)) {}
+
+  fixtures::Backend backend() const override { return usual_->backend(); }
+  conformance::Capabilities Offers(const Entry& entry) const override { return usual_->Offers(entry); }
+
+  std::optional<std::string> Lacks(const Entry& entry) override {
+    if (entry.area() == kStoreArea) return "the store is not upgraded";
+    if (BreaksByItself(entry)) return "it stops components itself";
+    conformance::Capabilities afterwards = Offers(entry);
+    afterwards["minor-release"] = shape_.upgrade_to;
+    return conformance::NotApplicable(entry, name(), afterwards);
+  }
+
+  TestResult Run(const Job& job, const Entry& entry) override {
+    Job attempt = job;
+    for (size_t first = 0;;) {
+      const Result<std::unique_ptr<fixtures::Cluster>> cluster = MakeClusterFor(job, entry);
+      if (!cluster.ok()) return NoCluster(job, cluster.status().message());
+      chaos::UpgradeRounds rounds(**cluster, shape_.release, shape_.upgrade_to,
+                                  StableHash(job.behaviour.name(), job.seed) + first * kMostMoments + attempt.salt);
+      if (!rounds.SkipTo(first)) return NoCluster(job, "it is not healthy " + rounds.When());
+      TestResult result = conformance::RunJob(attempt, **cluster, DisturbanceOf(rounds));
+      if (result.outcome == Outcome::kInconclusive && ++attempt.salt < kMostMoments) continue;
+      if (result.outcome == Outcome::kFail) result.message = rounds.When() + ": " + result.message;
+      if (result.outcome != Outcome::kPass || !rounds.Left()) return result;
+      first = *rounds.Left();
+      attempt.salt = 0;
+    }
+  }
+
+  std::string ServerIdentity() const override {
+    return KubernetesVersion(shape_.release) + " to " + KubernetesVersion(shape_.upgrade_to) + " of kubeproof";
+  }
+  std::string RecipeFlags() const override {
+    return usual_->RecipeFlags() + " --upgrade-to " + chaos::ReleaseName(shape_.upgrade_to);
+  }
+
+ private:
+  static TestResult NoCluster(const Job& job, const std::string& why) {
+    TestResult result = conformance::ResultOf(job);
+    result.outcome = Outcome::kFail;
+    result.message = std::string(kSetupFailed) + why;
+    return result;
+  }
+
+  Result<std::unique_ptr<fixtures::Cluster>> MakeClusterFor(const Job& job, const Entry& entry) const {
+    const fixtures::SimClusterOptions options = SimOptions(shape_, entry, job);
+    if (backend() == fixtures::Backend::kSim) {
+      auto cluster = std::make_unique<fixtures::SimCluster>(options);
+      if (!cluster->AwaitReady(kUntilReady)) return Status(Code::kUnavailable, "the cluster was not ready in time");
+      return std::unique_ptr<fixtures::Cluster>(std::move(cluster));
+    }
+    auto cluster = fixtures::ProcessCluster::Start({.program = "/proc/self/exe",
+                                                    .members = options.members,
+                                                    .nodes = options.nodes,
+                                                    .mutant = ActiveMutant(),
+                                                    .release = options.release,
+                                                    .static_pods = options.static_pods,
+                                                    .dual_stack = options.dual_stack});
+    if (!cluster.ok()) return cluster.status();
+    if (Status ready = (*cluster)->AwaitReady(kUntilReady); !ready.ok()) return ready;
+    return std::unique_ptr<fixtures::Cluster>(*std::move(cluster));
+  }
+
+  const ClusterShape shape_;
+  const std::unique_ptr<BackendHost> usual_;
+};
+
+}  // namespace
+
+std::unique_ptr<BackendHost> MakeUpgradeHost(const ClusterShape& shape, std::unique_ptr<BackendHost> usual) {
+  return std::make_unique<UpgradeHost>(shape, std::move(usual));
+}
+
+}  // namespace kp::cli

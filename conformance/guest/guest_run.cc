@@ -1,0 +1,252 @@
+#include "conformance/guest/guest_run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "conformance/explanation.h"
+#include "conformance/guest/direct_call.h"
+#include "conformance/guest/footprint.h"
+#include "conformance/test_image.h"
+#include "reports/verdict.h"
+
+namespace kp::conformance {
+namespace {
+
+using reports::Outcome;
+using reports::TestResult;
+
+// For the probes, for a health check, and for the tests that create a second namespace.
+constexpr int kReservedNamespaces = 3;
+constexpr int kMostPodsPerNode = 12;
+constexpr Duration kBetweenHealthChecks = 2min;
+// A health check waits this long on a cluster that was slow lately: a component may be restarting.
+constexpr Duration kPatienceUnderLoad = 3min;
+constexpr Duration kStuckAfter = 3min;
+// The object of the timeline entry by which a worker hands a namespace back.
+constexpr std::string_view kSpareEntry = "spare namespace";
+
+bool NeedsCapability(const Entry& entry, std::string_view capability) {
+  return std::ranges::any_of(entry.needs, [&](const Need& need) { return need.capability == capability; });
+}
+
+// A cluster has only one API for external metrics.
+bool ServesMetrics(const Entry& entry) { return entry.area() == "autoscaling" && NeedsCapability(entry, "disruption"); }
+bool NeedsScheduler(const Entry& entry) { return RunsPods(entry) || entry.area() == "scheduling"; }
+
+// Tests of other areas look at what controllers put into a new namespace, or always leave traces in it.
+bool SharesNamespace(const Entry& entry) {
+  return !RunsPods(entry) && (entry.area() == "api" || entry.area() == "validation" || entry.area() == "config");
+}
+
+}  // namespace
+
+bool RunsPods(const Entry& entry) { return NeedsCapability(entry, "nodes") || NeedsCapability(entry, "dns"); }
+
+int PodTestsAtOnce(int nodes, Duration pod_start_time) {
+  constexpr Duration kPrompt = 6s;
+  const int most = std::clamp(5 * nodes, 5, 12);
+  return pod_start_time <= kPrompt ? most : std::max(2, static_cast<int>(most * kPrompt / pod_start_time));
+}
+
+GuestRun::GuestRun(fixtures::Cluster& cluster, GuestOptions options)
+    : cluster_(cluster), options_(std::move(options)) {}
+
+// Null if the user may not create it: the run then goes without measurements.
+const ProbeSite* GuestRun::Site() {
+  if (!site_) site_ = CreateProbeSite(cluster_, options_.mark, options_.namespace_labels);
+  return site_->ok() ? &**site_ : nullptr;
+}
+
+ReactionTimes GuestRun::AllReactions() const {
+  ReactionTimes times = census_ ? census_->deletion_times() : ReactionTimes();
+  if (meter_) times.insert(times.end(), meter_->times().begin(), meter_->times().end());
+  return times;
+}
+
+bool GuestRun::FindOutage() {
+  has_unchecked_failure_ = false;
+  if (!outages_.empty() || Site() == nullptr) return !outages_.empty();
+  HealthCheckOptions check{.nodes = checks_nodes_, .interrupted = options_.interrupted};
+  const Time now = cluster_.env().Now();
+  const bool has_backlog = census_ && census_->terminating() > kReservedNamespaces;
+  if (has_backlog || !OverloadDuring(AllReactions(), now - kPatienceUnderLoad, now).empty()) {
+    check.patience = kPatienceUnderLoad;
+  }
+  if (census_) {
+    check.saw_namespace_go = [this, before = census_->deletion_times().size()] {
+      return census_->deletion_times().size() > before;
+    };
+  }
+  outages_ = CheckHealth(cluster_, *Site(), check);
+  last_check_ = cluster_.env().Now();
+  return !outages_.empty();
+}
+
+void GuestRun::Add(const std::map<size_t, const Entry*>& tests) {
+  tests_.insert(tests.begin(), tests.end());
+  for (const auto& [index, entry] : tests) waiting_.push_back(index);
+  // Tests with pods take longest, so they start first, and the others fill the gaps.
+  std::ranges::stable_sort(waiting_, {}, [this](size_t index) {
+    return std::pair(RunsAlone(*tests_.at(index)), !RunsPods(*tests_.at(index)));
+  });
+}
+
+void GuestRun::Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection) {
+  Add(tests);
+  checks_nodes_ = std::ranges::any_of(selection, [](const Entry* entry) { return NeedsScheduler(*entry); });
+  const api::Value nodes = ReadDirectly(cluster_, "/api/v1/nodes");
+  nodes_ = static_cast<int>(std::ranges::count_if(nodes["items"].items(), TakesTestPods));
+  if (checks_nodes_ && std::ranges::any_of(nodes["items"].items(), IsDown)) FindOutage();
+  census_.emplace(cluster_, options_.mark);
+  if (Site() == nullptr) return;
+  meter_.emplace(cluster_, *Site());
+  meter_->MeasureControlPlane();
+  if (std::ranges::any_of(tests_, [](const auto& test) { return RunsPods(*test.second); })) meter_->MeasurePods();
+}
+
+bool GuestRun::Poll() {
+  cluster_.Pump([] { return false; }, 2ms);
+  CheckStuckNamespaces();
+  std::erase_if(waiting_, [this](size_t index) { return WasBlocked(index); });
+  return !waiting_.empty();
+}
+
+bool GuestRun::IsBlocked(const Entry& entry) const {
+  return std::ranges::any_of(outages_, [&](const Outage& outage) {
+    return outage.blocks == Outage::Blocks::kAll || (outage.blocks == Outage::Blocks::kPods && NeedsScheduler(entry));
+  });
+}
+
+// Every namespace that exists now may be terminating a moment later.
+bool GuestRun::HasRoomForNamespace() const {
+  const int alive = static_cast<int>(running_.size() + spares_.size());
+  return census_->terminating() + alive + kReservedNamespaces < kMostTerminatingNamespaces;
+}
+
+// The run would otherwise wait for ever.
+void GuestRun::CheckStuckNamespaces() {
+  const auto is_stuck = [this] {
+    return running_.empty() && !waiting_.empty() && !HasRoomForNamespace() &&
+           cluster_.env().Now() - census_->last_progress() > kStuckAfter;
+  };
+  if (!is_stuck()) return;
+  if (FindOutage() && std::ranges::all_of(waiting_, [this](size_t index) { return WasBlocked(index); })) return;
+  if (!is_stuck()) return;
+  std::string evidence = "no namespace has finished terminating for " + FormatDuration(kStuckAfter);
+  if (!census_->SomeTerminating().empty()) {
+    const api::Value ns = ReadDirectly(cluster_, "/api/v1/namespaces/" + census_->SomeTerminating());
+    if (!ns.is_null()) evidence += ", such as " + DescribeObject(ns);
+  }
+  outages_.push_back({"namespaces", evidence, Outage::Blocks::kAll});
+}
+
+bool GuestRun::RunsAlone(const Entry& entry) const {
+  // An API that is unavailable holds up the deletion of all namespaces.
+  return NeedsCapability(entry, "disruption") && (!options_.is_disposable || entry.id.starts_with("api/aggregation/"));
+}
+
+bool GuestRun::MayStart(const Entry& entry) const {
+  if (IsBlocked(entry)) return false;
+  if (options_.has_own_cluster(entry)) {
+    const auto has_own = [this](const auto& test) { return options_.has_own_cluster(*tests_.at(test.first)); };
+    return std::ranges::count_if(running_, has_own) < options_.most_own_clusters;
+  }
+  if (!HasRoomForNamespace() && (spares_.empty() || !SharesNamespace(entry))) return false;
+  int pod_tests = 0;
+  for (const auto& [index, began] : running_) {
+    if (options_.has_own_cluster(*tests_.at(index))) continue;
+    if (RunsAlone(entry) || RunsAlone(*tests_.at(index))) return false;
+    if (ServesMetrics(entry) && ServesMetrics(*tests_.at(index))) return false;
+    pod_tests += RunsPods(*tests_.at(index)) ? 1 : 0;
+  }
+  if (!RunsPods(entry) || pod_tests == 0) return true;
+  return pod_tests < PodTestsAtOnce(nodes_, meter_ ? meter_->PodStartTime() : Duration(0)) &&
+         census_->pods() < kMostPodsPerNode * std::max(nodes_, 1);
+}
+
+std::optional<size_t> GuestRun::Next() {
+  const auto next = std::ranges::find_if(waiting_, [this](size_t index) { return MayStart(*tests_.at(index)); });
+  if (next == waiting_.end()) return std::nullopt;
+  const size_t index = *next;
+  waiting_.erase(next);
+  next_shares_ = SharesNamespace(*tests_.at(index)) && !options_.has_own_cluster(*tests_.at(index));
+  next_spare_.clear();
+  if (next_shares_ && !spares_.empty()) {
+    next_spare_ = std::move(spares_.back());
+    spares_.pop_back();
+  }
+  running_[index] = cluster_.env().Now();
+  return index;
+}
+
+TestResult GuestRun::Run(Job job, fixtures::Cluster& cluster) const {
+  // The names of an earlier run may still be in use there.
+  job.salt = cluster.env().random().Next();
+  job.mark = options_.mark;
+  job.namespace_labels = options_.namespace_labels;
+  Footprint footprint({options_.mark, next_shares_, next_spare_});
+  TestResult result = RunJob(job, cluster);
+  if (!footprint.spare().empty()) result.timeline.push_back({{}, std::string(kSpareEntry), "", footprint.spare()});
+  return result;
+}
+
+void GuestRun::TakeSpareFrom(TestResult& result) {
+  if (result.timeline.empty() || result.timeline.back().object != kSpareEntry) return census_->ExpectDeletion();
+  spares_.push_back(std::move(result.timeline.back().detail));
+  result.timeline.pop_back();
+}
+
+std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result) {
+  const Time began = running_.extract(index).mapped();
+  const Time ended = began + result.duration;
+  TakeSpareFrom(result);
+  const auto first_attempt = repeated_.find(index);
+  if (first_attempt != repeated_.end()) {
+    result.steps.insert(result.steps.begin(), {{}, "the first attempt had no verdict", first_attempt->second, true});
+  }
+  const bool hit_obstacle = result.message.find(std::string(kMayBeWhy) + "within ") != std::string::npos;
+  if (result.outcome != Outcome::kFail && !hit_obstacle) return result;
+  has_unchecked_failure_ = true;
+  if (!IsTimeout(result.message) && !hit_obstacle) return result;
+  // No test starts during the check, so that the cluster has less and less to do.
+  if (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks) FindOutage();
+  if (!outages_.empty() || hit_obstacle || !meter_) return result;
+  // A backlog of the namespace controller delays no other test.
+  const bool deletes_namespaces = tests_.at(index)->area() == "namespaces";
+  const std::string evidence = OverloadDuring(deletes_namespaces ? AllReactions() : meter_->times(), began, ended);
+  if (evidence.empty()) return result;
+  result.outcome = Outcome::kInconclusive;
+  result.message = "the cluster was overloaded" + std::string(kMayBeWhy) + result.message +
+                   "\nmeasured during the test: " + evidence;
+  if (first_attempt != repeated_.end()) return result;
+  repeated_[index] = result.message;
+  waiting_.push_back(index);
+  return std::nullopt;
+}
+
+void GuestRun::CheckFailures() {
+  if (has_unchecked_failure_) FindOutage();
+}
+
+std::vector<TestResult> GuestRun::Finish(std::string_view backend) {
+  const std::string reactions = SummarizeReactions(AllReactions());
+  if (!reactions.empty()) summary_ = "median reaction times: " + reactions + "\n";
+  summary_ += "peak load: " + std::to_string(census_->most_terminating()) + " terminating namespaces, " +
+              std::to_string(census_->most_pods()) + " pods\n";
+  if (!repeated_.empty()) {
+    summary_ +=
+        "tests that ran again after a timeout on the overloaded cluster: " + std::to_string(repeated_.size()) + "\n";
+  }
+  meter_.reset();
+  census_.reset();
+  std::vector<TestResult> results;
+  for (const Outage& outage : outages_) {
+    results.push_back({.id = std::string(reports::kOutagePrefix) + outage.component,
+                       .backend = std::string(backend),
+                       .outcome = Outcome::kFail,
+                       .message = outage.evidence});
+  }
+  return results;
+}
+
+}  // namespace kp::conformance

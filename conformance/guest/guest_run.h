@@ -1,0 +1,102 @@
+// The part of a run that adapts to a real cluster. It decides when each test may start, passes empty namespaces on, and
+// tells the failures of a broken cluster from the timeouts of an overloaded one.
+//
+// It lives in the parent process, with a connection of its own. A worker that is forked right after Next calls Run.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "conformance/catalogue.h"
+#include "conformance/guest/health_check.h"
+#include "conformance/guest/reaction_meter.h"
+#include "conformance/guest/run_census.h"
+#include "conformance/runner.h"
+
+namespace kp::conformance {
+
+inline constexpr int kMostTerminatingNamespaces = 25;
+
+// Whether the behaviour's test runs pods. One that asks the cluster's DNS does so from a pod.
+bool RunsPods(const Entry& entry);
+
+// How many tests with pods may run at once, given the time that the latest pod took to start.
+int PodTestsAtOnce(int nodes, Duration pod_start_time);
+
+struct GuestOptions {
+  std::string mark;  // see Context::KeepToOwn
+  api::Value namespace_labels = {};
+  std::function<bool()> interrupted = [] { return false; };
+  // The cluster exists only for the run, so disruptive tests may run beside others that they do not disturb.
+  bool is_disposable = false;
+  // Tests that use another cluster beside this one, and how many of them may run at once.
+  std::function<bool(const Entry&)> has_own_cluster = [](const Entry&) { return false; };
+  int most_own_clusters = 1;
+};
+
+class GuestRun {
+ public:
+  GuestRun(fixtures::Cluster& cluster, GuestOptions options);
+
+  // Checks the cluster's health, unless an outage is known already. Returns whether there is one.
+  bool FindOutage();
+
+  // `tests` are the entries of the jobs, by their index. `selection` includes those that are not applicable, perhaps
+  // only because nodes are down.
+  void Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection);
+  // Further tests of the same selection, such as those of the next seed.
+  void Add(const std::map<size_t, const Entry*>& tests);
+  // Lets the measurements progress; call it several times a second. Returns whether tests are still waiting.
+  bool Poll();
+  // The test that may start now.
+  std::optional<size_t> Next();
+  // In the worker. `cluster` is the worker's own connection.
+  reports::TestResult Run(Job job, fixtures::Cluster& cluster) const;
+  // The final result; nothing if the test had no verdict and will run once more.
+  std::optional<reports::TestResult> Judge(size_t index, reports::TestResult result);
+  // After the last test: looks for an outage if a test has failed since the latest health check.
+  void CheckFailures();
+  // Stops measuring. Returns a failed result for each outage, so that every report shows it.
+  std::vector<reports::TestResult> Finish(std::string_view backend);
+
+  // Whether an outage kept the test from running.
+  bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }
+  bool has_outage() const { return !outages_.empty(); }
+  // Lines about the cluster's reaction times and the run's load.
+  const std::string& summary() const { return summary_; }
+
+ private:
+  const ProbeSite* Site();
+  ReactionTimes AllReactions() const;
+  bool IsBlocked(const Entry& entry) const;
+  bool HasRoomForNamespace() const;
+  bool RunsAlone(const Entry& entry) const;
+  bool MayStart(const Entry& entry) const;
+  void CheckStuckNamespaces();
+  void TakeSpareFrom(reports::TestResult& result);
+
+  fixtures::Cluster& cluster_;
+  const GuestOptions options_;
+  std::optional<Result<ProbeSite>> site_;
+  std::optional<ReactionMeter> meter_;
+  std::optional<RunCensus> census_;
+  std::map<size_t, const Entry*> tests_;
+  std::deque<size_t> waiting_;
+  std::map<size_t, Time> running_;          // since when
+  std::map<size_t, std::string> repeated_;  // why the first attempt had no verdict
+  std::vector<std::string> spares_;
+  std::string next_spare_;
+  bool next_shares_ = false;
+  bool checks_nodes_ = true;
+  int nodes_ = 0;  // that take the tests' pods
+  std::vector<Outage> outages_;
+  std::optional<Time> last_check_;
+  bool has_unchecked_failure_ = false;
+  std::string summary_;
+};
+
+}  // namespace kp::conformance

@@ -1,0 +1,167 @@
+#include "conformance/guest/image_probe.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "conformance/test_image.h"
+#include "reference/base/strings.h"
+
+namespace kp::conformance {
+namespace {
+
+using api::Arr;
+using api::Obj;
+using api::Value;
+using client::kNodes;
+using client::kPods;
+
+constexpr size_t kMostPods = 20;
+constexpr Duration kPatience = 90s;  // the image is small, but its registry may be far away
+constexpr Duration kLookEvery = 250ms;
+constexpr int kCode = 7;  // no other program ends by this one when it is told "exit 7"
+constexpr size_t kLongestReason = 400;
+
+// "linux/arm64"; a shared image may be for some platforms alone.
+std::string PlatformOf(const Value& node) {
+  const Value& info = node["status"]["nodeInfo"];
+  return info["operatingSystem"].str() + "/" + info["architecture"].str();
+}
+
+// The first of each platform, then the second of each, and so on.
+std::vector<Value> Chosen(const std::vector<Value>& nodes) {
+  std::map<std::string, int> seen;
+  std::vector<std::pair<int, Value>> ranked;
+  for (const Value& node : nodes) ranked.emplace_back(seen[PlatformOf(node)]++, node);
+  std::ranges::stable_sort(ranked, {}, &std::pair<int, Value>::first);
+  std::vector<Value> chosen;
+  for (const auto& [rank, node] : ranked) {
+    if (chosen.size() < kMostPods) chosen.push_back(node);
+  }
+  return chosen;
+}
+
+// "reason: message" on one line, without what gRPC adds.
+std::string Words(const Value& state) {
+  std::string text = state["message"].str();
+  if (const size_t at = text.find(" desc = "); text.starts_with("rpc error: ") && at != std::string::npos) {
+    text.erase(0, at + std::string_view(" desc = ").size());
+  }
+  std::ranges::replace(text, '\n', ' ');
+  if (text.size() > kLongestReason) text = text.substr(0, kLongestReason) + "...";
+  const std::string reason = state["reason"].str();
+  return reason + (reason.empty() || text.empty() ? "" : ": ") + text;
+}
+
+std::string Probe(Context& t, const std::string& pod, const Value& node) {
+  Value spec = TestPodSpec(Arr({TestContainer("c", {"exit", std::to_string(kCode)})}))
+                   .With("restartPolicy", "Never")
+                   .With("terminationGracePeriodSeconds", 0);
+  if (const Value& name = node["metadata"]["name"]; !name.is_null()) spec = spec.With("nodeName", name);
+  const auto made =
+      t.Create(kPods, Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", Obj({{"name", pod}})}, {"spec", spec}}));
+  return made.ok() ? "" : made.error().message();
+}
+
+// One reason, where all have the same; else each node that has one.
+std::string Summary(const std::vector<Value>& nodes, const std::vector<std::string>& troubles) {
+  if (std::ranges::adjacent_find(troubles, std::ranges::not_equal_to()) == troubles.end()) return troubles[0];
+  std::vector<std::string> parts;
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    if (troubles[i].empty()) continue;
+    parts.push_back(nodes[i]["metadata"]["name"].str() + " (" + PlatformOf(nodes[i]) + "): " + troubles[i]);
+  }
+  return Join(parts, "; ") + "; cordon these nodes to test on the others";
+}
+
+// Whoever may not see nodes leaves them to the scheduler, as one without a name.
+std::vector<Value> NodesThatTakePods(Context& t) {
+  std::vector<Value> nodes;
+  try {
+    nodes = t.MustList(kNodes);
+  } catch (const TestEnd&) {
+    return {Value::EmptyObject()};
+  }
+  std::erase_if(nodes, [](const Value& node) { return !TakesPods(node); });
+  return nodes;
+}
+
+}  // namespace
+
+bool TakesPods(const Value& node) {
+  const auto keeps_off = [](const Value& taint) { return taint["effect"].AsString() != "PreferNoSchedule"; };
+  const auto is_ready = [](const Value& condition) {
+    return condition["type"].AsString() == "Ready" && condition["status"].AsString() == "True";
+  };
+  return !node["spec"]["unschedulable"].AsBool() && std::ranges::none_of(node["spec"]["taints"].items(), keeps_off) &&
+         std::ranges::any_of(node["status"]["conditions"].items(), is_ready);
+}
+
+std::optional<std::string> TroubleOf(const Value& pod) {
+  const auto statuses = pod["status"]["containerStatuses"].items();
+  // Beside it there may be what the cluster puts into each pod.
+  const auto own = std::ranges::find_if(statuses, [](const Value& status) { return status["name"] == Value("c"); });
+  const Value state = own == statuses.end() ? Value() : (*own)["state"];
+  if (const Value& ended = state["terminated"]; !ended.is_null()) {
+    if (ended["exitCode"].AsInt() == kCode) return "";
+    return "it behaves differently from the test image: exit code " + std::to_string(ended["exitCode"].AsInt()) + ", " +
+           Words(ended);
+  }
+  if (pod["status"]["phase"].AsString() == "Failed") return Words(pod["status"]);
+  const std::string_view reason = state["waiting"]["reason"].AsString();
+  if (reason.empty() || reason == "ContainerCreating" || reason == "PodInitializing") return std::nullopt;
+  return Words(state["waiting"]);
+}
+
+ImageProbe JudgeImage(const std::vector<Value>& all, const std::vector<Value>& tried,
+                      const std::vector<std::string>& troubles) {
+  std::map<std::string, std::string> trouble_of;  // by platform
+  for (size_t i = 0; i < tried.size(); ++i) {
+    std::string& trouble = trouble_of[PlatformOf(tried[i])];
+    if (trouble.empty()) trouble = troubles[i];
+  }
+  std::map<std::string, int> able;
+  for (const Value& node : all) {
+    if (trouble_of[PlatformOf(node)].empty()) ++able[PlatformOf(node)];
+  }
+  ImageProbe probe{static_cast<int>(all.size())};
+  if (able.empty()) probe.trouble = Summary(tried, troubles);
+  if (able.empty() || able.size() == trouble_of.size()) return probe;
+  const auto& [platform, nodes] = *std::ranges::max_element(able, {}, [](const auto& entry) { return entry.second; });
+  const size_t slash = platform.find('/');
+  probe.nodes = nodes;
+  probe.selector =
+      Obj({{"kubernetes.io/os", platform.substr(0, slash)}, {"kubernetes.io/arch", platform.substr(slash + 1)}});
+  for (const auto& [other, trouble] : trouble_of) {
+    if (trouble.empty()) continue;
+    probe.others += (probe.others.empty() ? "" : "; ") + other + ": " + trouble;
+  }
+  return probe;
+}
+
+ImageProbe ProbeTestImage(Context& t, const std::function<bool()>& patient) {
+  const std::vector<Value> all = NodesThatTakePods(t);
+  if (all.empty()) return {};
+  const std::vector<Value> nodes = Chosen(all);
+  std::vector<std::string> troubles;
+  for (size_t i = 0; i < nodes.size(); ++i) troubles.push_back(Probe(t, "probe-" + std::to_string(i), nodes[i]));
+  const Time deadline = t.cluster().env().Now() + kPatience;
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    while (troubles[i].empty()) {
+      const Value pod = t.MustGet(kPods, "probe-" + std::to_string(i));
+      if (const auto trouble = TroubleOf(pod)) {
+        troubles[i] = *trouble;
+        break;
+      }
+      if (!patient()) troubles[i] = "the time ran out before the pod could start";
+      if (t.cluster().env().Now() > deadline) {
+        troubles[i] = kDidNotStart + FormatDuration(kPatience);
+      }
+      if (troubles[i].empty()) t.Sleep(kLookEvery);
+    }
+  }
+  return JudgeImage(all, nodes, troubles);
+}
+
+}  // namespace kp::conformance

@@ -1,0 +1,65 @@
+#include "conformance/guest/refusal.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "conformance/runner.h"
+#include "fixtures/simulated/sim_cluster.h"
+
+namespace kp::conformance {
+namespace {
+
+using api::ApiStatus;
+using testing::HasSubstr;
+using Kind = TestEnd::Kind;
+
+TEST(EndOfGuest, IsForWhatOwnersRefuse) {
+  const struct {
+    ApiStatus refusal;
+    Kind kind;
+    const char* words;
+  } cases[] = {
+      {ApiStatus(400, "", "admission webhook \"a.example\" denied the request: no"), Kind::kInapplicable, "a.example"},
+      {ApiStatus(422, "", "pods \"p\" is forbidden: ValidatingAdmissionPolicy 'a' denied request: no"),
+       Kind::kInapplicable, "ValidatingAdmissionPolicy 'a'"},
+      {ApiStatus(403, "", "pods \"p\" is forbidden: violates PodSecurity \"restricted:latest\": hostPID"),
+       Kind::kInapplicable, "restricted:latest"},
+      {ApiStatus(403, "", "pods is forbidden: User \"jane\" cannot list resource \"pods\""), Kind::kInapplicable,
+       "user cannot list"},
+      {ApiStatus(400, "", "Upgrade request required"), Kind::kInapplicable, "WebSockets"},
+      {ApiStatus::Unauthorized(), Kind::kInconclusive, "credentials"},
+  };
+  for (const auto& c : cases) {
+    const auto end = EndOfGuest(c.refusal, false);
+    ASSERT_TRUE(end) << c.refusal.message();
+    EXPECT_EQ(end->kind, c.kind) << end->message;
+    EXPECT_THAT(end->message, HasSubstr(c.words));
+  }
+  EXPECT_FALSE(EndOfGuest(ApiStatus(403, "", "exceeded quota: small"), false)) << "Kubernetes refuses this itself";
+  EXPECT_FALSE(EndOfGuest(ApiStatus::Unauthorized(), true)) << "a stranger's";
+}
+
+TEST(IsPassing, IsWhatAnotherTryMayChange) {
+  EXPECT_TRUE(IsPassing(ApiStatus::TooManyRequests("later", 1)));
+  EXPECT_TRUE(IsPassing(ApiStatus::ServiceUnavailable("starting")));
+  EXPECT_TRUE(IsPassing(ApiStatus::InternalError("failed calling webhook \"a\": timeout")));
+  EXPECT_FALSE(IsPassing(ApiStatus::InternalError("it cannot be done")));
+  EXPECT_FALSE(IsPassing(ApiStatus(409, "Conflict", "")));
+}
+
+TEST(RunJob, GivesNoVerdictWhereSomethingWasInTheWay) {
+  fixtures::SimCluster cluster({.seed = 1, .nodes = 0});
+  ASSERT_TRUE(cluster.AwaitReady(30s));
+  Job job;
+  job.behaviour = {.id = "a/b/c", .body = [](Context& t) { t.Fail("it is wrong"); }};
+  EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail);
+  job.obstacle = [](Context&) { return std::string(); };
+  EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail) << "nothing was";
+  job.obstacle = [](Context&) { return std::string("no node has room"); };
+  const reports::TestResult result = RunJob(job, cluster);
+  EXPECT_EQ(result.outcome, reports::Outcome::kInconclusive);
+  EXPECT_EQ(result.message, "no node has room; this may be why the test failed: it is wrong");
+}
+
+}  // namespace
+}  // namespace kp::conformance

@@ -1,0 +1,111 @@
+#include "reference/apiserver/kinds/core/pod/pod_resize.h"
+
+#include <algorithm>
+#include <string>
+
+#include "reference/api/policy/qos_class.h"
+#include "reference/apiserver/kinds/checked.h"
+#include "reference/apiserver/kinds/core/limits.h"
+
+namespace kp::apiserver {
+
+using api::FieldCauses;
+using api::Value;
+
+namespace {
+
+constexpr const char* kLists[] = {"initContainers", "containers"};
+constexpr const char* kParts[] = {"requests", "limits"};
+
+void CheckKept(const Checked& amounts, const Value& before, std::string_view what) {
+  const auto members = before.members();
+  const bool kept =
+      std::ranges::all_of(members, [&](const api::Member& member) { return amounts.value().Has(member.key.text()); });
+  if (!kept) amounts.Forbidden("resource " + std::string(what) + " cannot be removed");
+}
+
+const Value& NameOf(const Value& container) { return container["name"]; }
+
+// Whether these are the containers of `old`, in their order. Source: validatePodResizeContainerOrdering.
+bool CheckOrder(const Checked& spec, const Value& old) {
+  bool kept = true;
+  for (const std::string list : {"containers", "initContainers"}) {
+    const Checked containers = spec[list];
+    if (containers.size() != old[list].size()) {
+      containers.Forbidden(list + " may not be added or removed on resize");
+      kept = false;
+      continue;
+    }
+    for (size_t i = 0; i < old[list].size(); ++i) {
+      const Checked name = containers.Item(i)["name"];
+      if (name.value() == NameOf(old[list][i])) continue;
+      name.Forbidden(list + " may not be renamed or reordered on resize");
+      kept = false;
+    }
+  }
+  return kept;
+}
+
+Value WithoutCompute(const Value& amounts) {
+  const Value rest = amounts.Without("cpu").Without("memory");
+  return rest.empty() ? Value() : rest;
+}
+
+}  // namespace
+
+Value WithResourcesOf(const Value& pod, const Value& other) {
+  Value spec = pod["spec"];
+  for (const char* list : kLists) {
+    const Value& before = pod["spec"][list];
+    const Value& wanted = other["spec"][list];
+    // Other containers, or another order, are for CheckResize to refuse.
+    if (!std::ranges::equal(before.items(), wanted.items(), {}, NameOf, NameOf)) {
+      spec = spec.With(list, wanted);
+      continue;
+    }
+    for (size_t i = 0; i < before.size(); ++i) {
+      const Value& resources = wanted[i]["resources"];
+      if (resources == before[i]["resources"]) continue;
+      spec = spec.With(list, spec[list].WithItem(i, before[i].With("resources", resources)));
+    }
+  }
+  return pod.With("spec", spec);
+}
+
+api::ApiStatus AdmitResize(const HookContext& context, const Value& pod) {
+  return CheckLimits(LimitRangesIn(context, pod), "pods", pod);
+}
+
+FieldCauses CheckResize(const Value& pod, const Value& old) {
+  FieldCauses causes;
+  const Checked spec = Checked(pod, "", causes)["spec"];
+  if (old["metadata"]["annotations"].Has("kubernetes.io/config.mirror")) {
+    spec.Forbidden("static pods cannot be resized");
+    return causes;
+  }
+  const Value qos(api::QosClassOf(pod["spec"]));
+  if (qos != Value(api::QosClassOf(old["spec"])))
+    spec.Holding(qos).Invalid("Pod QOS Class may not change as a result of resizing");
+  if (!CheckOrder(spec, old["spec"])) return causes;
+  for (const char* list : kLists) {
+    for (size_t i = 0; i < old["spec"][list].size(); ++i) {
+      const Value& before = old["spec"][list][i]["resources"];
+      const Checked resources = spec[list].Item(i)["resources"];
+      if (list == kLists[0] && old["spec"][list][i]["restartPolicy"].AsString() != "Always") {
+        const bool changed =
+            std::ranges::any_of(kParts, [&](const char* part) { return resources.value()[part] != before[part]; });
+        if (changed) spec.Forbidden("resources for non-sidecar init containers are immutable");
+        continue;
+      }
+      bool others_changed = resources.value()["claims"] != before["claims"];
+      for (const char* part : kParts) {
+        CheckKept(resources[part], before[part], part);
+        others_changed |= WithoutCompute(resources.value()[part]) != WithoutCompute(before[part]);
+      }
+      if (others_changed) spec.Forbidden("only cpu and memory resources are mutable");
+    }
+  }
+  return causes;
+}
+
+}  // namespace kp::apiserver

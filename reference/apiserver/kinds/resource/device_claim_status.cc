@@ -1,0 +1,133 @@
+#include "reference/apiserver/kinds/resource/device_claim_status.h"
+
+#include <algorithm>
+
+#include "reference/apiserver/kinds/condition_rules.h"
+#include "reference/apiserver/kinds/core/pod/pod_affinity.h"
+#include "reference/apiserver/kinds/resource/device_rules.h"
+#include "reference/apiserver/kinds/storage/storage_rules.h"
+#include "reference/base/strings.h"
+
+namespace kp::apiserver {
+
+using api::FieldCauses;
+using api::Value;
+
+namespace {
+
+constexpr int64_t kMaxNames = 32;
+constexpr int64_t kMaxUsers = 256;
+constexpr int64_t kMaxResults = 32;
+constexpr int64_t kMaxSettings = 64;  // of the classes and of the claim
+constexpr int64_t kMaxConditions = 8;
+constexpr int64_t kMaxAddresses = 16;
+
+void CheckRequestName(const Checked& name, const std::set<std::string>& known) {
+  for (std::string_view part : Split(name.text(), '/')) {
+    const Value shown(part);
+    name.Holding(shown).Invalid(api::CheckDns1123Label(part));
+  }
+  if (known.count(name.value().str()) != 0) return;
+  name.Invalid("must be the name of a request in the claim or the name of a request and a subrequest separated by '/'");
+}
+
+void CheckDevice(const Checked& device) {
+  if (!device["driver"].empty()) CheckDriverName(device["driver"]);
+  CheckPoolName(device["pool"]);
+  if (!device["device"].empty()) device["device"].Invalid(api::CheckDns1123Label(device["device"].text()));
+}
+
+void CheckAllocation(const Checked& allocation, const std::set<std::string>& requests) {
+  const Checked results = allocation["devices"]["results"];
+  const Checked config = allocation["devices"]["config"];
+  if (HasAtMost(results, kMaxResults)) {
+    for (const Checked& result : results) {
+      CheckRequestName(result["request"], requests);
+      CheckDevice(result);
+      CheckBindingConditions(result);
+      CheckDeviceTolerations(result["tolerations"]);
+      CheckSkippedOperations(result["skipNodeOperations"]);
+    }
+  }
+  if (HasAtMost(config, kMaxSettings)) {
+    for (const Checked& settings : config) {
+      const std::string_view source = settings["source"].text();
+      if (!source.empty() && source != "FromClass" && source != "FromClaim") {
+        settings["source"].NotSupported({"FromClaim", "FromClass"});
+      }
+      CheckRequestNames(settings["requests"], requests);
+      CheckDeviceSettings(settings);
+    }
+  }
+  if (allocation["nodeSelector"].is_set()) CheckNodeSelector(allocation["nodeSelector"]);
+}
+
+// "driver/pool/device", which names a device.
+std::string IdOf(const Value& device) {
+  const std::string id = device["driver"].str() + "/" + device["pool"].str() + "/" + device["device"].str();
+  return device["shareID"].empty() ? id : id + "/" + device["shareID"].str();
+}
+
+void CheckReports(const Checked& status) {
+  std::set<std::string> allocated;
+  for (const Value& result : status["allocation"]["devices"]["results"].value().items()) allocated.insert(IdOf(result));
+  for (const Checked& device : status["devices"]) {
+    CheckDevice(device);
+    const Value id(IdOf(device.value()));
+    if (allocated.count(id.str()) == 0) device.Holding(id).Invalid("must be an allocated device in the claim");
+    HasAtMost(device["conditions"], kMaxConditions);
+    CheckStandardConditions(device["conditions"]);
+    HasAtMost(device["networkData"]["ips"], kMaxAddresses);
+  }
+}
+
+bool HasUser(const Value& users, const Value& wanted) {
+  return std::ranges::any_of(users.items(), [&wanted](const Value& user) { return user == wanted; });
+}
+
+}  // namespace
+
+std::set<std::string> RequestNamesOf(const Value& spec) {
+  std::set<std::string> names;
+  for (const Value& request : spec["devices"]["requests"].items()) {
+    const std::string name = request["name"].str();
+    names.insert(name);
+    for (const Value& alternative : request["firstAvailable"].items()) {
+      names.insert(name + "/" + alternative["name"].str());
+    }
+  }
+  return names;
+}
+
+void CheckRequestNames(const Checked& names, const std::set<std::string>& known) {
+  if (!HasAtMost(names, kMaxNames)) return;
+  std::set<std::string_view> seen;
+  for (const Checked& name : names) {
+    CheckRequestName(name, known);
+    if (!seen.insert(name.text()).second) name.Duplicate();
+  }
+}
+
+FieldCauses CheckDeviceClaimStatus(const Value& object, const Value& old) {
+  FieldCauses causes;
+  const Checked status(object["status"], "status", causes);
+  const Checked users = status["reservedFor"];
+  const Checked allocation = status["allocation"];
+  HasAtMost(users, kMaxUsers);
+  CheckReports(status);
+  const Value& before = old["status"];
+  const auto is_new = [&before](const Value& user) { return !HasUser(before["reservedFor"], user); };
+  if (!users.empty() && !allocation.is_set()) {
+    users.Forbidden("may not be specified when `allocated` is not set");
+  } else if (!object["metadata"]["deletionTimestamp"].empty() && std::ranges::any_of(users.value().items(), is_new)) {
+    users.Forbidden("new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
+  }
+  if (allocation.is_set() && !before["allocation"].is_null()) {
+    if (allocation.value() != before["allocation"]) allocation.Invalid("field is immutable");
+  } else if (allocation.is_set()) {
+    CheckAllocation(allocation, RequestNamesOf(object["spec"]));
+  }
+  return causes;
+}
+
+}  // namespace kp::apiserver

@@ -1,0 +1,73 @@
+// Many simulated nodes: Deployments on real processes, from the requests until all of their pods are Ready.
+#include "fixtures/user/create_all.h"
+#include "reference/client/resources.h"
+#include "reports/bench/bench.h"
+#include "reports/bench/cluster_cost.h"
+#include "reports/bench/workloads.h"
+
+namespace kp::cli {
+namespace {
+
+struct Load {
+  int nodes = 0;
+  int deployments = 0;
+  int pods_of_each = 0;
+  int pods() const { return deployments * pods_of_each; }
+};
+
+struct Cost {
+  double pods_a_second = 0;
+  double milliseconds = 0;  // of processor time a pod
+  double megabytes = 0;
+};
+
+// On a cluster of its own: what is left of others would slow it down.
+Result<Cost> OneRound(const Load& load) {
+  auto cluster = fixtures::ProcessCluster::Start({.program = "/proc/self/exe", .nodes = load.nodes});
+  if (!cluster.ok()) return cluster.status();
+  if (Status ready = (*cluster)->AwaitReady(300s); !ready.ok()) return ready;
+  WorkloadWatch ready(**cluster, client::kDeployments, ReadyReplicasOf);
+  const double cpu = ClusterCpuSeconds();
+  const Time begin = (*cluster)->env().Now();
+  const auto make = [&load](int i) {
+    return NewObject{client::kDeployments,
+                     ReplicatedWorkload("Deployment", "bench-" + std::to_string(i), load.pods_of_each)};
+  };
+  if (Status created = CreateAll(**cluster, load.deployments, make); !created.ok()) return created;
+  if (Status running = ready.Await(load.pods(), 600s); !running.ok()) return running;
+  return Cost{.pods_a_second = load.pods() / Seconds((*cluster)->env().Now() - begin),
+              .milliseconds = 1000 * (ClusterCpuSeconds() - cpu) / load.pods(),
+              .megabytes = ClusterMegabytes()};
+}
+
+Result<Measures> Measured(const BenchOptions& options, const Load& load, double wanted_rate, double wanted_megabytes) {
+  const std::string what = std::to_string(load.pods()) + " pods to Running, " + std::to_string(load.nodes) + " nodes";
+  Measure rate{what, "pods/s", Target::kAtLeast, wanted_rate, {}};
+  Measure cpu{"processor time of each, all processes", "ms", Target::kNone, 0, {}};
+  Measure memory{"proportional set size of all processes", "MB", Target::kBelow, wanted_megabytes, {}};
+  if (wanted_megabytes == 0) memory.target = Target::kNone;
+  for (int i = 0; i < options.rounds; ++i) {
+    const Result<Cost> round = OneRound(load);
+    if (!round.ok()) return round.status();
+    rate.rounds.push_back(round->pods_a_second);
+    cpu.rounds.push_back(round->milliseconds);
+    memory.rounds.push_back(round->megabytes);
+  }
+  return Measures{rate, cpu, memory};
+}
+
+// More than a hundred nodes share a process.
+constexpr Load kQuick = {.nodes = 101, .deployments = 2, .pods_of_each = 100};
+
+}  // namespace
+
+Result<Measures> BenchNodes(const BenchOptions& options) {
+  return Measured(options, options.quick ? kQuick : Load{1000, 1, 10'000}, 1000, 0);
+}
+
+// The largest cluster that Kubernetes is made for: https://kubernetes.io/docs/setup/best-practices/cluster-large/
+Result<Measures> BenchScale(const BenchOptions& options) {
+  return Measured(options, options.quick ? kQuick : Load{5000, 600, 250}, 2000, 4000);
+}
+
+}  // namespace kp::cli
