@@ -1,33 +1,44 @@
 #!/usr/bin/python3
-"""Groups source files that are compiled together, as CMake's UNITY_GROUP.
+"""Tells CMake the files of each library, the libraries that it needs, and which files are compiled together.
 
-    batches.py OUTPUT.cmake     writes the file only when the groups have changed
+    batches.py OUTPUT.cmake     writes the file only when it has changed
 
-The templates of the standard library are most of what a file costs, and files of one library use the same ones:
-together they take half the time. None of them has to know of the others: files with a name in common in their unnamed
-namespaces stay apart, and so does one with such a name that a header of another file declares. A file that says
+The templates of the standard library are most of what a file costs, and the files of one library use the same ones:
+together they take a third of the time. None of them has to know of the others. Where two files have a name in common
+in their unnamed namespaces, a macro gives each its own; where that is not safe, the files stay apart. A file that says
 something to the headers it includes is compiled alone, and so is each one in the `dev` preset, which shows includes
 that are missing.
 """
 
 import functools
+import glob
 import os
 import re
 import sys
-from collections.abc import Iterable
-from typing import Any, Optional
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from typing import Optional
 
 Names = dict[str, Optional[str]]
 
-MOST_FILES = 12
-MOST_LINES = 2000
+ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+MOST_LINES = 5000
 
-# The folders that are libraries of their own; those below them belong to them.
-LIBRARY = re.compile(r"^kp_folder\(([\w/]+)", re.M)
+# The directories that are libraries of their own, with their options; those below them belong to them.
+LIBRARY = re.compile(r"^ *kp_folder\(([\w/]+)([^)]*)", re.M)
+# The sources of programs, which are part of no library.
+OF_PROGRAMS = re.compile(r"(.*/main|fixtures/testpod/.*|chaos/mutants/.*)\.cc")
 
 DECLARED = re.compile(r"(?:struct|class|enum class|enum|union)\s+(\w+)|.*?(\w+)\s*(?:[=({;\[]|$)")
 ALIAS = re.compile(r"(?:using|namespace)\s+(?:[\w:]+::)?(\w+)\s*[=;]")
-TELLS_HEADERS = re.compile(r"^#define.*?^#include", re.M | re.S)
+TELLS_HEADERS = re.compile(r"^#(define|if).*?^#include", re.M | re.S)
+BUILD_MACRO = re.compile(r"\bKP_(PROGRAM|SUPERVISOR|TESTPOD|VERSION)\b")
+CATCHES = re.compile(r"\} catch \(")
+QUALIFIED = re.compile(r"(?:\.|->|::~?)\s*([A-Za-z_]\w*)")
+SUITE = re.compile(r"^(?:\w*TEST\w*|RC_\w+)\(\s*(\w+),\s*(\w+)", re.M)
+HAS_MEMBERS = re.compile(r"\boverride\b|^\w[^\n(=]*\w::~?\w+\(|^(?:class|struct) \w+ (?:final )?:", re.M)
+INDENTED_CALL = re.compile(r"^ +[^\n(]*?(\w+)\(", re.M)
+ANY_INCLUDE = re.compile(r'^#include (["<][^">]*[">])', re.M)
 NOISE = re.compile(r'//.*|"(?:\\.|[^"\\\n])*"')
 WORDS = re.compile(r"(?<![.>:\w])[A-Za-z_]\w*")
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.M)
@@ -71,27 +82,72 @@ def within(text: str, names: Iterable[str]) -> set[str]:
 
 
 @functools.cache
-def header(path: str) -> tuple[frozenset[str], tuple[str, ...]]:
-    """What a header declares, and which ones it includes; nothing of one that is generated."""
+def read(path: str) -> str:
+    """Nothing of a file that is generated."""
     if not os.path.exists(path):
-        return frozenset(), ()
+        return ""
     with open(path, encoding="utf-8") as file:
-        text = file.read()
-    return frozenset(within(text, filter(None, map(declared_name, text.splitlines())))), tuple(INCLUDED.findall(text))
+        return file.read()
 
 
-def seen_names(folder: str, text: str) -> set[str]:
-    """What all the headers declare that a file includes."""
+@functools.cache
+def header(path: str) -> tuple[frozenset[str], frozenset[str], tuple[str, ...]]:
+    """What a header declares, what may be methods of its classes, and which headers it includes."""
+    text = read(path)
+    declared = within(text, filter(None, map(declared_name, text.splitlines())))
+    return frozenset(declared), frozenset(INDENTED_CALL.findall(text)), tuple(INCLUDED.findall(text))
+
+
+def seen_names(folder: str, text: str) -> tuple[set[str], set[str]]:
+    """The declarations and the methods of all the headers that a file includes."""
     names: set[str] = set()
+    methods: set[str] = set()
     left, known = INCLUDED.findall(text), set()
     while left:
         path = left.pop()
         if path not in known:
             known.add(path)
-            declared, more = header(os.path.join(folder, path))
+            declared, called, more = header(os.path.join(folder, path))
             names |= declared
+            methods |= called
             left.extend(more)
-    return names
+    return names, methods
+
+
+@dataclass
+class Batch:
+    """One file, or several that are compiled together."""
+    files: list[str] = field(default_factory=list)
+    lines: int = 0
+    names: Names = field(default_factory=dict)  # private, and not renamed
+    words: set[str] = field(default_factory=set)  # used, and not renamed
+    seen: set[str] = field(default_factory=set)  # declared by headers
+    unseen: set[str] = field(default_factory=set)  # private names that would be found twice beside the wrong header
+    renamed: dict[str, set[str]] = field(default_factory=dict)  # by file
+
+    def fits(self, other: "Batch") -> bool:
+        return not (clash(other.names, self.words, self.names) or clash(self.names, other.words, other.names) or
+                    other.unseen & self.seen or self.unseen & other.seen)
+
+    def add(self, other: "Batch") -> None:
+        self.files += other.files
+        self.lines += other.lines
+        self.names |= other.names
+        self.words |= other.words
+        self.seen |= other.seen
+        self.unseen |= other.unseen
+        self.renamed |= other.renamed
+
+    def source(self, folder: str) -> str:
+        """All headers come first, so that no macro changes them."""
+        headers = dict.fromkeys(name for path in self.files for name in ANY_INCLUDE.findall(read(f"{folder}/{path}")))
+        lines = [f"#include {name}" for name in headers]
+        for path in self.files:
+            suffix = re.sub(r"\W", "_", os.path.splitext(path)[0].split("/", 2)[-1])
+            names = sorted(self.renamed[path])
+            lines += [*(f"#define {name} {name}_in_{suffix}" for name in names), f'#include "{path}"',
+                      *(f"#undef {name}" for name in names)]
+        return "\n".join([*lines, ""])
 
 
 def clash(names: Names, words: set[str], others: Names) -> bool:
@@ -99,60 +155,109 @@ def clash(names: Names, words: set[str], others: Names) -> bool:
     return any(name in words and (meaning is None or others.get(name) != meaning) for name, meaning in names.items())
 
 
-def batches(folder: str, files: list[str], most_files: int = MOST_FILES,
-            most_lines: int = MOST_LINES) -> list[list[str]]:
+def batch_of(folder: str, path: str, renames: bool) -> Batch:
+    text = read(os.path.join(folder, path))
+    code = NOISE.sub("", text)
+    names = private_names(text)
+    seen, methods = seen_names(folder, text)
+    # A macro would also change these where they mean something else.
+    fixed = {*QUALIFIED.findall(code), *(word for pair in SUITE.findall(code) for word in pair),
+             *re.findall(r"^#define (\w+)", text, re.M), *(methods if HAS_MEMBERS.search(code) else ()),
+             *(name for name in names if within(text, [name]) & seen)}
+    renamed = {name for name in names.keys() - fixed if renames and re.fullmatch(r"k?[A-Z]\w*[a-z]\w*", name)}
+    kept = {name: meaning for name, meaning in names.items() if name not in renamed}
+    return Batch([path], text.count("\n"), kept, set(WORDS.findall(code)) - renamed, seen, within(text, kept) - seen,
+                 {path: renamed})
+
+
+def stands_alone(text: str) -> bool:
+    return bool(TELLS_HEADERS.search(text) or BUILD_MACRO.search(text))
+
+
+def batches(folder: str, files: list[str], most_lines: int = MOST_LINES, renames: bool = True) -> list[Batch]:
     """Each file goes into the first group that has room, so that a change moves few of them."""
-    groups: list[list[Any]] = []  # [names, words, lines, files, seen, unseen]
-    for name in files:
-        with open(os.path.join(folder, name), encoding="utf-8") as file:
-            text = file.read()
-        if TELLS_HEADERS.search(text):
+    groups: list[Batch] = []
+    for path in files:
+        if stands_alone(read(os.path.join(folder, path))):
             continue
-        names, words, lines = private_names(text), set(WORDS.findall(NOISE.sub("", text))), text.count("\n")
-        seen = seen_names(folder, text)
-        unseen = within(text, names) - seen  # of its own, which it would find twice beside the wrong header
+        one = batch_of(folder, path, renames)
         for group in groups:
-            if len(group[3]) < most_files and group[2] + lines <= most_lines and not (
-                    clash(names, group[1], group[0]) or clash(group[0], words, names) or
-                    unseen & group[4] or group[5] & seen):
+            if group.lines + one.lines <= most_lines and group.fits(one):
+                group.add(one)
                 break
         else:
-            group = [{}, set(), 0, [], set(), set()]
-            groups.append(group)
-        group[0].update(names)
-        group[1] |= words
-        group[2] += lines
-        group[3].append(name)
-        group[4] |= seen
-        group[5] |= unseen
-    return [group[3] for group in groups]
+            groups.append(one)
+    return groups
 
 
-def sources(root: str) -> dict[tuple[str, bool], list[str]]:
-    """What is compiled for each library, and for its tests."""
-    with open(os.path.join(root, "CMakeLists.txt"), encoding="utf-8") as file:
-        libraries = LIBRARY.findall(file.read())
-    found: dict[tuple[str, bool], list[str]] = {}
-    for path, folders, names in os.walk(root):
-        folders[:] = sorted(name for name in folders if name not in ("build", "runs") and not name.startswith("."))
-        folder = os.path.relpath(path, root)
-        owners = [library for library in libraries if f"{folder}/".startswith(f"{library}/")]
-        for name in sorted(names):
-            if name.endswith(".cc") and not name.endswith("_fuzz.cc") and name != "main.cc":
-                key = max(owners, key=len, default=folder), name.endswith("_test.cc")
-                found.setdefault(key, []).append(os.path.normpath(os.path.join(folder, name)))
-    return found
+class Libraries:
+    """The libraries that the CMakeLists.txt files declare."""
+
+    def __init__(self, root: str) -> None:
+        self.root = root
+        self.options = dict(LIBRARY.findall("".join(map(read, sorted(glob.glob(f"{root}/*/CMakeLists.txt"))))))
+        self.files: dict[str, list[str]] = {library: [] for library in self.options}
+        for top in sorted({library.split("/")[0] for library in self.options}):
+            for folder, _, names in sorted(os.walk(os.path.join(root, top))):
+                for path in (os.path.relpath(os.path.join(folder, name), root) for name in sorted(names)):
+                    if path.endswith((".cc", ".h")) and not OF_PROGRAMS.fullmatch(path) and self.owner(path):
+                        self.files[self.owner(path)].append(path)
+
+    def owner(self, path: str) -> str:
+        """The directory of a file's library, or the .proto file of a generated header."""
+        if path.endswith(".pb.h"):
+            return path.removesuffix(".pb.h") + ".proto"
+        while path and path not in self.options:
+            path = os.path.dirname(path)
+        return path
+
+    def needed(self, library: str, paths: Iterable[str]) -> str:
+        """The other libraries that these files include, also through the headers that only tests use."""
+        owners, left, known = set(), list(paths), set()
+        while left:
+            for name in set(INCLUDED.findall(read(f"{self.root}/{left.pop()}"))) - known:
+                known.add(name)
+                owners.add(self.owner(name))
+                left += [name] if is_for_tests(name) else []
+        return " ".join(sorted(owners - {library, ""}))
+
+    def sources(self, target: str, paths: list[str], alone: list[str]) -> Iterator[str]:
+        groups = [group for group in batches(self.root, [path for path in paths if path not in alone])
+                  if len(group.files) > 1]
+        for number, group in enumerate(groups):
+            yield f"kp_batch({target}_SOURCES {target}_{number} [[{group.source(self.root)}]] {' '.join(group.files)})"
+        if single := sorted(set(paths).difference(*(group.files for group in groups))):
+            yield f'kp_batch({target}_SOURCES "" "" {" ".join(single)})'
+
+    def describe(self, library: str) -> Iterator[str]:
+        target, files = "kp_" + library.replace("/", "_"), self.files[library]
+        tests = [path for path in files if path.endswith("_test.cc")]
+        fuzzers = [path for path in files if path.endswith("_fuzz.cc")]
+        own = [path for path in files if path not in tests + fuzzers and not is_for_tests(path)]
+        sources = [path for path in own if path.endswith(".cc")]
+        texts = {path: read(f"{self.root}/{path}") for path in sources + tests}
+        catching = [path for path in sources if "NO_EXCEPTIONS" in self.options[library] and CATCHES.search(texts[path])]
+        yield from self.sources(target, sources, sources if "SEPARATE" in self.options[library] else catching)
+        yield from self.sources(f"{target}_test", tests, [])
+        yield f"set({target}_DEPENDS {self.needed(library, own)})"
+        yield f"set({target}_CATCHING {' '.join(catching)})"
+        yield f"set({target}_FUZZERS {' '.join(fuzzers)})"
+        yield f"set({target}_test_DEPENDS {self.needed(library, tests)})"
+        yield f"set({target}_test_STARTING {' '.join(path for path in tests if 'KP_PROGRAM' in texts[path])})"
+        for path in fuzzers:
+            yield f"set({os.path.basename(path)[:-3]}_DEPENDS {self.needed(library, [path])})"
+
+
+def is_for_tests(path: str) -> bool:
+    """Of a header that only tests include. One with a source file, such as that of the test image, is not."""
+    return path.endswith(".h") and os.path.basename(path).startswith("test_") and not read(f"{ROOT}/{path[:-2]}.cc")
 
 
 def main(output: str) -> None:
-    root = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-    text = "# Made by .ci/batches.py.\n"
-    for (library, tests), paths in sources(root).items():
-        for number, files in enumerate(batches(root, paths)):
-            group = re.sub(r"\W", "_", library) + ("_test" if tests else "") + str(number)
-            listed = " ".join(f"${{CMAKE_SOURCE_DIR}}/{path}" for path in files)
-            text += f"set_source_files_properties({listed} PROPERTIES UNITY_GROUP {group})\n"
-    if not os.path.exists(output) or open(output, encoding="utf-8").read() != text:
+    libraries = Libraries(ROOT)
+    lines = [line for library in libraries.options for line in libraries.describe(library)]
+    text = "\n".join(["# Made by .ci/batches.py.", *lines, ""])
+    if read(output) != text:
         os.makedirs(os.path.dirname(output), exist_ok=True)
         with open(output, "w", encoding="utf-8") as file:
             file.write(text)

@@ -16,7 +16,7 @@ def source(*lines, private=(), space="kp::a"):
 
 
 class Batches(unittest.TestCase):
-    def together(self, **files):
+    def together(self, renames=False, **files):
         """The groups of those that are sources, by their names without an ending."""
         with tempfile.TemporaryDirectory() as folder:
             for name, text in files.items():
@@ -25,7 +25,9 @@ class Batches(unittest.TestCase):
                     file.write(text)
             sources = [name + ".cc" for name in files if not name.endswith("_h")]
             batches.header.cache_clear()
-            return [[name[:-3] for name in group] for group in batches.batches(folder, sources)]
+            groups = batches.batches(folder, sources, renames=renames)
+            self.texts = [group.source(folder) for group in groups]
+            return [[name[:-3] for name in group.files] for group in groups]
 
     def test_files_that_share_no_name_are_compiled_together(self):
         self.assertEqual(self.together(one=source(private=["int First() {"]), two=source(private=["int Second() {"])),
@@ -34,6 +36,22 @@ class Batches(unittest.TestCase):
     def test_a_private_name_that_another_file_uses_keeps_them_apart(self):
         self.assertEqual(self.together(one=source(private=["int First() {"]), two=source(private=["int x = First();"])),
                          [["one"], ["two"]])
+
+    def test_a_macro_gives_each_file_its_own_name_after_all_headers(self):
+        one, two = source("#include <map>", private=["int First() {"]), source("#include <set>", private=["int First() {"])
+        self.assertEqual(self.together(True, one=one, two=two), [["one", "two"]])
+        self.assertEqual(self.texts[0].splitlines()[:5],
+                         ["#include <map>", "#include <set>", "#define First First_in_one", '#include "one.cc"',
+                          "#undef First"])
+
+    def test_a_name_that_also_means_something_else_in_its_file_is_not_renamed(self):
+        for use in ("int x = api::First();", "int x = y.First();", "TEST_F(First, Works) {"):
+            files = {name: source(private=["int First() {", use]) for name in ("one", "two")}
+            self.assertEqual(self.together(True, **files), [["one"], ["two"]], use)
+
+    def test_the_libraries_that_one_needs_follow_from_its_includes(self):
+        lines = list(batches.Libraries(batches.ROOT).describe("reference/cel"))
+        self.assertIn("set(kp_reference_cel_DEPENDS reference/api reference/base)", lines)
 
     def test_so_does_one_that_a_header_of_another_file_declares(self):
         outer = '#include "inner.h"\n'

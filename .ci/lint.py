@@ -22,8 +22,6 @@ ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
 CLEAN = "d182d842"
 CLANG_TIDY = "clang-tidy-14"
-MOST_FILES = 40
-MOST_LINES = 5000
 
 
 def git(*arguments: str) -> list[str]:
@@ -63,7 +61,7 @@ def lint_cpp(paths: list[str], generated: str) -> bool:
     # Most of the time goes to headers, so many files are read together.
     command = [CLANG_TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--checks=-bugprone-suspicious-include",
                f"--header-filter=/({covered_names})$"]
-    groups = batches.batches(ROOT, sources, MOST_FILES, MOST_LINES)
+    groups = [batch.files for batch in batches.batches(ROOT, sources, renames=False)]
     groups += [[path] for path in sorted(set(sources).difference(*groups))]
     with tempfile.TemporaryDirectory() as folder:
         units = [os.path.join(folder, f"unit{number}.cc") for number in range(len(groups))]

@@ -104,7 +104,8 @@ class Wrapper(unittest.TestCase):
         folder = os.path.join(self.root, "tools")
         if not os.path.isdir(folder):
             os.mkdir(folder)
-            for name in ("bash", "cat", "chmod", "dirname", "env", "flock", "grep", "mkdir", "mktemp", "nproc",
+            for name in ("bash", "cat", "chmod", "dirname", "env", "find", "flock", "grep", "mkdir", "mktemp", "mv",
+                         "nproc",
                          "readlink", "rm", "sed", "sh", "sort", "tail", "touch", "tr"):
                 os.symlink(shutil.which(name), os.path.join(folder, name))
         return folder
@@ -115,10 +116,19 @@ class Wrapper(unittest.TestCase):
         self.assertEqual(calls[0], "cmake --preset release")
         self.assertRegex(calls[1], r"^ninja -C \S+/build/release -j \d+ kubeproof --quiet$")
 
-    def test_configures_once(self):
+    def test_configures_once_and_builds_only_after_a_change(self):
+        os.mkdir(os.path.join(self.root, "reference"))
+        source = self.write("reference/a.cc", "")
+        built = os.path.join(self.root, "build/release/.built")
         self.run_wrapper("up")
-        _, calls = self.run_wrapper("up")
-        self.assertEqual([call.split()[0] for call in calls], ["cmake", "ninja", "ninja"])
+        result, calls = self.run_wrapper("up")
+        self.assertEqual((result.stdout, [call.split()[0] for call in calls]), ("binary: up\n", ["cmake", "ninja"]))
+        for builds, change in enumerate((lambda: self.write("reference/a.cc", "int a;"), lambda: os.remove(source)), 2):
+            while os.stat(self.write("clock", "x")).st_ctime_ns <= os.stat(built).st_mtime_ns:
+                pass  # times of files advance in ticks
+            change()
+            _, calls = self.run_wrapper("up")
+            self.assertEqual([call.split()[0] for call in calls], ["cmake"] + ["ninja"] * builds)
 
     def test_installs_what_is_missing_and_nothing_else(self):
         result, calls = self.run_wrapper("up", MISSING="toml++/toml.h zlib.h libfast.a etcd")

@@ -234,6 +234,8 @@ def main() -> int:
     parser.add_argument("-o", "--output", choices=["json"])
     arguments = parser.parse_args()
     arguments.folder = os.path.relpath(os.path.join(ROOT, arguments.folder), ROOT)
+    arguments.folder = re.sub(r"^reference/(?=(balancer|bgp|dns|federation|firewall|ingress)\b)", "reference/addons/",
+                              arguments.folder)  # their earlier place
     try:
         if arguments.generate < 1:
             raise Stop("--generate: want at least 1", 2)

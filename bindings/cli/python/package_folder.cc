@@ -15,7 +15,7 @@
 
 namespace kp::cli {
 
-// Generated from bindings/python (module.cmake).
+// Generated from bindings/python by kp_embed.
 std::vector<std::pair<std::string_view, std::string_view>> PythonPackage();
 
 namespace {

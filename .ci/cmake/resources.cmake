@@ -1,6 +1,6 @@
 # Writes a header with a constant for each kind of the schemas whose objects are stored: client::kPods, kDeployments.
 # Input: schemas (paths from the source root), OUTPUT.
-set(text "// Made of reference/api/schemas by .ci/resources.cmake.\n#pragma once\n\n#include \"reference/client/kube.h\"\n\n")
+set(text "// Made of reference/api/schemas by .ci/cmake/resources.cmake.\n#pragma once\n\n#include \"reference/client/kube.h\"\n\n")
 string(APPEND text "namespace kp::client {\n\n")
 set(words "\n(group [^ ]+ [^ ]+|kind [A-Za-z]+ [a-z]+|  namespaced|  hidden|  stored |  storage -)")
 foreach(schema ${schemas})

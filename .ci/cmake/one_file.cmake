@@ -8,8 +8,7 @@ if(shared OR KP_SANITIZE OR KP_FUZZ)
   install(TARGETS kubeproof)
   return()
 endif()
-add_executable(kubeproof-static bindings/cli/main.cc)
-kp_link(kubeproof-static kp_bindings_cli kp_conformance_behaviours)
+kp_main_program(kubeproof-static)
 find_library(KP_STATIC_TCMALLOC NAMES libtcmalloc_minimal.a)
 if(KP_STATIC_TCMALLOC)  # as the other program has it
   target_link_libraries(kubeproof-static PRIVATE ${KP_STATIC_TCMALLOC})
@@ -32,16 +31,12 @@ kp_print(share/fish/vendor_completions.d/kubeproof.fish completion fish)
 kp_print(share/man/man1/kubeproof.1.gz help --man | gzip -9n)
 get_property(printed GLOBAL PROPERTY KP_PRINTED)
 add_custom_target(kp_printed ALL DEPENDS ${printed})
-install(FILES LICENSE DESTINATION share/doc/kubeproof RENAME copyright)
+install(FILES ${CMAKE_SOURCE_DIR}/LICENSE DESTINATION share/doc/kubeproof RENAME copyright)
 
 if(NOT CMAKE_CROSSCOMPILING)
-  add_test(NAME one-file COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_LIST_DIR}/one_file_test.py
-                                 --kubeproof $<TARGET_FILE:kubeproof-static>)
-  set_tests_properties(one-file PROPERTIES PROCESSORS 2 TIMEOUT 300 SKIP_RETURN_CODE 77)
+  kp_script_test(one-file one_file_test.py BUSY ARGUMENTS --kubeproof $<TARGET_FILE:kubeproof-static>)
   if(CMAKE_BINARY_DIR MATCHES "/release$")  # which .ci/dist takes
-    add_test(NAME dist COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_LIST_DIR}/dist_test.py
-                               --kubeproof $<TARGET_FILE:kubeproof>)
-    set_tests_properties(dist PROPERTIES TIMEOUT 600)
+    kp_script_test(dist dist_test.py TIMEOUT 600)
   endif()
 endif()
 

@@ -1,4 +1,4 @@
-# Writes a C++ source that holds files as text; see kp_embed in CMakeLists.txt.
+# Writes a C++ source that holds files as text; see kp_embed in generated.cmake.
 # Input: OUTPUT, NAMESPACE, FUNCTION, FILES (paths from the working folder, split by '|').
 string(REPLACE "|" ";" files "${FILES}")
 set(text "#include <string_view>\n#include <utility>\n#include <vector>\n\n")

@@ -1,0 +1,33 @@
+# The files for other machines, the fuzz targets, and the checks of the repository itself.
+include(cmake/one_file.cmake)
+
+get_property(fuzzers GLOBAL PROPERTY KP_FUZZERS)
+if(KP_FUZZ)
+  add_custom_target(fuzzers DEPENDS ${fuzzers})
+  # No fuzzer calls these: they are only linked, and compile in a third of the time without sanitizers.
+  kp_libraries(linked reference/client reference/transport reference/runtime reference/runtime/posix reference/runtime/sim
+               reference/store/kv.proto reference/store/etcd.proto reference/store/auth.proto reference/store/lock.proto
+               reference/store/election.proto)
+  foreach(library ${linked})
+    target_compile_options(${library} PRIVATE -O0 -g0 -fno-sanitize=all)
+  endforeach()
+elseif(fuzzers AND NOT KP_SANITIZE)
+  # It builds the fuzz preset, so it takes the machine.
+  kp_test(fuzz BUSY PEERS TIMEOUT 2400 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/fuzz --steps ${KP_FUZZ_STEPS} ${fuzzers})
+endif()
+
+kp_script_test(tidy tidy.py ARGUMENTS)
+kp_script_test(tidy/rules tidy_test.py ARGUMENTS)
+kp_script_test(lint lint.py BUSY TIMEOUT 2400 ARGUMENTS ${CMAKE_BINARY_DIR}/generated)
+kp_script_test(build/batches batches_test.py ARGUMENTS)
+kp_script_test(wrapper wrapper_test.py ARGUMENTS)
+kp_script_test(arm64 arm64_test.py ARGUMENTS)
+# It checks every behaviour on both back ends, each with as many workers as there are cores.
+kp_script_test(readme readme_test.py BUSY TIMEOUT 1500 ARGUMENTS ${KP_PROGRAM})
+if(KP_MUTANTS)
+  add_library(kp_other_date MODULE other_date.cc)
+  target_link_libraries(kp_other_date PRIVATE ${CMAKE_DL_LIBS})
+  kp_script_test(conform conform_test.py BUSY TIMEOUT 600 ARGUMENTS ${KP_PROGRAM} $<TARGET_FILE:kp_other_date>)
+else()
+  kp_script_test(mutants/absent no_mutants.py ARGUMENTS ${KP_PROGRAM})
+endif()

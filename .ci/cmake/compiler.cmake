@@ -1,0 +1,67 @@
+# The flags of the compiler and the linker, and the compiler cache.
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+
+add_compile_options(-Wall -Wextra -Wno-missing-field-initializers)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12\\.")
+  add_compile_options(-Werror)  # other compilers warn about other things
+endif()
+set(KP_X86_64 OFF)
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|amd64|AMD64)$")
+  set(KP_X86_64 ON)
+  add_compile_options(-march=x86-64-v2)
+endif()
+# A seed gives the same simulation on every processor: char has a sign, and no multiplication is fused with an addition.
+add_compile_options(-fsigned-char -ffp-contract=off)
+set(woven ${CMAKE_BINARY_DIR}/generated/woven)
+if(KP_MUTANTS)
+  include_directories(${woven})  # first: a header that has mutants comes from there for everybody
+else()
+  add_compile_definitions(KP_NO_MUTANTS)
+endif()
+include_directories(${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR}/generated)
+if(KP_OPTIMISED)
+  # g++ 12 takes these from its optimiser and is wrong about inlined std::string code (its bugs
+  # 105329, 105651, 105562); the dev preset and clang's sanitizers look for the same faults.
+  add_compile_options(-Wno-stringop-overread -Wno-stringop-overflow -Wno-array-bounds -Wno-restrict
+                      -Wno-maybe-uninitialized -Wno-free-nonheap-object -Wno-dangling-pointer)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    # A quarter of the time to compile goes into these, which do next to nothing for code of small functions, and into
+    # collecting garbage that fits into memory.
+    add_compile_options(-fno-tree-vectorize -fno-tree-pre -fno-tree-tail-merge -fno-gcse -fno-code-hoisting -fno-crossjumping
+                        -fno-schedule-insns2 -fno-ipa-cp -fno-ipa-sra -fno-ipa-icf
+                        --param=ggc-min-expand=200 --param=ggc-min-heapsize=500000)
+  endif()
+endif()
+if(KP_SANITIZE)
+  # Without the checks at each use of a pointer, which take as long to compile as all the others.
+  add_compile_options(-fsanitize=${KP_SANITIZE} -fno-sanitize=null,alignment,vptr,object-size -fno-omit-frame-pointer
+                      -fno-sanitize-recover=all)
+  add_link_options(-fsanitize=${KP_SANITIZE})
+endif()
+
+if(KP_FUZZ)
+  add_compile_options(-fsanitize=fuzzer-no-link)
+endif()
+
+# Clones share what was compiled: no object tells where its sources were.
+add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
+find_program(KP_CCACHE ccache)
+if(KP_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  set(launcher ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR})
+  if(KP_PCH)
+    # Without the first two, ccache does not keep what a precompiled header touches, and without the others not what is
+    # compiled right after CMake wrote it.
+    list(APPEND launcher CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime)
+    list(APPEND launcher CCACHE_PCH_EXTSUM=1)  # see kp_precompile
+    add_compile_options(-fpch-preprocess)
+  endif()
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher} ${KP_CCACHE})
+endif()
+find_program(KP_MOLD mold)
+if(KP_MOLD AND NOT CMAKE_CROSSCOMPILING)
+  add_link_options(-fuse-ld=mold)
+endif()
+if(KP_BATCHES OR KP_MUTANTS)
+  add_compile_options(-Wno-subobject-linkage)  # it takes what is compiled by another name for headers
+endif()

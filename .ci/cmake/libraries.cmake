@@ -1,0 +1,166 @@
+# The libraries of the project, with their unit tests and fuzz targets.
+#
+# .ci/batches.py reads the sources. It lists the files of each library, and derives from their includes which other
+# libraries it needs. The includes that are allowed are in .ci/dependencies.py.
+
+if(KP_PCH)
+  set(standard_headers <algorithm> <array> <charconv> <chrono> <deque> <functional> <map> <memory> <optional> <ranges>
+                       <set> <span> <sstream> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
+  file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/generated/pch.cc CONTENT "")
+  # No two runs of g++ make the same bytes of a precompiled header. So ccache knows it by a file beside it, which tells
+  # what it was made of: what one clone compiled, another one finds.
+  function(kp_precompile target)
+    target_precompile_headers(${target} PRIVATE ${ARGN})
+    list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1\n" OUTPUT_VARIABLE text)
+    set(folder ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir)
+    file(WRITE ${folder}/headers.cc ${text})
+    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -E -P ${folder}/headers.cc OUTPUT_VARIABLE text
+                    COMMAND_ERROR_IS_FATAL ANY)
+    string(SHA256 sum "${text}")
+    file(WRITE ${folder}/cmake_pch.hxx.gch.sum ${sum})
+  endfunction()
+
+  add_library(kp_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
+  kp_precompile(kp_pch ${standard_headers})
+  add_library(kp_plain_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
+  target_compile_options(kp_plain_pch PRIVATE -fno-exceptions)
+  kp_precompile(kp_plain_pch ${standard_headers})
+  add_library(kp_test_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
+  target_compile_options(kp_test_pch PRIVATE -Og)
+  target_link_libraries(kp_test_pch PRIVATE GTest::gtest)
+  kp_precompile(kp_test_pch <gmock/gmock.h> <gtest/gtest.h> ${standard_headers})
+  # A newer version of what they include must be noticed.
+  find_path(KP_GTEST_HEADERS gtest/gtest.h)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${KP_GTEST_HEADERS}/gtest/gtest.h ${CMAKE_CXX_COMPILER})
+endif()
+
+# A part of every test program.
+add_library(kp_test_environment OBJECT ${CMAKE_SOURCE_DIR}/chaos/mutants/test_environment.cc)
+target_compile_options(kp_test_environment PRIVATE -Og)
+target_link_libraries(kp_test_environment PRIVATE GTest::gtest)
+
+# Names the copy of each source that has mutants in place of its original.
+function(kp_weave result)
+  set(paths)
+  foreach(source ${ARGN})
+    if(source IN_LIST KP_WOVEN)
+      list(APPEND paths ${woven}/${source})
+    else()
+      list(APPEND paths ${CMAKE_SOURCE_DIR}/${source})
+    endif()
+  endforeach()
+  set(${result} ${paths} PARENT_SCOPE)
+endfunction()
+
+# Called by the output of .ci/batches.py. Adds to the list `sources` either the files, or one that includes them all.
+function(kp_batch sources name text)
+  kp_weave(paths ${ARGN})
+  if(KP_BATCHES AND text)
+    foreach(source ${ARGN})
+      if(source IN_LIST KP_WOVEN)
+        string(REPLACE "\"${source}\"" "\"woven/${source}\"" text "${text}")
+      endif()
+    endforeach()
+    set(paths ${CMAKE_BINARY_DIR}/generated/batches/${name}.cc)
+    file(CONFIGURE OUTPUT ${paths} CONTENT "${text}" @ONLY)
+  endif()
+  set(${sources} ${${sources}} ${paths} PARENT_SCOPE)
+endfunction()
+
+# The wrapper does the same before each build; a change of the output makes CMake run again.
+set(batches ${CMAKE_BINARY_DIR}/generated/batches.cmake)
+execute_process(COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/.ci/batches.py ${batches} COMMAND_ERROR_IS_FATAL ANY)
+include(${batches})
+
+# The targets of directories and of .proto files: kp_reference_store, kp_reference_store_etcd_proto.
+function(kp_libraries result)
+  list(TRANSFORM ARGN REPLACE "[/.]" "_" OUTPUT_VARIABLE libraries)
+  list(TRANSFORM libraries PREPEND kp_)
+  set(${result} ${libraries} PARENT_SCOPE)
+endfunction()
+
+# The speed of a library's code, which is traded against the time to compile it:
+#   (none)    -O2, for code in which runs spend their time
+#   LIGHT     -O1, which takes two thirds of the time
+#   COLD      -Og, which takes half of the time, for code that mostly waits
+function(kp_optimize target)
+  if(NOT ARGN)
+    set_property(GLOBAL APPEND PROPERTY KP_HOT ${target})
+  elseif(KP_OPTIMISED AND ARGN STREQUAL LIGHT)
+    target_compile_options(${target} PRIVATE -O1)
+  elseif(KP_OPTIMISED)
+    target_compile_options(${target} PRIVATE -Og)
+  endif()
+endfunction()
+
+# kp_folder(reference/store LIBS ${KP_SSL}) makes the library kp_reference_store of the *.cc in that directory and
+# below it, except for those of other libraries. The *_test.cc make the program kp_reference_store_test, and each
+# NAME_fuzz.cc is a fuzz target, which only the fuzz preset builds.
+#   SPEED           see kp_optimize
+#   NO_EXCEPTIONS   its code neither throws nor calls code of tests, and compiles faster without support for that
+#   WHOLE           its code registers itself: programs that name it get every object, referred to or not
+#   SEPARATE        its files are compiled one by one
+#   TEST_DEPENDS    directories that its tests need without including them
+function(kp_folder folder)
+  cmake_parse_arguments(ARG "NO_EXCEPTIONS;WHOLE;SEPARATE" "SPEED" "LIBS;TEST_DEPENDS" ${ARGN})
+  kp_libraries(library ${folder})
+  kp_libraries(dependencies ${${library}_DEPENDS})
+  kp_libraries(test_dependencies ${${library}_test_DEPENDS} ${ARG_TEST_DEPENDS})
+  if(${library}_SOURCES)
+    add_library(${library} STATIC ${${library}_SOURCES})
+    target_link_libraries(${library} PUBLIC ${dependencies} ${ARG_LIBS})
+    kp_optimize(${library} ${ARG_SPEED})
+    set(pch kp_pch)
+    if(ARG_NO_EXCEPTIONS)
+      set(pch kp_plain_pch)
+      target_compile_options(${library} PRIVATE -fno-exceptions)
+      kp_weave(catching ${${library}_CATCHING})
+      set_source_files_properties(${catching} PROPERTIES COMPILE_OPTIONS -fexceptions SKIP_PRECOMPILE_HEADERS ON)
+    endif()
+    if(KP_PCH)
+      target_precompile_headers(${library} REUSE_FROM ${pch})
+    endif()
+    if(KP_MUTANTS)
+      add_dependencies(${library} kp_woven)
+    endif()
+    if(ARG_WHOLE)
+      set_property(GLOBAL APPEND PROPERTY KP_WHOLE ${library})
+    endif()
+  else()
+    add_library(${library} INTERFACE)
+    target_link_libraries(${library} INTERFACE ${dependencies} ${ARG_LIBS})
+  endif()
+  if(${library}_test_SOURCES AND rapidcheck_FOUND)
+    kp_unit_test(${folder} ${library} ${test_dependencies})
+  endif()
+  foreach(source ${${library}_FUZZERS})
+    get_filename_component(name ${source} NAME_WE)
+    set_property(GLOBAL APPEND PROPERTY KP_FUZZERS ${name})
+    if(KP_FUZZ)
+      kp_libraries(needed ${${name}_DEPENDS})
+      add_executable(${name} EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/${source})
+      kp_link(${name} ${library} ${needed})
+      target_link_options(${name} PRIVATE -fsanitize=fuzzer)
+    endif()
+  endforeach()
+endfunction()
+
+# target_link_libraries for programs, which minds kp_folder's WHOLE.
+function(kp_link program)
+  get_property(whole_libraries GLOBAL PROPERTY KP_WHOLE)
+  foreach(library ${ARGN})
+    if(library IN_LIST whole_libraries)
+      set_property(TARGET ${program} PROPERTY LINK_LIBRARY_OVERRIDE_${library} WHOLE_ARCHIVE)
+    endif()
+  endforeach()
+  target_link_libraries(${program} PRIVATE ${ARGN})
+endfunction()
+
+# Makes the program kubeproof under this name. Where libraries have copies of one template, the linker takes the first,
+# so the optimized ones come first.
+function(kp_main_program name)
+  add_executable(${name} ${CMAKE_SOURCE_DIR}/bindings/cli/main.cc)
+  get_property(hot GLOBAL PROPERTY KP_HOT)
+  target_link_libraries(${name} PRIVATE ${hot})
+  kp_link(${name} kp_bindings_cli kp_conformance_behaviours)
+endfunction()

@@ -1,0 +1,101 @@
+"""The one list of the dependencies that are allowed between directories. tidy.py checks each include against it.
+
+The build does not repeat it: batches.py derives from the includes which libraries are linked.
+"""
+
+# What a folder may include, beside itself. The longest folder that a path starts with is meant, so
+# reference/runtime does not stand for reference/runtime/posix. Tests see all of reference/.
+BASE = "reference/base"
+CORES = ["reference/api", "reference/api/policy", "reference/api/tables", "reference/cel", "reference/custom",
+         "reference/raft", "reference/wire"]
+EFFECTS = ["reference/runtime", "reference/transport", "reference/metrics"]
+COMPONENT = [BASE, *CORES, *EFFECTS, "reference/client", "reference/metrics/serving"]
+CONTAINERS = ["reference/containers", "reference/containers/images", "reference/containers/kernel",
+              "reference/containers/cri", "reference/containers/registry", "reference/containers/supervisor",
+              "reference/containers/traced"]
+# The store's folders, each of which may include those before it.
+STORE = [f"reference/store/{part}"
+         for part in ("metrics", "messages", "disk", "state", "cluster", "backup", "member", "services", "gateway")]
+ADD_ONS = [f"reference/addons/{name}"
+           for name in ("balancer", "balancer/kernel", "bgp", "dns", "federation", "firewall", "ingress")]
+REFERENCE = [*COMPONENT, "reference/metrics/state", "reference/store", *STORE, "reference/apiserver",
+             "reference/scheduler", "reference/controllers", "reference/controllers/framework", "reference/kubelet",
+             "reference/proxy", "reference/proxy/kernel", "reference/runtime/posix", "reference/runtime/sim",
+             "reference/runtime/subprocess", *CONTAINERS, *ADD_ONS]
+# The engines of commands put everything else together, but do not know the command line.
+ENGINES = ["chaos/experiments/host", "chaos/torture", "conformance/engine", "properties/compare", "reports/bench"]
+TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
+         "chaos/experiments", "chaos/operators", "properties", "reports", "reports/runs", *ENGINES, *REFERENCE]
+ARROWS: dict[str, list[str]] = {
+    "reference/base": [],
+    "reference/api": [BASE],
+    # What Kubernetes decides about objects: the model of objects does not know it.
+    "reference/api/policy": [BASE, "reference/api"],
+    "reference/api/tables": [BASE, "reference/api", "reference/api/policy"],
+    "reference/cel": [BASE, "reference/api"],
+    "reference/custom": [BASE, "reference/api", "reference/api/tables", "reference/cel"],
+    "reference/raft": [BASE],
+    "reference/wire": [BASE],
+    "reference/runtime": [BASE],
+    "reference/runtime/posix": [BASE, "reference/runtime"],
+    "reference/runtime/sim": [BASE, "reference/runtime"],
+    "reference/runtime/subprocess": [BASE],
+    "reference/metrics": [BASE, "reference/runtime"],
+    "reference/metrics/serving": COMPONENT,
+    "reference/metrics/state": COMPONENT,
+    "reference/transport": [BASE, "reference/wire", "reference/runtime"],
+    **{folder: [BASE, "reference/raft", "reference/wire", *EFFECTS, *STORE[:place]]
+       for place, folder in enumerate(STORE)},
+    "reference/store": [BASE, "reference/raft", "reference/wire", *EFFECTS, *STORE],
+    "reference/client": [BASE, *CORES, *EFFECTS],
+    # Not the store: an apiserver reaches it by the etcd API alone.
+    "reference/apiserver": COMPONENT,
+    "reference/scheduler": COMPONENT,
+    "reference/controllers": [*COMPONENT, "reference/controllers/framework"],
+    "reference/controllers/framework": COMPONENT,
+    "reference/kubelet": COMPONENT,
+    "reference/containers": [*COMPONENT, "reference/kubelet", "reference/containers/images",
+                             "reference/containers/kernel", "reference/containers/registry",
+                             "reference/containers/traced"],
+    "reference/containers/cri": [*COMPONENT, "reference/kubelet", "reference/containers",
+                                 "reference/containers/kernel", "reference/containers/registry"],
+    "reference/containers/images": [BASE, "reference/api", "reference/containers/kernel"],
+    "reference/containers/kernel": [BASE],
+    "reference/containers/registry": [BASE, "reference/api", *EFFECTS, "reference/containers/images",
+                                      "reference/containers/kernel"],
+    "reference/containers/supervisor": [BASE, "reference/containers/kernel", "reference/containers/traced"],
+    "reference/containers/traced": [BASE, "reference/containers/kernel"],
+    "reference/proxy": COMPONENT,
+    "reference/proxy/kernel": [*COMPONENT, "reference/proxy", "reference/containers", "reference/containers/kernel",
+                               "reference/containers/traced", "reference/runtime/subprocess"],
+    "reference/addons/firewall": [*COMPONENT, "reference/proxy"],
+    "reference/addons/balancer": COMPONENT,
+    "reference/addons/balancer/kernel": [BASE, "reference/addons/balancer", "reference/containers", "reference/containers/kernel"],
+    "reference/addons/bgp": COMPONENT,
+    "reference/addons/dns": COMPONENT,
+    "reference/addons/federation": COMPONENT,
+    "reference/addons/ingress": COMPONENT,
+    "fixtures": REFERENCE,
+    "fixtures/user": ["fixtures", "reports/runs", *REFERENCE],
+    "fixtures/options": ["fixtures", "fixtures/user", "reports/runs", *REFERENCE],
+    "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
+    # It stands between a client and the API.
+    "chaos/operators": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/runtime/posix",
+                        "reference/transport", "reference/client"],
+    # It breaks a machine, for the cluster that it is a node of.
+    "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
+                    "reference/runtime"],
+    "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
+                         "reference/containers/traced", "reference/addons/dns", "reference/proxy", "reference/proxy/kernel"],
+    # It reads files by a schema and conditions in CEL, breaks simulated containers, and uses what else is in chaos.
+    "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties",
+                          "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
+                          "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport"],
+    "chaos": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
+    "properties": ["fixtures", *REFERENCE],
+    # Of properties the histories and what a verdict is: a report reads records.
+    "reports": [BASE, "reference/api", "properties"],
+    "reports/runs": ["reports", "properties", *REFERENCE],
+    **{engine: TOOLS for engine in ENGINES},
+    "bindings": TOOLS,
+}

@@ -1,0 +1,45 @@
+# The catalogue, its tests, the engine that runs them, and the tests of whole clusters.
+kp_folder(conformance SPEED COLD LIBS ${KP_YAML} GTest::gtest)
+kp_embed(conformance kp::conformance EmbeddedCatalogue conformance/catalogue/*.yaml)
+kp_embed(conformance kp::conformance EmbeddedDeviations conformance/expected/*.yaml)
+kp_embed(conformance kp::conformance EmbeddedShellScript fixtures/testpod/testpod.sh)
+kp_folder(conformance/behaviours SPEED COLD WHOLE)
+kp_embed(conformance/behaviours kp::conformance EmbeddedManifests fixtures/manifests/roadmap/*.yaml
+         fixtures/manifests/roadmap/*/*.yaml)
+kp_folder(conformance/engine SPEED COLD TEST_DEPENDS conformance/behaviours)
+kp_embed(conformance/engine kp::cli EmbeddedUncited conformance/uncited.yaml)
+kp_embed(conformance/engine kp::cli EmbeddedConfirmations conformance/releases/confirmed.txt)
+
+kp_script_test(conformance/releases releases/matrix_test.py ARGUMENTS)
+kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 600)
+kp_script_test(conformance/by_hand kubectl/by_hand_test.py)
+kp_script_test(conformance/containers containers/compare.py TIMEOUT 600 ARGUMENTS ${KP_PROGRAM})
+kp_script_test(conformance/etcd etcd/etcd_test.py BUSY PEERS TIMEOUT 400)
+kp_script_test(conformance/clients clients/clients_test.py BUSY PEERS TIMEOUT 480
+               ARGUMENTS --kubeproof ${KP_PROGRAM} --folder ${CMAKE_BINARY_DIR}/clients)
+foreach(name apiserver access_webhook audit_webhook)
+  kp_script_test(conformance/clients/${name} clients/apiserver/${name}_test.py)
+endforeach()
+
+# With real packets: the rules of each node, from the API to its kernel. Then the same with IPv6 beside IPv4.
+set(conform kubeproof conform --backend process --real-containers)
+kp_test(conformance/policies BUSY NOT_RUN 3 COMMAND ${conform} --out policies
+        --id services/policies/add-up,services/policies/ask-both-sides,services/policies/leave-the-own-node-out)
+kp_test(conformance/dual-stack BUSY NOT_RUN 3 COMMAND ${conform} --ip-family dual --out dual-stack
+        --id services/dual-stack/pods-reach-each-other-by-both-families,services/policies/keep-clients-out-in-both-families)
+# 3 says that there is no kubectl.
+kp_test(scenario BUSY NOT_RUN 3 COMMAND kubeproof scenario missing-config claim-pending scheduler-down)
+
+kp_script_test(conformance/pod-networks e2e/pod_networks_test.py)
+foreach(name device_driver envtest nodes pressure rootless storage_driver watch_crds)
+  kp_script_test(${name} e2e/${name}_test.py BUSY)
+endforeach()
+kp_script_test(egress e2e/egress_test.py BUSY TIMEOUT 400)
+kp_script_test(ingress e2e/ingress_test.py BUSY PEERS TIMEOUT 400)
+kp_script_test(load_balancer e2e/load_balancer_test.py BUSY PEERS TIMEOUT 400)
+kp_test(traced BUSY COMMAND ${KP_PYTHON} ${CMAKE_SOURCE_DIR}/fixtures/ordinary_container.py
+        ${KP_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/e2e/traced_test.py --kubeproof ${KP_PROGRAM})
+if(rapidcheck_FOUND)
+  kp_script_test(older_kernel e2e/older_kernel_test.py BUSY
+                 ARGUMENTS --kubeproof ${KP_PROGRAM} --containers $<TARGET_FILE:kp_reference_containers_test>)
+endif()

@@ -1,0 +1,11 @@
+# Reports, the directories and the server that hold them, and the benchmarks.
+kp_folder(reports SPEED LIGHT)
+kp_embed(reports kp::reports EmbeddedPage reports/page/*)
+kp_folder(reports/runs SPEED COLD)
+kp_folder(reports/bench SPEED LIGHT)
+kp_embed(reports/bench kp::cli EmbeddedCelPeer reports/bench/cel_go/*)
+
+kp_script_test(reports/browser browser_test.py PEERS)
+# That it works, not how fast it is.
+kp_test(bench TIMEOUT 1500
+        COMMAND kubeproof bench chaos generators custom envtest jobs nodes scheduler sim run store --quick --rounds=1)
