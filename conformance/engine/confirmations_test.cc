@@ -22,6 +22,9 @@ TEST(Confirmations, SayWhyNoReleaseHasConfirmedABehaviour) {
       {{.id = "apps/x/y", .needs = {{"cloud"}}}, "needs-add-on"},
       {{.id = "apps/x/y", .needs = {{"fast-time"}}, .runs_on = {"sim"}}, "needs-simulated-time"},
       {{.id = "apps/x/y", .needs = {{"fast-time"}}, .runs_on = {"sim", "process"}}, "unconfirmed"},
+      {{.id = "apps/x/y", .needs = {{"simulated-runtime"}}}, "needs-simulator"},
+      {{.id = "apps/x/y", .needs = {{"faults"}}, .runs_on = {"sim"}}, "needs-simulator"},
+      {{.id = "apps/x/y", .needs = {{"audit-webhook"}}}, "unconfirmed"},
   };
   for (const auto& [entry, state] : cases) EXPECT_EQ(NameOf(table.Of(entry).state), state);
 }

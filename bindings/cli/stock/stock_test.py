@@ -229,6 +229,14 @@ class Commands(Stock):
     def test_bundled_managers_work_on_two_stock_api_servers(self):
         self.kubeproof("conform", "--kubernetes", RELEASE, "--stock=apiserver", "--apiservers=2", "--id", SAMPLE)
 
+    def test_bundled_add_ons_serve_a_stock_cluster(self):
+        self.assertIn("process: 1 pass", self.kubeproof("conform", "--kubernetes", RELEASE, "--id",
+                                                        "storage/volume/goes-with-its-claim-when-made-for-it"))
+        script = ("kubectl create service loadbalancer web --tcp=80 && for i in $(seq 300); do kubectl get service web "
+                  "-o 'jsonpath={.status.loadBalancer.ingress}' | grep ip && exit; sleep 0.2; done; exit 1")
+        self.assertIn("10.242.0.", self.kubeproof("up", "--kubernetes", RELEASE, "--load-balancers", "--", "sh", "-c",
+                                                  script))
+
     def test_etcd_is_the_store(self):
         self.kubeproof("conform", "--kubernetes", RELEASE, "--etcd", shutil.which("etcd") or not_run("no etcd"),
                        "--id", SAMPLE)
