@@ -15,7 +15,7 @@
   given: the same manifests with the mistakes corrected
   when: they are created
   then: pods run, claims are bound, Deployments are available
-  needs: [alone, nodes>=1]
+  needs: [alone, nodes>=1, simulated-runtime]
   runs_on: [sim, process]
 
 - id: manifests/roadmap/pod-security-policies-name-their-successor

@@ -266,6 +266,8 @@ class ProcessHost : public BackendHost {
     options.apiservers = std::max(options.apiservers, static_cast<int>(Needed(entry, "apiservers")));
     options.dual_stack = HasTwoFamilies(shape_, entry);
     options.store_only = entry.area() == kStoreArea;
+    // Only such a store has links that a test can cut.
+    options.breakable_store |= !options.store_only && Needed(entry, "members") > 1 && Needed(entry, "fast-time") > 0;
     options.audited = Needed(entry, "audit-webhook") > 0;
     options.outside_identities = Needed(entry, "outside-identities") > 0;
     options.metrics = Needed(entry, "metrics-ports") > 0;

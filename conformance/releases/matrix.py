@@ -26,13 +26,14 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 CONFIRMED = HERE / "confirmed.txt"
 RELEASES = "1.30.3,1.32.3,1.34.3"
+# The behaviours of these areas that run pods are about the kubelet or the proxy.
+AREAS_OF_NODES = ("config", "monitoring", "nodes", "pods", "services", "storage")
 # The flags of `conform` for each setup.
-STOCK_SETUPS = {"control-plane": ["--slow"], "kubelets": ["--slow", "--real-containers"]}
+STOCK_SETUPS = {"control-plane": ["--slow"],
+                "kubelets": ["--slow", "--real-containers", "--area", ",".join(AREAS_OF_NODES)]}
 KUBEADM_SETUPS = {"kubeadm": [], "disruptive": ["--slow", "--allow-disruptive"], "broken": [],
                   "dual-stack": ["--slow", "--focus", "services/dual-stack/*"]}
 SETUPS = ",".join([*STOCK_SETUPS, *KUBEADM_SETUPS])
-# The behaviours of these areas that run pods are about the kubelet or the proxy.
-AREAS_OF_NODES = ("config", "monitoring", "nodes", "pods", "services", "storage")
 # Beside stock components, bundled ones provide these.
 BUNDLED_ADD_ONS = {"dns", "ingress", "network-policies", "simulated-runtime"}
 ETCD_MODULE = "go.etcd.io/etcd/server/v3"

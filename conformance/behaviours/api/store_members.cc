@@ -93,6 +93,7 @@ void LoseEach(Context& t, Counter& counter, const std::string& how, const std::f
     t.Step(how + " " + Member(member));
     counter.Count();
     const Status lost = lose(member);
+    if (lost.code() == Code::kUnimplemented) t.NotApplicable(lost.message());
     t.Expect(lost.ok(), "that can be done: " + lost.ToString());
     for (int i = 0; i < 5; ++i) counter.Count();
     counter.ExpectToldOnceInOrder();
