@@ -30,6 +30,7 @@ LIBRARY = re.compile(r"^ *kp_folder\(([\w/]+)([^)]*)", re.M)
 OF_PROGRAMS = re.compile(r"(.*/main|fixtures/testpod/.*|chaos/mutants/.*)\.cc")
 
 DECLARED = re.compile(r"(?:struct|class|enum class|enum|union)\s+(\w+)|.*?(\w+)\s*(?:[=({;\[]|$)")
+PLAIN_ENUM = re.compile(r"^enum (?!class)[^{;]*\{([^}]*)\}", re.M)
 ALIAS = re.compile(r"(?:using|namespace)\s+(?:[\w:]+::)?(\w+)\s*[=;]")
 TELLS_HEADERS = re.compile(r"^#(define|if).*?^#include", re.M | re.S)
 BUILD_MACRO = re.compile(r"\bKP_(PROGRAM|SUPERVISOR|TESTPOD|VERSION)\b")
@@ -62,6 +63,8 @@ def private_names(text: str) -> Names:
             names[alias[1]] = line
         elif inside and (name := declared_name(line)):
             names[name] = None
+    for members in PLAIN_ENUM.findall(NOISE.sub("", text)):
+        names.update(dict.fromkeys(re.findall(r"(?:^|,)\s*(\w+)", members)))
     return names
 
 

@@ -122,7 +122,8 @@ BEHAVIOUR("api/aggregation/passes-a-stream-on-as-it-comes") {
   dreams.Install();
   const client::Resource resource{dreams.group(), "v1", "dreams", false};
   t.Once([&] {
-    auto watch = t.Watch(resource);
+    // With a version, so that no list comes first, which this server would never end.
+    auto watch = t.Watch(resource, {.resource_version = "1"});
     t.Eventually("the server behind is asked", [&] { return stream != nullptr; });
     for (size_t i = 1; i <= 2; ++i) {
       const Value event = Obj({{"type", "ADDED"}, {"object", Named("dream-" + std::to_string(i))}});

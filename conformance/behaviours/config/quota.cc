@@ -199,7 +199,8 @@ BEHAVIOUR("config/quota/scopes-choose-the-pods") {
 BEHAVIOUR("config/quota/a-deadline-moves-a-pod-to-another-scope") {
   LimitUse(t, "jobs", Obj({{"pods", "1"}}), Obj({{"scopes", Arr({"Terminating"})}}));
   LimitUse(t, "servers", Obj({{"pods", "2"}}), Obj({{"scopes", Arr({"NotTerminating"})}}));
-  for (const char* name : {"a", "b"}) t.MustCreate(kPods, Pod(name));
+  // Nobody else writes these pods: Kubernetes charges a patch again when it meets a conflict.
+  for (const char* name : {"a", "b"}) t.MustCreate(kPods, Pod(name).With({"spec", "schedulerName"}, "none"));
   AwaitUse(t, "servers", Obj({{"pods", "2"}}));
   const Value deadline = Obj({{"spec", Obj({{"activeDeadlineSeconds", 600}})}});
   t.MustPatch(kPods, "a", PatchType::kMerge, deadline);

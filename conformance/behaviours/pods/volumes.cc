@@ -1,5 +1,6 @@
 // Volumes that live with a pod: what its containers share, and how their files follow the objects behind them.
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "reference/api/codecs/json.h"
 
@@ -45,7 +46,21 @@ void AwaitMountFailure(Context& t, const Value& pod, std::string_view text) {
     }
     return false;
   });
-  t.ExpectEq(StatusOf(t.MustGet(kPods, "p"), "c")["state"]["waiting"]["reason"], "ContainerCreating", "meanwhile");
+  // The event may come before the pod's first status.
+  const Value waiting =
+      t.EventuallyObject(kPods, "p", "it has a status", [](const Value& now) { return !StatusOf(now, "c").is_null(); });
+  t.ExpectEq(StatusOf(waiting, "c")["state"]["waiting"]["reason"], "ContainerCreating", "meanwhile");
+}
+
+// Kubelets measure the volumes of a new pod within a minute; where that comes before its program has written, they do
+// so again up to two minutes later. Source: StartOnce in pkg/kubelet/server/stats/volume_stat_calculator.go.
+void AwaitEvictionForStorage(Context& t, const std::string& name, std::string_view message) {
+  const auto has_ended = [](const Value& now) { return HasPhase(now, "Failed") || HasPhase(now, "Succeeded"); };
+  const Value ended = t.EventuallyObject(kPods, name, "the pod has ended", has_ended, 180s);
+  // If its containers exit with 0 in time, only the event shows the eviction. Source: kubernetes issue 120182.
+  if (HasPhase(ended, "Succeeded")) return AwaitEvent(t, ended, "Evicted", message);
+  t.ExpectEq(ended["status"]["reason"], "Evicted", "status.reason");
+  t.ExpectEq(ended["status"]["message"], message, "status.message");
 }
 
 }  // namespace
@@ -219,13 +234,7 @@ BEHAVIOUR("pods/volumes/evict-a-pod-that-exceeds-its-limit") {
   const Value writer = Mounting("i", {"write", "/v/f", "more than ten bytes"});
   const Value pod = After(PodOf("p", {Mounting("c", {"sleep"})}), writer);
   t.MustCreate(kPods, WithVolume(pod, "emptyDir", Obj({{"sizeLimit", "10"}})));
-  // Kubelets measure the volumes of a new pod within a minute; where that comes before its program has written, they do
-  // so again up to two minutes later. Source: StartOnce in pkg/kubelet/server/stats/volume_stat_calculator.go.
-  const Value failed = t.EventuallyObject(
-      kPods, "p", "phase Failed", [](const Value& now) { return HasPhase(now, "Failed"); }, 180s);
-  t.ExpectEq(failed["status"]["reason"], "Evicted", "status.reason");
-  t.ExpectEq(failed["status"]["message"], "Usage of EmptyDir volume \"v\" exceeds the limit \"10\". ",
-             "status.message");
+  AwaitEvictionForStorage(t, "p", "Usage of EmptyDir volume \"v\" exceeds the limit \"10\". ");
 }
 
 BEHAVIOUR("pods/resources/storage-has-a-limit") {
@@ -236,14 +245,8 @@ BEHAVIOUR("pods/resources/storage-has-a-limit") {
   const Value writer = limited("writer", "64Ki", {"hold", "/written", std::string(100'000, 'x')});
   t.MustCreate(kPods, PodOf("all", {writer}));
   t.MustCreate(kPods, PodOf("one", {writer, limited("idle", "1Gi", {"sleep"})}));
-  const auto expect = [&](const char* pod, std::string_view message) {
-    const Value failed = t.EventuallyObject(
-        kPods, pod, "phase Failed", [](const Value& now) { return HasPhase(now, "Failed"); }, 180s);
-    t.ExpectEq(failed["status"]["reason"], "Evicted", "status.reason");
-    t.ExpectEq(failed["status"]["message"], message, "status.message");
-  };
-  expect("all", "Pod ephemeral local storage usage exceeds the total limit of containers 64Ki. ");
-  expect("one", "Container writer exceeded its local ephemeral storage limit \"64Ki\". ");
+  AwaitEvictionForStorage(t, "all", "Pod ephemeral local storage usage exceeds the total limit of containers 64Ki. ");
+  AwaitEvictionForStorage(t, "one", "Container writer exceeded its local ephemeral storage limit \"64Ki\". ");
 }
 
 BEHAVIOUR("pods/volumes/wait-for-what-they-are-made-from") {
