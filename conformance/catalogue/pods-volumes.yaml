@@ -138,7 +138,7 @@
   source: [UP:PV-23, RM-2.7-01, UP:KUBELET-EMPTYDIR]
   given: an emptyDir with a sizeLimit
   when: its content exceeds the limit
-  then: the pod fails with the reason Evicted and a message that names the volume
+  then: the pod is evicted, with a message that names the volume
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]
 

@@ -70,7 +70,7 @@
   source: [UP:POD-04, UP:KUBELET-STORAGE]
   given: containers with limits for ephemeral-storage
   when: one exceeds its limit, once alone in its pod and once next to a container with a large limit
-  then: both pods fail with the reason Evicted; the message names the total limit of the pod, or the container
+  then: both pods are evicted; the message names the total limit of the pod, or the container
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]
 
