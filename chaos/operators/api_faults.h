@@ -1,5 +1,5 @@
-// What can go wrong between one client and the API, by names. As with the faults of processes (fixtures/faults/fault.h), a
-// fault is a value; these happen at moments of the client's own work, not at times.
+// What can go wrong between one client and the API, by names. As with the faults of processes
+// (fixtures/faults/fault.h), a fault is a value; these happen at moments of the client's own work, not at times.
 #pragma once
 
 #include <string>
