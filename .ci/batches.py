@@ -44,6 +44,7 @@ NOISE = re.compile(r'//.*|"(?:\\.|[^"\\\n])*"')
 WORDS = re.compile(r"(?<![.>:\w])[A-Za-z_]\w*")
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.M)
 INCLUDED = re.compile(r'^#include "(.*)"', re.M)
+IN_TEST_MACROS = ("AssertionFailure", "AssertionResult", "AssertionSuccess", "Message", "Test", "TestInfo")
 NO_NAMES = ("using ", "TEST", "TYPED_TEST", "BEHAVIOUR", "RC_", "INSTANTIATE", "static_assert")
 
 
@@ -164,7 +165,8 @@ def batch_of(folder: str, path: str, renames: bool) -> Batch:
     names = private_names(text)
     seen, methods = seen_names(folder, text)
     # A macro would also change these where they mean something else.
-    fixed = {*QUALIFIED.findall(code), *(word for pair in SUITE.findall(code) for word in pair),
+    fixed = {*(IN_TEST_MACROS if path.endswith("_test.cc") else ()), *QUALIFIED.findall(code),
+             *(word for pair in SUITE.findall(code) for word in pair),
              *re.findall(r"^#define (\w+)", text, re.M), *(methods if HAS_MEMBERS.search(code) else ()),
              *(name for name in names if within(text, [name]) & seen)}
     renamed = {name for name in names.keys() - fixed if renames and re.fullmatch(r"k?[A-Z]\w*[a-z]\w*", name)}

@@ -13,6 +13,7 @@
   given: an API server whose store has three members, and an open watch
   when: each member in turn accepts connections without responding, or loses contact with the other members only
   then: reads and writes continue, no write is lost, and the watch delivers each change once and in order
+  profile: roadmap  # kube-apiserver fails requests meanwhile, and may end its watches
   needs: [members>=3, nodes>=1, faults, fast-time]
   runs_on: [sim, process]
 

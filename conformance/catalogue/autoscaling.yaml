@@ -120,7 +120,7 @@
   given: a ReplicaSet with a pod that does little and one without metrics
   when: an autoscaler follows the metrics of its pods
   then: it removes no pod
-  needs: [nodes>=1, fast-time]
+  needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/replicas/stay-within-the-bounds

@@ -6,6 +6,7 @@
   given: the example manifests of the roadmap as printed there, with tabs, wrong indentation and misspelt fields
   when: they are sent
   then: each mistake is rejected with its line or field, and nothing is stored; manifests without a mistake are accepted
+  profile: roadmap  # kube-apiserver names no column
   needs: [alone]
   runs_on: [sim, process]
 

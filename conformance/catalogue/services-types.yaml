@@ -71,6 +71,7 @@
   given: a Service
   when: 1001 ready pods match it
   then: its Endpoints have a thousand addresses and the annotation over-capacity, as long as there are more
+  needs: [alone]  # so many pods delay other tests
   runs_on: [sim, process]
 
 - id: services/address/ranges-can-be-added

@@ -118,7 +118,7 @@ BREAKAGES = (
     Breakage("kube-proxy hangs", "service-proxy", SERVICE_TEST, lambda lab: lab.paused(WORKERS, "kube-proxy")),
     Breakage("nodes reject the packets of other nodes' pods", "pod-network", SERVICE_TEST,
              rejected(WORKERS, "FORWARD -i eth0 -s 10.244.0.0/16")),
-    Breakage("a firewall closes the kubelets' port", "kubelet-api", SERVICE_TEST,
+    Breakage("a firewall closes the kubelets' port", "kubelet-api", "pods/logs/are-what-a-container-wrote",
              rejected(WORKERS, "INPUT -p tcp --dport 10250")),
     Breakage("the CNI configuration is wrong", "kubelet", POD_TEST, wrong_cni),
     Breakage("a kubelet hangs", "nodes", POD_TEST, dead_node),

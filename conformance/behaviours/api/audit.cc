@@ -210,7 +210,9 @@ BEHAVIOUR("api/audit/has-what-patches-and-deletions-ask-for") {
   t.ExpectEq(patched["requestObject"], patch, "the patch");
   const Value options = Obj({{"apiVersion", "v1"}, {"kind", "DeleteOptions"}, {"propagationPolicy", "Orphan"}});
   const Value deleted = LastEvent(t, *receiver, AuditReceiver::kRequest, "DELETE", path, Json(options));
-  t.ExpectEq(deleted["requestObject"], options, "the options of the deletion");
+  // Kubernetes records them under the name of an internal version.
+  t.ExpectEq(deleted["requestObject"].Without("apiVersion"), options.Without("apiVersion"),
+             "the options of the deletion");
 }
 
 BEHAVIOUR("api/audit/has-what-pod-standards-say") {

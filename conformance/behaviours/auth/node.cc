@@ -2,6 +2,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/validation/rules.h"
 
 namespace kp::conformance {
 
@@ -53,7 +54,7 @@ BEHAVIOUR("auth/node/reads-what-its-pods-use") {
   });
   t.As(KubeletOf(other), [&] {
     t.ExpectError(t.Get(kSecrets, "used"), 403, "Forbidden", "no relationship found");
-    t.ExpectError(t.Get(kPods, "p"), 403, "Forbidden");
+    if (IsSince(t, 32)) t.ExpectError(t.Get(kPods, "p"), 403, "Forbidden");  // AuthorizeNodeWithSelectors
     t.ExpectError(t.CreateAt(token, request), 403, "Forbidden");
   });
 }

@@ -4,6 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/validation/rules.h"
 
 namespace kp::conformance {
 
@@ -43,6 +44,7 @@ Value AwaitEnd(Context& t, std::string_view type, std::string_view reason, Durat
       kJobs, "task", std::string(type) + " is true", [&](const Value& now) { return HasCondition(now, type, "True"); },
       within);
   const bool failed = type == "Failed";
+  if (reason == "CompletionsReached" && !IsSince(t, 31)) return job;  // which brought the condition to all Jobs
   t.ExpectEq(ConditionOf(job, failed ? "FailureTarget" : "SuccessCriteriaMet")["reason"], reason, "the reason");
   return job;
 }

@@ -4,6 +4,22 @@
 
 namespace kp::conformance {
 
+namespace {
+
+// Kubernetes' admission has its own copy of the quotas, which follows the watch cache. Once it enforces a quota that
+// was created later, it also knows the earlier ones.
+void AwaitQuotaAdmission(Context& t) {
+  const std::string name = "later-" + t.random().NameSuffix(5);
+  t.MustCreate(client::kResourceQuotas, Named(name).With({"spec", "hard", "count/limitranges"}, "0"));
+  t.Eventually("admission enforces a later quota", [&] {
+    const auto made = t.Create(client::kLimitRanges, Named(name), {.dry_run = true});
+    return !made.ok() && made.error().message().find("exceeded quota: " + name) != std::string::npos;
+  });
+  t.MustDelete(client::kResourceQuotas, name);
+}
+
+}  // namespace
+
 void LimitUse(Context& t, const std::string& name, const Value& hard, const Value& spec) {
   t.MustCreate(client::kResourceQuotas, Named(name).With("spec", spec.With("hard", hard)));
   AwaitKnown(t, client::kResourceQuotas, [&](const Value& quota) {
@@ -19,6 +35,7 @@ void AwaitKnown(Context& t, const client::Resource& resource, const std::functio
     const auto known = t.List(resource, {.resource_version = "0"});
     return known.ok() && std::ranges::any_of((*known)["items"].items(), holds);
   });
+  if (resource == client::kResourceQuotas && HasStockApiserver(t)) AwaitQuotaAdmission(t);
 }
 
 }  // namespace kp::conformance

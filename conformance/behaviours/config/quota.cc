@@ -1,11 +1,8 @@
 // ResourceQuotas: what they refuse, and how they count.
-#include <algorithm>
-
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/config/bounds.h"
 #include "conformance/behaviours/exchange.h"
 #include "reference/api/codecs/json.h"
-#include "reference/base/strings.h"
 
 namespace kp::conformance {
 
@@ -117,7 +114,6 @@ BEHAVIOUR("config/quota/holds-when-many-are-made-at-once") {
   constexpr size_t kRoom = 5;
   constexpr int kAsked = 20;
   LimitUse(t, "few", Obj({{"services", std::to_string(kRoom)}}));
-  const auto quota = t.Watch(client::kResourceQuotas);
   const auto left = std::make_shared<int>(kAsked);
   for (int i = 0; i < kAsked; ++i) {
     t.cluster().client().Create({kServices, t.ns(), "", ""}, HeadlessService("s" + std::to_string(i)), {},
@@ -125,15 +121,6 @@ BEHAVIOUR("config/quota/holds-when-many-are-made-at-once") {
   }
   t.Eventually("all have an answer", [&] { return *left == 0; });
   const auto count = [&] { return t.MustList(kServices).size(); };
-  // Kubernetes' quota controller recounts whenever a CRD comes or goes, from a cache that may lag behind.
-  const auto used = [](const WatchRecord& record) {
-    return ParseInt(record.object["status"]["used"]["services"].str()).value_or(0);
-  };
-  if (count() > kRoom && HasStockApiserver(t)) {
-    t.Sleep(2s);
-    if (!std::ranges::is_sorted(quota->events(), {}, used))
-      t.Inconclusive("the quota controller wrote a stale count while the objects were created");
-  }
   t.Expect(count() <= kRoom, "no more than the quota allows: " + std::to_string(count()));
   // Who meets others at the quota too often may be refused though there is room.
   t.Eventually("the rest of the quota can be used", [&] {

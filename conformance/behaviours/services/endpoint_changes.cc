@@ -57,10 +57,11 @@ BEHAVIOUR("services/slices/say-when-their-pods-changed") {
 BEHAVIOUR("services/endpoints/hold-a-thousand-addresses") {
   constexpr int kPodsOfWeb = 1001;
   constexpr int kPerSubnet = 250;
+  const std::string node = BareNode(t);  // Kubernetes writes no Endpoints for a pod without a node
   const Value labels = Obj({{"app", "web"}});
   for (int i = 0; i < kPodsOfWeb; ++i) {
     const std::string name = "p" + std::to_string(i);
-    t.MustCreate(kPods, WithLabels(IdlePod(name), labels));
+    t.MustCreate(kPods, WithLabels(Pod(name), labels).With({"spec", "nodeName"}, node));
     Report(t, name, "198.18." + std::to_string(i / kPerSubnet) + "." + std::to_string(i % kPerSubnet + 1),
            "2025-01-01T00:00:00Z");
   }
