@@ -218,7 +218,9 @@ class Libraries:
 
     def needed(self, library: str, paths: Iterable[str]) -> str:
         """The other libraries that these files include, also through the headers that only tests use."""
-        owners, left, known = set(), list(paths), set()
+        owners: set[str] = set()
+        known: set[str] = set()
+        left = list(paths)
         while left:
             for name in set(INCLUDED.findall(read(f"{self.root}/{left.pop()}"))) - known:
                 known.add(name)
@@ -241,7 +243,8 @@ class Libraries:
         own = [path for path in files if path not in tests + fuzzers and not is_for_tests(path)]
         sources = [path for path in own if path.endswith(".cc")]
         texts = {path: read(f"{self.root}/{path}") for path in sources + tests}
-        catching = [path for path in sources if "NO_EXCEPTIONS" in self.options[library] and CATCHES.search(texts[path])]
+        catching = [path for path in sources
+                    if "NO_EXCEPTIONS" in self.options[library] and CATCHES.search(texts[path])]
         yield from self.sources(target, sources, sources if "SEPARATE" in self.options[library] else catching)
         yield from self.sources(f"{target}_test", tests, [])
         yield f"set({target}_DEPENDS {self.needed(library, own)})"

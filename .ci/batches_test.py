@@ -38,7 +38,7 @@ class Batches(unittest.TestCase):
                          [["one"], ["two"]])
 
     def test_a_macro_gives_each_file_its_own_name_after_all_headers(self):
-        one, two = source("#include <map>", private=["int First() {"]), source("#include <set>", private=["int First() {"])
+        one, two = (source(f"#include <{name}>", private=["int First() {"]) for name in ("map", "set"))
         self.assertEqual(self.together(True, one=one, two=two), [["one", "two"]])
         self.assertEqual(self.texts[0].splitlines()[:5],
                          ["#include <map>", "#include <set>", "#define First First_in_one", '#include "one.cc"',

@@ -23,7 +23,8 @@ sys.dont_write_bytecode = True
 from by_hand import ByHand  # noqa: E402
 from processes import free_port, free_ports, wait_until  # noqa: E402
 
-UNIT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../bindings/cli/components/kubeproof-kubelet.service")
+UNIT = os.path.join(os.path.dirname(os.path.abspath(__file__)),
+                    "../../bindings/cli/components/kubeproof-kubelet.service")
 PODS = "/api/v1/namespaces/default/pods"
 WHO = "/apis/authentication.k8s.io/v1/selfsubjectreviews"
 

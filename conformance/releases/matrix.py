@@ -31,8 +31,9 @@ AREAS_OF_NODES = ("config", "monitoring", "nodes", "pods", "services", "storage"
 # The flags of `conform` for each setup.
 STOCK_SETUPS = {"control-plane": ["--slow"],
                 "kubelets": ["--slow", "--real-containers", "--area", ",".join(AREAS_OF_NODES)]}
-KUBEADM_SETUPS = {"kubeadm": [], "disruptive": ["--slow", "--allow-disruptive"], "broken": [],
-                  "dual-stack": ["--slow", "--focus", "services/dual-stack/*"]}
+KUBEADM_SETUPS: dict[str, list[str]] = {
+    "kubeadm": [], "disruptive": ["--slow", "--allow-disruptive"], "broken": [],
+    "dual-stack": ["--slow", "--focus", "services/dual-stack/*"]}
 SETUPS = ",".join([*STOCK_SETUPS, *KUBEADM_SETUPS])
 # Beside stock components, bundled ones provide these.
 BUNDLED_ADD_ONS = {"dns", "ingress", "network-policies", "simulated-runtime"}
@@ -132,7 +133,7 @@ def release_of(record: Run) -> str:
 @functools.cache
 def capabilities() -> dict[str, set[str]]:
     """What each behaviour of the catalogue needs."""
-    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in (ROOT / "conformance/catalogue").glob("*.yaml")]
+    files = [yaml.safe_load(path.read_text(encoding="utf-8")) for path in ROOT.glob("conformance/catalogue/*.yaml")]
     entries = [entry for file in files if isinstance(file, list) for entry in file if "then" in entry]
     return {entry["id"]: {need.partition(">=")[0] for need in entry.get("needs", [])} for entry in entries}
 
