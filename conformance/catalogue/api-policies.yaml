@@ -35,8 +35,8 @@
   maps_to:
     - "[sig-api-machinery] ValidatingAdmissionPolicy [Privileged:ClusterAdmin] should allow expressions to refer variables."
   since: "1.30"
-  given: a policy whose rule compares a variable with a value of a ConfigMap
-  when: the ConfigMap changes
+  given: a policy whose rule compares a variable with a field of a custom resource
+  when: that object changes
   then: the rule goes by the new value
   runs_on: [sim, process, remote]
 

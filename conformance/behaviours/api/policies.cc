@@ -126,17 +126,24 @@ BEHAVIOUR("api/policy/is-about-the-requests-that-it-names") {
                                       {"metadata", Obj({{"name", "a"}, {"labels", Obj({{"strict", "yes"}})}})}}));
 }
 
+// Not of a built-in kind: when the last policy with such parameters is deleted, kube-apiserver stops following their
+// changes until it restarts, also for the policies of others. Source: kubernetes issue 130887.
 BEHAVIOUR("api/policy/takes-parameters") {
-  t.MustCreate(kConfigMaps, Config("limits", "5"));
-  const Value spec = PolicySpec(t, Arr({Rule("variables.size <= int(params.data.size)")}))
-                         .With("paramKind", Obj({{"apiVersion", "v1"}, {"kind", "ConfigMap"}}))
+  const things::OwnKind kind =
+      things::Define(t, Arr({things::VersionWith("{type: object, properties: {most: {type: integer}}}")}));
+  t.MustCreate(kind.resource, kind.Object("limits", "{most: 5}"));
+  const Value spec = PolicySpec(t, Arr({Rule("variables.size <= params.spec.most")}))
+                         .With("paramKind", Obj({{"apiVersion", kind.resource.GroupVersion()}, {"kind", "Thing"}}))
                          .With("variables", Arr({Obj({{"name", "size"}, {"expression", "int(object.data.size)"}})}));
   Bind(t, spec,
        kDeny.With("paramRef", Obj({{"name", "limits"}, {"namespace", t.ns()}, {"parameterNotFoundAction", "Deny"}})));
-  (void)AwaitRefusal(t, Config("a", "6"));
+  t.Eventually("the rule refuses too much", [&] {
+    const auto tried = t.Create(kConfigMaps, Config("a", "6"), {.dry_run = true});
+    return !tried.ok() && tried.error().message().find("failed expression") != std::string::npos;
+  });
   t.MustCreate(kConfigMaps, Config("a", "5"));
   t.Step("other parameters");
-  t.MustPatch(kConfigMaps, "limits", client::PatchType::kMerge, Obj({{"data", Obj({{"size", "4"}})}}));
+  t.MustPatch(kind.resource, "limits", client::PatchType::kMerge, Obj({{"spec", Obj({{"most", 4}})}}));
   t.Eventually("they count", [&] { return !t.Create(kConfigMaps, Config("b", "5"), {.dry_run = true}).ok(); });
 }
 
