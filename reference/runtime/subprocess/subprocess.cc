@@ -3,15 +3,18 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <cstring>
 
 #include "reference/base/check.h"
+#include "reference/base/strings.h"
 
 #if __has_include(<boost/process/v1/child.hpp>)
 #include <boost/process/v1/args.hpp>
@@ -50,6 +53,18 @@ std::vector<std::string> EnvironmentWith(const std::map<std::string, std::string
   return settings;
 }
 
+// Boost's own search needs its Filesystem library, or tries the working directory first.
+std::optional<std::string> FindProgram(const std::string& name) {
+  if (name.find('/') != std::string::npos) return name;
+  const char* search_path = getenv("PATH");
+  for (const std::string_view directory : Split(search_path != nullptr ? search_path : "/bin:/usr/bin", ':')) {
+    const std::string path = std::string(directory.empty() ? "." : directory) + "/" + name;
+    struct stat file {};
+    if (stat(path.c_str(), &file) == 0 && S_ISREG(file.st_mode) && access(path.c_str(), X_OK) == 0) return path;
+  }
+  return std::nullopt;
+}
+
 // Between fork and exec: calls only what signal-safety(7) allows.
 void PrepareChild(const SubprocessOptions& options, pid_t parent) {
   if (options.dies_with_parent) {
@@ -71,6 +86,8 @@ void PrepareChild(const SubprocessOptions& options, pid_t parent) {
 }  // namespace
 
 Result<Subprocess> Subprocess::Start(const std::vector<std::string>& command, const SubprocessOptions& options) {
+  const std::optional<std::string> program = FindProgram(command.front());
+  if (!program) return Status(Code::kUnavailable, std::strerror(ENOENT));
   std::vector<std::string> settings = EnvironmentWith(options.environment);
   std::vector<char*> environment;
   for (std::string& setting : settings) environment.push_back(setting.data());
@@ -86,7 +103,7 @@ Result<Subprocess> Subprocess::Start(const std::vector<std::string>& command, co
   pid_t failed = -1;
   const auto note_failure = [&failed](auto& executor, const std::error_code&) { failed = executor.pid; };
   std::error_code error;
-  bp::child child(bp::exe = command.front(), bp::args = std::vector(command.begin() + 1, command.end()),
+  bp::child child(bp::exe = *program, bp::args = std::vector(command.begin() + 1, command.end()),
                   bp::extend::on_exec_setup = prepare, bp::extend::on_error = note_failure, error);
   child.detach();
   if (changes_namespace) CHECK(SetNamespaceOfChildren("/proc/self/ns/pid") == 0);
