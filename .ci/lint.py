@@ -61,7 +61,9 @@ def lint_cpp(paths: list[str], generated: str) -> bool:
     # Most of the time goes to headers, so many files are read together.
     command = [CLANG_TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--checks=-bugprone-suspicious-include",
                f"--header-filter=/({covered_names})$"]
-    groups = [batch.files for batch in batches.batches(ROOT, sources, renames=False)]
+    # Every fuzz target defines the same entry point, so each is read alone.
+    combinable = [path for path in sources if not path.endswith("_fuzz.cc")]
+    groups = [batch.files for batch in batches.batches(ROOT, combinable, renames=False)]
     groups += [[path] for path in sorted(set(sources).difference(*groups))]
     with tempfile.TemporaryDirectory() as folder:
         units = [os.path.join(folder, f"unit{number}.cc") for number in range(len(groups))]

@@ -66,7 +66,7 @@ Status CheckMachineRuntime(const std::string& wanted, const fixtures::ProcessClu
 // Real containers wherever they can run, unless the user says otherwise. `no_own_root`: why an ordinary user may not be
 // root of his own namespaces, either.
 Status ChooseRuntime(const std::string& wanted, const Status& no_own_root, fixtures::ProcessClusterOptions& options) {
-  if (wanted != "" && wanted != "process" && wanted != "simulated") {
+  if (!wanted.empty() && wanted != "process" && wanted != "simulated") {
     return {Code::kInvalidArgument, "--runtime must be process or simulated"};
   }
   if (options.static_control_plane && wanted == "simulated")
