@@ -7,7 +7,11 @@ if(KP_FUZZ)
   # No fuzzer calls these: they are only linked, and compile in a third of the time without sanitizers.
   kp_libraries(linked reference/client reference/transport reference/runtime reference/runtime/posix reference/runtime/sim
                reference/store/kv.proto reference/store/etcd.proto reference/store/auth.proto reference/store/lock.proto
-               reference/store/election.proto)
+               reference/store/election.proto reference/controllers reference/kubelet reference/scheduler reference/proxy
+               reference/proxy/kernel reference/addons/firewall reference/addons/ingress reference/containers
+               reference/containers/cri reference/containers/cri/runtime.proto reference/containers/registry
+               reference/containers/traced reference/kubelet/devices/dra.proto reference/client/csi/csi.proto fixtures
+               properties/checkers properties/linearizability reports)
   foreach(library ${linked})
     target_compile_options(${library} PRIVATE -O0 -g0 -fno-sanitize=all)
   endforeach()

@@ -20,7 +20,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "d182d842"
+CLEAN = "64ec85d2"
 CLANG_TIDY = "clang-tidy-14"
 
 
