@@ -28,6 +28,7 @@ CONFIRMED = HERE / "confirmed.txt"
 RELEASES = "1.30.3,1.32.3,1.34.3"
 # The behaviours of these areas that run pods are about the kubelet or the proxy.
 AREAS_OF_NODES = ("config", "monitoring", "nodes", "pods", "services", "storage")
+NEEDS_OF_NODES = {"nodes", "registered-nodes", "joining-node", "static-pods", "device-driver", "storage-driver", "logs"}
 # The flags of `conform` for each setup.
 STOCK_SETUPS = {"control-plane": ["--slow"],
                 "kubelets": ["--slow", "--real-containers", "--area", ",".join(AREAS_OF_NODES)]}
@@ -143,7 +144,7 @@ def speaks_for(record: Run, behaviour: str) -> bool:
     if record["backends"] == ["remote"]:
         return True
     needs = capabilities().get(behaviour, set())
-    is_about_nodes = behaviour.partition("/")[0] in AREAS_OF_NODES and bool(needs & {"nodes", "static-pods"})
+    is_about_nodes = behaviour.partition("/")[0] in AREAS_OF_NODES and bool(needs & NEEDS_OF_NODES)
     return not needs & BUNDLED_ADD_ONS and (not is_about_nodes or "kubelet " in record["server"])
 
 

@@ -35,7 +35,7 @@ class Confirmations(unittest.TestCase):
                          "a 1.30.3\nb 1.32.3\n")
 
     def test_bundled_nodes_and_add_ons_confirm_nothing_about_themselves(self):
-        pod, name, rollout = ("pods/status/of-a-running-pod", "services/dns/resolves-a-service",
+        pod, name, rollout = ("pods/deadline/is-told-once-nothing-runs", "services/dns/resolves-a-service",
                               "apps/deployment/rolls-out-a-new-template")
         passes = {each: ["pass"] for each in (pod, name, rollout)}
         for record, confirmed in ((run(**passes), [rollout]),

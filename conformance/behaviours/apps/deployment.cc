@@ -284,14 +284,15 @@ BEHAVIOUR("apps/deployment/tells-of-availability") {
 }
 
 BEHAVIOUR("apps/deployment/min-ready-seconds-delays-availability") {
-  t.Once([&] {
-    t.MustCreate(kDeployments, Deployment("web", 1, Web()).With({"spec", "minReadySeconds"}, 4));
-    Value ready = t.EventuallyObject(kDeployments, "web", "the replica is ready", [](const Value& d) {
-      return d.At({"status", "readyReplicas"}).AsInt() == 1;
-    });
-    t.ExpectEq(ready.At({"status", "availableReplicas"}).AsInt(), int64_t{0},
-               "available replicas when it became ready");
+  // A slow controller may first see a pod when it has been ready for several seconds.
+  const Value patient = Deployment("later", 1, Obj({{"app", "later"}})).With({"spec", "progressDeadlineSeconds"}, 7200);
+  t.MustCreate(kDeployments, patient.With({"spec", "minReadySeconds"}, 3600));
+  const Value ready = t.EventuallyObject(kDeployments, "later", "the replica is ready", [](const Value& d) {
+    return d.At({"status", "readyReplicas"}).AsInt() == 1;
   });
+  t.ExpectEq(ready.At({"status", "availableReplicas"}).AsInt(), int64_t{0}, "available replicas when it became ready");
+  t.Step("it becomes available when the time is over");
+  t.MustCreate(kDeployments, Deployment("web", 1, Web()).With({"spec", "minReadySeconds"}, 4));
   AwaitRollout(t, "web");
 }
 

@@ -379,9 +379,15 @@ BEHAVIOUR("pods/deadline/ends-the-pod") {
 BEHAVIOUR("pods/deadline/is-told-once-nothing-runs") {
   t.KeepContainersAlive();
   const Value pod = Pod("p", Value(), {"stubborn"}).With({"spec", "terminationGracePeriodSeconds"}, 3);
+  const Time began = t.cluster().env().Now();
   t.MustCreate(kPods, pod.With({"spec", "activeDeadlineSeconds"}, 3));
+  const auto has_stopped = [](const Value& p) { return !StatusOf(p, "c")["state"].Has("running"); };
   const Value failed = AwaitPhase(t, "p", "Failed");
-  t.Expect(!StatusOf(failed, "c")["state"].Has("running"), "no container of a failed pod is running");
+  // The kubelet of 1.34.3 sometimes reports the phase with an outdated container status. That is only too early while
+  // the grace period cannot have ended. The pod's start time is rounded down to seconds.
+  const bool may_be_killed = t.cluster().env().Now() - began >= 5s;
+  t.Expect(has_stopped(failed) || may_be_killed, "no container of a failed pod is running");
+  t.EventuallyObject(kPods, "p", "its container has stopped", has_stopped);
 }
 
 BEHAVIOUR("pods/events/are-told-again-when-they-were-lost") {
