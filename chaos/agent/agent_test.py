@@ -278,7 +278,10 @@ class OnThisMachine(unittest.TestCase):
                           {**web, "fault": "io-error", "folder": "/www", "at": "4s"},
                           {**web, "fault": "oom-kill", "at": "8s"})
         file["spec"].update(cluster={"members": 1, "nodes": 1}, objects=[pod], steadyState=[
-            {"name": "the door", "path": "/api/v1/namespaces/default/pods/web:8080/proxy/door", "mayFailFor": "60s"}])
+            {"name": "the door", "path": "/api/v1/namespaces/default/pods/web:8080/proxy/door", "mayFailFor": "60s"},
+            # The server can answer before the kubelet has reported the pod as running, and faults choose running pods.
+            {"name": "the pod", "path": "/api/v1/namespaces/default/pods/web", "mayFailFor": "60s",
+             "expect": "self.status.phase == 'Running'"}])
         code, said = self.chaos("run", file)
         self.assertEqual(code, 0, said)
         for effect in ("answers 418", "http-error .*hit [0-9]+ connection", "io-error .*hit [0-9]+ call",
