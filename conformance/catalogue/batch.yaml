@@ -91,7 +91,7 @@
   source: [UP:JOB-18, RM-1.2-08]
   given: a Job with two pods
   when: it is suspended and resumed
-  then: its pods are deleted, then there are two again, and none counts as failed
+  then: its pods are deleted, then there are two again; it has a new start time, and no pod counts as failed
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 

@@ -133,16 +133,22 @@ BEHAVIOUR("batch/job/rests-while-suspended") {
   t.KeepContainersAlive();
   t.MustCreate(kJobs, Job({}).With({"spec", "parallelism"}, 2));
   t.Eventually("two pods", [&] { return ActivePods(t, kSelector).size() == 2; });
+  const Value first_start = t.EventuallyObject(kJobs, "sum", "it has started", [](const Value& started) {
+    return !started["status"]["startTime"].is_null();
+  })["status"]["startTime"];
   Suspend(t, true);
   const Value job = AwaitCondition(t, "Suspended");
   t.ExpectEq(ConditionOf(job, "Suspended")["reason"], "JobSuspended", "the reason");
   t.Eventually("the pods are gone", [&] { return t.MustList(kPods, {.label_selector = kSelector}).empty(); });
+  // This also lets the clock pass the second of the first start.
+  t.Always(
+      "no pod is created", [&] { return ActivePods(t, kSelector).empty(); }, 1s);
   Suspend(t, false);
   t.Eventually("two pods again", [&] { return ActivePods(t, kSelector).size() == 2; });
-  t.EventuallyObject(kJobs, "sum", "it has started again, and no pod counts as failed", [](const Value& resumed) {
+  t.EventuallyObject(kJobs, "sum", "it has a new start time, and no pod counts as failed", [&](const Value& resumed) {
     const Value& status = resumed["status"];
     return HasCondition(resumed, "Suspended", "False") && !status["startTime"].is_null() &&
-           status["failed"].AsInt() == 0;
+           status["startTime"] != first_start && status["failed"].AsInt() == 0;
   });
 }
 
