@@ -107,7 +107,7 @@
   given: a node with some labels
   when: the node selectors of pods match all or only some of them
   then: only the first pod is scheduled; the other reports that no node matches
-  needs: [disruption]
+  needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: scheduling/affinity/operators-of-required-terms
@@ -125,7 +125,7 @@
   given: a node that matches one of two terms
   when: pods have several required node selector terms
   then: a pod is scheduled if at least one term matches
-  needs: [disruption]
+  needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: scheduling/affinity/selects-nodes-by-name
@@ -134,7 +134,7 @@
   given: two nodes
   when: pods require one by name, any other node, or a missing one
   then: each is scheduled on the node that it requires; the last one is not scheduled
-  needs: [disruption]
+  needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
 
 - id: scheduling/taints/keep-away-what-does-not-tolerate-them
@@ -167,10 +167,10 @@
 - id: scheduling/neighbours/pods-that-avoid-each-other-take-a-node-each
   level: must
   source: [UP:SCH-03, RM-1.3-05, UP:SCH-NEIGHBOURS]
-  given: three nodes
-  when: five pods with anti-affinity to each other, per node, are created at once
-  then: three get a node each; the other two report the violated rule for every node
-  needs: [disruption]
+  given: two nodes
+  when: four pods with anti-affinity to each other, per node, are created at once
+  then: two get a node each; the other two report the violated rule for every node
+  needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
 
 - id: scheduling/neighbours/a-pod-is-kept-away-by-those-that-avoid-it
@@ -188,16 +188,16 @@
   given: a pod with affinity to pods that do not exist
   when: one of them is scheduled
   then: the pod is scheduled on the same node
-  needs: [disruption]
+  needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
 
 - id: scheduling/neighbours/the-first-of-a-group-has-nobody-to-join
   level: must
   source: [UP:SCH-03, UP:SCH-NEIGHBOURS]
-  given: three nodes
+  given: two nodes
   when: pods with affinity to each other are created one after another
   then: the first is scheduled, and the others on the same node
-  needs: [disruption]
+  needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
 
 - id: scheduling/neighbours/namespaces-are-selected-by-label
@@ -206,7 +206,7 @@
   given: a pod in a namespace with a label
   when: pods with affinity to pods in such namespaces are created
   then: they are scheduled on its node
-  needs: [disruption]
+  needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: scheduling/neighbours/preferred-ones-decide-among-nodes
@@ -239,10 +239,10 @@
 - id: scheduling/spread/counts-only-nodes-that-the-pod-may-use
   level: must
   source: [UP:SCH-04, UP:SCH-SPREAD]
-  given: an empty zone whose nodes the pods' node selector excludes
-  when: pods that must spread over zones are created
-  then: the zone is ignored, unless nodeAffinityPolicy is Ignore
-  needs: [disruption]
+  given: an empty node that the pods' node affinity excludes
+  when: pods that must spread over nodes are created
+  then: the node is ignored, unless nodeAffinityPolicy is Ignore
+  needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
 
 - id: scheduling/spread/replicas-go-to-different-nodes
@@ -333,7 +333,7 @@
   given: a pod with two scheduling gates, and a node for it
   when: "one gate is removed, and then the other"
   then: it reports that it is gated, and gets the node when the last gate is gone
-  needs: [disruption]
+  needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: scheduling/queue/higher-priority-first

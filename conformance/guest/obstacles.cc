@@ -40,6 +40,12 @@ std::string NameIn(const Value& object) { return object["metadata"]["name"].str(
 // Context annotates what a test creates.
 bool IsOfTest(const Value& object) { return object["metadata"]["annotations"].Has("kubeproof.test/call"); }
 
+bool ToleratesOwnNodes(const Value& pod) {
+  return std::ranges::any_of(pod["spec"]["tolerations"].items(), [](const Value& toleration) {
+    return toleration["key"].empty() || toleration["key"].AsString().starts_with("kubeproof.test/");
+  });
+}
+
 // What somebody has put into the test's new namespace.
 std::string Furniture(Context& t, std::string_view area) {
   const auto first = [&](const client::Resource& resource, const char* kind) {
@@ -78,8 +84,10 @@ std::string ObstacleInEvents(std::string_view area, const std::vector<Value>& ev
 }
 
 std::string ObstacleOfPods(std::string_view area, const std::vector<Value>& pods) {
-  if (area == "nodes" || area == "scheduling") return "";
+  if (area == "nodes") return "";
   for (const Value& pod : pods) {
+    // Tests of the scheduler fill their own nodes on purpose, and select them by a toleration.
+    const bool is_for_own_node = area == "scheduling" && ToleratesOwnNodes(pod);
     // Some are meant to wait for ever.
     const bool is_idle = std::ranges::any_of(pod["spec"]["nodeSelector"].members(), [](const api::Member& label) {
       return label.key.text().starts_with("kubeproof.test/");
@@ -92,7 +100,8 @@ std::string ObstacleOfPods(std::string_view area, const std::vector<Value>& pods
       // The taint of a control plane node is in the message of every pod that selects no node at all.
       const bool selects_none =
           is_said("didn't match Pod's node affinity") && !is_said("Too many pods") && !is_said("Insufficient ");
-      if (waits && !selects_none && std::ranges::any_of(kNoRoom, is_said))
+      const bool lacks_room = area == "scheduling" ? is_said("Too many pods") : std::ranges::any_of(kNoRoom, is_said);
+      if (waits && !selects_none && !is_for_own_node && lacks_room)
         return "no node has enough free resources for pod " + NameIn(pod) + ": " + message;
     }
   }

@@ -40,7 +40,9 @@ TEST(Obstacles, ArePodsThatNoNodeHasRoomFor) {
   const Value full = Obj({{"type", "PodScheduled"}, {"status", "False"}, {"message", "0/3 nodes: 3 Too many pods."}});
   const Value pod = SomePod().With("status", Obj({{"conditions", Arr({full})}}));
   EXPECT_EQ(ObstacleOfPods("apps", {pod}), "no node has enough free resources for pod p: 0/3 nodes: 3 Too many pods.");
-  EXPECT_EQ(ObstacleOfPods("scheduling", {pod}), "");
+  EXPECT_THAT(ObstacleOfPods("scheduling", {pod}), HasSubstr("3 Too many pods"));
+  const Value toleration = Obj({{"key", "kubeproof.test/bare"}, {"operator", "Exists"}});
+  EXPECT_EQ(ObstacleOfPods("scheduling", {pod.With({"spec", "tolerations"}, Arr({toleration}))}), "");
   const Value idle = pod.With({"spec", "nodeSelector"}, Obj({{"kubeproof.test/no-node", "has-this"}}));
   EXPECT_EQ(ObstacleOfPods("apps", {idle}), "");
   const Value unmatched = pod["status"]["conditions"][0].With(

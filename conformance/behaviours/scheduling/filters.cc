@@ -4,6 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/scheduling/open_nodes.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -23,9 +24,7 @@ int64_t NodesOf(std::string_view message) {
 }
 
 Value WithExpression(const Value& pod, const Value& expression) {
-  Value term = Obj({{"matchExpressions", Arr({expression})}});
-  return pod.With({"spec", "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"},
-                  Obj({{"nodeSelectorTerms", Arr({term})}}));
+  return WithRequiredTerms(pod, Arr({Obj({{"matchExpressions", Arr({expression})}})}));
 }
 
 }  // namespace
@@ -142,11 +141,14 @@ BEHAVIOUR("scheduling/fit/gives-a-host-port-to-one-pod") {
 }
 
 BEHAVIOUR("scheduling/selector/wants-all-labels") {
-  std::string mark = t.UniqueName("m");
-  std::string node = BareNode(t, {.labels = Obj({{"mark", mark}, {"disk", "ssd"}})});
-  t.MustCreate(kPods, PodForLabel("fits", "mark", mark).With({"spec", "nodeSelector", "disk"}, "ssd"));
-  t.MustCreate(kPods, PodForLabel("misfits", "mark", mark).With({"spec", "nodeSelector", "disk"}, "hdd"));
-  t.ExpectEq(AwaitBound(t, "fits"), node, "the node with both labels");
+  const Value node = OpenNodes(t, 1)[0];
+  const auto create = [&](std::string_view name, const Value& system) {
+    const Value selector = Obj({{kHostnameLabel, HostnameOf(node)}, {"kubernetes.io/os", system}});
+    t.MustCreate(kPods, Pod(name).With({"spec", "nodeSelector"}, selector));
+  };
+  create("fits", node["metadata"]["labels"]["kubernetes.io/os"]);
+  create("misfits", "none");
+  t.ExpectEq(AwaitBound(t, "fits"), NameOf(node), "the node with both labels");
   AwaitUnschedulable(t, "misfits", "node(s) didn't match Pod's node affinity/selector");
 }
 
@@ -181,37 +183,27 @@ BEHAVIOUR("scheduling/affinity/operators-of-required-terms") {
 }
 
 BEHAVIOUR("scheduling/affinity/terms-are-alternatives") {
-  std::string node = BareNode(t, {.labels = Obj({{"disk", "ssd"}})});
-  auto term = [](std::string_view value) {
-    return Obj({{"matchExpressions", Arr({Obj({{"key", "disk"}, {"operator", "In"}, {"values", Arr({value})}})})}});
+  const std::vector<Value> nodes = OpenNodes(t, 1);
+  const auto absent = [](std::string_view label) {
+    return Obj({{"matchExpressions", Arr({Obj({{"key", label}, {"operator", "Exists"}})})}});
   };
-  auto with_terms = [&](std::string_view name, const Value& terms) {
-    return PodFor(name, node)
-        .With({"spec", "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"},
-              Obj({{"nodeSelectorTerms", terms}}));
-  };
-  t.MustCreate(kPods, with_terms("either", Arr({term("hdd"), term("ssd")})));
-  t.MustCreate(kPods, with_terms("neither", Arr({term("hdd"), term("tape")})));
-  AwaitBound(t, "either");
-  AwaitUnschedulable(t, "neither");
+  t.MustCreate(kPods, WithRequiredTerms(Pod("either"), Arr({absent("kubeproof.test/a"), TermFor(nodes)})));
+  t.MustCreate(kPods, WithRequiredTerms(Pod("neither"), Arr({absent("kubeproof.test/a"), absent("kubeproof.test/b")})));
+  t.ExpectEq(AwaitBound(t, "either"), NameOf(nodes[0]), "the node that matches the second term");
+  AwaitUnschedulable(t, "neither", "node(s) didn't match Pod's node affinity/selector");
 }
 
 BEHAVIOUR("scheduling/affinity/selects-nodes-by-name") {
-  const std::string mark = t.UniqueName("m");
-  const std::string one = BareNode(t, {.labels = Obj({{"mark", mark}})});
-  const std::string other = BareNode(t, {.labels = Obj({{"mark", mark}})});
+  const std::vector<Value> nodes = OpenNodes(t, 2);
   const auto create = [&](std::string_view name, std::string_view op, const std::string& node) {
     const Value field = Obj({{"key", "metadata.name"}, {"operator", op}, {"values", Arr({node})}});
-    t.MustCreate(kPods,
-                 PodForLabel(name, "mark", mark)
-                     .With({"spec", "affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"},
-                           Obj({{"nodeSelectorTerms", Arr({Obj({{"matchFields", Arr({field})}})})}})));
+    t.MustCreate(kPods, WithRequiredTerms(Pod(name), Arr({TermFor(nodes).With("matchFields", Arr({field}))})));
   };
-  create("here", "In", one);
-  create("elsewhere", "NotIn", one);
-  create("nowhere", "In", mark);
-  t.ExpectEq(AwaitBound(t, "here"), one, "the node with the name");
-  t.ExpectEq(AwaitBound(t, "elsewhere"), other, "the node with another name");
+  create("here", "In", NameOf(nodes[0]));
+  create("elsewhere", "NotIn", NameOf(nodes[0]));
+  create("nowhere", "In", t.UniqueName("node"));
+  t.ExpectEq(AwaitBound(t, "here"), NameOf(nodes[0]), "the node with the name");
+  t.ExpectEq(AwaitBound(t, "elsewhere"), NameOf(nodes[1]), "the node with another name");
   AwaitUnschedulable(t, "nowhere");
 }
 

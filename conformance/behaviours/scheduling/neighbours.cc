@@ -4,14 +4,13 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/scheduling/open_nodes.h"
 
 namespace kp::conformance {
 
 using client::kPods;
 
 namespace {
-
-constexpr std::string_view kHost = "kubernetes.io/hostname";
 
 Value WithApp(const Value& pod, std::string_view app) { return WithLabels(pod, Obj({{"app", app}})); }
 
@@ -27,25 +26,24 @@ Value WithRule(const Value& pod, std::string_view side, const Value& term) {
 }  // namespace
 
 BEHAVIOUR("scheduling/neighbours/pods-that-avoid-each-other-take-a-node-each") {
-  const std::string mark = t.UniqueName("m");
-  for (int i = 0; i < 3; ++i) BareNode(t, {.labels = Obj({{"mark", mark}})});
-  for (const char* name : {"a", "b", "c", "d", "e"}) {
+  const std::vector<Value> open = OpenNodes(t, 2);
+  for (const char* name : {"a", "b", "c", "d"}) {
     t.MustCreate(kPods,
-                 WithRule(WithApp(PodForLabel(name, "mark", mark), "web"), "podAntiAffinity", PodsOf("web", kHost)));
+                 WithRule(WithApp(PodOnOneOf(name, open), "web"), "podAntiAffinity", PodsOf("web", kHostnameLabel)));
   }
   std::set<std::string> nodes;
-  t.Eventually("three have a node", [&] {
+  t.Eventually("two have a node", [&] {
     nodes.clear();
     const std::vector<Value> pods = t.MustList(kPods);
     for (const Value& pod : pods) nodes.insert(pod["spec"]["nodeName"].str());
-    return std::ranges::count_if(pods, IsBound) == 3;
+    return std::ranges::count_if(pods, IsBound) == 2;
   });
   nodes.erase("");
-  t.ExpectEq(nodes.size(), size_t{3}, "nodes that have one of them");
+  t.ExpectEq(nodes.size(), size_t{2}, "nodes that have one of them");
   int waiting = 0;
   for (const Value& pod : t.MustList(kPods)) {
     if (IsBound(pod)) continue;
-    AwaitUnschedulable(t, NameOf(pod), " 3 node(s) didn't match pod anti-affinity rules");
+    AwaitUnschedulable(t, NameOf(pod), " 2 node(s) didn't match pod anti-affinity rules");
     ++waiting;
   }
   t.ExpectEq(waiting, 2, "pods that wait");
@@ -53,7 +51,7 @@ BEHAVIOUR("scheduling/neighbours/pods-that-avoid-each-other-take-a-node-each") {
 
 BEHAVIOUR("scheduling/neighbours/a-pod-is-kept-away-by-those-that-avoid-it") {
   const std::string node = BareNode(t);
-  t.MustCreate(kPods, WithRule(PodFor("first", node), "podAntiAffinity", PodsOf("web", kHost)));
+  t.MustCreate(kPods, WithRule(PodFor("first", node), "podAntiAffinity", PodsOf("web", kHostnameLabel)));
   AwaitBound(t, "first");
   t.MustCreate(kPods, WithApp(PodFor("other", node), "db"));
   AwaitBound(t, "other");
@@ -64,21 +62,18 @@ BEHAVIOUR("scheduling/neighbours/a-pod-is-kept-away-by-those-that-avoid-it") {
 }
 
 BEHAVIOUR("scheduling/neighbours/a-pod-waits-for-those-it-wants-near") {
-  const std::string mark = t.UniqueName("m");
-  BareNode(t, {.labels = Obj({{"mark", mark}})});
-  const std::string node = BareNode(t, {.labels = Obj({{"mark", mark}})});
-  t.MustCreate(kPods, WithRule(PodForLabel("p", "mark", mark), "podAffinity", PodsOf("db", kHost)));
+  const std::vector<Value> nodes = OpenNodes(t, 2);
+  t.MustCreate(kPods, WithRule(PodOnOneOf("p", nodes), "podAffinity", PodsOf("db", kHostnameLabel)));
   AwaitUnschedulable(t, "p", " 2 node(s) didn't match pod affinity rules");
-  t.MustCreate(kPods, WithApp(PodFor("db", node), "db"));
-  t.ExpectEq(AwaitBound(t, "p"), node, "the node that has the other pod");
+  t.MustCreate(kPods, WithApp(PodOnOneOf("db", {nodes[1]}), "db"));
+  t.ExpectEq(AwaitBound(t, "p"), NameOf(nodes[1]), "the node that has the other pod");
 }
 
 BEHAVIOUR("scheduling/neighbours/the-first-of-a-group-has-nobody-to-join") {
-  const std::string mark = t.UniqueName("m");
-  for (int i = 0; i < 3; ++i) BareNode(t, {.labels = Obj({{"mark", mark}})});
+  const std::vector<Value> open = OpenNodes(t, 2);
   std::set<std::string> nodes;
   for (const char* name : {"a", "b", "c"}) {
-    t.MustCreate(kPods, WithRule(WithApp(PodForLabel(name, "mark", mark), "web"), "podAffinity", PodsOf("web", kHost)));
+    t.MustCreate(kPods, WithRule(WithApp(PodOnOneOf(name, open), "web"), "podAffinity", PodsOf("web", kHostnameLabel)));
     nodes.insert(AwaitBound(t, name));
   }
   t.ExpectEq(nodes.size(), size_t{1}, "nodes that the group has");
@@ -86,11 +81,12 @@ BEHAVIOUR("scheduling/neighbours/the-first-of-a-group-has-nobody-to-join") {
 
 BEHAVIOUR("scheduling/neighbours/namespaces-are-selected-by-label") {
   const std::string mark = t.UniqueName("m");
-  const std::string node = BareNode(t);
-  t.MustCreate(kPods, WithApp(PodFor("other", node), "db"));
+  const std::vector<Value> nodes = OpenNodes(t, 1);
+  t.MustCreate(kPods, WithApp(PodOnOneOf("other", nodes), "db"));
   AwaitBound(t, "other");
-  const Value term = PodsOf("db", kHost).With("namespaceSelector", Obj({{"matchLabels", Obj({{"mark", mark}})}}));
-  t.MustCreate(kPods, WithRule(PodFor("p", node), "podAffinity", term));
+  const Value term =
+      PodsOf("db", kHostnameLabel).With("namespaceSelector", Obj({{"matchLabels", Obj({{"mark", mark}})}}));
+  t.MustCreate(kPods, WithRule(PodOnOneOf("p", nodes), "podAffinity", term));
   AwaitUnschedulable(t, "p", " 1 node(s) didn't match pod affinity rules");
   t.MustPatch(client::kNamespaces, t.ns(), client::PatchType::kMerge,
               Obj({{"metadata", Obj({{"labels", Obj({{"mark", mark}})}})}}));
@@ -98,7 +94,7 @@ BEHAVIOUR("scheduling/neighbours/namespaces-are-selected-by-label") {
   int tries = 0;
   t.Eventually("a pod created now is scheduled there", [&] {
     const std::string name = "later-" + std::to_string(++tries);
-    t.MustCreate(kPods, WithRule(PodFor(name, node), "podAffinity", term));
+    t.MustCreate(kPods, WithRule(PodOnOneOf(name, nodes), "podAffinity", term));
     return IsBound(t.EventuallyObject(kPods, name, "the scheduler has considered it", [](const Value& p) {
       return IsBound(p) || !ConditionOf(p, "PodScheduled").is_null();
     }));
@@ -111,7 +107,7 @@ BEHAVIOUR("scheduling/neighbours/preferred-ones-decide-among-nodes") {
   BareNode(t, {.labels = Obj({{"mark", mark}})});
   t.MustCreate(kPods, WithApp(PodFor("db", node), "db"));
   AwaitBound(t, "db");
-  const Value preference = Obj({{"weight", 100}, {"podAffinityTerm", PodsOf("db", kHost)}});
+  const Value preference = Obj({{"weight", 100}, {"podAffinityTerm", PodsOf("db", kHostnameLabel)}});
   for (const char* name : {"a", "b", "c"}) {
     t.MustCreate(kPods,
                  PodForLabel(name, "mark", mark)

@@ -7,6 +7,7 @@
 #include "conformance/behaviours/forgotten_past.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/scheduling/open_nodes.h"
 #include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
@@ -117,7 +118,6 @@ BEHAVIOUR("scheduling/score/prefers-nodes-that-have-the-image") {
 }
 
 BEHAVIOUR("scheduling/gates/hold-a-pod-back") {
-  const std::string node = BareNode(t, {.cpu = "1"});
   const auto gated = [](const Value& pod) {
     return pod.With({"spec", "schedulingGates"}, Arr({Obj({{"name", "a"}}), Obj({{"name", "b"}})}));
   };
@@ -128,17 +128,17 @@ BEHAVIOUR("scheduling/gates/hold-a-pod-back") {
     const Value gone = Arr({Obj({{"$patch", "delete"}, {"name", gate}})});
     t.MustPatch(kPods, "p", client::PatchType::kStrategic, Obj({{"spec", Obj({{"schedulingGates", gone}})}}));
   };
-  t.Expect(waits(t.MustCreate(kPods, gated(PodFor("p", node)))), "it reports from the start that it is gated");
+  t.Expect(waits(t.MustCreate(kPods, gated(Pod("p")))), "it reports from the start that it is gated");
   const Exchange table =
       MustSend(t, "GET", PathTo(t, kPods, "p"), 200, {.accept = "application/json;as=Table;v=v1;g=meta.k8s.io"});
   t.ExpectEq(table.body["rows"][0]["cells"][2], "SchedulingGated", "the column Status of kubectl get");
-  t.MustCreate(kPods, gated(WithRequest(PodFor("too-large", node), "cpu", "2")));
+  t.MustCreate(kPods, gated(PodForLabel("misfit", "kubeproof.test/no-node", "has-this")));
   remove("a");
   t.Always(
       "the scheduler does not look for a node",
-      [&] { return waits(t.MustGet(kPods, "p")) && waits(t.MustGet(kPods, "too-large")); }, 1s);
+      [&] { return waits(t.MustGet(kPods, "p")) && waits(t.MustGet(kPods, "misfit")); }, 1s);
   remove("b");
-  t.ExpectEq(AwaitBound(t, "p"), node, "the node once the last gate is gone");
+  AwaitBound(t, "p");
   t.Expect(HasCondition(t.MustGet(kPods, "p"), "PodScheduled", "True"), "PodScheduled is True then");
 }
 

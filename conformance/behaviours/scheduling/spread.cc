@@ -3,6 +3,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/scheduling/open_nodes.h"
 
 namespace kp::conformance {
 
@@ -56,14 +57,17 @@ BEHAVIOUR("scheduling/spread/waits-for-a-zone-that-may-have-more") {
 }
 
 BEHAVIOUR("scheduling/spread/counts-only-nodes-that-the-pod-may-use") {
-  const std::string mark = t.UniqueName("m");
-  NodeIn(t, mark, "one");
-  NodeIn(t, t.UniqueName("m"), "two");
+  const Value node = OpenNodes(t, 2)[0];
+  const auto create = [&](std::string_view name, const Value& constraint) {
+    t.MustCreate(
+        kPods, WithLabels(PodOnOneOf(name, {node}), Obj({{"app", "web"}}))
+                   .With({"spec", "topologySpreadConstraints"}, Arr({constraint.With("topologyKey", kHostnameLabel)})));
+  };
   for (const char* name : {"a", "b"}) {
-    t.MustCreate(kPods, SpreadPod(name, mark, Constraint("DoNotSchedule")));
+    create(name, Constraint("DoNotSchedule"));
     AwaitBound(t, name);
   }
-  t.MustCreate(kPods, SpreadPod("c", mark, Constraint("DoNotSchedule").With("nodeAffinityPolicy", "Ignore")));
+  create("c", Constraint("DoNotSchedule").With("nodeAffinityPolicy", "Ignore"));
   AwaitUnschedulable(t, "c", " 1" + std::string(kUneven));
 }
 

@@ -1,0 +1,24 @@
+// Nodes of the cluster itself, for tests of the scheduler that change no node and therefore run on any cluster.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/behaviours/nodes/nodes.h"
+
+namespace kp::conformance {
+
+inline constexpr std::string_view kHostnameLabel = "kubernetes.io/hostname";
+
+// A random choice among the nodes that accept the tests' pods. The test is not applicable if there are fewer.
+std::vector<Value> OpenNodes(Context& t, size_t count);
+// The value of kHostnameLabel, which in some clouds is not the name of the node.
+Value HostnameOf(const Value& node);
+// A term of node affinity that matches these nodes.
+Value TermFor(const std::vector<Value>& nodes);
+Value WithRequiredTerms(const Value& pod, const Value& terms);
+// A pod that only these nodes can run.
+Value PodOnOneOf(std::string_view name, const std::vector<Value>& nodes);
+
+}  // namespace kp::conformance
