@@ -835,7 +835,7 @@
   given: a running pod with two containers
   when: its metrics are read from metrics.k8s.io
   then: each container has its CPU and memory usage
-  needs: [nodes>=1]
+  needs: [nodes>=1, metrics-api]
   runs_on: [sim, process, remote]
 
 - id: pods/events/are-listed-as-they-happened

@@ -6,8 +6,8 @@
   given: a cluster with a pod range of each family
   when: its nodes have registered
   then: each has a subnet of its own and an internal address in each family
-  needs: [nodes>=1, dual-stack, alone]
-  runs_on: [sim, process]
+  needs: [nodes>=1, dual-stack]
+  runs_on: [sim, process, remote]
 
 - id: services/dual-stack/pods-have-both-families
   level: must
@@ -188,7 +188,7 @@
   when: pods ask at both addresses of its node
   then: it answers
   needs: [nodes>=1, dual-stack]
-  runs_on: [sim, process]
+  runs_on: [sim, process, remote]
 
 - id: services/policies/keep-clients-out-in-both-families
   level: must
@@ -196,7 +196,7 @@
   given: a pod whose policy lets in pods with a label
   when: a pod without it asks at its second address, and one with it at both
   then: only the one with the label gets answers
-  needs: [nodes>=1, dual-stack]
+  needs: [nodes>=1, dual-stack, network-policies]
   runs_on: [sim, process]
 
 - id: services/policies/keep-clients-in-in-both-families
@@ -205,7 +205,7 @@
   given: a pod whose policy lets it connect to a named port of some pods
   when: it asks at both addresses of such a pod and of another
   then: only the first answers
-  needs: [nodes>=1, dual-stack]
+  needs: [nodes>=1, dual-stack, network-policies]
   runs_on: [sim, process]
 
 - id: services/policies/a-block-is-of-one-family
@@ -214,5 +214,5 @@
   given: a pod whose policy lets it connect to all of IPv6
   when: it asks at both addresses of a pod, whose IPv6 address then becomes an exception
   then: it gets an answer by IPv6 alone, and then none
-  needs: [nodes>=1, dual-stack]
+  needs: [nodes>=1, dual-stack, network-policies]
   runs_on: [sim, process]

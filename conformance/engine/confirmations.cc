@@ -75,6 +75,9 @@ Confirmation Confirmations::Of(const conformance::Entry& entry) const {
   if (entry.runs_on == std::vector<std::string>{"sim"} && HasNeed(entry, "faults")) {
     return {kSimulator, {}, "needs the faults of a simulated network"};
   }
+  if (entry.runs_on == std::vector<std::string>{"sim"} && HasNeed(entry, "metrics-ports")) {
+    return {kSimulator, {}, "needs a port of a node that tests can only reach in the simulator"};
+  }
   return {kUnconfirmed, {}, "not confirmed"};
 }
 

@@ -24,6 +24,7 @@ TEST(Confirmations, SayWhyNoReleaseHasConfirmedABehaviour) {
       {{.id = "apps/x/y", .needs = {{"fast-time"}}, .runs_on = {"sim", "process"}}, "unconfirmed"},
       {{.id = "apps/x/y", .needs = {{"simulated-runtime"}}}, "needs-simulator"},
       {{.id = "apps/x/y", .needs = {{"faults"}}, .runs_on = {"sim"}}, "needs-simulator"},
+      {{.id = "apps/x/y", .needs = {{"metrics-ports"}}, .runs_on = {"sim"}}, "needs-simulator"},
       {{.id = "apps/x/y", .needs = {{"audit-webhook"}}}, "unconfirmed"},
   };
   for (const auto& [entry, state] : cases) EXPECT_EQ(NameOf(table.Of(entry).state), state);

@@ -94,8 +94,6 @@ BEHAVIOUR("pods/exec/needs-permission-of-its-own") {
 }
 
 BEHAVIOUR("pods/metrics/tell-what-each-container-uses") {
-  const auto served = t.Raw("GET", "/apis/metrics.k8s.io/v1beta1", "", "application/json");
-  if (served.ok() && served->status == 404) t.NotApplicable("the cluster has no pod metrics");
   StartPod(t, {"a", "b"});
   // Two measurements make one, and some clusters measure once a minute.
   const Value metrics = t.EventuallyObject(
