@@ -36,7 +36,8 @@ Choice& Chosen() {
 }
 
 void CheckCommand(const std::vector<std::string>& args) {
-  const size_t command = !args.empty() && args[0] == "tell" ? 1 : 0;
+  size_t command = !args.empty() && args[0] == "tell" ? 1 : 0;
+  if (args.size() > command && args[command] == "repeat") command += 2;
   if (args.size() <= command) return;
   // Its web server has pages, and nothing that changes them.
   const bool plain = args[command] != "http" || args.size() == command + 1 || !args[command + 1].starts_with("--");

@@ -1,6 +1,7 @@
 #include "conformance/guest/guest_run.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "conformance/explanation.h"
@@ -85,9 +86,10 @@ bool GuestRun::FindOutage() {
 void GuestRun::Add(const std::map<size_t, const Entry*>& tests) {
   tests_.insert(tests.begin(), tests.end());
   for (const auto& [index, entry] : tests) waiting_.push_back(index);
-  // Tests with pods take longest, so they start first, and the others fill the gaps.
+  // Tests with pods take longest, above all those of Services. They start first, and the others fill the gaps.
   std::ranges::stable_sort(waiting_, {}, [this](size_t index) {
-    return std::pair(RunsAlone(*tests_.at(index)), !RunsPods(*tests_.at(index)));
+    const Entry& entry = *tests_.at(index);
+    return std::tuple(RunsAlone(entry), !RunsPods(entry), !RunsPods(entry) || entry.area() != "services");
   });
 }
 

@@ -1,5 +1,7 @@
 #include "conformance/behaviours/services/connections.h"
 
+#include <optional>
+
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
@@ -12,6 +14,31 @@ namespace {
 
 // Often enough that a Service which spreads connections over two pods shows it.
 constexpr int kOften = 10;
+constexpr int kUnknownCommand = 2;
+
+// Runs a pod with `count` containers. Returns their outputs, or nothing if the image lacks the command.
+std::optional<std::string> RunAsker(Context& t, const std::vector<std::string>& args, int count, const Asker& asker) {
+  const Value field = Obj({{"fieldRef", Obj({{"fieldPath", "status.hostIP"}})}});
+  const Value environment = Arr({Obj({{"name", "NODE"}, {"valueFrom", field}})});
+  std::vector<Value> containers;
+  for (int i = 0; i < count; ++i)
+    containers.push_back(Container("c" + std::to_string(i), args).With("env", environment));
+  const std::string name = t.UniqueName("asker");
+  Value pod = WithPolicy(PodOf(name, {}), "Never").With({"spec", "containers"}, Value::Array(std::move(containers)));
+  for (const api::Member& member : asker.spec.members()) pod = pod.With({"spec", member.key.text()}, member.value);
+  t.MustCreate(kPods, asker.labels.empty() ? pod : WithLabels(pod, asker.labels));
+  const Value ended = t.EventuallyObject(kPods, name, "has asked", [](const Value& asker) {
+    return HasPhase(asker, "Succeeded") || HasPhase(asker, "Failed");
+  });
+  (void)t.Delete(kPods, name);  // a question that is asked again and again would fill the node
+  std::string output;
+  for (int i = 0; i < count; ++i) {
+    const Value& end = StatusOf(ended, "c" + std::to_string(i))["state"]["terminated"];
+    if (end["exitCode"].AsInt() == kUnknownCommand) return std::nullopt;
+    output += end["message"].str();
+  }
+  return output;
+}
 
 }  // namespace
 
@@ -29,32 +56,6 @@ std::string At(const std::string& address, const std::string& port) {
   return (address.find(':') == std::string::npos ? address : "[" + address + "]") + ":" + port;
 }
 
-std::vector<std::string> Ask(Context& t, const std::string& host, int times, const Asker& asker) {
-  const Value field = Obj({{"fieldRef", Obj({{"fieldPath", "status.hostIP"}})}});
-  const Value environment = Arr({Obj({{"name", "NODE"}, {"valueFrom", field}})});
-  std::vector<Value> containers;
-  for (int i = 0; i < times; ++i) {
-    containers.push_back(Container("c" + std::to_string(i), {"tell", asker.command, host}).With("env", environment));
-  }
-  const std::string name = t.UniqueName("asker");
-  Value pod = WithPolicy(PodOf(name, {}), "Never").With({"spec", "containers"}, Value::Array(std::move(containers)));
-  for (const api::Member& member : asker.spec.members()) pod = pod.With({"spec", member.key.text()}, member.value);
-  t.MustCreate(kPods, asker.labels.empty() ? pod : WithLabels(pod, asker.labels));
-  const Value ended = t.EventuallyObject(kPods, name, "has asked", [](const Value& asker) {
-    return HasPhase(asker, "Succeeded") || HasPhase(asker, "Failed");
-  });
-  std::vector<std::string> answers;
-  for (int i = 0; i < times; ++i) {
-    const Value& end = StatusOf(ended, "c" + std::to_string(i))["state"]["terminated"];
-    if (end["exitCode"].AsInt() == 2)
-      t.NotApplicable(TestImage() + " is of an earlier release: it has no " + asker.command);
-    const std::string words = end["message"].str();
-    answers.push_back(words.starts_with("200\n") ? words.substr(4, words.size() - 5) : kNobody);
-  }
-  (void)t.Delete(kPods, name);  // a question that is asked again and again would fill the node
-  return answers;
-}
-
 std::string GetFromPod(Context& t, const std::string& target) {
   const std::string name = t.UniqueName("asker");
   t.MustCreate(kPods, WithPolicy(PodOf(name, {Container("c", {"tell", kGet, target})}), "Never"));
@@ -67,8 +68,21 @@ std::string GetFromPod(Context& t, const std::string& target) {
 }
 
 Names Asked(Context& t, const std::string& host, const Asker& asker) {
-  const std::vector<std::string> answers = Ask(t, host, kOften, asker);
-  return {answers.begin(), answers.end()};
+  std::optional<std::string> output =
+      RunAsker(t, {"tell", "repeat", std::to_string(kOften), asker.command, host}, 1, asker);
+  // The image of an earlier release needs a container for each request, which takes much longer.
+  if (!output) output = RunAsker(t, {"tell", asker.command, host}, kOften, asker);
+  if (!output) t.NotApplicable(TestImage() + " is of an earlier release: it has no " + asker.command);
+  const std::vector<std::string_view> lines = Split(*output, '\n');
+  Names names;
+  int answers = 0;
+  for (size_t i = 0; i + 1 < lines.size(); ++i) {
+    if (lines[i] != "200") continue;
+    names.emplace(lines[++i]);
+    ++answers;
+  }
+  if (answers < kOften) names.insert(kNobody);
+  return names;
 }
 
 void ExpectAnswers(Context& t, const std::string& host, const Names& expected, std::string_view what,

@@ -29,8 +29,7 @@ struct Asker {
   Value labels = Value::EmptyObject();
 };
 
-// One pod that asks `times` times at once, and who answered.
-std::vector<std::string> Ask(Context& t, const std::string& host, int times, const Asker& asker);
+// Stands for the requests that got no response.
 inline constexpr char kNobody[] = "nobody";
 
 // The status code, a line end and the body that a new pod gets from "ADDRESS:PORT/PATH"; "" without a response.

@@ -120,8 +120,15 @@ Words WordsOf(const ContainerConfig& config) {
 
 }  // namespace
 
-std::string AskedHost(const ContainerConfig& config) {
+int Repetitions(const ContainerConfig& config) {
   const Words words = WordsOf(config);
+  if (words.size() < 3 || words[1] != "repeat") return 1;
+  return static_cast<int>(std::clamp<int64_t>(ParseInt(words[2]).value_or(1), 1, 100));
+}
+
+std::string AskedHost(const ContainerConfig& config) {
+  Words words = WordsOf(config);
+  if (words.size() == 5 && words[1] == "repeat") words.erase(words.begin() + 1, words.begin() + 3);
   if (words.size() != 3 || words[0] != "tell") return "";
   return words[1] == "get" ? words[2] : words[1] == "send" ? std::string(kDatagram) + words[2] : "";
 }

@@ -30,6 +30,8 @@ struct SimOutcome {
 // "10.96.0.10:80" of `tell get`, "udp://10.96.0.10:80" of `tell send`; "" for other commands.
 inline constexpr std::string_view kDatagram = "udp://";
 std::string AskedHost(const ContainerConfig& config);
+// N of `tell repeat N get ...`, otherwise 1.
+int Repetitions(const ContainerConfig& config);
 
 // The word of `meet`; "" for other commands.
 std::string SoughtWord(const ContainerConfig& config);

@@ -94,6 +94,9 @@ TEST(SimProgram, KnowsWhomItAsksAndWhomItSeeks) {
   EXPECT_EQ(AskedHost(config({"tell", "get", "web:80"})), "web:80");
   for (const Words& args : {Words{"tell", "get"}, Words{"tell", "env", "A"}, Words{"ask", "get", "web:80"}})
     EXPECT_EQ(AskedHost(config(args)), "");
+  EXPECT_EQ(Repetitions(config({"tell", "get", "web:80"})), 1);
+  EXPECT_EQ(AskedHost(config({"tell", "repeat", "7", "send", "web:80"})), "udp://web:80");
+  EXPECT_EQ(Repetitions(config({"tell", "repeat", "7", "send", "web:80"})), 7);
   EXPECT_EQ(SoughtWord(config({"meet", "w"})), "w");
   for (const Words& args : {Words{"meet"}, Words{"meet", "w", "x"}, Words{"http", "w"}})
     EXPECT_EQ(SoughtWord(config(args)), "");

@@ -365,19 +365,6 @@ void SimRuntime::LookAgain() {
   }
 }
 
-void SimRuntime::Browse(const std::string& id, const Pod& pod, const std::string& host) {
-  const Completion<SimOutcome> end = alive_.Wrap([this, id](const SimOutcome& page) {
-    auto at = containers_.find(id);
-    if (at == containers_.end()) return;
-    at->second.message = page.words;
-    Exit(id, page.exit_code, "");
-  });
-  const bool by_ipv6 = host.find('[') != std::string::npos;
-  const bool by_primary = by_ipv6 == (pod.address.find(':') != std::string::npos);
-  if (browser_ != nullptr) return browser_(by_primary ? pod.address : pod.second_address, host, end);
-  env_.Post([end] { end(SimOutcome{1, ""}); });
-}
-
 void SimRuntime::StopContainer(const std::string& id, Duration grace) {
   auto at = containers_.find(id);
   if (at == containers_.end()) return;
