@@ -14,6 +14,8 @@ using api::Value;
 using Response = api::ApiResult<Value>;
 
 constexpr char kMeter[] = "meter";
+// With the label of the ReplicaSet, which wants no replicas, the pod would be adopted and deleted.
+constexpr char kMeterPod[] = "meter-pod";
 constexpr Duration kWritePeriod = 2s;
 constexpr Duration kPodPeriod = 10s;
 constexpr Duration kLongestReaction = 3min;
@@ -61,7 +63,7 @@ void ReactionMeter::MeasurePods() {
     if (!created.ok()) return pod_timer_.Start(kPodPeriod, [this] { MeasurePods(); });
     AwaitPod(name, cluster_.env().Now(), Reaction::kScheduling);
   };
-  StartCall(cluster_.client(), {"POST", site_.PathOf(client::kPods), ProbePod(name, kMeter, {})},
+  StartCall(cluster_.client(), {"POST", site_.PathOf(client::kPods), ProbePod(name, kMeterPod, {})},
             alive_.Wrap(on_created));
 }
 
