@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "reference/base/strings.h"
 #include "reference/kubelet/pods/container_config.h"
 #include "reference/kubelet/pods/resize.h"
 
@@ -23,6 +24,14 @@ constexpr Duration kRetryPeriod = 10s;
 // The runtime has the resources of such a container already, and can change them once it runs.
 bool IsAnyStarting(const PodState& pod) {
   return std::ranges::any_of(pod.containers, [](const auto& each) { return each.second.phase == Phase::kStarting; });
+}
+
+// With cgroup v2, the kernel would accept such a limit and kill the container.
+// Source: kubernetes pkg/kubelet/kuberuntime, validateMemoryResizeAction.
+bool LowersBelow(const Resources& actual, const Resources& wanted, uint64_t usage_bytes) {
+  const bool lowers =
+      wanted.memory_bytes > 0 && (actual.memory_bytes == 0 || wanted.memory_bytes < actual.memory_bytes);
+  return lowers && usage_bytes >= static_cast<uint64_t>(wanted.memory_bytes);
 }
 
 }  // namespace
@@ -83,8 +92,18 @@ void PodResizer::Apply(const std::string& container) {
   const ContainerState& state = pod_.worker.state().containers.at(container);
   if (state.phase != Phase::kRunning || !state.actual_resources || !applying_.insert(container).second) return;
   const Value spec = pod_.worker.SpecOf(container).value();
+  const Resources wanted = ResourcesOf(pod_.worker.pod(), spec, pod_.kubelet.node);
+  const Resources actual =
+      ResourcesOf(pod_.worker.pod(), spec.With("resources", *state.actual_resources), pod_.kubelet.node);
+  const Result<ContainerUsage> usage = pod_.kubelet.runtime.containers().Usage(state.id);
+  if (usage.ok() && LowersBelow(actual, wanted, usage->memory_bytes)) {
+    applying_.erase(container);
+    return Fail(container, "cannot decrease memory limits: attempting to set container " + Quote(container) +
+                               " memory limit (" + std::to_string(wanted.memory_bytes) + ") below current usage (" +
+                               std::to_string(usage->memory_bytes) + ")");
+  }
   pod_.kubelet.runtime.containers().UpdateContainer(
-      state.id, ResourcesOf(pod_.worker.pod(), spec, pod_.kubelet.node),
+      state.id, wanted,
       alive_.Wrap([this, container, id = state.id, resources = spec["resources"]](const Status& status) {
         OnApplied(container, id, resources, status);
       }));
@@ -108,8 +127,14 @@ void PodResizer::OnApplied(const std::string& container, const std::string& id, 
     }
     return pod_.look_again();
   }
-  const std::string why = "container " + container + ": " + status.message();
-  if (state.resize_error != why) pod_.kubelet.events.Warning(worker.pod(), "ResizeError", "Pod resize error: " + why);
+  Fail(container, "container " + container + ": " + status.message());
+}
+
+void PodResizer::Fail(const std::string& container, const std::string& why) {
+  PodWorker& worker = pod_.worker;
+  if (worker.state().containers.at(container).resize_error != why) {
+    pod_.kubelet.events.Warning(worker.pod(), "ResizeError", "Pod resize error: " + why);
+  }
   worker.OnResizeFailed(container, why);
   retry_.Start(kRetryPeriod, [this] {
     for (const auto& [name, each] : pod_.worker.state().containers) {

@@ -26,6 +26,8 @@ class PodResizer {
   void Apply(const std::string& container);
   void OnApplied(const std::string& container, const std::string& id, const api::Value& resources,
                  const Status& status);
+  // Reports the error, and tries again later.
+  void Fail(const std::string& container, const std::string& why);
 
   const PodContext& pod_;
   runtime::Timer wait_;             // for others to go

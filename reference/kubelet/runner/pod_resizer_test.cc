@@ -137,6 +137,21 @@ TEST_F(PodResizerTest, WhatTheRuntimeRefusesIsTriedAgain) {
   EXPECT_TRUE(Until([this] { return Condition("p", "PodResizeInProgress").empty(); }));
 }
 
+TEST_F(PodResizerTest, RefusesAMemoryLimitBelowTheUsage) {
+  const auto limit = [](const char* memory) {
+    return Obj({{"requests", Obj({{"memory", memory}})}, {"limits", Obj({{"memory", memory}})}});
+  };
+  const Value pod = PodOnNode("p", {"http"});
+  Add(kPods, pod.With({"spec", "containers"}, Arr({pod["spec"]["containers"][0].With("resources", limit("64Mi"))})));
+  ASSERT_TRUE(Until([this] { return IsReady(Get(kPods, "p")); }));
+  const Value smaller = Obj({{"name", "c"}, {"resources", limit("100Ki")}});
+  Patch(kPods, "p", Obj({{"spec", Obj({{"containers", Arr({smaller})}})}}), "resize");
+  EXPECT_TRUE(Until([this] { return Condition("p", "PodResizeInProgress").starts_with("Error"); }));
+  EXPECT_THAT(Condition("p", "PodResizeInProgress"), StartsWith("Error: cannot decrease memory limits: "));
+  EXPECT_THAT(runtime.calls, Not(Contains(StartsWith("update "))));
+  EXPECT_EQ(Has("p"), limit("64Mi"));
+}
+
 TEST_F(PodResizerTest, WhatWaitsIsNotForgottenWhenTheKubeletStartsAgain) {
   Run("p", "1");
   Run("other", "2");
