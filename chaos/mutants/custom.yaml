@@ -21,8 +21,8 @@
   breaks: rules about changes are not held
   by: [api/custom/rules-are-held]
   in: reference/apiserver/custom/object_rules.cc
-  replace: custom::CheckRules(root, object, old, "")
-  with: custom::CheckRules(root, object, Value(), "")
+  replace: custom::CheckRules(root, object, old, "", release)
+  with: custom::CheckRules(root, object, Value(), "", release)
 - name: custom-status-comes-with-the-object
   breaks: a write to the object changes its status
   by: [api/custom/parts-are-written-on-their-own]

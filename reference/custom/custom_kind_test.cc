@@ -102,6 +102,8 @@ TEST(CustomKind, HoldsRules) {
   const auto changed = CheckRules(root, Thing("size: 1"), Thing("size: 2"), "").causes;
   ASSERT_EQ(changed.size(), 1U);
   EXPECT_EQ(changed[0].message, "Invalid value: 1: it cannot shrink");
+  EXPECT_EQ(CheckRules(root, Thing("size: 1"), Thing("size: 2"), "", 34).causes.at(0).message,
+            "Invalid value: \"integer\": it cannot shrink");
   EXPECT_TRUE(CheckRules(root, Thing("size: 1"), Thing(""), "").causes.empty()) << "there was none";
 }
 

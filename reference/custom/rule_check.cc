@@ -42,24 +42,28 @@ std::string NameOf(const Rule& rule) {
   return std::string(Trim((message.empty() ? rule.source["rule"] : message).AsString()));
 }
 
-api::FieldCause Broken(const Rule& rule, const Subject& subject, const std::string& message) {
+api::FieldCause Broken(const Rule& rule, const Subject& subject, const std::string& message, int release) {
   const Result<NamedField> named = FindField(subject.node.schema, rule.source["fieldPath"].AsString());
   std::string field = named.ok() && !named->path.empty() ? api::ChildPath(subject.path, named->path) : subject.path;
   if (field.empty()) field = kNoField;
   const std::string_view reason = rule.source["reason"].AsString();
   if (reason == "FieldValueRequired") return api::RequiredCause(field, message);
   if (reason == "FieldValueForbidden") return api::ForbiddenCause(field, message);
-  const bool is_shown = !subject.value.is_object() && !subject.value.is_array();
+  // Before 1.35, the cause has the type in place of the value.
+  const Value shown = release < 35 ? Value(subject.node.schema["type"].AsString()) : subject.value;
+  const bool is_shown = !shown.is_object() && !shown.is_array();
   if (reason == "FieldValueDuplicate") {
-    return is_shown ? api::DuplicateCause(field, subject.value)
+    return is_shown ? api::DuplicateCause(field, shown)
                     : api::FieldCause{"FieldValueDuplicate", field, "Duplicate value"};
   }
-  return is_shown ? api::InvalidCause(field, subject.value, message)
+  return is_shown ? api::InvalidCause(field, shown, message)
                   : api::FieldCause{"FieldValueInvalid", field, "Invalid value: " + message};
 }
 
 class RuleRun {
  public:
+  explicit RuleRun(int release) : release_(release) {}
+
   BrokenRules Take() { return std::move(broken_); }
 
   void Check(const Subject& subject) {
@@ -106,7 +110,7 @@ class RuleRun {
     }
     if (holds.is_error()) return Fail(subject, Explained(std::string(holds.text())) + " rule: " + NameOf(rule));
     if (holds.IsTrue()) return;
-    const api::FieldCause cause = Broken(rule, subject, MessageOf(rule, variables));
+    const api::FieldCause cause = Broken(rule, subject, MessageOf(rule, variables), release_);
     (!rule.about_changes && subject.Unchanged() ? broken_.tolerated : broken_.causes).push_back(cause);
   }
 
@@ -145,6 +149,7 @@ class RuleRun {
     broken_.causes.push_back(api::InvalidCause(field, subject.node.schema["type"].AsString(), why));
   }
 
+  const int release_;
   BrokenRules broken_;
   uint64_t budget_ = kMostCostOfObject;
   bool ended_ = false;
@@ -152,8 +157,9 @@ class RuleRun {
 
 }  // namespace
 
-BrokenRules CheckRules(const SchemaNode& node, const Value& value, const Value& old, const std::string& place) {
-  RuleRun run;
+BrokenRules CheckRules(const SchemaNode& node, const Value& value, const Value& old, const std::string& place,
+                       int release) {
+  RuleRun run(release);
   run.Check({node, value, old.is_null() ? nullptr : &old, place, nullptr});
   return run.Take();
 }

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "reference/api/field_cause.h"
+#include "reference/base/kubernetes_version.h"
 #include "reference/custom/schema_node.h"
 
 namespace kp::custom {
@@ -15,8 +16,8 @@ struct BrokenRules {
 };
 
 // Of the value and all below it. `old` is null for a new value; `place` is "" for a whole object.
-BrokenRules CheckRules(const SchemaNode& node, const api::Value& value, const api::Value& old,
-                       const std::string& place);
+BrokenRules CheckRules(const SchemaNode& node, const api::Value& value, const api::Value& old, const std::string& place,
+                       int release = kNewestRelease);
 
 // Rules rely on types, sizes and required fields: after an error in those, they are not evaluated.
 bool PreventsRules(const api::FieldCauses& causes);

@@ -26,7 +26,6 @@ Value Modes(const Value& driver, WallTime) {
 }
 
 Value DriverCount(const Value& node, WallTime) { return node["spec"]["drivers"].size(); }
-Value Capacity(const Value& capacity, WallTime) { return TextOr(capacity["capacity"], kUnset); }
 
 Value AttributesClassName(const Value& object, WallTime) {
   const MetadataView metadata(object);
@@ -50,7 +49,6 @@ Formatters DriverFormatters() {
       {"driver-audiences", Audiences},
       {"driver-modes", Modes},
       {"node-drivers", DriverCount},
-      {"storage-capacity", Capacity},
   };
 }
 

@@ -89,7 +89,6 @@ TEST(KindFormatters, OfDrivers) {
              {"driver-audiences", "spec: {tokenRequests: [{audience: a}, {audience: b}]}", "a,b"},
              {"driver-modes", "spec: {volumeLifecycleModes: [Persistent, Ephemeral]}", "Persistent,Ephemeral"},
              {"node-drivers", "spec: {drivers: [{}]}", "1"},
-             {"storage-capacity", "capacity: 1Gi", "1Gi"},
              {"device-claim-state", "", "pending"},
              {"device-claim-state", "status: {allocation: {}, reservedFor: [{}]}", "allocated,reserved"},
              {"device-claim-state", "metadata: {deletionTimestamp: '2025-01-01T00:59:00Z'}", "deleted"}});

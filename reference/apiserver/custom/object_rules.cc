@@ -101,7 +101,7 @@ std::vector<std::string> WarnOfFinalizers(const Value& object, const Value& old)
 }  // namespace
 
 custom::BrokenRules CheckCustomObject(const CustomWrite& write, FieldCauses causes) {
-  const auto& [kind, object, old, of_status] = write;
+  const auto& [kind, object, old, of_status, release] = write;
   const api::CustomMessage& message = *api::CustomMessageOf(kind);
   const custom::SchemaNode& root = custom::RootOf(*message.schema);
   // A patch may have changed them.
@@ -125,7 +125,7 @@ custom::BrokenRules CheckCustomObject(const CustomWrite& write, FieldCauses caus
                                        "the existing errors to complete validation"));
     return {std::move(causes), {}};
   }
-  custom::BrokenRules broken = custom::CheckRules(root, object, old, "");
+  custom::BrokenRules broken = custom::CheckRules(root, object, old, "", release);
   broken.causes.insert(broken.causes.begin(), causes.begin(), causes.end());
   return broken;
 }

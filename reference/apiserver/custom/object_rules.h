@@ -15,6 +15,7 @@ struct CustomWrite {
   const api::Value& object;
   const api::Value& old;  // null for a new object
   bool of_status = false;
+  int release = kNewestRelease;
 };
 
 // `causes` are those that have been found so far; the result begins with them.

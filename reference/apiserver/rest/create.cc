@@ -190,7 +190,7 @@ ApiResult<Value> BuildNew(const HookContext& context, const api::Kind& kind, con
   if (managers) built = WithManagers(*built, managers(*built));
   if (MayMutate(context)) built = MutatedNew(context, kind, object, *built);
   if (!built.ok()) return built;
-  api::FieldCauses causes = CheckObject(kind, *built);
+  api::FieldCauses causes = CheckObject(kind, *built, context.release);
   if (causes.empty()) causes = CheckPrivileged(context, kind, *built);
   if (!causes.empty()) return Invalid(kind, *built, std::move(causes));
   built = ValidateInTurn({context, kind, "CREATE", *built, Value(), ""});

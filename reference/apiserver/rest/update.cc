@@ -258,7 +258,7 @@ ApiResult<Value> BuildUpdate(const HookContext& context, const api::Kind& kind, 
     built = built.With({"metadata", "generation"}, old["metadata"]["generation"].AsInt() + 1);
   }
   FieldCauses causes = api::CustomSchemaOf(kind) != nullptr
-                           ? CheckCustomUpdate(context, {kind, built, old, target.status}, object)
+                           ? CheckCustomUpdate(context, {kind, built, old, target.status, context.release}, object)
                            : CheckUpdate(kind, target, built, object, old);
   if (causes.empty() && !target.status) causes = CheckPrivileged(context, kind, built);
   if (!causes.empty()) return Invalid(kind, built, std::move(causes));

@@ -88,9 +88,11 @@ Value WithDefaults(const api::Kind& kind, const Value& object) {
   return hooks.defaults ? hooks.defaults(filled) : filled;
 }
 
-FieldCauses CheckObject(const api::Kind& kind, const Value& object) {
+FieldCauses CheckObject(const api::Kind& kind, const Value& object, int release) {
   FieldCauses causes = CheckMetadata(kind, object);
-  if (api::CustomSchemaOf(kind) != nullptr) return CheckCustomObject({kind, object, Value()}, std::move(causes)).causes;
+  if (api::CustomSchemaOf(kind) != nullptr) {
+    return CheckCustomObject({kind, object, Value(), /*of_status=*/false, release}, std::move(causes)).causes;
+  }
   for (api::FieldCause& cause : api::Validate(kind, object)) causes.push_back(std::move(cause));
   const KindHooks& hooks = HooksOf(kind);
   if (hooks.validate) {

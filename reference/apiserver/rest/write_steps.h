@@ -31,7 +31,7 @@ api::ApiResult<api::Value> WithAddress(const Call& call, const api::Value& objec
 // With the defaults of the schema, then those of the kind's hooks.
 api::Value WithDefaults(const api::Kind& kind, const api::Value& object);
 // All that is wrong with an object as it stands: in its metadata, by the schema, and by the kind's hooks.
-api::FieldCauses CheckObject(const api::Kind& kind, const api::Value& object);
+api::FieldCauses CheckObject(const api::Kind& kind, const api::Value& object, int release = kNewestRelease);
 api::ApiStatus Invalid(const api::Kind& kind, const api::Value& object, api::FieldCauses causes);
 // Collects the kind's warnings about an object that is accepted; `old` is null for a new one.
 void Warn(const HookContext& context, const api::Kind& kind, const api::Value& object, const api::Value& old);
