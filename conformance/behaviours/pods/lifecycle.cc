@@ -274,7 +274,10 @@ BEHAVIOUR("pods/init/failure-ends-sidecars") {
   t.KeepContainersAlive();
   const Value init = Arr({Sidecar(), Container("first", {"exit", "3"})});
   t.MustCreate(kPods, WithPolicy(PodOf("p", {Container("app")}), "Never").With({"spec", "initContainers"}, init));
-  t.Expect(StatusOf(AwaitPhase(t, "p", "Failed"), "side")["state"].Has("terminated"), "the sidecar has ended");
+  AwaitPhase(t, "p", "Failed");
+  // The upstream kubelet can report the phase with the container statuses from before it stopped the sidecar.
+  t.EventuallyObject(kPods, "p", "the sidecar has ended",
+                     [](const Value& pod) { return StatusOf(pod, "side")["state"].Has("terminated"); });
 }
 
 BEHAVIOUR("pods/sidecar/holds-no-restart-back") {
