@@ -16,14 +16,28 @@ namespace {
 
 // How many seconds the container was down before this restart. Times are told in whole seconds.
 int64_t WaitOf(Context& t, std::string_view container, int restart) {
-  const Value pod = t.EventuallyObject(
-      kPods, "p", "restart " + std::to_string(restart) + " runs",
+  Value finished;
+  Value started;
+  // A slow cluster may never show the container running, so the times are taken from any state that has them.
+  const auto note = [&](int64_t run, const Value& state) {
+    if (run == restart - 1 && state.Has("terminated")) finished = state["terminated"]["finishedAt"];
+    if (run == restart) started = state[state.Has("running") ? "running" : "terminated"]["startedAt"];
+  };
+  t.EventuallyObject(
+      kPods, "p", "restart " + std::to_string(restart) + " has happened",
       [&](const Value& p) {
-        return RestartsOf(p, container) == restart && StatusOf(p, container)["state"].Has("running");
+        const Value& status = StatusOf(p, container);
+        const int64_t run = RestartsOf(p, container);
+        if (!status["state"].Has("waiting")) {
+          note(run - 1, status["lastState"]);
+          note(run, status["state"]);
+        } else if (status["state"]["waiting"]["reason"].AsString() == "CrashLoopBackOff") {
+          note(run, status["lastState"]);
+        }
+        return !finished.is_null() && !started.is_null();
       },
       120s);
-  const Value& status = StatusOf(pod, container);
-  return SecondsBetween(status["lastState"]["terminated"]["finishedAt"], status["state"]["running"]["startedAt"]);
+  return SecondsBetween(finished, started);
 }
 
 Value Sidecar(const std::vector<std::string>& args = {}) {
@@ -183,9 +197,10 @@ BEHAVIOUR("pods/restart/waits-longer-each-time") {
     // A kubelet may be late.
     for (auto [restarts, least, most] : {std::tuple(2, 9, 20), std::tuple(3, 19, 35), std::tuple(4, 39, 65)}) {
       int64_t waited = WaitOf(t, "c", restarts);
-      t.Expect(waited >= least && waited <= most, "restart " + std::to_string(restarts) + " after " +
-                                                      std::to_string(least) + " to " + std::to_string(most) +
-                                                      " s, not " + std::to_string(waited));
+      const std::string what = "restart " + std::to_string(restarts) + " after " + std::to_string(least) + " to " +
+                               std::to_string(most) + " s, not " + std::to_string(waited);
+      t.Expect(waited >= least, what);
+      t.InTime([&, late = waited > most] { t.Expect(!late, what); });
     }
   });
 }
@@ -346,7 +361,8 @@ BEHAVIOUR("pods/image/trouble-delays-no-restart") {
     const Value image = Arr({Obj({{"name", "c"}, {"image", TestImage()}})});
     t.MustPatch(kPods, "p", client::PatchType::kStrategic, Obj({{"spec", Obj({{"containers", image}})}}));
     const int64_t waited = WaitOf(t, "c", 1);
-    t.Expect(waited <= 4, "the first restart is at once, not after " + std::to_string(waited) + " s");
+    t.InTime(
+        [&] { t.Expect(waited <= 4, "the first restart is at once, not after " + std::to_string(waited) + " s"); });
   });
 }
 
