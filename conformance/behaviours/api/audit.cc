@@ -44,6 +44,17 @@ std::string StagesOf(const std::vector<Value>& events) {
   return stages;
 }
 
+// The same for a request that must have exactly these stages. An earlier one may arrive after the last.
+std::vector<Value> ExpectStages(Context& t, const AuditReceiver& receiver, const Exchange& answer,
+                                std::string_view stages) {
+  std::vector<Value> events = EventsOf(t, receiver, answer);
+  t.Eventually("the request has the stages " + std::string(stages), [&] {
+    events = receiver.EventsOf(answer.headers.Get("audit-id"));
+    return StagesOf(events) == stages;
+  });
+  return events;
+}
+
 // The last event of a request by somebody of `group`.
 Value LastEvent(Context& t, const AuditReceiver& receiver, std::string_view group, const std::string& method,
                 const std::string& target, const ExchangeOptions& options = {}) {
@@ -142,11 +153,10 @@ BEHAVIOUR("api/audit/watches-begin-and-end") {
   t.Once([&] {
     t.As(Recorded(AuditReceiver::kMetadata), [&] {
       const std::string path = PathTo(t, kConfigMaps);
-      t.ExpectEq(StagesOf(EventsOf(t, *receiver, MustSend(t, "GET", path, 200))), "RequestReceived ResponseComplete",
-                 "stages of a list");
+      ExpectStages(t, *receiver, MustSend(t, "GET", path, 200), "RequestReceived ResponseComplete");
       const std::vector<Value> watch =
-          EventsOf(t, *receiver, MustSend(t, "GET", path + "?watch=1&timeoutSeconds=2", 200));
-      t.ExpectEq(StagesOf(watch), "RequestReceived ResponseStarted ResponseComplete", "stages of a watch");
+          ExpectStages(t, *receiver, MustSend(t, "GET", path + "?watch=1&timeoutSeconds=2", 200),
+                       "RequestReceived ResponseStarted ResponseComplete");
       t.Expect(watch[1]["stageTimestamp"].AsString() < watch[2]["stageTimestamp"].AsString(),
                "the last stage is the watch's end");
     });
@@ -193,8 +203,7 @@ BEHAVIOUR("api/audit/leaves-out-what-the-policy-omits") {
         answer = MustSend(t, "POST", PathTo(t, kConfigMaps) + "?dryRun=All", 201, Json(ConfigMap("a", kStart)));
       });
     });
-    const std::vector<Value> events = EventsOf(t, *receiver, answer);
-    t.ExpectEq(StagesOf(events), stages, "stages");
+    const std::vector<Value> events = ExpectStages(t, *receiver, answer, stages);
     t.ExpectEq(events.back()["responseObject"]["metadata"].Has("managedFields"), has_managers,
                "the object has managed fields");
   }
