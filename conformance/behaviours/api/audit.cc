@@ -8,6 +8,7 @@
 #include "conformance/behaviours/exchange.h"
 #include "fixtures/servers/audit_receiver.h"
 #include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
 
 namespace kp::conformance {
 
@@ -44,14 +45,16 @@ std::string StagesOf(const std::vector<Value>& events) {
   return stages;
 }
 
-// The same for a request that must have exactly these stages. An earlier one may arrive after the last.
+// The events of a completed request, which must have exactly these stages. An earlier one may arrive after the last.
 std::vector<Value> ExpectStages(Context& t, const AuditReceiver& receiver, const Exchange& answer,
                                 std::string_view stages) {
-  std::vector<Value> events = EventsOf(t, receiver, answer);
-  t.Eventually("the request has the stages " + std::string(stages), [&] {
+  const size_t count = Split(stages, ' ').size();
+  std::vector<Value> events;
+  t.Eventually("the events of the stages " + std::string(stages) + " arrive", [&] {
     events = receiver.EventsOf(answer.headers.Get("audit-id"));
-    return StagesOf(events) == stages;
+    return events.size() >= count && events.back()["stage"] == Value("ResponseComplete");
   });
+  t.ExpectEq(StagesOf(events), stages, "stages");
   return events;
 }
 

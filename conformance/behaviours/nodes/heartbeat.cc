@@ -4,6 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 #include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
@@ -14,23 +15,6 @@ using client::kPods;
 namespace {
 
 constexpr std::string_view kUnreachable = "node.kubernetes.io/unreachable";
-
-std::vector<Value> RealNodes(Context& t) {
-  std::vector<Value> nodes;
-  for (const Value& node : t.MustList(kNodes)) {
-    if (!node.At({"status", "nodeInfo", "kubeletVersion"}).empty()) nodes.push_back(node);
-  }
-  t.Expect(!nodes.empty(), "there is a node");
-  return nodes;
-}
-
-// Many network plugins assign addresses without such subnets.
-std::vector<Value> NodesWithSubnets(Context& t) {
-  std::vector<Value> nodes = RealNodes(t);
-  const auto has_subnet = [](const Value& node) { return !node["spec"]["podCIDR"].empty(); };
-  if (IsRemote(t) && std::ranges::none_of(nodes, has_subnet)) t.NotApplicable("the cluster gives its nodes no podCIDR");
-  return nodes;
-}
 
 // One that is ready: elsewhere some may be away.
 std::string SomeNode(Context& t) {

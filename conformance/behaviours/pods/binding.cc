@@ -1,11 +1,10 @@
 // A pod gets its node once.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
-#include "conformance/test_image.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 
 namespace kp::conformance {
 
-using client::kNodes;
 using client::kPods;
 
 namespace {
@@ -38,12 +37,7 @@ void MustBind(Context& t, const std::string& pod, const std::string& node) {
   if (!before) t.Must(bound, "bind " + pod);
 }
 
-std::string SomeNode(Context& t) {
-  for (const Value& node : t.MustList(kNodes)) {
-    if (TakesTestPods(node)) return NameOf(node);
-  }
-  t.NotApplicable("no node takes the tests' pods");
-}
+std::string SomeNode(Context& t) { return NameOf(OpenNodes(t, 1)[0]); }
 
 Context::ApiResult PatchNodeName(Context& t, const std::string& pod, std::string_view node) {
   return t.Patch(kPods, pod, client::PatchType::kStrategic, Obj({{"spec", Obj({{"nodeName", node}})}}));

@@ -4,7 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
-#include "conformance/behaviours/scheduling/open_nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {

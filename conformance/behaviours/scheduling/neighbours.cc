@@ -4,7 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
-#include "conformance/behaviours/scheduling/open_nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 
 namespace kp::conformance {
 

@@ -7,7 +7,6 @@
 #include "conformance/behaviours/forgotten_past.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
-#include "conformance/behaviours/scheduling/open_nodes.h"
 #include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {

@@ -2,6 +2,7 @@
 #include <map>
 
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/connections.h"
 #include "conformance/behaviours/services/dual_stack.h"
@@ -76,11 +77,7 @@ Sliced ServeOnBoth(Context& t) {
 
 BEHAVIOUR("services/dual-stack/nodes-have-both-families") {
   std::set<std::string> subnets;
-  for (const Value& listed : t.MustList(client::kNodes)) {
-    if (listed["status"]["nodeInfo"]["kubeletVersion"].empty()) continue;  // another test has created it
-    if (listed["spec"]["podCIDRs"].empty() && IsRemote(t)) {
-      t.NotApplicable("the cluster assigns no subnets to nodes");
-    }
+  for (const Value& listed : NodesWithSubnets(t)) {
     const Value node = t.EventuallyObject(client::kNodes, NameOf(listed), "it has subnets",
                                           [](const Value& now) { return !now["spec"]["podCIDRs"].empty(); });
     for (const std::string& subnet : ExpectBothFamilies(t, node["spec"]["podCIDRs"], "podCIDRs")) {
@@ -93,7 +90,6 @@ BEHAVIOUR("services/dual-stack/nodes-have-both-families") {
     }
     ExpectBothFamilies(t, internal, "the list of InternalIPs");
   }
-  t.Expect(!subnets.empty(), "there is a node");
 }
 
 BEHAVIOUR("services/dual-stack/pods-have-both-families") {

@@ -1,16 +1,32 @@
-#include "conformance/behaviours/scheduling/open_nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 
-#include <utility>
+#include <algorithm>
 
 #include "conformance/test_image.h"
 
 namespace kp::conformance {
 
+std::vector<Value> RealNodes(Context& t) {
+  std::vector<Value> nodes;
+  for (const Value& node : t.MustList(client::kNodes)) {
+    if (!node.At({"status", "nodeInfo", "kubeletVersion"}).empty()) nodes.push_back(node);
+  }
+  t.Expect(!nodes.empty(), "there is a node");
+  return nodes;
+}
+
+std::vector<Value> NodesWithSubnets(Context& t) {
+  std::vector<Value> nodes = RealNodes(t);
+  const auto has_subnet = [](const Value& node) { return !node["spec"]["podCIDR"].empty(); };
+  if (IsRemote(t) && std::ranges::none_of(nodes, has_subnet)) t.NotApplicable("the cluster gives its nodes no podCIDR");
+  return nodes;
+}
+
 std::vector<Value> OpenNodes(Context& t, size_t count) {
   std::vector<Value> nodes = t.MustList(client::kNodes);
-  std::erase_if(nodes, [](const Value& node) { return !TakesTestPods(node) || HostnameOf(node).is_null(); });
+  std::erase_if(nodes, [](const Value& node) { return !TakesTestPods(node); });
   if (nodes.size() < count) t.NotApplicable("needs " + std::to_string(count) + " nodes that accept pods");
-  for (size_t i = 0; i < count; ++i) std::swap(nodes[i], nodes[i + t.random().Next() % (nodes.size() - i)]);
+  t.random().Shuffle(nodes);
   nodes.resize(count);
   return nodes;
 }

@@ -1,4 +1,4 @@
-// Nodes of the cluster itself, for tests of the scheduler that change no node and therefore run on any cluster.
+// Nodes of the cluster itself, unlike those that tests create (nodes.h).
 #pragma once
 
 #include <string>
@@ -10,6 +10,11 @@
 namespace kp::conformance {
 
 inline constexpr std::string_view kHostnameLabel = "kubernetes.io/hostname";
+
+// Those that have a kubelet.
+std::vector<Value> RealNodes(Context& t);
+// The same, for tests of podCIDRs. Many network plugins assign addresses without them; the test is then not applicable.
+std::vector<Value> NodesWithSubnets(Context& t);
 
 // A random choice among the nodes that accept the tests' pods. The test is not applicable if there are fewer.
 std::vector<Value> OpenNodes(Context& t, size_t count);
