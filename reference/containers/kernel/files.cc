@@ -148,7 +148,9 @@ Fd OpenInRoot(int root, const std::string& path, int flags) {
   how.resolve = RESOLVE_IN_ROOT | RESOLVE_NO_MAGICLINKS;
   Fd opened(static_cast<int>(syscall(SYS_openat2, root, path.c_str(), &how, sizeof how)));
   // Linux before 5.6 does not have the call, and containers may not know it: their filters then say EPERM.
-  return opened || (errno != ENOSYS && errno != EPERM) ? std::move(opened) : WalkInRoot(root, path, flags);
+  // It gives up on ".." with EAGAIN if anything on the machine is renamed or mounted during the call.
+  if (opened || (errno != ENOSYS && errno != EPERM && errno != EAGAIN)) return opened;
+  return WalkInRoot(root, path, flags);
 }
 
 Result<Fd> MakeInRoot(int root, const std::string& target, Missing missing, unsigned folder_mode) {

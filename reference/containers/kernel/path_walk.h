@@ -7,7 +7,7 @@
 
 namespace kp::containers {
 
-// As OpenInRoot, which uses it where the kernel lacks that call. `flags` create nothing.
+// As OpenInRoot, which uses it where that call is missing or gives up. `flags` create nothing.
 Fd WalkInRoot(int root, const std::string& path, int flags);
 
 }  // namespace kp::containers

@@ -49,5 +49,13 @@ TEST(PathWalk, IsTheWayOfOlderKernels) {
   EXPECT_EQ(NamesIn(folder / "a"), std::vector<std::string>{"b"});
 }
 
+TEST(PathWalk, TakesOverWhenARenameInterruptsTheKernel) {
+  const TestFolder folder;
+  ASSERT_EQ(MakeFolders(folder / "a/b"), Status::Ok());
+  const Fd root(open(folder.path().c_str(), O_PATH | O_CLOEXEC));
+  const auto opens = [&] { EXPECT_EQ(PlaceOf(OpenInRoot(root.get(), "a/b/..", O_PATH)), folder / "a"); };
+  EXPECT_TRUE(HoldsWithout({SYS_openat2}, opens, EAGAIN));
+}
+
 }  // namespace
 }  // namespace kp::containers

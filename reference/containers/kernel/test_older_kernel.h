@@ -15,14 +15,14 @@
 
 namespace kp::containers {
 
-// Runs `test` in a process for which `calls` do not exist. False when something that it expects is not so.
-inline bool HoldsWithout(const std::vector<long>& calls, const std::function<void()>& test) {
+// Runs `test` in a process for which `calls` fail with `error`. False when something that it expects is not so.
+inline bool HoldsWithout(const std::vector<long>& calls, const std::function<void()>& test, uint32_t error = ENOSYS) {
   const pid_t child = fork();
   if (child == 0) {
     std::vector<sock_filter> filter = {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr))};
     for (const long call : calls) {
       filter.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<uint32_t>(call), 0, 1));
-      filter.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS));
+      filter.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | error));
     }
     filter.push_back(BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW));
     const sock_fprog program{static_cast<unsigned short>(filter.size()), filter.data()};
