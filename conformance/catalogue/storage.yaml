@@ -236,7 +236,7 @@
 - id: storage/volume/read-only-many-refuses-writes
   level: should
   source: [RM-1.2-23]
-  given: a volume with ReadOnlyMany as its only access mode
+  given: a volume with ReadOnlyMany as its only access mode, whose driver enforces access modes
   when: a program writes to it
   then: the write fails
   needs: [nodes>=1, default-storage-class]

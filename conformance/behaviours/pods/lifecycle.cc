@@ -188,10 +188,9 @@ BEHAVIOUR("pods/restart/keeps-the-last-state") {
 BEHAVIOUR("pods/restart/waits-longer-each-time") {
   t.Once([&] {
     t.MustCreate(kPods, Pod("p", Value(), {"exit", "1", "--after=2s"}));
-    t.EventuallyObject(kPods, "p", "it waits in CrashLoopBackOff", [](const Value& p) {
+    const Value waiting = t.EventuallyObject(kPods, "p", "it waits in CrashLoopBackOff", [](const Value& p) {
       return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "CrashLoopBackOff";
     });
-    Value waiting = t.MustGet(kPods, "p");
     t.ExpectEq(waiting.At({"status", "phase"}), "Running", "phase while it waits");
     t.Expect(!IsReady(waiting), "it is not ready while it waits");
     // A kubelet may be late.

@@ -262,11 +262,18 @@ BEHAVIOUR("pods/volumes/are-tried-again-soon") {
   t.KeepContainersAlive();
   t.Once([&] {
     const Value reader = Mounting("c", {"tell", "cat", "/v/a"});
+    const Time began = t.cluster().env().Now();
     const Value pod = t.MustCreate(kPods, WithVolume(Once(reader), "configMap", Obj({{"name", "late"}})));
     AwaitMountFailure(t, pod, "configmap \"late\" not found");
     t.MustCreate(kConfigMaps, ConfigMap("late", Obj({{"a", "here"}})));
+    // The back-off doubles, so the next attempt can be as far away as the first one.
     t.EventuallyObject(
-        kPods, "p", "the pod has its volume", [](const Value& p) { return HasPhase(p, "Succeeded"); }, 5s);
+        kPods, "p", "the container has started",
+        [](const Value& p) {
+          return StatusOf(p, "c")["state"].Has("running") || StatusOf(p, "c")["state"].Has("terminated");
+        },
+        5s + (t.cluster().env().Now() - began));
+    AwaitPhase(t, "p", "Succeeded");
   });
 }
 

@@ -211,6 +211,7 @@ BEHAVIOUR("storage/claim/waits-for-its-first-consumer") {
   const Value pod = AwaitConsumer(t, "p", "Succeeded");
   const Value volume = t.MustGet(kPersistentVolumes, AwaitBinding(t, "a"));
   if (IsRemote(t)) return;  // its volumes may be in a zone, or anywhere
+  if (t.cluster().Has("stock") && !volume["spec"].Has("nodeAffinity")) return;  // stock kubelets share one directory
   const Value& place = volume["spec"]["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0];
   t.ExpectEq(place["values"][0], pod["spec"]["nodeName"], "the node that the volume is on");
 }

@@ -35,9 +35,14 @@ BEHAVIOUR("storage/claim/grows-with-its-volume") {
     t.NotApplicable("the default StorageClass has no volumes as small as 1Gi");
   }
   t.MustPatch(kPersistentVolumeClaims, "a", PatchType::kMerge, Asking("3Gi"));
-  const Value grown = t.EventuallyObject(
-      kPersistentVolumeClaims, "a", "it has grown", [](const Value& claim) { return SizeOf(claim) == Value("3Gi"); },
-      StorageTime(t));
+  const auto has_grown = [](const Value& claim) { return SizeOf(claim) == Value("3Gi"); };
+  if (!IsRemote(t)) {
+    const Value claim = t.EventuallyObject(
+        kPersistentVolumeClaims, "a", "it has grown, or waits for a pod",
+        [&](const Value& now) { return has_grown(now) || HasCondition(now, "FileSystemResizePending", "True"); });
+    if (!has_grown(claim)) t.MustCreate(client::kPods, PodWithClaim("p", "a", {"sleep"}));
+  }
+  const Value grown = t.EventuallyObject(kPersistentVolumeClaims, "a", "it has grown", has_grown, StorageTime(t));
   t.Expect(grown["status"]["conditions"].empty(), "no condition says that it is still growing");
   if (IsSince(t, 32) && !IsRemote(t)) {  // it depends on the release of the driver's resizer
     t.ExpectEq(grown["status"]["allocatedResources"]["storage"], "3Gi", "what the storage was asked for");
