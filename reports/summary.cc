@@ -70,7 +70,8 @@ std::string FailedList(const RunRecord& run) {
   }
   std::string text;
   for (auto& [key, results] : failures) {
-    std::ranges::stable_partition(results, [](const TestResult* result) { return result->outcome == Outcome::kFail; });
+    std::stable_partition(results.begin(), results.end(),
+                          [](const TestResult* result) { return result->outcome == Outcome::kFail; });
     const TestResult& first = *results.front();
     text += "- **" + key.first + "** on " + key.second + " (" + std::string(OutcomeName(first.outcome)) + ", seed " +
             std::to_string(first.seed);

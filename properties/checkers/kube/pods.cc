@@ -28,7 +28,7 @@ Result<Verdict> CheckBinding(const std::vector<Event>& events) {
       if (!first->second) continue;
       const Value& before = first->second->value.At({"spec", "nodeName"});
       if (node == before) continue;
-      rebound.Add([&, version = version, key = key] {
+      rebound.Add([&, first = first, version = version, key = key] {
         return key + " was bound to " + before.str() + " at version " + std::to_string(first->second->revision) +
                " and to " + (node.empty() ? "nothing" : node.str()) + " at version " + std::to_string(version);
       });

@@ -43,7 +43,7 @@ KeyRange Prefix(std::string start) {
 void Log::Add(const std::string& key, Change change) {
   auto [at, is_new] = keys_[key].emplace(change.revision, change);
   if (is_new || Merge(at->second, change)) return;
-  contradictions_.Add([&] {
+  contradictions_.Add([&, at = at] {
     return api::ToJson(key) + " at revision " + std::to_string(change.revision) + " is " + Text(at->second, change) +
            " for " + EventText(at->second.event) + " and " + Text(change, at->second) + " for " +
            EventText(change.event);
@@ -53,7 +53,7 @@ void Log::Add(const std::string& key, Change change) {
 void Log::Claim(int64_t revision, size_t event) {
   auto [at, is_new] = claimed_.emplace(revision, event);
   if (is_new) return;
-  contradictions_.Add([&] {
+  contradictions_.Add([&, at = at] {
     return "two writes were answered with revision " + std::to_string(revision) + ": " + EventText(at->second) +
            " and " + EventText(event);
   });
@@ -87,7 +87,7 @@ void Log::CheckAsked(const std::string& key, const std::map<int64_t, Change>& ch
   for (const auto& [value, times] : written) {
     const auto asked = asked_.find({key, value});
     if (asked == asked_.end() || static_cast<int64_t>(times.size()) <= asked->second) continue;
-    contradictions_.Add([&] {
+    contradictions_.Add([&, &value = value, &times = times] {
       const std::string wanted = asked->second == 1 ? "once" : std::to_string(asked->second) + " times";
       return api::ToJson(key) + " was set to " + value + " " + std::to_string(times.size()) +
              " times, but asked to be so " + wanted + ": at revisions " + std::to_string(times.front()->revision) +
@@ -110,7 +110,7 @@ void Log::CheckVersions(const std::string& key, const std::map<int64_t, Change>&
       if (next) good = good && change.create == last->create && change.version == last->version + 1;
     }
     if (good) continue;
-    contradictions_.Add([&] {
+    contradictions_.Add([&, revision = revision, &change = change] {
       return api::ToJson(key) + " at revision " + std::to_string(revision) + " has version " +
              std::to_string(change.version) + " and was created at " + std::to_string(change.create) + " (" +
              EventText(change.event) + "), after " +
