@@ -96,6 +96,8 @@ public class Official {
   void createPod(String file) throws Exception {
     V1Pod pod = Yaml.loadAs(Path.of(file).toFile(), V1Pod.class);
     pod.getMetadata().setNamespace(namespace);
+    // This client sends an empty overhead, which Kubernetes rejects in a pod that has no RuntimeClass.
+    pod.getSpec().setOverhead(null);
     pods.create(pod).throwsApiException();
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (!"Running".equals(pods.get(namespace, "p").getObject().getStatus().getPhase())) {
