@@ -56,7 +56,12 @@ std::string InNamespace(Context& t, std::string_view text) {
   return out;
 }
 
-void Remove(Context& t, const client::Resource& resource, const std::string& name) {
+void Remove(Context& t, const client::Resource& resource, const Value& object) {
+  const std::string name = NameOf(object);
+  // Otherwise the controller could create them after the Service is gone, when a later manifest needs the name.
+  if (resource == client::kServices && !object["spec"]["selector"].empty()) {
+    t.Eventually("the Service has Endpoints", [&] { return t.Get(client::kEndpoints, name).ok(); });
+  }
   t.MustDelete(resource, name, {.grace_period_seconds = 0});
   t.EventuallyGone(resource, name);
   // Its controller takes these away a moment later.
@@ -84,7 +89,7 @@ BEHAVIOUR("manifests/roadmap/mistakes-are-named-and-nothing-is-stored") {
     if (row.error.empty()) {
       t.Expect(answer->status == 201, row.name + " is accepted, not: " + answer->body);
       const Value made = api::ParseYaml(answer->body).value();
-      Remove(t, ResourceOf(row.api_version, row.kind), NameOf(made));
+      Remove(t, ResourceOf(row.api_version, row.kind), made);
       continue;
     }
     t.Expect(answer->status >= 400 && answer->status < 500, row.name + " is refused");
@@ -117,7 +122,7 @@ BEHAVIOUR("manifests/roadmap/mended-they-work") {
     }
     for (const auto& [resource, object] : made)
       t.EventuallyObject(resource, NameOf(object), "it works", Works, kUntilItWorks);
-    for (auto at = made.rbegin(); at != made.rend(); ++at) Remove(t, at->first, NameOf(at->second));
+    for (auto at = made.rbegin(); at != made.rend(); ++at) Remove(t, at->first, at->second);
   }
 }
 
