@@ -170,6 +170,7 @@ class Lexer {
   }
 
   bool ReadEscape(std::string& text, bool is_bytes) {
+    if (at_ + 1 == source_.size()) return Fail("a text does not end");
     const char letter = Peek(1);
     at_ += 2;
     constexpr std::string_view kLetters = "abfnrtv\\?\"'`";

@@ -87,6 +87,7 @@ TEST(Cel, FindsMistakesBeforeItEvaluates) {
       {"has(self)", "invalid argument to has() macro"},
       {"[1].all(1, true)", "argument must be a simple name"},
       {"'a", "Syntax error"},
+      {"'a\\", "Syntax error"},
       {"1 +", "mismatched input '<EOF>'"},
       {"9223372036854775808", "invalid int literal"},
       {"for", "reserved identifier: for"},
