@@ -16,7 +16,7 @@
   by: [api/fairness/schemas-sort-requests]
   in: reference/apiserver/fairness/fairness.cc
   replace: return std::tuple(schema["spec"]["matchingPrecedence"].AsInt(), schema["metadata"]["name"].str());
-  with: return std::tuple(0, schema["metadata"]["name"].str());
+  with: return std::tuple(int64_t{0}, schema["metadata"]["name"].str());
 - name: fairness-finds-all-levels
   breaks: a FlowSchema says that its priority level exists, though it does not
   by: [api/fairness/tells-of-missing-levels]

@@ -101,7 +101,7 @@
   by: [services/httproute/method-then-headers-then-query]
   in: reference/addons/ingress/rules.cc
   replace: "!match.method.empty(), match.headers.size()"
-  with: "match.headers.size()"
+  with: "false, match.headers.size()"
 - name: httproute-ties-go-by-name
   breaks: the age of routes does not count
   by: [services/httproute/older-route-wins-a-tie]

@@ -4,9 +4,9 @@
     weave.py ROOT OUTPUT DESCRIPTIONS.yaml...    writes the copies, and OUTPUT/mutants.cc, the list for the program
     weave.py --list ROOT DESCRIPTIONS.yaml...    prints the sources that have mutants
 
-A mutant is a change of text within one function. In the copy the function's body stands once more for each of its
-mutants, with the change made, and the function chooses among them when it is called. So any change will do that leaves
-a body which compiles, and the sources themselves hold no bug.
+A mutant is a change of text within a function. The copy has the statements that it changes twice, with and without the
+change, and chooses between them at run time. So the sources themselves hold no bug. Any change will do that compiles and
+keeps the return type of a lambda.
 """
 
 import os
@@ -15,7 +15,9 @@ from typing import NamedTuple
 
 import cpp_text
 import descriptions
+import statements
 from descriptions import Change, Mistake, Mutant
+from statements import Span
 
 # What a change leaves unused is no mistake of the source. g++ ignores the name of the group.
 UNUSED = ("variable", "but-set-variable", "parameter", "value")
@@ -53,47 +55,62 @@ def _locate(change: Change, name: str, plain: str, bodies: list[cpp_text.Functio
     return function, Edit(begin, end, change.text)
 
 
-def _mutated(text: str, path: str, function: cpp_text.Function, name: str, edits: list[Edit]) -> str:
-    """The body with the edits made. What the compiler says of it names the mutant and the line of the source, not a
+def _line(text: str, position: int, name: str) -> str:
+    return f'\n#line {cpp_text.line_of(text, position)} "{name}"\n'
+
+
+def _mutated(text: str, path: str, span: Span, name: str, edits: list[Edit]) -> str:
+    """The span with the edits made. What the compiler says of it names the mutant and the line of the source, not a
     line among the descriptions, or each new one would have the files of all after it compiled again."""
     def here(position: int) -> str:
-        return f'\n#line {cpp_text.line_of(text, position)} "{path} (mutant {name})"\n'
+        return _line(text, position, f"{path} (mutant {name})")
 
-    out, at = here(function.begin), function.begin
+    out, at = here(span.begin), span.begin
     for edit in edits:
         out += text[at:edit.begin]
         if edit.text:
             out += here(edit.begin) + edit.text.rstrip()
         out += here(edit.end)
         at = edit.end
-    return out + text[at:function.end]
+    return out + text[at:span.end]
+
+
+def _span_of(text: str, blanked: str, function: cpp_text.Function, edits: list[Edit]) -> Span:
+    return statements.to_copy(blanked, Span(function.begin, function.end), Span(edits[0].begin, edits[-1].end),
+                              lambda span: cpp_text.without_noise(_mutated(text, "", span, "", edits)))
+
+
+def _choice(text: str, path: str, span: Span, mutants: dict[str, list[Edit]]) -> str:
+    """What stands before the original statements: the mutants, and the start of the block that runs if none is on."""
+    names = list(mutants)
+    out = f'\nif (__builtin_expect(::kp::g_mutants_on && ::kp::IsOneOn("{" ".join(names)}"), 0)) {{\n{QUIET}'
+    for name in names:
+        test = f'if (::kp::ActiveMutant() == "{name}") ' if name != names[-1] else ""
+        out += f"{test}{{" + _mutated(text, path, span, name, mutants[name]) + ("\n} else " if test else "\n}")
+    return out + "\n#pragma GCC diagnostic pop\n} else {"
 
 
 def weave(text: str, path: str, changes: list[tuple[str, Change]]) -> str:
     """The source's text with all its mutants, each of which is given by name and change."""
-    plain, bodies = cpp_text.without_comments(text), cpp_text.functions(text)
-    by_function: dict[cpp_text.Function, dict[str, list[Edit]]] = {}
+    plain, blanked, bodies = cpp_text.without_comments(text), cpp_text.without_noise(text), cpp_text.functions(text)
+    located: dict[tuple[cpp_text.Function, str], list[Edit]] = {}
     for name, change in changes:
         function, edit = _locate(change, name, plain, bodies)
-        edits = by_function.setdefault(function, {}).setdefault(name, [])
+        edits = located.setdefault((function, name), [])
         edits.append(edit)
         edits.sort()
         if any(after.begin < before.end for before, after in zip(edits, edits[1:])):
             raise Mistake(f"{change.at}: error: mutant {name}: it changes the same text of {path} twice")
+    by_span: dict[Span, dict[str, list[Edit]]] = {}
+    for (function, name), edits in located.items():
+        by_span.setdefault(_span_of(text, blanked, function, edits), {})[name] = edits
+    # At one position, blocks end before others begin, and the outer ones begin first.
+    insertions = [(span.begin, 1, -span.end, _choice(text, path, span, mutants)) for span, mutants in by_span.items()]
+    insertions += [(span.end, 0 if span.begin < span.end else 2, 0, "\n}") for span in by_span]
     out, at = f'#include "reference/base/mutant.h"\n#line 1 "{path}"\n', 0
-    for function in sorted(by_function, key=lambda function: function.begin):
-        mutants = by_function[function]
-        names = list(mutants)
-        first = f'#line {cpp_text.line_of(text, function.begin)} "{path}"\n'
-        out += text[at:function.begin]
-        out += f'\nif (__builtin_expect(!::kp::g_mutants_on || !::kp::IsOneOn("{" ".join(names)}"), 1)) {{\n'
-        out += first + text[function.begin:function.end] + "}\n"
-        for name in names:
-            test = f'if (::kp::ActiveMutant() == "{name}") ' if name != names[-1] else ""
-            out += f"else {test}{{\n{QUIET}" + _mutated(text, path, function, name, mutants[name])
-            out += "\n#pragma GCC diagnostic pop\n}\n"
-        out += f'#line {cpp_text.line_of(text, function.end)} "{path}"\n'
-        at = function.end
+    for position, _, _, inserted in sorted(insertions):
+        out += text[at:position] + inserted + _line(text, position, path)
+        at = position
     return out + text[at:]
 
 

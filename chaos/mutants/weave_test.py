@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 import cpp_text
+import statements
 
 FOLDER = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(FOLDER))
@@ -187,6 +188,41 @@ class Weaver(unittest.TestCase):
         os.utime(copy, (1, 1))
         self.assertEqual(self.weave("# A remark.\n\n" + ZERO), "")
         self.assertEqual(os.stat(copy).st_mtime, 1)
+
+
+class Statements(unittest.TestCase):
+    def copied(self, body, old, new):
+        """What is copied to replace `old` by `new` in a function's body."""
+        begin = body.index(old)
+        span = statements.to_copy(body, statements.Span(0, len(body)), statements.Span(begin, begin + len(old)),
+                                  lambda span: body[span.begin:span.end].replace(old, new))
+        return body[span.begin:span.end].strip()
+
+    def test_only_the_changed_statement_is_copied(self):
+        self.assertEqual(self.copied("a(); b(1); c();", "1", "2"), "b(1);")
+        self.assertEqual(self.copied("a(); for (;;) { b(); x = 1; } c();", "1", "2"), "x = 1;")
+        self.assertEqual(self.copied("a(); Run([&] { b(1); c(); }); d();", "1", "2"), "b(1);")
+        self.assertEqual(self.copied("a(); b({1, 3}); c();", "1", "2"), "b({1, 3});")
+        self.assertEqual(self.copied("a(); b({{1, 3}}); c();", "{1, 3}", "{2, 3}"), "b({{1, 3}});")
+
+    def test_a_condition_takes_all_its_branches(self):
+        chain = "if (1) { a(); } else if (y) b(); else { c(); }"
+        self.assertEqual(self.copied(f"z(); {chain} d();", "1", "2"), chain)
+        self.assertEqual(self.copied("if (1) x = T{3}; d();", "1", "2"), "if (1) x = T{3};")
+
+    def test_a_declaration_takes_the_rest_of_its_block(self):
+        self.assertEqual(self.copied("{ a(); int x = 1; b(x); } c();", "1", "2"), "int x = 1; b(x);")
+        self.assertEqual(self.copied("a(); b(); c(x);", "b();", "int x = 0;"), "b(); c(x);")
+        self.assertEqual(self.copied("a(); auto [x, y] = f(1); c(x);", "1", "2"), "auto [x, y] = f(1); c(x);")
+
+    def test_a_change_of_the_structure_takes_what_it_affects(self):
+        self.assertEqual(self.copied("a(); b(); c(); d();", "b();", "if (x)"), "b(); c(); d();")
+        self.assertEqual(self.copied("if (x) { a(); b(); } c();", "b();", "} else {"), "if (x) { a(); b(); }")
+
+    def test_labels_and_members_stay_where_they_are(self):
+        switch = "switch (x) { case 0: a(1); break; }"
+        self.assertEqual(self.copied(f"z(); {switch} d();", "1", "2"), switch)
+        self.assertEqual(self.copied("z(); struct S { int x = 1; }; d();", "1", "2"), "struct S { int x = 1; }; d();")
 
 
 class Functions(unittest.TestCase):
