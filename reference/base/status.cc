@@ -30,4 +30,9 @@ std::string Status::ToString() const {
   return std::string(CodeName(code_)) + ": " + message_;
 }
 
+void internal::AbortWithoutError() {
+  UNREACHABLE() << "a Result has no error where it needs one";
+  __builtin_unreachable();
+}
+
 }  // namespace kp

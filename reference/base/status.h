@@ -5,11 +5,12 @@
 // causes) and have a type of their own: api::ApiStatus.
 #pragma once
 
+#include <new>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
-#include <variant>
 
 #include "reference/base/check.h"
 
@@ -58,45 +59,83 @@ class [[nodiscard]] Status {
   std::string message_;
 };
 
-// A value or the reason why there is none. `E` is Status unless an API reason is carried.
+namespace internal {
+
+// Not inlined, because Result is used in thousands of places.
+template <typename E>
+[[noreturn, gnu::cold, gnu::noinline]] void AbortWithoutValue(const E& error) {
+  UNREACHABLE() << "value() of a failed Result: " << error.ToString();
+  __builtin_unreachable();
+}
+[[noreturn, gnu::cold]] void AbortWithoutError();
+
+}  // namespace internal
+
+// A value or the reason why there is none. `E` is Status unless an API reason is carried. This is a union because a
+// std::variant for each T takes much longer to compile.
 template <typename T, typename E = Status>
 class [[nodiscard]] Result {
  public:
-  Result(T value) : state_(std::in_place_index<0>, std::move(value)) {}  // NOLINT: implicit
-  Result(E error) : state_(std::in_place_index<1>, std::move(error)) {   // NOLINT: implicit
-    CHECK(!std::get<1>(state_).ok()) << "a Result without a value needs an error";
+  Result(T value) : value_(std::move(value)), ok_(true) {}  // NOLINT: implicit
+  Result(E error) : error_(std::move(error)), ok_(false) {  // NOLINT: implicit
+    if (error_.ok()) internal::AbortWithoutError();
   }
+  Result(const Result& other) requires std::is_copy_constructible_v<T> : ok_(other.ok_) {
+    if (ok_) {
+      new (&value_) T(other.value_);
+    } else {
+      new (&error_) E(other.error_);
+    }
+  }
+  Result(Result&& other) noexcept { Take(other); }
+  Result& operator=(Result other) noexcept {
+    Destroy();
+    Take(other);
+    return *this;
+  }
+  ~Result() { Destroy(); }
 
-  bool ok() const { return state_.index() == 0; }
+  bool ok() const { return ok_; }
   explicit operator bool() const { return ok(); }
 
   const T& value() const& {
-    CHECK(ok()) << "value() of a failed Result: " << std::get<1>(state_).ToString();
-    return std::get<0>(state_);
+    if (!ok_) internal::AbortWithoutValue(error_);
+    return value_;
   }
   T& value() & {
-    CHECK(ok()) << "value() of a failed Result: " << std::get<1>(state_).ToString();
-    return std::get<0>(state_);
+    if (!ok_) internal::AbortWithoutValue(error_);
+    return value_;
   }
-  T&& value() && {
-    CHECK(ok()) << "value() of a failed Result: " << std::get<1>(state_).ToString();
-    return std::get<0>(std::move(state_));
-  }
+  T&& value() && { return std::move(value()); }
   const T& operator*() const& { return value(); }
   T& operator*() & { return value(); }
-  T&& operator*() && { return std::move(*this).value(); }
+  T&& operator*() && { return std::move(value()); }
   const T* operator->() const { return &value(); }
   T* operator->() { return &value(); }
 
   // The error; an OK error when there is a value.
-  E status() const { return ok() ? E() : std::get<1>(state_); }
+  E status() const { return ok_ ? E() : error_; }
   const E& error() const {
-    CHECK(!ok());
-    return std::get<1>(state_);
+    if (ok_) internal::AbortWithoutError();
+    return error_;
   }
 
  private:
-  std::variant<T, E> state_;
+  void Take(Result& other) {
+    ok_ = other.ok_;
+    if (ok_) {
+      new (&value_) T(std::move(other.value_));
+    } else {
+      new (&error_) E(std::move(other.error_));
+    }
+  }
+  void Destroy() { ok_ ? value_.~T() : error_.~E(); }
+
+  union {
+    T value_;
+    E error_;
+  };
+  bool ok_;
 };
 
 }  // namespace kp
