@@ -4,6 +4,8 @@
 #include <map>
 #include <optional>
 
+#include "properties/checkers/store/watch_order.h"
+
 namespace kp::chaos {
 namespace {
 
@@ -18,12 +20,10 @@ api::Value ToValue(const SeenEvent& event) {
 
 // One watch of a stream, as its replies come.
 struct Watch {
-  int64_t start = 0;       // from here on it must have everything
-  int64_t first_told = 0;  // and nothing from before here
-  bool judged = true;      // false for one with a start that no server need take
-  int64_t noticed = 0;
+  int64_t start = 0;   // from here on it must have everything
+  bool judged = true;  // false for one with a start that no server need take
+  checkers::store::WatchOrder order{0};
   std::optional<SeenEvent> last;
-  std::set<SeenEvent> seen;
 };
 
 class Judge {
@@ -39,14 +39,15 @@ class Judge {
         const int64_t start = stream.requests[created++].start_revision;
         // etcd reads the revision of its reply after the watch has begun, so one from now on may have events of that
         // revision and before (api/v3rpc/watch.go, recvLoop).
-        watches[reply.watch_id] = {
-            .start = start == 0 ? reply.revision + 1 : start, .first_told = start, .judged = start >= 0};
+        watches[reply.watch_id] = {.start = start == 0 ? reply.revision + 1 : start,
+                                   .judged = start >= 0,
+                                   .order = checkers::store::WatchOrder(start)};
         continue;
       }
       if (reply.created || reply.canceled) continue;
       if (reply.events.empty()) {
         for (auto& [id, watch] : watches) {
-          if (id == reply.watch_id || reply.watch_id < 0) watch.noticed = std::max(watch.noticed, reply.revision);
+          if (id == reply.watch_id || reply.watch_id < 0) watch.order.TakeNotice(reply.revision);
         }
       }
       for (const SeenEvent& event : reply.events) Take(stream.member, watches[reply.watch_id], event);
@@ -70,40 +71,40 @@ class Judge {
                                          .core = api::Obj({{"member", member},
                                                            {"start", watch.start},
                                                            {"last", watch.last ? ToValue(*watch.last) : api::Value()},
-                                                           {"noticed", watch.noticed},
+                                                           {"noticed", watch.order.noticed()},
                                                            {"event", ToValue(event)}})});
   }
 
   void Take(int member, Watch& watch, const SeenEvent& event) {
+    const auto broken = watch.order.TakeEvent(event.revision, event.key);
     if (watch.judged) {
-      if (event.revision < watch.first_told) {
+      if (broken.before_start) {
         Add("event-before-start", "was sent " + Text(event), "etcd-io/etcd#20221", member, watch, event);
-      } else if (watch.seen.contains(event)) {
+      } else if (broken.repeated) {
         Add("event-repeated", "was sent " + Text(event) + " again", "etcd-io/etcd#15271", member, watch, event);
-      } else if (watch.last && event.revision < watch.last->revision) {
+      } else if (broken.out_of_order) {
         Add("event-out-of-order", "was sent " + Text(event) + " after " + Text(*watch.last), "etcd-io/etcd#15271",
             member, watch, event);
-      } else if (event.revision <= watch.noticed) {
+      } else if (broken.after_notice) {
         Add("event-after-notice",
-            "was notified that everything up to revision " + std::to_string(watch.noticed) +
+            "was notified that everything up to revision " + std::to_string(watch.order.noticed()) +
                 " was sent, and then sent " + Text(event),
             "etcd-io/etcd#15220", member, watch, event);
       }
     }
-    watch.seen.insert(event);
     watch.last = event;
   }
 
   // Between its start and the last that it was told of, a watch has seen everything.
   void Complete(int member, const Watch& watch) {
     if (!watch.judged) return;
-    const int64_t end = std::max(watch.noticed, watch.last ? watch.last->revision - 1 : 0);
+    const int64_t end = std::max(watch.order.noticed(), watch.last ? watch.last->revision - 1 : 0);
     for (auto event = known_.lower_bound({watch.start, "", false}); event != known_.end() && event->revision <= end;
          ++event) {
-      if (watch.seen.contains(*event)) continue;
+      if (watch.order.Saw(event->revision, event->key)) continue;
       if (!watch.last || event->revision > watch.last->revision) {
         Add("event-after-notice",
-            "was notified that everything up to revision " + std::to_string(watch.noticed) +
+            "was notified that everything up to revision " + std::to_string(watch.order.noticed()) +
                 " was sent, and never received " + Text(*event),
             "etcd-io/etcd#15220", member, watch, *event);
         continue;

@@ -4,6 +4,8 @@
 #include <cstdio>
 #include <optional>
 
+#include "properties/checkers/store/watch_order.h"
+
 namespace kp::cli {
 namespace {
 
@@ -63,18 +65,20 @@ class TortureLoad::Watcher : public client::EtcdWatchHandler {
   void Open() {
     watch_ = client_->Watch({.key = std::string(kPrefix),
                              .range_end = client::PrefixEnd(std::string(kPrefix)),
-                             .start_revision = seen_ + 1},
+                             .start_revision = std::max<int64_t>(order_.last(), 1) + 1},
                             this);
   }
   void OnEvents(int64_t, const std::vector<client::EtcdEvent>& events) override {
     for (const client::EtcdEvent& event : events) {
       if (event.is_delete) wrong_ = "a delete of " + event.kv.key + " that no client requested";
-      if (event.kv.mod_revision <= seen_) {
-        wrong_ = "revision " + std::to_string(event.kv.mod_revision) + " after " + std::to_string(seen_);
+      const auto broken = order_.TakeEvent(event.kv.mod_revision, event.kv.key);
+      if (broken.before_start || broken.out_of_order || broken.after_notice) {
+        wrong_ = "revision " + std::to_string(event.kv.mod_revision) + " after " + std::to_string(order_.last());
       }
+      // Each write has a revision and a key of its own.
+      order_.Forget();
       if (!events_.emplace(event.kv.key, event.kv.mod_revision).second)
         wrong_ = "the event for " + event.kv.key + " arrived twice";
-      seen_ = std::max(seen_, event.kv.mod_revision);
       ++total_;
     }
   }
@@ -94,7 +98,7 @@ class TortureLoad::Watcher : public client::EtcdWatchHandler {
   std::unique_ptr<client::EtcdClient> client_;
   runtime::Timer again_;
   std::map<std::string, int64_t> events_;  // of keys that are not judged yet
-  int64_t seen_ = 1;
+  checkers::store::WatchOrder order_{2};   // an empty store is at revision 1
   int64_t total_ = 0;
   std::string wrong_;
   std::unique_ptr<client::EtcdWatch> watch_;

@@ -5,6 +5,7 @@
 // details: {watches, events, broken: {NAME: {count, examples}}}
 #include <map>
 
+#include "properties/checkers/store/watch_order.h"
 #include "properties/checkers/store/words.h"
 #include "reference/api/codecs/json.h"
 
@@ -36,12 +37,13 @@ class Stream {
       (filter.AsString() == "put" ? no_puts_ : no_deletes_) = true;
     }
     start_ = watch.input["revision"].AsInt();
+    order_ = WatchOrder(start_);
   }
 
   size_t Take() {
     size_t count = 0;
     for (const Value& response : watch_.output["responses"].items()) {
-      const int64_t before = last_;
+      const int64_t before = order_.last();
       for (const Value& event : response["events"].items()) {
         ++count;
         const Pair pair = PairOf(event["kv"], watch_.completion);
@@ -69,13 +71,14 @@ class Stream {
     if (!range_.Has(pair.key) || (deleted ? no_deletes_ : no_puts_)) {
       Broken("filter", pair.key, revision, "was not asked for");
     }
-    if (revision < last_) Broken("ordered", pair.key, revision, "came after revision " + std::to_string(last_));
-    if (!seen_.emplace(revision, pair.key).second) Broken("unique", pair.key, revision, "came twice");
-    if (revision <= noticed_) {
-      Broken("bookmarkable", pair.key, revision, "came after the notice of " + std::to_string(noticed_));
+    const WatchOrder::Broken order = order_.TakeEvent(revision, pair.key);
+    if (order.out_of_order)
+      Broken("ordered", pair.key, revision, "came after revision " + std::to_string(order_.last()));
+    if (order.repeated) Broken("unique", pair.key, revision, "came twice");
+    if (order.after_notice) {
+      Broken("bookmarkable", pair.key, revision, "came after the notice of " + std::to_string(order_.noticed()));
     }
-    if (revision < start_) Broken("resumable", pair.key, revision, "is older than what was asked for");
-    last_ = std::max(last_, revision);
+    if (order.before_start) Broken("resumable", pair.key, revision, "is older than what was asked for");
     if (first_ == 0) first_ = revision;
     const Change* before = log_.At(pair.key, revision - 1);
     const bool certain = log_.Complete(before ? before->revision : 1, revision - 1);
@@ -106,21 +109,23 @@ class Stream {
   void Notice(const Value& response) {
     if (response["created"].AsBool() || response["canceled"].AsBool()) return;
     const int64_t revision = response["revision"].AsInt();
-    if (revision < std::max(noticed_, last_)) {
-      Broken("bookmarkable", range_.start, revision, "is noticed after " + std::to_string(std::max(noticed_, last_)));
+    if (revision < Heard()) {
+      Broken("bookmarkable", range_.start, revision, "is noticed after " + std::to_string(Heard()));
     }
-    noticed_ = std::max(noticed_, revision);
+    order_.TakeNotice(revision);
   }
+
+  int64_t Heard() const { return std::max(order_.last(), order_.noticed()); }
 
   // Between what it began with and the last that it heard of, nothing is left out.
   void CheckGaps() {
     const int64_t from = start_ > 0 ? start_ : first_;
-    const int64_t to = std::max(last_, noticed_);
+    const int64_t to = Heard();
     if (from == 0) return;
     for (auto key = log_.keys().lower_bound(range_.start); key != log_.keys().end() && range_.Has(key->first); ++key) {
       for (auto change = key->second.lower_bound(from); change != key->second.end() && change->first <= to; ++change) {
         if (change->second.deleted ? no_deletes_ : no_puts_) continue;
-        if (seen_.contains({change->first, key->first})) continue;
+        if (order_.Saw(change->first, key->first)) continue;
         const bool at_the_start = start_ > 0 && (first_ == 0 || change->first < first_);
         Broken(at_the_start ? "resumable" : "reliable", key->first, change->first,
                "never came (event " + std::to_string(change->second.event) + " tells of it)");
@@ -137,9 +142,7 @@ class Stream {
   bool no_deletes_ = false;
   int64_t start_ = 0;
   int64_t first_ = 0;
-  int64_t last_ = 0;
-  int64_t noticed_ = 0;
-  std::set<std::pair<int64_t, std::string>> seen_;
+  WatchOrder order_;
 };
 
 Result<Verdict> Check(const std::vector<Event>& events) {
