@@ -5,8 +5,8 @@
     weave.py --list ROOT DESCRIPTIONS.yaml...    prints the sources that have mutants
 
 A mutant is a change of text within a function. The copy has the statements that it changes twice, with and without the
-change, and chooses between them at run time. So the sources themselves hold no bug. Any change will do that compiles and
-keeps the return type of a lambda.
+change, and chooses between them at run time. So the sources themselves hold no bug. Any change will do that compiles
+and keeps the return type of a lambda.
 """
 
 import os
