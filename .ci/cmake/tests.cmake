@@ -5,7 +5,7 @@ set(KP_PROGRAM $<TARGET_FILE:kubeproof>)
 
 # kp_test(NAME [options] COMMAND WORD...) runs in the build directory.
 #   TIMEOUT S   in seconds; 300 by default
-#   BUSY        it keeps two cores busy
+#   BUSY        it counts as two tests, because it keeps more than one core busy
 #   PEERS       it is of the second tier, which `./kubeproof test --all` adds
 #   NOT_RUN N   the exit code by which it says "not run"; 77 by default
 function(kp_test name)
