@@ -11,9 +11,12 @@ if(KP_FUZZ)
                reference/proxy/kernel reference/addons/firewall reference/addons/ingress reference/containers
                reference/containers/cri reference/containers/cri/runtime.proto reference/containers/registry
                reference/containers/traced reference/kubelet/devices/dra.proto reference/client/csi/csi.proto fixtures
-               properties/checkers properties/linearizability reports)
+               properties/checkers properties/linearizability properties/store properties/workloads properties/raft
+               properties/generators properties/controllers chaos/operators fixtures/user reference/containers/supervisor
+               reports)
   foreach(library ${linked})
     target_compile_options(${library} PRIVATE -O0 -g0 -fno-sanitize=all)
+    set_target_properties(${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they were compiled with other flags
   endforeach()
 elseif(fuzzers AND NOT KP_SANITIZE)
   # It builds the fuzz preset, so it takes the machine.

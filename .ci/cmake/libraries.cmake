@@ -4,8 +4,9 @@
 # libraries it needs. The includes that are allowed are in .ci/dependencies.py.
 
 if(KP_PCH)
-  set(standard_headers <algorithm> <array> <charconv> <chrono> <deque> <functional> <map> <memory> <optional> <ranges>
-                       <set> <span> <sstream> <string> <string_view> <unordered_map> <utility> <variant> <vector>)
+  set(standard_headers <algorithm> <array> <charconv> <chrono> <deque> <filesystem> <fstream> <functional> <map> <memory>
+                       <mutex> <optional> <ranges> <set> <span> <sstream> <string> <string_view> <thread> <unordered_map>
+                       <utility> <variant> <vector>)
   file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/generated/pch.cc CONTENT "")
   # No two runs of g++ make the same bytes of a precompiled header. So ccache knows it by a file beside it, which tells
   # what it was made of: what one clone compiled, another one finds.
@@ -18,6 +19,7 @@ if(KP_PCH)
                     COMMAND_ERROR_IS_FATAL ANY)
     string(SHA256 sum "${text}")
     file(WRITE ${folder}/cmake_pch.hxx.gch.sum ${sum})
+    file(WRITE ${folder}/cmake_pch.hxx.pch.sum ${sum})  # the name that clang uses
   endfunction()
 
   add_library(kp_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
