@@ -218,6 +218,7 @@ class Statements(unittest.TestCase):
     def test_a_change_of_the_structure_takes_what_it_affects(self):
         self.assertEqual(self.copied("a(); b(); c(); d();", "b();", "if (x)"), "b(); c(); d();")
         self.assertEqual(self.copied("if (x) { a(); b(); } c();", "b();", "} else {"), "if (x) { a(); b(); }")
+        self.assertEqual(self.copied("if (x) { a(); b(); } c();", "b();", "} else { d();"), "if (x) { a(); b(); }")
 
     def test_labels_and_members_stay_where_they_are(self):
         switch = "switch (x) { case 0: a(1); break; }"
