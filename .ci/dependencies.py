@@ -25,7 +25,8 @@ REFERENCE = [*COMPONENT, "reference/metrics/state", "reference/store", *STORE, "
 # The engines of commands put everything else together, but do not know the command line.
 ENGINES = ["chaos/experiments/host", "chaos/torture", "conformance/engine", "properties/compare", "reports/bench"]
 TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
-         "chaos/experiments", "chaos/operators", "properties", "reports", "reports/runs", *ENGINES, *REFERENCE]
+         "chaos/api", "chaos/experiments", "chaos/operators", "properties", "reports", "reports/runs", *ENGINES,
+         *REFERENCE]
 ARROWS: dict[str, list[str]] = {
     "reference/base": [],
     "reference/api": [BASE],
@@ -81,7 +82,8 @@ ARROWS: dict[str, list[str]] = {
     "fixtures/options": ["fixtures", "fixtures/user", "reports/runs", *REFERENCE],
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.
-    "chaos/operators": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/runtime/posix",
+    "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
+    "chaos/operators": ["chaos/api", "fixtures", BASE, "reference/api", "reference/runtime", "reference/runtime/posix",
                         "reference/transport", "reference/client"],
     # It breaks a machine, for the cluster that it is a node of.
     "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
@@ -92,7 +94,8 @@ ARROWS: dict[str, list[str]] = {
     # It reads files by a schema and conditions in CEL, breaks simulated containers, and uses what else is in chaos.
     "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties",
                           "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
-                          "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport"],
+                          "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport",
+                          "chaos/api"],
     "chaos": ["fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     "properties": ["fixtures", *REFERENCE],
     # Of properties the histories and what a verdict is: a report reads records.

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/operators/relayed_request.h"
+#include "chaos/api/relayed_request.h"
 
 namespace kp::chaos {
 namespace {

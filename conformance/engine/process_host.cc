@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/api/component_doors.h"
+#include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
 #include "conformance/engine/backend_host.h"
 #include "conformance/engine/clean_up.h"

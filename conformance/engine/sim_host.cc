@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/api/component_doors.h"
+#include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
 
 namespace kp::cli {

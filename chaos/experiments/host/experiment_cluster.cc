@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/api/component_doors.h"
+#include "chaos/api/component_doors.h"
 #include "fixtures/cluster/remote_cluster.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"

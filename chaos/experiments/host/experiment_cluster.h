@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 #include "chaos/experiments/host/local_agents.h"
 #include "chaos/experiments/host/program_door.h"
 #include "chaos/experiments/runner/experiment.h"

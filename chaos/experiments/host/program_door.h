@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "chaos/experiments/api/api_door.h"
+#include "chaos/api/api_door.h"
 #include "fixtures/cluster/cluster.h"
 #include "fixtures/disks/guarded_folder.h"
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/experiment.h"
 #include "fixtures/cluster/cluster.h"
 #include "reference/base/completion.h"

@@ -19,7 +19,7 @@
 #include <string_view>
 #include <vector>
 
-#include "chaos/experiments/api/api_break.h"
+#include "chaos/api/api_break.h"
 #include "chaos/experiments/runner/idle_fields.h"
 #include "chaos/experiments/runner/node_break.h"
 #include "chaos/experiments/runner/object_faults.h"

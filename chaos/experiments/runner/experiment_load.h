@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/api/load_cluster.h"
+#include "chaos/api/load_cluster.h"
 #include "chaos/experiments/runner/experiment.h"
 #include "chaos/faults/injector.h"
 #include "chaos/run/driver.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "chaos/agent/manifest.h"
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/fault_support.h"
 #include "chaos/faults/targets.h"

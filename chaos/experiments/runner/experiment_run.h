@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/experiment.h"
 #include "chaos/experiments/runner/inquiry.h"
 #include "chaos/experiments/runner/stop_listener.h"

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "chaos/experiments/api/component_doors.h"
+#include "chaos/api/component_doors.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/fault_support.h"
 #include "chaos/experiments/runner/log_entries.h"

@@ -1,4 +1,4 @@
-#include "chaos/experiments/api/tampering.h"
+#include "chaos/api/tampering.h"
 
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "chaos/experiments/api/api_break.h"
+#include "chaos/api/api_break.h"
 
 namespace kp::chaos {
 

@@ -1,4 +1,4 @@
-#include "chaos/operators/relayed_request.h"
+#include "chaos/api/relayed_request.h"
 
 #include <algorithm>
 #include <array>

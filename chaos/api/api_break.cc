@@ -1,4 +1,4 @@
-#include "chaos/experiments/api/api_break.h"
+#include "chaos/api/api_break.h"
 
 #include <algorithm>
 

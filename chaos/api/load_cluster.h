@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "chaos/experiments/api/api_door.h"
+#include "chaos/api/api_door.h"
 #include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {

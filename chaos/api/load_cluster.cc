@@ -1,4 +1,4 @@
-#include "chaos/experiments/api/load_cluster.h"
+#include "chaos/api/load_cluster.h"
 
 namespace kp::chaos {
 

@@ -1,8 +1,8 @@
-#include "chaos/experiments/api/component_doors.h"
+#include "chaos/api/component_doors.h"
 
 #include <utility>
 
-#include "chaos/experiments/api/api_door.h"
+#include "chaos/api/api_door.h"
 
 namespace kp::chaos {
 namespace {

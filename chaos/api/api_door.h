@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 #include "reference/client/kube.h"
 #include "reference/transport/http.h"
 

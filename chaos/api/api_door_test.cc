@@ -1,4 +1,4 @@
-#include "chaos/experiments/api/api_door.h"
+#include "chaos/api/api_door.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

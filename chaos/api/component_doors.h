@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 #include "fixtures/cluster/way_to_api.h"
 
 namespace kp::chaos {

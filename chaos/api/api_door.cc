@@ -1,12 +1,12 @@
-#include "chaos/experiments/api/api_door.h"
+#include "chaos/api/api_door.h"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 #include <vector>
 
-#include "chaos/experiments/api/tampering.h"
-#include "chaos/operators/relayed_request.h"
+#include "chaos/api/relayed_request.h"
+#include "chaos/api/tampering.h"
 #include "fixtures/cluster/credentials.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"

@@ -1,4 +1,4 @@
-#include "chaos/experiments/api/broken_api.h"
+#include "chaos/api/broken_api.h"
 
 namespace kp::chaos {
 
