@@ -87,10 +87,10 @@ ARROWS: dict[str, list[str]] = {
                         "reference/transport", "reference/client"],
     # It breaks a machine, for the cluster that it is a node of.
     "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
-                    "reference/runtime"],
+                    "reference/runtime", "fixtures"],
     "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
                          "reference/containers/traced", "reference/addons/dns", "reference/proxy",
-                         "reference/proxy/kernel"],
+                         "reference/proxy/kernel", "fixtures"],
     # It reads files by a schema and conditions in CEL, breaks simulated containers, and uses what else is in chaos.
     "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties",
                           "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",

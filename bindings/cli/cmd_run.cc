@@ -8,6 +8,7 @@
 #include "chaos/run/run.h"
 #include "chaos/shrink/shrink.h"
 #include "chaos/shrink/transcript.h"
+#include "fixtures/faults/fault_table.h"
 #include "fixtures/options/etcd_access.h"
 #include "fixtures/options/flags.h"
 #include "fixtures/options/stock_flags.h"
@@ -82,7 +83,7 @@ void PrintHelp() {
   std::puts(
       "\nfaults (targets: one, leader, follower, minority, majority, all, any, or the name of a process or "
       "component):");
-  for (const fixtures::FaultInfo& fault : fixtures::AllFaults()) {
+  for (const fixtures::FaultInfo& fault : FaultsIn(fixtures::Scope::kProcess)) {
     std::printf("  %-14.*s %.*s\n", static_cast<int>(fault.name.size()), fault.name.data(),
                 static_cast<int>(fault.summary.size()), fault.summary.data());
   }

@@ -7,6 +7,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "chaos/operators/hunt_operator.h"
+#include "fixtures/faults/fault_table.h"
 #include "fixtures/user/manifests.h"
 #include "reference/base/strings.h"
 #include "reports/runs/run_folder.h"
@@ -93,9 +94,9 @@ Status Read(int argc, char** argv, HuntFlags& wanted, chaos::OperatorHunt& hunt)
   if (!patience.ok() || *patience <= Duration(0)) return Wrong("--patience must be a duration, such as 20s");
   hunt.hunted.patience = *patience;
   for (const std::string& name : wanted.only) {
-    const auto known = std::ranges::find(chaos::ApiFaults(), name, &chaos::ApiFaultInfo::name);
-    if (known == chaos::ApiFaults().end()) return Wrong("--only: no fault " + Quote(name) + "; --list prints them");
-    hunt.only.push_back(known->fault);
+    const fixtures::FaultInfo* known = FindFault(name, fixtures::Scope::kRequest);
+    if (known == nullptr) return Wrong("--only: no fault " + Quote(name) + "; --list prints them");
+    hunt.only.push_back(known->kind);
   }
   if (!wanted.plan.empty()) {
     const auto plan = chaos::ParsePlan(wanted.plan);
@@ -134,8 +135,8 @@ void Show(const chaos::OperatorFinding& finding, int argc, char** argv) {
 }
 
 int ListFaults() {
-  for (const chaos::ApiFaultInfo& info : chaos::ApiFaults()) {
-    std::printf("%-14s %s%s\n", std::string(info.name).c_str(), info.at_write ? "a write " : "",
+  for (const chaos::FaultInfo& info : FaultsIn(fixtures::Scope::kRequest)) {
+    std::printf("%-14s %s%s\n", std::string(info.name).c_str(), info.Has(fixtures::kLasts) ? "" : "a write ",
                 std::string(info.summary).c_str());
   }
   return kPass;

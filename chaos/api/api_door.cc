@@ -70,7 +70,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
   // What waited, as far as its time has come.
   void Deliver() {
-    while (!late_.empty() && door_.Find(ApiBreakKind::kStaleReads, call_) == nullptr) {
+    while (!late_.empty() && door_.Find(FaultKind::kStaleReads, call_) == nullptr) {
       const Time now = door_.env_.Now();
       if (late_.front().first > now) return next_.Start(late_.front().first - now, [this] { Deliver(); });
       call_.responder->Write(wire::Share(std::move(late_.front().second)));
@@ -81,7 +81,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
  private:
   void OnHeaders(int status, const Headers& headers) override {
     const bool carried_out = status < 300 && IsWrite(call_.request);
-    if (carried_out && door_.Hit(ApiBreakKind::kLostAnswer, call_) != nullptr) {
+    if (carried_out && door_.Hit(FaultKind::kLostAnswer, call_) != nullptr) {
       dropped_ = true;
       return Refuse(*call_.responder, 504, "Timeout", "request did not complete within the allotted timeout");
     }
@@ -91,7 +91,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
     call_.responder->Start(status, PassedOn(headers));
   }
 
-  BrokenApi::Entry* Tampering() { return reads_json_ ? door_.Find(ApiBreakKind::kTamperedRead, call_) : nullptr; }
+  BrokenApi::Entry* Tampering() { return reads_json_ ? door_.Find(FaultKind::kTamperedRead, call_) : nullptr; }
 
   // Objects are changed whole. The events of a watch are lines.
   void OnData(std::string_view bytes) override {
@@ -111,8 +111,8 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
       dropped_ = true;
       return Leave();
     }
-    const BrokenApi::Entry* slow = call_.watches ? door_.Hit(ApiBreakKind::kSlowWatch, call_) : nullptr;
-    const bool stands_still = call_.watches && door_.Hit(ApiBreakKind::kStaleReads, call_) != nullptr;
+    const BrokenApi::Entry* slow = call_.watches ? door_.Hit(FaultKind::kSlowWatch, call_) : nullptr;
+    const bool stands_still = call_.watches && door_.Hit(FaultKind::kStaleReads, call_) != nullptr;
     if (slow == nullptr && !stands_still && late_.empty()) {
       return call_.responder->Write(wire::Share(std::string(bytes)));
     }
@@ -181,7 +181,7 @@ Status ApiDoor::Listen() {
           return Refuse(*responder, 401, "Unauthorized", "Unauthorized");
         }
         Call call = CallOf(std::move(request), std::move(responder));
-        const BrokenApi::Entry* slow = Hit(ApiBreakKind::kSlowApi, call);
+        const BrokenApi::Entry* slow = Hit(FaultKind::kSlowApi, call);
         if (slow == nullptr) return Handle(std::move(call));
         env_.After(slow->what.amount, alive_.Wrap([this, call] { Handle(call); }));
       });
@@ -215,20 +215,23 @@ ApiDoor::Call ApiDoor::CallOf(transport::HttpRequest request, std::shared_ptr<Ht
   return call;
 }
 
-BrokenApi::Entry* ApiDoor::Find(ApiBreakKind kind, const Call& call) {
+bool ApiDoor::Draws(const Fault& what) {
+  return what.probability == 0 || what.probability >= 1 || random_.Chance(what.probability);
+}
+
+BrokenApi::Entry* ApiDoor::Find(FaultKind kind, const Call& call) {
   return broken_.Find(kind, {name_, call.user, call.user_agent}, call.resource);
 }
 
-const BrokenApi::Entry* ApiDoor::Hit(ApiBreakKind kind, const Call& call) {
-  BrokenApi::Entry* found =
-      broken_.Find(kind, {name_, call.user, call.user_agent}, call.resource,
-                   [this](const ApiBreak& what) { return what.probability >= 1 || random_.Chance(what.probability); });
+const BrokenApi::Entry* ApiDoor::Hit(FaultKind kind, const Call& call) {
+  BrokenApi::Entry* found = broken_.Find(kind, {name_, call.user, call.user_agent}, call.resource,
+                                         [this](const Fault& what) { return Draws(what); });
   if (found != nullptr) ++found->effects;
   return found;
 }
 
 void ApiDoor::Handle(Call call) {
-  if ((call.watches || call.lists_cached) && Hit(ApiBreakKind::kMissedEvents, call) != nullptr) {
+  if ((call.watches || call.lists_cached) && Hit(FaultKind::kMissedEvents, call) != nullptr) {
     held_.push_back(std::move(call));
     return;
   }
@@ -243,20 +246,20 @@ void ApiDoor::Handle(Call call) {
 bool ApiDoor::Refuses(const Call& call) {
   const std::string& method = call.request.method;
   const bool is_update = (method == "PUT" || method == "PATCH") && IsWrite(call.request);
-  if (Hit(ApiBreakKind::kServerError, call) != nullptr) {
+  if (Hit(FaultKind::kServerError, call) != nullptr) {
     static constexpr std::array<std::pair<int, std::string_view>, 4> kErrors = {
         {{500, "InternalError"}, {502, "BadGateway"}, {503, "ServiceUnavailable"}, {504, "Timeout"}}};
     const auto& [code, reason] = kErrors.at(random_.Below(kErrors.size()));
     Refuse(*call.responder, code, reason, "the server is currently unable to handle the request");
-  } else if (!call.watches && call.resource != "leases" && Hit(ApiBreakKind::kThrottle, call) != nullptr) {
+  } else if (!call.watches && call.resource != "leases" && Hit(FaultKind::kThrottle, call) != nullptr) {
     Refuse(*call.responder, 429, "TooManyRequests", "too many requests, please try again later");
-  } else if (is_update && Hit(ApiBreakKind::kConflict, call) != nullptr) {
+  } else if (is_update && Hit(FaultKind::kConflict, call) != nullptr) {
     Refuse(*call.responder, 409, "Conflict",
            "the object has been modified; please apply your changes to the latest version and try again");
-  } else if (!call.request.Query("continue").empty() && Hit(ApiBreakKind::kExpiredList, call) != nullptr) {
+  } else if (!call.request.Query("continue").empty() && Hit(FaultKind::kExpiredList, call) != nullptr) {
     Refuse(*call.responder, 410, "Expired", "the provided continue parameter is too old to display a consistent list");
   } else if (call.streams_list &&
-             (Find(ApiBreakKind::kStaleReads, call) != nullptr || Find(ApiBreakKind::kNoBookmarks, call) != nullptr)) {
+             (Find(FaultKind::kStaleReads, call) != nullptr || Find(FaultKind::kNoBookmarks, call) != nullptr)) {
     // Its client lists then.
     Refuse(*call.responder, 422, "Invalid", "sendInitialEvents: Forbidden: lists are not streamed here");
   } else {
@@ -274,12 +277,12 @@ std::string ApiDoor::Tamper(BrokenApi::Entry* fault, std::string json) {
 
 void ApiDoor::Forward(Call call) {
   if (call.request.method == "POST" || call.request.method == "PUT") {
-    BrokenApi::Entry* fault = Find(ApiBreakKind::kTamperedWrite, call);
-    const bool is_hit = fault != nullptr && random_.Chance(fault->what.probability);
+    BrokenApi::Entry* fault = Find(FaultKind::kTamperedWrite, call);
+    const bool is_hit = fault != nullptr && Draws(fault->what);
     if (is_hit) call.request.body = Tamper(fault, std::move(call.request.body));
   }
   std::string target = TargetOf(call);
-  if (IsWrite(call.request) && Hit(ApiBreakKind::kDroppedWrite, call) != nullptr) {
+  if (IsWrite(call.request) && Hit(FaultKind::kDroppedWrite, call) != nullptr) {
     target += target.find('?') == std::string::npos ? "?dryRun=All" : "&dryRun=All";
     if (call.request.method == "DELETE") call.request.body.clear();  // options there replace those of the query
   }
@@ -290,38 +293,38 @@ void ApiDoor::Forward(Call call) {
 
 std::string ApiDoor::TargetOf(const Call& call) {
   std::string target = call.request.target;
-  if (call.request.HasQuery("allowWatchBookmarks") && Hit(ApiBreakKind::kNoBookmarks, call) != nullptr) {
+  if (call.request.HasQuery("allowWatchBookmarks") && Hit(FaultKind::kNoBookmarks, call) != nullptr) {
     return Without(target, "allowWatchBookmarks");
   }
-  const BrokenApi::Entry* stale = call.lists_cached ? Hit(ApiBreakKind::kStaleReads, call) : nullptr;
+  const BrokenApi::Entry* stale = call.lists_cached ? Hit(FaultKind::kStaleReads, call) : nullptr;
   if (stale == nullptr) return target;
   target = Without(Without(std::move(target), "resourceVersion"), "resourceVersionMatch");
   return target + (target.find('?') == std::string::npos ? "?" : "&") + "resourceVersion=" + stale->revision +
          "&resourceVersionMatch=Exact";
 }
 
-void ApiDoor::OnBegin(const ApiBreak& what) {
+void ApiDoor::OnBegin(const Fault& what) {
   env_.Post(alive_.Wrap([this, what] {
-    if (what.kind == ApiBreakKind::kExpiredWatch || what.kind == ApiBreakKind::kMissedEvents) CutWatches(what, true);
-    if (what.kind == ApiBreakKind::kNoBookmarks) CutWatches(what, false);
+    if (what.kind == FaultKind::kExpiredWatch || what.kind == FaultKind::kMissedEvents) CutWatches(what, true);
+    if (what.kind == FaultKind::kNoBookmarks) CutWatches(what, false);
   }));
 }
 
-void ApiDoor::OnEnd(const ApiBreak& what) {
+void ApiDoor::OnEnd(const Fault& what) {
   env_.Post(alive_.Wrap([this, what] {
-    if (what.kind == ApiBreakKind::kNoBookmarks) CutWatches(what, false);
-    if (what.kind == ApiBreakKind::kMissedEvents) Release();
+    if (what.kind == FaultKind::kNoBookmarks) CutWatches(what, false);
+    if (what.kind == FaultKind::kMissedEvents) Release();
     for (const auto& [id, relay] : relays_) relay->Deliver();
   }));
 }
 
 // In order, as servers do now and then, or so that they cannot be resumed.
-void ApiDoor::CutWatches(const ApiBreak& what, bool expired) {
+void ApiDoor::CutWatches(const Fault& what, bool expired) {
   std::vector<uint64_t> cut;
   for (const auto& [id, relay] : relays_) {
     const Call& call = relay->call();
     const bool is_meant = what.resource.empty() || what.resource == call.resource;
-    if (!call.watches || !is_meant || !Fits(what.client, {name_, call.user, call.user_agent})) continue;
+    if (!call.watches || !is_meant || !Fits(what.process, {name_, call.user, call.user_agent})) continue;
     if (expired) {
       expired_.insert(WatchKey(call.user_agent, call.request.path));
       Hit(what.kind, call);

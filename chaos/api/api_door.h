@@ -53,8 +53,9 @@ class ApiDoor final : private BrokenApi::Observer {
   Status Listen();
   Call CallOf(transport::HttpRequest request, std::shared_ptr<transport::HttpResponder> responder) const;
   // Null unless it hits this request, which is counted.
-  const BrokenApi::Entry* Hit(ApiBreakKind kind, const Call& call);
-  BrokenApi::Entry* Find(ApiBreakKind kind, const Call& call);
+  const BrokenApi::Entry* Hit(FaultKind kind, const Call& call);
+  BrokenApi::Entry* Find(FaultKind kind, const Call& call);
+  bool Draws(const Fault& what);
   void Handle(Call call);
   bool Refuses(const Call& call);
   // Counts it as an effect if the text changes.
@@ -62,9 +63,9 @@ class ApiDoor final : private BrokenApi::Observer {
   void Forward(Call call);
   std::string TargetOf(const Call& call);
 
-  void OnBegin(const ApiBreak& what) override;
-  void OnEnd(const ApiBreak& what) override;
-  void CutWatches(const ApiBreak& what, bool expired);
+  void OnBegin(const Fault& what) override;
+  void OnEnd(const Fault& what) override;
+  void CutWatches(const Fault& what, bool expired);
   void Release();
 
   runtime::Env& env_;

@@ -86,19 +86,19 @@ class ApiDoorTest : public ::testing::Test {
 
 TEST_F(ApiDoorTest, RefusesWhatItIsToldTo) {
   ASSERT_TRUE(Make(*client_, "own-1").ok());
-  const uint64_t conflict = broken_.Begin({.kind = ApiBreakKind::kConflict}, "");
+  const uint64_t conflict = broken_.Begin({.kind = FaultKind::kConflict}, "");
   EXPECT_EQ(Label("own-1").error().code(), 409);
   EXPECT_TRUE(Make(*client_, "own-2").ok()) << "there is nothing that it could conflict with";
   EXPECT_EQ(broken_.End(conflict), 1U);
   EXPECT_TRUE(Label("own-1").ok());
 
-  const uint64_t throttle = broken_.Begin({.kind = ApiBreakKind::kThrottle}, "");
+  const uint64_t throttle = broken_.Begin({.kind = FaultKind::kThrottle}, "");
   const auto refused = Make(*client_, "own-3");
   EXPECT_EQ(refused.error().code(), 429);
   EXPECT_EQ(refused.error().retry_after_seconds(), 1);
   EXPECT_EQ(broken_.End(throttle), 1U);
 
-  const uint64_t errors = broken_.Begin({.kind = ApiBreakKind::kServerError, .probability = 0.5}, "");
+  const uint64_t errors = broken_.Begin({.kind = FaultKind::kServerError, .probability = 0.5}, "");
   int failed = 0;
   for (int i = 0; i < 40; ++i) failed += Label("own-1").ok() ? 0 : 1;
   EXPECT_GT(failed, 5);
@@ -107,14 +107,14 @@ TEST_F(ApiDoorTest, RefusesWhatItIsToldTo) {
 }
 
 TEST_F(ApiDoorTest, DrawsForEachFaultOfAKind) {
-  broken_.Begin({.kind = ApiBreakKind::kServerError, .probability = 0}, "");
-  const uint64_t always = broken_.Begin({.kind = ApiBreakKind::kServerError}, "");
+  broken_.Begin({.kind = FaultKind::kServerError, .probability = 1e-9}, "");
+  const uint64_t always = broken_.Begin({.kind = FaultKind::kServerError}, "");
   EXPECT_FALSE(Make(*client_, "own-1").ok());
   EXPECT_EQ(broken_.End(always), 1U);
 }
 
 TEST_F(ApiDoorTest, LosesAnswersOfWritesThatAreCarriedOut) {
-  const uint64_t lost = broken_.Begin({.kind = ApiBreakKind::kLostAnswer}, "");
+  const uint64_t lost = broken_.Begin({.kind = FaultKind::kLostAnswer}, "");
   EXPECT_EQ(Make(*client_, "own-1").error().code(), 504);
   EXPECT_EQ(Listed(""), 1U);
   EXPECT_EQ(broken_.End(lost), 1U);
@@ -122,7 +122,7 @@ TEST_F(ApiDoorTest, LosesAnswersOfWritesThatAreCarriedOut) {
 
 TEST_F(ApiDoorTest, DropsWritesThatItCallsDone) {
   ASSERT_TRUE(Make(*client_, "own-1").ok());
-  const uint64_t dropped = broken_.Begin({.kind = ApiBreakKind::kDroppedWrite}, "");
+  const uint64_t dropped = broken_.Begin({.kind = FaultKind::kDroppedWrite}, "");
   EXPECT_TRUE(Make(*client_, "own-2").ok());
   EXPECT_EQ(Listed(""), 1U);
   const client::ObjectRef own = {client::kConfigMaps, "default", "own-1", ""};
@@ -134,7 +134,7 @@ TEST_F(ApiDoorTest, DropsWritesThatItCallsDone) {
 
 TEST_F(ApiDoorTest, LetsListsExpireBetweenPages) {
   ASSERT_TRUE(Make(*client_, "own-1").ok() && Make(*client_, "own-2").ok());
-  broken_.Begin({.kind = ApiBreakKind::kExpiredList}, "");
+  broken_.Begin({.kind = FaultKind::kExpiredList}, "");
   client::ListOptions page{.limit = 1};
   const auto list = [&] {
     return Await([&](client::ObjectDone done) { client_->List(kMaps, page, std::move(done)); });
@@ -148,8 +148,7 @@ TEST_F(ApiDoorTest, TampersWithWhatIsReadOrWritten) {
   Seen seen;
   const auto watch = client_->Watch(kMaps, {.resource_version = Revision()}, &seen);
   Wait(1s);
-  const uint64_t read =
-      broken_.Begin({.kind = ApiBreakKind::kTamperedRead, .resource = "configmaps", .patch = patch}, "");
+  const uint64_t read = broken_.Begin({.kind = FaultKind::kTamperedRead, .resource = "configmaps", .patch = patch}, "");
   ASSERT_TRUE(Make(cluster_.client(), "plain").ok());
   EXPECT_GE(Listed(""), 1U);
   Wait(1s);
@@ -157,22 +156,22 @@ TEST_F(ApiDoorTest, TampersWithWhatIsReadOrWritten) {
   EXPECT_EQ(Listed(""), 0U) << "the store has what was written";
   EXPECT_THAT(seen.names, ::testing::Contains("own-other"));
   const uint64_t write =
-      broken_.Begin({.kind = ApiBreakKind::kTamperedWrite, .resource = "configmaps", .patch = patch}, "");
+      broken_.Begin({.kind = FaultKind::kTamperedWrite, .resource = "configmaps", .patch = patch}, "");
   ASSERT_TRUE(Make(*client_, "another").ok());
   EXPECT_EQ(broken_.End(write), 1U);
   EXPECT_EQ(Listed(""), 1U);
 }
 
 TEST_F(ApiDoorTest, HitsOnlyTheClientsAndResourcesThatAreMeant) {
-  for (const ApiBreak& other : {ApiBreak{.kind = ApiBreakKind::kThrottle, .client = "scheduler"},
-                                ApiBreak{.kind = ApiBreakKind::kThrottle, .resource = "pods"}}) {
+  for (const Fault& other : {Fault{.kind = FaultKind::kThrottle, .process = "scheduler"},
+                             Fault{.kind = FaultKind::kThrottle, .resource = "pods"}}) {
     const uint64_t number = broken_.Begin(other, "");
     EXPECT_TRUE(Listed("") == 0U);
     EXPECT_EQ(broken_.End(number), 0U);
   }
   for (const char* client : {"controller-manager", "controller-manager-0", "shop-operator"}) {
     const uint64_t number =
-        broken_.Begin({.kind = ApiBreakKind::kThrottle, .client = client, .resource = "configmaps"}, "");
+        broken_.Begin({.kind = FaultKind::kThrottle, .process = client, .resource = "configmaps"}, "");
     EXPECT_EQ(Make(*client_, "own-1").error().code(), 429) << client;
     broken_.End(number);
   }
@@ -183,7 +182,7 @@ TEST_F(ApiDoorTest, ReadsTheStateOfBefore) {
   Seen seen;
   const auto watch = client_->Watch(kMaps, {.resource_version = Revision()}, &seen);
   Wait(100ms);
-  const uint64_t stale = broken_.Begin({.kind = ApiBreakKind::kStaleReads}, Revision());
+  const uint64_t stale = broken_.Begin({.kind = FaultKind::kStaleReads}, Revision());
   ASSERT_TRUE(Make(cluster_.client(), "own-2").ok());
   Wait(3s);
   EXPECT_EQ(Listed("0"), 1U);
@@ -199,7 +198,7 @@ TEST_F(ApiDoorTest, DelaysEvents) {
   Seen seen;
   const auto watch = client_->Watch(kMaps, {.resource_version = Revision()}, &seen);
   Wait(100ms);
-  const uint64_t slow = broken_.Begin({.kind = ApiBreakKind::kSlowWatch, .amount = 2s}, "");
+  const uint64_t slow = broken_.Begin({.kind = FaultKind::kSlowWatch, .amount = 2s}, "");
   ASSERT_TRUE(Make(cluster_.client(), "own-1").ok());
   Wait(1s);
   EXPECT_THAT(seen.names, ::testing::IsEmpty());
@@ -213,7 +212,7 @@ TEST_F(ApiDoorTest, EndsWatchesThatCannotBeResumed) {
   Seen seen;
   auto watch = client_->Watch(kMaps, {.resource_version = revision}, &seen);
   Wait(100ms);
-  const uint64_t expired = broken_.Begin({.kind = ApiBreakKind::kExpiredWatch}, "");
+  const uint64_t expired = broken_.Begin({.kind = FaultKind::kExpiredWatch}, "");
   Wait(100ms);
   ASSERT_TRUE(seen.end);
   EXPECT_FALSE(seen.end->ok());
@@ -231,7 +230,7 @@ TEST_F(ApiDoorTest, HidesEventsForATime) {
   Seen seen;
   auto watch = client_->Watch(kMaps, {.resource_version = Revision()}, &seen);
   Wait(100ms);
-  const uint64_t missed = broken_.Begin({.kind = ApiBreakKind::kMissedEvents}, "");
+  const uint64_t missed = broken_.Begin({.kind = FaultKind::kMissedEvents}, "");
   Wait(100ms);
   ASSERT_TRUE(seen.end);
   seen.end.reset();
@@ -254,13 +253,13 @@ TEST_F(ApiDoorTest, WithholdsBookmarks) {
     return seen.bookmarks;
   };
   EXPECT_GT(bookmarks(), 0);
-  const uint64_t none = broken_.Begin({.kind = ApiBreakKind::kNoBookmarks}, "");
+  const uint64_t none = broken_.Begin({.kind = FaultKind::kNoBookmarks}, "");
   EXPECT_EQ(bookmarks(), 0);
   EXPECT_EQ(broken_.End(none), 1U);
 }
 
 TEST_F(ApiDoorTest, SlowsRequestsDown) {
-  const uint64_t slow = broken_.Begin({.kind = ApiBreakKind::kSlowApi, .amount = 2s}, "");
+  const uint64_t slow = broken_.Begin({.kind = FaultKind::kSlowApi, .amount = 2s}, "");
   const Time asked = cluster_.env().Now();
   ASSERT_TRUE(Make(*client_, "own-1").ok());
   EXPECT_GE(cluster_.env().Now() - asked, 2s);

@@ -3,13 +3,14 @@
 namespace kp::chaos {
 
 bool Fits(std::string_view client, const ApiCaller& caller) {
-  if (client == "all" || client == caller.name || (!caller.user.empty() && client == caller.user)) return true;
+  if (client.empty() || client == "all" || client == caller.name || (!caller.user.empty() && client == caller.user))
+    return true;
   const bool is_one_of_them =
       caller.name.starts_with(client) && caller.name.size() > client.size() && caller.name[client.size()] == '-';
   return is_one_of_them || caller.user_agent.find(client) != std::string_view::npos;
 }
 
-uint64_t BrokenApi::Begin(const ApiBreak& what, const std::string& revision) {
+uint64_t BrokenApi::Begin(const Fault& what, const std::string& revision) {
   entries_[++last_] = {what, revision, 0};
   for (Observer* door : doors_) door->OnBegin(what);
   return last_;
@@ -24,12 +25,12 @@ uint64_t BrokenApi::End(uint64_t number) {
   return ended.effects;
 }
 
-BrokenApi::Entry* BrokenApi::Find(ApiBreakKind kind, const ApiCaller& caller, std::string_view resource,
-                                  const std::function<bool(const ApiBreak&)>& hits) {
+BrokenApi::Entry* BrokenApi::Find(FaultKind kind, const ApiCaller& caller, std::string_view resource,
+                                  const std::function<bool(const Fault&)>& hits) {
   for (auto& [number, entry] : entries_) {
-    const ApiBreak& what = entry.what;
+    const Fault& what = entry.what;
     const bool is_for_all = what.resource.empty() || what.resource == resource;
-    const bool fits = what.kind == kind && is_for_all && Fits(what.client, caller);
+    const bool fits = what.kind == kind && is_for_all && Fits(what.process, caller);
     if (fits && (!hits || hits(what))) return &entry;
   }
   return nullptr;

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "chaos/api/api_break.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
 
@@ -23,7 +23,7 @@ struct ApiCaller {
 class BrokenApi {
  public:
   struct Entry {
-    ApiBreak what;
+    Fault what;
     std::string revision;  // when it began: what stale reads see
     uint64_t effects = 0;
   };
@@ -32,19 +32,19 @@ class BrokenApi {
   class Observer {
    public:
     virtual ~Observer() = default;
-    virtual void OnBegin(const ApiBreak& what) = 0;
-    virtual void OnEnd(const ApiBreak& what) = 0;
+    virtual void OnBegin(const Fault& what) = 0;
+    virtual void OnEnd(const Fault& what) = 0;
   };
 
   // Its number.
-  uint64_t Begin(const ApiBreak& what, const std::string& revision);
+  uint64_t Begin(const Fault& what, const std::string& revision);
   // How many requests or events it has hit.
   uint64_t End(uint64_t number);
 
   // The first of this kind that fits, and of which `hits` is true; null: there is none. Its effects are the caller's to
   // count.
-  Entry* Find(ApiBreakKind kind, const ApiCaller& caller, std::string_view resource,
-              const std::function<bool(const ApiBreak&)>& hits = nullptr);
+  Entry* Find(FaultKind kind, const ApiCaller& caller, std::string_view resource,
+              const std::function<bool(const Fault&)>& hits = nullptr);
 
   void Add(Observer& door) { doors_.push_back(&door); }
   void Remove(Observer& door) { std::erase(doors_, &door); }

@@ -1,5 +1,7 @@
 #include "chaos/faults/active_fault.h"
 
+#include "fixtures/faults/fault_table.h"
+
 namespace kp::chaos {
 
 using fixtures::Fault;
@@ -24,7 +26,7 @@ bool ActiveFault::HadEffect() const {
 // What could be begun can be ended.
 void ActiveFault::End(Ended ended) {
   for (const Fault& part : parts_) {
-    const bool may_have_ended = fixtures::InfoOf(part.kind).Has(fixtures::kMayEnd);
+    const bool may_have_ended = InfoOf(part.kind, Scope::kProcess).Has(fixtures::kMayEnd);
     if (may_have_ended && ended == Ended::kRestarted) (void)port_->End({FaultKind::kKill, part.process});
     (void)port_->End(part);
   }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "fixtures/faults/fault_table.h"
+
 namespace kp::chaos {
 
 Duration Around(Duration mean, Random& random) {
@@ -10,7 +12,7 @@ Duration Around(Duration mean, Random& random) {
 
 FaultInterval::FaultInterval(const FaultSpec& fault, Random random)
     : every_(fault.every),
-      lasts_(fixtures::InfoOf(fault.kind).Has(fixtures::kLasts) ? fault.lasts : Duration(0)),
+      lasts_(InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kLasts) ? fault.lasts : Duration(0)),
       random_(random) {}
 
 Duration FaultInterval::Next() {

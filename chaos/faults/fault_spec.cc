@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "chaos/faults/partition_shapes.h"
+#include "fixtures/faults/fault_table.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {
@@ -39,10 +40,11 @@ Status TakeOption(FaultSpec& spec, std::string_view name, std::string_view value
 
 Result<FaultSpec> ParseFault(std::string_view text) {
   const std::vector<std::string_view> parts = Split(text, ':');
-  const FaultInfo* known = fixtures::FindFault(parts[0]);
+  const FaultInfo* known = FindFault(parts[0], Scope::kProcess);
   if (known == nullptr) {
     std::string names;
-    for (const FaultInfo& each : fixtures::AllFaults()) names += (names.empty() ? "" : ", ") + std::string(each.name);
+    for (const FaultInfo& each : FaultsIn(Scope::kProcess))
+      names += (names.empty() ? "" : ", ") + std::string(each.name);
     return Status(Code::kInvalidArgument, "no fault " + Quote(parts[0]) + "; there are " + names);
   }
   FaultSpec spec{.kind = known->kind, .target = std::string(known->target)};
@@ -78,7 +80,7 @@ Status CheckTarget(const FaultSpec& spec, const std::vector<std::string>& proces
 }  // namespace
 
 std::optional<FaultKind> NeedOf(FaultKind kind) {
-  switch (fixtures::InfoOf(kind).needs) {
+  switch (InfoOf(kind, Scope::kProcess).needs) {
     case fixtures::Needs::kBackEnd: return kind;
     case fixtures::Needs::kKills: return FaultKind::kKill;
     case fixtures::Needs::kStoreApi: return std::nullopt;
@@ -93,7 +95,7 @@ const std::vector<std::string_view>& Targets() {
 }
 
 std::string FaultSpec::ToString() const {
-  const FaultInfo& known = fixtures::InfoOf(kind);
+  const FaultInfo& known = InfoOf(kind, Scope::kProcess);
   std::string text = name() + (target.empty() ? "" : ":" + target) + ":every=" + FormatDuration(every);
   if (known.Has(fixtures::kLasts)) text += ":for=" + FormatDuration(lasts);
   if (known.amount != Duration(0)) text += ":amount=" + FormatDuration(amount);

@@ -9,6 +9,7 @@
 
 #include "fixtures/cluster/cluster.h"
 #include "fixtures/faults/fault_port.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
 
@@ -23,7 +24,7 @@ struct FaultSpec {
   Duration amount{};    // see Fault
   double probability = 0;
 
-  std::string name() const { return std::string(fixtures::InfoOf(kind).name); }
+  std::string name() const { return std::string(InfoOf(kind, Scope::kProcess).name); }
   std::string ToString() const;  // as it is parsed
 };
 

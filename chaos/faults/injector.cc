@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "chaos/faults/targets.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
 
 using fixtures::Fault;
-using fixtures::InfoOf;
 
 namespace {
 
@@ -50,9 +50,9 @@ void Injector::Begin(const FaultSpec& fault, Completion<Result<ResolvedFault>> d
 
 void Injector::Begin(const ResolvedFault& fault, Completion<Result<ResolvedFault>> done) {
   // One of each kind at a time: its end is known by its name.
-  const std::string name(InfoOf(fault.kind).name);
+  const std::string name(InfoOf(fault.kind, Scope::kProcess).name);
   if (active_.contains(name)) End(fault.kind);
-  if (InfoOf(fault.kind).needs != fixtures::Needs::kBackEnd) {
+  if (InfoOf(fault.kind, Scope::kProcess).needs != fixtures::Needs::kBackEnd) {
     return Administer(fault, alive_.Wrap([this, name, fault, done = std::move(done)](const Status& status) {
       Tally& tally = tallies_[name];
       ++tally.begun;
@@ -64,7 +64,7 @@ void Injector::Begin(const ResolvedFault& fault, Completion<Result<ResolvedFault
   if (!cuts_power || fault.amount == Duration(0)) return BeginNow(fault, done);
   // What is lost is what no sync had reached. Disks that are busy are behind, those that are idle lose next to nothing.
   for (const std::string& process : fault.processes) {
-    (void)port_->Begin({FaultKind::kStallDisk, process, "", 2 * fault.amount});
+    (void)port_->Begin({.kind = FaultKind::kStallDisk, .process = process, .amount = 2 * fault.amount});
   }
   step_.Start(fault.amount, [this, fault, done = std::move(done)] { BeginNow(fault, done); });
 }
@@ -72,7 +72,7 @@ void Injector::Begin(const ResolvedFault& fault, Completion<Result<ResolvedFault
 void Injector::BeginNow(const ResolvedFault& fault, const Completion<Result<ResolvedFault>>& done) {
   Result<ActiveFault> begun = ActiveFault::Begin(*port_, fault.Parts());
   if (!begun.ok()) return done(begun.error());
-  const std::string name(InfoOf(fault.kind).name);
+  const std::string name(InfoOf(fault.kind, Scope::kProcess).name);
   ++tallies_[name].begun;
   active_.insert_or_assign(name, *std::move(begun));
   done(fault);
@@ -85,7 +85,7 @@ void Injector::Administer(const ResolvedFault& fault, Completion<Status> done) {
     case FaultKind::kMembership: return admin_.ChangeMembers(std::move(done));
     case FaultKind::kDefrag: return admin_.Defragment(NumberOf(fault.processes.at(0)), std::move(done));
     case FaultKind::kMoveLeader: return admin_.MoveLeader(NumberOf(fault.processes.at(0)), std::move(done));
-    default: CHECK(false) << InfoOf(fault.kind).name << " is for a back end";
+    default: CHECK(false) << InfoOf(fault.kind, Scope::kProcess).name << " is for a back end";
   }
 }
 
@@ -111,7 +111,7 @@ bool Injector::HadEffect(const ActiveFault& fault) const {
 }
 
 bool Injector::End(FaultKind kind) {
-  const std::string name(InfoOf(kind).name);
+  const std::string name(InfoOf(kind, Scope::kProcess).name);
   auto fault = active_.extract(name);
   if (!fault) return false;
   const bool bit = HadEffect(fault.mapped());
@@ -122,7 +122,7 @@ bool Injector::End(FaultKind kind) {
 
 void Injector::HealAll() {
   step_.Stop();
-  while (!active_.empty()) End(fixtures::FindFault(active_.begin()->first)->kind);
+  while (!active_.empty()) End(FindFault(active_.begin()->first, Scope::kProcess)->kind);
   if (port_ != nullptr) port_->HealAll();
 }
 

@@ -3,10 +3,9 @@
 #include <algorithm>
 
 #include "chaos/faults/await_healthy.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
-
-using fixtures::InfoOf;
 
 namespace {
 
@@ -67,7 +66,8 @@ void Nemesis::ScheduleNext() {
 }
 
 bool Nemesis::Allows(const fixtures::Fault& fault) const {
-  if (InfoOf(fault.kind).Has(fixtures::kEnds) && spared_.contains(ComponentOf(fault.process))) return false;
+  if (InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kEnds) && spared_.contains(ComponentOf(fault.process)))
+    return false;
   return budget_.Allows(fault);
 }
 
@@ -90,18 +90,18 @@ void Nemesis::Inject(const PlannedFault& planned) {
   broken_ = cluster_.env().Now();
   const int id = ++last_id_;
   under_way_.emplace(id, UnderWay{planned, *std::move(begun)});
-  if (!InfoOf(fault.kind).Has(fixtures::kLasts)) return;
+  if (!InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kLasts)) return;
   ++lasting_;
   if (fault.kind == FaultKind::kStallDisk) ends_itself_ = std::max(ends_itself_, *broken_ + planned.duration);
   budget_.Charge(fault);
   After(planned.duration, [this, id] { End(id); });
-  if (!InfoOf(fault.kind).Has(fixtures::kDisables)) return;
+  if (!InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kDisables)) return;
   After(planned.duration + kCatchUp, [this, fault] { budget_.Refund(fault); });
 }
 
 void Nemesis::End(int id) {
   UnderWay& fault = under_way_.at(id);
-  const bool shows_later = InfoOf(fault.planned.fault.kind).Has(fixtures::kShowsLater);
+  const bool shows_later = InfoOf(fault.planned.fault.kind, Scope::kProcess).Has(fixtures::kShowsLater);
   if (!shows_later) CountEffect(fault);
   Note("end", fault.planned.ToString());
   --lasting_;
@@ -109,7 +109,8 @@ void Nemesis::End(int id) {
   fault.active.End();
   if (fault.planned.one_way) {
     // Links heal in both directions, whichever was broken.
-    (void)port_.End({fault.planned.fault.kind, fault.planned.fault.peer, fault.planned.fault.process});
+    (void)port_.End(
+        {.kind = fault.planned.fault.kind, .process = fault.planned.fault.peer, .peer = fault.planned.fault.process});
   }
   if (!shows_later) under_way_.erase(id);
 }

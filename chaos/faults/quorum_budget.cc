@@ -4,13 +4,14 @@
 #include <set>
 
 #include "chaos/faults/schedule.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
 namespace {
 
 bool IsStore(const std::string& process) { return ComponentOf(process) == "store"; }
 
-bool Disables(const fixtures::Fault& fault) { return fixtures::InfoOf(fault.kind).Has(fixtures::kDisables); }
+bool Disables(const fixtures::Fault& fault) { return InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kDisables); }
 
 }  // namespace
 

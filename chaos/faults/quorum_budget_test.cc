@@ -24,7 +24,7 @@ TEST(QuorumBudget, SparesAMajority) {
 
 TEST(QuorumBudget, WhatDisablesNobodyIsFree) {
   QuorumBudget budget(kProcesses);
-  const Fault slow{FaultKind::kDelay, "store-0", "store-1"};
+  const Fault slow{.kind = FaultKind::kDelay, .process = "store-0", .peer = "store-1"};
   budget.Charge(slow);
   EXPECT_TRUE(budget.Allows({FaultKind::kKill, "store-2"}));
   budget.Charge({FaultKind::kKill, "store-2"});
@@ -33,7 +33,7 @@ TEST(QuorumBudget, WhatDisablesNobodyIsFree) {
 
 TEST(QuorumBudget, APartitionOfTwoMembersCutsOffOne) {
   QuorumBudget budget(kProcesses);
-  const Fault cut{FaultKind::kPartition, "store-0", "store-1"};
+  const Fault cut{.kind = FaultKind::kPartition, .process = "store-0", .peer = "store-1"};
   EXPECT_TRUE(budget.Allows(cut));
   budget.Charge(cut);
   EXPECT_FALSE(budget.Allows({FaultKind::kKill, "store-2"}));

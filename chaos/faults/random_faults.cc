@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/faults/partition_shapes.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
 namespace {
@@ -34,7 +35,7 @@ FaultSpec Draw(const fixtures::FaultInfo& fault, Random& random) {
 std::vector<FaultSpec> DrawFaults(fixtures::Cluster& cluster, uint64_t seed) {
   Random random = Random(seed).Fork("swarm");
   std::vector<FaultSpec> faults;
-  for (const fixtures::FaultInfo& fault : fixtures::AllFaults()) {
+  for (const fixtures::FaultInfo& fault : FaultsIn(Scope::kProcess)) {
     if (!fault.Has(fixtures::kInMixes)) continue;
     FaultSpec drawn = Draw(fault, random);
     if (CheckFaults({drawn}, cluster).ok()) faults.push_back(std::move(drawn));

@@ -4,8 +4,10 @@ namespace kp::chaos {
 
 std::vector<fixtures::Fault> ResolvedFault::Parts() const {
   std::vector<fixtures::Fault> parts;
-  for (const auto& [from, to] : links) parts.push_back({kind, from, to, amount, probability});
-  for (const std::string& process : processes) parts.push_back({kind, process, "", amount, probability});
+  for (const auto& [from, to] : links)
+    parts.push_back({.kind = kind, .process = from, .peer = to, .probability = probability, .amount = amount});
+  for (const std::string& process : processes)
+    parts.push_back({.kind = kind, .process = process, .probability = probability, .amount = amount});
   return parts;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "fixtures/faults/fault_table.h"
 #include "reference/base/check.h"
 
 namespace kp::chaos {
@@ -26,7 +27,7 @@ std::string_view PlannedFault::Name() const {
     case FaultKind::kCrash: return "kill";
     case FaultKind::kReset: return "reset-streams";
     case FaultKind::kClockSkew: return "skew-clock";
-    default: return fixtures::InfoOf(fault.kind).name;
+    default: return InfoOf(fault.kind, Scope::kProcess).name;
   }
 }
 
@@ -45,7 +46,7 @@ std::string PlannedFault::ToString() const {
   if (!fault.peer.empty()) text += (one_way ? " -> " : " | ") + fault.peer;
   if (fault.amount != Duration(0)) text += " by " + Rounded(fault.amount);
   if (fault.probability > 0) text += " of " + std::to_string(static_cast<int>(fault.probability * 100)) + "%";
-  if (!fixtures::InfoOf(fault.kind).Has(fixtures::kShowsLater)) text += " for " + Rounded(duration);
+  if (!InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kShowsLater)) text += " for " + Rounded(duration);
   return text;
 }
 
@@ -78,7 +79,7 @@ std::string Schedule::DrawProcess(FaultKind kind) {
   std::map<std::string_view, std::vector<std::string>> components;
   for (const std::string& process : processes_) components[ComponentOf(process)].push_back(process);
   const auto store = components.find("store");
-  if (fixtures::InfoOf(kind).Has(fixtures::kOnDisk) && store != components.end()) return DrawOf(store->second);
+  if (InfoOf(kind, Scope::kProcess).Has(fixtures::kOnDisk) && store != components.end()) return DrawOf(store->second);
   return DrawOf(std::next(components.begin(), static_cast<ptrdiff_t>(random_.Below(components.size())))->second);
 }
 
@@ -102,11 +103,11 @@ PlannedFault Schedule::Next() {
   PlannedFault planned{.fault = {choice.kind}, .one_way = choice.one_way};
   fixtures::Fault& fault = planned.fault;
   fault.process = DrawProcess(fault.kind);
-  if (fixtures::InfoOf(fault.kind).Has(fixtures::kOnLink)) fault.peer = DrawPeer(fault.process);
+  if (InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kOnLink)) fault.peer = DrawPeer(fault.process);
   planned.gap = DrawBetween(random_, options_.least_gap, options_.most_gap) + restart_;
   planned.duration = DrawBetween(random_, options_.least_duration, options_.most_duration);
   const bool ends_apiserver =
-      fixtures::InfoOf(fault.kind).Has(fixtures::kEnds) && ComponentOf(fault.process) == "apiserver";
+      InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kEnds) && ComponentOf(fault.process) == "apiserver";
   restart_ = ends_apiserver ? options_.slow_restart : Duration(0);
   if (fault.kind == FaultKind::kDelay) fault.amount = DrawBetween(random_, 5ms, 400ms);
   // Below the validity of anything that is dated: certificates, leases by wall clock would be another test.

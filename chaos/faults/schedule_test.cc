@@ -88,10 +88,12 @@ TEST(Schedule, NamesItsFaultsAsInReports) {
 }
 
 TEST(PlannedFault, BreaksALinkInBothDirectionsUnlessItSaysOne) {
-  PlannedFault planned{.fault = {FaultKind::kPartition, "store-0", "store-1"}, .duration = 1200ms};
+  PlannedFault planned{.fault = {.kind = FaultKind::kPartition, .process = "store-0", .peer = "store-1"},
+                       .duration = 1200ms};
   EXPECT_EQ(planned.ToString(), "partition store-0 | store-1 for 1.2s");
-  EXPECT_EQ(planned.Parts(), (std::vector<fixtures::Fault>{{FaultKind::kPartition, "store-0", "store-1"},
-                                                           {FaultKind::kPartition, "store-1", "store-0"}}));
+  EXPECT_EQ(planned.Parts(),
+            (std::vector<fixtures::Fault>{{.kind = FaultKind::kPartition, .process = "store-0", .peer = "store-1"},
+                                          {.kind = FaultKind::kPartition, .process = "store-1", .peer = "store-0"}}));
   planned.one_way = true;
   EXPECT_EQ(planned.ToString(), "one-way-partition store-0 -> store-1 for 1.2s");
   EXPECT_EQ(planned.Parts().size(), 1u);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/faults/schedule.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
 namespace {
@@ -72,7 +73,7 @@ ResolvedFault Resolve(const FaultSpec& fault, const std::vector<std::string>& pr
   if (fault.kind == FaultKind::kStallDisk) resolved.amount = fault.lasts;
   resolved.processes = Targets(fault.target, processes, leader, random);
   if (fault.kind == FaultKind::kClockSkew && random.Chance(0.5)) resolved.amount = -resolved.amount;
-  if (fixtures::InfoOf(fault.kind).Has(fixtures::kOnLink)) {
+  if (InfoOf(fault.kind, Scope::kProcess).Has(fixtures::kOnLink)) {
     resolved.links = LinksOf(resolved.processes, processes);
     resolved.processes.clear();
   }

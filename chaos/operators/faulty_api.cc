@@ -81,7 +81,7 @@ Result<std::unique_ptr<FaultyApi>> FaultyApi::Start(runtime::Env& env, const cli
   std::unique_ptr<FaultyApi> api(new FaultyApi(env, std::move(kill)));
   auto client = transport::HttpClient::Create(env, {.endpoints = server.servers, .tls = server.tls, .user_agent = ""});
   if (!client.ok()) return client.status();
-  api->client_ = std::move(*client);
+  api->process_ = std::move(*client);
   auto listener = transport::HttpServer::Create(
       env, {}, [api = api.get()](transport::HttpRequest request, std::shared_ptr<transport::HttpResponder> responder) {
         api->Handle(std::move(request), std::move(responder));
@@ -114,7 +114,7 @@ void FaultyApi::ReleaseEvents() {
   for (Call& call : std::exchange(held_, {})) Handle(std::move(call.request), std::move(call.responder));
 }
 
-bool FaultyApi::IsDue(ApiFault fault, int write) {
+bool FaultyApi::IsDue(FaultKind fault, int write) {
   return std::ranges::any_of(faults_,
                              [&](const TimedApiFault& each) { return each.fault == fault && each.write == write; });
 }
@@ -145,13 +145,13 @@ void FaultyApi::Handle(transport::HttpRequest request, std::shared_ptr<transport
 
 bool FaultyApi::RefusesWrite(const Call& call) {
   const int number = call.write + 1;
-  if (number > 0 && IsDue(ApiFault::kConflict, number)) {
+  if (number > 0 && IsDue(FaultKind::kConflict, number)) {
     fired_ = true;
     Refuse(*call.responder, 409, "Conflict",
            "the object has been modified; please apply your changes to the latest version");
     return true;
   }
-  if (number > 0 && IsDue(ApiFault::kThrottle, number)) throttled_until_ = env_.Now() + kThrottleTime;
+  if (number > 0 && IsDue(FaultKind::kThrottle, number)) throttled_until_ = env_.Now() + kThrottleTime;
   if (call.watches || env_.Now() >= throttled_until_) return false;
   fired_ = true;
   Refuse(*call.responder, 429, "TooManyRequests", "too many requests, please try again later");
@@ -181,17 +181,17 @@ std::string FaultyApi::TargetOf(const Call& call) {
 bool FaultyApi::AfterWrite(const Call& call, int status) {
   const int number = call.write + 1;
   if (static_cast<size_t>(call.write) < writes_.size()) writes_[call.write].status = status;
-  if (IsDue(ApiFault::kLostAnswer, number)) {
+  if (IsDue(FaultKind::kLostAnswer, number)) {
     fired_ = true;
     Refuse(*call.responder, 504, "Timeout", "request did not complete within the allotted timeout");
     return true;
   }
-  if (IsDue(ApiFault::kExpiredWatch, number)) {
+  if (IsDue(FaultKind::kExpiredWatch, number)) {
     fired_ = true;
     Later([this] { CutWatches(); });
   }
-  const bool stale = IsDue(ApiFault::kStaleReads, number);
-  if (!stale && !IsDue(ApiFault::kCrash, number)) return false;
+  const bool stale = IsDue(FaultKind::kStaleReads, number);
+  if (!stale && !IsDue(FaultKind::kCrash, number)) return false;
   fired_ = true;
   stale_ = stale;
   listed_.clear();

@@ -66,7 +66,7 @@ class FaultyApi {
   void Forward(Call call);
   // What happens instead of passing the answer on; false: nothing.
   bool AfterWrite(const Call& call, int status);
-  bool IsDue(ApiFault fault, int write);
+  bool IsDue(FaultKind fault, int write);
   std::string TargetOf(const Call& call);
   void CutWatches();
   // On the next turn, unless this object has gone by then.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "fixtures/faults/fault_table.h"
 #include "reference/base/random.h"
 #include "reference/runtime/posix/posix_env.h"
 
@@ -122,20 +123,20 @@ class Search {
   Time deadline_{};
   Reference reference_;
   std::vector<api::Value> bystanders_;
-  std::set<ApiFault> found_;
+  std::set<FaultKind> found_;
   OperatorReport report_;
 };
 
 }  // namespace
 
-std::vector<TimedApiFault> SingleFaults(const std::vector<int>& writes, const std::vector<ApiFault>& only) {
+std::vector<TimedApiFault> SingleFaults(const std::vector<int>& writes, const std::vector<FaultKind>& only) {
   std::vector<TimedApiFault> faults;
-  for (const ApiFaultInfo& info : ApiFaults()) {
-    if (!only.empty() && std::ranges::find(only, info.fault) == only.end()) continue;
+  for (const FaultInfo& info : FaultsIn(Scope::kRequest)) {
+    if (!only.empty() && std::ranges::find(only, info.kind) == only.end()) continue;
     for (int step = 1; step <= static_cast<int>(writes.size()); ++step) {
-      if (!info.at_write) faults.push_back({info.fault, step, 0});
-      const int most = info.at_write ? std::min(writes[static_cast<size_t>(step) - 1], kMostWrites) : 0;
-      for (int write = 1; write <= most; ++write) faults.push_back({info.fault, step, write});
+      if (info.Has(fixtures::kLasts)) faults.push_back({info.kind, step, 0});
+      const int most = info.Has(fixtures::kLasts) ? 0 : std::min(writes[static_cast<size_t>(step) - 1], kMostWrites);
+      for (int write = 1; write <= most; ++write) faults.push_back({info.kind, step, write});
     }
   }
   return faults;

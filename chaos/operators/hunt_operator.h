@@ -14,7 +14,7 @@ struct OperatorHunt {
   HuntedOperator hunted;
   Duration time = 120s;
   uint64_t seed = 1;
-  std::vector<ApiFault> only;       // empty: all
+  std::vector<FaultKind> only;      // empty: all
   std::vector<TimedApiFault> plan;  // this one alone, instead of a search
 };
 
@@ -34,6 +34,6 @@ struct OperatorReport {
 Result<OperatorReport> HuntOperator(const OperatorHunt& hunt, const std::function<void(const OperatorFinding&)>& tell);
 
 // Every fault at every moment of a run in which the operator wrote so often in each step.
-std::vector<TimedApiFault> SingleFaults(const std::vector<int>& writes, const std::vector<ApiFault>& only);
+std::vector<TimedApiFault> SingleFaults(const std::vector<int>& writes, const std::vector<FaultKind>& only);
 
 }  // namespace kp::chaos

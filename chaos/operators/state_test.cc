@@ -47,7 +47,7 @@ TEST(Plan, IsWrittenAsItIsRead) {
   const auto plan = ParsePlan(text);
   ASSERT_TRUE(plan.ok()) << plan.status().message();
   EXPECT_EQ(ToText(*plan), text);
-  EXPECT_EQ((*plan)[0], (TimedApiFault{ApiFault::kCrash, 1, 2}));
+  EXPECT_EQ((*plan)[0], (TimedApiFault{FaultKind::kCrash, 1, 2}));
   for (const char* wrong :
        {"", "crash", "crash@1", "crash@x.1", "slow-watch@1.1", "flood@1.1", "crash@0.1", "crash@1.1.1"}) {
     EXPECT_FALSE(ParsePlan(wrong).ok()) << wrong;
@@ -55,7 +55,7 @@ TEST(Plan, IsWrittenAsItIsRead) {
 }
 
 TEST(SingleFaults, AreAllFaultsAtAllMoments) {
-  EXPECT_EQ(ToText(SingleFaults({2, 0, 1}, {ApiFault::kCrash, ApiFault::kSlowWatch})),
+  EXPECT_EQ(ToText(SingleFaults({2, 0, 1}, {FaultKind::kCrash, FaultKind::kSlowWatch})),
             "crash@1.1,crash@1.2,crash@3.1,slow-watch@1,slow-watch@2,slow-watch@3");
 }
 

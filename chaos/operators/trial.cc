@@ -123,7 +123,7 @@ class Trial {
   std::string LatestActivity() const;
   Status NoteWhatWasMade();
   Status LookAtBystanders(int step);
-  bool Plans(ApiFault fault, int step) const {
+  bool Plans(FaultKind fault, int step) const {
     return std::ranges::any_of(plan_,
                                [&](const TimedApiFault& each) { return each.fault == fault && each.step == step; });
   }
@@ -315,10 +315,10 @@ Status Trial::Do(int step) {
   std::vector<TimedApiFault> faults;
   std::ranges::copy_if(plan_, std::back_inserter(faults), [&](const auto& each) { return each.step == step; });
   api_->BeginStep(faults, world_->Revision());
-  const bool misses = Plans(ApiFault::kMissedEvents, step);
-  const bool missed = Plans(ApiFault::kMissedEvents, step - 1);
+  const bool misses = Plans(FaultKind::kMissedEvents, step);
+  const bool missed = Plans(FaultKind::kMissedEvents, step - 1);
   if (misses && !missed) api_->HoldEvents();
-  api_->DelayEvents(Plans(ApiFault::kSlowWatch, step));
+  api_->DelayEvents(Plans(FaultKind::kSlowWatch, step));
   if (Status changed = Change(step); !changed.ok()) return changed;
   const bool last = step > static_cast<int>(hunted_.steps.size());
   // What happened in this step and in the next one is seen as one change.
@@ -331,7 +331,7 @@ Status Trial::Do(int step) {
     cluster_->Pump([] { return false; }, kBetweenLives);
     api_->ReleaseEvents();
   }
-  if (Plans(ApiFault::kSlowWatch, step)) {
+  if (Plans(FaultKind::kSlowWatch, step)) {
     cluster_->Pump([] { return false; }, kEventsLast);
     api_->DelayEvents(false);
   }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "fixtures/faults/fault_table.h"
+
 namespace kp::chaos {
 namespace {
 
@@ -27,7 +29,7 @@ std::string_view FaultOf(std::string_view function) {
 }  // namespace
 
 bool IsNemesisCall(std::string_view function) {
-  return function == kHeal || fixtures::FindFault(FaultOf(function)) != nullptr;
+  return function == kHeal || FindFault(FaultOf(function), Scope::kProcess) != nullptr;
 }
 
 Driver::Driver(fixtures::Cluster& cluster, DriverOptions options, Injector& injector)
@@ -119,7 +121,7 @@ void Driver::AskNemesis(const Event& call, Completion<Event> done) {
     return cluster_.env().Post([end, done = std::move(done)] { done(end); });
   }
   const std::string_view name = FaultOf(call.function);
-  const FaultKind kind = fixtures::FindFault(name)->kind;
+  const FaultKind kind = FindFault(name, Scope::kProcess)->kind;
   if (call.function.starts_with(kStop)) {
     const bool bit = injector_.End(kind);
     if (!bit) Doubt(std::string(kStart) + std::string(name));

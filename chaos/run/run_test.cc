@@ -6,6 +6,7 @@
 #include <set>
 
 #include "chaos/run/judge.h"
+#include "fixtures/faults/fault_table.h"
 #include "fixtures/simulated/sim_cluster.h"
 #include "properties/history/formats.h"
 #include "reference/base/mutant.h"
@@ -66,7 +67,7 @@ TEST(Run, EveryWorkloadOfAStoreIsValidWhileItsLeaderIsKilled) {
 
 TEST(Run, EveryFaultOfASimulatedStoreIsInjectedAndSurvived) {
   fixtures::SimCluster any({.members = 3, .store_only = true});
-  for (const fixtures::FaultInfo& fault : fixtures::AllFaults()) {
+  for (const fixtures::FaultInfo& fault : FaultsIn(Scope::kProcess)) {
     const std::string name(fault.name);
     if (!CheckFaults(*ParseFaults(name), any).ok()) continue;
     const RunResult result = Simulate({.faults = name + ":every=1500ms:for=1s", .time = 9s});

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "fixtures/faults/fault_table.h"
+
 namespace kp::chaos {
 
 using history::Event;
@@ -34,7 +36,7 @@ int64_t WorkloadSource::DrawClient(std::span<const int64_t> idle, Duration now) 
 Proposal WorkloadSource::NextFault() const {
   const auto next = std::ranges::min_element(faults_, {}, &Recurring::at);
   Proposal proposal{.kind = Proposal::Kind::kOperation, .thread = kNemesisThread, .at = next->at};
-  const bool lasts = fixtures::InfoOf(next->spec.kind).Has(fixtures::kLasts);
+  const bool lasts = InfoOf(next->spec.kind, Scope::kProcess).Has(fixtures::kLasts);
   proposal.event.function = (next->interval.on() ? "stop-" : lasts ? "start-" : "") + next->spec.name();
   proposal.event.value = next->spec.ToString();
   return proposal;

@@ -11,6 +11,7 @@
 #include "chaos/mutants.h"
 #include "conformance/catalogue.h"
 #include "fixtures/faults/fault.h"
+#include "fixtures/faults/fault_table.h"
 #include "properties/checkers/checker.h"
 #include "properties/linearizability/model.h"
 #include "properties/property.h"
@@ -65,7 +66,7 @@ Candidates Mutants() {
 }
 
 Candidates Faults() {
-  Candidates candidates = NamesOf(fixtures::AllFaults());
+  Candidates candidates = NamesOf(FaultsIn(fixtures::Scope::kProcess));
   candidates.push_back({std::string(chaos::kSwarm), "a random selection that depends on the seed"});
   candidates.push_back({"none", ""});
   return candidates;

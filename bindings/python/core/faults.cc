@@ -4,6 +4,7 @@
 #include "chaos/faults/fault_interval.h"
 #include "chaos/faults/injector.h"
 #include "fixtures/faults/fault_port.h"
+#include "fixtures/faults/fault_table.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::python {
@@ -27,14 +28,14 @@ chaos::FaultSpec ParseOne(const std::string& fault) {
 }
 
 const fixtures::FaultInfo& Named(const std::string& name) {
-  const fixtures::FaultInfo* info = fixtures::FindFault(name);
+  const fixtures::FaultInfo* info = FindFault(name, fixtures::Scope::kProcess);
   if (info == nullptr) Raise({Code::kInvalidArgument, "no fault " + name});
   return *info;
 }
 
 // Its name, and whether it lasts until it is ended.
 api::Value FaultNamed(Session&, const std::string& fault) {
-  const fixtures::FaultInfo& info = fixtures::InfoOf(ParseOne(fault).kind);
+  const fixtures::FaultInfo& info = InfoOf(ParseOne(fault).kind, fixtures::Scope::kProcess);
   return api::Arr({info.name, info.Has(fixtures::kLasts)});
 }
 
@@ -78,13 +79,21 @@ api::Value Do(Session& session, const Faults& faults, Step step, const fixtures:
 api::Value Start(Session& session, const std::shared_ptr<Faults>& faults, const std::string& kind,
                  const std::string& process, const std::string& peer, double seconds, double probability) {
   return Do(session, *faults, &fixtures::FaultPort::Begin,
-            {Named(kind).kind, process, peer, FromSeconds(seconds), probability});
+            {.kind = Named(kind).kind,
+             .process = process,
+             .peer = peer,
+             .probability = probability,
+             .amount = FromSeconds(seconds)});
 }
 
 api::Value Stop(Session& session, const std::shared_ptr<Faults>& faults, const std::string& kind,
                 const std::string& process, const std::string& peer, double seconds, double probability) {
   return Do(session, *faults, &fixtures::FaultPort::End,
-            {Named(kind).kind, process, peer, FromSeconds(seconds), probability});
+            {.kind = Named(kind).kind,
+             .process = process,
+             .peer = peer,
+             .probability = probability,
+             .amount = FromSeconds(seconds)});
 }
 
 api::Value DrawBy(Session&, const std::shared_ptr<Faults>& faults, uint64_t seed) {
@@ -121,7 +130,7 @@ api::Value Begin(Session& session, int64_t number, const std::shared_ptr<Faults>
 }
 
 api::Value End(Session&, const std::shared_ptr<Faults>& faults, const std::string& name) {
-  const fixtures::FaultInfo* info = fixtures::FindFault(name);
+  const fixtures::FaultInfo* info = FindFault(name, fixtures::Scope::kProcess);
   return info != nullptr && faults->injector && faults->injector->End(info->kind);
 }
 

@@ -30,13 +30,13 @@ std::vector<std::string> EndsOf(std::vector<Link> links) {
 }
 
 std::string Shown(const ResolvedFault& fault) {
-  const std::string name(fixtures::InfoOf(fault.kind).name);
+  const std::string name(InfoOf(fault.kind, Scope::kProcess).name);
   const std::vector<std::string> targets = fault.links.empty() ? fault.processes : EndsOf(fault.links);
   return targets.empty() ? name : name + " " + Join(targets, ", ");
 }
 
 std::optional<bool> EffectOf(const Injector& injector, fixtures::FaultPort* port, fixtures::FaultKind kind) {
-  const fixtures::FaultInfo& info = fixtures::InfoOf(kind);
+  const fixtures::FaultInfo& info = InfoOf(kind, Scope::kProcess);
   const auto tally = injector.tallies().find(std::string(info.name));
   const bool bit = tally != injector.tallies().end() && tally->second.bit > 0;
   if (bit || info.needs != fixtures::Needs::kBackEnd) return bit;
@@ -85,7 +85,7 @@ class ObjectBreak : public BreakAtWork {
       : kind_(fault.kind), objects_(ground, fault, random) {}
 
   void Begin(Duration, Completion<Result<std::string>> done) override {
-    objects_.Begin([name = std::string(InfoOf(kind_).name), done = std::move(done)](const auto& names) {
+    objects_.Begin([name = std::string(InfoOf(kind_, Scope::kObject).name), done = std::move(done)](const auto& names) {
       done(names.ok() ? Result<std::string>(name + " " + Join(*names, ", ")) : names.status());
     });
   }
@@ -93,7 +93,7 @@ class ObjectBreak : public BreakAtWork {
   std::optional<bool> had_effect() const override { return true; }
 
  private:
-  const ObjectFaultKind kind_;
+  const FaultKind kind_;
   ActiveObjectFault objects_;
 };
 
@@ -109,7 +109,7 @@ class ClientBreak : public BreakAtWork {
     if (ground_.api == nullptr) {
       return done(Status(Code::kUnimplemented, "no client of the API goes through the experiment"));
     }
-    if (what_.kind != ApiBreakKind::kStaleReads) return BeginAt("", done);
+    if (what_.kind != FaultKind::kStaleReads) return BeginAt("", done);
     ground_.cluster.client().Raw(
         "GET", "/api/v1/namespaces?limit=1", "", "application/json", "", alive_.Wrap([this, done](const auto& answer) {
           const auto list = answer.ok() ? api::ParseJson(answer->body)
@@ -134,7 +134,7 @@ class ClientBreak : public BreakAtWork {
   }
 
   const ExperimentGround ground_;
-  const ApiBreak what_;
+  const Fault what_;
   const std::string name_;
   uint64_t number_ = 0;
   bool had_effect_ = false;

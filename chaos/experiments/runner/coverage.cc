@@ -22,8 +22,8 @@ Names PossibleFor(const fixtures::FaultInfo& fault) {
   return of_store ? Names{"store"} : kProcesses;
 }
 
-std::string_view ObjectsOf(const ObjectFaultInfo& fault) {
-  return fault.of_one ? "objects" : fault.on_nodes ? "nodes" : "pods";
+std::string_view ObjectsOf(const FaultInfo& fault) {
+  return fault.Has(fixtures::kOnOneObject) ? "objects" : fault.Has(fixtures::kOnNodes) ? "nodes" : "pods";
 }
 
 // Agents have many faults that processes have, too.
@@ -38,20 +38,20 @@ void AddNodeFaults(std::vector<Row>& rows) {
 
 std::vector<Row> Rows() {
   std::vector<Row> rows;
-  for (const fixtures::FaultInfo& fault : fixtures::AllFaults()) rows.push_back({fault.name, PossibleFor(fault)});
-  for (const ObjectFaultInfo& fault : ObjectFaults()) {
+  for (const fixtures::FaultInfo& fault : FaultsIn(Scope::kProcess)) rows.push_back({fault.name, PossibleFor(fault)});
+  for (const FaultInfo& fault : FaultsIn(Scope::kObject)) {
     rows.push_back({fault.name, {ObjectsOf(fault)}});
   }
-  for (const ApiBreakInfo& fault : ApiBreaks()) rows.push_back({fault.name, kClients});
+  for (const FaultInfo& fault : FaultsIn(Scope::kApi)) rows.push_back({fault.name, kClients});
   AddNodeFaults(rows);
   return rows;
 }
 
 // Words such as `leader` stand for members of the store.
 Names HitBy(const PlannedBreak& fault) {
-  if (fault.object) return {ObjectsOf(InfoOf(fault.object->kind))};
+  if (fault.object) return {ObjectsOf(fault.info())};
   if (fault.node) return {fault.node->on_nodes ? "nodes" : "pods"};
-  const std::string& target = fault.api ? fault.api->client : fault.process->target;
+  const std::string& target = fault.api ? fault.api->process : fault.process->target;
   const Names& known = fault.api ? kClients : kProcesses;
   if (target == "any" || (fault.api && target == "all")) return known;
   const auto named =

@@ -105,21 +105,29 @@ Status TakeNodeBreak(const Value& text, const std::string& path, const NodeFault
   return Status::Ok();
 }
 
-Status TakeApiBreak(const Value& text, const std::string& path, const ApiBreakInfo& info, PlannedBreak& fault) {
+// The table says which of these fields the fault takes, and which it needs.
+Status CheckFields(const Value& text, const std::string& path, const FaultInfo& info,
+                   std::initializer_list<const char*> fields) {
+  const std::string name(info.name);
+  for (const char* field : fields) {
+    if (!text[field].is_null() && !info.Takes(field)) return Wrong(path + "." + field, name + " has none");
+  }
+  for (const std::string_view field : info.required) {
+    if (text[field].is_null()) return Wrong(path + "." + std::string(field), name + " needs one");
+  }
+  return Status::Ok();
+}
+
+Status TakeApiBreak(const Value& text, const std::string& path, const FaultInfo& info, PlannedBreak& fault) {
   const std::string name(info.name);
   if (!text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use target and resource");
-  if (info.amount == Duration(0) && !text["amount"].is_null()) return Wrong(path + ".amount", name + " has none");
-  if (!info.by_request && !text["probability"].is_null()) return Wrong(path + ".probability", name + " has none");
-  if (info.tampers == text["patch"].is_null())
-    return Wrong(path + ".patch", name + (info.tampers ? " needs one" : " has none"));
-  if (info.tampers && text["resource"].is_null()) return Wrong(path + ".resource", name + " needs one");
-  fault.api = ApiBreak{.kind = info.kind,
-                       .resource = text["resource"].str(),
-                       .amount = DurationOf(text["amount"], info.amount),
-                       .probability = text["probability"].AsDouble(1),
-                       .patch = text["patch"]};
-  if (!text["target"].is_null()) fault.api->client = text["target"].str();
-  return Status::Ok();
+  fault.api = Fault{.kind = info.kind,
+                    .process = std::string(text["target"].AsString("all")),
+                    .probability = text["probability"].AsDouble(),
+                    .amount = DurationOf(text["amount"], info.amount),
+                    .resource = text["resource"].str(),
+                    .patch = text["patch"]};
+  return CheckFields(text, path, info, {"amount", "probability", "patch"});
 }
 
 Status TakeProcessBreak(const Value& text, const std::string& path, const fixtures::FaultInfo& info,
@@ -149,35 +157,31 @@ std::vector<Value> OwnObjects(const Value& named, const Value& objects) {
   return own;
 }
 
-Status TakeObjectFault(const Value& text, const std::string& path, const ObjectFaultInfo& info, const Value& own,
+Status TakeObjectFault(const Value& text, const std::string& path, const FaultInfo& info, const Value& own,
                        PlannedBreak& fault) {
   const std::string name(info.name);
   for (const char* field : {"target", "amount", "probability"}) {
     if (!text[field].is_null()) return Wrong(path + "." + field, name + " has no " + field + ": use objects and count");
   }
-  for (const auto& [field, needed] :
-       {std::pair("object", info.of_one), std::pair("patch", info.kind == ObjectFaultKind::kChangeObject)}) {
-    if (needed == text[field].is_null()) return Wrong(path + "." + field, name + (needed ? " needs one" : " has none"));
-  }
-  if (info.of_one && !text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use object");
-  if (!info.on_nodes && text["objects"]["kind"].AsString() == "Node") {
+  if (Status good = CheckFields(text, path, info, {"object", "patch", "effect", "force"}); !good.ok()) return good;
+  const bool of_one = info.Has(fixtures::kOnOneObject);
+  if (of_one && !text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use object");
+  if (!info.Has(fixtures::kOnNodes) && text["objects"]["kind"].AsString() == "Node") {
     return Wrong(path + ".objects.kind", name + " hits pods, and cannot select them by their nodes");
   }
-  if (info.kind != ObjectFaultKind::kTaint && !text["effect"].is_null())
-    return Wrong(path + ".effect", name + " has none");
   const auto share = Share::Parse(text["count"]);
   if (!share.ok()) return Wrong(path + ".count", share.status().message());
-  const Value& objects = text[info.of_one ? "object" : "objects"];
+  const Value& objects = text[of_one ? "object" : "objects"];
   ObjectFault& taken =
-      fault.object.emplace(ObjectFault{info.kind, objects["namespace"].str(), objects["selector"].str(), *share});
+      fault.object.emplace(ObjectFault{{info.kind}, objects["namespace"].str(), objects["selector"].str(), *share});
   if (taken.ns.empty()) taken.ns = "default";
   taken.effect = text["effect"].AsString("NoExecute");
   taken.patch = text["patch"];
   taken.names = WordsOf(objects["names"]);
   taken.grace_period_seconds = std::chrono::ceil<std::chrono::seconds>(DurationOf(text["gracePeriod"], -1s)).count();
-  if (info.of_one) taken.object = ObjectOf(objects);
+  if (of_one) taken.object = ObjectOf(objects);
   if (objects["kind"].AsString() == "Namespace") taken.ns = objects["name"].str();
-  if (info.kind != ObjectFaultKind::kDeleteObject) return Status::Ok();
+  if (info.kind != FaultKind::kDeleteObject) return Status::Ok();
   taken.recreated = OwnObjects(taken.object, own);
   if (!taken.recreated.empty()) return Status::Ok();
   return Wrong(path + ".object", "only one of spec.objects can be deleted and created again; see change-object");
@@ -186,15 +190,15 @@ Status TakeObjectFault(const Value& text, const std::string& path, const ObjectF
 // `own` are the objects of the experiment.
 Status TakeKind(const Value& text, const std::string& path, const Value& own, PlannedBreak& fault) {
   const std::string_view name = text["fault"].AsString();
-  const auto of_api = std::ranges::find(ApiBreaks(), name, &ApiBreakInfo::name);
-  const auto of_objects = std::ranges::find(ObjectFaults(), name, &ObjectFaultInfo::name);
-  const fixtures::FaultInfo* of_processes = fixtures::FindFault(name);
+  const FaultInfo* of_api = FindFault(name, Scope::kApi);
+  const FaultInfo* of_objects = FindFault(name, Scope::kObject);
+  const fixtures::FaultInfo* of_processes = FindFault(name, Scope::kProcess);
   const NodeFaultInfo* of_nodes = FindNodeFault(name);
-  const bool is_of_api = of_api != ApiBreaks().end();
-  const bool is_of_objects = of_objects != ObjectFaults().end();
+  const bool is_of_api = of_api != nullptr;
+  const bool is_of_objects = of_objects != nullptr;
   if (!is_of_api && !is_of_objects && of_processes == nullptr && of_nodes == nullptr) return NoSuchFault(path, name);
   if (!is_of_api && !text["resource"].is_null()) return Wrong(path + ".resource", "only faults of the API have one");
-  if (Status good = Without(text, path, {"object", "effect"}); !is_of_objects && !good.ok()) return good;
+  if (Status good = Without(text, path, {"object", "effect", "force"}); !is_of_objects && !good.ok()) return good;
   // Many names are those of faults of processes as well.
   if (of_nodes != nullptr && (!text["objects"].is_null() || of_processes == nullptr)) {
     return TakeNodeBreak(text, path, *of_nodes, fault);
@@ -272,22 +276,10 @@ Status Expectation::Check(const Value& object, const Value& before) const {
   return {Code::kFailedPrecondition, text + " is false"};
 }
 
-std::string_view PlannedBreak::fault() const {
-  if (node) return InfoOf(node->fault.kind).name;
-  if (api) return InfoOf(api->kind).name;
-  return process ? fixtures::InfoOf(process->kind).name : InfoOf(object->kind).name;
-}
-
-std::string_view PlannedBreak::summary() const {
-  if (node) return InfoOf(node->fault.kind).summary;
-  if (api) return InfoOf(api->kind).summary;
-  return process ? fixtures::InfoOf(process->kind).summary : InfoOf(object->kind).summary;
-}
-
-bool PlannedBreak::has_duration() const {
-  if (node) return true;
-  if (api) return InfoOf(api->kind).lasts;
-  return process ? fixtures::InfoOf(process->kind).Has(fixtures::kLasts) : InfoOf(object->kind).lasts;
+const FaultInfo& PlannedBreak::info() const {
+  if (node) return InfoOf(node->fault.kind, Scope::kNode);
+  if (api) return InfoOf(api->kind, Scope::kApi);
+  return process ? InfoOf(process->kind, Scope::kProcess) : object->info();
 }
 
 std::string PlannedBreak::ToString() const {
@@ -297,7 +289,7 @@ std::string PlannedBreak::ToString() const {
   if (object && !object->object.is_null())
     text += " " + object->object["kind"].str() + " " + object->object["metadata"]["name"].str();
   if (node) text += " " + node->share.ToString() + (node->on_nodes ? " of the nodes" : " of the pods");
-  if (api) text += " " + api->client + (api->resource.empty() ? "" : " " + api->resource);
+  if (api) text += " " + api->process + (api->resource.empty() ? "" : " " + api->resource);
   return text;
 }
 

@@ -19,12 +19,12 @@
 #include <string_view>
 #include <vector>
 
-#include "chaos/api/api_break.h"
 #include "chaos/experiments/runner/idle_fields.h"
 #include "chaos/experiments/runner/node_break.h"
 #include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/runner/safety.h"
 #include "chaos/faults/fault_spec.h"
+#include "fixtures/faults/fault_table.h"
 #include "properties/workloads/workload.h"
 #include "reference/api/value.h"
 #include "reference/base/time_range.h"
@@ -75,15 +75,16 @@ struct PlannedBreak {
   std::optional<FaultSpec> process;
   std::optional<ObjectFault> object;
   std::optional<NodeBreakPlan> node;
-  std::optional<ApiBreak> api;
+  std::optional<Fault> api;
   TimeRange at;
   TimeRange lasts;
   std::optional<Trigger> trigger;
 
-  std::string_view fault() const;
-  std::string_view summary() const;
-  bool has_duration() const;     // else it is over at once
-  std::string ToString() const;  // "kill leader"
+  const FaultInfo& info() const;
+  std::string_view fault() const { return info().name; }
+  std::string_view summary() const { return info().summary; }
+  bool has_duration() const { return info().Has(fixtures::kLasts); }  // else it is over at once
+  std::string ToString() const;                                       // "kill leader"
 };
 
 // Clients at work, as `kubeproof run` has them.

@@ -69,13 +69,13 @@ Status UncordonNodes(fixtures::Cluster& cluster, const std::string& number) {
 Result<std::vector<client::ObjectRef>> EditedBy(fixtures::Cluster& cluster, const ObjectFault& fault,
                                                 const std::string& owner) {
   std::vector<client::ObjectRef> refs;
-  if (fault.kind == ObjectFaultKind::kChangeObject) {
+  if (fault.kind == FaultKind::kChangeObject) {
     const auto ref = World(cluster).RefTo(fault.object);
     if (ref.ok()) refs.push_back(*ref);
     return refs;
   }
-  if (fault.kind != ObjectFaultKind::kTaint && fault.kind != ObjectFaultKind::kFailPods) return refs;
-  const bool on_nodes = InfoOf(fault.kind).on_nodes;
+  if (fault.kind != FaultKind::kTaint && fault.kind != FaultKind::kFailPods) return refs;
+  const bool on_nodes = fault.on_nodes();
   const client::ObjectRef all = {on_nodes ? client::kNodes : client::kPods, on_nodes ? "" : fault.ns, "", ""};
   const auto list = Await(cluster, [&](client::ObjectDone done) { cluster.client().List(all, {}, std::move(done)); });
   if (!list.ok()) return list.status();
@@ -172,9 +172,7 @@ Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::str
 Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
   // It asks for no rights that the faults themselves did not need.
   const auto has_orders = [](const PlannedBreak& fault) { return fault.node || fault.process; };
-  const auto marks_nodes = [](const PlannedBreak& fault) {
-    return fault.object && InfoOf(fault.object->kind).on_nodes;
-  };
+  const auto marks_nodes = [](const PlannedBreak& fault) { return fault.object && fault.object->on_nodes(); };
   if (std::ranges::any_of(run.experiment.faults, has_orders)) {
     if (Status ended = EndOrders(cluster, run.number); !ended.ok()) return ended;
   }

@@ -46,12 +46,12 @@ std::vector<std::string> ProcessTargets(const FaultSpec& fault, fixtures::Cluste
 }
 
 // On somebody else's cluster, only programs that the experiment gives a kubeconfig.
-std::vector<std::string> ClientTargets(const ApiBreak& fault, fixtures::Cluster& cluster) {
+std::vector<std::string> ClientTargets(const Fault& fault, fixtures::Cluster& cluster) {
   std::vector<std::string> clients;
   fixtures::FaultPort* port = cluster.faults();
   for (const std::string& process : port == nullptr ? std::vector<std::string>() : port->Processes()) {
     const bool asks = !process.starts_with("store-") && !process.starts_with("apiserver-");
-    if (asks && Fits(fault.client, {.name = process, .user = "", .user_agent = ""})) clients.push_back(process);
+    if (asks && Fits(fault.process, {.name = process, .user = "", .user_agent = ""})) clients.push_back(process);
   }
   return clients.empty() ? std::vector<std::string>{"programs that use the experiment's kubeconfig"} : clients;
 }
@@ -112,10 +112,10 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
       const bool by_agents = cluster.backend() != fixtures::Backend::kSim && !WithoutAgents(plan, cluster.backend());
       step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";
       if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");
-    } else if (fault.object && InfoOf(fault.object->kind).of_one) {
+    } else if (fault.object && fault.object->of_one()) {
       step.undone = fault.object->recreated.empty() ? kByAnnotation : "at its end: it is created again";
     } else if (fault.object) {
-      const bool on_nodes = InfoOf(fault.object->kind).on_nodes;
+      const bool on_nodes = fault.object->on_nodes();
       auto targets =
           ObjectTargets({on_nodes, fault.object->ns, fault.object->selector, fault.object->names, fault.object->share},
                         safety, cluster);

@@ -419,7 +419,7 @@ Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster)
       faults.push_back(*fault.process);
     }
     if (fault.node) of_nodes.push_back(*fault.node);
-    if (fault.object && !InfoOf(fault.object->kind).on_nodes && safety.ProtectsNamespace(fault.object->ns)) {
+    if (fault.object && !fault.object->on_nodes() && safety.ProtectsNamespace(fault.object->ns)) {
       return {Code::kFailedPrecondition, fault.ToString() + ": " + fault.object->ns + " is protected"};
     }
   }

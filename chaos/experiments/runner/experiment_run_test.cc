@@ -247,7 +247,7 @@ TEST(ExperimentRun, WaitsForAnEntryOfTheLeader) {
 
 TEST(ExperimentRun, TheSimulatorHasTheFaultsThatThePlanPromises) {
   fixtures::SimCluster cluster({.seed = 1, .members = 3, .store_only = true});
-  for (const fixtures::FaultInfo& info : fixtures::AllFaults()) {
+  for (const fixtures::FaultInfo& info : FaultsIn(Scope::kProcess)) {
     const PlannedBreak fault{.process = FaultSpec{.kind = info.kind, .target = "one"}};
     EXPECT_EQ(SupportOf(fault, cluster.backend()).fidelity != Fidelity::kRefused,
               CheckFaults({*fault.process}, cluster).ok())

@@ -24,15 +24,15 @@ class IdleFieldSearch {
     for (const char* field : {"component", "peer", "port", "folder", "size"}) {
       if (!fault_.node && text_.Has(field)) Add(field, "only faults of agents have one");
     }
-    if (text_.Has("count") && !text_.Has("objects") && (!fault_.object || InfoOf(fault_.object->kind).of_one)) {
+    if (text_.Has("count") && !text_.Has("objects") && (!fault_.object || fault_.object->of_one())) {
       Add("count", "only faults that choose among objects have one");
     }
-    if (fault_.process) FindOfProcesses(fixtures::InfoOf(fault_.process->kind));
+    if (fault_.process) FindOfProcesses(InfoOf(fault_.process->kind, Scope::kProcess));
     return std::move(found_);
   }
 
  private:
-  static bool HitsNodes(const ObjectFault& fault) { return InfoOf(fault.kind).on_nodes; }
+  static bool HitsNodes(const ObjectFault& fault) { return fault.on_nodes(); }
 
   void Add(const std::string& field, const std::string& why) { found_.push_back({path_ + "." + field + ": " + why}); }
   void AddEmpty(const std::string& field, const std::string& why) {
@@ -74,11 +74,9 @@ class IdleFieldSearch {
   }
 
   void FindOfProcesses(const fixtures::FaultInfo& info) {
-    if (text_.Has("target") && info.target.empty()) Add("target", name_ + " has none");
-    if (text_.Has("amount") && info.amount == Duration(0)) Add("amount", name_ + " has none");
-    // Agents can delay a share of the packets.
-    const bool is_delay = info.kind == FaultKind::kDelay || info.kind == FaultKind::kJitter;
-    if (text_.Has("probability") && info.probability == 0 && !is_delay) Add("probability", name_ + " has none");
+    for (const char* field : {"target", "amount", "probability"}) {
+      if (text_.Has(field) && !info.Takes(field)) Add(field, name_ + " has none");
+    }
   }
 
   const Value& text_;

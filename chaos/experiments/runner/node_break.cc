@@ -393,7 +393,7 @@ std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Back
   const bool is_able = backend == fixtures::Backend::kSim ? of_kubelet || of_all_packets
                                                           : of_kubelet && backend == fixtures::Backend::kProcess;
   if (!plan.on_nodes || !is_able) return std::nullopt;
-  FaultSpec spec{.kind = fixtures::FindFault(InfoOf(kind).name)->kind};
+  FaultSpec spec{.kind = FindFault(InfoOf(kind).name, Scope::kProcess)->kind};
   spec.amount = fault.amount;
   spec.probability = fault.probability;
   return spec;

@@ -61,11 +61,11 @@ Value UndoNoteOf(const Value& object) {
 
 Value Edited(const Value& object, const ObjectFault& fault) {
   const Value& spec = object["spec"];
-  if (fault.kind == ObjectFaultKind::kTaint) {
+  if (fault.kind == FaultKind::kTaint) {
     return object.With({"spec", "taints"},
                        spec["taints"].Append(api::Obj({{"key", kTaintKey}, {"effect", fault.effect}})));
   }
-  if (fault.kind != ObjectFaultKind::kFailPods) return api::ApplyMergePatch(object, fault.patch);
+  if (fault.kind != FaultKind::kFailPods) return api::ApplyMergePatch(object, fault.patch);
   std::vector<Value> containers;
   for (const Value& container : spec["containers"].items()) containers.push_back(container.With("image", kNoImage));
   return object.With({"spec", "containers"}, Value::Array(std::move(containers)));
@@ -90,7 +90,7 @@ void EditObject(client::KubeClient& client, const client::ObjectRef& ref, const 
     }
     const Value edited = Edited(object, fault);
     if (edited == object) return Status(Code::kFailedPrecondition, "the patch does not change " + name);
-    const Value back = fault.kind == ObjectFaultKind::kTaint ? Value() : api::DiffMergePatch(edited, object);
+    const Value back = fault.kind == FaultKind::kTaint ? Value() : api::DiffMergePatch(edited, object);
     return edited.With({"metadata", "annotations", kUndoAnnotation},
                        api::ToJson(api::Obj({{"by", owner}, {"patch", back}})));
   };

@@ -24,33 +24,6 @@ namespace {
 constexpr Duration kRetry = 1s;
 const client::ObjectRef kAllPods = {client::kPods, "", "", ""};
 
-const std::vector<ObjectFaultInfo> kFaults = {
-    {ObjectFaultKind::kDeletePods, "delete-pods", "deletes pods"},
-    {ObjectFaultKind::kEvictPods, "evict-pods", "evicts pods, as far as their disruption budgets allow it"},
-    {ObjectFaultKind::kCordon, "cordon", "lets no new pods onto nodes", /*on_nodes=*/true, /*lasts=*/true},
-    {ObjectFaultKind::kDrain, "drain", "the same, and evicts their pods but for those of DaemonSets", /*on_nodes=*/true,
-     /*lasts=*/true},
-    {.kind = ObjectFaultKind::kTaint,
-     .name = "taint",
-     .summary = "taints nodes (effect), which by default evicts their pods",
-     .on_nodes = true,
-     .lasts = true},
-    {.kind = ObjectFaultKind::kFailPods,
-     .name = "fail-pods",
-     .summary = "pods stay, and cannot run: they get an image that does not exist",
-     .lasts = true},
-    {.kind = ObjectFaultKind::kChangeObject,
-     .name = "change-object",
-     .summary = "changes any object, and changes it back (object, patch)",
-     .lasts = true,
-     .of_one = true},
-    {.kind = ObjectFaultKind::kDeleteObject,
-     .name = "delete-object",
-     .summary = "deletes an object of the experiment, and creates it again (object)",
-     .lasts = true,
-     .of_one = true},
-};
-
 Status StatusOf(const api::ApiStatus& status) { return {Code::kUnavailable, status.message()}; }
 
 bool ToleratesOurTaint(const Value& pod) {
@@ -78,12 +51,6 @@ bool StaysOnNode(const Value& pod) {
   return std::ranges::any_of(owners, [](const Value& owner) { return owner["kind"].AsString() == "DaemonSet"; });
 }
 
-const std::vector<ObjectFaultInfo>& ObjectFaults() { return kFaults; }
-
-const ObjectFaultInfo& InfoOf(ObjectFaultKind kind) {
-  return *std::ranges::find(ObjectFaults(), kind, &ObjectFaultInfo::kind);
-}
-
 // Kept by the calls that are under way.
 class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
  public:
@@ -94,7 +61,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
         random_(random),
         run_(ground.run),
         retry_(ground.cluster.env()) {
-    if (!InfoOf(fault_.kind).of_one) return;
+    if (!fault_.of_one()) return;
     // Nothing may pump once the fault begins.
     World world(cluster_);
     for (const Value& object : fault_.recreated.empty() ? std::vector{fault_.object} : fault_.recreated) {
@@ -103,7 +70,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   }
 
   void Begin(Completion<Result<std::vector<std::string>>> done) {
-    const bool on_nodes = InfoOf(fault_.kind).on_nodes;
+    const bool on_nodes = fault_.on_nodes();
     const client::ObjectRef all =
         on_nodes ? client::ObjectRef{client::kNodes, "", "", ""} : client::ObjectRef{client::kPods, fault_.ns, "", ""};
     const auto begun = [self = shared_from_this(), done = std::move(done)](const Result<Names>& hit) {
@@ -190,7 +157,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   }
 
   void Choose(const Value& objects, const Completion<Result<Names>>& done) {
-    const bool on_nodes = InfoOf(fault_.kind).on_nodes;
+    const bool on_nodes = fault_.on_nodes();
     const auto selector = api::Selector::Parse(fault_.selector);
     if (!selector.ok()) return done(selector.status());
     std::vector<Value> able;
@@ -207,9 +174,8 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     random_.Shuffle(able);
     able.resize(fault_.share.Of(able.size()));
     if (Status allowed = Take(able, objects.size()); !allowed.ok()) return done(allowed);
-    const bool is_taint = fault_.kind == ObjectFaultKind::kTaint;
-    if (fault_.kind != ObjectFaultKind::kDrain && !(is_taint && fault_.effect == "NoExecute"))
-      return HitAll(able, done);
+    const bool is_taint = fault_.kind == FaultKind::kTaint;
+    if (fault_.kind != FaultKind::kDrain && !(is_taint && fault_.effect == "NoExecute")) return HitAll(able, done);
     cluster_.client().List(
         kAllPods, {}, [self = shared_from_this(), able, is_taint, done](const ApiResult<Value>& pods) {
           if (!pods.ok()) return done(StatusOf(pods.error()));
@@ -238,7 +204,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
 
   // As far as the limits of the experiment allow it.
   Status Take(const std::vector<Value>& chosen, size_t all) {
-    if (!InfoOf(fault_.kind).on_nodes) return radius_.TakePods(chosen.size(), all);
+    if (!fault_.on_nodes()) return radius_.TakePods(chosen.size(), all);
     Names names;
     for (const Value& node : chosen) names.push_back(node["metadata"]["name"].str());
     const Status taken = radius_.TakeNodes(names, all);
@@ -286,28 +252,27 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   void Hit(const Value& object, Completion<Status> done) {
     const std::string name = object["metadata"]["name"].str();
     switch (fault_.kind) {
-      case ObjectFaultKind::kDeletePods:
+      case FaultKind::kDeletePods:
         return cluster_.client().Delete(
             client::RefTo(client::kPods, object),
             {.grace_period_seconds = fault_.grace_period_seconds, .precondition_uid = object["metadata"]["uid"].str()},
             [done = std::move(done)](const ApiResult<Value>& result) {
               done(result.ok() ? Status::Ok() : StatusOf(result.error()));
             });
-      case ObjectFaultKind::kEvictPods:
+      case FaultKind::kEvictPods:
         return Evict(object, [done = std::move(done)](const ApiResult<Value>& result) {
           done(result.ok() ? Status::Ok() : StatusOf(result.error()));
         });
-      case ObjectFaultKind::kTaint: return Edit(client::RefTo(client::kNodes, object), done);
-      case ObjectFaultKind::kFailPods: return Edit(client::RefTo(client::kPods, object), done);
-      case ObjectFaultKind::kChangeObject: return Edit(*refs_.front(), done);
-      case ObjectFaultKind::kDeleteObject: return DeleteNamed(std::move(done));
-      case ObjectFaultKind::kCordon:
-      case ObjectFaultKind::kDrain: break;
+      case FaultKind::kTaint: return Edit(client::RefTo(client::kNodes, object), done);
+      case FaultKind::kFailPods: return Edit(client::RefTo(client::kPods, object), done);
+      case FaultKind::kChangeObject: return Edit(*refs_.front(), done);
+      case FaultKind::kDeleteObject: return DeleteNamed(std::move(done));
+      default: break;  // cordon and drain
     }
     Mark(name, true, [self = shared_from_this(), name, done = std::move(done)](const ApiResult<Value>& result) {
       // Without an answer it may have been done.
       if (result.ok() || client::IsUnreachable(result.error())) self->cordoned_.push_back(name);
-      if (result.ok() && self->fault_.kind == ObjectFaultKind::kDrain) self->Empty();
+      if (result.ok() && self->fault_.kind == FaultKind::kDrain) self->Empty();
       done(result.ok() ? Status::Ok() : StatusOf(result.error()));
     });
   }

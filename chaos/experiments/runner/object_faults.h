@@ -9,47 +9,27 @@
 
 #include "chaos/experiments/runner/safety.h"
 #include "fixtures/cluster/cluster.h"
+#include "fixtures/faults/fault_table.h"
 #include "reference/api/value.h"
 #include "reference/base/random.h"
 #include "reference/base/status.h"
 
 namespace kp::chaos {
 
-enum class ObjectFaultKind : unsigned char {
-  kDeletePods,
-  kEvictPods,
-  kCordon,
-  kDrain,
-  kTaint,
-  kFailPods,
-
-  kChangeObject,
-  kDeleteObject
-};
-
-struct ObjectFaultInfo {
-  ObjectFaultKind kind;
-  std::string_view name;
-  std::string_view summary;
-  bool on_nodes = false;  // else on pods
-  bool lasts = false;
-  bool of_one = false;  // hits one object of any kind, by its name
-};
-
-const std::vector<ObjectFaultInfo>& ObjectFaults();
-const ObjectFaultInfo& InfoOf(ObjectFaultKind kind);
-
-struct ObjectFault {
-  ObjectFaultKind kind = ObjectFaultKind::kDeletePods;
+// A fault of Scope::kObject, with the objects that it chooses from.
+struct ObjectFault : Fault {
   std::string ns;
   std::string selector;
   Share share;
-  std::string effect = {};  // of a taint
-  api::Value object = {};   // the type and name of one
-  api::Value patch = {};
+  std::string effect = {};                 // of a taint
+  api::Value object = {};                  // the type and name of one
   std::vector<api::Value> recreated = {};  // after its deletion, in this order
   std::vector<std::string> names = {};     // of the only pods or nodes that it may hit; none: any
   int64_t grace_period_seconds = -1;       // of a deletion; -1: that of the pod
+
+  const FaultInfo& info() const { return InfoOf(kind, Scope::kObject); }
+  bool on_nodes() const { return info().Has(fixtures::kOnNodes); }
+  bool of_one() const { return info().Has(fixtures::kOnOneObject); }
 };
 
 // True of every object if there are no names.

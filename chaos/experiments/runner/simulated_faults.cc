@@ -18,44 +18,35 @@ struct Counterpart {
   Kind kind;
   unsigned stages;
   unsigned victims;
-  std::string_view how;
 };
 
-constexpr std::string_view kLost = "what the pod's servers and probes exchange comes 200 ms later each time it is hit";
-constexpr std::string_view kLate = "what the pod's servers and probes exchange is late, and stays in order";
-constexpr std::string_view kRequests = "requests to the pod's servers, and its probes, meet it";
-constexpr std::string_view kStreams = "connections to the pod's servers, and its probes, meet it";
-constexpr std::string_view kCalls = "the container's servers meet it when they accept, read or write";
-constexpr std::string_view kClock = "the simulated clock of a kubelet; containers have none";
-
 constexpr Counterpart kCounterparts[] = {
-    {kKill, Kind::kKill, 0, kPodsOf, "the simulated container ends with 137"},
-    {kOomKill, Kind::kOomKill, 0, kPodsOf, "the simulated container ends as OOMKilled"},
-    {kPause, Kind::kPause, kAllStages, kPodsOf, "the container's servers do not answer, and only SIGKILL ends it"},
-    {kCpu, Kind::kCpu, 0, kPodsOf, "the container's usage rises up to its limit; nothing becomes slower"},
-    {kMemory, Kind::kMemory, 0, kPodsOf | kNodeItself, "the usage rises, and a container beyond its limit is killed"},
-    {kFullDisk, Kind::kDisk, 0, kNodeItself, "the kubelet measures less room on the node's one disk; no write fails"},
-    {kPartition, Kind::kDrop, kAllStages, kPodsOf, "nothing reaches the pod's servers, and its probes fail"},
-    {kLoss, Kind::kDrop, kAllStages, kPodsOf, kLost},
-    {kCorrupt, Kind::kDrop, kAllStages, kPodsOf, kLost},
-    {kReset, Kind::kReset, kAllStages, kPodsOf, kStreams},
-    {kBandwidth, Kind::kThrottle, PodFault::kIn | PodFault::kOut, kPodsOf, kLate},
-    {kDelay, Kind::kDelay, kAllStages, kPodsOf, kLate},
-    {kJitter, Kind::kDelay, kAllStages, kPodsOf, kLate},
-    {kReorder, Kind::kDelay, kAllStages, kPodsOf, kLate},
-    {kHttpAbort, Kind::kAbort, PodFault::kRequest, kPodsOf,
-     "the pod's servers close the connection without a response"},
-    {kHttpDelay, Kind::kLateRequest, PodFault::kRequest, kPodsOf, kRequests},
-    {kHttpError, Kind::kAnswer, PodFault::kRequest, kPodsOf, kRequests},
-    {kHttpRewrite, Kind::kRewrite, PodFault::kRequest, kPodsOf, kRequests},
-    {kCutStream, Kind::kCut, PodFault::kOut, kPodsOf, kStreams},
-    {kSliceStream, Kind::kSlice, PodFault::kOut, kPodsOf, kStreams},
-    {kSlowClose, Kind::kSlowClose, PodFault::kOut, kPodsOf, kStreams},
-    {kSyscallError, Kind::kReset, 0, kPodsOf, kCalls},
-    {kSyscallDelay, Kind::kDelay, 0, kPodsOf, kCalls},
-    {kNoDescriptors, Kind::kDrop, PodFault::kAccept, kPodsOf, "the container's servers accept no connection"},
-    {kClockSkew, {}, 0, kComponentOf, kClock},
-    {kClockStrobe, {}, 0, kComponentOf, kClock},
+    {kKill, Kind::kKill, 0, kPodsOf},
+    {kOomKill, Kind::kOomKill, 0, kPodsOf},
+    {kPause, Kind::kPause, kAllStages, kPodsOf},
+    {kCpu, Kind::kCpu, 0, kPodsOf},
+    {kMemory, Kind::kMemory, 0, kPodsOf | kNodeItself},
+    {kFullDisk, Kind::kDisk, 0, kNodeItself},
+    {kPartition, Kind::kDrop, kAllStages, kPodsOf},
+    {kLoss, Kind::kDrop, kAllStages, kPodsOf},
+    {kCorrupt, Kind::kDrop, kAllStages, kPodsOf},
+    {kReset, Kind::kReset, kAllStages, kPodsOf},
+    {kBandwidth, Kind::kThrottle, PodFault::kIn | PodFault::kOut, kPodsOf},
+    {kDelay, Kind::kDelay, kAllStages, kPodsOf},
+    {kJitter, Kind::kDelay, kAllStages, kPodsOf},
+    {kReorder, Kind::kDelay, kAllStages, kPodsOf},
+    {kHttpAbort, Kind::kAbort, PodFault::kRequest, kPodsOf},
+    {kHttpDelay, Kind::kLateRequest, PodFault::kRequest, kPodsOf},
+    {kHttpError, Kind::kAnswer, PodFault::kRequest, kPodsOf},
+    {kHttpRewrite, Kind::kRewrite, PodFault::kRequest, kPodsOf},
+    {kCutStream, Kind::kCut, PodFault::kOut, kPodsOf},
+    {kSliceStream, Kind::kSlice, PodFault::kOut, kPodsOf},
+    {kSlowClose, Kind::kSlowClose, PodFault::kOut, kPodsOf},
+    {kSyscallError, Kind::kReset, 0, kPodsOf},
+    {kSyscallDelay, Kind::kDelay, 0, kPodsOf},
+    {kNoDescriptors, Kind::kDrop, PodFault::kAccept, kPodsOf},
+    {kClockSkew, {}, 0, kComponentOf},
+    {kClockStrobe, {}, 0, kComponentOf},
 };
 
 const Counterpart* CounterpartOf(NodeFaultKind kind) {
@@ -97,11 +88,6 @@ std::string WhatIsLacking(const NodeBreakPlan& plan) {
 }
 
 }  // namespace
-
-std::string_view HowSimulated(NodeFaultKind kind) {
-  const Counterpart* counterpart = CounterpartOf(kind);
-  return counterpart == nullptr ? "" : counterpart->how;
-}
 
 Status CheckSimulated(const NodeBreakPlan& plan) {
   const std::string lacking = WhatIsLacking(plan);

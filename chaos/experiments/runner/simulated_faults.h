@@ -10,9 +10,6 @@
 
 namespace kp::chaos {
 
-// What it does there, for people; "": the simulator does not have it.
-std::string_view HowSimulated(NodeFaultKind kind);
-
 // kUnimplemented says what of the plan the simulator lacks.
 Status CheckSimulated(const NodeBreakPlan& plan);
 

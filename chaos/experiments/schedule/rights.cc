@@ -120,15 +120,15 @@ class RightsBuilder {
       Allow(OrderRef(""), {"create", "list", "patch", "delete"});
     }
     // Stale reads begin at the latest revision, which any list has.
-    if (fault.api && fault.api->kind == ApiBreakKind::kStaleReads) Allow({client::kNamespaces, "", "", ""}, {"list"});
+    if (fault.api && fault.api->kind == FaultKind::kStaleReads) Allow({client::kNamespaces, "", "", ""}, {"list"});
     return fault.object ? AllowObjectFault(*fault.object) : Status::Ok();
   }
 
   Status AllowObjectFault(const ObjectFault& fault) {
-    using enum ObjectFaultKind;
+    using enum FaultKind;
     if (fault.kind == kChangeObject) return AllowOn(fault.object, {"get", "patch"});
     if (fault.kind == kDeleteObject) return Status::Ok();  // one of the experiment's own
-    const ObjectRef all = InfoOf(fault.kind).on_nodes ? kNodes : ObjectRef{client::kPods, fault.ns, "", ""};
+    const ObjectRef all = fault.on_nodes() ? kNodes : ObjectRef{client::kPods, fault.ns, "", ""};
     Allow(all, {"list"});
     for (const std::string& name : fault.names.empty() ? std::vector<std::string>{""} : fault.names) {
       const ObjectRef each{all.resource, all.ns, name, fault.kind == kEvictPods ? "eviction" : ""};

@@ -49,7 +49,8 @@ StepCourse::StepCourse(fixtures::Cluster& cluster, UpgradeStep step, const StepO
 std::string StepCourse::node() const { return step_.process.substr(step_.process.find('-') + 1); }
 
 void StepCourse::Drain() {
-  const ObjectFault fault{.kind = ObjectFaultKind::kDrain, .selector = "kubernetes.io/hostname=" + node()};
+  ObjectFault fault{{FaultKind::kDrain}};
+  fault.selector = "kubernetes.io/hostname=" + node();
   drain_ = std::make_unique<ActiveObjectFault>(ExperimentGround{cluster_, unlimited_, ""}, fault, Random(1));
   const auto drained = [this](const Status& status) {
     status.ok() ? Stop() : Finish({Code::kFailedPrecondition, "its node is not drained: " + status.message()});

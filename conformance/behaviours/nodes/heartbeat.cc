@@ -146,7 +146,8 @@ BEHAVIOUR("nodes/failure/a-set-clock-gives-no-node-up") {
   Value renewed = LeaseOf(t, NameOf(nodes[0]))["spec"]["renewTime"];
   t.Eventually(
       "a lease is renewed", [&] { return !(LeaseOf(t, NameOf(nodes[0]))["spec"]["renewTime"] == renewed); }, 15s);
-  const fixtures::Fault skew{fixtures::FaultKind::kClockSkew, "controller-manager-0", "", 5min};
+  const fixtures::Fault skew{
+      .kind = fixtures::FaultKind::kClockSkew, .process = "controller-manager-0", .amount = 5min};
   Status set = t.cluster().faults()->Begin(skew);
   if (!set.ok()) t.NotApplicable(set.message());
   t.Always(

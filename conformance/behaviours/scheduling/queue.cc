@@ -155,7 +155,8 @@ BEHAVIOUR("scheduling/assign/a-lost-binding-is-made-again") {
 BEHAVIOUR("scheduling/assign/a-binding-without-an-answer-keeps-its-room") {
   const std::string node = BareNode(t, {.cpu = "1"});
   fixtures::FaultPort* faults = t.cluster().faults();
-  (void)faults->Begin({fixtures::FaultKind::kDelay, "apiserver-0", "scheduler-0", 2s});
+  (void)faults->Begin(
+      {.kind = fixtures::FaultKind::kDelay, .process = "apiserver-0", .peer = "scheduler-0", .amount = 2s});
   for (const char* name : {"a", "b"}) t.MustCreate(kPods, WithRequest(PodFor(name, node), "cpu", "1"));
   const auto bound = [&] { return std::ranges::count_if(t.MustList(kPods), IsBound); };
   t.Eventually("one has the node", [&] { return bound() == 1; });

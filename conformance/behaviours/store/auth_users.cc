@@ -28,7 +28,8 @@ class LateMember {
     while (Api(api, late).Do(pb::StatusRequest()).header().member_id() == leader) ++late;
     for (int i = 0; i < 3; ++i) {
       if (i == late) continue;
-      (void)api.t().cluster().faults()->Begin({fixtures::FaultKind::kDelay, Name(i), Name(late), 200ms});
+      (void)api.t().cluster().faults()->Begin(
+          {.kind = fixtures::FaultKind::kDelay, .process = Name(i), .peer = Name(late), .amount = 200ms});
     }
     member_.emplace(api, late);
     other_.emplace(api, (late + 1) % 3);
