@@ -80,7 +80,12 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
  private:
   void OnHeaders(int status, const Headers& headers) override {
-    const bool carried_out = status < 300 && IsWrite(call_.request);
+    if (call_.own.on_response && !call_.own.on_response(status)) {
+      dropped_ = true;
+      return;
+    }
+    const bool carried_out =
+        (status < 300 && IsWrite(call_.request)) || call_.own.faults.contains(FaultKind::kLostAnswer);
     if (carried_out && door_.Hit(FaultKind::kLostAnswer, call_) != nullptr) {
       dropped_ = true;
       return Refuse(*call_.responder, 504, "Timeout", "request did not complete within the allotted timeout");
@@ -146,12 +151,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 };
 
 ApiDoor::ApiDoor(runtime::Env& env, BrokenApi& broken, client::KubeClient& api, const ApiDoorOptions& options)
-    : env_(env),
-      broken_(broken),
-      api_(api),
-      name_(options.name),
-      guarded_(options.guarded),
-      random_(env.random().Fork("api-door/" + options.name)) {
+    : env_(env), broken_(broken), api_(api), options_(options), random_(env.random().Fork("api-door/" + options.name)) {
   broken_.Add(*this);
 }
 
@@ -166,7 +166,7 @@ Result<std::unique_ptr<ApiDoor>> ApiDoor::Open(runtime::Env& env, BrokenApi& bro
 
 Status ApiDoor::Listen() {
   transport::HttpServerOptions options;
-  if (guarded_) {
+  if (options_.guarded) {
     const auto credentials = fixtures::Credentials::Real(env_.Wall(), {kHere, "localhost"});
     options.tls = credentials.ServerTls();
     options.tls.ca_pem.clear();  // clients show a token instead
@@ -177,7 +177,7 @@ Status ApiDoor::Listen() {
   }
   auto server = transport::HttpServer::Create(
       env_, options, [this](transport::HttpRequest request, std::shared_ptr<HttpResponder> responder) {
-        if (guarded_ && request.headers.Get("authorization") != "Bearer " + token_) {
+        if (options_.guarded && request.headers.Get("authorization") != "Bearer " + token_) {
           return Refuse(*responder, 401, "Unauthorized", "Unauthorized");
         }
         Call call = CallOf(std::move(request), std::move(responder));
@@ -194,12 +194,12 @@ client::KubeClientOptions ApiDoor::Way() const {
   client::KubeClientOptions way;
   way.servers = {server_->Address()};
   way.bearer_token = token_;
-  if (guarded_) way.tls.mode = transport::TlsOptions::Mode::kTls;
+  if (options_.guarded) way.tls.mode = transport::TlsOptions::Mode::kTls;
   way.tls.ca_pem = ca_pem_;
   return way;
 }
 
-std::string ApiDoor::Url() const { return (guarded_ ? "https://" : "http://") + server_->Address(); }
+std::string ApiDoor::Url() const { return (options_.guarded ? "https://" : "http://") + server_->Address(); }
 
 ApiDoor::Call ApiDoor::CallOf(transport::HttpRequest request, std::shared_ptr<HttpResponder> responder) const {
   Call call{std::move(request), std::move(responder)};
@@ -210,8 +210,10 @@ ApiDoor::Call ApiDoor::CallOf(transport::HttpRequest request, std::shared_ptr<Ht
   const std::string_view watch = call.request.Query("watch");
   call.watches = call.request.method == "GET" && (watch == "true" || watch == "1");
   call.streams_list = call.watches && call.request.Query("sendInitialEvents") == "true";
-  call.lists_cached = call.request.method == "GET" && !call.watches && !is_one && !resource.empty() &&
-                      call.request.Query("resourceVersion") == "0";
+  call.lists_since = call.request.method == "GET" && !call.watches && !is_one && !resource.empty() &&
+                     call.request.HasQuery("resourceVersion");
+  call.lists_cached = call.lists_since && call.request.Query("resourceVersion") == "0";
+  if (options_.intercept) call.own = options_.intercept(call.request);
   return call;
 }
 
@@ -220,18 +222,19 @@ bool ApiDoor::Draws(const Fault& what) {
 }
 
 BrokenApi::Entry* ApiDoor::Find(FaultKind kind, const Call& call) {
-  return broken_.Find(kind, {name_, call.user, call.user_agent}, call.resource);
+  return broken_.Find(kind, {options_.name, call.user, call.user_agent}, call.resource);
 }
 
 const BrokenApi::Entry* ApiDoor::Hit(FaultKind kind, const Call& call) {
-  BrokenApi::Entry* found = broken_.Find(kind, {name_, call.user, call.user_agent}, call.resource,
+  if (const auto own = call.own.faults.find(kind); own != call.own.faults.end()) return &own->second;
+  BrokenApi::Entry* found = broken_.Find(kind, {options_.name, call.user, call.user_agent}, call.resource,
                                          [this](const Fault& what) { return Draws(what); });
   if (found != nullptr) ++found->effects;
   return found;
 }
 
 void ApiDoor::Handle(Call call) {
-  if ((call.watches || call.lists_cached) && Hit(FaultKind::kMissedEvents, call) != nullptr) {
+  if ((call.watches || call.lists_since) && Hit(FaultKind::kMissedEvents, call) != nullptr) {
     held_.push_back(std::move(call));
     return;
   }
@@ -253,13 +256,14 @@ bool ApiDoor::Refuses(const Call& call) {
     Refuse(*call.responder, code, reason, "the server is currently unable to handle the request");
   } else if (!call.watches && call.resource != "leases" && Hit(FaultKind::kThrottle, call) != nullptr) {
     Refuse(*call.responder, 429, "TooManyRequests", "too many requests, please try again later");
-  } else if (is_update && Hit(FaultKind::kConflict, call) != nullptr) {
+  } else if ((is_update || call.own.faults.contains(FaultKind::kConflict)) &&
+             Hit(FaultKind::kConflict, call) != nullptr) {
     Refuse(*call.responder, 409, "Conflict",
            "the object has been modified; please apply your changes to the latest version and try again");
   } else if (!call.request.Query("continue").empty() && Hit(FaultKind::kExpiredList, call) != nullptr) {
     Refuse(*call.responder, 410, "Expired", "the provided continue parameter is too old to display a consistent list");
-  } else if (call.streams_list &&
-             (Find(FaultKind::kStaleReads, call) != nullptr || Find(FaultKind::kNoBookmarks, call) != nullptr)) {
+  } else if (call.streams_list && (!options_.streams_lists || Find(FaultKind::kStaleReads, call) != nullptr ||
+                                   Find(FaultKind::kNoBookmarks, call) != nullptr)) {
     // Its client lists then.
     Refuse(*call.responder, 422, "Invalid", "sendInitialEvents: Forbidden: lists are not streamed here");
   } else {
@@ -324,7 +328,7 @@ void ApiDoor::CutWatches(const Fault& what, bool expired) {
   for (const auto& [id, relay] : relays_) {
     const Call& call = relay->call();
     const bool is_meant = what.resource.empty() || what.resource == call.resource;
-    if (!call.watches || !is_meant || !Fits(what.process, {name_, call.user, call.user_agent})) continue;
+    if (!call.watches || !is_meant || !Fits(what.process, {options_.name, call.user, call.user_agent})) continue;
     if (expired) {
       expired_.insert(WatchKey(call.user_agent, call.request.path));
       Hit(what.kind, call);

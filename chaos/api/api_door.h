@@ -16,10 +16,19 @@
 
 namespace kp::chaos {
 
+// Faults for a single request, in addition to those of the BrokenApi.
+struct Interception {
+  std::map<FaultKind, BrokenApi::Entry> faults;
+  // Is given the status of the API server's response. If it returns false, the client gets no response.
+  std::function<bool(int status)> on_response;
+};
+
 struct ApiDoorOptions {
   std::string name;  // of the client, see ApiCaller
   // Others can reach it as well: it speaks TLS, and its client shows a token. Not in the simulator.
   bool guarded = false;
+  bool streams_lists = true;  // otherwise its client has to list before it watches
+  std::function<Interception(const transport::HttpRequest&)> intercept = nullptr;
 };
 
 class ApiDoor final : private BrokenApi::Observer {
@@ -46,7 +55,9 @@ class ApiDoor final : private BrokenApi::Observer {
     std::string resource;
     bool watches = false;
     bool streams_list = false;  // a watch that begins with all there is
+    bool lists_since = false;   // a list that names a resourceVersion, as those of informers do
     bool lists_cached = false;  // a list that any cache may answer
+    Interception own = {};
   };
 
   ApiDoor(runtime::Env& env, BrokenApi& broken, client::KubeClient& api, const ApiDoorOptions& options);
@@ -71,8 +82,7 @@ class ApiDoor final : private BrokenApi::Observer {
   runtime::Env& env_;
   BrokenApi& broken_;
   client::KubeClient& api_;
-  const std::string name_;
-  const bool guarded_;
+  const ApiDoorOptions options_;
   std::string token_;   // of a guarded one
   std::string ca_pem_;  // the same
   Random random_;

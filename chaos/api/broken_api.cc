@@ -1,5 +1,7 @@
 #include "chaos/api/broken_api.h"
 
+#include <algorithm>
+
 namespace kp::chaos {
 
 bool Fits(std::string_view client, const ApiCaller& caller) {
@@ -22,7 +24,12 @@ uint64_t BrokenApi::End(uint64_t number) {
   const Entry ended = found->second;
   entries_.erase(found);
   for (Observer* door : doors_) door->OnEnd(ended.what);
+  past_effects_ += ended.effects;
   return ended.effects;
+}
+
+bool BrokenApi::had_effect() const {
+  return past_effects_ > 0 || std::ranges::any_of(entries_, [](const auto& entry) { return entry.second.effects > 0; });
 }
 
 BrokenApi::Entry* BrokenApi::Find(FaultKind kind, const ApiCaller& caller, std::string_view resource,

@@ -40,6 +40,8 @@ class BrokenApi {
   uint64_t Begin(const Fault& what, const std::string& revision);
   // How many requests or events it has hit.
   uint64_t End(uint64_t number);
+  // Whether any fault has hit something so far.
+  bool had_effect() const;
 
   // The first of this kind that fits, and of which `hits` is true; null: there is none. Its effects are the caller's to
   // count.
@@ -53,6 +55,7 @@ class BrokenApi {
   std::map<uint64_t, Entry> entries_;
   std::vector<Observer*> doors_;
   uint64_t last_ = 0;
+  uint64_t past_effects_ = 0;
 };
 
 // Whether a break that names `client` hits this caller.

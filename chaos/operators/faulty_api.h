@@ -1,15 +1,14 @@
-// The API of a cluster as one client sees it: a proxy that passes everything on, but for the faults of a plan.
+// The API as an operator sees it during a hunt. It counts the operator's writes, and chooses the faults that the API
+// proxy injects at each of them.
 #pragma once
 
-#include <deque>
-#include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "chaos/api/api_door.h"
 #include "chaos/operators/api_faults.h"
 #include "reference/client/kube.h"
 #include "reference/transport/http.h"
@@ -27,17 +26,16 @@ class FaultyApi {
   // `kill`: the client has to crash now. It may ask this object for nothing meanwhile.
   static Result<std::unique_ptr<FaultyApi>> Start(runtime::Env& env, const client::KubeClientOptions& server,
                                                   runtime::Task kill);
-  ~FaultyApi();
 
   // In cleartext, without credentials: "127.0.0.1:40001".
-  std::string Address() const { return server_->Address(); }
+  std::string Address() const { return door_->Way().servers.front(); }
 
   // From now on, writes are counted anew, and these faults wait for theirs. `revision` is the one before this step.
   void BeginStep(const std::vector<TimedApiFault>& faults, const std::string& revision);
   // Ends all watches. Until ReleaseEvents, no other begins, and nothing is listed.
   void HoldEvents();
   void ReleaseEvents();
-  void DelayEvents(bool delay) { slow_ = delay; }
+  void DelayEvents(bool delay);
 
   // Leases and events are none.
   const std::vector<ApiWrite>& writes() const { return writes_; }  // of this step
@@ -49,35 +47,20 @@ class FaultyApi {
     paths_.clear();
     last_new_path_.reset();
   }
-  bool fired() const { return fired_; }  // whether any fault has had an effect
+  bool fired() const { return fired_ || broken_.had_effect(); }  // whether any fault has had an effect
 
  private:
-  class Relay;
-  struct Call {
-    transport::HttpRequest request;
-    std::shared_ptr<transport::HttpResponder> responder;
-    int write = -1;  // its place among the writes
-    bool watches = false;
-  };
-
-  FaultyApi(runtime::Env& env, runtime::Task kill);
-  void Handle(transport::HttpRequest request, std::shared_ptr<transport::HttpResponder> responder);
-  bool RefusesWrite(const Call& call);
-  void Forward(Call call);
-  // What happens instead of passing the answer on; false: nothing.
-  bool AfterWrite(const Call& call, int status);
-  bool IsDue(FaultKind fault, int write);
-  std::string TargetOf(const Call& call);
-  void CutWatches();
-  // On the next turn, unless this object has gone by then.
-  void Later(runtime::Task task);
+  FaultyApi(runtime::Env& env, runtime::Task kill) : env_(env), kill_(std::move(kill)) {}
+  Interception Intercept(const transport::HttpRequest& request);
+  // Returns false if the operator must not see the response. Writes are numbered from 1.
+  bool OnWritten(size_t write, int status);
+  bool IsDue(FaultKind fault, size_t write) const;
 
   runtime::Env& env_;
   const runtime::Task kill_;
-  std::unique_ptr<transport::HttpServer> server_;
-  std::unique_ptr<transport::HttpClient> client_;
-  std::map<uint64_t, std::unique_ptr<Relay>> relays_;
-  uint64_t next_relay_ = 0;
+  BrokenApi broken_;
+  std::unique_ptr<client::KubeClient> client_;
+  std::unique_ptr<ApiDoor> door_;
   std::vector<TimedApiFault> faults_;
   std::vector<ApiWrite> writes_;
   Time last_write_{};
@@ -85,14 +68,12 @@ class FaultyApi {
   std::optional<Time> last_new_path_;
   Time throttled_until_{};
   std::string revision_;
-  bool stale_ = false;                  // the first list of each path is that of `revision_`
-  std::set<std::string> listed_;        // since then
-  std::multiset<std::string> expired_;  // watches that cannot be resumed
-  bool holds_ = false;
-  std::deque<Call> held_;
-  bool slow_ = false;
+  bool stale_ = false;            // the first list of each path is that of `revision_`
+  std::set<std::string> listed_;  // since then
+  uint64_t holding_ = 0;          // a fault of `broken_`, or 0
+  uint64_t delaying_ = 0;         // a fault of `broken_`, or 0
   bool fired_ = false;
-  std::shared_ptr<char> here_ = std::make_shared<char>();
+  Alive alive_;
 };
 
 }  // namespace kp::chaos
