@@ -197,18 +197,17 @@ class Agents(unittest.TestCase):
                        "full-disk all of the pods: .*took 8 MiB, left 0 KiB",
                        "memory all of the pods: .*used [12]. MiB",
                        "partition 1 of the nodes: node-1 hit [0-9]+ packet", "pause 1 of the nodes: .*stood still",
-                       "kill 1 of the nodes: node-1 killed", "cpu all of the pods: node-. used .* of CPU time"):
+                       "kill the kubelet of 1 of the nodes: node-1 killed", "cpu all of the pods: node-. used .* of CPU time"):
             self.assertRegex(said, effect)
         self.assertIn("nothing is left of the experiment", said)
         self.assertEqual(self.admin.call(NAMESPACE + "/configmaps?labelSelector=chaos.kubeproof/run")["items"], [])
 
     def test_runs_an_experiment_of_the_library(self) -> None:
-        """Its target `kubelet-node-1` is a process in the simulator."""
         done = subprocess.run([program, "chaos", "run", "node-frozen", "--kubeconfig=" + self.cluster.kubeconfig,
                                "--allow-disruptive", f"--output={self.folder}/out"], capture_output=True, text=True,
                               check=False, timeout=200)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assertRegex(done.stdout, "node-1 [0-9]+ threads? stood still")
+        self.assertRegex(done.stdout, "node-. [0-9]+ threads? stood still")
 
     def test_plans_say_what_agents_need_and_lack(self) -> None:
         nodes = {"objects": {"kind": "Node"}, "fault": "loss"}
@@ -258,9 +257,9 @@ class OnThisMachine(unittest.TestCase):
 
     def test_cuts_a_kubelet_off_as_the_simulator_does(self) -> None:
         with open(os.path.join(os.path.dirname(__file__), "../experiments/node-unreachable.yaml"), "rb") as file:
-            code, said = self.chaos("run", yaml.safe_load(file))
+            code, said = self.chaos("run", yaml.safe_load(file.read().replace(b"70s", b"12s")))
         self.assertEqual(code, 0, said)
-        self.assertRegex(said, "node-1 hit [0-9]+ packet")
+        self.assertRegex(said, "node-. hit [0-9]+ packet")
 
     def test_cuts_a_pod_off_as_the_simulator_does(self) -> None:
         with open(os.path.join(os.path.dirname(__file__), "../experiments/pod-partition.yaml"), "rb") as file:

@@ -50,6 +50,7 @@ void GiveLinksOfKubeletsToAgents(Experiment& experiment) {
 Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
   const Ground& ground = flags.trial.ground;
   Result<Experiment> experiment = ReadExperiment(name, flags.targets);
+  if (experiment.ok()) experiment = InNamespaceOf(ground, *experiment);
   if (!experiment.ok()) return experiment;
   if (ground.foreign()) {
     experiment->UseAgents();
@@ -130,6 +131,8 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     parser.Text("time-zone", &flags.schedule.time_zone);
     parser.Text("image", &flags.schedule.image);
     parser.Text("namespace", &flags.schedule.ns);
+  } else {
+    parser.Text("namespace", &flags.trial.ground.ns);
   }
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
@@ -160,6 +163,7 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
     std::printf("  %s, %s\n    %s\n", step.fault.c_str(), step.when.c_str(), step.effect.c_str());
     std::printf("    %s\n", step.mechanism.c_str());
     if (!step.targets.empty()) std::printf("    chosen among: %s\n", Join(step.targets, ", ").c_str());
+    for (const std::string& note : step.notes) std::printf("    %s\n", note.c_str());
     std::printf("    undone: %s\n", step.undone.c_str());
     if (!step.needs.empty()) std::printf("    agents need: %s\n", step.needs.c_str());
   }
@@ -242,7 +246,9 @@ int ShowCoverage(const ChaosFlags& flags) {
 
 int ListLibrary() {
   for (const auto& [name, text] : chaos::Library()) {
-    std::printf("%-28s %s\n", std::string(name).c_str(), Experiment::Parse(text)->about.c_str());
+    const Experiment experiment = *Experiment::Parse(text);
+    std::printf("%-28s %s [%s]\n", std::string(name).c_str(), experiment.about.c_str(),
+                Join(experiment.runs_on, ", ").c_str());
   }
   return kPass;
 }

@@ -9,6 +9,7 @@
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/runner/disruption.h"
+#include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/shrink/reduce.h"
 #include "fixtures/user/own_process.h"
@@ -100,8 +101,15 @@ class Trial {
     const bool foreign = options_.ground.foreign();
     std::optional<UndoGuard> guard;
     std::vector<std::string> flags = options_.ground.Flags();
-    if (!options_.run_id.empty()) flags.push_back("--run-id=" + options_.run_id);
-    if (foreign) guard.emplace(flags);
+    std::string run_id = options_.run_id;
+    std::string ns;
+    if (foreign) {
+      // The guard must undo only this run, and not those of other users.
+      if (run_id.empty()) run_id = ground.cluster->env().random().NameSuffix(8);
+      ns = experiment_.ns.empty() ? NamespaceOf(options_.ground) : chaos::JournalNamespaceOf(experiment_);
+      flags.insert(flags.end(), {"--run-id=" + run_id, "--namespace=" + ns});
+      guard.emplace(flags);
+    }
     const auto disruption = options_.disruption ? options_.disruption(*ground.cluster) : nullptr;
     const client::KubeconfigFiles user = FilesOfUser(ground.cluster->env().disk());
     return chaos::RunExperiment(experiment_, *ground.cluster,
@@ -112,7 +120,8 @@ class Trial {
                                  .keep_journal = foreign,
                                  .by = UserAndMachine(),
                                  .stopped = LocalRun::StoppedBy,
-                                 .run_id = options_.run_id,
+                                 .run_id = run_id,
+                                 .journal_namespace = ns,
                                  .disruption = disruption.get(),
                                  .on_step = quiet ? nullptr : Print});
   }

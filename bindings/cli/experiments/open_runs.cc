@@ -20,12 +20,14 @@ int NoCluster(const Status& status) { return Complain("chaos", status.message(),
 int VisitOpenRuns(const Ground& ground, bool undo, const std::string& run_id = "") {
   const auto made = ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const auto runs = chaos::OpenRuns(*made->cluster, run_id);
+  const auto runs = chaos::OpenRuns(*made->cluster, NamespaceOf(ground), run_id);
   if (!runs.ok()) return NoCluster(runs.status());
   for (const chaos::OpenRun& run : *runs) {
     if (undo) {
       const Status undone = chaos::Undo(*made->cluster, run);
       if (!undone.ok()) return Complain("chaos", run.experiment.name + ": " + undone.message(), kEnvironment);
+      const Status recorded = chaos::RecordInterruption(*made->cluster, run.number, run.ns);
+      if (!recorded.ok()) std::fprintf(stderr, "the history cannot be updated: %s\n", recorded.message().c_str());
     }
     std::printf("%s, begun %s%s\n", run.experiment.name.c_str(), run.started.c_str(), undo ? ": undone" : "");
   }
@@ -33,11 +35,11 @@ int VisitOpenRuns(const Ground& ground, bool undo, const std::string& run_id = "
 }
 
 // Until the run's process has undone everything; false if it does not.
-bool AwaitStop(fixtures::Cluster& cluster, const std::string& number) {
+bool AwaitStop(fixtures::Cluster& cluster, const chaos::OpenRun& run) {
   const Time deadline = cluster.env().Now() + kToStop;
   while (cluster.env().Now() < deadline) {
-    const auto runs = chaos::OpenRuns(cluster);
-    if (runs.ok() && std::ranges::find(*runs, number, &chaos::OpenRun::number) == runs->end()) return true;
+    const auto runs = chaos::OpenRuns(cluster, run.ns, run.number);
+    if (runs.ok() && runs->empty()) return true;
     cluster.Pump([] { return false; }, kBetweenLooks);
   }
   return false;
@@ -60,16 +62,16 @@ int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
   if (!ground.foreign()) return StopOnMachine(names);
   const auto made = ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const auto runs = chaos::OpenRuns(*made->cluster);
+  const auto runs = chaos::OpenRuns(*made->cluster, NamespaceOf(ground));
   if (!runs.ok()) return NoCluster(runs.status());
   int stopped = 0;
   for (const chaos::OpenRun& run : *runs) {
     const std::string& name = run.experiment.name;
     if (!names.empty() && std::ranges::find(names, name) == names.end()) continue;
-    if (Status asked = chaos::AskToStop(*made->cluster, run.number, UserAndMachine()); !asked.ok()) {
+    if (Status asked = chaos::AskToStop(*made->cluster, run, UserAndMachine()); !asked.ok()) {
       return NoCluster(asked);
     }
-    if (!AwaitStop(*made->cluster, run.number)) {
+    if (!AwaitStop(*made->cluster, run)) {
       return Complain("chaos", name + " does not end: its process may be gone. Undo it with `kubeproof chaos clean`",
                       kEnvironment);
     }
@@ -82,9 +84,15 @@ int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
 int ShowHistory(const Ground& ground) {
   const auto made = ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const auto entries = chaos::ReadHistory(*made->cluster);
-  if (!entries.ok()) return NoCluster(entries.status());
-  for (const chaos::HistoryEntry& entry : *entries) {
+  const std::string ns = NamespaceOf(ground);
+  const auto own = chaos::ReadHistory(*made->cluster, ns);
+  const auto shared = ns == "default" ? own : chaos::ReadHistory(*made->cluster, "default");
+  if (!own.ok() && !shared.ok()) return NoCluster(own.status());
+  std::vector<chaos::HistoryEntry> entries;
+  if (own.ok()) entries = *own;
+  if (shared.ok() && ns != "default") entries.insert(entries.end(), shared->begin(), shared->end());
+  std::ranges::stable_sort(entries, {}, &chaos::HistoryEntry::started);
+  for (const chaos::HistoryEntry& entry : entries) {
     std::printf("%s  %s  %s  %s\n", entry.started.c_str(), entry.experiment.c_str(),
                 entry.outcome.empty() ? "not ended" : entry.outcome.c_str(), entry.by.c_str());
   }

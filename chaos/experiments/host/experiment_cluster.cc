@@ -130,6 +130,26 @@ Result<std::string> ContextOf(const Ground& ground) {
   return config.ok() ? (*config)["current-context"].str() : Result<std::string>(config.status());
 }
 
+std::string NamespaceOf(const Ground& ground) {
+  if (!ground.ns.empty()) return ground.ns;
+  runtime::posix::PosixEnv env({.name = "chaos"});
+  const auto text = ReadUserKubeconfig(env.disk(), ground.kubeconfig);
+  const auto config = text.ok() ? api::ParseYaml(*text) : text.status();
+  if (!config.ok()) return "default";  // connecting reports the error
+  const std::string name = ground.context.empty() ? (*config)["current-context"].str() : ground.context;
+  for (const api::Value& context : (*config)["contexts"].items()) {
+    const api::Value& ns = context["context"]["namespace"];
+    if (context["name"].AsString() == name && !ns.empty()) return ns.str();
+  }
+  return "default";
+}
+
+Result<chaos::Experiment> InNamespaceOf(const Ground& ground, const chaos::Experiment& experiment) {
+  const bool follows_context = ground.foreign() && experiment.ns == chaos::kNamespaceOfContext;
+  if (ground.ns.empty() && !follows_context) return experiment;
+  return experiment.InNamespace(NamespaceOf(ground));
+}
+
 Status CheckContext(const chaos::Experiment& experiment, const Ground& ground) {
   const std::vector<std::string>& named = experiment.contexts;
   if (named.empty()) return Status::Ok();

@@ -25,6 +25,7 @@ struct Ground {
   std::string etcd = {};         // a stock etcd's binary, in place of the bundled store
   StockFlags stock_flags = {};
   fixtures::StockOptions stock = {};  // what these flags have found
+  std::string ns = {};                // the value of --namespace
 
   bool foreign() const { return !kubeconfig.empty() || !context.empty(); }
   std::vector<std::string> Flags() const;  // as they are given
@@ -43,7 +44,11 @@ struct GroundCluster {
 
 // Of somebody else's cluster: the context of its kubeconfig.
 Result<std::string> ContextOf(const Ground& ground);
-// The same: whether the experiment names this context, if it names any.
+// The value of --namespace, or else the namespace of the kubeconfig's context, or else "default".
+std::string NamespaceOf(const Ground& ground);
+// Applies --namespace, and a spec.namespace that refers to the context.
+Result<chaos::Experiment> InNamespaceOf(const Ground& ground, const chaos::Experiment& experiment);
+// Of somebody else's cluster: whether the experiment names this context, if it names any.
 Status CheckContext(const chaos::Experiment& experiment, const Ground& ground);
 // Somebody else's cluster.
 Result<GroundCluster> ReachCluster(const Ground& ground);

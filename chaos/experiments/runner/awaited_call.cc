@@ -14,9 +14,17 @@ Result<api::Value> AwaitCall(fixtures::Cluster& cluster, const std::function<voi
   if ((*answer)->ok()) return ***answer;
   const api::ApiStatus& error = (*answer)->error();
   const Code code = error.code() == 404                 ? Code::kNotFound
+                    : error.code() == 403               ? Code::kPermissionDenied
                     : error.reason() == "AlreadyExists" ? Code::kAlreadyExists
                                                         : Code::kUnavailable;
   return Status(code, error.message());
+}
+
+Result<api::Value> AwaitList(fixtures::Cluster& cluster, const client::ObjectRef& collection,
+                             const client::ListOptions& options) {
+  const auto list =
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().List(collection, options, std::move(done)); });
+  return list.ok() ? Result<api::Value>((*list)["items"]) : list;
 }
 
 }  // namespace kp::chaos

@@ -7,7 +7,10 @@
 
 namespace kp::chaos {
 
-// kNotFound, kAlreadyExists or kUnavailable, with what the API server said.
+// kNotFound, kAlreadyExists, kPermissionDenied or kUnavailable, with what the API server said.
 Result<api::Value> AwaitCall(fixtures::Cluster& cluster, const std::function<void(client::ObjectDone)>& call);
+// Returns the items of a collection.
+Result<api::Value> AwaitList(fixtures::Cluster& cluster, const client::ObjectRef& collection,
+                             const client::ListOptions& options = {});
 
 }  // namespace kp::chaos

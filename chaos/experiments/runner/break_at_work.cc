@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "chaos/experiments/runner/component_break.h"
+#include "chaos/experiments/runner/rollout_break.h"
 #include "chaos/faults/injector.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -90,7 +91,9 @@ class ObjectBreak : public BreakAtWork {
     });
   }
   void End(std::function<void()> done) override { objects_.End(done); }
-  std::optional<bool> had_effect() const override { return true; }
+  std::optional<bool> had_effect() const override { return objects_.had_effect(); }
+  std::string effect() const override { return objects_.effect(); }
+  std::string problem() const override { return objects_.problem(); }
 
  private:
   const FaultKind kind_;
@@ -122,10 +125,13 @@ class ClientBreak : public BreakAtWork {
   }
 
   void End(std::function<void()> done) override {
-    had_effect_ = ground_.api->End(std::exchange(number_, 0)) > 0;
+    hits_ = ground_.api->End(std::exchange(number_, 0));
     done();
   }
-  std::optional<bool> had_effect() const override { return had_effect_; }
+  std::optional<bool> had_effect() const override { return hits_ > 0; }
+  std::string effect() const override {
+    return hits_ == 0 ? "" : "hit " + std::to_string(hits_) + " of the requests and events";
+  }
 
  private:
   void BeginAt(const std::string& revision, const Completion<Result<std::string>>& done) {
@@ -137,7 +143,7 @@ class ClientBreak : public BreakAtWork {
   const Fault what_;
   const std::string name_;
   uint64_t number_ = 0;
-  bool had_effect_ = false;
+  uint64_t hits_ = 0;
   Alive alive_;
 };
 
@@ -147,6 +153,7 @@ std::unique_ptr<BreakAtWork> MakeBreak(const ExperimentGround& ground, const Pla
   Random targets = random.Fork("targets");
   if (plan.node) return MakeNodeBreak(ground, *plan.node, targets);
   if (plan.api) return std::make_unique<ClientBreak>(ground, plan);
+  if (plan.info().kind == FaultKind::kRestartWorkload) return MakeRolloutBreak(ground, *plan.object);
   if (plan.object) return std::make_unique<ObjectBreak>(ground, *plan.object, targets);
   if (IsComponentBreak(*plan.process, ground.cluster.backend())) {
     return MakeComponentBreak(ground.cluster, *plan.process, targets);

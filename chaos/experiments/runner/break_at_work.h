@@ -35,6 +35,15 @@ class BreakAtWork {
   virtual std::string effect() const { return ""; }
   // Why it did not go as planned after it had begun; "": it did.
   virtual std::string problem() const { return ""; }
+
+  struct Interval {
+    Time from;
+    std::optional<Time> to;
+  };
+  // The times at which an agent began and ended the fault, on the runner's clock. Its report can arrive much later.
+  virtual std::optional<Interval> measured() const { return std::nullopt; }
+  // Whether a fault without a duration is still at work, as a rollout is.
+  virtual bool in_progress() const { return false; }
 };
 
 std::unique_ptr<BreakAtWork> MakeBreak(const ExperimentGround& ground, const PlannedBreak& plan, const Random& random);

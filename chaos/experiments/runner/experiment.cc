@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "chaos/experiments/runner/default_namespace.h"
 #include "chaos/experiments/runner/fault_support.h"
 #include "fixtures/clients/dns_client.h"
 #include "reference/api/codecs/yaml.h"
@@ -181,6 +182,16 @@ Status TakeObjectFault(const Value& text, const std::string& path, const FaultIn
   taken.grace_period_seconds = std::chrono::ceil<std::chrono::seconds>(DurationOf(text["gracePeriod"], -1s)).count();
   if (of_one) taken.object = ObjectOf(objects);
   if (objects["kind"].AsString() == "Namespace") taken.ns = objects["name"].str();
+  taken.force = text["force"].AsBool();
+  for (const Value& object : own.items()) {
+    if (object["kind"].AsString() != "Pod") continue;
+    taken.own_pods.insert(std::string(object["metadata"]["namespace"].AsString("default")) + "/" +
+                          object["metadata"]["name"].str());
+  }
+  const std::set<std::string_view> restartable = {"Deployment", "StatefulSet", "DaemonSet"};
+  if (info.kind == FaultKind::kRestartWorkload && !restartable.contains(objects["kind"].AsString())) {
+    return Wrong(path + ".object.kind", "expected Deployment, StatefulSet or DaemonSet");
+  }
   if (info.kind != FaultKind::kDeleteObject) return Status::Ok();
   taken.recreated = OwnObjects(taken.object, own);
   if (!taken.recreated.empty()) return Status::Ok();
@@ -222,6 +233,11 @@ Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
     return Wrong(path + ".gracePeriod", "only delete-pods has one");
   }
   if (Status taken = TakeKind(text, path, spec["objects"], fault); !taken.ok()) return taken;
+  fault.optional = text["optional"].AsBool();
+  fault.hosting = text["objects"]["hosting"];
+  if (!fault.hosting.is_null() && !(fault.node ? fault.node->on_nodes : fault.object->on_nodes())) {
+    return Wrong(path + ".objects.hosting", "selects nodes, but this fault hits pods");
+  }
   for (const auto& [field, range] : {std::pair("at", &fault.at), std::pair("for", &fault.lasts)}) {
     const auto time = TimeRange::Parse(text[field].AsString());
     if (!time.ok()) return Wrong(path + "." + field, time.status().message());
@@ -242,11 +258,11 @@ Result<Value> Checked(const Value& value) {
   (void)schema->Pruned(value, report);
   const std::vector<std::string> unknown = report.StrictErrors();
   if (!unknown.empty()) return Status(Code::kInvalidArgument, Join(unknown, "; "));
-  Value filled = schema->WithDefaults(value);
+  const Value filled = schema->WithDefaults(value);
   std::vector<std::string> wrong;
   for (const api::FieldCause& cause : schema->Check(filled)) wrong.push_back(cause.field + ": " + cause.message);
   if (!wrong.empty()) return Status(Code::kInvalidArgument, Join(wrong, "; "));
-  return filled;
+  return schema->WithDefaults(WithNamespaces(value));
 }
 
 }  // namespace
@@ -266,14 +282,18 @@ Result<Expectation> Expectation::Parse(const std::string& text) {
   return Expectation{text, std::make_shared<const cel::Program>(*std::move(program))};
 }
 
-Status Expectation::Check(const Value& object, const Value& before) const {
-  if (program == nullptr) return Status::Ok();
+Result<bool> Expectation::Evaluate(const Value& object, const Value& before) const {
+  if (program == nullptr) return true;
   const cel::Value holds =
       program->Evaluate({{"self", cel::Value::FromJson(object)}, {"before", cel::Value::FromJson(before)}}, kMostCost)
           .value;
-  if (holds.IsTrue()) return Status::Ok();
-  if (holds.is_error()) return {Code::kFailedPrecondition, text + ": " + std::string(holds.text())};
-  return {Code::kFailedPrecondition, text + " is false"};
+  if (holds.is_error()) return Status(Code::kFailedPrecondition, text + ": " + std::string(holds.text()));
+  return holds.IsTrue();
+}
+
+Status Expectation::Check(const Value& object, const Value& before) const {
+  const Result<bool> holds = Evaluate(object, before);
+  return !holds.ok() || *holds ? holds.status() : Status(Code::kFailedPrecondition, text + " is false");
 }
 
 const FaultInfo& PlannedBreak::info() const {
@@ -288,13 +308,33 @@ std::string PlannedBreak::ToString() const {
   if (object && object->object.is_null()) text += " " + object->share.ToString();
   if (object && !object->object.is_null())
     text += " " + object->object["kind"].str() + " " + object->object["metadata"]["name"].str();
-  if (node) text += " " + node->share.ToString() + (node->on_nodes ? " of the nodes" : " of the pods");
+  if (node && node->of_control_plane) {
+    text += " " + node->selector.substr(node->selector.find('=') + 1);
+  } else if (node) {
+    if (!node->fault.component.empty()) text += " the " + node->fault.component + " of";
+    text += " " + node->share.ToString() + (node->on_nodes ? " of the nodes" : " of the pods");
+  }
   if (api) text += " " + api->process + (api->resource.empty() ? "" : " " + api->resource);
   return text;
 }
 
 bool Experiment::BreaksApi() const {
   return std::ranges::any_of(faults, [](const PlannedBreak& fault) { return fault.api.has_value(); });
+}
+
+bool Experiment::DisruptsApiServer() const {
+  return std::ranges::any_of(faults, [](const PlannedBreak& fault) {
+    if (!fault.process && !(fault.node && fault.node->ns == "kube-system")) return false;
+    const std::string& target = fault.process ? fault.process->target : fault.node->selector;
+    return std::ranges::none_of(std::array{"kubelet", "scheduler", "controller-manager", "dns"},
+                                [&](const char* other) { return target.find(other) != std::string::npos; });
+  });
+}
+
+Result<Experiment> Experiment::InNamespace(const std::string& name) const {
+  Result<Experiment> moved = FromValue(written.With({"spec", "namespace"}, name));
+  if (moved.ok()) moved->about = about;
+  return moved;
 }
 
 bool Experiment::NeedsDns() const {
@@ -332,7 +372,11 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
                         .nodes = static_cast<int>(spec["cluster"]["nodes"].AsInt()),
                         .store_only = spec["cluster"]["storeOnly"].AsBool(),
                         .recover_within = DurationOf(spec["recoverWithin"]),
-                        .source = *checked};
+                        .source = *checked,
+                        .written = value,
+                        .ns = spec["namespace"].str(),
+                        .runs_on = WordsOf(spec["runsOn"])};
+  if (spec.Has("settle")) experiment.settle = DurationOf(spec["settle"]);
   if (experiment.name.empty()) return Wrong("metadata.name", "Required value");
   for (const Value& object : spec["objects"].items()) experiment.objects.push_back(object);
   for (const auto& [field, probes] :

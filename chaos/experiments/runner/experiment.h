@@ -42,6 +42,8 @@ struct Expectation {
   Status Check(const api::Value& object) const { return Check(object, object); }
   // `before` is what the object was when the faults began.
   Status Check(const api::Value& object, const api::Value& before) const;
+  // Returns an error if the expression is neither true nor false, for example because a field is missing.
+  Result<bool> Evaluate(const api::Value& object, const api::Value& before) const;
 };
 
 struct Probe {
@@ -79,6 +81,8 @@ struct PlannedBreak {
   TimeRange at;
   TimeRange lasts;
   std::optional<Trigger> trigger;
+  bool optional = false;    // the run has a verdict even if this fault has no effect
+  api::Value hosting = {};  // {namespace, selector} of pods; the fault chooses only among their nodes
 
   const FaultInfo& info() const;
   std::string_view fault() const { return info().name; }
@@ -100,6 +104,9 @@ struct Program {
   std::vector<std::string> command;
 };
 
+// A value of spec.namespace that stands for the namespace of the kubeconfig's context.
+inline constexpr char kNamespaceOfContext[] = ".context";
+
 struct Experiment {
   std::string name;
   std::string about;
@@ -118,8 +125,16 @@ struct Experiment {
   Safety safety;
   std::vector<std::string> contexts;  // of kubeconfigs: the only clusters of others where it may run
   Duration recover_within{};
-  api::Value source;  // as it was written, with all defaults
+  api::Value source;                      // as it was written, with all defaults
+  api::Value written = {};                // without the defaults
+  std::optional<Duration> settle = {};    // see SettlingTime
+  std::string ns = {};                    // spec.namespace; empty if the file has none
+  std::vector<std::string> runs_on = {};  // empty if the file does not say
 
+  // Returns the experiment with another spec.namespace.
+  Result<Experiment> InNamespace(const std::string& name) const;
+  // Whether a fault hits the API server or the store, so that objects may be unreadable meanwhile.
+  bool DisruptsApiServer() const;
   // Whether clients of the API have to go through its doors, see api/api_door.h.
   bool BreaksApi() const;
   // Whether a probe or a fault is about the cluster's DNS.

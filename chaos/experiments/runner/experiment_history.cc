@@ -23,7 +23,7 @@ std::string KeyOf(const HistoryEntry& entry) {
 
 }  // namespace
 
-client::ObjectRef HistoryRef() { return {client::kConfigMaps, "default", "kubeproof-chaos-history", ""}; }
+client::ObjectRef HistoryRef(const std::string& ns) { return {client::kConfigMaps, ns, "kubeproof-chaos-history", ""}; }
 
 std::string WhoAmI(fixtures::Cluster& cluster) {
   const client::Resource reviews = {"authentication.k8s.io", "v1", "selfsubjectreviews", false};
@@ -34,7 +34,7 @@ std::string WhoAmI(fixtures::Cluster& cluster) {
   return review.ok() ? (*review)["status"]["userInfo"]["username"].str() : "";
 }
 
-Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry) {
+Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry, const std::string& ns) {
   const Value text(api::ToJson(api::Obj({{"started", entry.started},
                                          {"number", entry.number},
                                          {"experiment", entry.experiment},
@@ -42,11 +42,11 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry) {
                                          {"outcome", entry.outcome}})));
   Value data = Value::EmptyObject().With(KeyOf(entry), text);
   const auto old =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(), std::move(done)); });
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(ns), std::move(done)); });
   if (old.status().code() == Code::kNotFound) {
-    const Value history = api::Obj({{"metadata", api::Obj({{"name", HistoryRef().name}})}, {"data", data}});
+    const Value history = api::Obj({{"metadata", api::Obj({{"name", HistoryRef(ns).name}})}, {"data", data}});
     const auto made = AwaitCall(cluster, [&](client::ObjectDone done) {
-      cluster.client().Create({client::kConfigMaps, HistoryRef().ns, "", ""}, history, {}, std::move(done));
+      cluster.client().Create({client::kConfigMaps, ns, "", ""}, history, {}, std::move(done));
     });
     // Somebody else's run may have made it meanwhile.
     if (made.status().code() != Code::kAlreadyExists) return made.status();
@@ -58,15 +58,15 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry) {
   }
   return AwaitCall(cluster,
                    [&](client::ObjectDone done) {
-                     cluster.client().Patch(HistoryRef(), client::PatchType::kMerge, api::Obj({{"data", data}}), {},
+                     cluster.client().Patch(HistoryRef(ns), client::PatchType::kMerge, api::Obj({{"data", data}}), {},
                                             std::move(done));
                    })
       .status();
 }
 
-Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster) {
+Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster, const std::string& ns) {
   const auto found =
-      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(), std::move(done)); });
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(HistoryRef(ns), std::move(done)); });
   if (found.status().code() == Code::kNotFound) return std::vector<HistoryEntry>();
   if (!found.ok()) return found.status();
   std::vector<HistoryEntry> entries;
@@ -77,6 +77,17 @@ Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster) {
                        (*text)["by"].str(), (*text)["outcome"].str()});
   }
   return entries;
+}
+
+Status RecordInterruption(fixtures::Cluster& cluster, const std::string& number, const std::string& ns) {
+  auto entries = ReadHistory(cluster, ns);
+  if (!entries.ok()) return entries.status();
+  for (HistoryEntry& entry : *entries) {
+    if (entry.number != number || !entry.outcome.empty()) continue;
+    entry.outcome = "interrupted";
+    if (Status recorded = Record(cluster, entry, ns); !recorded.ok()) return recorded;
+  }
+  return Status::Ok();
 }
 
 }  // namespace kp::chaos

@@ -20,12 +20,15 @@ struct HistoryEntry {
 std::string WhoAmI(fixtures::Cluster& cluster);
 
 // Adds the entry, or replaces that of the same run. The oldest ones go when there are many.
-Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry);
+Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry, const std::string& ns);
 
 // In the order in which they started.
-Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster);
+Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster, const std::string& ns);
+
+// Gives the outcome "interrupted" to a run whose process did not record one.
+Status RecordInterruption(fixtures::Cluster& cluster, const std::string& number, const std::string& ns);
 
 // The ConfigMap that has the history.
-client::ObjectRef HistoryRef();
+client::ObjectRef HistoryRef(const std::string& ns);
 
 }  // namespace kp::chaos

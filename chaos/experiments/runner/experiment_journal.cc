@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "chaos/agent/orders.h"
+#include "chaos/experiments/runner/awaited_call.h"
 #include "chaos/experiments/runner/object_edits.h"
 #include "chaos/operators/world.h"
 #include "reference/api/codecs/yaml.h"
@@ -22,33 +23,20 @@ constexpr char kNamespace[] = "default";
 constexpr char kLabel[] = "chaos.kubeproof/journal";
 constexpr int kNumberLength = 8;
 
-// One call of a client, waited for.
-Result<Value> Await(fixtures::Cluster& cluster, const std::function<void(client::ObjectDone)>& call) {
-  const auto answer = std::make_shared<std::optional<api::ApiResult<Value>>>();
-  call([answer](const api::ApiResult<Value>& result) { *answer = result; });
-  cluster.Pump([answer] { return answer->has_value(); }, kAnswerTime);
-  if (!answer->has_value()) return Status(Code::kUnavailable, "the API server does not answer");
-  if (!(*answer)->ok()) {
-    const api::ApiStatus& error = (*answer)->error();
-    return Status(error.code() == 404 ? Code::kNotFound : Code::kUnavailable, error.message());
-  }
-  return ***answer;
-}
-
 // What is there belongs to somebody else, and would be deleted in the end.
 Status CheckIsNew(fixtures::Cluster& cluster, const Value& object) {
   const auto ref = World(cluster).RefTo(object);
   // Of a kind that the experiment itself defines.
   if (ref.status().code() == Code::kNotFound) return Status::Ok();
   if (!ref.ok()) return ref.status();
-  const auto found = Await(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
+  const auto found = AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
   if (!found.ok()) return found.status().code() == Code::kNotFound ? Status::Ok() : found.status();
   return {Code::kAlreadyExists, object["kind"].str() + " " + ref->name + " is there already: give it another name in " +
                                     "the experiment, which deletes its objects"};
 }
 
 Status UncordonNodes(fixtures::Cluster& cluster, const std::string& number) {
-  const auto nodes = Await(cluster, [&](client::ObjectDone done) {
+  const auto nodes = AwaitCall(cluster, [&](client::ObjectDone done) {
     cluster.client().List({client::kNodes, "", "", ""}, {}, std::move(done));
   });
   if (!nodes.ok()) return nodes.status();
@@ -56,7 +44,7 @@ Status UncordonNodes(fixtures::Cluster& cluster, const std::string& number) {
     if (node["metadata"]["annotations"][kCordonedBy].AsString() != number) continue;
     const Value patch = api::Obj({{"metadata", api::Obj({{"annotations", api::Obj({{kCordonedBy, nullptr}})}})},
                                   {"spec", api::Obj({{"unschedulable", nullptr}})}});
-    const auto opened = Await(cluster, [&](client::ObjectDone done) {
+    const auto opened = AwaitCall(cluster, [&](client::ObjectDone done) {
       cluster.client().Patch(client::RefTo(client::kNodes, node), client::PatchType::kMerge, patch, {},
                              std::move(done));
     });
@@ -77,7 +65,8 @@ Result<std::vector<client::ObjectRef>> EditedBy(fixtures::Cluster& cluster, cons
   if (fault.kind != FaultKind::kTaint && fault.kind != FaultKind::kFailPods) return refs;
   const bool on_nodes = fault.on_nodes();
   const client::ObjectRef all = {on_nodes ? client::kNodes : client::kPods, on_nodes ? "" : fault.ns, "", ""};
-  const auto list = Await(cluster, [&](client::ObjectDone done) { cluster.client().List(all, {}, std::move(done)); });
+  const auto list =
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().List(all, {}, std::move(done)); });
   if (!list.ok()) return list.status();
   for (const Value& object : (*list)["items"].items()) {
     if (IsEditedBy(object, owner)) refs.push_back(client::RefTo(all.resource, object));
@@ -105,12 +94,12 @@ Status UndoEdits(fixtures::Cluster& cluster, const OpenRun& run) {
 // Agents end the faults that nobody orders any more.
 Status EndOrders(fixtures::Cluster& cluster, const std::string& number) {
   const std::string label = std::string(kOrderLabel) + "=" + number;
-  const auto orders = Await(cluster, [&](client::ObjectDone done) {
+  const auto orders = AwaitCall(cluster, [&](client::ObjectDone done) {
     cluster.client().List(OrderRef(""), {.label_selector = label}, std::move(done));
   });
   if (!orders.ok()) return orders.status();
   for (const Value& order : (*orders)["items"].items()) {
-    const auto ended = Await(cluster, [&](client::ObjectDone done) {
+    const auto ended = AwaitCall(cluster, [&](client::ObjectDone done) {
       cluster.client().Delete(client::RefTo(client::kConfigMaps, order), {}, std::move(done));
     });
     if (!ended.ok() && ended.status().code() != Code::kNotFound) return ended.status();
@@ -118,53 +107,81 @@ Status EndOrders(fixtures::Cluster& cluster, const std::string& number) {
   return Status::Ok();
 }
 
-}  // namespace
-
-client::ObjectRef JournalOf(const std::string& number) {
-  return {client::kConfigMaps, kNamespace, "kubeproof-chaos-" + number, ""};
+// In `ns` and in `default`. The permission for one of them is enough.
+Result<std::vector<Value>> ListRecords(fixtures::Cluster& cluster, const std::string& ns,
+                                       const client::ListOptions& options) {
+  const std::set<std::string> places = {ns, kNamespace};
+  std::vector<Value> records;
+  size_t forbidden = 0;
+  for (const std::string& place : places) {
+    const auto found = AwaitList(cluster, {client::kConfigMaps, place, "", ""}, options);
+    if (found.status().code() == Code::kPermissionDenied && ++forbidden < places.size()) continue;
+    if (!found.ok()) return found.status();
+    for (const Value& record : found->items()) records.push_back(record);
+  }
+  return records;
 }
 
-Status AskToStop(fixtures::Cluster& cluster, const std::string& number, const std::string& who) {
+}  // namespace
+
+client::ObjectRef JournalOf(const std::string& number, const std::string& ns) {
+  return {client::kConfigMaps, ns, "kubeproof-chaos-" + number, ""};
+}
+
+std::string JournalNamespaceOf(const Experiment& experiment) {
+  return experiment.ns.empty() || experiment.ns == kNamespaceOfContext ? kNamespace : experiment.ns;
+}
+
+Status AskToStop(fixtures::Cluster& cluster, const OpenRun& run, const std::string& who) {
   const Value patch = api::Obj({{"data", api::Obj({{kStoppedBy, who}})}});
-  return Await(cluster,
-               [&](client::ObjectDone done) {
-                 cluster.client().Patch(JournalOf(number), client::PatchType::kMerge, patch, {}, std::move(done));
-               })
+  return AwaitCall(cluster,
+                   [&](client::ObjectDone done) {
+                     cluster.client().Patch(JournalOf(run.number, run.ns), client::PatchType::kMerge, patch, {},
+                                            std::move(done));
+                   })
       .status();
 }
 
-Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment, const std::string& wanted) {
+Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment, const std::string& wanted,
+                            const std::string& ns) {
   for (const Value& object : experiment.objects) {
     if (Status is_new = CheckIsNew(cluster, object); !is_new.ok()) return is_new;
   }
   const std::string number = wanted.empty() ? cluster.env().random().NameSuffix(kNumberLength) : wanted;
-  const client::ObjectRef ref = JournalOf(number);
+  const client::ObjectRef ref = JournalOf(number, ns.empty() ? JournalNamespaceOf(experiment) : ns);
   const Value journal =
       api::Obj({{"metadata", api::Obj({{"name", ref.name}, {"labels", api::Obj({{kLabel, number}})}})},
                 {"data", api::Obj({{"experiment", api::ToYaml(experiment.source)}})}});
-  const auto written = Await(cluster, [&](client::ObjectDone done) {
-    cluster.client().Create({client::kConfigMaps, kNamespace, "", ""}, journal, {}, std::move(done));
-  });
-  if (!written.ok())
-    return Status(written.status().code(), "the journal cannot be written: " + written.status().message());
-  return number;
+  const auto write = [&](const std::string& place) {
+    return AwaitCall(cluster,
+                     [&](client::ObjectDone done) {
+                       cluster.client().Create({client::kConfigMaps, place, "", ""}, journal, {}, std::move(done));
+                     })
+        .status();
+  };
+  const Status written = write(ref.ns);
+  if (written.ok()) return OpenRun{number, "", experiment, ref.ns};
+  const bool is_closed = written.code() == Code::kPermissionDenied || written.code() == Code::kNotFound;
+  if (is_closed && write(kNamespace).ok()) return OpenRun{number, "", experiment};
+  return Status(written.code(), "the journal cannot be written: " + written.message() +
+                                    (is_closed ? "; -n chooses its namespace" : ""));
 }
 
-Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& number) {
-  const client::ListOptions options{.label_selector = kLabel,
-                                    .field_selector = number.empty() ? "" : "metadata.name=" + JournalOf(number).name};
-  const auto journals = Await(cluster, [&](client::ObjectDone done) {
-    cluster.client().List({client::kConfigMaps, kNamespace, "", ""}, options, std::move(done));
-  });
+Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& ns, const std::string& number) {
+  const auto journals =
+      ListRecords(cluster, ns,
+                  {.label_selector = kLabel,
+                   .field_selector = number.empty() ? "" : "metadata.name=" + JournalOf(number, ns).name});
   if (!journals.ok()) return journals.status();
   std::vector<OpenRun> runs;
-  for (const Value& journal : (*journals)["items"].items()) {
+  for (const Value& journal : *journals) {
     const Value& metadata = journal["metadata"];
     auto experiment = Experiment::Parse(journal["data"]["experiment"].AsString());
     if (!experiment.ok()) {
       return Status(Code::kDataLoss, "ConfigMap " + metadata["name"].str() + ": " + experiment.status().message());
     }
-    runs.push_back({metadata["labels"][kLabel].str(), metadata["creationTimestamp"].str(), *std::move(experiment)});
+    runs.push_back({metadata["labels"][kLabel].str(), metadata["creationTimestamp"].str(), *std::move(experiment),
+                    metadata["namespace"].str()});
   }
   return runs;
 }
@@ -185,8 +202,9 @@ Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
   for (size_t left = objects.size(); left > 0; --left) {
     if (Status deleted = world.Delete(objects[left - 1]); !deleted.ok()) return deleted;
   }
-  const auto closed = Await(
-      cluster, [&](client::ObjectDone done) { cluster.client().Delete(JournalOf(run.number), {}, std::move(done)); });
+  const auto closed = AwaitCall(cluster, [&](client::ObjectDone done) {
+    cluster.client().Delete(JournalOf(run.number, run.ns), {}, std::move(done));
+  });
   return closed.ok() || closed.status().code() == Code::kNotFound ? Status::Ok() : closed.status();
 }
 

@@ -20,22 +20,28 @@ struct OpenRun {
   std::string number;
   std::string started;  // as the API has it
   Experiment experiment;
+  std::string ns = "default";  // of the journal
 };
 
-// Writes down that the experiment begins; the run's number. kAlreadyExists if one of its objects is there.
-// The number is drawn, unless one is `wanted`.
-Result<std::string> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment,
-                                const std::string& wanted = "");
+// The namespace of an experiment's journal and history, unless the caller chooses another.
+std::string JournalNamespaceOf(const Experiment& experiment);
+
+// Writes down that the experiment begins. kAlreadyExists if one of its objects is there.
+// The number is drawn, unless one is `wanted`. If `ns` is forbidden or missing, the journal goes into `default`.
+Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment, const std::string& wanted = "",
+                            const std::string& ns = "");
 
 // The runs that have not ended, or could not undo what they did. With a number only that one, which needs no right to
-// read any other ConfigMap.
-Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& number = "");
+// read any other ConfigMap. It looks in `ns` and in `default`, and never in all namespaces: whoever can write a journal
+// decides what Undo deletes.
+Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& ns,
+                                      const std::string& number = "");
 
 // A ConfigMap.
-client::ObjectRef JournalOf(const std::string& number);
+client::ObjectRef JournalOf(const std::string& number, const std::string& ns);
 
 // Its process, wherever it is, ends it soon.
-Status AskToStop(fixtures::Cluster& cluster, const std::string& number, const std::string& who);
+Status AskToStop(fixtures::Cluster& cluster, const OpenRun& run, const std::string& who);
 
 // Lets nodes take pods again, deletes the experiment's objects, and then the journal. Can be repeated.
 Status Undo(fixtures::Cluster& cluster, const OpenRun& run);

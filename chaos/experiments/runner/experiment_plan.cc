@@ -6,6 +6,7 @@
 #include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/fault_support.h"
+#include "chaos/experiments/runner/object_forecast.h"
 #include "chaos/faults/targets.h"
 #include "fixtures/faults/fault_port.h"
 #include "reference/api/selectors/selector.h"
@@ -96,11 +97,14 @@ Result<std::vector<std::string>> ObjectTargets(const Selection& fault, const Saf
 Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fixtures::Cluster& cluster) {
   std::vector<PlannedStep> steps;
   const Safety safety = experiment.safety.On(cluster.backend());
-  for (const PlannedBreak& fault : experiment.faults) {
+  for (const PlannedBreak& written : experiment.faults) {
+    const Result<PlannedBreak> placed = WithHostingNodes(written, cluster);
+    const PlannedBreak& fault = placed.ok() ? *placed : written;
     const bool lasts = fault.has_duration();
     PlannedStep step{.fault = fault.ToString(), .when = WhenOf(fault, lasts), .effect = std::string(fault.summary())};
     const Support support = SupportOf(fault, cluster.backend());
     step.mechanism = std::string(NameOf(support.fidelity)) + ": " + support.how;
+    if (!placed.ok()) step.notes.push_back("only nodes that will run pods with " + fault.hosting["selector"].str());
     if (fault.node) {
       const NodeFaultInfo& info = InfoOf(fault.node->fault.kind);
       const NodeBreakPlan& plan = *fault.node;
@@ -112,6 +116,8 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
       const bool by_agents = cluster.backend() != fixtures::Backend::kSim && !WithoutAgents(plan, cluster.backend());
       step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";
       if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");
+    } else if (fault.info().kind == FaultKind::kRestartWorkload) {
+      step.undone = "not at all: the pod template keeps the annotation kubectl.kubernetes.io/restartedAt";
     } else if (fault.object && fault.object->of_one()) {
       step.undone = fault.object->recreated.empty() ? kByAnnotation : "at its end: it is created again";
     } else if (fault.object) {
@@ -121,6 +127,9 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
                         safety, cluster);
       if (!targets.ok()) return targets.status();
       step.targets = *std::move(targets);
+      const auto notes = ForeseeObjectFault(*fault.object, safety, cluster);
+      if (!notes.ok()) return notes.status();
+      step.notes.insert(step.notes.end(), notes->begin(), notes->end());
       step.undone = !lasts     ? "by whoever owns the pods"
                     : on_nodes ? "at its end: the nodes take pods again"
                                : kByAnnotation;

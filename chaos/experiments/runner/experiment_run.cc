@@ -5,13 +5,18 @@
 #include <optional>
 #include <utility>
 
-#include "chaos/experiments/runner/component_break.h"
+#include "chaos/experiments/runner/abort_conditions.h"
 #include "chaos/experiments/runner/disruption.h"
+#include "chaos/experiments/runner/evidence.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/experiment_load.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
 #include "chaos/experiments/runner/fault_course.h"
+#include "chaos/experiments/runner/object_forecast.h"
+#include "chaos/experiments/runner/own_objects.h"
+#include "chaos/experiments/runner/recovery.h"
+#include "chaos/experiments/runner/rollout_break.h"
 #include "chaos/experiments/runner/steady_state.h"
 #include "chaos/operators/world.h"
 #include "fixtures/faults/fault_port.h"
@@ -24,13 +29,12 @@ using reports::Outcome;
 
 // Until what was applied is at work.
 constexpr Duration kToBegin = 2min;
+constexpr Duration kBetweenNotices = 10s;
 // Beyond the longest that was planned; an event that is waited for may not come.
 constexpr Duration kMostWaiting = 1min;
 // Of load after the last fault.
 constexpr Duration kLongPause = 5s;
 constexpr Duration kCalm = 1s;
-
-std::string Rounded(Duration time) { return FormatDuration(std::chrono::round<std::chrono::milliseconds>(time)); }
 
 class Runner {
  public:
@@ -40,7 +44,8 @@ class Runner {
         options_(options),
         world_(cluster),
         steady_(cluster, experiment.steady_state, options.reach),
-        ends_(cluster, experiment.abort_if, options.reach),
+        ends_(cluster, experiment.abort_if, options.reach,
+              [this](const std::string& why) { Abort("aborted: " + why); }),
         radius_(experiment.safety.On(cluster.backend())),
         start_(cluster.env().Now()),
         limit_(cluster.env()),
@@ -81,24 +86,45 @@ class Runner {
 
   Status Prepare() {
     if (options_.keep_journal) {
-      auto number = OpenJournal(cluster_, experiment_, options_.run_id);
-      if (!number.ok()) return number.status();
-      run_ = *number;
-      stop_.ReadJournal(run_);
+      auto opened = OpenJournal(cluster_, experiment_, options_.run_id, options_.journal_namespace);
+      if (!opened.ok()) return opened.status();
+      run_ = *std::move(opened);
+      stop_.ReadJournal(JournalOf(run_.number, run_.ns));
       Remember("");
     }
-    if (cluster_.Has("apiserver")) timeline_.WatchWarnings(cluster_);
+    if (cluster_.Has("apiserver")) timeline_.WatchWarnings(cluster_, run_.ns);
     for (const api::Value& object : experiment_.objects) {
       if (Status applied = world_.Apply(object); !applied.ok()) return applied;
     }
     programs_.resize(experiment_.programs.size());
     if (Status started = StartPrograms(); !started.ok()) return started;
     if (Status started = steady_.Start(); !started.ok()) return started;
-    if (Status holds = steady_.Await(kToBegin); !holds.ok()) return holds;
+    if (Status holds = AwaitSteadyState(); !holds.ok()) return holds;
     if (options_.disruption != nullptr) {
       if (Status ready = options_.disruption->Prepare(Parts()); !ready.ok()) return ready;
     }
-    return ends_.Start();
+    for (const PlannedBreak& fault : experiment_.faults) {
+      auto placed = WithHostingNodes(fault, cluster_);
+      if (!placed.ok()) return placed.status();
+      faults_.push_back(*std::move(placed));
+    }
+    recovery_.emplace(experiment_, cluster_, steady_, options_.reach);
+    const Result<bool> may_begin = ends_.Start();
+    return !may_begin.ok() || *may_begin ? may_begin.status() : Status(Code::kAborted, "aborted");
+  }
+
+  Status AwaitSteadyState() {
+    std::string told;
+    const Time since = cluster_.env().Now();
+    const auto holds = [&] { return steady_.gave_up() || steady_.holds_since().has_value(); };
+    while (!cluster_.Pump(holds, kBetweenNotices) && cluster_.env().Now() < since + kToBegin - 2 * kBetweenNotices) {
+      const auto [probe, why] = steady_.NotHolding(since).front();
+      const std::string reason = probe->name + ": " + why + WhyPodsWait(experiment_, cluster_);
+      if (std::exchange(told, reason) != reason) Say("waiting for " + reason);
+    }
+    if (steady_.holds_since() && !steady_.gave_up()) return Status::Ok();
+    const Status last = steady_.Await(kBetweenNotices);
+    return last.ok() ? last : Status(last.code(), last.message() + WhyPodsWait(experiment_, cluster_));
   }
 
   // Those that do not run.
@@ -145,9 +171,10 @@ class Runner {
   void Break() {
     const Random random(options_.seed);
     Duration longest{};
-    for (const PlannedBreak& fault : experiment_.faults) {
-      courses_.push_back(std::make_unique<FaultCourse>(ExperimentGround{cluster_, radius_, run_, options_.api}, fault,
-                                                       random.Fork("fault/" + fault.draw),
+    Duration patience = kMostWaiting;
+    for (const PlannedBreak& fault : faults_) {
+      courses_.push_back(std::make_unique<FaultCourse>(ExperimentGround{cluster_, radius_, run_.number, options_.api},
+                                                       fault, random.Fork("fault/" + fault.draw),
                                                        [this](const std::string& text, bool ok) { Say(text, ok); }));
       client::ObjectRef where;
       if (fault.trigger && fault.trigger->entry == 0) {
@@ -157,11 +184,16 @@ class Runner {
       }
       courses_.back()->Start(where);
       longest = std::max(longest, fault.at.most + fault.lasts.most);
+      // An agent cannot report until the API server is back.
+      if (fault.node) patience = std::max(patience, kMostWaiting + experiment_.recover_within);
+      if (fault.info().kind == FaultKind::kRestartWorkload) patience = std::max(patience, kRolloutTimeout);
+    }
+    for (const auto& course : courses_) {
+      for (const auto& other : courses_) course->Follow(*other);
     }
     pauses_.emplace(cluster_.env());
     began_ = cluster_.env().Now();
     steady_.Watch([this](const SteadyState::Failure& failure) { OnBroken(failure); });
-    ends_.Expect([this](const Probe& probe) { Abort("aborted: " + probe.name); });
     if (experiment_.safety.time) {
       limit_.Start(*experiment_.safety.time, [this] {
         Abort("aborted: limits.time is over, which is " + FormatDuration(*experiment_.safety.time));
@@ -173,8 +205,16 @@ class Runner {
       load_ = std::move(*load);
     }
     if (options_.disruption != nullptr) return Disrupt(*options_.disruption);
-    if (load_) load_->Work(longest + kCalm, [this] { return is_broken_; });
-    cluster_.Pump([this] { return is_broken_ || AllOver(); }, longest + kMostWaiting);
+    if (load_) load_->Work(longest + kCalm, [this] { return MustStop(); });
+    cluster_.Pump([this] { return MustStop() || AllOver(); }, longest + patience);
+  }
+
+  // Once a pass is ruled out, the other faults would only do harm.
+  bool MustStop() {
+    for (const auto& course : courses_) {
+      if (gap_.empty()) gap_ = GapOf(*course);
+    }
+    return is_broken_ || !gap_.empty();
   }
 
   void Disrupt(Disruption& disruption) {
@@ -210,6 +250,10 @@ class Runner {
     // The answer may come after the faults.
     if (healed_ && failure.from + failure.unknown + allowed >= *healed_) return;
     if (is_broken_) return;
+    if (!healed_ && !courses_.empty() && std::ranges::all_of(courses_, &FaultCourse::may_be_over)) {
+      undecided_.try_emplace(failure.probe, failure);
+      return;
+    }
     const std::string why = failure.why + (allowed > Duration(0) ? ", for more than " + FormatDuration(allowed) : "");
     if (options_.disruption != nullptr) return options_.disruption->OnBroken({failure.probe->name, why, failure.from});
     is_broken_ = true;
@@ -236,72 +280,60 @@ class Runner {
   void Remember(const std::string& outcome) {
     if (entry_.number.empty()) {
       const std::string user = WhoAmI(cluster_);
-      entry_ = {FormatRfc3339(cluster_.env().Wall()), run_, experiment_.name,
+      entry_ = {FormatRfc3339(cluster_.env().Wall()), run_.number, experiment_.name,
                 user.empty() || options_.by.empty() ? user + options_.by : user + " (" + options_.by + ")", ""};
     }
     entry_.outcome = outcome;
-    const Status recorded = Record(cluster_, entry_);
+    const Status recorded = Record(cluster_, entry_, run_.ns);
     if (!recorded.ok()) Say("the run cannot be recorded: " + recorded.message(), false);
   }
 
   // Whatever happened, all is undone.
   void Recover() {
     limit_.Stop();
+    const Time healed = EndOfFaults();
     for (const auto& course : courses_) course->Stop();
     if (cluster_.faults() != nullptr) cluster_.faults()->HealAll();
-    const Time healed = cluster_.env().Now();
     healed_ = healed;
+    for (const auto& [probe, failure] : undecided_) OnBroken(failure);
     if (pauses_) paused_ = pauses_->total();
     if (options_.disruption == nullptr) Say("nothing is broken any more");
     timeline_.Add(healed, kWholeState, kFails, "from the end of the faults until all of it held");
-    Status recovered = steady_.Await(experiment_.recover_within);
+    const Recovery recovery = recovery_->Await(healed);
     if (is_stopped_) {
       Say("nobody waits for the recovery");
-    } else if (recovered.ok()) {
-      result_.recovery = cluster_.env().Now() - healed;
-      timeline_.Add(cluster_.env().Now(), kWholeState, kHolds);
-      Say("the steady state holds again after " + Rounded(*result_.recovery));
+    } else if (recovery.outcome == Outcome::kPass) {
+      result_.recovery = recovery.at - healed;
+      timeline_.Add(recovery.at, kWholeState, kHolds);
+      Say("the steady state holds again after " + RoundedText(*result_.recovery) + ", and has held for " +
+          FormatDuration(SettlingTime(experiment_, cluster_.backend())));
     } else {
-      const std::string text =
-          "no recovery within " + FormatDuration(experiment_.recover_within) + ": " + recovered.message();
-      Say(text, false);
-      End(Outcome::kFail, text);
+      Say(recovery.why, false);
+      End(recovery.outcome, recovery.why);
     }
     if (!cluster_.Pump([this] { return AllOver(); }, experiment_.recover_within)) {
       End(Outcome::kFail, "a fault could not be undone");
     }
   }
 
-  // What broke nothing proves nothing.
+  // Agents' faults may have ended long before their reports arrived.
+  Time EndOfFaults() const {
+    if (courses_.empty() || !AllOver() || cluster_.backend() != fixtures::Backend::kRemote) return cluster_.env().Now();
+    return (*std::ranges::max_element(courses_, {}, &FaultCourse::ended))->ended();
+  }
+
   void Judge() {
     if (load_) JudgeLoad();
     JudgePrograms();
-    for (const SteadyState::Failure& failure : steady_.failures()) {
-      if (!failure.to) continue;
-      const std::string unknown =
-          failure.unknown > Duration(0) ? ", " + Rounded(failure.unknown) + " of it without an answer" : "";
-      Say(failure.probe->name + ": failed for " + Rounded(*failure.to - failure.from) + " in all" + unknown + " (" +
-          failure.why + ")");
-    }
-    std::vector<std::string> idle;  // faults of the API, whose effects are counted one by one
-    bool may_have_bitten = options_.disruption != nullptr;
-    for (size_t i = 0; i < courses_.size(); ++i) {
-      const FaultCourse& course = *courses_[i];
-      const std::string name = experiment_.faults[i].ToString();
-      if (!course.begun().ok()) {
-        End(Outcome::kInconclusive, name + " did not happen: " + course.begun().message());
-        continue;
-      }
-      if (!course.problem().empty()) End(Outcome::kInconclusive, name + " did not go as planned: " + course.problem());
-      if (!course.effect().empty()) Say(name + ": " + course.effect());
-      const bool noticed = course.had_effect().value_or(true);
-      if (!noticed) Say(name + " had no effect: nothing came by that it could break");
-      if (!noticed && experiment_.faults[i].api) idle.push_back(name);
-      may_have_bitten = may_have_bitten || noticed;
-    }
-    if (!may_have_bitten) End(Outcome::kInconclusive, "no fault had an effect");
-    if (result_.outcome == Outcome::kPass && !idle.empty()) result_.message = Join(idle, ", ") + " had no effect";
+    if (!gap_.empty()) End(Outcome::kInconclusive, gap_);
     JudgePauses();
+    for (const Evidence& evidence :
+         {EvidenceOfProbes(experiment_, steady_, began_, *healed_), EvidenceOfFaults(courses_)}) {
+      for (const std::string& note : evidence.notes) Say(note);
+      for (const std::string& gap : evidence.gaps) End(Outcome::kInconclusive, gap);
+      if (result_.outcome == Outcome::kPass && !evidence.idle.empty())
+        result_.message = Join(evidence.idle, ", ") + " had no effect";
+    }
   }
 
   // What a pause of the runner has hidden is no failure, and no proof either.
@@ -309,7 +341,7 @@ class Runner {
     if (!healed_) return;
     const std::string paused = "this process was paused, and ";
     if (paused_ > kLongPause && 2 * paused_ > *healed_ - began_) {
-      End(Outcome::kInconclusive, paused + "has missed " + Rounded(paused_) + " of the faults");
+      End(Outcome::kInconclusive, paused + "has missed " + RoundedText(paused_) + " of the faults");
     }
     for (const SteadyState::Failure& failure : steady_.failures()) {
       const Time due = failure.from + failure.unknown - failure.paused + failure.probe->may_fail_for;
@@ -333,12 +365,15 @@ class Runner {
 
   void CleanUp() {
     programs_.clear();
-    if (run_.empty()) return;
-    stop_.ReadJournal("");
+    if (run_.number.empty()) return;
+    stop_.ReadJournal({});
     Remember(std::string(reports::OutcomeName(result_.outcome)));
-    const Status undone = Undo(cluster_, {run_, "", experiment_});
-    if (undone.ok()) return Say("nothing is left of the experiment");
-    Say("left behind: " + undone.message() + "; undo it with `kubeproof chaos clean`", false);
+    if (const Status undone = Undo(cluster_, run_); !undone.ok()) {
+      return Say("left behind: " + undone.message() + "; undo it with `kubeproof chaos clean -n " + run_.ns + "`",
+                 false);
+    }
+    const std::vector<std::string> left = AwaitDeletion(experiment_, cluster_, is_stopped_ ? 5s : 45s);
+    Say(left.empty() ? "nothing is left of the experiment" : "still terminating: " + Join(left, ", "));
   }
 
   const Experiment& experiment_;
@@ -346,12 +381,15 @@ class Runner {
   const ExperimentOptions& options_;
   World world_;
   SteadyState steady_;
-  SteadyState ends_;  // each of its probes ends the experiment when it holds
+  AbortConditions ends_;
+  std::optional<RecoveryWatch> recovery_;
+  std::vector<PlannedBreak> faults_;                        // with their nodes
+  std::map<const Probe*, SteadyState::Failure> undecided_;  // until it is known when the faults ended
   BlastRadius radius_;
   const Time start_;
   ExperimentTimeline timeline_{start_};
   HistoryEntry entry_;
-  std::string run_;  // in the journal
+  OpenRun run_;  // without a number if there is no journal
   std::unique_ptr<ExperimentLoad> load_;
   std::vector<std::unique_ptr<FaultCourse>> courses_;
   std::vector<std::unique_ptr<fixtures::ChildProcess>> programs_;
@@ -359,6 +397,7 @@ class Runner {
   bool is_stopped_ = false;
   ExperimentResult result_;
   bool is_broken_ = false;
+  std::string gap_;                             // the reason why the faults were ended early
   std::optional<Time> healed_;                  // when all faults had ended
   Time began_{};                                // the faults
   std::optional<fixtures::PauseMeter> pauses_;  // since then
@@ -366,74 +405,7 @@ class Runner {
   StopListener stop_;                           // the last one: it may call Stop() at once
 };
 
-Status CheckIsSimulated(const Experiment& experiment) {
-  const auto refuse = [](const std::string& name) {
-    return Status(Code::kUnimplemented, name + ": the simulator has no programs or servers of yours");
-  };
-  if (!experiment.programs.empty()) return refuse(experiment.programs.front().name);
-  for (const std::vector<Probe>* probes : {&experiment.steady_state, &experiment.abort_if}) {
-    for (const Probe& probe : *probes) {
-      if (!probe.command.empty() || !probe.url.empty() || !probe.dns_server.empty()) return refuse(probe.name);
-    }
-  }
-  return Status::Ok();
-}
-
-// What it asks for, beside its faults.
-Status CheckReach(const Experiment& experiment, fixtures::Cluster& cluster) {
-  std::string of_api = experiment.objects.empty() ? "" : "spec.objects";
-  std::string of_store;
-  for (const std::vector<Probe>* probes : {&experiment.steady_state, &experiment.abort_if}) {
-    for (const Probe& probe : *probes) {
-      if (!probe.object.is_null() || !probe.path.empty()) of_api = probe.name;
-      if (!probe.key.empty()) of_store = probe.name;
-      if (!probe.dns_name.empty() && probe.dns_server.empty() && !cluster.Has("dns")) {
-        return {Code::kUnimplemented, probe.name + ": this cluster's DNS cannot be asked from here; name a server"};
-      }
-    }
-  }
-  for (const PlannedBreak& fault : experiment.faults) {
-    if (!fault.process) of_api = fault.ToString();
-    if (fault.trigger)
-      (fault.trigger->entry > 0 ? of_store : of_api) = "the event that " + fault.ToString() + " waits for";
-  }
-  for (const auto& [what, part] : {std::pair(of_api, "apiserver"), std::pair(of_store, "store")}) {
-    if (what.empty() || cluster.Has(part)) continue;
-    return {Code::kUnimplemented, what + " needs the " + part + ", which cannot be reached in this cluster"};
-  }
-  return Status::Ok();
-}
-
 }  // namespace
-
-Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster) {
-  const Safety safety = experiment.safety.On(cluster.backend());
-  if (Status good = CheckIdleFields(experiment.idle_fields, cluster.backend()); !good.ok()) return good;
-  if (Status able = CheckReach(experiment, cluster); !able.ok()) return able;
-  std::vector<FaultSpec> faults;
-  std::vector<NodeBreakPlan> of_nodes;
-  for (const PlannedBreak& fault : experiment.faults) {
-    if (fault.process && IsComponentBreak(*fault.process, cluster.backend())) {
-      if (Status able = CheckComponentBreak(*fault.process, cluster); !able.ok()) return able;
-    } else if (fault.process) {
-      faults.push_back(*fault.process);
-    }
-    if (fault.node) of_nodes.push_back(*fault.node);
-    if (fault.object && !fault.object->on_nodes() && safety.ProtectsNamespace(fault.object->ns)) {
-      return {Code::kFailedPrecondition, fault.ToString() + ": " + fault.object->ns + " is protected"};
-    }
-  }
-  if (Status able = CheckNodeBreaks(of_nodes, cluster); !able.ok()) return able;
-  if (Status able = CheckFaults(faults, cluster); !able.ok()) return able;
-  if (experiment.load) {
-    const std::string_view needed = experiment.load->workload.on_api ? "apiserver" : "store";
-    if (!cluster.Has(needed)) {
-      return {Code::kUnimplemented,
-              "the workload needs the " + std::string(needed) + ", which this cluster keeps closed"};
-    }
-  }
-  return cluster.backend() == fixtures::Backend::kSim ? CheckIsSimulated(experiment) : Status::Ok();
-}
 
 ExperimentResult RunExperiment(const Experiment& experiment, fixtures::Cluster& cluster,
                                const ExperimentOptions& options) {

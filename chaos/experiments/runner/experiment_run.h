@@ -26,8 +26,9 @@ struct ExperimentOptions {
   bool keep_journal = false;
   std::string by;  // who runs it, for the history of such a cluster: "jane of laptop"
   StopListener::Local stopped;
-  std::string run_id;                // its number in the journal; "": one is drawn
-  Disruption* disruption = nullptr;  // for an experiment without faults
+  std::string run_id;                  // its number in the journal; "": one is drawn
+  std::string journal_namespace = {};  // empty for that of the experiment
+  Disruption* disruption = nullptr;    // for an experiment without faults
   // Told each step as it happens.
   std::function<void(const reports::Step&)> on_step;
 };

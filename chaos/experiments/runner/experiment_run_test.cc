@@ -124,7 +124,8 @@ TEST(ExperimentRun, BreaksTheApiOfOneComponent) {
   const ExperimentResult result = RunText(rest + "controller-manager}\n");
   EXPECT_EQ(result.outcome, Outcome::kFail) << TextOf(result);
   EXPECT_TRUE(result.recovery) << TextOf(result);
-  const ExperimentResult idle = RunText(rest + "nobody}\n");
+  EXPECT_EQ(RunText(rest + "nobody}\n").outcome, Outcome::kInconclusive);
+  const ExperimentResult idle = RunText(rest + "nobody, optional: true}\n");
   EXPECT_EQ(idle.outcome, Outcome::kPass) << TextOf(idle);
   EXPECT_EQ(idle.message, "server-error nobody had no effect");
 }

@@ -4,6 +4,8 @@
 #include <map>
 #include <utility>
 
+#include "chaos/experiments/runner/awaited_call.h"
+
 namespace kp::chaos {
 
 using history::EventType;
@@ -50,10 +52,13 @@ void ExperimentTimeline::AddLoad(const std::string& name, const std::vector<hist
   }
 }
 
-void ExperimentTimeline::WatchWarnings(fixtures::Cluster& cluster) {
+void ExperimentTimeline::WatchWarnings(fixtures::Cluster& cluster, const std::string& ns) {
+  const client::Resource events = {"", "v1", "events"};
+  const bool sees_all = ns.empty() || AwaitList(cluster, {events, "", "", ""}, {.limit = 1}).ok();
   constexpr size_t kMostEntries = 500;
-  warnings_ = std::make_unique<client::Informer>(cluster.env(), cluster.client(), client::Resource{"", "v1", "events"},
-                                                 client::InformerOptions{.field_selector = "type=Warning"});
+  warnings_ = std::make_unique<client::Informer>(
+      cluster.env(), cluster.client(), events,
+      client::InformerOptions{.ns = sees_all ? "" : ns, .field_selector = "type=Warning"});
   warnings_->AddHandler([this, &env = cluster.env()](const api::Value&, const api::Value& event) {
     // Those of a list are old.
     if (event.is_null() || !warnings_->watching() || entries_.size() >= kMostEntries) return;

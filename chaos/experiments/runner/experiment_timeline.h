@@ -31,8 +31,9 @@ class ExperimentTimeline {
   void AddFailures(const std::vector<SteadyState::Failure>& failures);
   // A summary of each second. Their clock began at `since`.
   void AddLoad(const std::string& name, const std::vector<history::Event>& events, Time since);
-  // From now on, as they come: the first few hundred Events of type Warning.
-  void WatchWarnings(fixtures::Cluster& cluster);
+  // From now on, as they come: the first few hundred Events of type Warning. Without the permission for all
+  // namespaces, they are those of `ns`. It may pump.
+  void WatchWarnings(fixtures::Cluster& cluster, const std::string& ns);
   // In order.
   std::vector<reports::TimelineEntry> Take();
 

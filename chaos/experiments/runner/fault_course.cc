@@ -1,12 +1,17 @@
 #include "chaos/experiments/runner/fault_course.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "chaos/experiments/runner/evidence.h"
 
 namespace kp::chaos {
 namespace {
 
 // What is over at once may show its effect within this.
 constexpr Duration kToShow = 500ms;
+constexpr Duration kLookAgain = 20ms;
+constexpr Duration kNotablyLate = 2s;
 
 }  // namespace
 
@@ -27,7 +32,10 @@ FaultCourse::FaultCourse(const ExperimentGround& ground, const PlannedBreak& pla
       next_(ground.cluster.env()) {}
 
 void FaultCourse::Start(const client::ObjectRef& where) {
-  const auto wait = [this] { next_.Start(at_, [this] { Begin(); }); };
+  const auto wait = [this] {
+    due_ = cluster_.env().Now() + at_;
+    next_.Start(at_, [this] { Begin(); });
+  };
   if (!plan_.trigger) return wait();
   if (plan_.trigger->entry > 0) {
     entries_ = std::make_unique<LogEntries>(cluster_, plan_.trigger->entry, wait);
@@ -36,7 +44,30 @@ void FaultCourse::Start(const client::ObjectRef& where) {
   changes_ = std::make_unique<ObjectChanges>(cluster_.env(), cluster_.client(), where, *plan_.trigger, wait);
 }
 
+void FaultCourse::Follow(const FaultCourse& other) {
+  if (other.plan_.node && !other.plan_.trigger && !plan_.trigger && other.at_ < at_) earlier_.push_back(&other);
+}
+
+bool FaultCourse::may_be_over() const {
+  if (over() || !plan_.node) return over();
+  return stage_ == Stage::kEnding || (stage_ == Stage::kBeginning && cluster_.env().Now() >= ordered_ + lasts_);
+}
+
+std::string FaultCourse::problem() const {
+  for (const FaultCourse* other : earlier_) {
+    const bool should_overlap = at_ + kNotablyLate <= other->at_ + other->lasts_;
+    if (should_overlap && span_ && other->span_ && other->over() && other->span_->to < span_->from) {
+      return "it was to begin during " + other->plan_.ToString() + ", but began afterwards";
+    }
+  }
+  return work_->problem();
+}
+
 void FaultCourse::Begin() {
+  if (std::ranges::any_of(earlier_, [](const FaultCourse* other) { return other->stage_ < Stage::kOn; })) {
+    return next_.Start(kLookAgain, [this] { Begin(); });
+  }
+  ordered_ = cluster_.env().Now();
   stage_ = Stage::kBeginning;
   work_->Begin(lasts_, alive_.Wrap([this](const Result<std::string>& what) { OnBegun(what); }));
 }
@@ -46,20 +77,39 @@ void FaultCourse::OnBegun(const Result<std::string>& what) {
   const bool lasts = plan_.has_duration();
   if (!what.ok()) {
     tell_(plan_.ToString() + ": " + what.status().message(), false);
-    stage_ = Stage::kOver;
-    return;
+    return Finish();
   }
-  tell_(*what + (lasts ? " for " + FormatDuration(std::chrono::round<std::chrono::milliseconds>(lasts_)) : ""), true);
-  span_ = Span{*what, cluster_.env().Now(), cluster_.env().Now()};
+  const Time now = cluster_.env().Now();
+  const Time from = work_->measured() ? work_->measured()->from : now;
+  std::string text = *what + (lasts ? " for " + RoundedText(lasts_) : "");
+  if (now - from > kNotablyLate) text += " (it began " + RoundedText(now - from) + " ago)";
+  if (lasts && from - due_ > kNotablyLate) text += " (" + RoundedText(from - due_) + " later than planned)";
+  tell_(text, true);
+  span_ = Span{*what, from, from};
   stage_ = Stage::kOn;
   if (stopped_) return End();
-  next_.Start(lasts ? lasts_ : kToShow, [this] { End(); });
+  next_.Start(lasts ? std::max(from + lasts_ - now, Duration(0)) : kToShow, [this] { AwaitEnd(); });
+}
+
+void FaultCourse::AwaitEnd() {
+  if (!work_->in_progress()) return End();
+  span_->to = cluster_.env().Now();
+  next_.Start(kLookAgain, [this] { AwaitEnd(); });
 }
 
 void FaultCourse::End() {
   stage_ = Stage::kEnding;
   if (plan_.has_duration()) span_->to = cluster_.env().Now();
-  work_->End(alive_.Wrap([this] { stage_ = Stage::kOver; }));
+  work_->End(alive_.Wrap([this] { Finish(); }));
+}
+
+void FaultCourse::Finish() {
+  stage_ = Stage::kOver;
+  ended_ = cluster_.env().Now();
+  if (const auto measured = work_->measured(); span_ && measured && measured->to) {
+    span_->from = measured->from;
+    span_->to = ended_ = std::min(*measured->to, ended_);
+  }
 }
 
 void FaultCourse::Stop() {
@@ -69,7 +119,7 @@ void FaultCourse::Stop() {
   if (stage_ != Stage::kWaiting && stage_ != Stage::kOn) return;
   next_.Stop();
   if (stage_ == Stage::kOn) return End();
-  stage_ = Stage::kOver;
+  Finish();
 }
 
 }  // namespace kp::chaos

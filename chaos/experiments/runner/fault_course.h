@@ -21,9 +21,17 @@ class FaultCourse {
 
   // `where` is that of the trigger's object, if there is one.
   void Start(const client::ObjectRef& where);
+  // Keeps the order of the file: if `other` is planned earlier and waits for an agent, this fault waits for it too.
+  void Follow(const FaultCourse& other);
   // Ends it at once, or keeps it from beginning. What is undone through the API may take until over().
   void Stop();
   bool over() const { return stage_ == Stage::kOver; }
+
+  // Whether its time is over, although the confirmation may still be missing.
+  bool may_be_over() const;
+  // When it was over, once it is.
+  Time ended() const { return ended_; }
+  const PlannedBreak& plan() const { return plan_; }
 
   // Why it did not begin; OK if it did.
   const Status& begun() const { return begun_; }
@@ -37,7 +45,7 @@ class FaultCourse {
   // Whether anybody noticed; nothing where the cluster does not count that.
   std::optional<bool> had_effect() const { return work_->had_effect(); }
   std::string effect() const { return work_->effect(); }
-  std::string problem() const { return work_->problem(); }
+  std::string problem() const;
 
  private:
   enum class Stage : unsigned char { kWaiting, kBeginning, kOn, kEnding, kOver };
@@ -45,6 +53,8 @@ class FaultCourse {
   void Begin();
   void OnBegun(const Result<std::string>& what);
   void End();
+  void AwaitEnd();
+  void Finish();
 
   fixtures::Cluster& cluster_;
   const PlannedBreak& plan_;
@@ -57,6 +67,10 @@ class FaultCourse {
   runtime::Timer next_;
   Stage stage_ = Stage::kWaiting;
   bool stopped_ = false;
+  Time due_{};  // to begin
+  Time ordered_{};
+  Time ended_{};
+  std::vector<const FaultCourse*> earlier_;
   std::optional<Span> span_;
   Status begun_{Code::kAborted, "the event that it waits for did not come"};
   Alive alive_;

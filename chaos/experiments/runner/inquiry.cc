@@ -1,13 +1,16 @@
 #include "chaos/experiments/runner/inquiry.h"
 
+#include <algorithm>
 #include <charconv>
 #include <utility>
 
+#include "chaos/experiments/runner/workload_status.h"
 #include "chaos/operators/world.h"
 #include "fixtures/clients/dns_client.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/cel/library/url.h"
+#include "reference/client/resources.h"
 
 namespace kp::chaos {
 namespace {
@@ -18,6 +21,8 @@ constexpr Duration kPeriod = 50ms;
 constexpr Duration kAnswerTime = 3s;
 constexpr Duration kCommandTime = 30s;
 constexpr Duration kLook = 20ms;
+// While the status of a workload stays the same, its pods are listed less often than it is read.
+constexpr Duration kPodsPeriod = 300ms;
 
 std::string NameOf(const Value& object) {
   const std::string name = object["metadata"]["name"].str();
@@ -112,6 +117,7 @@ void Inquiry::Ask() {
   if (!probe_.dns_name.empty()) return Resolve();
   const char* accept = probe_.url.empty() ? "application/json" : "*/*";
   server_->Raw("GET", target_, "", accept, "", alive_.Wrap([this](const auto& answer) {
+    if (answer.ok() && !probe_.object.is_null()) return TakeObjects(*answer);
     Take(answer.ok() ? Judge(*answer) : Unanswered(answer.error().message()));
   }));
 }
@@ -130,6 +136,7 @@ void Inquiry::Resolve() {
     const auto answer = bytes.ok() ? fixtures::ReadDnsAnswer(*bytes) : bytes.status();
     if (!answer.ok()) return Take(Unanswered(answer.status().message()));
     if (answer->records.empty()) {
+      evaluates_ = probe_.expected.text.empty();
       return Take({Code::kFailedPrecondition, probe_.dns_name + " has no address: " + answer->outcome});
     }
     Take(Meets(Value::Array({answer->records.begin(), answer->records.end()})));
@@ -155,29 +162,72 @@ Status Inquiry::Unanswered(const std::string& why) const {
 
 Status Inquiry::Meets(const Value& answer) {
   if (!keeps_before_ || before_.is_null()) before_ = answer;
-  return probe_.expected.Check(answer, before_);
+  answer_ = answer;
+  const Result<bool> holds = probe_.expected.Evaluate(answer, before_);
+  evaluates_ = holds.ok();
+  return holds.ok() && *holds ? Status::Ok() : probe_.expected.Check(answer, before_);
 }
 
 Status Inquiry::Judge(const transport::HttpResponse& answer) {
   if (!probe_.metrics.empty()) return JudgeMetrics(answer);
-  if (probe_.object.is_null()) {
-    const bool good = probe_.status == 0 ? answer.status / 100 == 2 : answer.status == probe_.status;
-    if (!good) {
-      return {Code::kFailedPrecondition,
-              (probe_.url.empty() ? probe_.path : probe_.url) + " answers " + std::to_string(answer.status)};
-    }
-    const auto body = api::ParseJson(answer.body);
-    return Meets(body.ok() ? *body : Value(answer.body));
+  const bool good = probe_.status == 0 ? answer.status / 100 == 2 : answer.status == probe_.status;
+  if (!good) {
+    evaluates_ = probe_.expected.text.empty() && answer.status != 401 && answer.status != 403;
+    return {Code::kFailedPrecondition,
+            (probe_.url.empty() ? probe_.path : probe_.url) + " answers " + std::to_string(answer.status)};
   }
-  if (answer.status == 404) return {Code::kFailedPrecondition, "there is no " + NameOf(probe_.object)};
-  if (answer.status != 200) return {Code::kUnavailable, target_ + " answers " + std::to_string(answer.status)};
+  const auto body = api::ParseJson(answer.body);
+  return Meets(body.ok() ? *body : Value(answer.body));
+}
+
+void Inquiry::TakeObjects(const transport::HttpResponse& answer) {
+  const auto missing = [this](const std::string& hint) {
+    evaluates_ = probe_.expected.text.empty();
+    Take({Code::kFailedPrecondition, "there is no " + NameOf(probe_.object) + hint});
+  };
+  if (answer.status == 404) return missing("");
+  if (answer.status != 200) return Take({Code::kUnavailable, target_ + " answers " + std::to_string(answer.status)});
   const auto object = api::ParseJson(answer.body);
-  if (!object.ok()) return {Code::kUnavailable, object.status().message()};
-  const bool is_list = probe_.object["metadata"]["name"].empty();
-  if (is_list && probe_.expected.text.empty() && (*object)["items"].empty()) {
-    return {Code::kFailedPrecondition, "there is no " + NameOf(probe_.object)};
+  if (!object.ok()) return Take({Code::kUnavailable, object.status().message()});
+  if (is_list() && (*object)["items"].empty()) {
+    if (probe_.expected.text.empty()) return missing("");
+    // all() is true of an empty list.
+    if (Mentions(".all(") && !Mentions("size(")) return missing("; test self.items.size() if that is acceptable");
   }
-  return Meets(*object);
+  CountsReadyPods(probe_.object) && Mentions("status") ? CompareWithPods(*object) : Take(Meets(*object));
+}
+
+// The pods are listed after the status was read, so they are never the older of the two.
+void Inquiry::CompareWithPods(const Value& workloads) {
+  const bool is_confirmed =
+      confirmed_ == (is_list() ? workloads["items"] : workloads) && asked_ < listed_ + kPodsPeriod;
+  if (lacks_pods_ || is_confirmed) return Take(JudgeWorkloads(workloads));
+  const Value& ns = probe_.object["metadata"]["namespace"];
+  const std::string selector = is_list() ? "" : PodSelectorOf(workloads, probe_.object["kind"].AsString()).ToString();
+  server_->List({client::kPods, ns.empty() ? "default" : ns.str(), "", ""}, {.label_selector = selector},
+                alive_.Wrap([this, workloads](const api::ApiResult<Value>& list) {
+                  lacks_pods_ = !list.ok() && list.error().code() == 403;
+                  if (!list.ok() && !lacks_pods_) return Take(Unanswered(list.error().message()));
+                  if (list.ok()) pods_ = (*list)["items"];
+                  listed_ = asked_;
+                  Take(JudgeWorkloads(workloads));
+                }));
+}
+
+Status Inquiry::JudgeWorkloads(const Value& workloads) {
+  const Value items = is_list() ? workloads["items"] : api::Arr({workloads});
+  std::vector<Value> corrected;
+  for (const Value& item : items.items()) {
+    corrected.push_back(lacks_pods_ ? item : WithReadyPodsOnly(item, probe_.object["kind"].AsString(), pods_));
+  }
+  const Value actual = Value::Array(std::move(corrected));
+  confirmed_ = actual != items ? Value() : is_list() ? items : workloads;
+  Status holds = Meets(is_list() ? workloads.With("items", actual) : actual[0]);
+  if (!holds.ok() && actual != items)
+    return {holds.code(), holds.message() + " (fewer pods are ready than the status says)"};
+  if (!holds.ok() || std::ranges::none_of(items.items(), IsStatusOutdated)) return holds;
+  evaluates_ = false;
+  return {Code::kUnavailable, "the status of " + NameOf(probe_.object) + " is older than its spec"};
 }
 
 // Source: https://prometheus.io/docs/prometheus/latest/querying/api/
@@ -190,6 +240,9 @@ Status Inquiry::JudgeMetrics(const transport::HttpResponse& answer) {
   const Value& data = (*body)["data"];
   if (data["resultType"].AsString() == "matrix") {
     return {Code::kFailedPrecondition, "the query gives ranges, not values"};
+  }
+  if (data["result"].empty() && !Mentions("size(") && !Mentions("[]")) {
+    return {Code::kUnavailable, "the query returns no samples; test self.size() if that is acceptable"};
   }
   return Meets(SamplesOf(data));
 }
@@ -208,6 +261,7 @@ void Inquiry::AwaitEnd() {
   if (!child_->Running()) {
     const int code = child_->ExitCode();
     child_.reset();
+    evaluates_ = code != 126 && code != 127;  // env exits with these if it cannot start the command
     return Take(code == 0 ? Status::Ok()
                           : Status(Code::kFailedPrecondition, command + " exits with " + std::to_string(code)));
   }
@@ -221,6 +275,7 @@ void Inquiry::AwaitEnd() {
 void Inquiry::Take(Status result) {
   limit_.Stop();
   result_ = std::move(result);
+  evaluated_ = std::exchange(evaluates_, false);
   answered_for_ = asked_;
   paused_before_answered_ = paused_before_asked_;
   next_.Start(kPeriod, [this] { Ask(); });

@@ -35,6 +35,12 @@ class Inquiry {
   const Probe& probe() const { return probe_; }
   // OK, kFailedPrecondition for what does not hold, kUnavailable where that cannot be told.
   const Status& result() const { return result_; }
+  // Whether the condition itself was found to be true or false. A missing server, object or field is neither.
+  bool evaluated() const { return evaluated_; }
+  // The latest value of `self`.
+  const api::Value& answer() const { return answer_; }
+  // Whether the status of a workload had to be believed, because its pods may not be listed.
+  bool lacks_pods() const { return lacks_pods_; }
   // When the question was asked that this answers.
   Time asked() const { return answered_for_; }
   // How long the runner itself has been paused in all: until now, and until that question.
@@ -45,6 +51,11 @@ class Inquiry {
   Status Connect();
   Status Meets(const api::Value& answer);
   Status Judge(const transport::HttpResponse& answer);
+  void TakeObjects(const transport::HttpResponse& answer);
+  void CompareWithPods(const api::Value& workloads);
+  Status JudgeWorkloads(const api::Value& workloads);
+  bool Mentions(std::string_view text) const { return probe_.expected.text.find(text) != std::string::npos; }
+  bool is_list() const { return probe_.object["metadata"]["name"].empty(); }
   Status JudgeMetrics(const transport::HttpResponse& answer);
   Status Unanswered(const std::string& why) const;
   // For the answer to the open question, without the runner's own pauses.
@@ -70,6 +81,13 @@ class Inquiry {
   std::unique_ptr<fixtures::ChildProcess> child_;
   api::Value before_;
   bool keeps_before_ = false;
+  api::Value answer_;
+  bool evaluates_ = false;  // becomes `evaluated_` when the open question is answered
+  bool evaluated_ = false;
+  api::Value pods_;       // of the workloads that the probe reads
+  api::Value confirmed_;  // the workloads whose status agreed with `pods_`
+  Time listed_{};
+  bool lacks_pods_ = false;
   Time asked_{};
   Time answered_for_{};
   fixtures::PauseMeter pauses_;

@@ -51,6 +51,35 @@ bool StaysOnNode(const Value& pod) {
   return std::ranges::any_of(owners, [](const Value& owner) { return owner["kind"].AsString() == "DaemonSet"; });
 }
 
+bool EmptiesNodes(const ObjectFault& fault) {
+  return fault.kind == FaultKind::kDrain || (fault.kind == FaultKind::kTaint && fault.effect == "NoExecute");
+}
+
+PodFate FateOf(const Value& pod, const ObjectFault& fault, const Safety& safety) {
+  if (IsOver(pod) || (fault.kind == FaultKind::kTaint ? ToleratesOurTaint(pod) : StaysOnNode(pod)))
+    return PodFate::kStays;
+  if (safety.Protects(pod)) return PodFate::kProtected;
+  const bool is_replaced = std::ranges::any_of(pod["metadata"]["ownerReferences"].items(),
+                                               [](const Value& owner) { return owner["controller"].AsBool(); });
+  return is_replaced || fault.force || fault.own_pods.contains(client::KeyOf(pod)) ? PodFate::kEvicted
+                                                                                   : PodFate::kWithoutOwner;
+}
+
+Result<std::vector<Value>> CandidatesOf(const ObjectFault& fault, const Safety& safety, const Value& objects) {
+  const auto selector = api::Selector::Parse(fault.selector);
+  if (!selector.ok()) return selector.status();
+  std::vector<Value> able;
+  for (const Value& object : objects.items()) {
+    const bool is_out = (fault.on_nodes() ? object["spec"]["unschedulable"].AsBool() : IsOver(object)) ||
+                        !selector->Matches(object["metadata"]["labels"]) || !IsNamedIn(fault.names, object);
+    if (!is_out && !safety.Protects(object)) able.push_back(object);
+  }
+  if (!able.empty()) return able;
+  return Status(Code::kNotFound, "there are no " + (fault.on_nodes() ? "nodes" : "pods in " + fault.ns) +
+                                     (fault.selector.empty() ? "" : " with " + fault.selector) +
+                                     (fault.names.empty() ? "" : " named " + Join(fault.names, " or ")));
+}
+
 // Kept by the calls that are under way.
 class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
  public:
@@ -110,6 +139,17 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     });
   }
 
+  bool had_effect() const { return fault_.kind != FaultKind::kDrain || has_evicted_; }
+  const std::string& problem() const { return problem_; }
+
+  std::string effect() const {
+    std::map<std::string, Names> pods;
+    for (const auto& [pod, fate] : fates_) pods[fate].push_back(pod);
+    Names parts;
+    for (const auto& [fate, names] : pods) parts.push_back(fate + " " + Join(names, ", "));
+    return Join(parts, "; ");
+  }
+
   // No call that is still under way goes on.
   void Abandon() {
     ended_ = true;
@@ -157,25 +197,14 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   }
 
   void Choose(const Value& objects, const Completion<Result<Names>>& done) {
-    const bool on_nodes = fault_.on_nodes();
-    const auto selector = api::Selector::Parse(fault_.selector);
-    if (!selector.ok()) return done(selector.status());
-    std::vector<Value> able;
-    for (const Value& object : objects.items()) {
-      const bool is_out = (on_nodes ? object["spec"]["unschedulable"].AsBool() : IsOver(object)) ||
-                          !selector->Matches(object["metadata"]["labels"]) || !IsNamedIn(fault_.names, object);
-      if (!is_out && !radius_.safety().Protects(object)) able.push_back(object);
-    }
-    if (able.empty()) {
-      const std::string where = on_nodes ? "" : " in " + fault_.ns;
-      return done(Status(Code::kNotFound, "there are no " + std::string(on_nodes ? "nodes" : "pods") + where +
-                                              (fault_.selector.empty() ? "" : " with " + fault_.selector)));
-    }
+    auto candidates = CandidatesOf(fault_, radius_.safety(), objects);
+    if (!candidates.ok()) return done(candidates.status());
+    std::vector<Value> able = *std::move(candidates);
     random_.Shuffle(able);
     able.resize(fault_.share.Of(able.size()));
     if (Status allowed = Take(able, objects.size()); !allowed.ok()) return done(allowed);
     const bool is_taint = fault_.kind == FaultKind::kTaint;
-    if (fault_.kind != FaultKind::kDrain && !(is_taint && fault_.effect == "NoExecute")) return HitAll(able, done);
+    if (!EmptiesNodes(fault_)) return HitAll(able, done);
     cluster_.client().List(
         kAllPods, {}, [self = shared_from_this(), able, is_taint, done](const ApiResult<Value>& pods) {
           if (!pods.ok()) return done(StatusOf(pods.error()));
@@ -193,7 +222,9 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     const auto last = std::make_shared<Status>();
     for (const Value& object : able) {
       const std::string name = object["metadata"]["name"].str();
-      Hit(object, [hit, left, last, name, done](const Status& status) {
+      Hit(object, [self = shared_from_this(), hit, left, last, name, done](const Status& status) {
+        // A disruption budget may refuse an eviction.
+        if (!status.ok() && self->fault_.kind != FaultKind::kEvictPods) self->problem_ = name + ": " + status.message();
         status.ok() ? hit->push_back(name) : void(*last = status);
         if (--*left > 0) return;
         std::ranges::sort(*hit);
@@ -213,11 +244,13 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   }
 
   // Those that a drain of these nodes evicts.
-  std::vector<Value> PodsOn(const Names& nodes, const Value& pods) const {
+  std::vector<Value> PodsOn(const Names& nodes, const Value& pods) {
     std::vector<Value> found;
     for (const Value& pod : pods.items()) {
       const bool is_there = std::ranges::find(nodes, pod["spec"]["nodeName"].str()) != nodes.end();
-      if (is_there && !IsOver(pod) && !StaysOnNode(pod) && !radius_.safety().Protects(pod)) found.push_back(pod);
+      const PodFate fate = is_there ? FateOf(pod, fault_, radius_.safety()) : PodFate::kStays;
+      if (fate == PodFate::kEvicted) found.push_back(pod);
+      if (fate == PodFate::kWithoutOwner) fates_[client::KeyOf(pod)] = "spared, for lack of an owner,";
     }
     return found;
   }
@@ -240,11 +273,17 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     std::vector<Value> evicted;
     for (const Value& pod : pods.items()) {
       const std::string node = pod["spec"]["nodeName"].str();
-      if (std::ranges::find(nodes_, node) == nodes_.end() || IsOver(pod) || ToleratesOurTaint(pod)) continue;
-      if (radius_.safety().Protects(pod)) {
+      const PodFate fate = FateOf(pod, fault_, radius_.safety());
+      if (std::ranges::find(nodes_, node) == nodes_.end() || fate == PodFate::kStays) continue;
+      if (fate == PodFate::kWithoutOwner) {
+        return {Code::kFailedPrecondition,
+                "it would delete " + client::KeyOf(pod) + ", which has no owner, for good; `force: true` allows that"};
+      }
+      if (fate == PodFate::kProtected) {
         return {Code::kFailedPrecondition, "it would evict the protected pod " + client::KeyOf(pod) + " from " + node};
       }
       evicted.push_back(pod);
+      fates_[client::KeyOf(pod)] = "marked for eviction";
     }
     return TakeDrained(evicted, pods.size());
   }
@@ -306,7 +345,11 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
       // One that came since the beginning may be too many.
       if (!TakeDrained({pod}, all.size()).ok()) continue;
       is_empty = false;
-      Evict(pod, [](const ApiResult<Value>&) {});
+      Evict(pod, [self = shared_from_this(), key = client::KeyOf(pod)](const ApiResult<Value>& result) {
+        if (!result.ok() && result.error().code() != 429) return;
+        self->fates_[key] = result.ok() ? "evicted" : "a disruption budget kept";
+        self->has_evicted_ = true;
+      });
     }
     if (!is_empty) retry_.Start(kRetry, [this] { Empty(); });
   }
@@ -323,6 +366,9 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   Names nodes_;                    // that count as broken
   std::set<std::string> drained_;  // the same for pods: their UIDs
   bool ended_ = false;
+  bool has_evicted_ = false;                  // or has been stopped by a disruption budget
+  std::map<std::string, std::string> fates_;  // by pod
+  std::string problem_;
 };
 
 ActiveObjectFault::ActiveObjectFault(const ExperimentGround& ground, ObjectFault fault, const Random& random)
@@ -332,5 +378,8 @@ ActiveObjectFault::~ActiveObjectFault() { work_->Abandon(); }
 
 void ActiveObjectFault::Begin(Completion<Result<std::vector<std::string>>> done) { work_->Begin(std::move(done)); }
 void ActiveObjectFault::End(const std::function<void()>& done) { work_->End(done); }
+bool ActiveObjectFault::had_effect() const { return work_->had_effect(); }
+std::string ActiveObjectFault::effect() const { return work_->effect(); }
+std::string ActiveObjectFault::problem() const { return work_->problem(); }
 
 }  // namespace kp::chaos

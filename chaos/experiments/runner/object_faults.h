@@ -26,6 +26,8 @@ struct ObjectFault : Fault {
   std::vector<api::Value> recreated = {};  // after its deletion, in this order
   std::vector<std::string> names = {};     // of the only pods or nodes that it may hit; none: any
   int64_t grace_period_seconds = -1;       // of a deletion; -1: that of the pod
+  bool force = false;                      // pods without an owner may be evicted from nodes
+  std::set<std::string> own_pods = {};     // those of the experiment, as "namespace/name", which need no `force`
 
   const FaultInfo& info() const { return InfoOf(kind, Scope::kObject); }
   bool on_nodes() const { return info().Has(fixtures::kOnNodes); }
@@ -37,6 +39,14 @@ bool IsNamedIn(const std::vector<std::string>& names, const api::Value& object);
 
 // Whether `kubectl drain --ignore-daemonsets` leaves the pod where it is.
 bool StaysOnNode(const api::Value& pod);
+
+// The consequence of a drain or a NoExecute taint for a pod on the node.
+enum class PodFate : unsigned char { kStays, kEvicted, kProtected, kWithoutOwner };
+PodFate FateOf(const api::Value& pod, const ObjectFault& fault, const Safety& safety);
+// Whether it is a drain or a NoExecute taint.
+bool EmptiesNodes(const ObjectFault& fault);
+// Returns the pods or nodes among which the fault draws its targets.
+Result<std::vector<api::Value>> CandidatesOf(const ObjectFault& fault, const Safety& safety, const api::Value& objects);
 
 struct ExperimentGround;
 
@@ -52,6 +62,10 @@ class ActiveObjectFault {
   void Begin(Completion<Result<std::vector<std::string>>> done);
   // Undoes what can be undone, however often it takes: nodes take pods again, and objects are as they were.
   void End(const std::function<void()>& done);
+  // As in BreakAtWork.
+  bool had_effect() const;
+  std::string effect() const;
+  std::string problem() const;
 
  private:
   class Work;

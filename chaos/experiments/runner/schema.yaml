@@ -18,6 +18,21 @@ properties:
       about:
         type: string
         description: What the experiment shows, in a sentence.
+      namespace:
+        type: string
+        pattern: ^(\.context|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$
+        description: >-
+          The namespace of all objects, probes and faults that name none, and of the journal. The value .context means the
+          namespace of the kubeconfig's context.
+      runsOn:
+        type: array
+        minItems: 1
+        description: >-
+          The clusters that the experiment is meant for. The value stock means --kubernetes, and remote means --kubeconfig.
+          If remote is not listed, the experiment is refused there.
+        items:
+          type: string
+          enum: [sim, process, stock, remote]
       seed:
         type: integer
         minimum: 1
@@ -284,6 +299,18 @@ properties:
                   type: string
                   enum: [Pod, Node]
                   description: Of faults that agents carry out. Pod by default.
+                hosting:
+                  type: object
+                  required: [selector]
+                  description: Selects only the nodes that run such pods when the experiment's faults begin.
+                  properties:
+                    namespace:
+                      type: string
+                      minLength: 1
+                      default: default
+                    selector:
+                      type: string
+                      minLength: 1
                 container:
                   type: string
                   description: The one that such a fault hits. By default, all containers of the pods. .first is the first of each.
@@ -302,7 +329,7 @@ properties:
             object:
               type: object
               required: [apiVersion, kind, name]
-              description: The one that change-object or delete-object hits.
+              description: The one that change-object, delete-object or restart-workload hits.
               properties:
                 apiVersion:
                   type: string
@@ -324,6 +351,12 @@ properties:
               type: string
               enum: [NoSchedule, PreferNoSchedule, NoExecute]
               description: Of a taint. NoExecute by default.
+            optional:
+              type: boolean
+              description: The run has a verdict even if this fault has no effect or ends early, provided that another one has an effect.
+            force:
+              type: boolean
+              description: Allows drain and taint to evict pods without an owner, which are then lost for good.
             gracePeriod:
               type: string
               format: duration
@@ -479,6 +512,12 @@ properties:
                   minimum: 1
                   default: 1
                   description: How many changes of the object have to fulfil it.
+      settle:
+        type: string
+        format: duration
+        description: >-
+          How long the steady state must hold after the faults to count as recovered. The default is 1s on clusters that are
+          started for the experiment, and 5s on others, or 15s if a kubelet may have been unable to report.
       recoverWithin:
         type: string
         format: duration

@@ -6,7 +6,13 @@
 namespace kp::chaos {
 
 SteadyState::SteadyState(fixtures::Cluster& cluster, const std::vector<Probe>& probes, const ProbeReach& reach)
-    : cluster_(cluster), reach_(reach), failing_(probes.size()), silent_(probes.size()), paused_(probes.size()) {
+    : cluster_(cluster),
+      reach_(reach),
+      failing_(probes.size()),
+      silent_(probes.size()),
+      paused_(probes.size()),
+      answered_(probes.size()),
+      holding_(probes.size()) {
   for (const Probe& probe : probes) {
     const size_t number = inquiries_.size();
     inquiries_.push_back(std::make_unique<Inquiry>(cluster_, probe, reach_, [this, number] { OnAnswer(number); }));
@@ -55,14 +61,29 @@ void SteadyState::Watch(std::function<void(const Failure&)> on_broken) {
   for (const auto& inquiry : inquiries_) inquiry->KeepBefore();
 }
 
-void SteadyState::Expect(std::function<void(const Probe&)> on_holds) {
-  on_holds_ = std::move(on_holds);
-  for (const auto& inquiry : inquiries_) inquiry->KeepBefore();
+std::optional<Time> SteadyState::holds_since() const {
+  Time latest{};
+  for (const std::optional<Time>& since : holding_) {
+    if (!since) return std::nullopt;
+    latest = std::max(latest, *since);
+  }
+  return latest;
+}
+
+void SteadyState::RecordSilence(const Inquiry& inquiry, Time since) {
+  auto open = std::ranges::find_if(
+      silences_, [&](const Silence& each) { return each.probe == &inquiry.probe() && each.to == since; });
+  if (open == silences_.end())
+    open = silences_.insert(open, {&inquiry.probe(), inquiry.asked(), {}, inquiry.result().message()});
+  open->to = cluster_.env().Now();
 }
 
 void SteadyState::OnAnswer(size_t number) {
   const Inquiry& inquiry = *inquiries_[number];
-  if (on_holds_ && inquiry.result().ok()) on_holds_(inquiry.probe());
+  const Time now = cluster_.env().Now();
+  const Time previous = std::exchange(answered_[number], now);
+  const bool holds = inquiry.result().ok();
+  holding_[number] = holds ? std::optional(holding_[number].value_or(now)) : std::nullopt;
   if (!on_broken_) return;
   std::optional<size_t>& failing = failing_[number];
   std::optional<Time>& silent = silent_[number];
@@ -70,12 +91,10 @@ void SteadyState::OnAnswer(size_t number) {
   // What cannot be asked about begins no failure, makes none longer, and ends none.
   if (!inquiry.result().ok() && inquiry.result().code() != Code::kFailedPrecondition) {
     if (!silent) silent = asked;
-    return;
+    return RecordSilence(inquiry, previous);
   }
   if (silent && failing) failures_[*failing].unknown += asked - *silent;
   silent.reset();
-  const Time now = cluster_.env().Now();
-  const bool holds = inquiry.result().ok();
   if (holds && !failing) return;
   if (!failing) {
     failing = failures_.size();

@@ -38,12 +38,24 @@ class SteadyState {
   };
   // From now on failures are noted, and this is called when one lasts longer than its probe allows.
   void Watch(std::function<void(const Failure&)> on_broken);
-  // The opposite: calls this when a probe holds.
-  void Expect(std::function<void(const Probe&)> on_holds);
   // In the order of their beginnings.
   const std::vector<Failure>& failures() const { return failures_; }
 
+  // A period in which a probe could not be evaluated, recorded since Watch.
+  struct Silence {
+    const Probe* probe = nullptr;
+    Time from;
+    Time to;
+    std::string why;
+  };
+  const std::vector<Silence>& silences() const { return silences_; }
+  // The time since which all probes hold without interruption, if they do.
+  std::optional<Time> holds_since() const;
+  bool gave_up() const { return gave_up_; }
+  const std::vector<std::unique_ptr<Inquiry>>& inquiries() const { return inquiries_; }
+
  private:
+  void RecordSilence(const Inquiry& inquiry, Time since);
   void OnAnswer(size_t number);
 
   fixtures::Cluster& cluster_;
@@ -53,7 +65,9 @@ class SteadyState {
   std::vector<std::optional<Time>> silent_;          // the same: since when nobody can tell, less the pauses before
   std::vector<Duration> paused_;                     // the same: the runner's pauses that are accounted for
   std::function<void(const Failure&)> on_broken_;
-  std::function<void(const Probe&)> on_holds_;
+  std::vector<Time> answered_;                // the same: the time of its latest answer
+  std::vector<std::optional<Time>> holding_;  // the same: since when it holds without interruption
+  std::vector<Silence> silences_;
   std::vector<Failure> failures_;
   bool gave_up_ = false;
 };

@@ -21,13 +21,14 @@ void StopListener::Look() {
   if (!local_) return;
   const std::string who = local_();
   if (!who.empty()) return Stop(who);
-  if (!run_.empty() && cluster_.env().Now() - asked_ >= kBetweenReads) AskJournal();
+  if (!journal_.name.empty() && cluster_.env().Now() - asked_ >= kBetweenReads) AskJournal();
   next_.Start(kBetweenLooks, [this] { Look(); });
 }
 
 void StopListener::AskJournal() {
   asked_ = cluster_.env().Now();
-  cluster_.client().Get(JournalOf(run_), alive_.Wrap([this](const api::ApiResult<api::Value>& journal) {
+  cluster_.client().Get(journal_, alive_.Wrap([this](const api::ApiResult<api::Value>& journal) {
+    if (journal_.name.empty()) return;  // the run itself is deleting it
     if (!journal.ok()) {
       if (journal.error().code() == 404) Stop("by `kubeproof chaos clean`");
       return;

@@ -17,7 +17,7 @@ class StopListener {
   StopListener(fixtures::Cluster& cluster, Local local, std::function<void(const std::string& who)> on_stop);
 
   // From now on, the journal of this run is read as well: others write there that it has to stop.
-  void ReadJournal(const std::string& run) { run_ = run; }
+  void ReadJournal(const client::ObjectRef& journal) { journal_ = journal; }
   // Looks for a stop at once, and not only now and then.
   void Look();
 
@@ -28,7 +28,7 @@ class StopListener {
   fixtures::Cluster& cluster_;
   const Local local_;
   std::function<void(const std::string&)> on_stop_;
-  std::string run_;
+  client::ObjectRef journal_;  // without a name: none
   Time asked_{};
   runtime::Timer next_;
   Alive alive_;

@@ -5,6 +5,7 @@
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/workload_status.h"
 #include "reference/api/schema.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -23,10 +24,11 @@ class RightsBuilder {
   RightsBuilder(const Experiment& experiment, const FindResource& find) : experiment_(experiment), find_(find) {}
 
   Result<Rights> Build(const std::string& run) {
+    const std::string ns = JournalNamespaceOf(experiment_);
     // RBAC cannot limit `create` to a name.
-    Allow({client::kConfigMaps, JournalOf(run).ns, "", ""}, {"create"});
-    Allow(JournalOf(run), {"get", "list", "delete"});
-    Allow(HistoryRef(), {"get", "patch"});
+    Allow({client::kConfigMaps, ns, "", ""}, {"create"});
+    Allow(JournalOf(run, ns), {"get", "list", "delete"});
+    Allow(HistoryRef(ns), {"get", "patch"});
     for (const Value& object : experiment_.objects) {
       if (Status allowed = AllowOwn(object); !allowed.ok()) return allowed;
     }
@@ -85,9 +87,14 @@ class RightsBuilder {
     return AllowOn(object, {"get", "create", "patch", "delete"});
   }
 
+  void AllowListingPods(const Value& place) {
+    Allow({client::kPods, place["namespace"].empty() ? "default" : place["namespace"].str(), "", ""}, {"list"});
+  }
+
   Status AllowProbe(const Probe& probe) {
     if (!probe.path.empty()) AllowPath(probe.path.substr(0, probe.path.find('?')));
     if (probe.object.is_null()) return Status::Ok();
+    if (CountsReadyPods(probe.object)) AllowListingPods(probe.object["metadata"]);
     return AllowOn(probe.object, {probe.object["metadata"]["name"].empty() ? "list" : "get"});
   }
 
@@ -113,6 +120,7 @@ class RightsBuilder {
       if (fault.trigger->object.is_null()) return NotOnSchedule(fault.ToString() + " waits for the bundled store");
       if (Status allowed = AllowOn(fault.trigger->object, {"get", "watch"}); !allowed.ok()) return allowed;
     }
+    if (!fault.hosting.is_null()) AllowListingPods(fault.hosting);
     if (fault.node) {
       Allow(fault.node->on_nodes ? kNodes : ObjectRef{client::kPods, fault.node->ns, "", ""}, {"list"});
       if (fault.node->peers) Allow(fault.node->peers->Collection(), {"list"});
@@ -126,7 +134,8 @@ class RightsBuilder {
 
   Status AllowObjectFault(const ObjectFault& fault) {
     using enum FaultKind;
-    if (fault.kind == kChangeObject) return AllowOn(fault.object, {"get", "patch"});
+    if (fault.kind == kRestartWorkload) AllowListingPods(fault.object["metadata"]);
+    if (fault.kind == kChangeObject || fault.kind == kRestartWorkload) return AllowOn(fault.object, {"get", "patch"});
     if (fault.kind == kDeleteObject) return Status::Ok();  // one of the experiment's own
     const ObjectRef all = fault.on_nodes() ? kNodes : ObjectRef{client::kPods, fault.ns, "", ""};
     Allow(all, {"list"});
@@ -135,10 +144,8 @@ class RightsBuilder {
       Allow(each, {fault.kind == kDeletePods ? "delete" : fault.kind == kEvictPods ? "create" : "patch"});
       if (fault.kind == kTaint || fault.kind == kFailPods) Allow(each, {"get"});
     }
-    if (fault.kind == kDrain) {
-      Allow({client::kPods, "", "", ""}, {"list"});
-      Allow({client::kPods, "", "", "eviction"}, {"create"});
-    }
+    if (EmptiesNodes(fault)) Allow({client::kPods, "", "", ""}, {"list"});
+    if (fault.kind == kDrain) Allow({client::kPods, "", "", "eviction"}, {"create"});
     return Status::Ok();
   }
 

@@ -50,6 +50,7 @@ std::string StepCourse::node() const { return step_.process.substr(step_.process
 
 void StepCourse::Drain() {
   ObjectFault fault{{FaultKind::kDrain}};
+  fault.force = true;
   fault.selector = "kubernetes.io/hostname=" + node();
   drain_ = std::make_unique<ActiveObjectFault>(ExperimentGround{cluster_, unlimited_, ""}, fault, Random(1));
   const auto drained = [this](const Status& status) {

@@ -1,0 +1,204 @@
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "chaos/experiments/runner/experiment_plan.h"
+#include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/object_forecast.h"
+#include "chaos/operators/world.h"
+#include "fixtures/simulated/sim_cluster.h"
+#include "reference/api/codecs/yaml.h"
+
+namespace kp::chaos {
+namespace {
+
+using reports::Outcome;
+using ::testing::HasSubstr;
+
+// A cluster that already runs the Deployment shop/web, and a Prometheus whose answers the test chooses.
+class EvidenceTest : public ::testing::Test {
+ protected:
+  EvidenceTest() : cluster_({.seed = 1, .members = 1, .nodes = 2}) {
+    CHECK(cluster_.AwaitReady());
+    Apply("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+    Apply(R"({apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: shop}, spec: {replicas: 1,
+        selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {
+        terminationGracePeriodSeconds: 1, containers: [{name: web, image: busybox, command: [sleep, "9999"]}]}}}})");
+    server_ = *transport::HttpServer::Create(cluster_.env(), {}, [this](const auto& request, const auto& responder) {
+      const Duration now = cluster_.env().Now() - start_;
+      const Duration age = now % scrape_interval_;
+      const std::string value =
+          request.Query("query").starts_with("time()") ? std::to_string(Seconds(age)) : errors_(now - age);
+      if (value == "down") return responder->Send(503, {}, "");
+      responder->Send(200, {},
+                      R"({"status": "success", "data": {"resultType": "vector", "result": [)" +
+                          (value.empty() ? "" : R"({"metric": {}, "value": [1, ")" + value + "\"]}") + "]}}");
+    });
+    CHECK(server_->Listen("127.0.0.1:0").ok());
+  }
+
+  void Apply(const std::string& yaml) {
+    const Status applied = World(cluster_).Apply(*api::ParseYaml(yaml));
+    CHECK(applied.ok()) << applied.message();
+    cluster_.Pump([] { return false; }, 3s);
+  }
+  void AddBarePod() {
+    Apply(R"({apiVersion: v1, kind: Pod, metadata: {name: bare, namespace: shop}, spec: {nodeName: node-1,
+        terminationGracePeriodSeconds: 1, containers: [{name: c, image: busybox, command: [sleep, "9999"]}]}})");
+  }
+  bool HasBarePod() { return !World(cluster_).At("/api/v1/namespaces/shop/pods/bare").is_null(); }
+
+  static Experiment Parse(const std::string& probe, const std::string& faults, const std::string& more = "") {
+    const auto parsed = Experiment::Parse(
+        "{apiVersion: chaos.kubeproof/v1, kind: Experiment, metadata: {name: x}, spec: {namespace: shop, steadyState: "
+        "[{name: p, " +
+        probe + "}], faults: [" + faults + "], " + more + "}}");
+    CHECK(parsed.ok()) << parsed.status().message();
+    return *parsed;
+  }
+  Outcome Play(const std::string& probe, const std::string& faults, const std::string& more = "") {
+    start_ = cluster_.env().Now();
+    result_ = RunExperiment(Parse(probe, faults, more), cluster_, {});
+    said_ = result_.message;
+    for (const reports::Step& step : result_.steps) said_ += "\n" + step.text;
+    return result_.outcome;
+  }
+  std::string Errors(const std::string& expect = "self.all(each, each.value == 0.0)") const {
+    return "prometheus: {url: 'http://" + server_->Address() + "', query: errors}, expect: '" + expect + "'";
+  }
+
+  const std::string web_ = "object: {apiVersion: apps/v1, kind: Deployment, name: web}";
+  const std::string available_ = web_ + ", expect: self.status.availableReplicas >= 1";
+  const std::string harmless_ = "{fault: kill, target: scheduler, for: 10s}";
+  fixtures::SimCluster cluster_;
+  std::unique_ptr<transport::HttpServer> server_;
+  Duration scrape_interval_ = 1ms;
+  std::function<std::string(Duration)> errors_;
+  Time start_;
+  ExperimentResult result_;
+  std::string said_;
+};
+
+TEST_F(EvidenceTest, AStatusThatCountsDeletedPodsDoesNotPass) {
+  EXPECT_EQ(Play(available_, "{fault: pause, target: controller-manager, for: 5s}, {fault: delete-pods, at: 1s}"),
+            Outcome::kFail);
+  EXPECT_THAT(result_.message, HasSubstr("fewer pods are ready than the status says"));
+}
+
+TEST_F(EvidenceTest, AllOfNoPodsIsNotASteadyState) {
+  const std::string none = "object: {apiVersion: v1, kind: Pod, selector: app=typo}, expect: 'self.items.all(p, false)";
+  EXPECT_EQ(Play(none + "'", harmless_), Outcome::kInconclusive);
+  EXPECT_THAT(said_, HasSubstr("waiting for p: there is no Pod"));
+  EXPECT_EQ(Play(none + " || self.items.size() == 0'", harmless_), Outcome::kPass) << said_;
+}
+
+TEST_F(EvidenceTest, ARelapseDuringTheSettlingTimeIsPartOfTheRecovery) {
+  errors_ = [](Duration at) { return at > 13s && at < 20s ? "1" : "0"; };
+  ASSERT_EQ(Play(Errors(), harmless_, "settle: 5s"), Outcome::kPass) << said_;
+  EXPECT_GT(result_.recovery, 9s);
+  EXPECT_EQ(Play(Errors(), harmless_, "settle: 5s, recoverWithin: 8s"), Outcome::kFail) << said_;
+}
+
+TEST_F(EvidenceTest, RecoveryWaitsForTheNextScrape) {
+  scrape_interval_ = 1min;
+  errors_ = [](Duration at) { return at > 1s ? "1" : "0"; };
+  EXPECT_EQ(Play(Errors(), harmless_), Outcome::kFail) << said_;
+}
+
+TEST_F(EvidenceTest, AProbeWithoutDataDuringTheFaultsLeavesNoVerdict) {
+  for (const char* answer : {"down", ""}) {
+    errors_ = [answer](Duration at) { return at > 1s && at < 10s ? answer : "0"; };
+    EXPECT_EQ(Play(Errors(), harmless_), Outcome::kInconclusive) << said_;
+    EXPECT_THAT(result_.message, HasSubstr("p: could not be evaluated for "));
+  }
+}
+
+TEST_F(EvidenceTest, APrometheusThatStaysDownIsNotAFailureOfTheWorkload) {
+  errors_ = [](Duration at) { return at > 9s ? "down" : "0"; };
+  EXPECT_EQ(Play(Errors(), harmless_), Outcome::kInconclusive) << said_;
+}
+
+TEST_F(EvidenceTest, NoFaultBeginsWhileAnAbortConditionCannotBeEvaluated) {
+  errors_ = [](Duration) { return ""; };
+  for (const std::string& brake :
+       {Errors("self.exists(each, each.value > 1.0)"), web_ + ", expect: self.status.typo > 1",
+        std::string("path: /typo, expect: self.errors > 1")}) {
+    EXPECT_EQ(Play(available_, harmless_, "abortIf: [{name: brake, " + brake + "}]"), Outcome::kInconclusive);
+    EXPECT_THAT(result_.message, HasSubstr("abortIf \"brake\" cannot be evaluated"));
+    EXPECT_THAT(said_, ::testing::Not(HasSubstr("kill")));
+  }
+  EXPECT_EQ(Play(available_, harmless_, "abortIf: [{name: brake, " + Errors("self.size() > 0") + "}]"), Outcome::kPass)
+      << said_;
+}
+
+TEST_F(EvidenceTest, AnAbortConditionThatFallsSilentEndsTheFaults) {
+  errors_ = [](Duration at) { return at > 2s ? "down" : "1"; };
+  EXPECT_EQ(Play(available_, harmless_, "abortIf: [{name: brake, " + Errors() + "}]"), Outcome::kInconclusive);
+  EXPECT_THAT(said_, HasSubstr("kill scheduler-0"));
+  EXPECT_LT(cluster_.env().Now() - start_, 10s);
+}
+
+TEST_F(EvidenceTest, OnlyAnOptionalFaultMayMissItsTarget) {
+  const std::string miss = "{fault: delete-pods, objects: {selector: app=typo}, optional: ";
+  EXPECT_EQ(Play(available_, miss + "false}, " + harmless_), Outcome::kInconclusive);
+  EXPECT_EQ(Play(available_, miss + "true}, " + harmless_), Outcome::kPass) << said_;
+  EXPECT_EQ(Play(available_, miss + "true}"), Outcome::kInconclusive) << "one fault must have an effect";
+}
+
+TEST_F(EvidenceTest, SaysWhyItsPodsDoNotStart) {
+  Play("path: /typo", harmless_,
+       "objects: [{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {containers: [{name: c, image: "
+       "registry.invalid/missing}]}}]");
+  EXPECT_THAT(result_.message, ::testing::ContainsRegex("pod own: (ErrImagePull|ImagePullBackOff)"));
+}
+
+TEST_F(EvidenceTest, OnlyForceEvictsAPodWithoutAnOwner) {
+  AddBarePod();
+  EXPECT_EQ(Play("path: /version", "{fault: drain, count: all}"), Outcome::kPass);
+  EXPECT_THAT(said_, ::testing::ContainsRegex("evicted shop/web-.*spared, for lack of an owner, shop/bare"));
+  EXPECT_EQ(Play("path: /version", "{fault: taint, count: all}"), Outcome::kInconclusive);
+  ASSERT_TRUE(HasBarePod());
+  EXPECT_EQ(Play("path: /version", "{fault: drain, count: all, force: true}"), Outcome::kPass);
+  EXPECT_FALSE(HasBarePod());
+}
+
+TEST_F(EvidenceTest, ThePlanListsWhatADrainEvicts) {
+  AddBarePod();
+  const auto notes = PlanExperiment(Parse(available_, "{fault: drain}"), cluster_)->at(0).notes;
+  EXPECT_THAT(notes, ::testing::Contains(HasSubstr("evicts shop/web-")));
+  EXPECT_THAT(notes.at(0), HasSubstr("spares shop/bare (no owner)"));
+}
+
+TEST_F(EvidenceTest, ThePlanRefusesATargetThatDoesNotExist) {
+  for (const char* fault :
+       {"{fault: delete-pods, objects: {selector: app=typo}}", "{fault: cordon, objects: {names: [node-3]}}",
+        "{fault: drain, objects: {hosting: {selector: app=typo}}}",
+        "{fault: restart-workload, object: {apiVersion: apps/v1, kind: Deployment, name: typo}}"}) {
+    const Experiment experiment = Parse(available_, fault);
+    EXPECT_EQ(CheckObjectFault(experiment.faults[0], experiment, cluster_).code(), Code::kNotFound) << fault;
+  }
+}
+
+TEST_F(EvidenceTest, HostingChoosesTheNodeOfThePods) {
+  for (int round = 0; round < 2; ++round) {  // the pod moves to the other node each time
+    EXPECT_EQ(Play(available_ + ", mayFailFor: 10s", "{fault: drain, objects: {hosting: {selector: app=web}}}"),
+              Outcome::kPass)
+        << said_;
+  }
+}
+
+TEST_F(EvidenceTest, ARestartLastsUntilTheRolloutIsComplete) {
+  const std::string restart = "{fault: restart-workload, " + web_ + "}";
+  const auto pod = [this] { return World(cluster_).At("/api/v1/namespaces/shop/pods")["items"]; };
+  const api::Value before = pod();
+  EXPECT_EQ(Play(available_, "{fault: kill, target: scheduler, for: 3s}, " + restart, "settle: 3s"), Outcome::kPass)
+      << said_;
+  ASSERT_EQ(pod().size(), 1U);
+  EXPECT_NE(pod()[0]["metadata"]["uid"], before[0]["metadata"]["uid"]);
+  for (const std::string node : {"node-1", "node-2"})
+    Apply("{apiVersion: v1, kind: Node, metadata: {name: " + node + "}, spec: {unschedulable: true}}");
+  EXPECT_EQ(Play(available_, restart), Outcome::kInconclusive);
+  EXPECT_THAT(result_.message, HasSubstr("the rollout was not complete"));
+}
+
+}  // namespace
+}  // namespace kp::chaos

@@ -1,0 +1,17 @@
+// The objects that an experiment creates, and their pods.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "chaos/experiments/runner/experiment.h"
+
+namespace kp::chaos {
+
+// Returns "; pod web-x7k2p: ErrImagePull: ..." for the first of the pods that cannot start, or an empty string. Pumps.
+std::string WhyPodsWait(const Experiment& experiment, fixtures::Cluster& cluster);
+
+// Waits until the deleted objects and their pods are gone. Returns those that still exist after the timeout.
+std::vector<std::string> AwaitDeletion(const Experiment& experiment, fixtures::Cluster& cluster, Duration timeout);
+
+}  // namespace kp::chaos

@@ -1,0 +1,24 @@
+// The status of Deployments, StatefulSets and similar workloads. A controller writes it, so it can be older than the
+// pods.
+#pragma once
+
+#include <string_view>
+
+#include "reference/api/selectors/selector.h"
+#include "reference/api/value.h"
+
+namespace kp::chaos {
+
+// For a pod or a node.
+bool HasReadyCondition(const api::Value& object);
+// Whether objects with this apiVersion and kind count their ready pods in their status.
+bool CountsReadyPods(const api::Value& type);
+api::Selector PodSelectorOf(const api::Value& workload, std::string_view kind);
+// Whether the status was written for an earlier version of the spec.
+bool IsStatusOutdated(const api::Value& workload);
+// Lowers the status's counts of ready and available pods to the number of its `pods` that are ready.
+api::Value WithReadyPodsOnly(const api::Value& workload, std::string_view kind, const api::Value& pods);
+// Whether all pods of a Deployment, StatefulSet or DaemonSet are up to date and available.
+bool IsRolloutComplete(const api::Value& workload, std::string_view kind);
+
+}  // namespace kp::chaos
