@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: all-pods-lost}
 spec:
   about: An application comes back after all its pods were deleted.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,11 +20,16 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
     mayFailFor: 10s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: delete-pods, objects: {selector: app=web}, count: all, at: 1s}

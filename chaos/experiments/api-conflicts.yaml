@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: api-conflicts}
 spec:
   about: Controllers try updates again that somebody else has overtaken.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,11 +20,12 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 30s
   faults:
   - {fault: conflict, target: controller-manager, at: 1s, for: 8s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: api-connections-reset}
 spec:
   about: Everybody comes back to the API server after all connections broke.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,6 +20,7 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: the API answers
@@ -28,9 +30,9 @@ spec:
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
     mayFailFor: 5s
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: reset, target: apiserver, at: 1s}
   - {fault: reset, target: apiserver, at: 2s-4s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: api-lost-answers}
 spec:
   about: No pod too many stays, although controllers do not learn that they have created some.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,12 +20,19 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: there are three pods
+  - name: the number of pods is unchanged
     object: {apiVersion: v1, kind: Pod, selector: app=web}
-    expect: self.items.filter(pod, !has(pod.metadata.deletionTimestamp)).size() == 3
+    expect: >-
+      self.items.filter(pod, !has(pod.metadata.deletionTimestamp)).size() ==
+      before.items.filter(pod, !has(pod.metadata.deletionTimestamp)).size()
     mayFailFor: 40s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: lost-answer, target: controller-manager, at: 1s, for: 10s}
   - {fault: delete-pods, objects: {selector: app=web}, count: 2, at: 2s}

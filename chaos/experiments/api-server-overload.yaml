@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: api-server-overload}
 spec:
   about: Pods that are deleted come back, although the API server is slow and refuses most requests.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,15 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 40s
   faults:
   - {fault: throttle, probability: 0.6, at: 1s, for: 15s}

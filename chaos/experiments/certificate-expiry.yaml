@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: certificate-expiry}
 spec:
   about: Pods run on while all certificates have expired for the API server, and nodes are ready again afterwards.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,15 +20,22 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: no container was restarted
+  - name: no pod was lost or restarted
     object: {apiVersion: v1, kind: Pod, selector: app=web}
-    expect: self.items.size() == 3 && self.items.all(pod, pod.status.containerStatuses.all(c, c.restartCount == 0))
+    expect: >-
+      before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
+      pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
+      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
   - name: all nodes are ready
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
     mayFailFor: 60s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: clock-skew, target: apiserver, amount: 100000h, at: 1s, for: 10s}
   - {fault: reset, target: apiserver, at: 1100ms}

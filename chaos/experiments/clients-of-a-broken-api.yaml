@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: clients-of-a-broken-api}
 spec:
   about: Clients of the API lose no update and see no old one, whatever answers they get.
+  runsOn: [sim, process, stock, remote]
   load: {workload: kube-register, clients: 5, rate: 50}
   steadyState:
   - {name: the API answers, path: /readyz}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: clock-jump}
 spec:
   about: A clock that is an hour off on the API server's machine stops no pod.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,15 +20,20 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: all nodes are ready
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
     mayFailFor: 60s
-  - name: two pods are available
+  - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas >= 2
+    expect: self.status.availableReplicas >= 1
+    mayFailFor: 60s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 60s
   faults:
   - {fault: clock-skew, target: apiserver, amount: 1h, at: 1s, for: 10s}

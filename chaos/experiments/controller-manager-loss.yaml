@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: controller-manager-loss}
 spec:
   about: Pods that are deleted come back once there is a controller manager again.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,12 +20,17 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
-    mayFailFor: 20s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: kill, target: controller-manager, at: 1s, for: 10s}
   - {fault: delete-pods, objects: {selector: app=web}, at: 2s}
+  recoverWithin: 6m  # a kubelet waits up to five minutes before it restarts a static pod

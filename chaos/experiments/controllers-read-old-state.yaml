@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: controllers-read-old-state}
 spec:
   about: A controller manager that starts with an old state neither creates nor deletes too many pods in the end.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,11 +20,18 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: there are three pods
+  - name: the number of pods is unchanged
     object: {apiVersion: v1, kind: Pod, selector: app=web}
-    expect: self.items.filter(pod, !has(pod.metadata.deletionTimestamp)).size() == 3
+    expect: >-
+      self.items.filter(pod, !has(pod.metadata.deletionTimestamp)).size() ==
+      before.items.filter(pod, !has(pod.metadata.deletionTimestamp)).size()
+    mayFailFor: 60s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 60s
   faults:
   - {fault: stale-reads, target: controller-manager, at: 1s, for: 20s}

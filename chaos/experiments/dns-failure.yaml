@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: dns-failure}
 spec:
   about: Pods are replaced while the DNS is down, and it knows what has changed when it is back.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,6 +20,7 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   - apiVersion: v1
     kind: Service
@@ -34,6 +36,10 @@ spec:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: kill, target: dns, at: 1s, for: 4s}
   - {fault: delete-pods, objects: {selector: app=web}, count: 2, at: 2s}

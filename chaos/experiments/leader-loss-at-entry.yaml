@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: leader-loss-at-entry}
 spec:
   about: No write is lost when the leader is killed in the middle of its work.
+  runsOn: [sim, process]
   cluster: {storeOnly: true}
   load: {workload: register}
   steadyState:

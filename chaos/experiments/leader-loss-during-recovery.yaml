@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: leader-loss-during-recovery}
 spec:
   about: A second leader is lost right after the application lost a pod.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,6 +20,7 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: the API answers
@@ -27,6 +29,10 @@ spec:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: delete-pods, objects: {selector: app=web}, at: 1s}
   - {fault: kill, target: leader, for: 4s, when: {apiVersion: apps/v1, kind: Deployment, name: web, expect: self.status.availableReplicas == 2}}

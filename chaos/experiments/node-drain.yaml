@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: node-drain}
 spec:
   about: A node can be emptied, and the application stays available.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -16,13 +17,25 @@ spec:
           labels: {app: web}
         spec:
           terminationGracePeriodSeconds: 1
+          topologySpreadConstraints:
+          - maxSkew: 1
+            topologyKey: kubernetes.io/hostname
+            whenUnsatisfiable: DoNotSchedule
+            nodeTaintsPolicy: Honor
+            labelSelector:
+              matchLabels: {app: web}
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
-  - {fault: drain, at: 1s, for: 15s}
+  - {fault: drain, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 15s}

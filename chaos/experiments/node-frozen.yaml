@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: node-frozen}
 spec:
   about: A node that hangs for a moment loses no pod.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,18 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 5s
-  - name: no container was restarted
+  - name: no pod was lost or restarted
     object: {apiVersion: v1, kind: Pod, selector: app=web}
-    expect: self.items.size() == 3 && self.items.all(pod, pod.status.containerStatuses.all(c, c.restartCount == 0))
+    expect: >-
+      before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
+      pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
+      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
   faults:
-  - {fault: pause, target: kubelet-node-1, at: 1s, for: 10s}
+  - {fault: pause, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 10s}

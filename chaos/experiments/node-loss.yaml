@@ -2,7 +2,8 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-loss}
 spec:
-  about: An application with three pods survives the loss of a node.
+  about: An application stays available when one of its nodes stops reporting and becomes NotReady.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -16,14 +17,28 @@ spec:
           labels: {app: web}
         spec:
           terminationGracePeriodSeconds: 1
+          topologySpreadConstraints:
+          - maxSkew: 1
+            topologyKey: kubernetes.io/hostname
+            whenUnsatisfiable: DoNotSchedule
+            nodeTaintsPolicy: Honor
+            labelSelector:
+              matchLabels: {app: web}
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: two pods are available
+  - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas >= 2
+    expect: self.status.availableReplicas >= 1
     mayFailFor: 5s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 2m
   faults:
-  - {fault: kill, target: kubelet-node-1, at: 1s, for: 15s}
+  # A node becomes NotReady after 50 seconds without a heartbeat.
+  - {fault: kill, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 70s}
+  recoverWithin: 2m

@@ -2,7 +2,8 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-restart}
 spec:
-  about: The kubelet of each node can restart without an interruption.
+  about: The kubelets of an application can restart without an interruption.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,17 +20,16 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 3s
   - name: all nodes are ready
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
     mayFailFor: 5s
   faults:
-  - {fault: kill, target: kubelet-node-1, at: 1s, for: 1s}
-  - {fault: kill, target: kubelet-node-2, at: 4s, for: 1s}
-  - {fault: kill, target: kubelet-node-3, at: 7s, for: 1s}
+  - {fault: kill, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, count: all, at: 1s, for: 1s}

@@ -2,7 +2,8 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-unreachable}
 spec:
-  about: A node that the API server cannot reach for a moment loses no pod.
+  about: A node that is cut off until it is NotReady loses no pod.
+  runsOn: [sim, process, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,20 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
-    mayFailFor: 5s
-  - name: no container was restarted
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 2m
+  - name: no pod was lost or restarted
     object: {apiVersion: v1, kind: Pod, selector: app=web}
-    expect: self.items.size() == 3 && self.items.all(pod, pod.status.containerStatuses.all(c, c.restartCount == 0))
+    expect: >-
+      before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
+      pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
+      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
   faults:
-  - {fault: partition, target: kubelet-node-1, at: 1s, for: 10s}
+  # A node becomes NotReady after 50 seconds without a heartbeat.
+  - {fault: partition, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 70s}
+  recoverWithin: 2m

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: pod-loss}
 spec:
   about: Pods that are deleted are replaced.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,10 +20,15 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: delete-pods, objects: {selector: app=web}, count: 2, at: 1s-3s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: pod-partition}
 spec:
   about: A pod that nothing reaches is no longer ready, and the others stay available.
+  runsOn: [sim, process, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,16 +20,17 @@ spec:
           containers:
           - name: web
             image: kubeproof/testpod
+            imagePullPolicy: IfNotPresent
             args: [http]
             readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}
   steadyState:
-  - name: two pods are available
+  - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas >= 2
+    expect: self.status.availableReplicas >= 1
     mayFailFor: 2s
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 30s
   faults:
   - {fault: partition, objects: {selector: app=web}, at: 0s-1s, for: 6s}

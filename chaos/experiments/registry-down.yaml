@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: registry-down}
 spec:
   about: A rollout whose image cannot be pulled takes no pod away.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,11 +20,12 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas >= 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   - name: no pod waits for its image
     object: {apiVersion: v1, kind: Pod, selector: app=web}
     expect: >-

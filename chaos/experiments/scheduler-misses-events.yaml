@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: scheduler-misses-events}
 spec:
   about: Pods that appear while the scheduler gets no events are scheduled later.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,15 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 40s
   faults:
   - {fault: missed-events, target: scheduler, at: 1s, for: 10s}

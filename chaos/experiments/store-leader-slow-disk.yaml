@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-leader-slow-disk}
 spec:
   about: A leader with a slow disk slows the API down, and does not stop it.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,13 +20,14 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: the API answers
     path: /readyz
     mayFailFor: 5s
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: stall-disk, target: leader, at: 1s-2s, for: 3s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-network-delay}
 spec:
   about: The store bears a network with delays of 50 ms and more.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,15 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: the API answers
     path: /readyz
     mayFailFor: 5s
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: delay, target: all, amount: 50ms, at: 1s, for: 15s}
   - {fault: jitter, target: all, amount: 50ms, at: 5s, for: 5s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-network-loss}
 spec:
   about: The store bears a network that loses every tenth packet.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,13 +20,14 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: the API answers
     path: /readyz
     mayFailFor: 5s
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: loss, target: all, probability: 0.1, at: 1s, for: 15s}

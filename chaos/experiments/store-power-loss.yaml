@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-power-loss}
 spec:
   about: What was acknowledged survives when all members of the store lose power at once.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,11 +20,12 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   load: {workload: set}
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: power-cut, target: all, at: 2s, for: 3s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-quorum-loss}
 spec:
   about: Without most of its members the store takes no writes, and no pod is lost.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,13 +20,17 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
-  - name: no container was restarted
+    expect: self.status.availableReplicas >= self.spec.replicas
+  - name: no pod was lost or restarted
     object: {apiVersion: v1, kind: Pod, selector: app=web}
-    expect: self.items.size() == 3 && self.items.all(pod, pod.status.containerStatuses.all(c, c.restartCount == 0))
+    expect: >-
+      before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
+      pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
+      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
   faults:
   - {fault: kill, target: majority, at: 1s, for: 15s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-rolling-restart}
 spec:
   about: The store can be restarted member by member under load.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,15 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   load: {workload: register}
   steadyState:
   - name: the API answers
     path: /readyz
     mayFailFor: 5s
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: restarts, target: all, at: 1s}

@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: store-split}
 spec:
   about: The store goes on in the larger half of a split network.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,14 +20,15 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   load: {workload: cas-register}
   steadyState:
   - name: the API answers
     path: /readyz
     mayFailFor: 8s
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: partition, target: halves, at: 1s-2s, for: 10s}

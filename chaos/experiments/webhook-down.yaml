@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: webhook-down}
 spec:
   about: Pods are replaced while a webhook for them is down that may fail.
+  runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -19,6 +20,7 @@ spec:
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   - apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingWebhookConfiguration
@@ -38,9 +40,9 @@ spec:
       sideEffects: None
       admissionReviewVersions: [v1]
   steadyState:
-  - name: all three pods are available
+  - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas == 3
+    expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 30s
   faults:
   - {fault: delete-pods, objects: {selector: app=web}, count: 2, at: 1s}

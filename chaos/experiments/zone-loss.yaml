@@ -3,6 +3,7 @@ kind: Experiment
 metadata: {name: zone-loss}
 spec:
   about: An application survives a zone with a member of the store, the API's followers and a node.
+  runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
@@ -16,18 +17,30 @@ spec:
           labels: {app: web}
         spec:
           terminationGracePeriodSeconds: 1
+          topologySpreadConstraints:
+          - maxSkew: 1
+            topologyKey: kubernetes.io/hostname
+            whenUnsatisfiable: DoNotSchedule
+            nodeTaintsPolicy: Honor
+            labelSelector:
+              matchLabels: {app: web}
           containers:
           - name: web
             image: busybox
+            imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
   steadyState:
   - name: the API answers
     path: /readyz
     mayFailFor: 8s
-  - name: two pods are available
+  - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
-    expect: self.status.availableReplicas >= 2
+    expect: self.status.availableReplicas >= 1
     mayFailFor: 8s
+  - name: all pods are available
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 60s
   faults:
   - {fault: kill, target: store-2, at: 1s, for: 15s}
-  - {fault: kill, target: kubelet-node-3, at: 1s, for: 15s}
+  - {fault: kill, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 15s}
