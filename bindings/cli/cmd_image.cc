@@ -3,11 +3,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/image_export.h"
+#include "chaos/experiments/install/agent_image.h"
 #include "fixtures/rootless/own_root.h"
 #include "fixtures/user/image_folder.h"
 #include "fixtures/user/user_network.h"
@@ -72,6 +74,28 @@ Status AddFile(containers::TarWriter& files, const std::string& spec) {
   entry.mode = found.st_mode & 07777;
   files.Add(entry, *text);
   return Status::Ok();
+}
+
+// A binary without its loader fails with "no such file or directory", which seems to be about the binary itself.
+void WarnOfMissingLoaders(const ImageStore& store, const std::string& name, const std::vector<std::string>& added) {
+  const auto image = store.Find(name);
+  if (!image.ok()) return;
+  for (const std::string& spec : added) {
+    const std::string source = spec.substr(0, spec.rfind(':'));
+    const auto file = containers::ReadFile(source);
+    const std::string loader = file.ok() ? chaos::DynamicLoaderOf(*file) : "";
+    const auto has_loader = [&](const std::string& layer) {
+      struct stat found {};
+      return lstat((layer + loader).c_str(), &found) == 0;
+    };
+    if (loader.empty() || std::ranges::any_of(image->layers, has_loader)) continue;
+    (void)Complain("image",
+                   "warning: " + source + " is dynamically linked and will not start, because the image lacks " +
+                       loader +
+                       ". Add the files that ldd lists, or use --from. `kubeproof agent install` builds an image of "
+                       "kubeproof itself",
+                   kPass);
+  }
 }
 
 // One layer of files on top of another image, or alone.
@@ -163,6 +187,7 @@ int Act(const std::string& verb, const std::vector<std::string>& words, const Im
   Status status;
   if (verb == "list") Print(store);
   if (verb == "build") status = Build(store, words[0], given);
+  if (verb == "build" && status.ok()) WarnOfMissingLoaders(store, words[0], given.add);
   if (verb == "pull") status = Pull(words[0], given);
   if (verb == "export" || verb == "push") status = Leave(verb, words, given);
   if (verb == "import") status = Import(store, words, given.name);

@@ -238,6 +238,22 @@ Carries out the faults that experiments order for this node. It speaks with the 
   --journal DIR              remembers what has to be undone (/run/kubeproof-agent)
   --log-level LEVEL          debug, info (default), warning or error
 
+kubeproof agent install --kubeconfig FILE --image IMAGE [flags]
+Builds an image of this binary, pushes it, runs an agent on each node, and prints the faults that each node supports.
+
+  --image IMAGE              the name of the image, such as registry.example.com/team/kubeproof:1
+  --load COMMAND             do not push; pass an archive to this command, such as "kind load image-archive"
+  --archive FILE             do not push; write an archive for you to load. Without a cluster, nothing is installed
+  --build=false              use an image that already exists
+  --faults NAME,...          grant only the capabilities that these faults need
+  --pull-secret NAME         an image pull Secret in the namespace kubeproof-agents
+  --docker-config FILE, --ca-file FILE, --hosts-dir DIR
+                             access to the registry, as for `kubeproof image push`
+  --timeout TIME             how long to wait for the agents (3m)
+
+kubeproof agent status|uninstall --kubeconfig FILE
+Prints the state of each node's agent, or removes the agents and their namespace.
+
 kubeproof agent --manifest --image IMAGE [--faults NAME,...]
 Prints the objects that run an agent on each node, with the privileges that these faults need (default: all faults).
 The image must have the program kubeproof. Without --image, there is no DaemonSet.

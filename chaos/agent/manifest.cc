@@ -13,6 +13,7 @@ kind: Namespace
 metadata:
   name: NAMESPACE
   labels: {pod-security.kubernetes.io/enforce: privileged}
+  annotations: {openshift.io/node-selector: ""}  # OpenShift's default node selector does not apply
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -25,6 +26,8 @@ metadata: {name: agent, namespace: NAMESPACE}
 rules:
 - {apiGroups: [""], resources: [configmaps], verbs: [list, watch]}
 - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, patch]}
+# OpenShift admits the pods only with this rule. It has no effect elsewhere.
+- {apiGroups: [security.openshift.io], resources: [securitycontextconstraints], resourceNames: [privileged], verbs: [use]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -35,6 +38,15 @@ subjects:
 )";
 
 constexpr std::string_view kDaemonSet = R"(---
+# GKE admits pods of this priority class only to namespaces that have a quota for it.
+apiVersion: v1
+kind: ResourceQuota
+metadata: {name: agent, namespace: NAMESPACE}
+spec:
+  scopeSelector:
+    matchExpressions:
+    - {scopeName: PriorityClass, operator: In, values: [system-node-critical]}
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: agent, namespace: NAMESPACE}
@@ -47,6 +59,7 @@ spec:
       serviceAccountName: agent
       hostPID: true       # its targets are processes of the node
       hostNetwork: true   # the node's packets, and a way to the API server while those of pods are lost
+      nodeSelector: {kubernetes.io/os: linux}
       tolerations: [{operator: Exists}]
       priorityClassName: system-node-critical
       terminationGracePeriodSeconds: 5
@@ -56,13 +69,15 @@ spec:
         command: [kubeproof, agent, --node=$(NODE_NAME), --journal=/journal]
         env:
         - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-        resources: {requests: {cpu: 10m, memory: 32Mi}}
+        resources: {requests: {cpu: 100m, memory: 32Mi}}  # faults must begin on time on a busy node
+        terminationMessagePolicy: FallbackToLogsOnError
         securityContext:
           runAsUser: 0
           readOnlyRootFilesystem: true
           capabilities: {drop: [ALL], add: [CAPABILITIES]}
           seccompProfile: {type: RuntimeDefault}
           appArmorProfile: {type: Unconfined}  # the usual one forbids to stop other processes
+          seLinuxOptions: {type: spc_t}        # so does the default SELinux type of containers
         volumeMounts:
         - {name: journal, mountPath: /journal}
         - {name: groups, mountPath: /host/sys/fs/cgroup}

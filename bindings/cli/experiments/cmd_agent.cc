@@ -6,9 +6,9 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/experiments/agent_install.h"
 #include "chaos/agent/agent.h"
 #include "chaos/agent/host/packet_selection.h"
-#include "chaos/agent/manifest.h"
 #include "fixtures/user/kubeconfig_login.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -56,16 +56,9 @@ Status Parse(int argc, char** argv, AgentFlags& agent) {
 }
 
 int PrintManifest(const AgentFlags& agent) {
-  std::vector<chaos::NodeFaultKind> kinds;
-  for (const std::string& name : agent.faults) {
-    const chaos::NodeFaultInfo* known = chaos::FindNodeFault(name);
-    if (known == nullptr) return Complain(kName, "--faults: no fault " + Quote(name), kUsage);
-    kinds.push_back(known->kind);
-  }
-  if (kinds.empty()) {
-    for (const chaos::NodeFaultInfo& fault : chaos::NodeFaults()) kinds.push_back(fault.kind);
-  }
-  std::fputs(chaos::AgentManifest(agent.image, kinds).c_str(), stdout);
+  const auto manifest = AgentManifestFor(agent.image, agent.faults);
+  if (!manifest.ok()) return Complain(kName, manifest.status().message(), kUsage);
+  std::fputs(manifest->c_str(), stdout);
   return kPass;
 }
 
@@ -140,6 +133,7 @@ Result<std::unique_ptr<client::KubeClient>> Connect(runtime::Env& env, const Age
 
 int RunAgent(int argc, char** argv) {
   const std::string_view action = argc > 1 && argv[1][0] != '-' ? argv[1] : "";
+  if (action == "install" || action == "status" || action == "uninstall") return ManageAgents(argc - 1, argv + 1);
   AgentFlags agent;
   const int skipped = action.empty() ? 0 : 1;
   if (Status parsed = Parse(argc - skipped, argv + skipped, agent); !parsed.ok()) {
@@ -149,7 +143,8 @@ int RunAgent(int argc, char** argv) {
   if (action == "clean") return Clean(agent);
   if (action == "guard") return chaos::RunAgentGuard(agent.journal);
   if (action == "inject") return Inject(agent);
-  if (!action.empty()) return Complain(kName, "expected clean or inject; see kubeproof agent --help", kUsage);
+  if (!action.empty())
+    return Complain(kName, "expected install, status, uninstall, clean or inject; see kubeproof agent --help", kUsage);
   if (agent.place.node.empty()) return Complain(kName, "--node is required: the name of this node", kUsage);
   if (geteuid() != 0) return Complain(kName, "only root can break a node", kEnvironment);
   // Its packets, and no others, pass while those of the node are lost.

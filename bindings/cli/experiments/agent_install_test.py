@@ -1,0 +1,130 @@
+#!/usr/bin/python3
+"""`kubeproof agent install`, `status` and `uninstall` on simulated nodes. The test writes the agents' Leases."""
+
+import argparse
+import datetime
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tarfile
+import unittest
+from typing import Any
+
+import yaml
+
+sys.dont_write_bytecode = True
+import chaos_test  # noqa: E402
+from chaos_test import ROOT, ChaosCase  # noqa: E402
+from cluster import Admin, Cluster, wait_until  # noqa: E402
+
+sys.path.insert(0, ROOT + "/reference/containers/registry")
+from pull_test import Registry  # noqa: E402
+
+AGENTS = "/namespaces/kubeproof-agents"
+DAEMON_SET = f"/apis/apps/v1{AGENTS}/daemonsets/agent"
+
+
+class Install(ChaosCase):
+    def expect(self, code: int, *words: str) -> str:
+        done = subprocess.run([chaos_test.program, *words], cwd=self.folder, capture_output=True, text=True,
+                              env={"PATH": os.environ["PATH"], "HOME": self.folder}, check=False, timeout=280)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def start(self) -> str:
+        cluster = Cluster(chaos_test.program, "--nodes=1")
+        self.addCleanup(lambda: self.assertFalse(cluster.end()))
+        self.admin = Admin(cluster.kubeconfig)
+        self.admin.call("/api/v1/namespaces", {"metadata": {"name": "kubeproof-agents"}})
+        # A simulated node has only the directories that pods create.
+        self.admin.call("/api/v1/namespaces/default/pods", {"metadata": {"name": "mkdir"}, "spec": {
+            "containers": [{"name": "a", "image": "a", "volumeMounts": [{"name": "a", "mountPath": "/a"}]}],
+            "volumes": [{"name": "a", "hostPath": {"path": "/sys/fs/cgroup", "type": "DirectoryOrCreate"}}]}})
+        return "--kubeconfig=" + cluster.kubeconfig
+
+    def report(self, hours_from_now: int) -> None:
+        renewed = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=hours_from_now)
+        lacks = {"chaos.kubeproof/lacks": json.dumps({"kill": "the test says so"})}
+        self.admin.call(f"/apis/coordination.k8s.io/v1{AGENTS}/leases", {
+            "metadata": {"name": "node-1", "annotations": lacks},
+            "spec": {"leaseDurationSeconds": 40, "renewTime": renewed.strftime("%Y-%m-%dT%H:%M:%S.%fZ")}})
+
+    def pod(self) -> Any:
+        return self.admin.call(DAEMON_SET)["spec"]["template"]["spec"]
+
+    def test_pushes_installs_reports_and_uninstalls(self) -> None:
+        cluster = self.start()
+        registry = Registry(self.folder + "/registry", login=False)
+        self.addCleanup(registry.process.wait)
+        self.addCleanup(registry.process.kill)
+        self.admin.call("/api/v1/nodes", {"metadata": {"name": "windows", "labels": {
+            "kubernetes.io/os": "windows", "kubernetes.io/arch": "amd64"}}})
+        self.assertIn("node-1: not ready: no agent is installed", self.expect(3, "agent", "status", cluster))
+        self.report(1)
+        said = self.expect(0, "agent", "install", cluster, f"--image={registry.address}/kubeproof:1", "--faults=kill")
+        self.assertIn(f"pushed {registry.address}/kubeproof:1@sha256:", said)
+        self.assertEqual(registry.call("GET", "/v2/kubeproof/tags/list")[0], 200)
+        self.assertIn("\n  kill: the test says so\n", said)
+        self.assertRegex(said, "partition.*: the agent was installed without the capability")
+        self.assertIn("windows: no agent: the image needs kubernetes.io/os=linux", said)
+        self.assertEqual(self.pod()["containers"][0]["imagePullPolicy"], "Always")
+        self.assertIn("kubernetes.io/arch", self.pod()["nodeSelector"])
+
+        self.admin.call(f"/api/v1{AGENTS}/configmaps", {"metadata": {"name": "a", "labels": {"chaos.kubeproof/run": "a"}}})
+        self.assertIn("an experiment is using the agents", self.expect(3, "agent", "uninstall", cluster))
+        self.admin.call(f"/api/v1{AGENTS}/configmaps/a", method="DELETE")
+        self.expect(0, "agent", "uninstall", cluster)
+        self.assertNotIn("kubeproof-agents", json.dumps(self.admin.call("/api/v1/namespaces")))
+
+    def test_says_why_an_agent_is_not_ready(self) -> None:
+        cluster = self.start()
+        self.report(-1)
+        for image, reason in (("registry.invalid/missing", "ImagePull"), ("kubeproof:1", "has not renewed its Lease")):
+            self.expect(3, "agent", "install", cluster, "--build=false", "--timeout=1ms", "--image=" + image)
+            self.assertTrue(wait_until(lambda: reason in self.expect(3, "agent", "status", cluster), 60), reason)
+
+    def test_the_manifest_has_what_gke_openshift_and_selinux_require(self) -> None:
+        objects = {each["kind"]: each for each in yaml.safe_load_all(self.expect(0, "agent", "--manifest", "--image=a"))}
+        pod = objects["DaemonSet"]["spec"]["template"]["spec"]
+        scope = objects["ResourceQuota"]["spec"]["scopeSelector"]["matchExpressions"][0]
+        self.assertEqual(scope["values"], [pod["priorityClassName"]])
+        self.assertIn({"apiGroups": ["security.openshift.io"], "resources": ["securitycontextconstraints"],
+                       "resourceNames": ["privileged"], "verbs": ["use"]}, objects["Role"]["rules"])
+        self.assertEqual(pod["containers"][0]["securityContext"]["seLinuxOptions"], {"type": "spc_t"})
+
+    def test_the_archive_has_everything_that_the_binary_needs(self) -> None:
+        self.assertIn("kind load image-archive a.tar", self.expect(0, "agent", "install", "--image=a:1", "--archive=a.tar"))
+        shutil.unpack_archive(self.folder + "/a.tar", self.folder)
+        with open(self.folder + "/manifest.json", encoding="utf-8") as file:
+            layer = json.load(file)[0]["Layers"][0]
+        with tarfile.open(f"{self.folder}/{layer}") as files:
+            files.extractall(self.folder + "/root")
+        version = subprocess.check_output(["unshare", "--map-root-user", f"--root={self.folder}/root",
+                                           "/usr/local/bin/kubeproof", "version"], text=True)
+        self.assertEqual(version, self.expect(0, "version"))
+
+    def test_image_build_warns_of_a_binary_without_its_loader(self) -> None:
+        build = ["image", "build", "a", "--image-store=" + self.folder + "/images", "--add=/bin/true"]
+        self.assertIn("warning: /bin/true is dynamically linked", self.expect(0, *build))
+        needed = [word for word in subprocess.check_output(["ldd", "/bin/true"], text=True).split() if "/" in word]
+        self.assertEqual(self.expect(0, *build, *[f"--add={path}:{path}" for path in needed]), "")
+
+    def test_refuses_bad_flags(self) -> None:
+        for flags, message in (([], "--image is required"),
+                               (["--image=A B"], "--image: invalid reference"),
+                               (["--image=team/kubeproof"], "names no registry"),
+                               (["--image=a", "--load=true"], "name the cluster"),
+                               (["--image=a", "--load=true", "--faults=flood"], 'no fault "flood"'),
+                               (["--image=a", "--load=true", "--build=false"], "cannot be used with"),
+                               (["--image=a", "--timeout=0"], "--timeout: ")):
+            self.assertIn(message, self.expect(2, "agent", "install", *flags))
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--kubeproof", required=True)
+    options, rest = parser.parse_known_args()
+    chaos_test.program = os.path.abspath(options.kubeproof)
+    unittest.main(argv=[sys.argv[0], *rest])

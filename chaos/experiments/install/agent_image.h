@@ -1,0 +1,17 @@
+// The container image of the running kubeproof binary, for agents, schedules and audits.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "reference/containers/images/image_store.h"
+
+namespace kp::chaos {
+
+// Adds an image that has this binary on its PATH, along with the shared libraries that the binary has loaded.
+Status BuildAgentImage(containers::ImageStore& store, const std::string& name);
+
+// Returns the path of the dynamic loader that an ELF binary needs, or "" for static binaries and other files.
+std::string DynamicLoaderOf(std::string_view file);
+
+}  // namespace kp::chaos

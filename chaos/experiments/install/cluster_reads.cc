@@ -1,0 +1,68 @@
+#include "chaos/experiments/install/cluster_reads.h"
+
+#include "chaos/experiments/runner/awaited_call.h"
+#include "reference/api/views/pod.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos {
+
+using api::Value;
+
+namespace {
+
+std::string WithMessage(const std::string& reason, const Value& state) {
+  const std::string_view last_line = Split(Trim(state["message"].AsString()), '\n').back();
+  return last_line.empty() ? reason : reason + ": " + std::string(last_line);
+}
+
+}  // namespace
+
+Result<Value> FetchObject(fixtures::Cluster& cluster, const client::ObjectRef& ref) {
+  return AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(ref, std::move(done)); });
+}
+
+Result<std::vector<Value>> FetchList(fixtures::Cluster& cluster, const client::Resource& resource,
+                                     const std::string& ns, const client::ListOptions& options) {
+  const auto list = AwaitList(cluster, {resource, ns, "", ""}, options);
+  if (!list.ok()) return list.status();
+  const auto items = list->items();
+  return std::vector<Value>(items.begin(), items.end());
+}
+
+bool PollCluster(fixtures::Cluster& cluster, Duration timeout, const std::function<bool()>& done) {
+  const Time deadline = cluster.env().Now() + timeout;
+  while (!done()) {
+    if (cluster.env().Now() >= deadline) return false;
+    cluster.Pump([] { return false; }, 500ms);
+  }
+  return true;
+}
+
+Status AwaitRemoval(fixtures::Cluster& cluster, const client::ObjectRef& ref, Duration timeout) {
+  const auto is_gone = [&] { return FetchObject(cluster, ref).status().code() == Code::kNotFound; };
+  if (PollCluster(cluster, timeout, is_gone)) return Status::Ok();
+  return {Code::kDeadlineExceeded,
+          ref.resource.plural + "/" + ref.name + " is still terminating after " + FormatDuration(timeout)};
+}
+
+std::string WhyPodIsNotReady(const Value& pod) {
+  const api::PodView view(pod);
+  if (pod["metadata"].Has("deletionTimestamp")) return "the pod is terminating";
+  if (view.IsReady()) return "";
+  if (!view.Reason().empty()) return WithMessage(std::string(view.Reason()), view.PodStatus());
+  const Value& scheduled = view.Condition("PodScheduled");
+  if (scheduled["status"].AsString() == "False") return WithMessage(scheduled["reason"].str(), scheduled);
+  for (const Value& container : view.ContainerStatuses()) {
+    const Value& state = container["state"];
+    const Value& waiting = state["waiting"];
+    const bool crashes = waiting["reason"].AsString() == "CrashLoopBackOff";
+    const Value& ended = crashes ? container["lastState"]["terminated"] : state["terminated"];
+    if (!ended.is_null()) {
+      return WithMessage("the container exited with code " + std::to_string(ended["exitCode"].AsInt()), ended);
+    }
+    if (!waiting["reason"].empty()) return WithMessage(waiting["reason"].str(), waiting);
+  }
+  return "the pod is not ready";
+}
+
+}  // namespace kp::chaos
