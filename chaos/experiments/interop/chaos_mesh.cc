@@ -91,7 +91,9 @@ class Workflow {
       if (!may_overlap && next < busy_until) continue;
       busy_until = next + ReadMeshFault(schedule["type"], spec, {ns_, at + next}, draft_);
       if (busy_until > deadline) spec["duration"].Differs("the last fault lasts beyond the deadline");
+      draft_.is_repeating = true;
     }
+    draft_.is_repeating = false;
   }
 
   const Field spec_;

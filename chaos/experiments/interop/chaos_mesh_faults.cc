@@ -161,6 +161,7 @@ MeshFaults NetworkChaos(const Field& spec) {
     if (peers.empty() && !spec["target"].given()) all.faults.push_back(fault);
     if (spec["target"].given()) all.to_target.push_back(fault);
     for (const Field& peer : peers) all.faults.push_back(WithPeer(fault, peer, peer.Text()));
+    if (peers.size() + (spec["target"].given() ? 1 : 0) > 1) NoteSeparateQueues(spec["externalTargets"], fault);
   }
   return all;
 }

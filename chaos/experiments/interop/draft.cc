@@ -23,7 +23,8 @@ constexpr std::string_view kIsReady =
 constexpr std::string_view kIsAtWork = "!has(each.metadata.deletionTimestamp) && each.status.phase != 'Succeeded'";
 
 Value ObjectsOf(const Targets& targets) {
-  Value objects = targets.are_nodes ? Obj({{"kind", "Node"}}) : Obj({{"namespace", targets.ns}});
+  Value objects = targets.are_nodes ? Obj({{"kind", "Node"}}) : Value::EmptyObject();
+  if (!targets.ns.empty()) objects = objects.With("namespace", targets.ns);
   if (!targets.selector.empty()) objects = objects.With("selector", targets.selector);
   if (!targets.names.empty())
     objects = objects.With("names", Value::Array({targets.names.begin(), targets.names.end()}));
@@ -37,6 +38,9 @@ void Draft::AddFaults(const std::vector<Value>& faults, const Targets& targets, 
   const std::string draw = "together-" + std::to_string(faults_.size() + 1);
   for (Value fault : faults) {
     fault = fault.With("objects", ObjectsOf(targets)).With("count", targets.count).With("at", FormatDuration(at));
+    // A list of peers, ports or names is one fault in the other tool, so it is enough that one of them is hit.
+    const auto is_alike = [&](const Value& other) { return other["fault"] == fault["fault"]; };
+    if (is_repeating || std::ranges::count_if(faults, is_alike) > 1) fault = fault.With("optional", true);
     if (lasts) fault = fault.With("for", FormatDuration(*lasts));
     faults_.push_back(faults.size() > 1 ? fault.With("draw", draw) : fault);
   }
@@ -48,12 +52,14 @@ bool Draft::is_full() const { return faults_.size() >= kMostFaults; }
 // A pod that is named may come back under another name, so its whole namespace is asked about.
 void Draft::ExpectReady(const Targets& targets) {
   Value object = Obj({{"apiVersion", "v1"}, {"kind", targets.are_nodes ? "Node" : "Pod"}});
-  if (!targets.are_nodes) object = object.With("namespace", targets.ns);
+  if (!targets.ns.empty()) object = object.With("namespace", targets.ns);
   if (!targets.selector.empty()) object = object.With("selector", targets.selector);
   const std::string items = targets.are_nodes ? ".items" : ".items.filter(each, " + std::string(kIsAtWork) + ")";
   const std::string expect = "self" + items + ".size() > 0 && self" + items + ".size() >= before" + items +
                              ".size() && self" + items + ".all(each, " + std::string(kIsReady) + ")";
-  const std::string name = (targets.are_nodes ? "the nodes" : "the pods of " + targets.ns) +
+  const std::string name = (targets.are_nodes    ? "the nodes"
+                            : targets.ns.empty() ? "the pods"
+                                                 : "the pods of " + targets.ns) +
                            (targets.selector.empty() ? "" : " with " + targets.selector) + " are ready, and no fewer";
   const Value probe = Obj({{"name", name}, {"object", object}, {"expect", expect}});
   if (std::ranges::find(ready_, probe) == ready_.end()) ready_.push_back(probe);
@@ -107,6 +113,13 @@ Value WithPeer(const Value& fault, const Field& field, std::string_view peer) {
 
 Value WithPeers(const Value& fault, const Targets& peers) {
   return fault.With("peers", ObjectsOf(peers).With("count", peers.count));
+}
+
+void NoteSeparateQueues(const Field& field, const Value& fault) {
+  const std::string_view name = fault["fault"].AsString();
+  if (name == "partition") return;
+  field.Differs(name == "bandwidth" ? "the rate applies to each destination and port, and not to their sum"
+                                    : "a packet that matches several destinations or ports is hit once for each");
 }
 
 std::vector<std::string> Listed(std::string_view text) {

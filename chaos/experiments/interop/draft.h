@@ -16,7 +16,7 @@ inline constexpr Duration kOneKill = 3s;
 // What a fault chooses from, and how many.
 struct Targets {
   bool are_nodes = false;
-  std::string ns;
+  std::string ns;  // "": that of the experiment
   std::string selector;
   std::vector<std::string> names;
   std::string container;
@@ -38,6 +38,8 @@ class Draft {
   // Adds all of it to an experiment. Where that has a steady state, nothing is expected to be ready.
   api::Value AddedTo(const api::Value& experiment) const;
 
+  // Set while later rounds of a fault are added. They are optional, because the first round may have left no target.
+  bool is_repeating = false;
   GivenTargets given;
   GivenTargets unused;  // of these
   std::optional<Duration> recover_within;
@@ -57,6 +59,8 @@ int64_t RateOf(const Field& field, std::string_view otherwise);
 api::Value WithPeer(const api::Value& fault, const Field& field, std::string_view peer);
 // The same for the packets of pods.
 api::Value WithPeers(const api::Value& fault, const Targets& peers);
+// Reports what differs when one queue of the other tool becomes several copies of `fault`.
+void NoteSeparateQueues(const Field& field, const api::Value& fault);
 // The parts of "a, b".
 std::vector<std::string> Listed(std::string_view text);
 

@@ -16,6 +16,26 @@ namespace {
 constexpr char kNoRunner[] = "there are no pods of a runner";
 constexpr char kAnyOwner[] = "pods are selected by their labels, whatever owns them";
 
+// Litmus splits the text at commas, and takes the pods that match any part. A text without "=" has names of workloads.
+// Source: GetTargets in pkg/types/types.go of litmus-go.
+std::string LitmusSelector(const Field& field) {
+  std::string text = field.Text();
+  if (field.given() && text.find('=') == std::string::npos) {
+    field.Differs("it is read as a label selector, and not as names of workloads");
+    return text;
+  }
+  const std::vector<std::string> labels = Listed(text);
+  if (labels.size() < 2) return text;
+  const std::string key = labels.front().substr(0, labels.front().find_first_of("!="));
+  std::vector<std::string> values;
+  for (std::string_view label : labels) {
+    if (ConsumePrefix(label, key + "==") || ConsumePrefix(label, key + "=")) values.emplace_back(label);
+  }
+  if (values.size() == labels.size()) return key + " in (" + Join(values, ",") + ")";
+  field.Differs("pods must have all of these labels, while Litmus takes those with any of them");
+  return text;
+}
+
 std::optional<Targets> SelectedBy(const Field& selectors) {
   const std::vector<Field> workloads = selectors["workloads"].Items();
   const std::vector<Field> pods = selectors["pods"].Items();
@@ -30,7 +50,8 @@ std::optional<Targets> SelectedBy(const Field& selectors) {
   }
   workloads[0]["names"].RefuseIfGiven("give the labels of the pods");
   workloads[0].WithoutEffect({"kind"}, kAnyOwner);
-  return Targets{.ns = workloads[0]["namespace"].Required(), .selector = workloads[0]["labels"].Required()};
+  workloads[0]["labels"].Required();
+  return Targets{.ns = workloads[0]["namespace"].Required(), .selector = LitmusSelector(workloads[0]["labels"])};
 }
 
 std::optional<Targets> ApplicationOf(const Field& spec, const std::string& ns) {
@@ -42,7 +63,7 @@ std::optional<Targets> ApplicationOf(const Field& spec, const std::string& ns) {
   if (!info["appns"].given() && !info["applabel"].given() && !info["appkind"].given()) return std::nullopt;
   if (info["appkind"].given()) info["applabel"].Required();
   info.WithoutEffect({"appkind"}, kAnyOwner);
-  return Targets{.ns = info["appns"].Text(ns), .selector = info["applabel"].Text()};
+  return Targets{.ns = info["appns"].Text(ns), .selector = LitmusSelector(info["applabel"])};
 }
 
 // In the form that Litmus has for other applications: NAMESPACE:LABELS.
@@ -181,7 +202,7 @@ void ReadLitmus(const Field& object, const std::string& ns, Draft& draft) {
   if (!draft.given.pods.empty()) {
     if (place.application) spec["appinfo"].Refuse("the engine names its own pods: leave --pods out");
     place.application = GivenPods(draft.given.pods, ns);
-    if (place.application->ns.empty() || Trim(place.application->selector).empty()) {
+    if (draft.given.pods.starts_with(':') || Trim(place.application->selector).empty()) {
       spec["appinfo"].Refuse("--pods: expected labels like app=web, or shop:app=web");
     }
   }

@@ -120,16 +120,20 @@ Faults OfPackets(const Field& env, const Value& fault) {
   env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
   if (env["CORRELATION"].Text("0") != "0") env["CORRELATION"].Differs("each packet is drawn on its own");
   Faults faults;
+  const auto add = [&](const Field& field, const Value& narrowed) {
+    if (std::ranges::find(faults, narrowed) != faults.end()) return;
+    faults.push_back(narrowed);
+    if (faults.size() == 2) NoteSeparateQueues(field, fault);
+  };
   for (const char* key : {"DESTINATION_IPS", "DESTINATION_HOSTS"}) {
-    for (const std::string& peer : PartsOf(env[key])) faults.push_back(WithPeer(fault, env[key], peer));
+    for (const std::string& peer : PartsOf(env[key])) add(env[key], WithPeer(fault, env[key], peer));
   }
   for (const char* key : {"SOURCE_PORTS", "DESTINATION_PORTS"}) {
     for (const std::string& text : PartsOf(env[key])) {
       const int64_t port = ParseInt(text).value_or(0);
       if (port < 1 || port > 65535) env[key].Refuse("expected ports that are hit; none can be spared");
       env[key].Differs("the port may be at either end of a connection");
-      const Value narrowed = fault.With("port", port);
-      if (std::ranges::find(faults, narrowed) == faults.end()) faults.push_back(narrowed);
+      add(env[key], fault.With("port", port));
     }
   }
   return faults.empty() ? Faults{fault} : faults;
@@ -300,6 +304,20 @@ const std::map<std::string, LitmusFault>& LitmusFaults() {
   return kFaults;
 }
 
+// The differences of an experiment's mechanism, which none of its variables shows.
+void NoteMechanism(const Field& name) {
+  static const std::map<std::string, std::string> kDifferences = {
+      {"pod-network-partition", "unlike a NetworkPolicy, it also drops the kubelet's probes, so pods may restart"},
+      {"node-memory-hog", "the size is not capped at the node's allocatable memory"},
+      {"docker-service-kill", "it kills the node's container runtime, also if that is containerd or CRI-O"},
+      {"kubelet-service-kill", "the kubelet is killed with SIGKILL, and does not shut down"},
+      {"node-drain", "protected pods and pods without an owner are not evicted"},
+      {"node-taint", "the taint is not set if it would evict a protected pod or a pod without an owner"},
+      {"pod-http-latency", "only HTTP/1 without TLS is delayed"},
+      {"pod-http-reset-peer", "only HTTP/1 without TLS is reset"}};
+  if (const auto found = kDifferences.find(name.Text()); found != kDifferences.end()) name.Differs(found->second);
+}
+
 Value AffectedOf(const Field& percentage) {
   const int64_t percent = percentage.Integer(0, 0, 100);
   return percent == 0 ? Value(1) : Value(std::to_string(percent) + "%");
@@ -357,6 +375,7 @@ Duration ReadLitmusFault(const Field& name, const Field& env, const LitmusPlace&
     return {};
   }
   const LitmusFault& known = found->second;
+  NoteMechanism(name);
   const Faults faults = known.read(env);
   const bool on_nodes = known.hits == Hits::kOneNode || known.hits == Hits::kNodes;
   if (!on_nodes && !draft.given.pods.empty())
@@ -382,7 +401,9 @@ Duration ReadLitmusFault(const Field& name, const Field& env, const LitmusPlace&
     const std::optional<Duration> moment = known.hits == Hits::kContainer ? std::optional(kOneKill) : std::nullopt;
     for (Duration next{}; next < lasts && !draft.is_full(); next += interval) {
       draft.AddFaults(faults, targets, place.at + ramp + next, moment);
+      draft.is_repeating = true;
     }
+    draft.is_repeating = false;
     if (draft.is_full()) env["CHAOS_INTERVAL"].Refuse("makes too many faults");
   }
   draft.ExpectReady(targets);

@@ -4,6 +4,7 @@
 
 #include "chaos/experiments/interop/chaos_mesh.h"
 #include "chaos/experiments/interop/litmus.h"
+#include "chaos/experiments/runner/experiment.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
@@ -57,7 +58,7 @@ Reading ReadObject(const Value& object, Draft& draft) {
   if (NameOf(object).empty()) metadata["name"].Refuse("is required");
   metadata["annotations"]["experiment.chaos-mesh.org/pause"].RefuseUnless("false", "the experiment is paused");
   metadata["annotations"]["probeRef"].RefuseIfGiven("the probes of Litmus' portal cannot be read");
-  const std::string ns = metadata["namespace"].Text("default");
+  const std::string ns = metadata["namespace"].Text();
   // Labels, annotations and what a server adds.
   for (const char* key : {"name", "generateName", "labels", "annotations", "uid", "resourceVersion", "generation",
                           "creationTimestamp", "finalizers", "managedFields", "ownerReferences", "selfLink"}) {
@@ -84,6 +85,12 @@ Result<Value> FrameOf(const std::vector<Value>& objects) {
   if (std::ranges::count_if(objects, is_own) > 1)
     return Status(Code::kInvalidArgument, "expected one Experiment in the file");
   if (const auto own = std::ranges::find_if(objects, is_own); own != objects.end()) frame = *own;
+  const auto follows_context = [](const Value& object) {
+    return IsForeign(object) && object["metadata"]["namespace"].empty();
+  };
+  if (!frame["spec"].Has("namespace") && std::ranges::any_of(objects, follows_context)) {
+    frame = frame.With({"spec", "namespace"}, kNamespaceOfContext);
+  }
   for (const Value& object : objects) {
     if (IsForeign(object) || is_own(object)) continue;
     frame = frame.With({"spec", "objects"}, frame["spec"]["objects"].Append(object));

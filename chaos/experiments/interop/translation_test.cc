@@ -138,15 +138,15 @@ TEST(Translation, GivesTheStepsOfAWorkflowTheirTimes) {
           "{name: again, templateType: Schedule, deadline: 7s, schedule: {schedule: '@every 3s', type: PodChaos, "
           "podChaos: {action: pod-kill, " +
           pods + "}}}]");
-  EXPECT_EQ(
-      FaultsOf(text, {"objects", "count", "gracePeriod"}),
-      Json("[{fault: fail-pods, at: 0s, for: 5s}, {fault: delete-pods, at: 10s}, {fault: delete-pods, at: 13s}]"));
+  EXPECT_EQ(FaultsOf(text, {"objects", "count", "gracePeriod"}),
+            Json("[{fault: fail-pods, at: 0s, for: 5s}, {fault: delete-pods, at: 10s}, {fault: delete-pods, at: 13s, "
+                 "optional: true}]"));
 }
 
 TEST(Translation, HasTheFaultsOfLitmus) {
   for (const auto& [text, faults] :
        Cases{{Engine("pod-delete", "RAMP_TIME=2 TOTAL_CHAOS_DURATION=10 FORCE=false PODS_AFFECTED_PERC=50"),
-              "[{fault: delete-pods, at: 2s, count: 50%}, {fault: delete-pods, at: 7s, count: 50%}]"},
+              "[{fault: delete-pods, at: 2s, count: 50%}, {fault: delete-pods, at: 7s, count: 50%, optional: true}]"},
              {Engine("pod-delete", "CHAOS_INTERVAL=20"), "[{fault: delete-pods, gracePeriod: 0s, at: 0s, count: 1}]"},
              {Engine("pod-memory-hog", "MEMORY_CONSUMPTION=2"),
               "[{fault: memory, size: 2097152, at: 0s, for: 1m0s, count: 1}]"},
@@ -215,6 +215,51 @@ TEST(Translation, ShowsWhatDiffers) {
       ElementsAre());
   EXPECT_THAT(Read(OfOnePod("NetworkChaos", "action: delay, delay: {latency: 1s, jitter: 5ms}")).differences,
               ElementsAre("NetworkChaos x: spec.delay.jitter: has no effect: each packet is 1s late"));
+}
+
+std::string Replaced(std::string text, std::string_view old, std::string_view with) {
+  return text.replace(text.find(old), old.size(), with);
+}
+
+TEST(Translation, ShowsWhatDiffersInCombinationsAndMechanisms) {
+  for (const auto& [text, difference] : Cases{
+           {Replaced(Engine("pod-delete", ""), "app=web", "'a=x,b=y'"), "applabel: pods must have all of these labels"},
+           {Replaced(Engine("pod-delete", ""), "app=web", "'a!=x,a!=y'"),
+            "applabel: pods must have all of these labels"},
+           {Replaced(Engine("pod-delete", ""), "appinfo: {applabel: app=web}",
+                     "selectors: {workloads: [{namespace: a, labels: 'a=x,b=y'}]}"),
+            "labels: pods must have all of these labels"},
+           {Replaced(Engine("pod-delete", ""), "app=web", "web"), "not as names of workloads"},
+           {Engine("pod-network-partition", ""), "also drops the kubelet's probes"},
+           {Engine("pod-network-latency", "DESTINATION_IPS=10.0.0.1 DESTINATION_PORTS=80"), "is hit once for each"},
+           {Engine("pod-network-rate-limit", "DESTINATION_PORTS=80,81"), "not to their sum"},
+           {OfOnePod("NetworkChaos",
+                     "action: bandwidth, bandwidth: {rate: 1mbit}, externalTargets: [10.0.0.1, 10.0.0.2]"),
+            "not to their sum"},
+           {Engine("node-memory-hog", ""), "allocatable"},
+           {Engine("docker-service-kill", "TARGET_NODE=a"), "containerd or CRI-O"}}) {
+    EXPECT_THAT(Join(Read(text).differences, "\n"), HasSubstr(difference)) << text;
+  }
+}
+
+TEST(Translation, SelectsPodsWithEitherValueOfALabel) {
+  EXPECT_THAT(FaultsOf(Replaced(Engine("pod-delete", ""), "app=web", "'a=x,a=y'"), {}), HasSubstr("a in (x,y)"));
+}
+
+TEST(Translation, LeavesAMissingNamespaceToTheContext) {
+  for (const std::string& text : {Engine("pod-delete", ""), OfOnePod("PodChaos", "action: pod-kill")}) {
+    const auto without = Experiment::FromValue(Read(Replaced(text, ", namespace: shop", "")).experiment);
+    EXPECT_EQ(without->ns, kNamespaceOfContext);
+    EXPECT_EQ(without->InNamespace("team")->faults[0].object->ns, "team");
+    EXPECT_EQ(without->InNamespace("team")->steady_state[0].object["metadata"]["namespace"], Value("team"));
+    EXPECT_EQ(Experiment::FromValue(Read(text).experiment)->InNamespace("team")->faults[0].object->ns, "shop");
+  }
+}
+
+TEST(Translation, NeedsAnEffectOnOnlyOneOfSeveralNames) {
+  EXPECT_EQ(FaultsOf(OfOnePod("DNSChaos", "action: error, patterns: [a.test, b.test]"),
+                     {"fault", "answer", "draw", "objects", "count", "at", "for"}),
+            Json("[{host: a.test, optional: true}, {host: b.test, optional: true}]"));
 }
 
 TEST(Translation, RefusesByName) {

@@ -106,6 +106,11 @@ Status TakeNodeBreak(const Value& text, const std::string& path, const NodeFault
   return Status::Ok();
 }
 
+// The name of its probe says more than a long expression.
+std::string InMessages(const std::string& expression) {
+  return expression.size() > 120 ? "its expression" : expression;
+}
+
 // The table says which of these fields the fault takes, and which it needs.
 Status CheckFields(const Value& text, const std::string& path, const FaultInfo& info,
                    std::initializer_list<const char*> fields) {
@@ -287,13 +292,13 @@ Result<bool> Expectation::Evaluate(const Value& object, const Value& before) con
   const cel::Value holds =
       program->Evaluate({{"self", cel::Value::FromJson(object)}, {"before", cel::Value::FromJson(before)}}, kMostCost)
           .value;
-  if (holds.is_error()) return Status(Code::kFailedPrecondition, text + ": " + std::string(holds.text()));
+  if (holds.is_error()) return Status(Code::kFailedPrecondition, InMessages(text) + ": " + std::string(holds.text()));
   return holds.IsTrue();
 }
 
 Status Expectation::Check(const Value& object, const Value& before) const {
   const Result<bool> holds = Evaluate(object, before);
-  return !holds.ok() || *holds ? holds.status() : Status(Code::kFailedPrecondition, text + " is false");
+  return !holds.ok() || *holds ? holds.status() : Status(Code::kFailedPrecondition, InMessages(text) + " is false");
 }
 
 const FaultInfo& PlannedBreak::info() const {
