@@ -47,6 +47,15 @@ void AddAccessFlags(Flags& flags, apiserver::AccessFlags& access) {
   flags.Text("authorization-webhook-cache-unauthorized-ttl", &access.denied_kept);
 }
 
+// These are not errors, because most command lines use them to enable what this server has anyway.
+void WarnOfIgnoredApiFlags(const Flags& flags) {
+  for (const std::string& name : flags.ignored()) {
+    if (name != "feature-gates" && name != "runtime-config" && name != "admission-control") continue;
+    (void)Complain("apiserver", "warning: --" + name + " has no effect, so the API may differ from what you asked for",
+                   kPass);
+  }
+}
+
 void AddFlags(Flags& flags, apiserver::CommandLine& line, std::vector<std::string>& issuers) {
   AddOtherApiserverFlags(flags);  // first: a later definition of a flag replaces an earlier one
   AddTokenFlags(flags, line.tokens);
@@ -131,6 +140,7 @@ int RunApiserver(int argc, char** argv) {
     return kPass;
   }
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("apiserver", status.message(), kUsage);
+  WarnOfIgnoredApiFlags(flags);
   if (!issuers.empty()) line.issuer = issuers.front();
   if (!network.empty() && line.advertise_address.empty()) {
     return Complain("apiserver",
