@@ -22,6 +22,19 @@ bool IsPlainName(std::string_view name) {
          name.find_first_not_of(std::string(kFirst) + "_.-") == std::string_view::npos;
 }
 
+// A runtime uses the highest version that it supports among cniVersion and cniVersions.
+// Source: NetworkConfFromBytes in libcni.
+Result<std::string> ChooseCniVersion(const Value& network) {
+  const Value& listed = network["cniVersions"];
+  if (!listed.is_null() && !listed.is_array()) return Invalid("cniVersions: expected a list");
+  const Value offered = listed.Append(network["cniVersion"]);
+  for (const char* version : {"1.0.0", "0.4.0", "0.3.1", "0.3.0", "0.2.0", "0.1.0"}) {
+    if (std::ranges::count(offered.items(), Value(version)) > 0) return std::string(version);
+  }
+  // ADD and DEL also work with later versions, whose other verbs are not called.
+  return std::string(network["cniVersion"].AsString(listed[0].AsString()));
+}
+
 }  // namespace
 
 Result<Value> ParseCniNetwork(std::string_view text, const std::string& name) {
@@ -36,7 +49,9 @@ Result<Value> ParseCniNetwork(std::string_view text, const std::string& name) {
     const std::string_view type = plugin["type"].AsString();
     if (!IsPlainName(type)) return Invalid("type: expected the name of a plugin, got " + Quote(type));
   }
-  return api::Obj({{"cniVersion", (*parsed)["cniVersion"].str()}, {"name", own}, {"plugins", plugins}});
+  const Result<std::string> version = ChooseCniVersion(*parsed);
+  if (!version.ok()) return version.status();
+  return api::Obj({{"cniVersion", *version}, {"name", own}, {"plugins", plugins}});
 }
 
 Result<Value> LoadCniNetwork(const std::string& folder) {

@@ -174,6 +174,17 @@ std::string Selected(std::string_view annotation) {
   return Join(words, " ");
 }
 
+TEST(CniNetwork, UsesTheHighestSupportedVersion) {
+  const auto chosen = [](const std::string& versions) {
+    const auto network = ParseCniNetwork(R"({"name": "a", "plugins": [{"type": "ptp"}], )" + versions + "}");
+    return network.ok() ? (*network)["cniVersion"].str() : network.status().message();
+  };
+  EXPECT_EQ(chosen(R"("cniVersion": "0.3.1", "cniVersions": ["0.4.0", "1.0.0", "1.1.0"])"), "1.0.0");
+  EXPECT_EQ(chosen(R"("cniVersions": ["1.1.0"])"), "1.1.0");
+  EXPECT_EQ(chosen(R"("cniVersion": "1.1.0")"), "1.1.0");
+  EXPECT_EQ(chosen(R"("cniVersions": "1.0.0")"), "cniVersions: expected a list");
+}
+
 TEST(NetworkSelection, IsAListOfNamesOrOfObjects) {
   EXPECT_EQ(Selected("a, other/b@fast ,a"), "shop/a@net1 other/b@fast shop/a@net3");
   EXPECT_EQ(Selected(R"([{"name": "a"}, {"name": "b", "namespace": "other", "interface": "fast"}])"),
