@@ -142,6 +142,8 @@ Files of Chaos Mesh and Litmus are read as well.
   --backend sim|process      the bundled cluster, in the simulator (default) or as local processes
   --kubeconfig FILE, --context NAME
                              a cluster of yours, which needs --allow-disruptive, or the context in the experiment
+  --namespace NAME, -n NAME  the namespace of the experiment, its journal and its history
+  --target KIND/NAME         point a library experiment at your Deployment, StatefulSet or DaemonSet
   --kubernetes VERSION|DIR   the control plane of this release of Kubernetes, as local processes
   --stock COMPONENT,...      then: only these are stock: apiserver, controller-manager, scheduler
   --feature-gates NAME=BOOL,...
@@ -153,12 +155,34 @@ Files of Chaos Mesh and Litmus are read as well.
   --run-id NAME              of the run on a cluster of yours; `chaos clean` with it undoes this run alone
   --output DIR               folder for the report (default: runs/TIME)
   --conform AREA             instead of the steady state, check the behaviours of this area of the catalogue
-                             (see kubeproof conform --help) while the faults come
+                             (see kubeproof conform --help) while the faults come; refused with --kubeconfig
   --pods [NAMESPACE:]LABELS, --nodes LABELS
                              the targets of a ChaosEngine of Litmus that names none, such as shop:app=web
 
 kubeproof chaos plan FILE|NAME... [flags]
 Shows what would be broken, and how it is undone. Changes nothing.
+
+kubeproof chaos init KIND/NAME [-n NAMESPACE] [--kubeconfig FILE] [--output FILE]
+Writes a first experiment for a workload, such as deployment/web, to NAME-pod-loss.yaml. The file - is standard output.
+
+kubeproof chaos audit KIND/NAME [-n NAMESPACE] --kubeconfig FILE [--allow-disruptive] [-o json] [flags]
+Injects faults into a workload under traffic to its Service, and reports each outage with the setting that explains it.
+
+  --plan                     print the plan, and exit with 0
+  --checks NAME,...          default, which is slow-dependency, dns-outage, pod-loss, eviction and rollout. The checks
+                             drain and node-loss affect a whole node, and run only if you name them
+  --service NAME             the Service (default: the only one that selects the pods)
+  --port PORT                the name or number of its port (default: the first)
+  --path PATH                the path of the GET requests (/)
+  --tcp                      only open connections, for protocols other than plain HTTP
+  --rate N                   requests per second (50)
+  --request-timeout TIME     a slower request has failed (3s)
+  --tolerate TIME            the longest outage that passes (0s)
+  --dependency NAME,...      Services, addresses or hosts to slow down (default: the namespace's other Services)
+  --latency TIME             the delay of packets to them (500ms)
+  --duration TIME            the length of slow-dependency, dns-outage and drain (40s)
+  --recover-within TIME      how long the workload may take to recover from each fault (5m)
+  --image IMAGE              an image of kubeproof for the traffic pod (default: that of the agents)
 
 kubeproof chaos schedule FILE|NAME --cron SCHEDULE --image IMAGE [flags]
 Prints a CronJob that runs the experiment inside a cluster, with the rights that it needs.
@@ -167,6 +191,8 @@ Prints a CronJob that runs the experiment inside a cluster, with the rights that
   --image IMAGE              one that has the program kubeproof
   --time-zone ZONE           such as Europe/Paris (default: that of the cluster)
   --namespace NAME           one that exists (default: a new one)
+  --run-as-user UID|auto     the pod's user (65532); OpenShift needs auto, which leaves the choice to the platform
+  --arch NAME                run only on nodes with the image's architecture, such as amd64
 
 kubeproof chaos convert FILE [--pods [NAMESPACE:]LABELS] [--nodes LABELS]
 Prints the experiment that a file of Chaos Mesh or Litmus is read as.

@@ -72,7 +72,8 @@ class Install(ChaosCase):
         self.assertEqual(self.pod()["containers"][0]["imagePullPolicy"], "Always")
         self.assertIn("kubernetes.io/arch", self.pod()["nodeSelector"])
 
-        self.admin.call(f"/api/v1{AGENTS}/configmaps", {"metadata": {"name": "a", "labels": {"chaos.kubeproof/run": "a"}}})
+        self.admin.call(f"/api/v1{AGENTS}/configmaps",
+                        {"metadata": {"name": "a", "labels": {"chaos.kubeproof/run": "a"}}})
         self.assertIn("an experiment is using the agents", self.expect(3, "agent", "uninstall", cluster))
         self.admin.call(f"/api/v1{AGENTS}/configmaps/a", method="DELETE")
         self.expect(0, "agent", "uninstall", cluster)
@@ -81,12 +82,13 @@ class Install(ChaosCase):
     def test_says_why_an_agent_is_not_ready(self) -> None:
         cluster = self.start()
         self.report(-1)
-        for image, reason in (("registry.invalid/missing", "ImagePull"), ("kubeproof:1", "has not renewed its Lease")):
+        for image, reason in (("registry.invalid/missing", "ImagePull"), ("kubeproof:1", "not renewed its Lease")):
             self.expect(3, "agent", "install", cluster, "--build=false", "--timeout=1ms", "--image=" + image)
             self.assertTrue(wait_until(lambda: reason in self.expect(3, "agent", "status", cluster), 60), reason)
 
     def test_the_manifest_has_what_gke_openshift_and_selinux_require(self) -> None:
-        objects = {each["kind"]: each for each in yaml.safe_load_all(self.expect(0, "agent", "--manifest", "--image=a"))}
+        manifest = self.expect(0, "agent", "--manifest", "--image=a")
+        objects = {each["kind"]: each for each in yaml.safe_load_all(manifest)}
         pod = objects["DaemonSet"]["spec"]["template"]["spec"]
         scope = objects["ResourceQuota"]["spec"]["scopeSelector"]["matchExpressions"][0]
         self.assertEqual(scope["values"], [pod["priorityClassName"]])
@@ -95,7 +97,8 @@ class Install(ChaosCase):
         self.assertEqual(pod["containers"][0]["securityContext"]["seLinuxOptions"], {"type": "spc_t"})
 
     def test_the_archive_has_everything_that_the_binary_needs(self) -> None:
-        self.assertIn("kind load image-archive a.tar", self.expect(0, "agent", "install", "--image=a:1", "--archive=a.tar"))
+        self.assertIn("kind load image-archive a.tar",
+                      self.expect(0, "agent", "install", "--image=a:1", "--archive=a.tar"))
         shutil.unpack_archive(self.folder + "/a.tar", self.folder)
         with open(self.folder + "/manifest.json", encoding="utf-8") as file:
             layer = json.load(file)[0]["Layers"][0]

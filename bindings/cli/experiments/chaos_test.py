@@ -95,6 +95,13 @@ class Chaos(ChaosCase):
             with self.subTest(name):
                 self.passes(name)
 
+    def test_reports_all_seeds_that_pass(self) -> None:
+        code, said = self.chaos("run", "pod-loss", "--seeds=2", "--output=out")
+        self.assertEqual(code, 0, said)
+        with open(self.folder + "/out/results.json", encoding="utf-8") as file:
+            results = json.load(file)["results"]
+        self.assertEqual([(int(each["seed"]), each["outcome"]) for each in results], [(1, "pass"), (2, "pass")])
+
     def test_the_library_on_processes(self) -> None:
         with ThreadPoolExecutor(AT_ONCE) as threads:
             list(threads.map(lambda name: self.passes(name, "--backend=process"), ON_PROCESSES))

@@ -7,6 +7,7 @@
 #include "bindings/cli/experiments/compare_runs.h"
 #include "bindings/cli/experiments/experiment_trial.h"
 #include "bindings/cli/experiments/open_runs.h"
+#include "bindings/cli/experiments/workload_commands.h"
 #include "bindings/cli/experiments/write_objects.h"
 #include "bindings/cli/subcommand.h"
 #include "chaos/experiments/host/experiment_file.h"
@@ -50,6 +51,7 @@ void GiveLinksOfKubeletsToAgents(Experiment& experiment) {
 Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
   const Ground& ground = flags.trial.ground;
   Result<Experiment> experiment = ReadExperiment(name, flags.targets);
+  if (experiment.ok() && !flags.trial.target.empty()) experiment = PointedAt(flags.trial.target, ground, *experiment);
   if (experiment.ok()) experiment = InNamespaceOf(ground, *experiment);
   if (!experiment.ok()) return experiment;
   if (ground.foreign()) {
@@ -58,6 +60,12 @@ Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
     GiveLinksOfKubeletsToAgents(*experiment);
   }
   return experiment;
+}
+
+// Only --target reads the cluster.
+int CannotRead(const Status& status, const ChaosFlags& flags) {
+  const bool is_environment = !flags.trial.target.empty() && status.code() == Code::kUnavailable;
+  return Complain("chaos", status.message(), is_environment ? kEnvironment : kUsage);
 }
 
 // One that --seed takes.
@@ -71,7 +79,7 @@ uint64_t DrawSeed() {
 // A variable of a script that is not set must not mean the current context, all runs or any node.
 Status CheckValuesAreGiven(const std::vector<char*>& words) {
   for (size_t i = 0; i < words.size(); ++i) {
-    for (const std::string flag : {"--context", "--run-id", "--pods", "--nodes"}) {
+    for (const std::string flag : {"--context", "--run-id", "--pods", "--nodes", "--target", "--namespace", "-n"}) {
       const bool is_empty =
           Trim(words[i]) == flag + "=" || (words[i] == flag && i + 1 < words.size() && Trim(words[i + 1]).empty());
       if (is_empty) return {Code::kInvalidArgument, flag + " must not be empty"};
@@ -97,7 +105,7 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     flags.trial.command += (i == 0 ? "kubeproof chaos " : " ") + std::string(argv[i]);
     const bool is_name = i > 0 && argv[i][0] != '-';
     const std::string_view before = i > 1 ? argv[i - 1] : "";
-    const bool is_value = before.starts_with("--") && before.find('=') == std::string_view::npos &&
+    const bool is_value = before.starts_with("-") && before.find('=') == std::string_view::npos &&
                           before != "--allow-disruptive" && before != "--json" && before != "--new-seed";
     if (is_name && !is_value) {
       flags.experiments.emplace_back(argv[i]);
@@ -130,10 +138,12 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     parser.Text("cron", &flags.schedule.cron);
     parser.Text("time-zone", &flags.schedule.time_zone);
     parser.Text("image", &flags.schedule.image);
-    parser.Text("namespace", &flags.schedule.ns);
-  } else {
-    parser.Text("namespace", &flags.trial.ground.ns);
+    parser.Text("run-as-user", &flags.schedule.user);
+    parser.Text("arch", &flags.schedule.architecture);
   }
+  for (const char* name : {"namespace", "n"})
+    parser.Text(name, action == "schedule" ? &flags.schedule.ns : &flags.trial.ground.ns);
+  if (action == "run" || action == "plan") parser.Text("target", &flags.trial.target);
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
   if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
@@ -172,7 +182,7 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
 int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
     const auto experiment = ReadFor(flags, name);
-    if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
+    if (!experiment.ok()) return CannotRead(experiment.status(), flags);
     auto made = MakeCluster(*experiment, flags.trial.ground, experiment->seed);
     if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);
     if (Status able = chaos::CheckExperiment(*experiment, *made->cluster); !able.ok()) {
@@ -215,7 +225,7 @@ int Run(const ChaosFlags& flags) {
   int worst = kPass;
   for (const std::string& name : flags.experiments) {
     const auto experiment = ReadFor(flags, name);
-    if (!experiment.ok()) return Complain("chaos", experiment.status().message(), kUsage);
+    if (!experiment.ok()) return CannotRead(experiment.status(), flags);
     if (!flags.conform.empty()) {
       worst = std::max(worst, RunConformUnder(name, flags));
       continue;
@@ -278,6 +288,9 @@ int ListFaults() {
 
 int RunChaos(int argc, char** argv) {
   const std::string_view action = argc > 1 ? argv[1] : "";
+  if (action == "init") return InitExperiment(argc - 1, argv + 1);
+  if (action == "audit") return AuditWorkload(argc - 1, argv + 1);
+  if (action == "traffic") return SendTraffic(argc - 1, argv + 1);
   if (action == "library") return ListLibrary();
   if (action == "faults") return ListFaults();
   if (action == "schema") {
@@ -287,10 +300,11 @@ int RunChaos(int argc, char** argv) {
   static constexpr std::string_view kActions[] = {"run",     "plan",    "list",     "clean",   "stop",
                                                   "history", "compare", "coverage", "convert", "schedule"};
   if (std::ranges::find(kActions, action) == std::end(kActions)) {
-    return Complain("chaos",
-                    "expected run, plan, schedule, convert, list, clean, stop, history, compare, coverage, library, "
-                    "faults or schema; see kubeproof chaos --help",
-                    kUsage);
+    return Complain(
+        "chaos",
+        "expected run, plan, init, audit, schedule, convert, list, clean, stop, history, compare, coverage, library, "
+        "faults or schema; see kubeproof chaos --help",
+        kUsage);
   }
   auto flags = ParseFlags(argc - 1, argv + 1);
   if (!flags.ok()) return Complain("chaos", flags.status().message(), kUsage);

@@ -56,11 +56,31 @@ std::string WithSeed(const std::string& command, uint64_t seed) {
   return words.insert(std::min(words.find(" -- "), words.size()), " --seeds 1 --seed " + std::to_string(seed));
 }
 
+int WriteReport(const reports::RunRecord& record, const std::string& directory) {
+  const auto made = MakeRunFolder(directory, record.started);
+  const Status written = made.ok() ? WriteRun(*made, record) : made.status();
+  return written.ok() ? kPass : Complain("chaos", written.message(), kEnvironment);
+}
+
+// Each seed runs in its own process, which leaves its result in the directory.
+Status CollectResult(const std::string& directory, reports::RunRecord& all) {
+  const auto latest = ReadRun(directory);
+  if (!latest.ok()) return latest.status();
+  if (all.results.empty()) {
+    all = *latest;
+  } else {
+    all.duration += latest->duration;
+    all.results.push_back(latest->results.front());
+  }
+  return Status::Ok();
+}
+
 class Trial {
  public:
   Trial(const Experiment& experiment, const TrialOptions& options) : experiment_(experiment), options_(options) {}
 
-  int Once(uint64_t seed, bool quiet) {
+  // A quiet run that passes writes its report only to `handover`, if there is one.
+  int Once(uint64_t seed, bool quiet, const std::string& handover = "") {
     runtime::posix::PosixEnv clock({.name = "chaos"});
     reports::RunRecord record{.tool = "kubeproof " + std::string(Version()),
                               .started = clock.Wall(),
@@ -83,14 +103,15 @@ class Trial {
     made->agents.clear();
     made->cluster.reset();
     record.duration = clock.Now() - begun;
-    if (quiet && result.outcome == Outcome::kPass) return kPass;
+    record = WithResult(std::move(record), result);
+    if (quiet && result.outcome == Outcome::kPass) return handover.empty() ? kPass : WriteReport(record, handover);
     if (quiet) {
       std::printf("seed %s:\n", std::to_string(seed).c_str());
       for (const reports::Step& step : result.steps) Print(step);
     }
     std::printf("%s%s\n", std::string(reports::OutcomeName(result.outcome)).c_str(),
                 result.message.empty() ? "" : (": " + result.message).c_str());
-    const Status written = Keep(std::move(record), result);
+    const Status written = Keep(record, result);
     if (!written.ok()) return Complain("chaos", written.message(), kEnvironment);
     return result.outcome == Outcome::kPass ? kPass : result.outcome == Outcome::kFail ? kFailures : kAborted;
   }
@@ -126,8 +147,7 @@ class Trial {
                                  .on_step = quiet ? nullptr : Print});
   }
 
-  // The report, and for a failure in the simulator the file that repeats it.
-  Status Keep(reports::RunRecord record, const ExperimentResult& result) const {
+  reports::RunRecord WithResult(reports::RunRecord record, const ExperimentResult& result) const {
     const uint64_t seed = record.seed;
     record.results = {{.id = "chaos/" + experiment_.name,
                        .backend = record.backends.front(),
@@ -138,11 +158,16 @@ class Trial {
                        .steps = result.steps,
                        .timeline = result.timeline,
                        .recipe = Again(experiment_.name, seed)}};
+    return record;
+  }
+
+  // The report, and for a failure in the simulator the file that repeats it.
+  Status Keep(const reports::RunRecord& record, const ExperimentResult& result) const {
     const auto folder = MakeRunFolder(options_.output, record.started);
     if (!folder.ok()) return folder.status();
     if (Status written = WriteRun(*folder, record); !written.ok()) return written;
     if (result.outcome == Outcome::kFail && Simulated() && !options_.disruption) {
-      if (Status reduced = Reduce(seed, *folder); !reduced.ok()) return reduced;
+      if (Status reduced = Reduce(record.seed, *folder); !reduced.ok()) return reduced;
     }
     std::printf("report: %s/report.html\n", folder->c_str());
     return Status::Ok();
@@ -154,6 +179,8 @@ class Trial {
     const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
     if (options_.disruption) return "kubeproof " + mutant + WithSeed(options_.command, seed);
     return "kubeproof " + mutant + "chaos run " + file + " " + Join(options_.ground.Flags(), " ") +
+           (options_.target.empty() ? "" : " --target " + options_.target) +
+           (options_.ground.ns.empty() ? "" : " -n " + options_.ground.ns) +
            (options_.ground.foreign() ? " --allow-disruptive" : "") + " --seed " + std::to_string(seed);
   }
 
@@ -191,18 +218,30 @@ int TryExperiment(const Experiment& experiment, const TrialOptions& options) {
   const LocalRun run(experiment.name);
   Trial trial(experiment, options);
   if (options.seeds == 1) return trial.Once(options.seed, false);
+  const auto scratch = options.output.empty() ? std::unique_ptr<fixtures::GuardedFolder>()
+                                              : fixtures::GuardedFolder::Make("/proc/self/exe");
+  if (!scratch.ok()) return Complain("chaos", scratch.status().message(), kEnvironment);
+  const std::string handover = *scratch ? (*scratch)->path() : "";
+  reports::RunRecord passed;
   for (int i = 0; i < options.seeds; ++i) {
     const uint64_t seed = options.seed + static_cast<uint64_t>(i);
     // A simulated component that crashes takes its process with it.
-    const ProcessEnd end = InOwnProcess([&] { return trial.Once(seed, true); });
+    const ProcessEnd end = InOwnProcess([&] { return trial.Once(seed, true, handover); });
     const bool is_stopped = !LocalRun::StoppedBy().empty();
-    if (end.signal.empty() && end.code == kPass && !is_stopped) continue;
+    if (end.signal.empty() && end.code == kPass && !is_stopped) {
+      const Status collected = handover.empty() ? Status::Ok() : CollectResult(handover, passed);
+      if (!collected.ok()) return Complain("chaos", collected.message(), kEnvironment);
+      continue;
+    }
     if (is_stopped && end.code != kFailures) return kAborted;
     if (!end.signal.empty()) std::printf("seed %s: crashed (%s)\n", std::to_string(seed).c_str(), end.signal.c_str());
     return end.signal.empty() ? end.code : kFailures;
   }
   std::printf("pass: with %d seeds\n", options.seeds);
-  return kPass;
+  if (options.output.empty()) return kPass;
+  const int code = WriteReport(passed, options.output);
+  if (code == kPass) std::printf("report: %s/report.html\n", options.output.c_str());
+  return code;
 }
 
 }  // namespace kp::cli

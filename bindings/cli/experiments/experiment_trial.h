@@ -24,6 +24,7 @@ struct TrialOptions {
   // For an experiment without faults: what takes their place, and its name for the report.
   std::function<std::unique_ptr<chaos::Disruption>(fixtures::Cluster&)> disruption;
   std::string disruption_name;
+  std::string target = {};  // the value of --target
 };
 
 // Prints what happens. With several seeds only the first one that does not pass is shown, with the fewest faults that

@@ -56,7 +56,7 @@ Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& cours
     if (deviation.empty()) evidence.notes.push_back(name + " had no effect: nothing came by that it could break");
     (course->plan().optional ? evidence.idle : missed).push_back(name);
   }
-  if (!any_effect) evidence.gaps.emplace_back("no fault had an effect");
+  if (!any_effect) evidence.gaps.emplace_back(kNoFaultHadAnEffect);
   for (const std::string& name : missed)
     evidence.gaps.push_back(name + " had no effect; add `optional: true` to the fault if that is acceptable");
   return evidence;

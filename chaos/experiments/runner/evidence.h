@@ -10,6 +10,8 @@
 
 namespace kp::chaos {
 
+inline constexpr char kNoFaultHadAnEffect[] = "no fault had an effect";
+
 struct Evidence {
   std::vector<std::string> notes;  // for the report
   std::vector<std::string> gaps;   // any of these leaves the run without a verdict

@@ -10,10 +10,12 @@ namespace kp::chaos {
 
 struct CronJobOptions {
   std::string cron;
-  std::string time_zone;  // "": that of the controller manager
-  std::string image;      // has the program kubeproof on its PATH
-  std::string ns;         // one that exists; "": a new one
-  std::string context;    // what the cluster is called, for an experiment that names contexts
+  std::string time_zone;          // "": that of the controller manager
+  std::string image;              // has the program kubeproof on its PATH
+  std::string ns;                 // one that exists; "": a new one
+  std::string context;            // what the cluster is called, for an experiment that names contexts
+  std::string user = "65532";     // "auto": that of the image, or the one that the platform assigns
+  std::string architecture = {};  // "": any
 };
 
 // In the order in which they are created. The experiment uses agents. kInvalidArgument says what is wrong with it or

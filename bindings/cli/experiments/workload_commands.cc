@@ -1,0 +1,247 @@
+#include "bindings/cli/experiments/workload_commands.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+
+#include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
+#include "bindings/cli/version.h"
+#include "chaos/experiments/audit/audit.h"
+#include "chaos/experiments/audit/report.h"
+#include "chaos/experiments/audit/retarget.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::cli {
+
+namespace audit = chaos::audit;
+
+namespace {
+
+struct AuditFlags {
+  Ground ground;
+  audit::Target target;
+  audit::AuditOptions options;
+  std::string format = "text";
+  std::string output;
+  bool allow_disruptive = false;
+  bool plan = false;
+};
+
+Status BadFlag(const std::string& why) { return {Code::kInvalidArgument, why}; }
+
+int Refuse(const Status& status) {
+  const bool is_environment = status.code() == Code::kUnavailable || status.code() == Code::kPermissionDenied;
+  return Complain("chaos", status.message(), is_environment ? kEnvironment : kUsage);
+}
+
+// Parses the flags, and the one workload that may stand anywhere among them.
+Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground) {
+  parser.Text("kubeconfig", &ground.kubeconfig);
+  parser.Text("context", &ground.context);
+  for (const char* name : {"namespace", "n"}) parser.Text(name, &ground.ns);
+  const std::vector<Flags::Accepted> known = parser.all();
+  std::vector<char*> rest = {argv[0]};
+  std::vector<std::string> workloads;
+  for (int i = 1; i < argc; ++i) {
+    const std::string word = argv[i];
+    if (!word.starts_with('-')) {
+      workloads.push_back(word);
+      continue;
+    }
+    rest.push_back(argv[i]);
+    const auto flag = std::ranges::find(known, word.substr(word.starts_with("--") ? 2 : 1), &Flags::Accepted::name);
+    if (flag != known.end() && !flag->is_switch && i + 1 < argc) rest.push_back(argv[++i]);
+    // An unset variable of a script must not mean the default cluster, namespace or checks.
+    if (Trim(rest.back()).empty() || word.find('=') + 1 == word.size()) return BadFlag(word + " must not be empty");
+  }
+  if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
+  if (workloads.size() != 1) return BadFlag("expected one workload, such as deployment/web");
+  return audit::Target::Parse(workloads.front(), NamespaceOf(ground));
+}
+
+struct TimeFlag {
+  std::string name;
+  Duration* value;
+  Duration least;
+  Duration most;
+  std::string text;
+
+  Status Apply() const {
+    const auto time = text.empty() ? *value : ParseDuration(text);
+    if (!time.ok() || *time < least || *time > most) {
+      return BadFlag("--" + name + ": expected a time from " + FormatDuration(least) + " to " + FormatDuration(most));
+    }
+    *value = *time;
+    return Status::Ok();
+  }
+};
+
+class TrafficFlags {
+ public:
+  TrafficFlags(Flags& parser, audit::TrafficOptions& options)
+      : options_(options), timeout_{"request-timeout", &options.timeout, 100ms, 10s} {
+    parser.Text("path", &options.path);
+    parser.Integer("rate", &options.rate);
+    parser.Text(timeout_.name, &timeout_.text);
+  }
+
+  Status Apply() const {
+    if (options_.rate < 5 || options_.rate > 500) return BadFlag("--rate: expected 5 to 500 requests per second");
+    const std::string& path = options_.path;
+    if (!path.empty() && (path[0] != '/' || path.find_first_of(" \t\r\n") != std::string::npos)) {
+      return BadFlag("--path: expected a path such as /cart");
+    }
+    return timeout_.Apply();
+  }
+
+ private:
+  audit::TrafficOptions& options_;
+  TimeFlag timeout_;
+};
+
+Result<AuditFlags> ParseAuditFlags(int argc, char** argv) {
+  AuditFlags flags;
+  audit::AuditOptions& options = flags.options;
+  bool tcp = false;
+  Flags parser;
+  TrafficFlags traffic(parser, options.traffic);
+  TimeFlag times[] = {{"latency", &options.latency, 1ms, 10s},
+                      {"duration", &options.duration, 1s, 1h},
+                      {"tolerate", &options.tolerated, 0s, 1h},
+                      {"recover-within", &options.recover_within, 1s, 1h}};
+  for (TimeFlag& time : times) parser.Text(time.name, &time.text);
+  parser.List("checks", &options.checks);
+  parser.Text("service", &options.service);
+  parser.Text("port", &options.port);
+  parser.Boolean("tcp", &tcp);
+  parser.Text("image", &options.image);
+  parser.List("dependency", &options.dependencies);
+  parser.Choice("o", {"text", "json"}, &flags.format);
+  parser.Text("output", &flags.output);
+  parser.Boolean("allow-disruptive", &flags.allow_disruptive);
+  parser.Boolean("plan", &flags.plan);
+  const auto target = ParseWorkloadCommand(argc, argv, parser, flags.ground);
+  if (!target.ok()) return target.status();
+  flags.target = *target;
+  for (const TimeFlag& time : times) {
+    if (Status valid = time.Apply(); !valid.ok()) return valid;
+  }
+  if (Status valid = traffic.Apply(); !valid.ok()) return valid;
+  if (const auto checks = audit::ParseChecks(options.checks); !checks.ok()) return checks.status();
+  if (tcp && options.traffic.path != "/") return BadFlag("--tcp and --path exclude each other");
+  if (tcp) options.traffic.path.clear();
+  if (!flags.ground.foreign()) return BadFlag("name the cluster with --kubeconfig or --context");
+  return flags;
+}
+
+Result<audit::Target> ReadTarget(const Result<audit::Target>& named, const Ground& ground) {
+  if (!named.ok()) return named;
+  const auto reached = ReachCluster(ground);
+  return reached.ok() ? audit::FetchTarget(*reached->cluster, *named)
+                      : Status(Code::kUnavailable, reached.status().message());
+}
+
+int RunPlannedAudit(fixtures::Cluster& cluster, const AuditFlags& flags, const audit::AuditPlan& plan,
+                    const std::string& command) {
+  const reports::RunRecord record{.tool = "kubeproof " + std::string(Version()),
+                                  .started = cluster.env().Wall(),
+                                  .backends = {"remote"},
+                                  .seed = 1,
+                                  .server = cluster.ServerIdentity(),
+                                  .command = command};
+  const auto directory = MakeRunFolder(flags.output, record.started);
+  if (!directory.ok()) return Complain("chaos", directory.status().message(), kEnvironment);
+  std::FILE* text = flags.format == "json" ? stderr : stdout;
+  std::fputs(audit::PlanText(plan).c_str(), text);
+  const auto findings =
+      audit::RunAudit(cluster, flags.ground, plan, [text](audit::Check check, const std::string& step) {
+        std::fprintf(text, "%s: %s\n", NameOf(check).c_str(), step.c_str());
+        std::fflush(text);
+      });
+  std::fputs(audit::ResultText(plan, findings).c_str(), text);
+  const std::string json = api::ToPrettyJson(audit::ResultValue(plan, findings));
+  if (flags.format == "json") std::puts(json.c_str());
+  Status written = WriteRun(*directory, audit::WithResults(record, plan, findings));
+  if (written.ok()) written = WriteFile(*directory + "/audit.json", json + "\n");
+  if (!written.ok()) return Complain("chaos", written.message(), kEnvironment);
+  std::fprintf(text, "report: %s/report.html\n", directory->c_str());
+  const reports::Outcome outcome = audit::OutcomeOf(findings);
+  return outcome == reports::Outcome::kPass ? kPass : outcome == reports::Outcome::kFail ? kFailures : kAborted;
+}
+
+}  // namespace
+
+int InitExperiment(int argc, char** argv) {
+  Ground ground;
+  std::string file;
+  Flags parser;
+  parser.Text("output", &file);
+  const auto target = ReadTarget(ParseWorkloadCommand(argc, argv, parser, ground), ground);
+  if (!target.ok()) return Refuse(target.status());
+  const std::string text = audit::FirstExperiment(*target);
+  if (file == "-") {
+    std::fputs(text.c_str(), stdout);
+    return kPass;
+  }
+  if (file.empty()) file = target->name + "-pod-loss.yaml";
+  if (std::error_code error; std::filesystem::exists(file, error)) {
+    return Complain("chaos", file + " already exists; name another file with --output", kUsage);
+  }
+  if (Status written = WriteFile(file, text); !written.ok()) return Complain("chaos", written.message(), kEnvironment);
+  if (const auto context = ContextOf(ground); context.ok() && !ground.foreign()) ground.context = *context;
+  const std::string words = file + " " + Join(ground.Flags(), " ");
+  std::printf("wrote %s; next:\n  kubeproof chaos plan %s\n  kubeproof chaos run %s --allow-disruptive\n", file.c_str(),
+              words.c_str(), words.c_str());
+  return kPass;
+}
+
+int AuditWorkload(int argc, char** argv) {
+  const auto flags = ParseAuditFlags(argc, argv);
+  if (!flags.ok()) return Refuse(flags.status());
+  const auto reached = ReachCluster(flags->ground);
+  if (!reached.ok()) return Complain("chaos", reached.status().message(), kEnvironment);
+  fixtures::Cluster& cluster = *reached->cluster;
+  const auto target = audit::FetchTarget(cluster, flags->target);
+  const auto plan = target.ok() ? audit::PlanAudit(cluster, *target, flags->options) : target.status();
+  if (!plan.ok()) return Refuse(plan.status());
+  if (flags->allow_disruptive && !flags->plan) {
+    return RunPlannedAudit(cluster, *flags, *plan, "kubeproof chaos " + Join({argv, argv + argc}, " "));
+  }
+  const std::string shown =
+      flags->format == "json" ? api::ToPrettyJson(audit::PlanValue(*plan)) + "\n" : audit::PlanText(*plan);
+  std::fputs(shown.c_str(), stdout);
+  std::fflush(stdout);
+  return flags->plan ? kPass
+                     : Complain("chaos", "nothing was changed; add --allow-disruptive to run this plan", kUsage);
+}
+
+int SendTraffic(int argc, char** argv) {
+  audit::TrafficOptions options;
+  Flags parser;
+  TrafficFlags traffic(parser, options);
+  parser.Text("address", &options.address);
+  parser.Text("host", &options.host);
+  if (Status parsed = parser.Parse(argc, argv); !parsed.ok()) return Refuse(parsed);
+  if (Status valid = traffic.Apply(); !valid.ok()) return Refuse(valid);
+  if (options.address.empty() || options.host.empty()) return Refuse(BadFlag("--address and --host are required"));
+  TakeAllDescriptors();
+  return RunComponent("chaos", {.name = "traffic"}, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
+    return audit::StartTraffic(env, options, [](const audit::TrafficBatch& batch) {
+      std::puts(batch.ToLine().c_str());
+      std::fflush(stdout);
+    });
+  });
+}
+
+Result<chaos::Experiment> PointedAt(const std::string& target, const Ground& ground,
+                                    const chaos::Experiment& experiment) {
+  if (!ground.foreign()) return BadFlag("--target needs the cluster: add --kubeconfig or --context");
+  const auto found = ReadTarget(audit::Target::Parse(target, NamespaceOf(ground)), ground);
+  const auto pointed = found.ok() ? audit::Retarget(experiment.written, *found) : found.status();
+  return pointed.ok() ? chaos::Experiment::FromValue(*pointed) : pointed.status();
+}
+
+}  // namespace kp::cli

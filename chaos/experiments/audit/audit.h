@@ -1,0 +1,15 @@
+// The run of an audit: one check after the other, each under traffic.
+#pragma once
+
+#include <functional>
+
+#include "chaos/experiments/audit/verdict.h"
+#include "chaos/experiments/host/experiment_cluster.h"
+
+namespace kp::chaos::audit {
+
+// `ground` lets a guard process reach the cluster if this one dies. `on_step` receives the progress of each check.
+std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& ground, const AuditPlan& plan,
+                              const std::function<void(Check, const std::string&)>& on_step);
+
+}  // namespace kp::chaos::audit

@@ -1,0 +1,40 @@
+// The checks of an audit, each as an experiment.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "chaos/experiments/audit/weaknesses.h"
+#include "chaos/experiments/runner/experiment_plan.h"
+
+namespace kp::chaos::audit {
+
+// The checks run in this order. Those that move pods come last, so that the plan's addresses and nodes stay valid.
+enum class Check : unsigned char { kSlowDependency, kDnsOutage, kNodeLoss, kDrain, kPodLoss, kEviction, kRollout };
+
+// By default a node becomes NotReady after 50 seconds, and its pods are evicted five minutes later.
+inline constexpr Duration kNodeLossTime = 80s;
+
+std::string NameOf(Check check);
+// Parses the values of --checks. The word "default" stands for the checks that leave whole nodes alone.
+Result<std::set<Check>> ParseChecks(const std::vector<std::string>& names);
+
+struct PlannedCheck {
+  Check check = Check::kPodLoss;
+  std::string skipped;  // the reason; "" if it runs
+  std::string node;     // that the fault hits as a whole
+  Experiment experiment;
+  std::vector<std::string> notes;
+};
+
+struct AuditPlan {
+  Subject subject;
+  AuditOptions options;
+  std::set<Weakness> weaknesses;
+  std::vector<PlannedCheck> checks;
+};
+
+// Changes nothing. A check that cannot run is skipped, or is an error if the options name it.
+Result<AuditPlan> PlanAudit(fixtures::Cluster& cluster, const Target& target, const AuditOptions& options);
+
+}  // namespace kp::chaos::audit
