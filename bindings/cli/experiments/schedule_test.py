@@ -18,7 +18,7 @@ from chaos_test import ROOT, ChaosCase  # noqa: E402
 from cluster import Admin, Cluster, RealCluster, wait_until  # noqa: E402
 
 EXAMPLE = ROOT + "/chaos/experiments/interop/example.yaml"
-IMAGE = "example.com/kubeproof:1"
+IMAGE = f"registry.invalid/kubeproof:test-{os.getpid()}"
 WEB = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
 POD = {"terminationGracePeriodSeconds": 0,
        "containers": [{"name": "web", "image": "busybox", "command": ["sleep", "999"]}]}
@@ -53,6 +53,7 @@ class OtherTools(ChaosCase):
         self.assertIn("differs: ChaosEngine own: spec.chaosServiceAccount: has no effect", said)
         self.assertIn("delete-pods b\n", said)
         self.assertIn("\nfail: no recovery within 5s: the pods of default are ready, and no fewer", said)
+        self.assertNotIn("self.items", said)
 
 
 class Schedules(ChaosCase):
@@ -113,13 +114,11 @@ class Schedules(ChaosCase):
         self.assertTrue(self.may("delete", "pods", "default"))
 
     def test_runs_in_a_pod(self) -> None:
-        libraries = subprocess.run(["ldd", chaos_test.program], capture_output=True, text=True, check=False).stdout
-        files = [f"--add={os.path.realpath(word)}:{word}" for word in libraries.split() if word.startswith("/")]
-        store = f"--image-store={self.folder}/images"
-        subprocess.run([chaos_test.program, "image", "build", IMAGE, store, "--env=PATH=/bin", *files,
-                        f"--add={chaos_test.program}:/bin/kubeproof"], check=True, capture_output=True)
+        self.addCleanup(subprocess.run, [chaos_test.program, "image", "remove", IMAGE], check=True)
+        for words in ["agent", "install", "--image", IMAGE, "--archive=image.tar"], ["image", "import", "image.tar"]:
+            subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         try:
-            self.start(RealCluster(chaos_test.program, store))
+            self.start(RealCluster(chaos_test.program))
         except RuntimeError as error:
             self.skipTest(f"no real containers here: {error}")
         faults = [{"fault": "delete-pods", "objects": {"selector": "app=web"}}]
@@ -136,6 +135,22 @@ class Schedules(ChaosCase):
         self.assertEqual(first["outcome"], "pass")
         self.assertIn("system:serviceaccount:chaos-own:chaos-own", first["by"])
 
+        def journals() -> Any:
+            return self.admin.call("/api/v1/configmaps?labelSelector=chaos.kubeproof/journal")["items"]
+
+        # A run cleans up if its CronJob is deleted before its permissions are.
+        cron_jobs = "/apis/batch/v1/namespaces/chaos-own/cronjobs"
+        self.assertTrue(wait_until(journals, 120))
+        self.admin.call(cron_jobs + "/chaos-own", {"propagationPolicy": "Foreground"}, "DELETE")
+        self.assertTrue(wait_until(lambda: not self.admin.call(cron_jobs)["items"], 120))
+        self.assertEqual(journals(), [])
+
+    def test_leaves_the_user_to_the_platform_and_selects_nodes(self) -> None:
+        said = self.chaos("schedule", "pod-loss", "--cron=@daily", "--image=a", "--run-as-user=auto", "--arch=arm64")[1]
+        pod = list(yaml.safe_load_all(said))[-1]["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        self.assertNotIn("runAsUser", pod["securityContext"])
+        self.assertEqual(pod["nodeSelector"], {"kubernetes.io/os": "linux", "kubernetes.io/arch": "arm64"})
+
     def test_refuses_what_cannot_run_on_a_schedule(self) -> None:
         flags = ["--cron=@daily", "--image=" + IMAGE]
         own: dict[str, Any] = {"steadyState": STEADY, "faults": [{"fault": "cordon"}]}
@@ -144,6 +159,7 @@ class Schedules(ChaosCase):
         for words, message in [
                 (["pod-loss", "--cron=daily", "--image=a"], 'the schedule "daily": '),
                 (["pod-loss", "--cron=@daily"], "--image must name"),
+                (["pod-loss", *flags, "--run-as-user=0"], "--run-as-user: "),
                 (["clients-of-a-broken-api", *flags], "spec.load: "),
                 ([self.write("a", **own, contexts=["staging"]), *flags], "may run in staging alone"),
                 ([self.write("b", **own, objects=[namespace]), *flags], "would need rights in all namespaces"),

@@ -63,6 +63,11 @@ int PrintSchedule(const std::string& name, const chaos::interop::GivenTargets& g
   if (experiment.faults.empty()) return Complain("chaos", name + ": spec.faults: Required value", kUsage);
   const Status exact = chaos::CheckIdleFields(experiment.idle_fields, fixtures::Backend::kRemote);
   if (!exact.ok()) return Complain("chaos", exact.message(), kUsage);
+  if (experiment.ns == chaos::kNamespaceOfContext) {
+    const auto placed = experiment.InNamespace(NamespaceOf(ground));
+    if (!placed.ok()) return Complain("chaos", placed.status().message(), kUsage);
+    experiment = *placed;
+  }
   experiment.UseAgents();
   if (options.cron.empty() && file->translation) options.cron = file->translation->schedule;
   options.context = ground.context;
@@ -70,6 +75,11 @@ int PrintSchedule(const std::string& name, const chaos::interop::GivenTargets& g
                                               [&](const api::Value& object) { return AskForResource(object, ground); });
   if (!objects.ok()) return Complain("chaos", objects.status().message(), kUsage);
   PrintComment(experiment.name + ": " + experiment.about);
+  const api::Value& job = objects->back()["metadata"];
+  PrintComment(
+      "A run needs its permissions to undo its faults, so end it before you delete these objects:\n  kubectl delete "
+      "cronjob " +
+      job["name"].str() + " -n " + job["namespace"].str() + " --cascade=foreground");
   for (const std::string& need : NeedsOf(experiment, options)) {
     PrintComment(need);
     (void)Complain("chaos", need, kPass);  // the manifest may go straight to kubectl

@@ -34,8 +34,9 @@ jobTemplate:
     template:
       spec:
         restartPolicy: Never
+        nodeSelector: {kubernetes.io/os: linux}
         terminationGracePeriodSeconds: 60
-        securityContext: {runAsNonRoot: true, runAsUser: 65532, seccompProfile: {type: RuntimeDefault}}
+        securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
 )";
 
 constexpr std::string_view kContainer = R"(
@@ -62,6 +63,9 @@ Status CheckSchedule(const Experiment& experiment, const CronJobOptions& options
   if (!options.ns.empty() && !api::CheckDns1123Label(options.ns).empty()) {
     return wrong("--namespace: " + Quote(options.ns) + " is no valid name");
   }
+  const int64_t user = ParseInt(options.user).value_or(0);
+  if (options.user != "auto" && (user < 1 || user > INT32_MAX))
+    return wrong("--run-as-user: expected auto, or a UID above 0");
   const std::vector<std::string>& named = experiment.contexts;
   if (named.empty() || std::ranges::find(named, options.context) != named.end()) return Status::Ok();
   return wrong(experiment.name + " may run in " + Join(named, " and ") + " alone: name the one with --context");
@@ -144,6 +148,7 @@ class ScheduleBuilder {
 
   Value Container(const std::string& action, std::initializer_list<Value> more) const {
     Value command = Arr({"kubeproof", "chaos", action, "--kubeconfig=/experiment/kubeconfig", "--run-id=" + run()});
+    if (!experiment_.ns.empty()) command = command.Append("--namespace=" + experiment_.ns);
     for (const Value& word : more) command = command.Append(word);
     return api::ParseYaml(kContainer)->With("name", action).With("image", options_.image).With("command", command);
   }
@@ -156,7 +161,7 @@ class ScheduleBuilder {
     Value spec = api::ParseYaml(kCronJobSpec)->With("schedule", options_.cron);
     if (!options_.time_zone.empty()) spec = spec.With("timeZone", options_.time_zone);
     const Value job = spec["jobTemplate"]["spec"];
-    const Value pod =
+    Value pod =
         job["template"]["spec"]
             .With("serviceAccountName", name_)
             // If the pod before was killed, its run is still to be undone.
@@ -165,6 +170,8 @@ class ScheduleBuilder {
                                                        "/experiment/experiment.yaml"})}))
             .With("volumes", Arr({Obj({{"name", "experiment"}, {"configMap", Obj({{"name", name_}})}}),
                                   Obj({{"name", "scratch"}, {"emptyDir", Value::EmptyObject()}})}));
+    if (const auto user = ParseInt(options_.user)) pod = pod.With({"securityContext", "runAsUser"}, *user);
+    if (!options_.architecture.empty()) pod = pod.With({"nodeSelector", "kubernetes.io/arch"}, options_.architecture);
     return spec.With({"jobTemplate", "spec"},
                      job.With("activeDeadlineSeconds", static_cast<int64_t>(deadline.count()))
                          .With("template", Obj({{"metadata", Obj({{"labels", Labels()}})}, {"spec", pod}})));
