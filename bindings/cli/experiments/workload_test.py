@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`kubeproof chaos init`, `--target`, the plan of `chaos audit`, and its traffic generator."""
+"""`kubeproof chaos init`, `--target`, and `chaos audit` on the bundled cluster."""
 
 import argparse
 import contextlib
@@ -15,7 +15,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
-from cluster import Admin, Cluster, wait_until  # noqa: E402
+from cluster import Admin, Cluster, RealCluster, wait_until  # noqa: E402
 
 CORE = "/api/v1/namespaces/shop/"
 APPS = "/apis/apps/v1/namespaces/shop/"
@@ -104,6 +104,51 @@ class Workloads(ChaosCase):
                                (["deploy/a", "-n", ""], "-n must not be empty"), (["deploy/a", "--path=a"], "--path: "),
                                (["deploy/a", "--duration=soon"], "--duration: ")):
             self.assertIn(message, self.expect(2, "audit", *words))
+
+
+class Audit(ChaosCase):
+    def test_measures_an_outage_and_leaves_nothing_even_if_it_is_killed(self) -> None:
+        image = f"registry.invalid/kubeproof:test-{os.getpid()}"
+        self.addCleanup(subprocess.run, [chaos_test.program, "image", "remove", image], check=True)
+        for words in ["agent", "install", "--image", image, "--archive=image.tar"], ["image", "import", "image.tar"]:
+            subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
+        try:
+            cluster = RealCluster(chaos_test.program)
+        except RuntimeError as error:
+            self.skipTest(f"no real containers here: {error}")
+        self.addCleanup(cluster.end)
+        admin = Admin(cluster.kubeconfig)
+        labels = {"app": "web"}
+        container = {"name": "a", "image": "kubeproof/testpod", "args": ["http"],
+                     "readinessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 2, "periodSeconds": 1}}
+        admin.call("/api/v1/namespaces", {"metadata": {"name": "shop"}})
+        admin.call(CORE + "services",
+                   {"metadata": {"name": "web"}, "spec": {"selector": labels, "ports": [{"port": 80}]}})
+        admin.call(APPS + "deployments", {"metadata": {"name": "web"}, "spec": {
+            "selector": {"matchLabels": labels},
+            "template": {"metadata": {"labels": labels}, "spec": {"containers": [container]}}}})
+        self.assertTrue(wait_until(lambda: admin.call(APPS + "deployments/web")["status"].get("availableReplicas"), 60))
+        audit = ["audit", "deploy/web", "-n", "shop", "--kubeconfig", cluster.kubeconfig, "--image", image,
+                 "--checks=pod-loss", "--allow-disruptive", "--output=out"]
+
+        def left() -> Any:
+            return (admin.call(CORE + "pods?labelSelector=!app")["items"]
+                    + admin.call(CORE + "configmaps?labelSelector=chaos.kubeproof/journal")["items"])
+
+        code, said = self.chaos(*audit)
+        self.assertEqual(code, 1, said)
+        self.assertRegex(said, r"pod-loss +fail: outage of .*\n +one-replica: ")
+        self.assertEqual(left(), [])
+
+        code, said = self.chaos(*audit, "--path=/status/500")
+        self.assertEqual(code, 4, said)
+        self.assertIn("requests failed without any fault (HTTP status 500)", said)
+        self.assertNotIn("delete-pods", said)
+
+        with subprocess.Popen([chaos_test.program, "chaos", *audit], cwd=self.folder, stdout=subprocess.DEVNULL) as run:
+            self.assertTrue(wait_until(lambda: len(left()) >= 2, 60))
+            run.kill()
+        self.assertTrue(wait_until(lambda: not left(), 60), left())
 
 
 class Responses(socketserver.BaseRequestHandler):
