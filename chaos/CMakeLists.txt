@@ -20,6 +20,9 @@ kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/run
 
 kp_test(chaos/mutants COMMAND ${KP_PYTHON} -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/mutants -p *_test.py)
 kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900)  # it mostly waits
+if(KP_MUTANTS)
+  kp_script_test(experiments/library experiments/library_test.py)
+endif()
 kp_script_test(agent agent/agent_test.py BUSY)
 kp_script_test(agent/undo agent/undo_test.py BUSY)
 kp_script_test(agent/containerd agent/containerd_test.py BUSY)

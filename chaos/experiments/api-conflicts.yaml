@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -26,7 +27,11 @@ spec:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
-    mayFailFor: 30s
+    mayFailFor: 25s
   faults:
-  - {fault: conflict, target: controller-manager, at: 1s, for: 8s}
-  - {fault: delete-pods, objects: {selector: app=web}, at: 2s}
+  - {fault: conflict, target: controller-manager, at: 1s, for: 6s}
+  - fault: change-object
+    object: {apiVersion: apps/v1, kind: Deployment, name: web}
+    patch: {spec: {replicas: 4}}
+    at: 2s
+    for: 27s

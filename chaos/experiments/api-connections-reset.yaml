@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -33,6 +34,9 @@ spec:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 5s
   faults:
   - {fault: reset, target: apiserver, at: 1s}
-  - {fault: reset, target: apiserver, at: 2s-4s}
+  - {fault: reset, target: apiserver, at: 3s-5s}
+  # Replacing a pod needs the watches of the controllers, the scheduler and a kubelet.
+  - {fault: delete-pods, objects: {selector: app=web}, at: 10s}

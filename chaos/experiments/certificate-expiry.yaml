@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -28,7 +29,7 @@ spec:
     expect: >-
       before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
       pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
-      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
+      pod.status.containerStatuses.map(c, c.state) == old.status.containerStatuses.map(c, c.state)))
   - name: all nodes are ready
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))

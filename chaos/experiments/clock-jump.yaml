@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: clock-jump}
 spec:
-  about: A clock that is an hour off on the API server's machine stops no pod.
+  about: A clock that is an hour off in the control plane makes no node NotReady, and stops no pod.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1
@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -26,15 +27,13 @@ spec:
   - name: all nodes are ready
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
-    mayFailFor: 60s
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
-    mayFailFor: 60s
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
-    mayFailFor: 60s
   faults:
+  - {fault: clock-skew, target: controller-manager, amount: 1h, at: 500ms, for: 10s}
   - {fault: clock-skew, target: apiserver, amount: 1h, at: 1s, for: 10s}
   recoverWithin: 3m

@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -31,7 +32,7 @@ spec:
     expect: >-
       before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
       pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
-      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
+      pod.status.containerStatuses.map(c, c.state) == old.status.containerStatuses.map(c, c.state)))
   faults:
   - {fault: kill, target: scheduler, at: 1s, for: 10s}
   - {fault: kill, target: controller-manager, at: 1s, for: 10s}

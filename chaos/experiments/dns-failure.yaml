@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: dns-failure}
 spec:
-  about: Pods are replaced while the DNS is down, and it knows what has changed when it is back.
+  about: Pods are replaced while the DNS is down, and it has addresses for all of them when it is back.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: leader-loss-during-recovery}
 spec:
-  about: A second leader is lost right after the application lost a pod.
+  about: The API goes on when the store loses its leader right after the application lost a pod.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -35,4 +36,4 @@ spec:
     mayFailFor: 60s
   faults:
   - {fault: delete-pods, objects: {selector: app=web}, at: 1s}
-  - {fault: kill, target: leader, for: 4s, when: {apiVersion: apps/v1, kind: Deployment, name: web, expect: self.status.availableReplicas == 2}}
+  - {fault: kill, target: leader, for: 15s, when: {apiVersion: apps/v1, kind: Deployment, name: web, expect: self.status.availableReplicas == 2}}

@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -26,12 +27,11 @@ spec:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
-    mayFailFor: 5s
   - name: no pod was lost or restarted
     object: {apiVersion: v1, kind: Pod, selector: app=web}
     expect: >-
       before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
       pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
-      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
+      pod.status.containerStatuses.map(c, c.state) == old.status.containerStatuses.map(c, c.state)))
   faults:
-  - {fault: pause, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 10s}
+  - {fault: pause, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 20s}

@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -32,7 +33,7 @@ spec:
     expect: >-
       before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
       pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
-      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
+      pod.status.containerStatuses.map(c, c.state) == old.status.containerStatuses.map(c, c.state)))
   faults:
   # A node becomes NotReady after 50 seconds without a heartbeat.
   - {fault: partition, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 70s}

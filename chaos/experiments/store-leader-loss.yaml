@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -30,4 +31,4 @@ spec:
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
   faults:
-  - {fault: kill, target: leader, at: 1s-3s, for: 5s}
+  - {fault: kill, target: leader, at: 1s-3s, for: 12s}

@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -29,5 +30,8 @@ spec:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
+    mayFailFor: 12s
   faults:
-  - {fault: stall-disk, target: leader, at: 1s-2s, for: 3s}
+  # Replacing a pod takes writes, which /readyz does not.
+  - {fault: delete-pods, objects: {selector: app=web}, at: 1s}
+  - {fault: stall-disk, target: leader, at: 1500ms, for: 15s}

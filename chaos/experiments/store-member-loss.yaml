@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:

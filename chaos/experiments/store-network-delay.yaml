@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -22,6 +23,7 @@ spec:
             image: busybox
             imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
+  load: {workload: register, rate: 50}
   steadyState:
   - name: the API answers
     path: /readyz

@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -22,6 +23,7 @@ spec:
             image: busybox
             imagePullPolicy: IfNotPresent
             command: [sleep, "1000000"]
+  load: {workload: register, rate: 50}
   steadyState:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
@@ -31,6 +33,6 @@ spec:
     expect: >-
       before.items.all(old, has(old.metadata.deletionTimestamp) || self.items.exists(pod,
       pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
-      pod.status.containerStatuses.map(c, c.restartCount) == old.status.containerStatuses.map(c, c.restartCount)))
+      pod.status.containerStatuses.map(c, c.state) == old.status.containerStatuses.map(c, c.state)))
   faults:
   - {fault: kill, target: majority, at: 1s, for: 15s}

@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -25,24 +26,29 @@ spec:
   - apiVersion: admissionregistration.k8s.io/v1
     kind: ValidatingWebhookConfiguration
     metadata: {name: kubeproof-chaos-webhook-down}
-    webhooks:
-    - name: down.chaos.kubeproof.dev
-      clientConfig:
-        service: {name: nobody, namespace: default, path: /}
-      namespaceSelector:
-        matchLabels: {kubernetes.io/metadata.name: default}
-      objectSelector:
-        matchLabels: {app: web}
-      rules:
-      - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
-      failurePolicy: Ignore
-      timeoutSeconds: 1
-      sideEffects: None
-      admissionReviewVersions: [v1]
   steadyState:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
-    mayFailFor: 30s
+    mayFailFor: 20s
   faults:
-  - {fault: delete-pods, objects: {selector: app=web}, count: 2, at: 1s}
+  - fault: change-object
+    object:
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      name: kubeproof-chaos-webhook-down
+    for: 25s
+    patch:
+      webhooks:
+      - name: down.chaos.kubeproof.dev
+        clientConfig:
+          service: {name: nobody, namespace: default, path: /}
+        objectSelector:
+          matchLabels: {app: web}
+        rules:
+        - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
+        failurePolicy: Ignore
+        timeoutSeconds: 1
+        sideEffects: None
+        admissionReviewVersions: [v1]
+  - {fault: delete-pods, objects: {selector: app=web}, count: 2, at: 2s}

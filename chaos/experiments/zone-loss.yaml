@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: zone-loss}
 spec:
-  about: An application survives a zone with a member of the store, the API's followers and a node.
+  about: An application survives a short outage of a zone that has a member of the store and one of its nodes.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
@@ -10,6 +10,7 @@ spec:
     metadata: {name: web}
     spec:
       replicas: 3
+      minReadySeconds: 1
       selector:
         matchLabels: {app: web}
       template:
@@ -42,5 +43,5 @@ spec:
     expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 60s
   faults:
-  - {fault: kill, target: store-2, at: 1s, for: 15s}
+  - {fault: kill, target: one, at: 1s, for: 15s}
   - {fault: kill, component: kubelet, objects: {kind: Node, hosting: {selector: app=web}}, at: 1s, for: 15s}

@@ -40,3 +40,9 @@
   function: Informer::OnList
   after: backoff_ = Duration(0);
   insert: if (synced_) { Progressed(version); return Watch(); }
+- name: informer-never-reconnects
+  breaks: a watch whose connection broke is not opened again
+  by: [scheduling/retry/of-a-pod-recreated-while-the-watch-was-lost]
+  in: reference/client/informer.cc
+  before: if (status.code() == 410) relist_ = true;
+  insert: return;

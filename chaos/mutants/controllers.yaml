@@ -731,3 +731,16 @@
   in: reference/controllers/resource_quota.cc
   replace: '!change.now.is_null() || ns.empty()'
   with: 'true'
+- name: node-lifecycle-is-impatient
+  breaks: a node is given up after a quarter of the grace period
+  by: [nodes/failure/silent-node-turns-unknown]
+  in: reference/controllers/node_lifecycle.cc
+  replace: 'options_.startup_grace_period : options_.grace_period)'
+  with: 'options_.startup_grace_period : options_.grace_period / 4)'
+- name: controllers-never-retry
+  breaks: a write that was refused is not tried again
+  faults: true
+  by: [apps/replicaset/each-of-many-gets-its-pods]
+  in: reference/controllers/framework/runner.cc
+  before: else if (!((write.verb
+  insert: else if (answer.error().code() >= 409) {}
