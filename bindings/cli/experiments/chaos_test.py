@@ -17,6 +17,8 @@ from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 
+import yaml
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.join(HERE, "..", "..", "..")
 sys.dont_write_bytecode = True
@@ -26,7 +28,7 @@ from cluster import Admin, Cluster, wait_until  # noqa: E402
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
 # These need agents there, and are run by their test.
 ON_PROCESSES = [name for name in LIBRARY if name not in ("node-unreachable", "pod-partition")]
-AT_ONCE = 6  # they mostly wait
+AT_ONCE = 8  # they mostly wait
 # Asks the API again and again, as a controller does, and writes down the status of each answer.
 CLIENT = """
 import os, re, ssl, base64, time, urllib.request, urllib.error
@@ -330,6 +332,43 @@ class OnSomebodysCluster(ChaosCase):
         self.assertEqual(self.left(), [])
         self.assertEqual(run.wait(30), 4)
 
+    def test_a_team_needs_only_its_own_namespace(self) -> None:
+        shop = "/api/v1/namespaces/shop"
+        self.admin.call("/api/v1/namespaces", {"metadata": {"name": "shop"}})
+        self.admin.call(shop + "/serviceaccounts", {"metadata": {"name": "team"}})
+        rbac = "/apis/rbac.authorization.k8s.io/v1/namespaces/shop/"
+        self.admin.call(rbac + "roles", {"metadata": {"name": "team"},
+                                         "rules": [{"apiGroups": ["", "apps"], "resources": ["*"], "verbs": ["*"]}]})
+        self.admin.call(rbac + "rolebindings", {
+            "metadata": {"name": "team"}, "subjects": [{"kind": "ServiceAccount", "name": "team"}],
+            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "team"}})
+        config = yaml.safe_load(self.admin.text)
+        token = self.admin.call(shop + "/serviceaccounts/team/token", {"spec": {}})["status"]["token"]
+        config["users"][0]["user"] = {"token": token}
+        config["contexts"][0]["context"]["namespace"] = "shop"
+        with open(self.folder + "/team", "w", encoding="utf-8") as file:
+            json.dump(config, file)
+        self.assertTrue(wait_until(lambda: self.chaos("list", "--kubeconfig=team") == (0, ""), 30))
+        for name, refusal in ("pod-loss", "delete pods in default"), ("node-drain", "patch nodes"):
+            code, said = self.chaos("plan", name, "--kubeconfig=team")
+            self.assertEqual(code, 2, said)
+            self.assertIn("you have no permission to " + refusal, said)
+        self.passes("pod-loss", "--kubeconfig=team", "--namespace=shop", "--allow-disruptive")
+        self.assertEqual(self.admin.call(shop + "/pods")["items"], [])
+        self.assertIn("pod-loss  pass  system:serviceaccount:shop:team", self.chaos("history", "--kubeconfig=team")[1])
+        self.assertEqual(self.chaos("clean", "--kubeconfig=team"), (0, ""))
+
+    def test_refuses_a_fault_that_cannot_reach_its_target(self) -> None:
+        for fault, refusal in (({"fault": "conflict", "target": "controller-manager"}, "cannot reach any client"),
+                               ({"fault": "power-cut"}, "power-cut one is not available for this target"),
+                               ({"fault": "delete-pods", "objects": {"selector": "app=typo"}}, "there are no pods")):
+            path = self.write("idle", steadyState=[{"name": "the API answers", "path": "/version"}],
+                              faults=[{"fault": "cordon"}, fault])
+            code, said = self.chaos("run", path, self.where, "--allow-disruptive")
+            self.assertEqual(code, 2, said)
+            self.assertIn(refusal, said)
+        self.assertEqual(self.chaos("history", self.where), (0, ""))
+
     def test_spares_what_was_there(self) -> None:
         path = "/apis/apps/v1/namespaces/default/deployments"
         template = {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "c", "image": "mine"}]}}
@@ -343,6 +382,12 @@ class OnSomebodysCluster(ChaosCase):
         self.assertEqual(self.left(), ["web"])
 
     def test_is_undone_when_its_process_is_killed(self) -> None:
+        # Somebody else's run, in the first format of journals.
+        other = "kubeproof-chaos-zzzzzzzzz"
+        self.admin.call("/api/v1/namespaces/default/configmaps", {
+            "metadata": {"name": other, "labels": {"chaos.kubeproof/journal": "zzzzzzzzz"}},
+            "data": {"experiment": "{apiVersion: chaos.kubeproof/v1, kind: Experiment, metadata: {name: other}, spec: "
+                                   "{steadyState: [{name: a, path: /version}], faults: [{fault: drain, count: 1}]}}"}})
         run = subprocess.Popen([program, "chaos", "run", "node-drain", self.where, "--allow-disruptive"],
                                cwd=self.folder, stdout=subprocess.DEVNULL)
         try:
@@ -353,8 +398,11 @@ class OnSomebodysCluster(ChaosCase):
             run.send_signal(signal.SIGKILL)
             run.wait()
         begun = time.monotonic()
-        self.assertTrue(wait_until(lambda: not self.left(), 30), self.left())
+        self.assertTrue(wait_until(lambda: "node-drain  interrupted" in self.chaos("history", self.where)[1], 30))
         print(f"undone after {time.monotonic() - begun:.1f} s")
+        self.assertEqual(self.left(), [other])
+        self.assertRegex(self.chaos("clean", self.where)[1], "^other, begun .*: undone")
+        self.assertEqual(self.left(), [])
 
 
 if __name__ == "__main__":
