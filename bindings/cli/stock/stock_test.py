@@ -16,6 +16,7 @@ import sys
 import tempfile
 import unittest
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -253,7 +254,12 @@ class Commands(Stock):
         self.assertIn("valid: true", output)
 
     def test_experiments_break_processes_and_the_api(self):
-        self.kubeproof("chaos", "run", "scheduler-loss", "api-conflicts", "--kubernetes", RELEASE)
+        # The tests on kubeadm run those that work on a user's cluster.
+        names = [line.split()[0] for line in self.kubeproof("chaos", "library").splitlines() if line.endswith("stock]")]
+        self.assertIn("api-conflicts", names)
+        with ThreadPoolExecutor(2) as threads:
+            list(threads.map(lambda name: self.kubeproof("chaos", "run", name, "--kubernetes", RELEASE,
+                                                         "--output", name), ["scheduler-loss", *names]))
 
     def test_upgrade_changes_the_binaries(self):
         test = f'kubectl get --raw /version | grep gitVersion >> {self.directory}/versions'
