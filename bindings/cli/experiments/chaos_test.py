@@ -96,6 +96,7 @@ class Chaos(ChaosCase):
         for name in LIBRARY:
             with self.subTest(name):
                 self.passes(name)
+        self.passes("pod-loss", "--namespace=shop")
 
     def test_reports_all_seeds_that_pass(self) -> None:
         code, said = self.chaos("run", "pod-loss", "--seeds=2", "--output=out")
@@ -152,6 +153,10 @@ class Chaos(ChaosCase):
         self.assertEqual(code, 2)
         self.assertIn('no file "nothing", and no experiment of the library', said)
         self.assertEqual(self.chaos("run")[0], 2)
+        for field, value in ("recoverWithin", "1d"), ("settle", "-1s"):
+            code, said = self.chaos("plan", self.write("a", steadyState=[{"name": "a", "path": "/"}], **{field: value}))
+            self.assertEqual(code, 2, said)
+            self.assertIn(f"spec.{field}: ", said)
         self.assertEqual(self.chaos("clean", "--run-id="), (2, "kubeproof chaos: --run-id must not be empty\n"))
 
     def test_asks_servers_and_ends_when_told_to(self) -> None:
@@ -271,6 +276,7 @@ class OnSomebodysCluster(ChaosCase):
         code, said = self.chaos("run", "node-drain", self.where)
         self.assertEqual(code, 2)
         self.assertIn("--allow-disruptive", said)
+        self.assertIn("chosen among: node-1, node-2", said)
         self.assertEqual(self.left(), [])
         self.passes("node-drain", self.where, "--allow-disruptive")
         self.assertEqual(self.left(), [])

@@ -200,7 +200,7 @@ Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
   if (!flags.trial.ground.foreign()) return Status::Ok();
   if (experiment.contexts.empty() && !flags.allow_disruptive) {
     return {Code::kFailedPrecondition,
-            "this breaks things on a cluster of yours: see `chaos plan`, then add --allow-disruptive"};
+            "this breaks things on a cluster of yours: read the plan, then add --allow-disruptive"};
   }
   return CheckContext(experiment, flags.trial.ground);
 }
@@ -230,7 +230,11 @@ int Run(const ChaosFlags& flags) {
       worst = std::max(worst, RunConformUnder(name, flags));
       continue;
     }
-    if (Status allowed = Allows(*experiment, flags); !allowed.ok()) return Complain("chaos", allowed.message(), kUsage);
+    if (Status allowed = Allows(*experiment, flags); !allowed.ok()) {
+      if (experiment->contexts.empty()) Plan(flags);
+      std::fflush(stdout);
+      return Complain("chaos", allowed.message(), kUsage);
+    }
     TrialOptions options = flags.trial;
     if (options.seed == 0) options.seed = experiment->seed;
     worst = std::max(worst, TryExperiment(*experiment, options));

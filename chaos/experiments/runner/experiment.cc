@@ -32,7 +32,24 @@ Value ObjectOf(const Value& text) {
                    {"metadata", api::Obj({{"name", text["name"]}, {"namespace", text["namespace"]}})}});
 }
 
-// The schema has checked those that are durations.
+// The schema's format also allows days, weeks and negative values.
+Status CheckDurations(const Value& spec) {
+  std::vector<std::pair<std::string, Value>> parts = {{"spec.", spec}, {"spec.limits.", spec["limits"]}};
+  for (const std::string list : {"steadyState", "faults"}) {
+    for (size_t i = 0; i < spec[list].size(); ++i)
+      parts.emplace_back("spec." + list + "[" + std::to_string(i) + "].", spec[list][i]);
+  }
+  for (const auto& [path, part] : parts) {
+    for (const std::string field : {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount"}) {
+      const Result<Duration> time = ParseDuration(part[field].AsString("0s"));
+      if (!time.ok()) return Wrong(path + field, time.status().message());
+      if (*time < Duration(0) && field == "settle") return Wrong(path + field, "must not be negative");
+    }
+  }
+  return Status::Ok();
+}
+
+// CheckDurations has accepted the text.
 Duration DurationOf(const Value& text, Duration otherwise = {}) {
   return text.is_null() ? otherwise : *ParseDuration(text.AsString());
 }
@@ -267,6 +284,7 @@ Result<Value> Checked(const Value& value) {
   std::vector<std::string> wrong;
   for (const api::FieldCause& cause : schema->Check(filled)) wrong.push_back(cause.field + ": " + cause.message);
   if (!wrong.empty()) return Status(Code::kInvalidArgument, Join(wrong, "; "));
+  if (Status good = CheckDurations(filled["spec"]); !good.ok()) return good;
   return schema->WithDefaults(WithNamespaces(value));
 }
 

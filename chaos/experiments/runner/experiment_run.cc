@@ -93,6 +93,12 @@ class Runner {
       Remember("");
     }
     if (cluster_.Has("apiserver")) timeline_.WatchWarnings(cluster_, run_.ns);
+    if (const std::string ns = JournalNamespaceOf(experiment_);
+        ns != "default" && cluster_.backend() != fixtures::Backend::kRemote && !experiment_.store_only) {
+      const api::Value own =
+          api::Obj({{"apiVersion", "v1"}, {"kind", "Namespace"}, {"metadata", api::Obj({{"name", ns}})}});
+      if (Status applied = world_.Apply(own); !applied.ok()) return applied;
+    }
     for (const api::Value& object : experiment_.objects) {
       if (Status applied = world_.Apply(object); !applied.ok()) return applied;
     }
