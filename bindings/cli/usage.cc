@@ -151,6 +151,7 @@ Files of Chaos Mesh and Litmus are read as well.
   --etcd BINARY              with --backend process: a stock etcd in place of the bundled store
   --seed N                   decides targets and times that are drawn (default: that of the file)
   --new-seed                 draw a seed, and print it
+  --hold                     with --kubeconfig: keep the faults until Enter or the end of the input, at most their `for`
   --seeds N                  up to N runs with consecutive seeds; stops at the first that does not pass
   --run-id NAME              of the run on a cluster of yours; `chaos clean` with it undoes this run alone
   --output DIR               folder for the report (default: runs/TIME)

@@ -106,7 +106,8 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     const bool is_name = i > 0 && argv[i][0] != '-';
     const std::string_view before = i > 1 ? argv[i - 1] : "";
     const bool is_value = before.starts_with("-") && before.find('=') == std::string_view::npos &&
-                          before != "--allow-disruptive" && before != "--json" && before != "--new-seed";
+                          before != "--allow-disruptive" && before != "--json" && before != "--new-seed" &&
+                          before != "--hold";
     if (is_name && !is_value) {
       flags.experiments.emplace_back(argv[i]);
     } else {
@@ -128,6 +129,7 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   parser.Integer("seeds", &flags.trial.seeds);
   parser.Text("run-id", &flags.trial.run_id);
   parser.Text("output", &flags.trial.output);
+  parser.Boolean("hold", &flags.trial.hold);
   parser.Boolean("new-seed", &flags.new_seed);
   const std::string_view action = argv[0];
   if (action != "clean" && action != "stop") {  // they would seem to narrow these
@@ -226,6 +228,12 @@ int Run(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
     const auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
+    // Agents learn of the end through the API server.
+    if (flags.trial.hold && (!flags.trial.ground.foreign() || experiment->load || experiment->DisruptsApiServer())) {
+      return Complain(
+          "chaos", "--hold needs --kubeconfig, and works neither with a load nor with faults of the API server or etcd",
+          kUsage);
+    }
     if (!flags.conform.empty()) {
       worst = std::max(worst, RunConformUnder(name, flags));
       continue;

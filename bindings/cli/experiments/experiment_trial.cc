@@ -1,5 +1,8 @@
 #include "bindings/cli/experiments/experiment_trial.h"
 
+#include <poll.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdio>
 
@@ -36,6 +39,12 @@ void Print(const reports::Step& step) {
       std::printf("%17s%s\n", "| ", std::string(line).c_str());
   }
   std::fflush(stdout);
+}
+
+// Also true at the end of the input.
+bool HasInput() {
+  pollfd input{STDIN_FILENO, POLLIN, 0};
+  return poll(&input, 1, 0) > 0;
 }
 
 reports::BehaviourNote NoteOf(const Experiment& experiment, const TrialOptions& options) {
@@ -144,7 +153,8 @@ class Trial {
                                  .run_id = run_id,
                                  .journal_namespace = ns,
                                  .disruption = disruption.get(),
-                                 .on_step = quiet ? nullptr : Print});
+                                 .on_step = quiet ? nullptr : Print,
+                                 .is_released = options_.hold ? HasInput : nullptr});
   }
 
   reports::RunRecord WithResult(reports::RunRecord record, const ExperimentResult& result) const {

@@ -25,6 +25,7 @@ struct TrialOptions {
   std::function<std::unique_ptr<chaos::Disruption>(fixtures::Cluster&)> disruption;
   std::string disruption_name;
   std::string target = {};  // the value of --target
+  bool hold = false;        // the faults end with the standard input
 };
 
 // Prints what happens. With several seeds only the first one that does not pass is shown, with the fewest faults that

@@ -52,7 +52,9 @@ api::Value MakeFaults(Session& session, int64_t number, const HeldCluster& held)
   auto faults = std::make_shared<Faults>();
   faults->held = held;
   faults->port = held->cluster().faults();
-  if (faults->port == nullptr) Raise({Code::kUnimplemented, "nothing may be broken in this cluster"});
+  if (faults->port == nullptr)
+    Raise({Code::kUnimplemented,
+           "nothing may be broken in this cluster; a remote one needs --kubeproof-allow-disruptive"});
   session.Keep(number, std::move(faults));
   return nullptr;
 }

@@ -13,7 +13,8 @@ import pytest
 # The plugin's options that decide what a test meets, with what they are by default.
 _OPTIONS: dict[str, Any] = {"--kubeproof-backend": "sim", "--kubeproof-target": "own", "--kubeproof-store": [],
                             "--kubeproof-kubeconfig": None, "--kubeproof-image": "", "--kubeproof-mutant": "",
-                            "--kubeproof-kubernetes": "", "--kubeproof-stock": "", "--kubeproof-real-containers": False}
+                            "--kubeproof-kubernetes": "", "--kubeproof-stock": "", "--kubeproof-real-containers": False,
+                            "--kubeproof-allow-disruptive": False}
 
 
 def again(item: pytest.Item, seed: Optional[int]) -> str:

@@ -17,6 +17,7 @@ from .kube import Kube
 from .mistakes import refuse_uncalled, refuse_unrun
 from .nemesis import Nemesis, mix
 from .objects import Object
+from .remote_faults import RemoteFaults
 from .run import Run, Runner, about
 from .store import Store
 from .turn import Turn
@@ -323,6 +324,8 @@ class Cluster(Kube):
     def close(self) -> None:
         """Ends a cluster that was started here; forgets one that was not."""
         if self._open is not None:
+            if isinstance(self._faults, RemoteFaults):
+                self._faults.heal_all()
             self._client = self._store = self._faults = self._open = None  # type: ignore[assignment]
             self._on_close()
 
@@ -369,11 +372,13 @@ def simulate(*, nodes: int = 3, members: int = 3, seed: int = 1, apiservers: int
                                                managers=managers, store_only=store_only, tls=tls), seed=seed)
 
 
-def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", image: str = "") -> Cluster:
+def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", image: str = "",
+            allow_disruptive: bool = False) -> Cluster:
     """A cluster that runs elsewhere, by a kubeconfig file (those of $KUBECONFIG, else ~/.kube/config).
 
     Args:
         image: where its nodes get `kubeproof/testpod`, when not by this name; `kubeproof image push` brings it there.
+        allow_disruptive: lets `cluster.faults` inject faults into this cluster.
 
     Raises:
         ValueError: the file names no such context, or something that cannot be read.
@@ -388,8 +393,13 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
         return subprocess.run(command, env={**os.environ, **environment}, stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, check=True).stdout
 
-    return Cluster(_kubeproof.Cluster.connect(files, context, lambda name: Path(name).read_bytes(), login, []),
-                   kubeconfig=paths[0] if len(paths) == 1 else Path(named), image=image)
+    cluster = Cluster(_kubeproof.Cluster.connect(files, context, lambda name: Path(name).read_bytes(), login, []),
+                      kubeconfig=paths[0] if len(paths) == 1 else Path(named), image=image)
+    if allow_disruptive:
+        if len(files) != 1:
+            raise ValueError("allow_disruptive needs a single kubeconfig file")
+        cluster._faults = RemoteFaults(cluster, Path(files[0][0]).absolute(), context)
+    return cluster
 
 
 def connect_store(*endpoints: str) -> Cluster:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Callable, Iterator, Optional
+from typing import TYPE_CHECKING, Any, Callable, ContextManager, Iterator, Optional
 
 import _kubeproof
+
+from .errors import Unsupported
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -126,6 +128,10 @@ class Faults:
             yield
         finally:
             self.restart(process)
+
+    def inject(self, fault: str, *, limit: float = 600, **fields: Any) -> ContextManager[None]:
+        """Holds a fault of pods, nodes or objects on your own cluster; see `kubeproof.remote_faults`."""
+        raise Unsupported("inject needs the backend remote, with --kubeproof-allow-disruptive")
 
     def draw_by(self, seed: int) -> None:
         """What `begin` draws from now on. All that is broken is mended."""

@@ -44,6 +44,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--kubeproof-store", metavar="ADDRESS", action="append", default=[],
                     help="instead, a store that runs there, such as a stock etcd: 127.0.0.1:2379; once for each member")
     group.addoption("--kubeproof-kubeconfig", metavar="FILE", help="for remote; default: $KUBECONFIG, ~/.kube/config")
+    group.addoption("--kubeproof-allow-disruptive", action="store_true",
+                    help="for remote: tests may inject faults into the cluster")
     group.addoption("--kubeproof-image", metavar="NAME", default="",
                     help="for remote: `cluster.image`, which the cluster's nodes can get; see kubeproof image --help")
     group.addoption("--kubeproof-seed", type=int, metavar="N",
@@ -140,8 +142,11 @@ def cluster(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Clu
             yield processes
     else:
         kubeconfig, image = map(request.config.getoption, ("--kubeproof-kubeconfig", "--kubeproof-image"))
-        with connect(kubeconfig, image=image) as remote, _own_namespace(remote):
+        disruptive = request.config.getoption("--kubeproof-allow-disruptive")
+        with connect(kubeconfig, image=image, allow_disruptive=disruptive) as remote, _own_namespace(remote):
             yield remote
+            if disruptive:
+                remote.faults.heal_all()  # their journals are in the namespace
 
 
 def _etcd(config: pytest.Config) -> str:

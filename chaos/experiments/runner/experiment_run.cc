@@ -211,8 +211,25 @@ class Runner {
       load_ = std::move(*load);
     }
     if (options_.disruption != nullptr) return Disrupt(*options_.disruption);
+    if (options_.is_released) Hold(longest + patience);
     if (load_) load_->Work(longest + kCalm, [this] { return MustStop(); });
     cluster_.Pump([this] { return MustStop() || AllOver(); }, longest + patience);
+  }
+
+  void Hold(Duration timeout) {
+    const auto has_begun = [](const auto& course) { return course->begun().ok(); };
+    if (!cluster_.Pump([&] { return MustStop() || std::ranges::all_of(courses_, has_begun); }, timeout) || MustStop())
+      return;
+    Say("holding the faults");
+    const auto has_expired = [](const auto& course) { return course->plan().has_duration() && course->over(); };
+    const auto is_over = [&] {
+      return MustStop() || options_.is_released() || std::ranges::any_of(courses_, has_expired);
+    };
+    while (!is_over()) cluster_.Pump(is_over, timeout);
+    if (!MustStop() && !options_.is_released()) gap_ = "a fault reached the end of its `for` while it was held";
+    for (const auto& course : courses_) {
+      if (course->plan().has_duration()) course->Stop();
+    }
   }
 
   // Once a pass is ruled out, the other faults would only do harm.

@@ -31,6 +31,8 @@ struct ExperimentOptions {
   Disruption* disruption = nullptr;    // for an experiment without faults
   // Told each step as it happens.
   std::function<void(const reports::Step&)> on_step;
+  // If set, the faults are held until it returns true. They must not end before.
+  std::function<bool()> is_released = nullptr;
 };
 
 struct ExperimentResult {
