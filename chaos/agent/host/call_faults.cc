@@ -15,6 +15,7 @@
 #include "chaos/agent/host/call_tracer.h"
 #include "chaos/agent/host/helper_process.h"
 #include "chaos/agent/host/process_faults.h"
+#include "chaos/agent/host/processes.h"
 #include "reference/base/random.h"
 #include "reference/base/strings.h"
 #include "reference/containers/traced/guest_memory.h"
@@ -55,10 +56,21 @@ std::string LinkOf(int thread, const std::string& name) {
 }
 
 // As the thread would name it.
-std::string PathOfLink(int thread, const std::string& name) {
+std::string WithoutRoot(int thread, const std::string& path) {
   const std::string root = LinkOf(thread, "root");
-  const std::string path = LinkOf(thread, name);
   return root != "/" && path.starts_with(root) ? path.substr(root.size()) : path;
+}
+
+std::string PathOfLink(int thread, const std::string& name) { return WithoutRoot(thread, LinkOf(thread, name)); }
+
+// Resolves the symbolic links in an absolute path as the thread would. The end of the path need not exist.
+std::string ResolvedPath(int thread, const std::string& path) {
+  const auto root = OpenFolderOf(thread, "/");
+  for (size_t end = path.size(); root.ok() && end > 0 && end != std::string::npos; end = path.rfind('/', end - 1)) {
+    const Fd found = containers::OpenInRoot(root->get(), path.substr(0, end), O_PATH);
+    if (found) return WithoutRoot(thread, LinkOf(getpid(), "fd/" + std::to_string(found.get()))) + path.substr(end);
+  }
+  return path;
 }
 
 std::string NameOfDescriptor(uint64_t argument) {
@@ -148,7 +160,12 @@ class CallBreaker : public CallTracer::Handler {
     }
     if (!of_files_) return true;
     const std::string path = FileOf(call);
-    if (!fault_.folder.empty()) return IsBelow(path, fault_.folder);
+    if (path.empty()) return false;
+    if (!fault_.folder.empty()) {
+      if (IsBelow(path, fault_.folder)) return true;
+      const bool is_resolved = std::ranges::count(opens_, call.number) == 0;
+      return IsBelow(is_resolved ? path : ResolvedPath(call.thread, path), ResolvedPath(call.thread, fault_.folder));
+    }
     return path.starts_with('/') && !IsBelow(path, "/dev") && !IsBelow(path, "/proc") && !IsBelow(path, "/sys");
   }
 

@@ -1,4 +1,6 @@
 #include <fcntl.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <netinet/in.h>
 
 #include "chaos/agent/host/helper_process.h"
@@ -112,6 +114,33 @@ TEST_F(CallFaultsTest, LeaveNoPorts) {
     return OrError(connect(client.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to));
   };
   ExpectWhileOn({.kind = kNoPorts}, [&] { return Ask(dial) == -EADDRNOTAVAIL; });
+}
+
+TEST_F(CallFaultsTest, KeepTheirErrorUnderASeccompAllowList) {
+  const Task reject_unknown_calls = [](const std::string&) {
+    sock_filter rules[] = {
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)), BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, 1000, 0, 1),
+        BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS), BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
+    const sock_fprog filter{std::size(rules), rules};
+    return OrError(prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter));
+  };
+  ASSERT_EQ(Ask(reject_unknown_calls), 0);
+  ExpectWhileOn({.kind = kIoError, .calls = {"write"}, .error = "ENOSPC"}, [&] { return Ask(WriteEight) == -ENOSPC; });
+  ExpectWhileOn({.kind = kShortWrite}, [&] { return Ask(WriteEight) == 4; });
+}
+
+TEST_F(CallFaultsTest, ResolveSymbolicLinksInTheContainer) {
+  const Task make_link = [](const std::string& folder) {
+    mkdir((folder + "/real").c_str(), 0700);
+    return OrError(symlink((folder + "/real").c_str(), (folder + "/link").c_str()));
+  };
+  const Task write_real = [](const std::string& folder) { return WriteEight(folder + "/real"); };
+  const Task open_link = [](const std::string& folder) { return OpenFile(folder + "/link"); };
+  ASSERT_EQ(Ask(make_link), 0);
+  ExpectWhileOn({.kind = kIoError, .folder = folder_ + "/link", .calls = {"write"}},
+                [&] { return Ask(write_real) == -EIO && Ask(WriteEight) == 8; });
+  ExpectWhileOn({.kind = kIoError, .folder = folder_ + "/real", .calls = {"open"}},
+                [&] { return Ask(open_link) == -EIO; });
 }
 
 }  // namespace

@@ -77,6 +77,7 @@ void CallTracer::Run() {
       OnStop(found.si_pid, found.si_status);
     } else {
       under_way_.erase(found.si_pid);
+      skipped_.erase(found.si_pid);
       std::erase_if(delayed_, [&](const auto& each) { return each.second == found.si_pid; });
       TakeReport(found.si_pid);
     }
@@ -106,6 +107,12 @@ void CallTracer::OnCall(int thread) {
   __ptrace_syscall_info info{};
   ptrace(PTRACE_GET_SYSCALL_INFO, thread, sizeof info, &info);
   if (info.op != PTRACE_SYSCALL_INFO_ENTRY || info.arch != kAuditArchitecture) {
+    // A seccomp filter runs after the tracer. An allow-list rejects the skipped call, and overwrites its result.
+    const auto skipped = skipped_.extract(thread);
+    if (containers::traced::Registers registers; skipped && registers.Read(thread)) {
+      registers.SetResult(skipped.mapped());
+      registers.Write(thread);
+    }
     const auto call = under_way_.extract(thread);
     if (call && info.op == PTRACE_SYSCALL_INFO_EXIT) handler_.OnReturn(call.mapped(), info.exit.rval);
     return GoOn(thread);
@@ -115,6 +122,7 @@ void CallTracer::OnCall(int thread) {
   const CallVerdict verdict = handler_.OnCall(call);
   if (verdict.wants_result) under_way_[thread] = call;
   if (containers::traced::Registers registers; verdict.result && registers.Read(thread)) {
+    skipped_[thread] = *verdict.result;
     registers.Skip(*verdict.result);
     registers.Write(thread);
   }

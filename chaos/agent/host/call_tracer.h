@@ -51,6 +51,7 @@ class CallTracer {
   Handler& handler_;
   std::multimap<Duration, int> delayed_;  // threads, by when they go on
   std::map<int, TracedCall> under_way_;   // whose results are wanted, by thread
+  std::map<int, int64_t> skipped_;        // the results of calls that are being skipped, by thread
 };
 
 }  // namespace kp::chaos
