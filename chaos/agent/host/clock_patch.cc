@@ -220,7 +220,11 @@ class TheirVdso {
 
 }  // namespace
 
-Status CanPatchClocks() { return OwnVdso().status(); }
+Status CanPatchClocks() {
+  if (!OwnVdso().ok()) return OwnVdso().status();
+  if (TheirVdso(getpid()).Write(0, OwnVdso()->image.substr(0, 1))) return Status::Ok();
+  return {Code::kUnimplemented, "the kernel forbids changing the code of a process through /proc/PID/mem"};
+}
 
 Status ShiftClock(int pid, int64_t owner, Duration offset) {
   if (!OwnVdso().ok()) return OwnVdso().status();

@@ -53,7 +53,9 @@ Status SetMountAccess(int pid, const std::string& folder, Access access) {
   const int error = WIFEXITED(ended) ? WEXITSTATUS(ended) : EIO;
   if (error == 0) return Status::Ok();
   if (error == EINVAL) return {Code::kNotFound, folder + " is no mount point of the container"};
-  if (error == EBUSY) return {Code::kFailedPrecondition, "files in " + folder + " are open for writing"};
+  if (error == EBUSY)
+    return {Code::kFailedPrecondition,
+            "files in " + folder + " are open for writing; use io-error with `error: EROFS` instead"};
   return SystemError("remount " + folder, error);
 }
 
