@@ -1,7 +1,11 @@
 #include "chaos/agent/agent.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "chaos/agent/host/helper_process.h"
+#include "chaos/agent/host/process_faults.h"
+#include "chaos/agent/host/shared_resources.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos {
@@ -14,6 +18,9 @@ constexpr Duration kLookOften = 50ms;  // while there is a fault
 constexpr Duration kLook = 500ms;
 constexpr Duration kSignOfLife = 10s;
 constexpr Duration kRetry = 1s;
+constexpr Duration kProgressInterval = 1s;
+// Other agents have to receive the same renewal before the API becomes unavailable.
+constexpr Duration kUnattendedDelay = 200ms;
 
 }  // namespace
 
@@ -33,6 +40,8 @@ Agent::Agent(runtime::Env& env, std::unique_ptr<client::KubeClient> client, std:
     const Status& able = abilities[means];
     if (!able.ok()) report_.lacks[std::string(fault.name)] = able.message();
   }
+  report_.lacks_kubelet = true;
+  report_.shares_machine = SharesMachine(injectors_->place()) || IsContainerizedNode();
   orders_.AddHandler([this](const Value& old, const Value& now) { OnOrder(old, now); });
   Begin();
 }
@@ -42,9 +51,10 @@ void Agent::Begin() {
   client_->Get(AgentRef(node_), alive_.Wrap([this](const api::ApiResult<Value>& lease) {
     if (!lease.ok() && lease.error().code() != 404) return next_.Start(kRetry, [this] { Begin(); });
     if (lease.ok()) {
-      for (const auto& [order, fault] : ToAgentReport(*lease).faults) {
+      const AgentReport last = ToAgentReport(*lease);
+      for (const auto& [order, fault] : last.faults) {
         report_.faults[order] =
-            fault.is_over() ? fault : FaultReport{FaultState::kFailed, "the agent was restarted meanwhile"};
+            fault.is_over() ? fault : fault.BrokenOff("the agent was restarted", last.clock.value_or(SinceBoot()));
       }
     }
     orders_.Start();
@@ -54,39 +64,62 @@ void Agent::Begin() {
 
 void Agent::OnOrder(const Value& old, const Value& now) {
   const std::string name = (now.is_null() ? old : now)["metadata"]["name"].str();
-  renewed_[name] = env_.Now();
   const auto fault = now.is_null() ? Result<NodeFault>(Status(Code::kNotFound, "")) : OrderFor(node_, now);
+  const auto known = accepted_.find(name);
   if (fault.status().code() == Code::kNotFound) {
     injectors_->End(name);
+    if (known != accepted_.end() && !known->second.has_begun) {
+      report_.faults[name] = {FaultState::kFailed, "the order was withdrawn before the fault began"};
+    }
+    accepted_.erase(name);
+  } else if (known != accepted_.end()) {
+    known->second.renewed = env_.Now();
+    if (!known->second.begins && WasRenewed(old, now)) known->second.begins = env_.Now() + kUnattendedDelay;
   } else if (!report_.faults.contains(name)) {
-    if (fault.ok()) injectors_->Begin(name, *fault);
+    if (fault.ok())
+      accepted_[name] = {*fault, env_.Now(), fault->unattended ? std::nullopt : std::optional(env_.Now())};
     report_.faults[name] = fault.ok() ? FaultReport() : FaultReport{FaultState::kFailed, fault.status().message()};
   }
   next_.Start(Duration(0), [this] { Look(); });
 }
 
 void Agent::Look() {
-  for (const auto& [order, fault] : injectors_->Look()) {
-    report_.faults[order] = fault;
-    if (env_.Now() - renewed_[order] > kForgetOrder) injectors_->End(order);
+  bool is_starting = false;
+  for (auto& [name, order] : accepted_) {
+    if (!order.begins) continue;
+    if (env_.Now() >= *order.begins && !std::exchange(order.has_begun, true)) injectors_->Begin(name, order.fault);
+    is_starting = is_starting || !order.has_begun;
+    if (!order.fault.unattended && env_.Now() - order.renewed > kForgetOrder) injectors_->End(name);
   }
+  for (const auto& [order, fault] : injectors_->Look()) report_.faults[order] = fault;
   if (orders_.synced()) {
     std::erase_if(report_.faults, [this](const auto& fault) {
       const bool is_gone = orders_.Get(std::string(kAgentNamespace) + "/" + fault.first).is_null();
       if (!is_gone || !fault.second.is_over()) return false;
       injectors_->Forget(fault.first);
-      renewed_.erase(fault.first);
       return true;
     });
   }
-  const bool is_news = report_.faults != told_.faults;
-  if (!telling_ && env_.Now() >= retry_at_ && (is_news || env_.Now() - told_at_ >= kSignOfLife || told_at_ == Time()))
-    Report();
-  next_.Start(injectors_->idle() ? kLook : kLookOften, [this] { Look(); });
+  if (ShouldReport()) Report();
+  next_.Start(injectors_->idle() && !is_starting ? kLook : kLookOften, [this] { Look(); });
+}
+
+// New states and first effects are reported at once, and growing counts periodically.
+bool Agent::ShouldReport() const {
+  if (telling_ || env_.Now() < retry_at_) return false;
+  const bool is_known = std::ranges::equal(report_.faults, told_.faults, [](const auto& now, const auto& told) {
+    return now.first == told.first && now.second.state == told.second.state &&
+           now.second.text.empty() == told.second.text.empty();
+  });
+  return !is_known || told_at_ == Time() ||
+         env_.Now() - told_at_ >= (injectors_->idle() ? kSignOfLife : kProgressInterval);
 }
 
 void Agent::Report() {
   telling_ = true;
+  // A kubelet that was seen once is only restarting when it is absent.
+  report_.lacks_kubelet = report_.lacks_kubelet && !VictimsOf({.component = "kubelet"}, injectors_->place()).ok();
+  report_.clock = SinceBoot();
   told_ = report_;
   client_->Patch(AgentRef(node_), client::PatchType::kMerge, ToLease(node_, report_, env_.Wall()), {},
                  alive_.Wrap([this](const api::ApiResult<Value>& lease) {

@@ -18,10 +18,18 @@ class Agent : public runtime::Actor {
         std::string node);
 
  private:
+  struct Accepted {
+    Fault fault;
+    Time renewed;
+    std::optional<Time> begins;  // unknown while an unattended fault waits for its first renewal
+    bool has_begun = false;
+  };
+
   void Begin();
   void OnOrder(const api::Value& old, const api::Value& now);
   // Begins, ends and reports what has changed.
   void Look();
+  bool ShouldReport() const;
   void Report();
   void OnReported(const api::ApiStatus& status);
   void Create();
@@ -31,7 +39,7 @@ class Agent : public runtime::Actor {
   const std::unique_ptr<Injectors> injectors_;
   const std::string node_;
   client::Informer orders_;
-  std::map<std::string, Time> renewed_;  // when an order was seen to change
+  std::map<std::string, Accepted> accepted_;  // by order, until it is withdrawn
   AgentReport report_;
   AgentReport told_;
   Time told_at_{};   // none: not yet, or it failed

@@ -17,7 +17,8 @@ namespace {
 constexpr std::string_view kTexts[] = {"fault", "component", "peer", "folder", "amount", "for",  "direction",
                                        "host",  "answer",    "path", "method", "body",   "error"};
 // Every fault has these.
-constexpr std::string_view kCommon[] = {"fault", "component", "containers", "for"};
+constexpr std::string_view kCommon[] = {"fault",   "component",    "containers", "for",
+                                        "follows", "servingPorts", "unattended", "sparesNode"};
 
 Status Wrong(const NodeFaultInfo& info, const std::string& why) {
   return {Code::kInvalidArgument, std::string(info.name) + " " + why};
@@ -38,9 +39,14 @@ Result<std::string_view> NeededType(std::string_view name, const Value& field) {
     return unless(field.is_int(), "a whole number");
   }
   if (name == "probability") return unless(field.is_number(), "a number");
-  if (name == "containers" || name == "calls") {
+  if (name == "unattended" || name == "sparesNode") return unless(field.is_bool(), "true or false");
+  if (name == "servingPorts") {
+    const auto is_port = [](const Value& each) { return each.AsInt() > 0 && each.AsInt() <= UINT16_MAX; };
+    return unless(field.is_array() && std::ranges::all_of(field.items(), is_port), "a list of ports");
+  }
+  if (name == "containers" || name == "calls" || name == "follows") {
     return unless(field.is_array() && std::ranges::all_of(field.items(), is_text),
-                  name == "calls" ? "a list of names" : "a list of IDs");
+                  name != "containers" ? "a list of names" : "a list of IDs");
   }
   if (name == "headers") {
     const auto has_text = [](const api::Member& header) { return header.value.is_string(); };
@@ -74,6 +80,7 @@ Status CheckRanges(const NodeFault& fault, const NodeFaultInfo& info) {
     return Wrong(info, "needs an amount that is not negative");
   }
   if (fault.lasts < Duration(0)) return Wrong(info, "needs a time that is not negative");
+  if (fault.unattended && fault.lasts == Duration(0)) return Wrong(info, "needs a duration if it is unattended");
   if (fault.status != 0 && (fault.status < 200 || fault.status > 599)) {
     return Wrong(info, "needs a status between 200 and 599");
   }
@@ -113,6 +120,7 @@ Status CheckVictim(const NodeFault& fault, const NodeFaultInfo& info) {
   const unsigned victim = !fault.component.empty()    ? unsigned{kComponentOf}
                           : !fault.containers.empty() ? unsigned{kPodsOf}
                                                       : unsigned{kNodeItself};
+  if (victim != kPodsOf && !fault.follows.empty()) return Wrong(info, "needs containers to follow");
   const unsigned victims = info.mechanism.victims;
   if ((victims & victim) != 0) return Status::Ok();
   if (victim == kComponentOf) return Wrong(info, "hits no component of a node");
@@ -121,6 +129,11 @@ Status CheckVictim(const NodeFault& fault, const NodeFaultInfo& info) {
 }
 
 }  // namespace
+
+bool HitsNetwork(FaultKind kind) {
+  const Means means = InfoOf(kind, Scope::kNode).mechanism.means;
+  return means == Means::kPacketRules || means == Means::kPacketQueue || means == Means::kProxy;
+}
 
 Status CheckNodeFault(const NodeFault& fault) {
   const NodeFaultInfo& info = InfoOf(fault.kind);
@@ -164,8 +177,12 @@ Value ToValue(const NodeFault& fault) {
                                      {"headers", Value::Object(std::move(headers))},
                                      {"calls", ListOf(fault.calls)},
                                      {"error", fault.error},
-                                     {"after", fault.after}};
+                                     {"after", fault.after},
+                                     {"follows", ListOf(fault.follows)},
+                                     {"servingPorts", Value::Array({fault.ports.begin(), fault.ports.end()})}};
   std::erase_if(fields, [](const api::Member& field) { return field.value.empty() || field.value.AsDouble(1) == 0; });
+  if (fault.unattended) fields.push_back({"unattended", true});
+  if (fault.spares_node) fields.push_back({"sparesNode", true});
   return Value::Object(std::move(fields));
 }
 
@@ -193,7 +210,11 @@ Result<NodeFault> ReadNodeFault(const Value& value) {
                   .status = value["status"].AsInt(),
                   .body = value["body"].str(),
                   .error = value["error"].str(),
-                  .after = value["after"].AsInt()};
+                  .after = value["after"].AsInt(),
+                  .unattended = value["unattended"].AsBool(),
+                  .spares_node = value["sparesNode"].AsBool()};
+  for (const Value& name : value["follows"].items()) fault.follows.push_back(name.str());
+  for (const Value& port : value["servingPorts"].items()) fault.ports.push_back(port.AsInt());
   for (const Value& id : value["containers"].items()) fault.containers.push_back(id.str());
   for (const Value& call : value["calls"].items()) fault.calls.push_back(call.str());
   for (const auto& [name, text] : value["headers"].members()) fault.headers[std::string(name.text())] = text.str();

@@ -32,6 +32,9 @@ inline const std::vector<FaultInfo>& NodeFaults() { return FaultsIn(Scope::kNode
 inline const FaultInfo& InfoOf(FaultKind kind) { return InfoOf(kind, Scope::kNode); }
 inline const FaultInfo* FindNodeFault(std::string_view name) { return FindFault(name, Scope::kNode); }
 
+// Whether it is a fault of packets or connections.
+bool HitsNetwork(FaultKind kind);
+
 // kInvalidArgument: what it lacks, or has and should not.
 Status CheckNodeFault(const NodeFault& fault);
 

@@ -99,5 +99,23 @@ TEST(AgentManifest, AsksForNoMoreThanItsFaultsNeed) {
   EXPECT_EQ(capabilities["add"][0].AsString(), "KILL");
 }
 
+TEST(NodeFault, AnUnattendedOneNeedsADuration) {
+  Fault fault{.kind = FaultKind::kReset,
+              .containers = {"3f2a"},
+              .lasts = 1s,
+              .follows = {"uid/web"},
+              .ports = {6443},
+              .unattended = true,
+              .spares_node = true};
+  EXPECT_EQ(*ToNodeFault(ToValue(fault)), fault);
+  fault.lasts = 0s;
+  EXPECT_EQ(ToNodeFault(ToValue(fault)).status().message(), "reset needs a duration if it is unattended");
+}
+
+TEST(NodeFault, AnOrderOfAnEarlierVersionKeepsItsForm) {
+  const api::Value order = *api::ParseJson(R"({"fault":"kill","containers":["3f2a"],"for":"10s"})");
+  EXPECT_EQ(ToValue(*ToNodeFault(order)), order);
+}
+
 }  // namespace
 }  // namespace kp::chaos

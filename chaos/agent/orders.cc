@@ -12,6 +12,7 @@ namespace {
 constexpr char kRenewals[] = "chaos.kubeproof/renewals";
 constexpr char kFaults[] = "chaos.kubeproof/faults";
 constexpr char kLacks[] = "chaos.kubeproof/lacks";
+constexpr char kNode[] = "chaos.kubeproof/node";
 constexpr int64_t kLeaseSeconds = 40;
 
 Value ParsedOr(std::string_view text) {
@@ -44,6 +45,10 @@ Value RenewalOf(const Order& order) {
 
 Value EndOf(const Order& order) { return RenewalOf(order).With("data", Value()); }
 
+bool WasRenewed(const Value& old, const Value& now) {
+  return !old.is_null() && old["metadata"]["annotations"][kRenewals] != now["metadata"]["annotations"][kRenewals];
+}
+
 client::ObjectRef OrderRef(const std::string& name) { return {client::kConfigMaps, kAgentNamespace, name, ""}; }
 client::ObjectRef AgentRef(const std::string& node) { return {client::kLeases, kAgentNamespace, node, ""}; }
 
@@ -52,7 +57,10 @@ Value ToLease(const std::string& node, const AgentReport& report, WallTime now) 
   for (const auto& [order, fault] : report.faults) faults.push_back({api::Key(order), ToValue(fault)});
   std::vector<api::Member> lacks;
   for (const auto& [fault, reason] : report.lacks) lacks.push_back({api::Key(fault), reason});
-  const Value annotations = api::Obj({{kFaults, api::ToJson(Value::Object(std::move(faults)))},
+  Value facts = api::Obj({{"lacksKubelet", report.lacks_kubelet}, {"sharesMachine", report.shares_machine}});
+  if (report.clock) facts = facts.With("clockMs", *report.clock / 1ms);
+  const Value annotations = api::Obj({{kNode, api::ToJson(facts)},
+                                      {kFaults, api::ToJson(Value::Object(std::move(faults)))},
                                       {kLacks, api::ToJson(Value::Object(std::move(lacks)))}});
   return api::Obj({{"metadata", api::Obj({{"name", node}, {"annotations", annotations}})},
                    {"spec", api::Obj({{"holderIdentity", node},
@@ -67,6 +75,10 @@ AgentReport ToAgentReport(const Value& lease) {
   for (const auto& [order, fault] : faults.members()) report.faults[std::string(order.text())] = ToFaultReport(fault);
   const Value lacks = ParsedOr(annotations[kLacks].AsString());
   for (const auto& [fault, reason] : lacks.members()) report.lacks[std::string(fault.text())] = reason.str();
+  const Value facts = ParsedOr(annotations[kNode].AsString());
+  if (facts.Has("clockMs")) report.clock = facts["clockMs"].AsInt() * 1ms;
+  report.lacks_kubelet = facts["lacksKubelet"].AsBool();
+  report.shares_machine = facts["sharesMachine"].AsBool();
   return report;
 }
 

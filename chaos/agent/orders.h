@@ -2,7 +2,9 @@
 //
 // A ConfigMap orders one fault: what each node has to do. Agents only read them. While the controller lives it renews
 // an annotation; when that stays as it is, or when an agent cannot see it, the fault ends.
-// A Lease of each agent says what became of its orders, and that it is there.
+// An unattended fault is the exception, because it can make the API unavailable. It begins with the first renewal,
+// which the controller sends when all agents have acknowledged the order, and it needs no further ones. A Lease of each
+// agent says what became of its orders, and that it is there.
 #pragma once
 
 #include <map>
@@ -31,6 +33,8 @@ Result<NodeFault> OrderFor(const std::string& node, const api::Value& object);
 // What to change for a renewal, and for the end of all faults that it orders.
 api::Value RenewalOf(const Order& order);
 api::Value EndOf(const Order& order);
+// Whether the order was renewed between two versions of its ConfigMap.
+bool WasRenewed(const api::Value& old, const api::Value& now);
 
 client::ObjectRef OrderRef(const std::string& name);  // "": all
 client::ObjectRef AgentRef(const std::string& node);  // the same
@@ -38,6 +42,11 @@ client::ObjectRef AgentRef(const std::string& node);  // the same
 struct AgentReport {
   std::map<std::string, FaultReport> faults;  // by order
   std::map<std::string, std::string> lacks;   // why this node can do some faults not, by their names
+  // The node's monotonic clock when the report was sent. Agents of earlier versions report none, and know neither the
+  // following fields nor those that the runner derives for a Fault.
+  std::optional<Duration> clock = {};
+  bool lacks_kubelet = false;   // the kubelet is not a process of its own
+  bool shares_machine = false;  // the node is a container, or a node of the bundled cluster
 };
 // `now` is the time of the agent's last sign of life.
 api::Value ToLease(const std::string& node, const AgentReport& report, WallTime now);

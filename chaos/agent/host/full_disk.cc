@@ -2,8 +2,11 @@
 
 #include <fcntl.h>
 #include <linux/magic.h>
+#include <linux/major.h>
+#include <sys/stat.h>
 #include <sys/statfs.h>
 #include <sys/statvfs.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -37,6 +40,8 @@ bool WouldFillMachine(int pid, const std::string& path, int64_t bytes) {
   const auto folder = OpenFolderOf(pid, path);
   struct statfs disk {};
   if (!folder.ok() || fstatfs(folder->get(), &disk) != 0) return false;
+  // A loop device is a file of limited size.
+  if (struct stat file{}; fstat(folder->get(), &file) == 0 && major(file.st_dev) == LOOP_MAJOR) return false;
   const int64_t free = static_cast<int64_t>(disk.f_bavail) * disk.f_bsize;
   const int64_t taken = bytes == 0 ? free : std::min(bytes, free);
   const int64_t memory = sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE);
@@ -59,10 +64,16 @@ int64_t FullDisk::Free() const {
   return fstatvfs(file_.get(), &disk) == 0 ? static_cast<int64_t>(disk.f_bavail * disk.f_frsize) : 0;
 }
 
+// Containers that run as root can also use the blocks that are reserved for root.
+int64_t FullDisk::FreeForRoot() const {
+  struct statvfs disk {};
+  return fstatvfs(file_.get(), &disk) == 0 ? static_cast<int64_t>(disk.f_bfree * disk.f_frsize) : 0;
+}
+
 // In ever smaller parts, because a file system needs some room for itself.
 void FullDisk::Refill() {
   for (int64_t part = kLargestPart; part >= kBlock;) {
-    const int64_t left = wanted_ == 0 ? Free() : std::min(Free(), wanted_ - taken_);
+    const int64_t left = wanted_ == 0 ? FreeForRoot() : std::min(FreeForRoot(), wanted_ - taken_);
     if (left < kBlock) return;
     part = std::min(part, left / kBlock * kBlock);
     if (fallocate(file_.get(), 0, taken_, part) == 0) {

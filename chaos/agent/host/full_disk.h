@@ -19,6 +19,7 @@ class FullDisk {
 
  private:
   FullDisk(containers::Fd file, int64_t wanted) : file_(std::move(file)), wanted_(wanted) {}
+  int64_t FreeForRoot() const;
 
   containers::Fd file_;
   int64_t wanted_;

@@ -14,8 +14,7 @@ namespace {
 Status CheckSparesMachine(const NodeFault& fault, const HostPlace& place) {
   if (!fault.containers.empty() || fault.component == "kubelet" || !SharesMachine(place)) return Status::Ok();
   const NodeFaultInfo& info = InfoOf(fault.kind);
-  const Means means = info.mechanism.means;
-  const bool of_packets = means == Means::kPacketRules || means == Means::kPacketQueue || means == Means::kProxy;
+  const bool of_packets = HitsNetwork(fault.kind);
   const std::string hits = std::string(info.name) + " of a node would hit this machine: ";
   if (!of_packets && fault.component.empty()) return {Code::kFailedPrecondition, hits + "select pods instead"};
   // A runtime is told from the machine's own by its network, too.
@@ -33,6 +32,10 @@ Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const 
                                                   const std::string& name, UndoRecord& record) {
   if (Status good = CheckNodeFault(fault); !good.ok()) return good;
   if (Status spared = CheckSparesMachine(fault, place); !spared.ok()) return spared;
+  if (fault.kind == FaultKind::kReset && !fault.ports.empty() && !fault.containers.empty())
+    return DisconnectProcesses(fault, place);
+  if (!fault.ports.empty())
+    return Status(Code::kUnimplemented, "packets cannot be selected by the ports of a component");
   switch (InfoOf(fault.kind).mechanism.means) {
     case Means::kPacketRules:
     case Means::kPacketQueue:

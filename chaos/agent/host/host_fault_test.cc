@@ -1,6 +1,7 @@
 // tidy: allow-file clock, because the clock of another process is what is tested
 #include "chaos/agent/host/host_fault.h"
 
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -12,9 +13,11 @@
 #include "chaos/agent/host/load.h"
 #include "chaos/agent/host/network_faults.h"
 #include "chaos/agent/host/out_of_memory.h"
+#include "chaos/agent/host/shared_resources.h"
 #include "chaos/agent/host/slow_disk.h"
 #include "chaos/agent/host/test_victim.h"
 #include "reference/containers/network/network_visit.h"
+#include "reference/proxy/kernel/command.h"
 
 namespace kp::chaos {
 namespace {
@@ -88,7 +91,7 @@ TEST_F(HostFaultTest, RunsAContainerOutOfMemory) {
 
 TEST_F(HostFaultTest, KeepsADiskBusy) {
   const auto free = Disk().f_bavail;
-  ExpectWhileOn({.kind = NodeFaultKind::kIoLoad, .folder = folder_}, [&] { return Disk().f_bavail < free / 2; });
+  ExpectWhileOn({.kind = NodeFaultKind::kIoLoad, .folder = folder_}, [&] { return Disk().f_bavail == free * 7 / 8; });
 }
 
 // Each of the three functions, to the minute.
@@ -170,6 +173,38 @@ TEST_F(HostFaultTest, ALoadInAContainerDoesNotMakeTheAgentsNetworkATarget) {
       OneOfEachNetwork({.containers = {id_}}, {.network = "/proc/self/fd/" + std::to_string(node->get())});
   ASSERT_TRUE(targets.ok()) << targets.status().message();
   EXPECT_EQ(*targets, std::vector<int>{victim_});
+}
+
+// These calls only measure.
+TEST_F(HostFaultTest, SparesTheDiskAndTheMemoryOfTheNode) {
+  EXPECT_FALSE(CheckMayFillDisk({.folder = "/", .spares_node = true}, {.node = "here"}, victim_).ok());
+  EXPECT_TRUE(CheckMayFillDisk({.folder = folder_, .spares_node = true}, {.node = "here"}, victim_).ok());
+  EXPECT_FALSE(CheckMayUseMemory({.containers = {id_}, .size = INT64_MAX, .spares_node = true}).ok());
+  EXPECT_TRUE(CheckMayUseMemory({.containers = {id_}, .size = 4096, .spares_node = true}).ok());
+}
+
+TEST_F(HostFaultTest, AnIoLoadLeavesRoomOnASmallVolume) {
+  auto record = UndoRecord::Open(folder_ + "/journal", "test");
+  const auto load =
+      BeginHostFault({.kind = FaultKind::kIoLoad, .containers = {id_}, .folder = folder_}, {}, "test", *record);
+  ASSERT_TRUE(load.ok()) << load.status().message();
+  for (int turn = 0; turn < 10000 && !(*load)->Effect().ends_with("MiB"); ++turn) poll(nullptr, 0, 1);
+  EXPECT_EQ(Disk().f_bavail, Disk().f_blocks * 7 / 8);
+}
+
+TEST_F(HostFaultTest, FillsTheBlocksThatAreReservedForRoot) {
+  if (access("/dev/loop-control", W_OK) != 0) GTEST_SKIP() << "needs loop devices";
+  const Task mount_ext4 = [](const std::string& folder) -> int64_t {
+    const std::string script = R"(mount -o remount,size=16m "$0" && cd "$0" && mkdir disk &&
+                                  mkfs.ext4 -q -b 4096 -m 25 image 12M && mount -o loop image disk)";
+    return proxy::RunCommandNow("", {"sh", "-c", script, folder}, "").ok() ? 0 : 1;
+  };
+  const Task allocate = [](const std::string& folder) -> int64_t {
+    const containers::Fd file(open((folder + "/disk").c_str(), O_TMPFILE | O_WRONLY, 0600));
+    return file ? posix_fallocate(file.get(), 0, 65536) : errno;
+  };
+  ASSERT_EQ(Ask(mount_ext4), 0);
+  ExpectWhileOn({.kind = FaultKind::kFullDisk, .folder = folder_ + "/disk"}, [&] { return Ask(allocate) == ENOSPC; });
 }
 
 }  // namespace

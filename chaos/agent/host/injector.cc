@@ -10,6 +10,8 @@
 #include <cerrno>
 #include <optional>
 
+#include "chaos/agent/host/following_fault.h"
+#include "chaos/agent/host/helper_process.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::chaos {
@@ -72,24 +74,26 @@ int Inject(const InjectorOptions& options) {
   const Alarm silence(options.awaits_signs ? kSilence : Duration(0));
   FaultReport report;
   const auto fail = [&](const Status& why) {
-    Say({FaultState::kFailed, why.message()});
+    Say(report.began ? report.BrokenOff(why.message(), SinceBoot()) : FaultReport{FaultState::kFailed, why.message()});
     return 1;
   };
   auto record = UndoRecord::Open(options.journal, options.name);
   if (!record.ok()) return fail(record.status());
   {
-    auto fault = BeginHostFault(options.fault, options.place, options.name, *record);
+    auto fault = BeginFollowingFault(options.fault, options.place, options.name, *record);
     if (!fault.ok()) return fail(fault.status());
+    report.began = SinceBoot();
     end.Restart();  // a slow journal must not shorten the fault
     for (bool is_over = false; !is_over;) {
-      FaultReport now{FaultState::kOn, (*fault)->Effect()};
+      FaultReport now{FaultState::kOn, (*fault)->Effect(), report.began};
       if (!(now == report)) Say(report = now);
       is_over = IsOver(end, silence);
       if (Status renewed = (*fault)->Renew(); !renewed.ok()) return fail(renewed);
     }
-    report = {FaultState::kOver, (*fault)->Effect()};
+    report = {FaultState::kOver, (*fault)->Effect(), report.began};
   }
   if (Status undone = record->Undo(); !undone.ok()) return fail(undone);
+  report.ended = SinceBoot();
   Say(report);
   return 0;
 }
@@ -99,13 +103,19 @@ int Inject(const InjectorOptions& options) {
 std::string_view NameOf(FaultState state) { return kStates[static_cast<size_t>(state)]; }
 
 api::Value ToValue(const FaultReport& report) {
-  return api::Obj({{"state", NameOf(report.state)}, {"text", report.text}});
+  api::Value value = api::Obj({{"state", NameOf(report.state)}, {"text", report.text}});
+  if (report.began) value = value.With("beganMs", *report.began / 1ms);
+  if (report.ended) value = value.With("endedMs", *report.ended / 1ms);
+  return report.effect.empty() ? value : value.With("effect", report.effect);
 }
 
 FaultReport ToFaultReport(const api::Value& value) {
   const auto found = std::ranges::find(kStates, value["state"].AsString());
   const auto place = found == std::end(kStates) ? 0 : found - std::begin(kStates);
-  return {static_cast<FaultState>(place), value["text"].str()};
+  const auto time = [&](const char* key) {
+    return value.Has(key) ? std::optional<Duration>(value[key].AsInt() * 1ms) : std::nullopt;
+  };
+  return {static_cast<FaultState>(place), value["text"].str(), time("beganMs"), time("endedMs"), value["effect"].str()};
 }
 
 int RunInjector(const InjectorOptions& options) {

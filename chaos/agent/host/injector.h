@@ -7,6 +7,7 @@
 // killed, the next agent does.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "chaos/agent/host/host_fault.h"
@@ -28,7 +29,14 @@ std::string_view NameOf(FaultState state);
 struct FaultReport {
   FaultState state = FaultState::kBeginning;
   std::string text;  // what the fault did, or why it could not
+  // Times on the node's monotonic clock. A fault that was refused has neither.
+  std::optional<Duration> began = {};
+  std::optional<Duration> ended = {};
+  std::string effect = {};  // what a failed fault had done until then
 
+  FaultReport BrokenOff(const std::string& why, Duration now) const {
+    return {FaultState::kFailed, why, began, now, text};
+  }
   bool operator==(const FaultReport&) const = default;
   bool is_over() const { return state == FaultState::kOver || state == FaultState::kFailed; }
 };

@@ -10,6 +10,7 @@
 
 #include <cerrno>
 
+#include "chaos/agent/host/helper_process.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/containers/runtime/spawn.h"
@@ -131,7 +132,7 @@ const std::map<std::string, FaultReport>& Injectors::Look() {
     if (!has_ended && child->second.input) (void)!write(child->second.input.get(), "", 1);  // a sign of life
     report = ReadReport(child->second.output);
     if (has_ended && !report.is_over()) {
-      report = {FaultState::kFailed, "the process that did it was killed"};
+      report = report.BrokenOff("the process that did it was killed", SinceBoot());
       was_killed = true;
     }
     child = has_ended ? running_.erase(child) : std::next(child);

@@ -7,6 +7,7 @@
 
 #include "chaos/agent/host/clock_patch.h"
 #include "chaos/agent/host/helper_process.h"
+#include "chaos/agent/host/open_connections.h"
 #include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/stopped_threads.h"
 
@@ -21,31 +22,31 @@ std::vector<int> Search(const NodeFault& fault, const HostPlace& place) {
   return found;
 }
 
-// Of a component: whoever replaces what was killed is killed as well, so that it stays down. A new runtime is held
-// still instead, if that is allowed: systemd gives a service up that ends too often.
+// The replacement of a killed component is paused, because systemd gives up a service that ends too often. It is killed
+// if the agent may not trace it.
 class Killed : public HostFault {
  public:
   Killed(NodeFault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
 
   Status Renew() override {
     const std::vector<int> found = Search(fault_, place_);
-    if (fault_.component == "runtime" && killed_ > 0 && replacements_.Stop(found).ok()) return Status::Ok();
+    if (!fault_.component.empty() && !killed_.empty() && replacements_.Stop(found).ok()) return Status::Ok();
     for (const int pid : found) {
       const char state = StatOf(pid).state;
       if (state == 'Z' || state == 'X') continue;
       const Status killed = SignalTo(pid, SIGKILL);
       if (!killed.ok() && killed.code() != Code::kNotFound) return killed;
-      killed_ += killed.ok() ? 1 : 0;
+      if (killed.ok()) killed_.insert(pid);
     }
     return Status::Ok();
   }
 
-  std::string Effect() override { return killed_ == 0 ? "" : "killed " + Counted(killed_, "process"); }
+  std::string Effect() override { return killed_.empty() ? "" : "killed " + Counted(killed_.size(), "process"); }
 
  private:
   const NodeFault fault_;
   const HostPlace place_;
-  uint64_t killed_ = 0;
+  std::set<int> killed_;
   StoppedThreads replacements_;
 };
 
@@ -97,6 +98,26 @@ class Shifted : public HostFault {
   std::set<int> patched_;
 };
 
+class Disconnected : public HostFault {
+ public:
+  Disconnected(const Fault& fault, const HostPlace& place) : pending_(Search(fault, place)) {}
+
+  Status Renew() override {
+    for (const int pid : std::exchange(pending_, {})) {
+      const Result<uint64_t> count = ResetConnectionsOf(pid);
+      if (!count.ok()) return count.status();
+      reset_ += *count;
+    }
+    return Status::Ok();
+  }
+
+  std::string Effect() override { return reset_ == 0 ? "" : "reset " + Counted(reset_, "connection"); }
+
+ private:
+  std::vector<int> pending_;
+  uint64_t reset_ = 0;
+};
+
 template <typename Kind>
 Result<std::unique_ptr<HostFault>> Begin(const NodeFault& fault, const HostPlace& place) {
   const auto victims = VictimsOf(fault, place);
@@ -123,7 +144,12 @@ Result<std::unique_ptr<HostFault>> PauseProcesses(const NodeFault& fault, const 
   return Begin<Paused>(fault, place);
 }
 
+Result<std::unique_ptr<HostFault>> DisconnectProcesses(const Fault& fault, const HostPlace& place) {
+  return Begin<Disconnected>(fault, place);
+}
+
 Result<std::unique_ptr<HostFault>> ShiftClocks(const NodeFault& fault, const HostPlace& place, UndoRecord& record) {
+  if (Status able = CanPatchClocks(); !able.ok()) return able;
   const api::Value undo = RestoreClocks(getpid(), fault.containers, fault.component);
   if (Status noted = record.Add(undo); !noted.ok()) return noted;
   return Begin<Shifted>(fault, place);

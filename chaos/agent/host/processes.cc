@@ -65,6 +65,14 @@ bool IsKubelet(const std::vector<std::string>& words, const std::string& node) {
   return name.empty() || node.empty() || name == node;
 }
 
+bool IsRuntime(int pid, const std::vector<std::string>& words) {
+  const std::string_view name = words.empty() ? "" : NameIn(words[0]);
+  if (name != "containerd" && name != "crio" && name != "dockerd") return false;
+  // Bottlerocket has a second containerd, which runs no pods.
+  const auto groups = ReadFile(FileOf(pid, "cgroup"));
+  return groups.ok() && groups->find("host-containerd.service") == std::string::npos;
+}
+
 // The load of a cpu or memory fault is a copy of its injector in the container's control groups.
 bool IsOfInjector(const std::vector<std::string>& words) {
   return words.size() > 2 && NameIn(words[0]).starts_with("kubeproof") && words[1] == "agent" && words[2] == "inject";
@@ -111,9 +119,8 @@ bool IsBundledNode(const std::string& node) {
 std::vector<int> ProcessesOfComponent(std::string_view component, const std::string& node, const std::string& network) {
   return ProcessesWith([&](int pid) {
     const std::vector<std::string> words = WordsOf(pid);
-    const std::string_view name = words.empty() ? "" : NameIn(words[0]);
-    const bool is_runtime = name == "containerd" || name == "crio" || name == "dockerd";
-    return (component == "kubelet" ? IsKubelet(words, node) : is_runtime) && IsOfNetwork(pid, words, network);
+    return (component == "kubelet" ? IsKubelet(words, node) : IsRuntime(pid, words)) &&
+           IsOfNetwork(pid, words, network);
   });
 }
 
@@ -142,6 +149,8 @@ ProcessStat StatOf(int pid) {
   const auto text = ReadFile(FileOf(pid, "stat"));
   if (!text.ok() || text->rfind(") ") == std::string::npos) return stat;
   const auto fields = Split(std::string_view(*text).substr(text->rfind(") ") + 2), ' ');
+  constexpr size_t kFlags = 6;
+  constexpr int64_t kForkedWithoutExec = 0x40;  // PF_FORKNOEXEC
   constexpr size_t kUserTicks = 11;
   constexpr size_t kKernelTicks = 12;
   constexpr size_t kStarted = 19;
@@ -149,6 +158,7 @@ ProcessStat StatOf(int pid) {
   if (fields.size() <= kResidentPages) return stat;
   const auto number = [&](size_t place) { return ParseInt(fields[place]).value_or(0); };
   stat.state = fields[0].front();
+  stat.has_executed = (number(kFlags) & kForkedWithoutExec) == 0;
   stat.started = number(kStarted);
   stat.ticks = number(kUserTicks) + number(kKernelTicks);
   stat.resident_kib = number(kResidentPages) * sysconf(_SC_PAGESIZE) / 1024;

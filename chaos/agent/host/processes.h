@@ -31,10 +31,11 @@ uint64_t NetworkInode(const std::string& path);
 std::string PathOfNetwork(uint64_t inode);
 
 struct ProcessStat {
-  char state = 'X';          // as proc(5) has it; X: there is none
-  int64_t started = 0;       // tells it from a later one with the same number
-  int64_t ticks = 0;         // of processor time that it has used
-  int64_t resident_kib = 0;  // of memory
+  char state = 'X';           // as proc(5) has it; X: there is none
+  int64_t started = 0;        // tells it from a later one with the same number
+  int64_t ticks = 0;          // of processor time that it has used
+  int64_t resident_kib = 0;   // of memory
+  bool has_executed = false;  // it has called execve since it was forked
 };
 ProcessStat StatOf(int pid);
 std::vector<int> ThreadsOf(int pid);

@@ -1,6 +1,7 @@
 #include "chaos/agent/host/resource_faults.h"
 
 #include <fcntl.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -11,8 +12,10 @@
 #include "chaos/agent/host/helper_process.h"
 #include "chaos/agent/host/load.h"
 #include "chaos/agent/host/out_of_memory.h"
+#include "chaos/agent/host/pod_containers.h"
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/processes.h"
+#include "chaos/agent/host/shared_resources.h"
 #include "chaos/agent/host/slow_disk.h"
 #include "reference/base/time.h"
 
@@ -126,8 +129,20 @@ class ReadOnly : public HostFault {
   const std::string folder_;
 };
 
-// An agent in a container has other files than its node.
-int ProcessOfNode() { return access("/proc/1/root/.", F_OK) == 0 ? 1 : getpid(); }
+// The load of a node leaves the agent's container for the cgroups of process 1. It would otherwise have the agent's CPU
+// weight, and with cgroup v2 the kernel would kill the agent together with it.
+int NeighborOfNodeLoad() {
+  const auto own = containers::ReadFile("/proc/self/mountinfo");
+  return own.ok() && !ContainerKeyIn(*own).empty() ? 1 : 0;
+}
+
+// Leaves out containers that do not have the fault's directory, such as sidecars, unless none has it.
+std::vector<int> FirstWithDirectory(const Fault& fault) {
+  std::vector<int> pids = FirstOfEach(fault.containers);
+  const auto lacks_it = [&](int pid) { return !OpenFolderOf(pid, fault.folder).ok(); };
+  if (!std::ranges::all_of(pids, lacks_it)) std::erase_if(pids, lacks_it);
+  return pids;
+}
 
 bool HasMountsOf(int pid, int other) {
   std::error_code unknown;
@@ -136,17 +151,20 @@ bool HasMountsOf(int pid, int other) {
 }
 
 Status WriteAgainAndAgain(int pid, const std::string& folder, HelperLink& link) {
-  constexpr off_t kFileSize = 16 * kKib * kKib;
   const auto opened = OpenFolderOf(pid, folder);
   if (!opened.ok()) return opened.status();
   const containers::Fd file(openat(opened->get(), ".", O_TMPFILE | O_WRONLY | O_DSYNC, 0600));
   if (!file) return containers::SystemError("make a file in " + folder);
+  struct statvfs disk {};
+  if (fstatvfs(file.get(), &disk) != 0) return containers::SystemError("measure " + folder);
+  const int64_t room = std::min(16 * kKib * kKib, static_cast<int64_t>(disk.f_bavail * disk.f_frsize) / 8);
+  if (room == 0) return {Code::kFailedPrecondition, folder + " has no free space"};
   link.Ready(0);
-  const std::string block(256 * kKib, 'x');
+  const std::string block(static_cast<size_t>(std::min(256 * kKib, room)), 'x');
   for (off_t at = 0;;) {
     const ssize_t written = pwrite(file.get(), block.data(), block.size(), at);
     if (written > 0) link.Count(static_cast<uint64_t>(written));
-    at = written > 0 ? (at + written) % kFileSize : 0;
+    at = written > 0 && at + written + std::ssize(block) <= room ? at + written : 0;
   }
 }
 
@@ -197,7 +215,7 @@ Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRe
 
 Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
   std::vector<HelperProcess> writers;
-  for (const int pid : fault.containers.empty() ? std::vector{ProcessOfNode()} : FirstOfEach(fault.containers)) {
+  for (const int pid : fault.containers.empty() ? std::vector{ProcessOfNode()} : FirstWithDirectory(fault)) {
     auto writer =
         HelperProcess::Start("", [&](HelperLink& link) { return WriteAgainAndAgain(pid, fault.folder, link); });
     if (!writer.ok()) return writer.status();
@@ -208,8 +226,12 @@ Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
 }
 
 Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
-  std::vector<int> beside = fault.containers.empty() ? std::vector<int>{0} : FirstOfEach(fault.containers);
+  std::vector<int> beside =
+      fault.containers.empty() ? std::vector{NeighborOfNodeLoad()} : FirstOfEach(fault.containers);
   if (beside.empty()) return NothingRuns();
+  if (fault.kind == FaultKind::kMemory) {
+    if (Status allowed = CheckMayUseMemory(fault); !allowed.ok()) return allowed;
+  }
   const auto cpus = static_cast<int>(fault.size > 0 ? fault.size : sysconf(_SC_NPROCESSORS_ONLN));
   std::map<int, HostLoad> loads;
   for (const int pid : beside) {
@@ -222,17 +244,12 @@ Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
 }
 
 Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault, const HostPlace& place) {
-  std::vector<int> pids = FirstOfEach(fault.containers);
+  std::vector<int> pids = FirstWithDirectory(fault);
   if (fault.containers.empty()) pids.push_back(ProcessOfNode());
   if (pids.empty()) return NothingRuns();
-  const bool is_shared = SharesMachine(place);
   std::vector<FullDisk> disks;
   for (const int pid : pids) {
-    if (is_shared && WouldFillMachine(pid, fault.folder, fault.size)) {
-      return Status(Code::kFailedPrecondition,
-                    "to fill " + fault.folder +
-                        " would fill this machine: give a smaller size, or use a volume in memory with a sizeLimit");
-    }
+    if (Status allowed = CheckMayFillDisk(fault, place, pid); !allowed.ok()) return allowed;
     auto disk = FullDisk::Fill(pid, fault.folder, fault.size);
     // The first container of a pod has filled a volume that they share.
     if (!disk.ok() && disks.empty()) return disk.status();

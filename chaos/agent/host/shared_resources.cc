@@ -1,0 +1,99 @@
+#include "chaos/agent/host/shared_resources.h"
+
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+
+#include "chaos/agent/host/full_disk.h"
+#include "chaos/agent/host/processes.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos {
+namespace {
+
+constexpr uint64_t kInitialPidNamespace = 0xEFFFFFFC;  // PROC_PID_INIT_INO
+constexpr uint64_t kEvictionPercent = 15;              // the kubelet's default threshold for imagefs.available
+constexpr char kHowToForce[] = "; give a smaller size, or add `force: true`";
+
+std::optional<struct statvfs> FileSystemAt(int pid, const std::string& path) {
+  const auto directory = OpenFolderOf(pid, path);
+  struct statvfs system {};
+  return directory.ok() && fstatvfs(directory->get(), &system) == 0 ? std::optional(system) : std::nullopt;
+}
+
+// An overlay has a device number of its own, but reports the dimensions of the file system below it.
+bool WouldCauseDiskPressure(const Fault& fault, int pid) {
+  const auto disk = FileSystemAt(pid, fault.folder);
+  const auto is_same = [&](int other, const char* path) {
+    const auto system = FileSystemAt(other, path);
+    return system && system->f_blocks == disk->f_blocks && system->f_files == disk->f_files;
+  };
+  if (!disk || !(is_same(pid, "/") || is_same(ProcessOfNode(), "/") || is_same(ProcessOfNode(), "/var/lib/kubelet"))) {
+    return false;
+  }
+  const uint64_t blocks = static_cast<uint64_t>(fault.size) / disk->f_frsize;
+  return fault.size == 0 || blocks + disk->f_blocks * kEvictionPercent / 100 > disk->f_bavail;
+}
+
+int64_t AvailableMemory() {
+  const auto text = containers::ReadFile("/proc/meminfo");
+  for (std::string_view line : Split(text.ok() ? std::string_view(*text) : "", '\n')) {
+    if (ConsumePrefix(line, "MemAvailable:")) return ParseInt(Trim(line.substr(0, line.rfind(' ')))).value_or(0) * 1024;
+  }
+  return 0;
+}
+
+// The cgroup of all pods, or that of a node in a container, can have less memory than the machine.
+int64_t MemoryOfNode(int pid) {
+  int64_t least = AvailableMemory();
+  for (const GroupFolder& group : GroupsOf(pid)) {
+    if (!group.controller.empty() && group.controller != "memory") continue;
+    // The limits of the container and of its pod confine the fault, so the search begins above them.
+    for (auto above = std::filesystem::path(group.folder).parent_path().parent_path(); above.has_relative_path();
+         above = above.parent_path()) {
+      const auto limit =
+          containers::ReadFile(above / (group.controller.empty() ? "memory.max" : "memory.limit_in_bytes"));
+      if (limit.ok()) least = std::min(least, ParseInt(Trim(*limit)).value_or(least));
+    }
+  }
+  return least;
+}
+
+}  // namespace
+
+bool IsContainerizedNode() {
+  struct stat space {};
+  return stat("/proc/self/ns/pid", &space) == 0 && space.st_ino != kInitialPidNamespace;
+}
+
+int ProcessOfNode() { return access("/proc/1/root/.", F_OK) == 0 ? 1 : getpid(); }
+
+Status CheckMayFillDisk(const Fault& fault, const HostPlace& place, int pid) {
+  if ((IsContainerizedNode() || SharesMachine(place)) && WouldFillMachine(pid, fault.folder, fault.size)) {
+    return {Code::kFailedPrecondition,
+            "to fill " + fault.folder +
+                " would fill this machine: give a smaller size, or use a volume in memory with a sizeLimit"};
+  }
+  if (!fault.spares_node || !WouldCauseDiskPressure(fault, pid)) return Status::Ok();
+  return {Code::kFailedPrecondition,
+          fault.folder + " is on the node's disk, and less than 15% of it would stay free" + kHowToForce};
+}
+
+Status CheckMayUseMemory(const Fault& fault) {
+  if (fault.containers.empty()) {
+    if (!IsContainerizedNode() || fault.size <= sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE) / 4)
+      return Status::Ok();
+    return {Code::kFailedPrecondition, "the node is a container, and may take at most 25% of its machine's memory"};
+  }
+  const std::vector<int> pids = FirstOfEach(fault.containers);
+  if (!fault.spares_node || pids.empty() || fault.size <= MemoryOfNode(pids.front()) / 2 / std::ssize(pids))
+    return Status::Ok();
+  return {Code::kFailedPrecondition,
+          std::string("the fault would take more than half of the node's available memory") + kHowToForce};
+}
+
+}  // namespace kp::chaos
