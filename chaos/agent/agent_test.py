@@ -178,6 +178,62 @@ class Agents(unittest.TestCase):
         self.assertEqual(code, 4, said)
         self.assertRegex(said, "did not (go as planned|happen)")
 
+    def reports(self) -> str:
+        return json.dumps(self.admin.call("/apis/coordination.k8s.io/v1/namespaces/kubeproof-agents/leases"))
+
+    def test_a_restarted_agent_ends_the_run_and_keeps_the_effect(self) -> None:
+        self.assertTrue(wait_until(lambda: "stood still" not in self.reports(), 30))
+        with ThreadPoolExecutor(1) as thread:
+            run = thread.submit(self.chaos, "run", {"fault": "pause", "target": "kubelet-node-1", "for": "10m"})
+            self.assertTrue(wait_until(lambda: "stood still" in self.reports(), 60))
+            self.agents["node-1"].kill()
+            self.agents["node-1"].wait()
+            self.agents["node-1"] = self.start_agent("node-1", self.kubelets()["node-1"])
+            code, said = run.result()
+        self.assertEqual(code, 4, said)
+        self.assertRegex(said, "ended after .*: on node-1, the agent was restarted")
+        self.assertNotIn("no effect", said)
+
+    def test_a_fault_follows_its_pod_to_a_new_container(self) -> None:
+        pods = {"objects": {"selector": "app=web"}, "draw": "same"}
+        code, said = self.chaos("run", {**pods, "fault": "memory", "size": "8Mi", "for": "15s"},
+                                {**pods, "fault": "kill", "at": "1s", "for": "1s"})
+        self.assertEqual(code, 0, said)
+        self.assertIn("followed the pod to 1 new container (most recently: used ", said)
+
+    def test_an_unattended_order_waits_for_one_renewal_and_ends_by_itself(self) -> None:
+        def report() -> dict[str, Any]:
+            lease = self.admin.call("/apis/coordination.k8s.io/v1/namespaces/kubeproof-agents/leases/node-1")
+            return dict(json.loads(lease["metadata"]["annotations"]["chaos.kubeproof/faults"]).get("alone", {}))
+
+        fault = {"fault": "pause", "component": "kubelet", "for": "12s", "unattended": True}
+        order: dict[str, Any] = {"metadata": {"name": "alone", "labels": {"chaos.kubeproof/run": "none"}},
+                                 "data": {"node-1": json.dumps(fault)}}
+        self.admin.call(NAMESPACE + "/configmaps", order)
+        self.addCleanup(self.admin.call, NAMESPACE + "/configmaps/alone", method="DELETE")
+        self.assertTrue(wait_until(report, 30))
+        self.assertFalse(wait_until(self.stopped_kubelets, 1))
+        order["metadata"]["annotations"] = {"chaos.kubeproof/renewals": "1"}
+        self.admin.call(NAMESPACE + "/configmaps/alone", order, method="PUT")
+        self.assertTrue(wait_until(lambda: report()["state"] == "over", 60), report())
+        self.assertGreaterEqual(report()["endedMs"] - report()["beganMs"], 12000)
+        self.assertEqual(self.stopped_kubelets(), [])
+
+    def test_plans_refuse_what_cannot_work(self) -> None:
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "host"},
+               "spec": {"hostNetwork": True, "containers": [{"name": "c", "image": "busybox"}]}}
+        cases: list[tuple[dict[str, Any], str]] = [
+            ({"fault": "pause", "objects": {"selector": "app=typo"}}, "no running pods in default with app=typo"),
+            ({"fault": "kill", "target": "kubelet-node-3"}, "there are no nodes named node-3"),
+            ({"fault": "loss", "objects": {"names": ["host"]}}, "loss 1 of the pods: host uses hostNetwork"),
+            ({"fault": "full-disk", "objects": {"selector": "app=web"}, "folder": "/tmp"}, "add `force: true`")]
+        for fault, reason in cases:
+            file = experiment(fault)
+            file["spec"]["objects"].append(pod)
+            code, said = self.chaos_of_file("plan", json.dumps(file))
+            self.assertEqual(code, 2, said)
+            self.assertIn(reason, said)
+
     def test_runs_a_partition_of_chaos_mesh_between_pods(self) -> None:
         code, said = self.chaos_of_file("run", BETWEEN_PODS)
         self.assertEqual(code, 0, said)
@@ -196,8 +252,10 @@ class Agents(unittest.TestCase):
         for effect in ("partition all of the pods: node-. hit [0-9]+ packet", "pause all of the pods: .*stood still",
                        "full-disk all of the pods: .*took 8 MiB, left 0 KiB",
                        "memory all of the pods: .*used [12]. MiB",
-                       "partition 1 of the nodes: node-1 hit [0-9]+ packet", "pause 1 of the nodes: .*stood still",
-                       "kill the kubelet of 1 of the nodes: node-1 killed", "cpu all of the pods: node-. used .* of CPU time"):
+                       "partition 1 of the nodes: node-1 hit [0-9]+ packet",
+                       "pause the kubelet of 1 of the nodes: .*stood still",
+                       "kill the kubelet of 1 of the nodes: node-1 killed",
+                       "cpu all of the pods: node-. used .* of CPU time"):
             self.assertRegex(said, effect)
         self.assertIn("nothing is left of the experiment", said)
         self.assertEqual(self.admin.call(NAMESPACE + "/configmaps?labelSelector=chaos.kubeproof/run")["items"], [])

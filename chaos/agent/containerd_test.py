@@ -72,6 +72,8 @@ def check(program: str, kubectl: str, containerd: Containerd) -> None:
         user.expect("web", "running", lambda s: s["c"].get("state", {}).get("running"))
         faults = [{**fault, "objects": {"selector": "app=web"}, "at": f"{3 * place}s", "for": "2s"}
                   for place, (fault, _) in enumerate(FAULTS)]
+        # This one lasts beyond the kill.
+        faults.append({**faults[-1], "fault": "memory", "size": "8Mi", "at": f"{3 * len(FAULTS) - 4}s", "for": "15s"})
         text = {"apiVersion": "chaos.kubeproof/v1", "kind": "Experiment", "metadata": {"name": "own"},
                 "spec": {"steadyState": [STATE], "faults": faults}}
         with open(containerd.folder + "/own.yaml", "w", encoding="utf-8") as file:
@@ -84,6 +86,7 @@ def check(program: str, kubectl: str, containerd: Containerd) -> None:
         for fault, effect in FAULTS:
             lines = [line for line in ran.stdout.splitlines() if f"{fault['fault']} 1 of the pods: " in line]
             assert lines and effect in lines[0], (fault, lines)
+        assert "followed the pod to 1 new container" in ran.stdout
     finally:
         left = cluster.end()
     assert not left, left

@@ -162,6 +162,11 @@ Status TakeProcessBreak(const Value& text, const std::string& path, const fixtur
   spec.amount = DurationOf(text["amount"], info.amount);
   spec.probability = text["probability"].AsDouble(info.probability);
   fault.process = spec;
+  if (TargetsReplicas(text)) {
+    const auto share = Share::Parse(text["count"]);
+    if (!share.ok()) return Wrong(path + ".count", share.status().message());
+    fault.replicas = *share;
+  }
   return Without(text, path, {"patch"});
 }
 
@@ -231,7 +236,7 @@ Status TakeKind(const Value& text, const std::string& path, const Value& own, Pl
   const bool is_of_objects = of_objects != nullptr;
   if (!is_of_api && !is_of_objects && of_processes == nullptr && of_nodes == nullptr) return NoSuchFault(path, name);
   if (!is_of_api && !text["resource"].is_null()) return Wrong(path + ".resource", "only faults of the API have one");
-  if (Status good = Without(text, path, {"object", "effect", "force"}); !is_of_objects && !good.ok()) return good;
+  if (Status good = Without(text, path, {"object", "effect"}); !is_of_objects && !good.ok()) return good;
   // Many names are those of faults of processes as well.
   if (of_nodes != nullptr && (!text["objects"].is_null() || of_processes == nullptr)) {
     return TakeNodeBreak(text, path, *of_nodes, fault);
@@ -240,6 +245,7 @@ Status TakeKind(const Value& text, const std::string& path, const Value& own, Pl
                         {"peers", "direction", "host", "answer", "path", "method", "status", "headers", "body", "calls",
                          "error", "after"});
   if (!good.ok()) return good;
+  if (good = Without(text, path, {"force"}); !is_of_objects && !good.ok()) return good;
   if (is_of_api) return TakeApiBreak(text, path, *of_api, fault);
   return is_of_objects ? TakeObjectFault(text, path, *of_objects, own, fault)
                        : TakeProcessBreak(text, path, *of_processes, fault);
@@ -273,6 +279,15 @@ Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
   return fault;
 }
 
+// The schema's default of `count` is for faults that choose among objects.
+Value WithAllReplicas(const Value& value) {
+  std::vector<Value> faults;
+  for (const Value& fault : value["spec"]["faults"].items()) {
+    faults.push_back(TargetsReplicas(fault) && !fault.Has("count") ? fault.With("count", "all") : fault);
+  }
+  return faults.empty() ? value : value.With({"spec", "faults"}, Value::Array(std::move(faults)));
+}
+
 // All that the schema says of it, and the defaults.
 Result<Value> Checked(const Value& value) {
   static const auto* schema = custom::ReadSchema(ExperimentSchema()).release();
@@ -285,7 +300,7 @@ Result<Value> Checked(const Value& value) {
   for (const api::FieldCause& cause : schema->Check(filled)) wrong.push_back(cause.field + ": " + cause.message);
   if (!wrong.empty()) return Status(Code::kInvalidArgument, Join(wrong, "; "));
   if (Status good = CheckDurations(filled["spec"]); !good.ok()) return good;
-  return schema->WithDefaults(WithNamespaces(value));
+  return schema->WithDefaults(WithAllReplicas(WithNamespaces(value)));
 }
 
 }  // namespace
@@ -326,7 +341,7 @@ const FaultInfo& PlannedBreak::info() const {
 }
 
 std::string PlannedBreak::ToString() const {
-  std::string text(fault());
+  std::string text = node ? node->name() : std::string(fault());
   if (process && !process->target.empty()) text += " " + process->target;
   if (object && object->object.is_null()) text += " " + object->share.ToString();
   if (object && !object->object.is_null())
@@ -448,7 +463,16 @@ void Experiment::UseAgents() {
   for (PlannedBreak& fault : faults) {
     if (!fault.process) continue;
     fault.node = OnRealNodes(*fault.process);
-    if (fault.node) fault.process.reset();
+    if (!fault.node) continue;
+    if (fault.replicas) fault.node->share = *fault.replicas;
+    // A reset of a process is over at once, but every order has a duration.
+    const bool is_static = fault.node->of_control_plane && fault.process->target != "dns";
+    if (fault.process->kind == FaultKind::kReset && is_static) fault.lasts = {1s, 1s};
+    fault.process.reset();
+  }
+  // While the API is unavailable, the orders of the other faults cannot be renewed either.
+  for (PlannedBreak& fault : faults) {
+    if (fault.node) fault.node->fault.unattended = DisruptsApiServer();
   }
 }
 

@@ -81,8 +81,9 @@ struct PlannedBreak {
   TimeRange at;
   TimeRange lasts;
   std::optional<Trigger> trigger;
-  bool optional = false;    // the run has a verdict even if this fault has no effect
-  api::Value hosting = {};  // {namespace, selector} of pods; the fault chooses only among their nodes
+  bool optional = false;               // the run has a verdict even if this fault has no effect
+  api::Value hosting = {};             // {namespace, selector} of pods; the fault chooses only among their nodes
+  std::optional<Share> replicas = {};  // the `count` of a fault whose target is a component
 
   const FaultInfo& info() const;
   std::string_view fault() const { return info().name; }

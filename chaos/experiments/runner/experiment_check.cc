@@ -4,6 +4,7 @@
 #include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/fault_support.h"
+#include "chaos/experiments/runner/node_forecast.h"
 #include "chaos/experiments/runner/object_forecast.h"
 #include "reference/base/strings.h"
 
@@ -31,6 +32,7 @@ Status CheckFault(const PlannedBreak& fault, const Experiment& experiment, fixtu
                                       " is not available for this target on this cluster; it works with --backend " +
                                       (is_local ? "process" : "sim")};
   }
+  if (fault.node) return CheckNodeBreak(fault, experiment, cluster);
   if (!is_remote || fault.optional) return Status::Ok();
   if (fault.api) return CheckReachesClients(fault, experiment);
   return fault.object ? CheckObjectFault(fault, experiment, cluster) : Status::Ok();
@@ -90,20 +92,17 @@ Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster)
   if (Status able = CheckRunsOn(experiment, cluster.backend()); !able.ok()) return able;
   if (Status able = CheckReach(experiment, cluster); !able.ok()) return able;
   std::vector<FaultSpec> faults;
-  std::vector<NodeBreakPlan> of_nodes;
   for (const PlannedBreak& fault : experiment.faults) {
     if (fault.process && IsComponentBreak(*fault.process, cluster.backend())) {
       if (Status able = CheckComponentBreak(*fault.process, cluster); !able.ok()) return able;
     } else if (fault.process) {
       faults.push_back(*fault.process);
     }
-    if (fault.node) of_nodes.push_back(*fault.node);
     if (fault.object && !fault.object->on_nodes() && safety.ProtectsNamespace(fault.object->ns)) {
       return {Code::kFailedPrecondition, fault.ToString() + ": " + fault.object->ns + " is protected"};
     }
     if (Status able = CheckFault(fault, experiment, cluster); !able.ok()) return able;
   }
-  if (Status able = CheckNodeBreaks(of_nodes, cluster); !able.ok()) return able;
   if (Status able = CheckFaults(faults, cluster); !able.ok()) return able;
   if (experiment.load) {
     const std::string_view needed = experiment.load->workload.on_api ? "apiserver" : "store";

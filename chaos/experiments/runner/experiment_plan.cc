@@ -6,6 +6,7 @@
 #include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/fault_support.h"
+#include "chaos/experiments/runner/node_forecast.h"
 #include "chaos/experiments/runner/object_forecast.h"
 #include "chaos/faults/targets.h"
 #include "fixtures/faults/fault_port.h"
@@ -63,7 +64,6 @@ struct Selection {
   std::string selector;
   std::vector<std::string> names;
   Share share;
-  bool of_control_plane = false;  // see NodeBreakPlan
 };
 
 Result<std::vector<std::string>> ObjectTargets(const Selection& fault, const Safety& safety,
@@ -81,7 +81,7 @@ Result<std::vector<std::string>> ObjectTargets(const Selection& fault, const Saf
   const api::Value& objects = (***answer)["items"];
   for (const api::Value& object : objects.items()) {
     if (!IsNamedIn(fault.names, object)) continue;
-    const bool is_safe = fault.of_control_plane ? safety.ProtectsComponent(object) : safety.Protects(object);
+    const bool is_safe = safety.Protects(object);
     if (!is_safe && selector->Matches(object["metadata"]["labels"])) names.push_back(object["metadata"]["name"].str());
   }
   std::vector<std::string> chosen = names;
@@ -108,10 +108,11 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
     if (fault.node) {
       const NodeFaultInfo& info = InfoOf(fault.node->fault.kind);
       const NodeBreakPlan& plan = *fault.node;
-      auto targets = ObjectTargets(
-          {plan.on_nodes, plan.ns, plan.selector, plan.names, plan.share, plan.of_control_plane}, safety, cluster);
-      if (!targets.ok()) return targets.status();
-      step.targets = *std::move(targets);
+      const auto forecast = ForeseeNodeBreak(written, experiment, cluster);
+      if (!forecast.ok()) return forecast.status();
+      step.targets = forecast->candidates;
+      step.notes.insert(step.notes.end(), forecast->notes.begin(), forecast->notes.end());
+      if (!plan.written_as.empty()) step.effect = FindFault(plan.written_as, Scope::kProcess)->summary;
       if (plan.peers) step.effect += "; the other end is " + plan.peers->ToString();
       const bool by_agents = cluster.backend() != fixtures::Backend::kSim && !WithoutAgents(plan, cluster.backend());
       step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";

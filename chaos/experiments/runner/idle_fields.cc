@@ -24,7 +24,8 @@ class IdleFieldSearch {
     for (const char* field : {"component", "peer", "port", "folder", "size"}) {
       if (!fault_.node && text_.Has(field)) Add(field, "only faults of agents have one");
     }
-    if (text_.Has("count") && !text_.Has("objects") && (!fault_.object || fault_.object->of_one())) {
+    if (text_.Has("count") && !text_.Has("objects") && !TargetsReplicas(text_) &&
+        (!fault_.object || fault_.object->of_one())) {
       Add("count", "only faults that choose among objects have one");
     }
     if (fault_.process) FindOfProcesses(InfoOf(fault_.process->kind, Scope::kProcess));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "chaos/experiments/runner/victims.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
@@ -18,7 +19,7 @@ class KubeletBreak : public BreakAtWork {
     begun_ = std::move(done);
     ground_.cluster.client().List({client::kNodes, "", "", ""}, {}, alive_.Wrap([this, lasts](const auto& list) {
       if (!list.ok()) return begun_(Status(Code::kUnavailable, list.error().message()));
-      const auto victims = TakeVictims(plan_, ground_.radius, (*list)["items"], random_);
+      const auto victims = TakeVictims(plan_, ground_.radius, TargetLists{(*list)["items"]}, random_);
       if (!victims.ok()) return begun_(victims.status());
       nodes_ = victims->names;
       BeginNext(lasts);

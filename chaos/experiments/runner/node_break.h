@@ -1,7 +1,6 @@
 // Faults of real nodes and their pods, as an experiment has them. Agents carry them out (chaos/agent).
 #pragma once
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -32,6 +31,12 @@ struct NodeBreakPlan {
   std::vector<std::string> names = {};   // of the only objects that it may hit; none: any
   std::optional<PeerChoice> peers = {};  // become the fault's `peer` when it begins
   int64_t size_percent = 0;  // of a container's limit or a node's capacity, which becomes its `size`; 0: it has one
+  bool force = false;        // a fault of pods may exhaust the disk or the memory of their node
+  std::string_view written_as = {};  // the fault's name in the file, if agents implement it by another fault
+
+  std::string name() const {
+    return std::string(written_as.empty() ? InfoOf(fault.kind, Scope::kNode).name : written_as);
+  }
 };
 
 // Of one fault in a file, whose fields the schema has checked.
@@ -41,22 +46,12 @@ Result<NodeBreakPlan> ParseNodeBreak(const api::Value& text, const NodeFaultInfo
 // that is possible: "kill apiserver" hits what runs in kube-system with the label that kubeadm gives it.
 std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault);
 
+// Whether a fault in a file names a component, all of whose replicas it hits unless it has a `count`.
+bool TargetsReplicas(const api::Value& text);
+
 // The other way round: in the bundled cluster, some faults of nodes are faults of their kubelets' processes. It has no
 // target yet.
 std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Backend backend);
-
-// What of the cluster it hits, as names and as what each node has to do.
-struct Victims {
-  std::vector<std::string> names;
-  std::map<std::string, NodeFault> faults;
-};
-// All pods or nodes that it chooses from.
-client::ObjectRef CollectionOf(const NodeBreakPlan& plan);
-// Draws them among the pods or nodes, as far as the limits allow it. Nodes are to be given back.
-Result<Victims> TakeVictims(const NodeBreakPlan& plan, BlastRadius& radius, const api::Value& objects, Random& random);
-
-// kUnimplemented: the cluster has no agents, or one of them or the simulator cannot do it.
-Status CheckNodeBreaks(std::vector<NodeBreakPlan> plans, fixtures::Cluster& cluster);
 
 std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
                                            const Random& random);

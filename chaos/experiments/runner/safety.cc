@@ -106,8 +106,17 @@ void BlastRadius::GiveBackNodes(const std::vector<std::string>& names) {
   }
 }
 
+Status BlastRadius::TakeNamedPods(std::set<std::string> keys, size_t all) {
+  std::erase_if(keys, [this](const std::string& key) { return named_pods_.contains(key); });
+  Status taken = TakePods(keys.size(), all);
+  if (taken.ok()) named_pods_.merge(keys);
+  return taken;
+}
+
 Status BlastRadius::TakePods(size_t count, size_t all) {
-  if (safety_.pods && pods_ + count > MostOf(*safety_.pods, all)) {
+  // With their replacements, more pods can be hit than exist at any one time.
+  const bool allows_all = !safety_.pods || (safety_.pods->percent && safety_.pods->count == 100);
+  if (!allows_all && pods_ + count > MostOf(*safety_.pods, all)) {
     return TooMany(pods_ + count, all, "pods", *safety_.pods);
   }
   pods_ += count;

@@ -55,11 +55,14 @@ class BlastRadius {
   Status TakeNodes(const std::vector<std::string>& names, size_t all);
   void GiveBackNodes(const std::vector<std::string>& names);
   Status TakePods(size_t count, size_t all);
+  // A pod that several faults hit counts once.
+  Status TakeNamedPods(std::set<std::string> keys, size_t all);
 
  private:
   const Safety safety_;
   std::multiset<std::string> nodes_;
   size_t pods_ = 0;
+  std::set<std::string> named_pods_;
 };
 
 }  // namespace kp::chaos

@@ -356,7 +356,9 @@ properties:
               description: The run has a verdict even if this fault has no effect or ends early, provided that another one has an effect.
             force:
               type: boolean
-              description: Allows drain and taint to evict pods without an owner, which are then lost for good.
+              description: >-
+                Allows drain and taint to evict pods without an owner, which are then lost for good. Allows full-disk and
+                memory of pods to exhaust the disk or the memory of their node.
             gracePeriod:
               type: string
               format: duration
@@ -367,7 +369,7 @@ properties:
               description: Faults that have the same word here draw the same targets and times. By default, its name.
             count:
               x-kubernetes-int-or-string: true
-              description: How many of the objects, such as 1, 50% or all.
+              description: How many of the objects, such as 1, 50% or all. For a component as the target, the default is all.
               default: 1
             at:
               type: string

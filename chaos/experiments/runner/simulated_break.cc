@@ -5,6 +5,8 @@
 
 #include "chaos/agent/host/helper_process.h"
 #include "chaos/experiments/runner/simulated_faults.h"
+#include "chaos/experiments/runner/victim_watch.h"
+#include "chaos/experiments/runner/victims.h"
 #include "fixtures/simulated/sim_cluster.h"
 #include "reference/base/strings.h"
 
@@ -39,15 +41,17 @@ class SimulatedBreak : public BreakAtWork {
         radius_(ground.radius),
         plan_(std::move(plan)),
         random_(random),
+        pods_(cluster_, plan_),
         strobe_(cluster_.env()) {}
 
-  void Begin(Duration, Completion<Result<std::string>> done) override {
-    cluster_.client().List(CollectionOf(plan_), {}, alive_.Wrap([this, done](const api::ApiResult<api::Value>& list) {
-      done(list.ok() ? Hit((*list)["items"]) : Status(Code::kUnavailable, list.error().message()));
+  void Begin(Duration lasts, Completion<Result<std::string>> done) override {
+    ListTargets(cluster_.client(), plan_, alive_.Wrap([this, lasts, done](const Result<TargetLists>& lists) {
+      done(lists.ok() ? Hit(*lists, lasts) : lists.status());
     }));
   }
 
   void End(std::function<void()> done) override {
+    pods_.Stop();
     for (const auto& [node, fault] : faults_) cluster_.FaultsOfNode(node)->End(fault);
     if (is_of_clocks()) {
       strobe_.Stop();
@@ -59,6 +63,7 @@ class SimulatedBreak : public BreakAtWork {
   }
 
   std::optional<bool> had_effect() const override { return !effect().empty(); }
+  std::string problem() const override { return pods_.problem(); }
 
   std::string effect() const override {
     if (is_of_clocks()) return skewed_reads_ == 0 ? "" : "hit " + Counted(skewed_reads_, "reading") + " of a clock";
@@ -75,8 +80,8 @@ class SimulatedBreak : public BreakAtWork {
   bool is_of_clocks() const { return InfoOf(plan_.fault.kind).mechanism.means == Means::kClockPatch; }
   uint64_t SkewedReads() const { return fixtures::CountEffects(*cluster_.faults(), FaultKind::kClockSkew); }
 
-  Result<std::string> Hit(const api::Value& objects) {
-    const auto victims = TakeVictims(plan_, radius_, objects, random_);
+  Result<std::string> Hit(const TargetLists& lists, Duration lasts) {
+    const auto victims = TakeVictims(plan_, radius_, lists, random_);
     if (!victims.ok()) return victims.status();
     if (plan_.on_nodes) nodes_ = victims->names;
     for (const auto& [node, fault] : victims->faults) {
@@ -95,7 +100,8 @@ class SimulatedBreak : public BreakAtWork {
       skewed_reads_ = SkewedReads();
       Shift(plan_.fault.amount);
     }
-    return std::string(InfoOf(plan_.fault.kind).name) + " " + Join(victims->names, ", ");
+    pods_.Start(victims->followed, cluster_.env().Now(), lasts);
+    return plan_.name() + " " + Join(victims->names, ", ");
   }
 
   void Shift(Duration offset) {
@@ -117,6 +123,7 @@ class SimulatedBreak : public BreakAtWork {
   std::vector<std::string> nodes_;                                                  // that count as broken
   std::vector<std::pair<std::string, std::shared_ptr<kubelet::PodFault>>> faults_;  // with their nodes
   uint64_t skewed_reads_ = 0;  // before it began; after its end, meanwhile
+  VictimWatch pods_;
   runtime::Timer strobe_;
   Alive alive_;
 };

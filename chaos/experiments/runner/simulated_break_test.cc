@@ -12,6 +12,7 @@
 #include "fixtures/simulated/sim_cluster.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
+#include "reference/client/resources.h"
 
 namespace kp::chaos {
 namespace {
@@ -291,6 +292,34 @@ TEST_F(SimulatedBreakTest, RefusesWhatItCannotDo) {
            {"kill, objects: {kind: Node}, component: runtime", "kill of a runtime"}}) {
     EXPECT_THAT(Begin(fault).message(), StartsWith("the simulator has no " + lacking + ": "));
   }
+}
+
+TEST_F(SimulatedBreakTest, AFaultFollowsItsPodToNewContainers) {
+  StartPod("web", std::string(kWeb) + ", " + kLimits);
+  ASSERT_TRUE(Begin("memory, size: 200Mi").ok());
+  Wait(2min);
+  EXPECT_GE(Container()["restartCount"].AsInt(), 3);
+  EXPECT_EQ(break_->problem(), "");
+  End();
+  Wait(6min);
+  EXPECT_TRUE(IsReady("web"));
+}
+
+TEST_F(SimulatedBreakTest, AFaultEndsWithItsPodAndSaysSo) {
+  StartPod("web", kWeb, "terminationGracePeriodSeconds: 0");
+  ASSERT_TRUE(Begin("delay").ok());
+  cluster_.client().Delete({client::kPods, "default", "web", ""}, {}, [](const auto&) {});
+  Wait(10s);
+  EXPECT_THAT(break_->problem(), ::testing::MatchesRegex("ended after .*s: the pod web was deleted"));
+}
+
+TEST_F(SimulatedBreakTest, SidecarsAreContainers) {
+  StartPod("web", kWeb,
+           "initContainers: [{name: proxy, image: busybox, command: [sleep, '999'], restartPolicy: Always}]");
+  ASSERT_TRUE(Begin("pause, objects: {selector: app=web, container: proxy}").ok());
+  EXPECT_EQ(End(), "node-1 1 container stood still");
+  ASSERT_TRUE(Begin("kill").ok());
+  EXPECT_EQ(End(), "node-1 killed 2 containers");
 }
 
 }  // namespace

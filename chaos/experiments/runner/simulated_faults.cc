@@ -107,6 +107,7 @@ std::vector<PodFault> ToPodFaults(const NodeFault& fault) {
                                                   : PodFault::Layer::kProgram,
                 .stages = of_packets ? StagesOfPackets(fault, counterpart.stages) : counterpart.stages,
                 .containers = fault.containers,
+                .follows = fault.follows,
                 .port = fault.port,
                 .probability = fault.probability == 0 ? 1 : fault.probability,
                 .spared = fault.after,

@@ -5,6 +5,7 @@
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/victims.h"
 #include "chaos/experiments/runner/workload_status.h"
 #include "reference/api/schema.h"
 #include "reference/base/strings.h"
@@ -123,6 +124,7 @@ class RightsBuilder {
     if (!fault.hosting.is_null()) AllowListingPods(fault.hosting);
     if (fault.node) {
       Allow(fault.node->on_nodes ? kNodes : ObjectRef{client::kPods, fault.node->ns, "", ""}, {"list"});
+      if (MayExhaustNodes(*fault.node)) Allow({client::kPods, "", "", ""}, {"list"});
       if (fault.node->peers) Allow(fault.node->peers->Collection(), {"list"});
       Allow(AgentRef(""), {"list", "watch"});
       Allow(OrderRef(""), {"create", "list", "patch", "delete"});

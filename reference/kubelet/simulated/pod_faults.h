@@ -45,8 +45,7 @@ struct PodFault {
     kAnswer,       // with `status`, `headers` and `body`, instead of the server
     kRewrite,      // the server's response gets them
   };
-  // Only a fault of packets hits the kernel's handshake. One of a program ends with its container, the others with the
-  // pod.
+  // Only a fault of packets hits the kernel's handshake. One of a program hits a container, the others its sandbox.
   enum class Layer : unsigned char { kProgram, kProxy, kPackets };
   enum Stage : unsigned { kAccept = 1U << 0, kIn = 1U << 1, kOut = 1U << 2, kRequest = 1U << 3 };
 
@@ -54,6 +53,7 @@ struct PodFault {
   Layer layer = Layer::kProgram;
   unsigned stages = 0;
   std::vector<std::string> containers = {};  // by their IDs; none: the node itself
+  std::vector<std::string> follows = {};     // "POD-UID/NAME" of containers whose new instances are added to these
   int64_t port = 0;                          // 0: all
   double probability = 1;
   int64_t spared = 0;  // so many chances pass before the first hit

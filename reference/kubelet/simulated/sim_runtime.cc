@@ -310,6 +310,7 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
       Browse(id, sandbox->second, host);
     }
     // Told first: the exit of a program that ends at once comes after its start.
+    if (!faults_->all().empty()) ApplyFaults();
     done(id);
     // Somebody may have waited for it.
     if (std::ranges::any_of(containers_, [](const auto& entry) { return !entry.second.sought.empty(); })) LookAgain();

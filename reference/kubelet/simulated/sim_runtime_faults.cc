@@ -1,5 +1,6 @@
 // How SimRuntime carries out the faults of its containers' programs, and what they use.
 #include <algorithm>
+#include <span>
 
 #include "reference/kubelet/simulated/sim_runtime.h"
 
@@ -21,9 +22,7 @@ void SimRuntime::MeetFaults(std::shared_ptr<PodFaults> faults) {
 
 void SimRuntime::ApplyFaults() {
   for (auto& [id, container] : containers_) CountBusyCpus(id, container);
-  for (const auto& fault : faults_->all()) {
-    if (!std::exchange(fault->is_applied, true)) Apply(fault);
-  }
+  for (const auto& fault : faults_->all()) Apply(fault);
   for (auto& [id, container] : containers_) {
     container.taken_bytes = 0;
     const PodFaults::List loads = faults_->In(id, Kind::kMemory);
@@ -36,7 +35,17 @@ void SimRuntime::ApplyFaults() {
 }
 
 void SimRuntime::Apply(const std::shared_ptr<PodFault>& fault) {
-  for (const std::string& id : fault->containers) {
+  const auto key_of = [this](const Container& container) {
+    const auto sandbox = sandboxes_.find(container.sandbox_id);
+    return sandbox == sandboxes_.end() ? "" : sandbox->second.uid + "/" + container.config.name;
+  };
+  const size_t applied = std::exchange(fault->is_applied, true) ? fault->containers.size() : 0;
+  for (const auto& [id, container] : containers_) {
+    if (std::ranges::count(fault->follows, key_of(container)) > 0 && std::ranges::count(fault->containers, id) == 0) {
+      fault->containers.push_back(id);
+    }
+  }
+  for (const std::string& id : std::span(fault->containers).subspan(applied)) {
     const auto container = containers_.find(id);
     if (container == containers_.end()) continue;
     const std::string& sandbox = container->second.sandbox_id;
