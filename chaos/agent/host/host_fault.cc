@@ -34,8 +34,6 @@ Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const 
   if (Status spared = CheckSparesMachine(fault, place); !spared.ok()) return spared;
   if (fault.kind == FaultKind::kReset && !fault.ports.empty() && !fault.containers.empty())
     return DisconnectProcesses(fault, place);
-  if (!fault.ports.empty())
-    return Status(Code::kUnimplemented, "packets cannot be selected by the ports of a component");
   switch (InfoOf(fault.kind).mechanism.means) {
     case Means::kPacketRules:
     case Means::kPacketQueue:

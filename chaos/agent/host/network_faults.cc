@@ -1,12 +1,15 @@
 #include "chaos/agent/host/network_faults.h"
 
+#include <algorithm>
 #include <set>
 
 #include "chaos/agent/host/iptables_rules.h"
+#include "chaos/agent/host/node_links.h"
 #include "chaos/agent/host/packet_queue.h"
 #include "chaos/agent/host/packet_rules.h"
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/processes.h"
+#include "chaos/agent/host/socket_owners.h"
 #include "chaos/agent/host/stream_proxy.h"
 #include "reference/containers/network/network_visit.h"
 
@@ -25,13 +28,43 @@ Direction DirectionOf(const NodeFault& fault) {
   return means == Means::kPacketQueue ? Direction::kOut : Direction::kBoth;
 }
 
-PacketFault PacketsOf(const NodeFault& fault) {
+Status CheckProxyBeside(const MeshProxy& mesh, const PacketFault& packets) {
+  if (mesh.user == 0) {
+    return {Code::kFailedPrecondition,
+            "the pod's service mesh proxy runs as root, so its connections cannot be told from the application's; "
+            "use a packet fault or the mesh's own fault injection"};
+  }
+  if (packets.direction == Direction::kOut || packets.peer.empty()) return Status::Ok();
+  return {Code::kFailedPrecondition,
+          "the pod's service mesh proxy hides the addresses of clients; remove the peer, or inject the fault into "
+          "the clients with direction: out"};
+}
+
+Result<PacketFault> PacketsOf(const NodeFault& fault, const std::string& network) {
   const bool is_dns = fault.kind == NodeFaultKind::kDns || fault.kind == NodeFaultKind::kWrongDns;
-  return {.peer = fault.peer,
-          .port = is_dns ? kDnsPort : static_cast<int>(fault.port),
-          .reset = fault.kind == NodeFaultKind::kReset,
-          .of_a_node = fault.containers.empty(),
-          .direction = DirectionOf(fault)};
+  const bool by_proxy = InfoOf(fault.kind).mechanism.means == Means::kProxy;
+  PacketFault packets = {.peer = fault.peer,
+                         .port = is_dns ? kDnsPort : static_cast<int>(fault.port),
+                         .reset = fault.kind == NodeFaultKind::kReset,
+                         .ports = {fault.ports.begin(), fault.ports.end()},
+                         .mesh = FindMeshProxy(network),
+                         .direction = DirectionOf(fault)};
+  if (!packets.ports.empty() && packets.port != 0 && std::ranges::count(packets.ports, packets.port) == 0) {
+    return Status(Code::kInvalidArgument, "the target does not listen on port " + std::to_string(packets.port));
+  }
+  if (by_proxy && packets.mesh) {
+    if (Status possible = CheckProxyBeside(*packets.mesh, packets); !possible.ok()) return possible;
+  }
+  if (by_proxy || !fault.containers.empty()) return packets;
+  const auto links = FindNodeLinks(network);
+  if (!links.ok()) return links.status();
+  packets.links = links->uplinks;
+  packets.answers = is_dns;
+  // The addresses and ports of an overlay network are only visible before encapsulation.
+  if (!packets.peer.empty() || packets.port != 0 || packets.reset) {
+    packets.links.insert(packets.links.end(), links->tunnels.begin(), links->tunnels.end());
+  }
+  return packets;
 }
 
 // The program that makes the rules; "": nf_tables does.
@@ -48,22 +81,15 @@ class HitNetworks : public HostFault {
   HitNetworks(NodeFault fault, std::string name) : fault_(std::move(fault)), name_(std::move(name)) {}
 
   Status Add(const IptablesPlace& place, UndoRecord& record) {
-    const bool by_iptables = !place.program.empty();
-    if (by_iptables && means() == Means::kProxy) return NeedsNfTables();
-    PacketFault packets = PacketsOf(fault_);
-    if (by_iptables || means() != Means::kPacketRules) {
-      auto helper = (means() == Means::kProxy ? StartStreamProxy : StartPacketQueue)(place.network, fault_);
-      if (!helper.ok()) return helper.status();
-      (means() == Means::kProxy ? packets.redirect : packets.queue) = helper->number();
-      helpers_.push_back(std::move(*helper));
-    } else {
-      packets.share = fault_.probability == 0 ? 1 : fault_.probability;
-      packets.bytes_a_second = fault_.size;
+    auto packets = PacketsOf(fault_, place.network);
+    if (!packets.ok()) return packets.status();
+    if (!place.program.empty() && fault_.kind == NodeFaultKind::kBandwidth && packets->direction == Direction::kBoth) {
+      // Each direction has the whole rate, and so its own queue.
+      packets->direction = Direction::kIn;
+      if (Status added = Hit(place, *packets, record); !added.ok()) return added;
+      packets->direction = Direction::kOut;
     }
-    if (by_iptables) return AddIptablesRules(place, name_, packets, record);
-    auto made = PacketRules::Make(place.network, name_, packets);
-    if (made.ok()) rules_.push_back(std::move(*made));
-    return made.status();
+    return Hit(place, *packets, record);
   }
 
   Status Renew() override {
@@ -86,6 +112,24 @@ class HitNetworks : public HostFault {
 
  private:
   Means means() const { return InfoOf(fault_.kind).mechanism.means; }
+
+  Status Hit(const IptablesPlace& place, PacketFault packets, UndoRecord& record) {
+    const bool by_iptables = !place.program.empty();
+    if (by_iptables && means() == Means::kProxy) return NeedsNfTables();
+    if (by_iptables || means() != Means::kPacketRules) {
+      auto helper = (means() == Means::kProxy ? StartStreamProxy : StartPacketQueue)(place.network, fault_);
+      if (!helper.ok()) return helper.status();
+      (means() == Means::kProxy ? packets.redirect : packets.queue) = helper->number();
+      helpers_.push_back(std::move(*helper));
+    } else {
+      packets.share = fault_.probability == 0 ? 1 : fault_.probability;
+      packets.bytes_a_second = fault_.size;
+    }
+    if (by_iptables) return AddIptablesRules(place, name_, packets, record);
+    auto made = PacketRules::Make(place.network, name_, packets);
+    if (made.ok()) rules_.push_back(std::move(*made));
+    return made.status();
+  }
 
   const NodeFault fault_;
   const std::string name_;

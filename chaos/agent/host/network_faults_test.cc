@@ -2,12 +2,15 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/fsuid.h>
 #include <unistd.h>
 
 #include <filesystem>
 
 #include "chaos/agent/host/helper_process.h"
+#include "chaos/agent/host/packet_selection.h"
 #include "reference/addons/dns/message.h"
+#include "reference/base/strings.h"
 #include "reference/proxy/kernel/command.h"
 #include "reference/proxy/kernel/test_network.h"
 
@@ -45,12 +48,24 @@ class NetworkFaultsTest : public testing::Test {
     std::filesystem::remove_all(journal_);
   }
 
-  void Begin(const char* pod, const NodeFault& fault) {
+  std::string PathOf(const std::string& where) const {
+    return where.starts_with("node-") ? network_->PathOf(where.back() - '0') : network_->PathOfPod(where);
+  }
+  void Execute(const std::string& where, const std::string& command) const {
+    const std::vector<std::string_view> words = Split(command, ' ');
+    const auto done = proxy::RunCommandNow(PathOf(where), {words.begin(), words.end()}, "");
+    CHECK(done.ok()) << command << ": " << done.status().message();
+  }
+  Status TryToBegin(const char* where, const NodeFault& fault) {
     End();
     record_.emplace(*UndoRecord::Open(journal_, "test"));
-    auto begun = HitPackets(fault, {.network = network_->PathOfPod(pod), .iptables = iptables_}, "test", *record_);
-    CHECK(begun.ok()) << begun.status().message();
-    fault_ = std::move(*begun);
+    auto begun = HitPackets(fault, {.network = PathOf(where), .iptables = iptables_}, "test", *record_);
+    if (begun.ok()) fault_ = std::move(*begun);
+    return begun.status();
+  }
+  void Begin(const char* where, const NodeFault& fault) {
+    const Status begun = TryToBegin(where, fault);
+    CHECK(begun.ok()) << begun.message();
   }
   void End() {
     fault_.reset();
@@ -62,9 +77,10 @@ class NetworkFaultsTest : public testing::Test {
     return fault_->Effect();
   }
 
-  Fd Dial(uint16_t port, int type = SOCK_STREAM) {
+  Fd Dial(uint16_t port, int type = SOCK_STREAM) { return Dial(kCustomer, kShop, port, type); }
+  Fd Dial(const char* from, const char* to, uint16_t port, int type = SOCK_STREAM) {
     std::string error;
-    Fd dialled = network_->Dial(kCustomer, kShop, port, error, type);
+    Fd dialled = network_->Dial(from, to, port, error, type);
     EXPECT_EQ(error, "");
     return dialled;
   }
@@ -161,6 +177,102 @@ TEST_P(PacketFaultsTest, DelayDuplicateOrCorrupt) {
   EXPECT_EQ(Receive(server_), "intact");
 }
 
+TEST_P(PacketFaultsTest, LosePacketsWithoutAnErrorForTheirSender) {
+  const int on = 1;
+  ASSERT_EQ(setsockopt(client_.get(), IPPROTO_IP, IP_RECVERR, &on, sizeof on), 0);  // reports local drops, too
+  const std::string datagram(1000, 'x');
+  for (const NodeFault& fault : {NodeFault{.kind = kPartition}, NodeFault{.kind = kLoss, .probability = 0.9},
+                                 NodeFault{.kind = kBandwidth, .size = 1000}}) {
+    Begin(kCustomer, fault);
+    for (int i = 0; i < 20; ++i) ASSERT_EQ(send(client_.get(), datagram.data(), datagram.size(), 0), 1000) << errno;
+    EXPECT_THAT(AwaitEffect(), HasSubstr("hit"));
+    int arrived = 0;
+    while (Receive(server_, MSG_DONTWAIT) == datagram) ++arrived;
+    EXPECT_LT(arrived, 15);
+  }
+}
+
+TEST_P(PacketFaultsTest, SpareTheAgentBehindAServiceAddress) {
+  if (access(kLegacy, X_OK) != 0) GTEST_SKIP() << "needs " << kLegacy;
+  Execute("node-1", std::string(kLegacy) + " -t nat -A OUTPUT -p tcp -d 10.96.0.1 -j DNAT --to 10.244.2.2:80");
+  Execute("node-1", std::string(kLegacy) + " -t nat -A POSTROUTING -j MASQUERADE --random-fully");
+  for (const NodeFaultKind kind : {kPartition, kReset}) {
+    End();
+    ASSERT_EQ(setegid(kSparedGroup), 0);
+    const Fd watch = Dial("node-1", "10.96.0.1", 443);
+    const Fd server = network_->AcceptAt(kShop);
+    Begin("node-1", {.kind = kind});
+    Send(server, "an event");
+    EXPECT_EQ(Receive(watch), "an event");
+    EXPECT_THAT(network_->Connect("node-1", "10.96.0.1", 443), HasSubstr("10.244.2.2 saw"));
+    ASSERT_EQ(setegid(getgid()), 0);
+    EXPECT_EQ(network_->Connect("node-1", "10.96.0.1", 443), kind == kReset ? "Connection refused" : "no answer");
+  }
+}
+
+TEST_P(PacketFaultsTest, SpareTheTrafficInsideANode) {
+  network_->AddPod("10.244.2.3");
+  Begin("node-2", {.kind = kPartition});
+  EXPECT_THAT(network_->Connect("node-2", kShop, 80), HasSubstr("10.244.2.2 saw"));
+  EXPECT_EQ(network_->Connect("10.244.2.3", kShop, 80), "10.244.2.2 saw 10.244.2.3");
+  EXPECT_EQ(network_->Connect(kCustomer, kShop, 80), "no answer");
+}
+
+TEST_P(PacketFaultsTest, HitForwardedPacketsInTheirDirectionOnly) {
+  Begin("node-1", {.kind = kPartition, .direction = "in"});
+  Send("leaves");
+  EXPECT_EQ(Receive(server_), "leaves");
+  Begin("node-2", {.kind = kPartition, .direction = "out"});
+  Send("comes");
+  EXPECT_EQ(Receive(server_), "comes");
+  Begin("node-1", {.kind = kDelay, .port = 53, .amount = 10ms});
+  Resolve("shop.example.com");
+  EXPECT_EQ(fault_->Effect(), "hit 1 packet");
+}
+
+TEST_P(PacketFaultsTest, HitPacketsOfAnOverlayNetworkOnce) {
+  if (access("/sbin/ip", X_OK) != 0) GTEST_SKIP() << "needs iproute2";
+  for (const int node : {1, 2}) {
+    const std::string name = "node-" + std::to_string(node);
+    const std::string other = std::to_string(3 - node);
+    Execute(name, "/sbin/ip link add overlay up type vxlan id 1 dstport 4789 remote " +
+                      containers::ClusterNetwork::AddressOf(3 - node));
+    Execute(name, "/sbin/ip route add 10.244." + other + ".0/24 via 10.244." + other + ".1 dev overlay onlink");
+    const containers::NetworkVisit visit(PathOf(name));
+    ASSERT_TRUE(visit.status().ok() &&
+                containers::WriteSetting("/proc/sys/net/ipv4/conf/overlay/forwarding", "1").ok());
+  }
+  Resolve("shop.example.com");
+  for (const char* peer : {"", kShop}) {
+    Begin("node-1", {.kind = kDelay, .peer = peer, .amount = 1s});
+    const Duration start = SinceBoot();
+    Resolve("shop.example.com");
+    EXPECT_EQ((SinceBoot() - start) / 1s, 1) << peer;
+  }
+}
+
+TEST_P(PacketFaultsTest, HitTheDnsClientsOfANodeAndNotItsDnsServer) {
+  network_->AddPod("10.244.2.3");
+  Begin("node-2", {.kind = kWrongDns});
+  EXPECT_EQ(Resolve("shop.example.com").answers.size(), 1U);
+  client_ = Dial("10.244.2.3", kShop, 53, SOCK_DGRAM);
+  EXPECT_EQ(Resolve("shop.example.com").rcode, dns::Rcode::kNameError);
+}
+
+TEST_P(PacketFaultsTest, HitTheServerPortsOfANodeAlsoOnLoopback) {
+  network_->Serve("node-2", 80);
+  const std::string node = containers::ClusterNetwork::AddressOf(2);
+  Begin("node-2", {.kind = kReset, .ports = {80}});
+  EXPECT_EQ(network_->Connect("node-2", "127.0.0.1", 80), "Connection refused");
+  EXPECT_EQ(network_->Connect("node-1", node, 80), "Connection refused");
+  EXPECT_THAT(network_->Connect("node-2", kShop, 80), HasSubstr("10.244.2.2 saw"));
+  EXPECT_THAT(network_->Connect(kCustomer, kShop, 80), HasSubstr("10.244.2.2 saw"));
+  Begin("node-2", {.kind = kDelay, .amount = 10ms, .ports = {80}});
+  const Fd client = Dial("node-2", "127.0.0.1", 80);
+  EXPECT_EQ(fault_->Effect(), "hit 1 packet");
+  EXPECT_EQ(TryToBegin("node-2", {.kind = kReset, .port = 81, .ports = {80}}).code(), Code::kInvalidArgument);
+}
+
 TEST_F(NetworkFaultsTest, ReorderPackets) {
   Begin(kCustomer, {.kind = kReorder, .port = 53, .probability = 0.5, .amount = 100ms});
   const std::string sent = "abcdefghijklmnopqrstuvwxyz";
@@ -240,6 +352,96 @@ TEST_F(StreamFaultsTest, CutSliceOrCloseLate) {
     EXPECT_EQ(Ask("GET /"), kResponse);
     EXPECT_GE(SinceBoot() - start, 50ms);
   }
+}
+
+// The test plays a sidecar, to which NAT rules like Istio's redirect the connections of a pod.
+class MeshFaultsTest : public NetworkFaultsTest {
+ protected:
+  static constexpr uid_t kSidecarUser = 1337;
+
+  void SetUp() override {
+    if (access(kLegacy, X_OK) != 0) GTEST_SKIP() << "needs " << kLegacy;
+    NetworkFaultsTest::SetUp();
+  }
+  Fd SidecarSocket(const char* address, uint16_t port) const {
+    const containers::NetworkVisit visit(PathOf(pod_));
+    setfsuid(user_);
+    Fd made(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    setfsuid(0);
+    const timeval timeout{5, 0};
+    for (const int option : {SO_RCVTIMEO, SO_SNDTIMEO})
+      setsockopt(made.get(), SOL_SOCKET, option, &timeout, sizeof timeout);
+    const sockaddr_in own{AF_INET, htons(port), {inet_addr(address)}};
+    CHECK(bind(made.get(), reinterpret_cast<const sockaddr*>(&own), sizeof own) == 0);
+    CHECK(port == 0 || listen(made.get(), 8) == 0);
+    return made;
+  }
+  void AddSidecar(const char* pod, uid_t user = kSidecarUser) {
+    pod_ = pod;
+    user_ = user;
+    inbound_ = SidecarSocket("0.0.0.0", 15006);
+    outbound_ = SidecarSocket("0.0.0.0", 15001);
+    for (const char* rule :
+         {"PREROUTING -p tcp -j REDIRECT --to-ports 15006", "OUTPUT -s 127.0.0.6 -j RETURN",
+          "OUTPUT -p tcp -o lo ! -d 127.0.0.1 -m owner --uid-owner 1337 -j REDIRECT --to-ports 15006",
+          "OUTPUT -p tcp ! -o lo -m owner ! --uid-owner 1337 -j REDIRECT --to-ports 15001"}) {
+      Execute(pod, std::string(kLegacy) + " -t nat -A " + rule);
+    }
+  }
+  // Sends a request from the sidecar to the shop, and returns the response as the sidecar receives it.
+  std::string Forward(const char* source) {
+    const Fd upstream = SidecarSocket(source, 0);
+    const sockaddr_in shop{AF_INET, htons(80), {inet_addr(kShop)}};
+    EXPECT_EQ(connect(upstream.get(), reinterpret_cast<const sockaddr*>(&shop), sizeof shop), 0);
+    Send(upstream, "GET / HTTP/1.1\r\n\r\n");
+    const Fd application = network_->AcceptAt(kShop);
+    EXPECT_THAT(Receive(application), HasSubstr("GET /"));
+    Send(application, kResponse);
+    return Receive(upstream);
+  }
+
+  std::string pod_;
+  uid_t user_ = 0;
+  Fd inbound_;
+  Fd outbound_;
+};
+
+TEST_F(MeshFaultsTest, HitIncomingRequestsAfterTheSidecar) {
+  AddSidecar(kShop);
+  Begin(kShop, {.kind = kHttpRewrite, .port = 80, .status = 500});
+  const Fd client = Dial(80);
+  Send(client, "encrypted");
+  EXPECT_EQ(Receive(Fd(accept(inbound_.get(), nullptr, nullptr))), "encrypted");
+  EXPECT_THAT(Forward("127.0.0.6"), HasSubstr("500 Injected"));
+}
+
+TEST_F(MeshFaultsTest, HitOutgoingRequestsOnceBeforeTheSidecar) {
+  AddSidecar(kCustomer);
+  Begin(kCustomer, {.kind = kHttpRewrite, .port = 80, .direction = "out", .status = 500});
+  const Fd client = Dial(80);
+  Send(client, "GET / HTTP/1.1\r\n\r\n");
+  const Fd sidecar(accept(outbound_.get(), nullptr, nullptr));
+  EXPECT_THAT(Receive(sidecar), HasSubstr("GET /"));
+  EXPECT_EQ(Forward("0.0.0.0"), kResponse);
+  Send(sidecar, kResponse);
+  EXPECT_THAT(Receive(client), HasSubstr("500 Injected"));
+}
+
+TEST_F(MeshFaultsTest, SelectPacketsByThePortThatTheClientHasDialled) {
+  AddSidecar(kShop);
+  for (const char* iptables : {"", kLegacy}) {
+    iptables_ = iptables;
+    Begin(kShop, {.kind = kPartition, .port = 80});
+    Dial(81);
+    EXPECT_EQ(network_->Connect(kCustomer, kShop, 80), "no answer");
+  }
+}
+
+TEST_F(MeshFaultsTest, RefuseWhatTheSidecarHides) {
+  AddSidecar(kShop);
+  EXPECT_THAT(TryToBegin(kShop, {.kind = kHttpAbort, .peer = kCustomer, .port = 80}).message(), HasSubstr("hides"));
+  AddSidecar(kCustomer, 0);
+  EXPECT_THAT(TryToBegin(kCustomer, {.kind = kHttpAbort, .port = 80}).message(), HasSubstr("runs as root"));
 }
 
 }  // namespace

@@ -8,7 +8,6 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <functional>
 #include <queue>
@@ -52,7 +51,10 @@ int BindQueue(const Fd& socket, int queue, NodeFaultKind kind) {
   const bool whole = NeedsContent(kind);
   const nfqnl_msg_config_params content{htonl(whole ? kLargestPacket : 0),
                                         static_cast<uint8_t>(whole ? NFQNL_COPY_PACKET : NFQNL_COPY_META)};
-  const uint32_t flags = NFQA_CFG_F_FAIL_OPEN | NFQA_CFG_F_UID_GID | (whole ? 0 : NFQA_CFG_F_GSO);
+  using enum FaultKind;
+  // Packets that overflow the queue pass, unless the fault would drop them anyway.
+  const bool drops = kind == kPartition || kind == kDns || kind == kBandwidth;
+  const uint32_t flags = (drops ? 0 : NFQA_CFG_F_FAIL_OPEN) | NFQA_CFG_F_UID_GID | (whole ? 0 : NFQA_CFG_F_GSO);
   request.Put(NFQA_CFG_CMD, &bind, sizeof bind);
   request.Put(NFQA_CFG_PARAMS, &content, sizeof content);
   request.Put(NFQA_CFG_QUEUE_MAXLEN, htonl(kMostPackets));
@@ -124,7 +126,7 @@ class PacketQueue {
       const auto about = containers::NumberIn<nfqnl_msg_packet_hdr>(packet, NFQA_PACKET_HDR);
       const bool is_spared = ntohl(containers::NumberIn<uint32_t>(packet, NFQA_GID)) == kSparedGroup ||
                              (fault_.probability > 0 && !random_.Chance(fault_.probability));
-      if (is_spared || !Hit(about.packet_id, about.hook, containers::PartOf(packet, NFQA_PAYLOAD))) {
+      if (is_spared || !Hit(about.packet_id, containers::PartOf(packet, NFQA_PAYLOAD))) {
         Decide(about.packet_id, {});
       } else {
         link_.Count();
@@ -133,7 +135,7 @@ class PacketQueue {
   }
 
   // False: the fault leaves it alone, and nothing is decided.
-  bool Hit(uint32_t id, int hook, std::string_view packet) {
+  bool Hit(uint32_t id, std::string_view packet) {
     using enum NodeFaultKind;
     switch (fault_.kind) {
       case kDelay:
@@ -152,18 +154,17 @@ class PacketQueue {
         break;
       }
       default:
-        if (fault_.kind == kBandwidth && FitsRate(hook, packet.size())) return false;
+        if (fault_.kind == kBandwidth && FitsRate(packet.size())) return false;
         Decide(id, {.decision = NF_DROP});
     }
     return true;
   }
 
   // A tenth of a second's bytes may come at once.
-  bool FitsRate(int hook, size_t bytes) {
-    Duration& busy_until = busy_until_.at(static_cast<size_t>(hook));
+  bool FitsRate(size_t bytes) {
     const Duration now = SinceBoot();
-    if (busy_until > now + 100ms) return false;
-    busy_until = std::max(busy_until, now) + Duration(1s) * static_cast<int64_t>(bytes) / fault_.size;
+    if (busy_until_ > now + 100ms) return false;
+    busy_until_ = std::max(busy_until_, now) + Duration(1s) * static_cast<int64_t>(bytes) / fault_.size;
     return true;
   }
 
@@ -201,7 +202,7 @@ class PacketQueue {
   int queue_ = kFirstQueue;
   Random random_{1};
   std::priority_queue<Late, std::vector<Late>, std::greater<>> late_;
-  std::array<Duration, NF_INET_NUMHOOKS> busy_until_{};  // by hook: each direction has the whole rate
+  Duration busy_until_{};
 };
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include <cmath>
 #include <vector>
 
+#include "chaos/agent/host/socket_owners.h"
 #include "reference/containers/kernel/netlink_socket.h"
 #include "reference/containers/network/network_visit.h"
 #include "reference/proxy/nft_batch.h"
@@ -25,11 +26,18 @@ namespace {
 constexpr char kCounter[] = "hits";
 constexpr const char* kChains[] = {"prerouting", "input", "forward", "output"};  // by hook
 constexpr uint32_t kOf = 1'000'000;                                              // shares are drawn in such parts
+constexpr char kAgentChain[] = "agent";
+// The kernel discards packets for a queue that no process has bound, and reports success to their sender. A drop
+// verdict in the output hook would make the sender's system call fail with EPERM.
+constexpr int kUnboundQueue = 27499;
 
+// All rules of one direction share a rate.
+const char* LimitOf(bool leaves) { return leaves ? "rate-out" : "rate-in"; }
+std::string NumberBytes(uint32_t number) { return NftKey().Number(number).bytes(); }
 std::string PortBytes(int port) { return NftKey().Port(static_cast<uint16_t>(port)).bytes().substr(0, 2); }
 
 // Some kernels have only the iptables way.
-enum class QueueBy : unsigned char { kExpression, kIptablesTarget };
+enum class QueueBy : unsigned char { kExpression, kIptablesTarget, kNothing };
 
 // One rule, expression by expression. It uses a register, which holds up to 16 bytes.
 class Rule {
@@ -61,6 +69,30 @@ class Rule {
     if (!mask.empty()) Mask(mask);
     return Is(NFT_CMP_EQ, value);
   }
+  Rule& Matches(const PacketMatch& match) {
+    constexpr uint32_t kTcpFlags = 13;
+    constexpr uint32_t kTransport = NFT_PAYLOAD_TRANSPORT_HEADER;
+    if (!match.in_link.empty()) MetaIs(NFT_META_IIFNAME, match.in_link + '\0');
+    if (!match.out_link.empty()) MetaIs(NFT_META_OIFNAME, match.out_link + '\0');
+    if (match.protocol != kAnyProtocol) MetaIs(NFT_META_L4PROTO, std::string(1, match.protocol));
+    if (match.source_port != 0) PayloadIs(kTransport, 0, PortBytes(match.source_port));
+    if (match.destination_port != 0) PayloadIs(kTransport, 2, PortBytes(match.destination_port));
+    if (match.client_port != 0) LoadConntrack(NFT_CT_PROTO_SRC).Is(NFT_CMP_EQ, PortBytes(match.client_port));
+    if (match.server_port != 0) LoadConntrack(NFT_CT_PROTO_DST).Is(NFT_CMP_EQ, PortBytes(match.server_port));
+    if (match.icmp_type != 0) PayloadIs(kTransport, 0, std::string(1, static_cast<char>(match.icmp_type)));
+    if (match.is_reset) PayloadIs(kTransport, kTcpFlags, "\x04", "\x04");
+    if (match.mark != 0) MetaIs(NFT_META_MARK, NumberBytes(match.mark));
+    if (!match.of_agent) return *this;
+    LoadConntrack(NFT_CT_MARK).Mask(NumberBytes(kAgentConnection));
+    return Is(NFT_CMP_EQ, NumberBytes(kAgentConnection));
+  }
+  void MarkAsAgentConnection() {
+    LoadConntrack(NFT_CT_MARK).Mask(NumberBytes(~kAgentConnection), NumberBytes(kAgentConnection));
+    Open("ct");
+    batch_.Number(NFTA_CT_KEY, NFT_CT_MARK);
+    batch_.Number(NFTA_CT_SREG, NFT_REG_1);
+    Close();
+  }
   Rule& OneIn(double share) {
     if (share >= 1) return *this;
     Open("numgen");
@@ -78,22 +110,10 @@ class Rule {
     Close();
     return Is(NFT_CMP_LT, NftKey().Address(static_cast<uint32_t>(std::lround(share * kOf))).bytes());
   }
-  // A tenth of a second's bytes may come at once.
-  Rule& Exceeds(int64_t bytes_a_second) {
-    if (bytes_a_second == 0) return *this;
-    Open("limit");
-    batch_.LongNumber(NFTA_LIMIT_RATE, static_cast<uint64_t>(bytes_a_second));
-    batch_.LongNumber(NFTA_LIMIT_UNIT, 1);
-    batch_.Number(NFTA_LIMIT_BURST, static_cast<uint32_t>(std::max<int64_t>(bytes_a_second / 10, 3000)));
-    batch_.Number(NFTA_LIMIT_TYPE, NFT_LIMIT_PKT_BYTES);
-    batch_.Number(NFTA_LIMIT_FLAGS, NFT_LIMIT_F_INV);
-    Close();
-    return *this;
-  }
-  Rule& Count() {
+  Rule& Apply(uint32_t object_type, const char* name) {
     Open("objref");
-    batch_.Number(NFTA_OBJREF_IMM_TYPE, NFT_OBJECT_COUNTER);
-    batch_.Text(NFTA_OBJREF_IMM_NAME, kCounter);
+    batch_.Number(NFTA_OBJREF_IMM_TYPE, object_type);
+    batch_.Text(NFTA_OBJREF_IMM_NAME, name);
     Close();
     return *this;
   }
@@ -102,16 +122,17 @@ class Rule {
     batch_.Number(NFTA_REJECT_TYPE, NFT_REJECT_TCP_RST);
     Close();
   }
-  // Packets pass while nobody has the queue.
+  // Packets pass while nobody has the queue, except for kUnboundQueue.
   void HandTo(int queue, QueueBy by) {
     const auto number = static_cast<uint16_t>(queue);
+    const uint16_t flags = queue == kUnboundQueue ? 0 : NFQ_FLAG_BYPASS;
     if (by == QueueBy::kExpression) {
       Open("queue");
       batch_.Bytes(NFTA_QUEUE_NUM, NftKey().Port(number).bytes().substr(0, 2));
       batch_.Bytes(NFTA_QUEUE_TOTAL, NftKey().Port(1).bytes().substr(0, 2));
-      batch_.Bytes(NFTA_QUEUE_FLAGS, NftKey().Port(NFT_QUEUE_FLAG_BYPASS).bytes().substr(0, 2));
+      batch_.Bytes(NFTA_QUEUE_FLAGS, NftKey().Port(flags).bytes().substr(0, 2));
     } else {
-      const uint16_t target[] = {number, 1, NFQ_FLAG_BYPASS, 0};  // xt_NFQ_info_v3, and what fills it up
+      const uint16_t target[] = {number, 1, flags, 0};  // xt_NFQ_info_v3, and what fills it up
       Open("target");
       batch_.Text(NFTA_TARGET_NAME, "NFQUEUE");
       batch_.Number(NFTA_TARGET_REV, 3);
@@ -154,13 +175,22 @@ class Rule {
     Close();
     return *this;
   }
-  void Mask(const std::string& mask) {
+  Rule& LoadConntrack(uint32_t key) {
+    Open("ct");
+    batch_.Number(NFTA_CT_KEY, key);
+    batch_.Number(NFTA_CT_DREG, NFT_REG_1);
+    if (key != NFT_CT_MARK) batch_.Bytes(NFTA_CT_DIRECTION, std::string(1, '\0'));  // IP_CT_DIR_ORIGINAL
+    Close();
+    return *this;
+  }
+  void Mask(const std::string& mask, std::string flipped = "") {
+    flipped.resize(mask.size());
     Open("bitwise");
     batch_.Number(NFTA_BITWISE_SREG, NFT_REG_1);
     batch_.Number(NFTA_BITWISE_DREG, NFT_REG_1);
     batch_.Number(NFTA_BITWISE_LEN, static_cast<uint32_t>(mask.size()));
     Data(NFTA_BITWISE_MASK, mask);
-    Data(NFTA_BITWISE_XOR, std::string(mask.size(), '\0'));
+    Data(NFTA_BITWISE_XOR, flipped);
     Close();
   }
   void Decide(uint32_t verdict) {  // NF_DROP, NF_ACCEPT
@@ -177,10 +207,11 @@ class Rule {
   NftBatch& batch_;
 };
 
-void MakeChain(NftBatch& batch, const std::string& table, const char* type, uint32_t hook, int priority) {
+void MakeChain(NftBatch& batch, const std::string& table, const char* name, const char* type, uint32_t hook,
+               int priority) {
   batch.Begin(NFT_MSG_NEWCHAIN, NLM_F_CREATE);
   batch.Text(NFTA_CHAIN_TABLE, table);
-  batch.Text(NFTA_CHAIN_NAME, kChains[hook]);
+  batch.Text(NFTA_CHAIN_NAME, name);
   batch.Text(NFTA_CHAIN_TYPE, type);
   batch.Open(NFTA_CHAIN_HOOK);
   batch.Number(NFTA_HOOK_HOOKNUM, hook);
@@ -188,90 +219,130 @@ void MakeChain(NftBatch& batch, const std::string& table, const char* type, uint
   batch.Close();
 }
 
-// What programs of one network say to each other there goes on, and what the agent and its faults say.
-void SpareOthers(NftBatch& batch, const std::string& table, uint32_t hook, const PacketFault& fault) {
-  const char* chain = kChains[hook];
-  const bool leaves = hook >= static_cast<uint32_t>(Hook::kForward);
-  Rule(batch, table, chain).MetaIs(leaves ? NFT_META_OIF : NFT_META_IIF, NftKey().Number(1).bytes()).Accept();
-  if (fault.queue != 0 || fault.redirect != 0) {
-    Rule(batch, table, chain).MetaIs(NFT_META_MARK, NftKey().Number(kOwnMark).bytes()).Accept();
-  }
-  if (fault.reset) {
-    constexpr uint32_t kFlags = 13;
-    const std::string reset = "\x04";
-    Rule(batch, table, chain)
-        .MetaIs(NFT_META_L4PROTO, std::string(1, kTcp))
-        .PayloadIs(NFT_PAYLOAD_TRANSPORT_HEADER, kFlags, reset, reset)
-        .Accept();
-  }
-  if (!fault.of_a_node || hook == static_cast<uint32_t>(Hook::kForward)) return;
-  Rule(batch, table, chain).MetaIs(NFT_META_SKGID, NftKey().Number(kSparedGroup).bytes()).Accept();
-}
-
 using Peers = std::vector<Peer>;
 
-void Select(Rule& rule, const PacketFault& fault, const Peer& peer, const PacketWay& way) {
-  if (way.protocol != kAnyProtocol) rule.MetaIs(NFT_META_L4PROTO, std::string(1, way.protocol));
-  if (fault.port != 0) rule.PayloadIs(NFT_PAYLOAD_TRANSPORT_HEADER, way.source_port ? 0 : 2, PortBytes(fault.port));
+void Select(Rule& rule, const PacketFault& fault, const Peer& peer, const PacketMatch& match) {
+  rule.Matches(match);
   if (!fault.peer.empty()) {
     rule.MetaIs(NFT_META_NFPROTO, std::string(1, peer.is_v6() ? 10 : 2));
     const uint32_t source = peer.is_v6() ? 8 : 12;
     const uint32_t destination = source + static_cast<uint32_t>(peer.address.size());
-    rule.PayloadIs(NFT_PAYLOAD_NETWORK_HEADER, way.from_peer ? source : destination, peer.address, peer.mask);
+    rule.PayloadIs(NFT_PAYLOAD_NETWORK_HEADER, match.leaves ? destination : source, peer.address, peer.mask);
   }
-  rule.OneIn(fault.share).Exceeds(fault.bytes_a_second).Count();
+  rule.OneIn(fault.share);
+  if (fault.bytes_a_second != 0) rule.Apply(NFT_OBJECT_LIMIT, LimitOf(match.leaves));
+  rule.Apply(NFT_OBJECT_COUNTER, kCounter);
 }
 
-void Filter(NftBatch& batch, const std::string& table, Hook hook, const PacketFault& fault, const Peers& peers,
-            QueueBy by) {
-  const std::vector<PacketWay> ways = WaysAt(hook, fault);
-  if (ways.empty()) return;
-  const auto number = static_cast<uint32_t>(hook);
-  MakeChain(batch, table, "filter", number, 0);  // after a Service's address has become an endpoint's
-  SpareOthers(batch, table, number, fault);
-  for (const Peer& peer : peers) {
-    for (const PacketWay& way : ways) {
-      Rule rule(batch, table, kChains[number]);
-      Select(rule, fault, peer, way);
-      if (fault.queue != 0) {
-        rule.HandTo(fault.queue, by);
-      } else {
-        fault.reset ? rule.Reset() : rule.Drop();
+void Act(Rule& rule, Hook hook, const PacketFault& fault, QueueBy by) {
+  if (fault.queue != 0) return rule.HandTo(fault.queue, by);
+  if (fault.reset) return rule.Reset();
+  if (hook == Hook::kOutput && by != QueueBy::kNothing) return rule.HandTo(kUnboundQueue, by);
+  rule.Drop();
+}
+
+std::string Filters(const std::string& table, const PacketFault& fault, const Peers& peers,
+                    const std::vector<PacketMatch>& agent, QueueBy by) {
+  NftBatch batch(NftBatch::kBothVersions);
+  for (const Hook hook : {Hook::kInput, Hook::kForward, Hook::kOutput}) {
+    const std::vector<PacketMatch> selected = SelectedAt(hook, fault);
+    if (selected.empty()) continue;
+    const auto number = static_cast<uint32_t>(hook);
+    const char* chain = kChains[number];
+    MakeChain(batch, table, chain, "filter", number, 0);  // after a Service's address has become an endpoint's
+    std::vector<PacketMatch> spared = SparedAt(hook, fault);
+    if (hook != Hook::kForward) spared.insert(spared.end(), agent.begin(), agent.end());
+    for (const PacketMatch& match : spared) Rule(batch, table, chain).Matches(match).Accept();
+    for (const Peer& peer : peers) {
+      for (const PacketMatch& match : selected) {
+        Rule rule(batch, table, chain);
+        Select(rule, fault, peer, match);
+        Act(rule, hook, fault, by);
       }
     }
   }
+  return batch.Finish();
 }
 
-void Redirect(NftBatch& batch, const std::string& table, const PacketFault& fault, const Peers& peers) {
-  constexpr int kBeforeOtherNat = -101;
-  const bool comes = fault.direction != Direction::kOut;
-  const uint32_t hook = comes ? 0 : static_cast<uint32_t>(Hook::kOutput);
-  MakeChain(batch, table, "nat", hook, kBeforeOtherNat);
-  SpareOthers(batch, table, hook, fault);
+// The first NAT rule that matches a connection wins. The order puts the proxy between the application and a sidecar,
+// where the traffic is not encrypted, and where the mesh has authorized it or still will.
+std::string Redirects(const std::string& table, const PacketFault& fault, const Peers& peers) {
+  constexpr int kOtherNat = -100;
+  constexpr auto kOutputHook = static_cast<uint32_t>(Hook::kOutput);
+  const char* output = kChains[kOutputHook];
+  const bool leaves = fault.direction == Direction::kOut;
+  const uint32_t hook = leaves ? kOutputHook : 0;
+  const PacketMatch to_port = {.leaves = leaves, .protocol = kTcp, .destination_port = fault.port};
+  NftBatch batch(NftBatch::kBothVersions);
+  MakeChain(batch, table, kChains[hook], "nat", hook, leaves ? kOtherNat - 1 : kOtherNat + 1);
+  if (leaves) {
+    Rule(batch, table, output).Matches({.out_link = "lo"}).Accept();
+    Rule(batch, table, output).Matches({.mark = kOwnMark}).Accept();
+    if (fault.mesh) Rule(batch, table, output).MetaIs(NFT_META_SKUID, NumberBytes(fault.mesh->user)).Accept();
+  } else {
+    Rule(batch, table, kChains[hook]).Matches({.in_link = "lo"}).Accept();
+  }
+  if (!leaves && fault.mesh) {
+    MakeChain(batch, table, output, "nat", kOutputHook, kOtherNat + 1);
+    Rule(batch, table, output)
+        .Matches({.out_link = "lo"})
+        .MetaIs(NFT_META_SKUID, NumberBytes(fault.mesh->user))
+        .Matches(to_port)
+        .RedirectTo(fault.redirect);
+  }
   for (const Peer& peer : peers) {
     Rule rule(batch, table, kChains[hook]);
-    Select(rule, fault, peer, {kTcp, comes, false});
+    Select(rule, fault, peer, to_port);
     rule.RedirectTo(fault.redirect);
   }
+  return batch.Finish();
 }
 
-std::string TableOf(const std::string& name, const PacketFault& fault, const Peers& peers, QueueBy by) {
+void OpenObject(NftBatch& batch, const std::string& table, uint32_t type, const char* name) {
+  batch.Begin(NFT_MSG_NEWOBJ, NLM_F_CREATE);
+  batch.Text(NFTA_OBJ_TABLE, table);
+  batch.Text(NFTA_OBJ_NAME, name);
+  batch.Number(NFTA_OBJ_TYPE, type);
+  batch.Open(NFTA_OBJ_DATA);
+}
+
+// A tenth of a second's bytes may come at once.
+void MakeLimit(NftBatch& batch, const std::string& table, const char* name, int64_t bytes_a_second) {
+  OpenObject(batch, table, NFT_OBJECT_LIMIT, name);
+  batch.LongNumber(NFTA_LIMIT_RATE, static_cast<uint64_t>(bytes_a_second));
+  batch.LongNumber(NFTA_LIMIT_UNIT, 1);
+  batch.Number(NFTA_LIMIT_BURST, static_cast<uint32_t>(std::max<int64_t>(bytes_a_second / 10, 3000)));
+  batch.Number(NFTA_LIMIT_TYPE, NFT_LIMIT_PKT_BYTES);
+  batch.Number(NFTA_LIMIT_FLAGS, NFT_LIMIT_F_INV);
+  batch.Close();
+}
+
+// The table, without the rules that hit packets.
+std::string TableOf(const std::string& name, const PacketFault& fault) {
   NftBatch batch(NftBatch::kBothVersions);
   batch.Begin(NFT_MSG_NEWTABLE, NLM_F_CREATE | NLM_F_EXCL);
   batch.Text(NFTA_TABLE_NAME, name);
   batch.Number(NFTA_TABLE_FLAGS, NFT_TABLE_F_OWNER);
-  batch.Begin(NFT_MSG_NEWOBJ, NLM_F_CREATE);
-  batch.Text(NFTA_OBJ_TABLE, name);
-  batch.Text(NFTA_OBJ_NAME, kCounter);
-  batch.Number(NFTA_OBJ_TYPE, NFT_OBJECT_COUNTER);
-  batch.Open(NFTA_OBJ_DATA);
+  OpenObject(batch, name, NFT_OBJECT_COUNTER, kCounter);
   batch.Close();
-  if (fault.redirect != 0) {
-    Redirect(batch, name, fault, peers);
-  } else {
-    for (const Hook hook : {Hook::kInput, Hook::kForward, Hook::kOutput}) Filter(batch, name, hook, fault, peers, by);
+  if (fault.bytes_a_second != 0) {
+    for (const bool leaves : {false, true}) MakeLimit(batch, name, LimitOf(leaves), fault.bytes_a_second);
+  }
+  if (fault.of_a_node()) {
+    MakeChain(batch, name, kAgentChain, "filter", static_cast<uint32_t>(Hook::kOutput), -1);
+    Rule(batch, name, kAgentChain).MetaIs(NFT_META_SKGID, NumberBytes(kSparedGroup)).MarkAsAgentConnection();
   }
   return batch.Finish();
+}
+
+Status AddFilters(proxy::NftSocket& socket, const std::string& network, const std::string& table,
+                  const PacketFault& fault, const Peers& peers) {
+  // The table marks a connection when the agent sends on it, which it never does on a watch that is open already.
+  const auto agent = fault.of_a_node() ? AgentConnections(network) : std::vector<PacketMatch>();
+  Status added = socket.Send(Filters(table, fault, peers, agent, QueueBy::kExpression));
+  if (!added.ok()) added = socket.Send(Filters(table, fault, peers, agent, QueueBy::kIptablesTarget));
+  if (!added.ok() && fault.queue == 0) added = socket.Send(Filters(table, fault, peers, agent, QueueBy::kNothing));
+  return added;
 }
 
 }  // namespace
@@ -281,9 +352,10 @@ Result<PacketRules> PacketRules::Make(const std::string& network, const std::str
   if (!peers.ok()) return peers.status();
   auto socket = proxy::NftSocket::Open(network);
   if (!socket.ok()) return socket.status();
-  Status made = socket->Send(TableOf(name, fault, *peers, QueueBy::kExpression));
-  if (!made.ok() && fault.queue != 0) made = socket->Send(TableOf(name, fault, *peers, QueueBy::kIptablesTarget));
-  if (!made.ok()) return made;
+  if (Status made = socket->Send(TableOf(name, fault)); !made.ok()) return made;
+  const Status added = fault.redirect != 0 ? socket->Send(Redirects(name, fault, *peers))
+                                           : AddFilters(*socket, network, name, fault, *peers);
+  if (!added.ok()) return added;
   return PacketRules(network, name, std::move(*socket));
 }
 

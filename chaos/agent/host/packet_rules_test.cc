@@ -58,13 +58,13 @@ TEST_F(PacketRulesTest, SpareOtherPeersAndPorts) {
 }
 
 TEST_F(PacketRulesTest, HitWhatANodePassesOn) {
-  const PacketRules rules = Hit(network_->PathOf(1), {.peer = kServer, .reset = true, .of_a_node = true});
+  const PacketRules rules = Hit(network_->PathOf(1), {.peer = kServer, .reset = true, .links = {"uplink"}});
   EXPECT_EQ(network_->Connect(kClient, kServer, 80), kRefused);
   EXPECT_EQ(network_->Connect(kClient, kOther, 80), "10.244.2.3 saw 10.244.1.2");
 }
 
 TEST_F(PacketRulesTest, SpareTheAgentOfANode) {
-  const PacketRules rules = Hit(network_->PathOfPod(kClient), {.reset = true, .of_a_node = true});
+  const PacketRules rules = Hit(network_->PathOfPod(kClient), {.reset = true, .links = {"eth0"}});
   EXPECT_EQ(network_->Connect(kClient, kServer, 80), kRefused);
   setfsgid(kSparedGroup);
   const std::string connected = network_->Connect(kClient, kServer, 80);

@@ -3,10 +3,58 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "reference/base/strings.h"
 
 namespace kp::chaos {
+namespace {
+
+constexpr int kEtcdPeerPort = 2380;
+// Router and neighbour solicitations and advertisements. Like ARP, they pass, because the agent needs them.
+constexpr int kNeighbourDiscovery[] = {133, 134, 135, 136};
+
+PacketMatch WithLocalPort(PacketMatch match, int port) {
+  (match.leaves ? match.source_port : match.destination_port) = port;
+  return match;
+}
+
+PacketMatch WithRemotePort(PacketMatch match, int port) {
+  (match.leaves ? match.destination_port : match.source_port) = port;
+  return match;
+}
+
+std::vector<PacketMatch> ByServerPorts(PacketMatch match, const PacketFault& fault) {
+  match.protocol = kTcp;
+  std::vector<PacketMatch> matches;
+  for (const int port : fault.ports) {
+    if (fault.port != 0 && fault.port != port) continue;
+    matches.push_back(WithLocalPort(match, port));
+    // A member of etcd is also a client of the other members.
+    if (port == kEtcdPeerPort) matches.push_back(WithRemotePort(match, port));
+  }
+  return matches;
+}
+
+std::vector<PacketMatch> ByPort(PacketMatch match, const PacketFault& fault) {
+  if (!fault.ports.empty()) return ByServerPorts(match, fault);
+  if (fault.reset) match.protocol = kTcp;
+  if (fault.port == 0) return {match};
+  std::vector<PacketMatch> matches;
+  for (const char protocol : fault.reset ? std::vector{kTcp} : std::vector{kTcp, kUdp}) {
+    match.protocol = protocol;
+    matches.push_back(WithRemotePort(match, fault.port));
+    if (!fault.answers) matches.push_back(WithLocalPort(match, fault.port));
+  }
+  if (fault.mesh) {
+    match.protocol = kTcp;
+    match.server_port = fault.port;
+    matches.push_back(WithLocalPort(match, fault.mesh->inbound_port));
+  }
+  return matches;
+}
+
+}  // namespace
 
 Result<Peer> ParsePeer(const std::string& text) {
   if (text.empty()) return Peer();
@@ -40,21 +88,34 @@ Result<std::vector<Peer>> ParsePeers(const std::string& list) {
   return peers;
 }
 
-std::vector<PacketWay> WaysAt(Hook hook, const PacketFault& fault) {
+std::vector<PacketMatch> SelectedAt(Hook hook, const PacketFault& fault) {
+  const bool of_whole_node = fault.of_a_node() && fault.ports.empty();
+  if (hook == Hook::kForward && !of_whole_node) return {};
   const bool comes = hook != Hook::kOutput && fault.direction != Direction::kOut;
-  const bool leaves = hook != Hook::kInput && fault.direction != Direction::kIn;
-  if ((hook == Hook::kForward && !fault.of_a_node) || (!comes && !leaves)) return {};
-  std::vector<char> protocols = {fault.reset ? kTcp : kAnyProtocol};
-  if (fault.port != 0 && !fault.reset) protocols = {kTcp, kUdp};
-  std::vector<PacketWay> ways;
-  for (const char protocol : protocols) {
-    for (const bool from_peer : {true, false}) {
-      if (fault.peer.empty() ? from_peer : !(from_peer ? comes : leaves)) continue;
-      if (fault.port != 0) ways.push_back({protocol, from_peer, true});
-      ways.push_back({protocol, from_peer, false});
-    }
+  const bool leaves = hook != Hook::kInput && fault.direction != Direction::kIn && !fault.answers;
+  std::vector<PacketMatch> matches;
+  const auto add = [&](const PacketMatch& way) { std::ranges::move(ByPort(way, fault), std::back_inserter(matches)); };
+  for (const std::string& link : of_whole_node && !fault.answers ? fault.links : std::vector<std::string>(1)) {
+    if (comes) add({.in_link = link});
+    if (leaves) add({.leaves = true, .out_link = link});
   }
-  return ways;
+  return matches;
+}
+
+std::vector<PacketMatch> SparedAt(Hook hook, const PacketFault& fault) {
+  std::vector<PacketMatch> spared;
+  if (fault.ports.empty() && hook == Hook::kInput) spared.push_back({.in_link = "lo"});
+  if (fault.ports.empty() && hook == Hook::kOutput) spared.push_back({.out_link = "lo"});
+  if (fault.queue != 0) spared.push_back({.mark = kOwnMark});
+  if (fault.reset) spared.push_back({.protocol = kTcp, .is_reset = true});
+  if (fault.of_a_node() && hook != Hook::kForward) {
+    spared.push_back({.of_agent = true});
+    for (const int type : kNeighbourDiscovery) spared.push_back({.protocol = kIcmpV6, .icmp_type = type});
+  }
+  if (fault.answers && hook == Hook::kForward) {
+    for (const std::string& link : fault.links) spared.push_back({.out_link = link});
+  }
+  return spared;
 }
 
 }  // namespace kp::chaos

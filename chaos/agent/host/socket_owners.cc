@@ -1,0 +1,95 @@
+#include "chaos/agent/host/socket_owners.h"
+
+#include <netinet/tcp.h>
+#include <sys/stat.h>
+
+#include <charconv>
+#include <map>
+#include <set>
+
+#include "reference/base/strings.h"
+#include "reference/containers/kernel/files.h"
+#include "reference/containers/network/network_visit.h"
+
+namespace kp::chaos {
+namespace {
+
+constexpr std::pair<int, int> kInboundAndOutboundPorts[] = {{15006, 15001}, {4143, 4140}};
+
+struct TcpSocket {
+  int local_port;
+  int remote_port;
+  bool listens;
+  uint32_t user;
+  uint64_t inode;
+};
+
+// Parses "0A", or the port of "0100007F:1F90".
+int LastHexNumber(std::string_view text) {
+  text.remove_prefix(text.find(':') + 1);
+  int number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number, 16);
+  return number;
+}
+
+std::vector<TcpSocket> TcpSocketsIn(const std::string& network) {
+  const containers::NetworkVisit visit(network);
+  if (!visit.status().ok()) return {};
+  std::vector<TcpSocket> sockets;
+  for (const char* path : {"/proc/thread-self/net/tcp", "/proc/thread-self/net/tcp6"}) {
+    const auto table = containers::ReadFile(path);
+    if (!table.ok()) continue;
+    for (const std::string_view line : Split(*table, '\n')) {
+      std::vector<std::string_view> columns = Split(line, ' ');
+      std::erase(columns, "");
+      if (columns.size() < 10 || columns[0] == "sl") continue;
+      sockets.push_back({.local_port = LastHexNumber(columns[1]),
+                         .remote_port = LastHexNumber(columns[2]),
+                         .listens = LastHexNumber(columns[3]) == TCP_LISTEN,
+                         .user = static_cast<uint32_t>(ParseInt(columns[7]).value_or(0)),
+                         .inode = static_cast<uint64_t>(ParseInt(columns[9]).value_or(0))});
+    }
+  }
+  return sockets;
+}
+
+std::set<uint64_t> SparedSocketInodes() {
+  std::set<uint64_t> inodes;
+  for (const std::string& pid : containers::NamesIn("/proc")) {
+    struct stat file {};
+    const std::string process = "/proc/" + pid;
+    if (stat(process.c_str(), &file) != 0 || file.st_gid != kSparedGroup) continue;
+    for (const std::string& descriptor : containers::NamesIn(process + "/fd")) {
+      const bool is_socket = stat((process + "/fd/" + descriptor).c_str(), &file) == 0 && S_ISSOCK(file.st_mode);
+      if (is_socket && file.st_gid == kSparedGroup) inodes.insert(file.st_ino);
+    }
+  }
+  return inodes;
+}
+
+}  // namespace
+
+std::vector<PacketMatch> AgentConnections(const std::string& network) {
+  const std::set<uint64_t> inodes = SparedSocketInodes();
+  std::vector<PacketMatch> matches;
+  for (const TcpSocket& socket : TcpSocketsIn(network)) {
+    if (socket.listens || !inodes.contains(socket.inode)) continue;
+    matches.push_back({.protocol = kTcp, .client_port = socket.local_port, .server_port = socket.remote_port});
+    // If conntrack has not seen the handshake, it takes whichever end sends first for the client.
+    matches.push_back({.protocol = kTcp, .client_port = socket.remote_port, .server_port = socket.local_port});
+  }
+  return matches;
+}
+
+std::optional<MeshProxy> FindMeshProxy(const std::string& network) {
+  std::map<int, uint32_t> users;
+  for (const TcpSocket& socket : TcpSocketsIn(network)) {
+    if (socket.listens) users[socket.local_port] = socket.user;
+  }
+  for (const auto& [inbound, outbound] : kInboundAndOutboundPorts) {
+    if (users.contains(inbound) && users.contains(outbound)) return MeshProxy{users[outbound], inbound};
+  }
+  return std::nullopt;
+}
+
+}  // namespace kp::chaos

@@ -1,0 +1,18 @@
+// The owners of TCP sockets that a packet fault must know about: the node's agent, and a pod's service mesh proxy.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "chaos/agent/host/packet_selection.h"
+
+namespace kp::chaos {
+
+// Returns matches for the open connections of kSparedGroup. `network` is a path, or empty for that of the caller.
+std::vector<PacketMatch> AgentConnections(const std::string& network);
+
+// Recognizes the proxies of Istio and Linkerd by the default ports that they listen on.
+std::optional<MeshProxy> FindMeshProxy(const std::string& network);
+
+}  // namespace kp::chaos
