@@ -27,7 +27,7 @@ spec:
   - name: a pod is available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= 1
-    mayFailFor: 10s
+    mayFailFor: 30s
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas

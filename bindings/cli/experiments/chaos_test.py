@@ -298,7 +298,7 @@ class OnSomebodysCluster(ChaosCase):
         path = self.write("limited", steadyState=steady, faults=both, limits={"nodes": 1}, contexts=["kubeproof"])
         code, said = self.chaos("run", path, self.where)
         self.assertEqual(code, 4, said)
-        self.assertIn("more than limits.nodes allows", said)
+        self.assertIn("before anything was broken: 2 of 2 nodes are more than limits.nodes allows", said)
         path = self.write("system", steadyState=steady,
                           faults=[{"fault": "delete-pods", "objects": {"namespace": "kube-system"}}])
         code, said = self.chaos("run", path, self.where, "--allow-disruptive")
@@ -329,10 +329,12 @@ class OnSomebodysCluster(ChaosCase):
             self.assertRegex(answers.read(), r"(?s)^200\n.*429\n")
 
     def test_is_stopped_from_another_machine(self) -> None:
-        run = subprocess.Popen([program, "chaos", "run", "node-drain", self.where, "--allow-disruptive"],
+        self.admin.call("/api/v1/namespaces", {"metadata": {"name": "shop"}})
+        run = subprocess.Popen([program, "chaos", "run", "node-drain", self.where, "--allow-disruptive", "-n", "shop"],
                                cwd=self.folder, stdout=subprocess.DEVNULL)
         self.addCleanup(run.kill)
         self.assertTrue(wait_until(self.cordoned, 60))
+        self.assertIn("in shop: not undone without -n shop", self.chaos("clean", self.where)[1])
         code, said = self.chaos("stop", self.where)
         self.assertEqual((code, said), (0, "node-drain has ended\n"))
         self.assertEqual(self.left(), [])
@@ -407,6 +409,7 @@ class OnSomebodysCluster(ChaosCase):
         self.assertTrue(wait_until(lambda: "node-drain  interrupted" in self.chaos("history", self.where)[1], 30))
         print(f"undone after {time.monotonic() - begun:.1f} s")
         self.assertEqual(self.left(), [other])
+        self.assertEqual(self.chaos("clean", self.where, "-n", "shop"), (0, ""))
         self.assertRegex(self.chaos("clean", self.where)[1], "^other, begun .*: undone")
         self.assertEqual(self.left(), [])
 

@@ -35,18 +35,6 @@ struct ChaosFlags {
   chaos::interop::GivenTargets targets;
 };
 
-// Among processes, only the store's members have links that the cluster itself can break.
-void GiveLinksOfKubeletsToAgents(Experiment& experiment) {
-  using enum fixtures::FaultKind;
-  for (chaos::PlannedBreak& fault : experiment.faults) {
-    if (!fault.process || !fault.process->target.starts_with("kubelet-")) continue;
-    const fixtures::FaultKind kind = fault.process->kind;
-    if (kind != kPartition && kind != kLoss && kind != kDelay && kind != kJitter) continue;
-    fault.node = chaos::OnRealNodes(*fault.process);
-    if (fault.node) fault.process.reset();
-  }
-}
-
 // Somebody else's cluster is broken by the agents of its nodes.
 Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
   const Ground& ground = flags.trial.ground;
@@ -57,7 +45,7 @@ Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
   if (ground.foreign()) {
     experiment->UseAgents();
   } else if (ground.backend == "process") {
-    GiveLinksOfKubeletsToAgents(*experiment);
+    experiment->UseAgentsForKubeletLinks();
   }
   return experiment;
 }
@@ -224,6 +212,8 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
 }
 
 int Run(const ChaosFlags& flags) {
+  if (flags.trial.hold && (flags.experiments.size() > 1 || flags.trial.seeds > 1))
+    return Complain("chaos", "--hold takes one experiment and one seed", kUsage);
   int worst = kPass;
   for (const std::string& name : flags.experiments) {
     const auto experiment = ReadFor(flags, name);

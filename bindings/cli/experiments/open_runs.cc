@@ -17,12 +17,29 @@ constexpr Duration kBetweenLooks = 200ms;
 
 int NoCluster(const Status& status) { return Complain("chaos", status.message(), kEnvironment); }
 
+// The runs of --namespace. Without that flag, all that the user can see.
+Result<std::vector<chaos::OpenRun>> SelectRuns(fixtures::Cluster& cluster, const Ground& ground,
+                                               const std::string& id) {
+  auto runs = chaos::OpenRuns(cluster, ground.ns, id);
+  if (runs.status().code() == Code::kPermissionDenied) return chaos::OpenRuns(cluster, NamespaceOf(ground), id);
+  if (runs.ok() && !ground.ns.empty() && id.empty()) {
+    std::erase_if(*runs,
+                  [&](const chaos::OpenRun& run) { return run.ns != ground.ns && run.experiment.ns != ground.ns; });
+  }
+  return runs;
+}
+
 int VisitOpenRuns(const Ground& ground, bool undo, const std::string& run_id = "") {
   const auto made = ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const auto runs = chaos::OpenRuns(*made->cluster, NamespaceOf(ground), run_id);
+  const auto runs = SelectRuns(*made->cluster, ground, run_id);
   if (!runs.ok()) return NoCluster(runs.status());
   for (const chaos::OpenRun& run : *runs) {
+    if (run.ns != "default" && run.ns != NamespaceOf(ground)) {
+      std::printf("%s, begun %s in %s%s\n", run.experiment.name.c_str(), run.started.c_str(), run.ns.c_str(),
+                  undo ? (": not undone without -n " + run.ns).c_str() : "");
+      continue;
+    }
     if (undo) {
       const Status undone = chaos::Undo(*made->cluster, run);
       if (!undone.ok()) return Complain("chaos", run.experiment.name + ": " + undone.message(), kEnvironment);
@@ -62,7 +79,7 @@ int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
   if (!ground.foreign()) return StopOnMachine(names);
   const auto made = ReachCluster(ground);
   if (!made.ok()) return NoCluster(made.status());
-  const auto runs = chaos::OpenRuns(*made->cluster, NamespaceOf(ground));
+  const auto runs = SelectRuns(*made->cluster, ground, "");
   if (!runs.ok()) return NoCluster(runs.status());
   int stopped = 0;
   for (const chaos::OpenRun& run : *runs) {

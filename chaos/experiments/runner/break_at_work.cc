@@ -94,6 +94,7 @@ class ObjectBreak : public BreakAtWork {
   std::optional<bool> had_effect() const override { return objects_.had_effect(); }
   std::string effect() const override { return objects_.effect(); }
   std::string problem() const override { return objects_.problem(); }
+  bool in_progress() const override { return objects_.in_progress(); }
 
  private:
   const FaultKind kind_;

@@ -84,8 +84,47 @@ TEST_F(EvidenceTest, AStatusThatCountsDeletedPodsDoesNotPass) {
   EXPECT_THAT(result_.message, HasSubstr("fewer pods are ready than the status says"));
 }
 
+TEST_F(EvidenceTest, ADeletionLastsWhileItsPodIsStillReady) {
+  Apply(R"({apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db, namespace: shop}, spec: {minReadySeconds: 5,
+      updateStrategy: {rollingUpdate: {partition: 1}}, selector: {matchLabels: {app: db}}, template: {
+      metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: busybox, command: [sleep, "9999"],
+      lifecycle: {preStop: {sleep: {seconds: 3}}}}]}}}})");
+  const std::string db = "object: {apiVersion: apps/v1, kind: StatefulSet, name: db}";
+  EXPECT_EQ(
+      Play(db + ", expect: self.status.availableReplicas >= 1", "{fault: delete-pods, objects: {selector: app=db}}"),
+      Outcome::kFail)
+      << said_;
+  EXPECT_EQ(Play(db, "{fault: restart-workload, " + db + "}"), Outcome::kInconclusive) << "its partition keeps the pod";
+}
+
+TEST_F(EvidenceTest, ADrainThatABudgetBlocksShowsNothing) {
+  Apply(
+      "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: shop}, spec: "
+      "{maxUnavailable: 0, selector: {}}}");
+  EXPECT_EQ(Play(available_, "{fault: drain, count: all}"), Outcome::kInconclusive);
+  EXPECT_THAT(said_, HasSubstr("a disruption budget kept shop/web-"));
+}
+
+TEST_F(EvidenceTest, AChangeEndsEarlyWithItsObject) {
+  EXPECT_EQ(Play("path: /version", "{fault: fail-pods, for: 20s}, {fault: delete-pods, at: 3s}"),
+            Outcome::kInconclusive);
+  EXPECT_THAT(result_.message, HasSubstr("was deleted or replaced before the end"));
+}
+
+TEST_F(EvidenceTest, FaultsThatWereNeverHeldShowNothing) {
+  const auto result = RunExperiment(Parse(available_, harmless_), cluster_, {.is_released = [] { return true; }});
+  EXPECT_EQ(result.message, "the input ended before all faults had begun");
+}
+
+TEST_F(EvidenceTest, OnlyFaultsOfTheApiServerAndEtcdExcuseSilence) {
+  const std::string pause = "{fault: pause, objects: {namespace: kube-system, selector: ";
+  EXPECT_FALSE(Parse(available_, pause + "k8s-app=kube-proxy}}").DisruptsApiServer());
+  EXPECT_TRUE(Parse(available_, pause + "component=etcd}}").DisruptsApiServer());
+}
+
 TEST_F(EvidenceTest, AllOfNoPodsIsNotASteadyState) {
-  const std::string none = "object: {apiVersion: v1, kind: Pod, selector: app=typo}, expect: 'self.items.all(p, false)";
+  const std::string none =
+      "object: {apiVersion: v1, kind: Pod, selector: app=typo}, expect: 'self.items.all(p, size(p) < 0)";
   EXPECT_EQ(Play(none + "'", harmless_), Outcome::kInconclusive);
   EXPECT_THAT(said_, HasSubstr("waiting for p: there is no Pod"));
   EXPECT_EQ(Play(none + " || self.items.size() == 0'", harmless_), Outcome::kPass) << said_;

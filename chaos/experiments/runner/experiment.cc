@@ -266,6 +266,9 @@ Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
   if (!fault.hosting.is_null() && !(fault.node ? fault.node->on_nodes : fault.object->on_nodes())) {
     return Wrong(path + ".objects.hosting", "selects nodes, but this fault hits pods");
   }
+  if (const auto hosted = api::Selector::Parse(fault.hosting["selector"].AsString()); !hosted.ok()) {
+    return Wrong(path + ".objects.hosting.selector", hosted.status().message());
+  }
   for (const auto& [field, range] : {std::pair("at", &fault.at), std::pair("for", &fault.lasts)}) {
     const auto time = TimeRange::Parse(text[field].AsString());
     if (!time.ok()) return Wrong(path + "." + field, time.status().message());
@@ -360,15 +363,6 @@ bool Experiment::BreaksApi() const {
   return std::ranges::any_of(faults, [](const PlannedBreak& fault) { return fault.api.has_value(); });
 }
 
-bool Experiment::DisruptsApiServer() const {
-  return std::ranges::any_of(faults, [](const PlannedBreak& fault) {
-    if (!fault.process && !(fault.node && fault.node->ns == "kube-system")) return false;
-    const std::string& target = fault.process ? fault.process->target : fault.node->selector;
-    return std::ranges::none_of(std::array{"kubelet", "scheduler", "controller-manager", "dns"},
-                                [&](const char* other) { return target.find(other) != std::string::npos; });
-  });
-}
-
 Result<Experiment> Experiment::InNamespace(const std::string& name) const {
   Result<Experiment> moved = FromValue(written.With({"spec", "namespace"}, name));
   if (moved.ok()) moved->about = about;
@@ -382,11 +376,6 @@ bool Experiment::NeedsDns() const {
   };
   return std::ranges::any_of(steady_state, asks) || std::ranges::any_of(abort_if, asks) ||
          std::ranges::any_of(faults, breaks);
-}
-
-bool Experiment::NeedsAgents(fixtures::Backend backend) const {
-  return std::ranges::any_of(
-      faults, [backend](const PlannedBreak& fault) { return fault.node && !WithoutAgents(*fault.node, backend); });
 }
 
 Result<Experiment> Experiment::Parse(std::string_view text) {
@@ -457,23 +446,6 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
     experiment.faults.push_back(*std::move(fault));
   }
   return experiment;
-}
-
-void Experiment::UseAgents() {
-  for (PlannedBreak& fault : faults) {
-    if (!fault.process) continue;
-    fault.node = OnRealNodes(*fault.process);
-    if (!fault.node) continue;
-    if (fault.replicas) fault.node->share = *fault.replicas;
-    // A reset of a process is over at once, but every order has a duration.
-    const bool is_static = fault.node->of_control_plane && fault.process->target != "dns";
-    if (fault.process->kind == FaultKind::kReset && is_static) fault.lasts = {1s, 1s};
-    fault.process.reset();
-  }
-  // While the API is unavailable, the orders of the other faults cannot be renewed either.
-  for (PlannedBreak& fault : faults) {
-    if (fault.node) fault.node->fault.unattended = DisruptsApiServer();
-  }
 }
 
 Value Experiment::With(const std::vector<PlannedBreak>& kept, uint64_t kept_seed) const {

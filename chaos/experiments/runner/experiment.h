@@ -148,6 +148,8 @@ struct Experiment {
   static Result<Experiment> FromValue(const api::Value& value);
   // For a cluster whose nodes have agents, see OnRealNodes.
   void UseAgents();
+  // For local processes, where only the links of store members can fail without agents.
+  void UseAgentsForKubeletLinks();
   // The same with these faults alone, and with this seed: a file that repeats one run.
   api::Value With(const std::vector<PlannedBreak>& kept, uint64_t kept_seed) const;
 };

@@ -110,7 +110,7 @@ Status EndOrders(fixtures::Cluster& cluster, const std::string& number) {
 // In `ns` and in `default`. The permission for one of them is enough.
 Result<std::vector<Value>> ListRecords(fixtures::Cluster& cluster, const std::string& ns,
                                        const client::ListOptions& options) {
-  const std::set<std::string> places = {ns, kNamespace};
+  const std::set<std::string> places = {ns, ns.empty() ? ns : kNamespace};
   std::vector<Value> records;
   size_t forbidden = 0;
   for (const std::string& place : places) {
@@ -177,6 +177,7 @@ Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::str
   for (const Value& journal : *journals) {
     const Value& metadata = journal["metadata"];
     auto experiment = Experiment::Parse(journal["data"]["experiment"].AsString());
+    if (!experiment.ok() && ns.empty() && metadata["namespace"].AsString() != kNamespace) continue;
     if (!experiment.ok()) {
       return Status(Code::kDataLoss, "ConfigMap " + metadata["name"].str() + ": " + experiment.status().message());
     }

@@ -32,8 +32,8 @@ Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experi
                             const std::string& ns = "");
 
 // The runs that have not ended, or could not undo what they did. With a number only that one, which needs no right to
-// read any other ConfigMap. It looks in `ns` and in `default`, and never in all namespaces: whoever can write a journal
-// decides what Undo deletes.
+// read any other ConfigMap. It looks in `ns` and in `default`. An empty `ns` means all namespaces; never undo those
+// runs, because whoever can write a journal decides what Undo deletes.
 Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& ns,
                                       const std::string& number = "");
 

@@ -11,6 +11,7 @@
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/experiment_load.h"
+#include "chaos/experiments/runner/experiment_plan.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
 #include "chaos/experiments/runner/fault_course.h"
 #include "chaos/experiments/runner/object_forecast.h"
@@ -113,6 +114,12 @@ class Runner {
       auto placed = WithHostingNodes(fault, cluster_);
       if (!placed.ok()) return placed.status();
       faults_.push_back(*std::move(placed));
+    }
+    if (options_.keep_journal && (experiment_.safety.pods || experiment_.safety.nodes)) {
+      Experiment required = experiment_;
+      std::erase_if(required.faults, [](const PlannedBreak& fault) { return fault.optional; });
+      if (Status planned = PlanExperiment(required, cluster_).status(); planned.code() == Code::kFailedPrecondition)
+        return planned;
     }
     recovery_.emplace(experiment_, cluster_, steady_, options_.reach);
     const Result<bool> may_begin = ends_.Start();
@@ -217,16 +224,21 @@ class Runner {
   }
 
   void Hold(Duration timeout) {
-    const auto has_begun = [](const auto& course) { return course->begun().ok(); };
-    if (!cluster_.Pump([&] { return MustStop() || std::ranges::all_of(courses_, has_begun); }, timeout) || MustStop())
-      return;
+    const auto has_begun = [](const auto& course) { return course->begun().ok() || course->over(); };
+    cluster_.Pump([&] { return MustStop() || options_.is_released() || std::ranges::all_of(courses_, has_begun); },
+                  timeout);
+    if (!MustStop() && options_.is_released()) gap_ = "the input ended before all faults had begun";
+    if (MustStop()) return;
     Say("holding the faults");
-    const auto has_expired = [](const auto& course) { return course->plan().has_duration() && course->over(); };
+    const auto has_expired = [](const auto& course) {
+      return course->plan().has_duration() && course->begun().ok() && course->over();
+    };
     const auto is_over = [&] {
       return MustStop() || options_.is_released() || std::ranges::any_of(courses_, has_expired);
     };
     while (!is_over()) cluster_.Pump(is_over, timeout);
     if (!MustStop() && !options_.is_released()) gap_ = "a fault reached the end of its `for` while it was held";
+    Say("releasing the faults");
     for (const auto& course : courses_) {
       if (course->plan().has_duration()) course->Stop();
     }

@@ -88,12 +88,13 @@ void FaultCourse::OnBegun(const Result<std::string>& what) {
   span_ = Span{*what, from, from};
   stage_ = Stage::kOn;
   if (stopped_) return End();
-  next_.Start(lasts ? std::max(from + lasts_ - now, Duration(0)) : kToShow, [this] { AwaitEnd(); });
+  if (!lasts) return AwaitEnd();
+  next_.Start(std::max(from + lasts_ - now, Duration(0)), [this] { End(); });
 }
 
 void FaultCourse::AwaitEnd() {
-  if (!work_->in_progress()) return End();
-  span_->to = cluster_.env().Now();
+  if (!work_->in_progress()) return next_.Start(kToShow, [this] { End(); });
+  if (plan_.info().kind == FaultKind::kRestartWorkload) span_->to = cluster_.env().Now();
   next_.Start(kLookAgain, [this] { AwaitEnd(); });
 }
 

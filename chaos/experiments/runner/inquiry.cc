@@ -191,8 +191,12 @@ void Inquiry::TakeObjects(const transport::HttpResponse& answer) {
   if (!object.ok()) return Take({Code::kUnavailable, object.status().message()});
   if (is_list() && (*object)["items"].empty()) {
     if (probe_.expected.text.empty()) return missing("");
-    // all() is true of an empty list.
-    if (Mentions(".all(") && !Mentions("size(")) return missing("; test self.items.size() if that is acceptable");
+    // These are true of an empty list. For Events, that is the normal state.
+    const bool is_vacuous = Mentions(".all(") || Mentions("!self.items.exists(");
+    const bool is_counted = Mentions("self.items.size(") || Mentions("size(self.items)");
+    if (is_vacuous && !is_counted && probe_.object["kind"].AsString() != "Event") {
+      return missing("; test self.items.size() if that is acceptable");
+    }
   }
   CountsReadyPods(probe_.object) && Mentions("status") ? CompareWithPods(*object) : Take(Meets(*object));
 }
@@ -241,7 +245,7 @@ Status Inquiry::JudgeMetrics(const transport::HttpResponse& answer) {
   if (data["resultType"].AsString() == "matrix") {
     return {Code::kFailedPrecondition, "the query gives ranges, not values"};
   }
-  if (data["result"].empty() && !Mentions("size(") && !Mentions("[]")) {
+  if (data["result"].empty() && !Mentions("self.size(") && !Mentions("size(self)") && !Mentions("[]")) {
     return {Code::kUnavailable, "the query returns no samples; test self.size() if that is acceptable"};
   }
   return Meets(SamplesOf(data));

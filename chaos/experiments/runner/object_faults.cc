@@ -7,6 +7,7 @@
 #include "chaos/experiments/runner/break_at_work.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/object_edits.h"
+#include "chaos/experiments/runner/workload_status.h"
 #include "chaos/operators/world.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
@@ -140,6 +141,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   }
 
   bool had_effect() const { return fault_.kind != FaultKind::kDrain || has_evicted_; }
+  bool in_progress() const { return victims_serve_; }
   const std::string& problem() const { return problem_; }
 
   std::string effect() const {
@@ -175,6 +177,14 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
     const std::string owner = run_ + "/" + random_.NameSuffix(8);
     undos_.emplace_back(
         [&client, ref, owner](Completion<Status> undone) { UndoEdit(client, ref, owner, std::move(undone)); });
+    // This runs before the undo.
+    undos_.emplace_back([this, ref, owner](const Completion<Status>& checked) {
+      cluster_.client().Get(ref, [self = shared_from_this(), ref, owner, checked](const ApiResult<Value>& object) {
+        const bool is_lost = object.ok() ? !IsEditedBy(*object, owner) : object.error().code() == 404;
+        if (is_lost && self->problem_.empty()) self->problem_ = ref.name + " was deleted or replaced before the end";
+        checked(Status::Ok());
+      });
+    });
     EditObject(client, ref, fault_, owner, done);
   }
 
@@ -228,9 +238,25 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
         status.ok() ? hit->push_back(name) : void(*last = status);
         if (--*left > 0) return;
         std::ranges::sort(*hit);
+        if (!self->fault_.info().Has(fixtures::kLasts)) self->AwaitTermination(*hit);
         done(hit->empty() ? Result<Names>(*last) : Result<Names>(*hit));
       });
     }
+  }
+
+  // A deleted pod can stay ready during its preStop hook and its grace period. It is only lost afterwards.
+  void AwaitTermination(const Names& victims) {
+    victims_serve_ = true;
+    cluster_.client().List(
+        {client::kPods, fault_.ns, "", ""}, {.label_selector = fault_.selector},
+        [self = shared_from_this(), victims](const ApiResult<Value>& pods) {
+          const auto serves = [&](const Value& pod) {
+            return IsNamedIn(victims, pod) && IsOver(pod) && HasReadyCondition(pod);
+          };
+          self->victims_serve_ = !self->ended_ && (!pods.ok() || std::ranges::any_of((*pods)["items"].items(), serves));
+          if (self->victims_serve_)
+            self->retry_.Start(200ms, [self = self.get(), victims] { self->AwaitTermination(victims); });
+        });
   }
 
   // As far as the limits of the experiment allow it.
@@ -348,7 +374,8 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
       Evict(pod, [self = shared_from_this(), key = client::KeyOf(pod)](const ApiResult<Value>& result) {
         if (!result.ok() && result.error().code() != 429) return;
         self->fates_[key] = result.ok() ? "evicted" : "a disruption budget kept";
-        self->has_evicted_ = true;
+        const std::set<std::string>& meant = self->fault_.hosted_pods;
+        if (result.ok() && (meant.empty() || meant.contains(key))) self->has_evicted_ = true;
       });
     }
     if (!is_empty) retry_.Start(kRetry, [this] { Empty(); });
@@ -366,7 +393,8 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
   Names nodes_;                    // that count as broken
   std::set<std::string> drained_;  // the same for pods: their UIDs
   bool ended_ = false;
-  bool has_evicted_ = false;                  // or has been stopped by a disruption budget
+  bool has_evicted_ = false;
+  bool victims_serve_ = false;
   std::map<std::string, std::string> fates_;  // by pod
   std::string problem_;
 };
@@ -378,6 +406,7 @@ ActiveObjectFault::~ActiveObjectFault() { work_->Abandon(); }
 
 void ActiveObjectFault::Begin(Completion<Result<std::vector<std::string>>> done) { work_->Begin(std::move(done)); }
 void ActiveObjectFault::End(const std::function<void()>& done) { work_->End(done); }
+bool ActiveObjectFault::in_progress() const { return work_->in_progress(); }
 bool ActiveObjectFault::had_effect() const { return work_->had_effect(); }
 std::string ActiveObjectFault::effect() const { return work_->effect(); }
 std::string ActiveObjectFault::problem() const { return work_->problem(); }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/experiments/runner/awaited_call.h"
+#include "chaos/experiments/runner/workload_status.h"
 #include "chaos/operators/world.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
@@ -33,6 +34,9 @@ bool MayAppearLater(const PlannedBreak& planned, const Experiment& experiment) {
   if (fault.on_nodes() && planned.hosting.is_null()) return false;
   const auto selector = api::Selector::Parse(fault.on_nodes() ? planned.hosting["selector"].str() : fault.selector);
   return selector.ok() && std::ranges::any_of(experiment.objects, [&](const Value& object) {
+           const bool starts_no_pods = object["apiVersion"].AsString() == "v1" && object["kind"].AsString() != "Pod" &&
+                                       !object["spec"].Has("template");
+           if (starts_no_pods && !fault.of_one()) return false;
            const Value& labels = object["spec"]["template"]["metadata"]["labels"];
            // Controllers add labels of their own, so only a different value rules a template out.
            return std::ranges::all_of(selector->requirements(), [&](const api::Requirement& each) {
@@ -73,7 +77,9 @@ Status CheckTargets(const PlannedBreak& planned, const Experiment& experiment, f
   if (fault.of_one()) {
     const auto ref = World(cluster).RefTo(fault.object);
     if (!ref.ok()) return ref.status();
-    return AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); }).status();
+    const auto object =
+        AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
+    return object.ok() && fault.kind == FaultKind::kRestartWorkload ? CheckRollsOut(*object) : object.status();
   }
   const auto placed = WithHostingNodes(planned, cluster);
   return placed.ok() ? ListCandidates(*placed->object, experiment.safety.On(cluster.backend()), cluster).status()
@@ -115,6 +121,7 @@ Result<PlannedBreak> WithHostingNodes(PlannedBreak fault, fixtures::Cluster& clu
     const std::string node = pod["spec"]["nodeName"].str();
     const bool runs = pod["status"]["phase"].AsString() == "Running" && pod["metadata"]["deletionTimestamp"].is_null();
     if (runs && (names.empty() || std::ranges::count(names, node) > 0)) hosts.insert(node);
+    if (fault.object) fault.object->hosted_pods.insert(client::KeyOf(pod));
   }
   if (hosts.empty()) return Status(Code::kNotFound, "no node runs pods in " + ns + " with " + selector);
   names.assign(hosts.begin(), hosts.end());
@@ -123,7 +130,9 @@ Result<PlannedBreak> WithHostingNodes(PlannedBreak fault, fixtures::Cluster& clu
 
 Status CheckObjectFault(const PlannedBreak& fault, const Experiment& experiment, fixtures::Cluster& cluster) {
   const Status found = CheckTargets(fault, experiment, cluster);
-  return found.ok() ? found : Status(found.code(), fault.ToString() + ": " + found.message());
+  const char* hint =
+      found.code() == Code::kNotFound ? "; for a target that appears later, use `when` or `optional: true`" : "";
+  return found.ok() ? found : Status(found.code(), fault.ToString() + ": " + found.message() + hint);
 }
 
 Result<std::vector<std::string>> ForeseeObjectFault(const ObjectFault& fault, const Safety& safety,

@@ -51,9 +51,7 @@ class RolloutBreak : public BreakAtWork {
   }
 
   Status Take(const Value& workload, const Value& pods) {
-    if (workload["spec"]["paused"].AsBool() || workload["spec"]["updateStrategy"]["type"].AsString() == "OnDelete") {
-      return {Code::kFailedPrecondition, ref_->name + " does not roll out: it is paused, or its strategy is OnDelete"};
-    }
+    if (Status able = CheckRollsOut(workload); !able.ok()) return able;
     const api::Selector selector = PodSelectorOf(workload, kind_);
     for (const Value& pod : pods.items()) {
       if (!selector.Matches(pod["metadata"]["labels"])) continue;

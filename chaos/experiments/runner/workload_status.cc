@@ -45,6 +45,17 @@ Value WithReadyPodsOnly(const Value& workload, std::string_view kind, const Valu
   return corrected;
 }
 
+Status CheckRollsOut(const Value& workload) {
+  const Value& spec = workload["spec"];
+  const auto refuse = [&](const char* why) {
+    return Status(Code::kFailedPrecondition, workload["metadata"]["name"].str() + " does not roll out: " + why);
+  };
+  if (spec["paused"].AsBool()) return refuse("it is paused");
+  if (spec["updateStrategy"]["type"].AsString() == "OnDelete") return refuse("its strategy is OnDelete");
+  const int64_t kept = spec["updateStrategy"]["rollingUpdate"]["partition"].AsInt();
+  return kept > 0 && kept >= spec["replicas"].AsInt() ? refuse("its partition covers all pods") : Status::Ok();
+}
+
 bool IsRolloutComplete(const Value& workload, std::string_view kind) {
   if (IsStatusOutdated(workload)) return false;
   const Value& status = workload["status"];

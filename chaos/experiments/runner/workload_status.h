@@ -18,6 +18,8 @@ api::Selector PodSelectorOf(const api::Value& workload, std::string_view kind);
 bool IsStatusOutdated(const api::Value& workload);
 // Lowers the status's counts of ready and available pods to the number of its `pods` that are ready.
 api::Value WithReadyPodsOnly(const api::Value& workload, std::string_view kind, const api::Value& pods);
+// Returns an error if a change of the pod template would replace no pod.
+Status CheckRollsOut(const api::Value& workload);
 // Whether all pods of a Deployment, StatefulSet or DaemonSet are up to date and available.
 bool IsRolloutComplete(const api::Value& workload, std::string_view kind);
 

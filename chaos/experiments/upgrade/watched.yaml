@@ -9,6 +9,6 @@ spec:
   - {name: the API answers, path: /readyz, mayFailFor: 2m}
   - name: each Deployment of kube-system has a pod
     object: {apiVersion: apps/v1, kind: Deployment, namespace: kube-system}
-    expect: self.items.all(each, each.spec.replicas == 0 || has(each.status.availableReplicas))
+    expect: self.items.size() == 0 || self.items.all(each, each.spec.replicas == 0 || has(each.status.availableReplicas))
     mayFailFor: 2m
   recoverWithin: 2m
