@@ -39,5 +39,6 @@ spec:
     expect: self.status.availableReplicas >= self.spec.replicas
   faults:
   - {fault: clock-skew, target: apiserver, amount: 100000h, at: 1s, for: 10s}
-  - {fault: reset, target: apiserver, at: 1100ms}
+  # This forces new TLS handshakes. A real API server already rejects each request, including the order for this fault.
+  - {fault: reset, target: apiserver, at: 1100ms, optional: true}
   recoverWithin: 3m

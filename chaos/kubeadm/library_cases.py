@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 import yaml
-from harness import Case, Cluster
+from harness import Case, Cluster, wait_until
 
 LIBRARY = {path.stem: yaml.safe_load(path.read_text())
            for path in sorted((Path(__file__).parent.parent / "experiments").glob("*.yaml"))}
@@ -16,7 +16,9 @@ def run(cluster: Cluster, experiment: str | Path, expected: int) -> str:
     with cluster.namespace("library") as namespace:
         done = cluster.kubeproof("chaos", "run", experiment, "-n", namespace, "--allow-disruptive")
         assert done.returncode == expected, done.stdout
-        assert not cluster.get("pods,deployments", "-n", namespace)["items"], done.stdout
+        # After an outage of the API server, a kubelet can take a minute to watch again.
+        wait_until("the sample is gone", lambda: not cluster.get("pods,deployments", "-n", namespace)["items"],
+                   timeout_s=0 if "nothing is left" in done.stdout else 120)
     return done.stdout
 
 

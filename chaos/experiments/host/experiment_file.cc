@@ -32,7 +32,7 @@ Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTar
 
 Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTargets& given) {
   std::error_code error;
-  if (!std::filesystem::exists(name, error)) {
+  if (!std::filesystem::exists(name, error) || std::filesystem::is_directory(name, error)) {
     const std::string_view text = chaos::LibraryText(name);
     if (!text.empty()) return ParseExperimentFile(text, given);
     return Status(Code::kNotFound,
