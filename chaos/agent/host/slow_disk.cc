@@ -20,7 +20,8 @@ namespace {
 std::vector<std::string> Disks() {
   std::vector<std::string> disks;
   for (const std::string& name : containers::NamesIn("/sys/block")) {
-    const bool is_memory = name.starts_with("ram") || name.starts_with("zram") || name.starts_with("loop");
+    const bool is_memory = name.starts_with("ram") || name.starts_with("zram");
+    if (name.starts_with("loop") && access(("/sys/block/" + name + "/loop").c_str(), F_OK) != 0) continue;  // unused
     const auto number = ReadFile("/sys/block/" + name + "/dev");
     if (!is_memory && number.ok()) disks.emplace_back(Trim(*number));
   }
