@@ -34,7 +34,8 @@ void ObjectChanges::Look() {
 void ObjectChanges::Watch() {
   client::ObjectRef all = where_;
   all.name.clear();
-  watch_ = client_.Watch(all, {.field_selector = "metadata.name=" + where_.name}, this);
+  // With bookmarks, Kubernetes 1.34 refuses this watch if its etcd has no progress notifications.
+  watch_ = client_.Watch(all, {.field_selector = "metadata.name=" + where_.name, .allow_bookmarks = false}, this);
 }
 
 void ObjectChanges::OnEvent(client::EventType type, api::Value object) {
