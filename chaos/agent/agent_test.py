@@ -37,6 +37,11 @@ WEB: dict[str, Any] = {
                                                    "volumeMounts": [{"name": "data", "mountPath": "/data"}],
                                                    "readinessProbe": {"httpGet": {"port": 8080, "path": "/"},
                                                                       "periodSeconds": 1}}]}}}}
+# It sends packets through the uplink of node-1, to a closed port on the bridge between the nodes.
+SENDER = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "sender"},
+          "spec": {"nodeName": "node-1", "terminationGracePeriodSeconds": 0, "containers": [{
+              "name": "sender", "image": "busybox",
+              "command": ["sh", "-c", "for i in $(seq 1500); do nc -w 1 10.243.0.254 9; sleep 0.2; done"]}]}}
 CLIENT = """
   - apiVersion: v1
     kind: Pod
@@ -242,6 +247,7 @@ class Agents(unittest.TestCase):
     def test_breaks_pods_and_nodes_and_tells_what_it_did(self) -> None:
         pods = {"objects": {"selector": "app=web"}, "count": "all", "for": "2s"}
         node = {"objects": {"kind": "Node", "selector": "kubernetes.io/hostname=node-1"}, "for": "2s"}
+        self.admin.call("/api/v1/namespaces/kube-public/pods", SENDER)
         code, said = self.chaos(
             "run", {**pods, "fault": "partition", "port": 8080}, {**pods, "fault": "pause", "at": "3s"},
             {**pods, "fault": "full-disk", "folder": "/data"}, {**pods, "fault": "memory", "size": "16Mi"},
@@ -313,11 +319,12 @@ class OnThisMachine(unittest.TestCase):
                                   capture_output=True, text=True, check=False, timeout=200)
         return done.returncode, done.stdout + done.stderr
 
-    def test_cuts_a_kubelet_off_as_the_simulator_does(self) -> None:
-        with open(os.path.join(os.path.dirname(__file__), "../experiments/node-unreachable.yaml"), "rb") as file:
-            code, said = self.chaos("run", yaml.safe_load(file.read().replace(b"70s", b"12s")))
+    def test_cuts_the_pods_of_a_node_off(self) -> None:
+        file = experiment({"fault": "partition", "target": "kubelet-node-1", "for": "10s"})
+        file["spec"]["objects"] = [WEB, SENDER]
+        code, said = self.chaos("run", file)
         self.assertEqual(code, 0, said)
-        self.assertRegex(said, "node-. hit [0-9]+ packet")
+        self.assertRegex(said, "node-1 hit [0-9]+ packet")
 
     def test_cuts_a_pod_off_as_the_simulator_does(self) -> None:
         with open(os.path.join(os.path.dirname(__file__), "../experiments/pod-partition.yaml"), "rb") as file:

@@ -3,7 +3,7 @@ kind: Experiment
 metadata: {name: node-unreachable}
 spec:
   about: A node that is cut off until it is NotReady loses no pod.
-  runsOn: [sim, process, remote]
+  runsOn: [sim, remote]
   objects:
   - apiVersion: apps/v1
     kind: Deployment
