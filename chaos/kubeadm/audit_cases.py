@@ -1,0 +1,112 @@
+"""`chaos audit` on a sound workload, and on six that each have one weakness; `init` and `--target`."""
+
+import contextlib
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from harness import Case, Cluster, Json, output_of
+
+# It needs $0 seconds to start, and exits at once on SIGTERM. It polls its backend in the background, but
+# /cgi-bin/deep asks the backend for each request.
+SERVER = r"""trap exit TERM; sleep $0; cd /tmp; echo ok > index.html; mkdir cgi-bin
+printf '#!/bin/sh\ntimeout 5 wget -qO /dev/null http://backend/ && printf "Status: 200 OK\\r\\n\\r\\n"' > cgi-bin/deep
+chmod +x cgi-bin/deep; httpd -p 8080
+while :; do timeout 3 wget -qO- http://backend/ > /dev/null & sleep 1 & wait $!; done"""
+
+
+@dataclass
+class Workload:
+    name: str = "web"
+    replicas: int = 2
+    readiness_path: str = "/"  # "": no probe
+    start_s: int = 3
+    pre_stop: bool = True
+    budget: bool = True
+    node: str = ""  # "": spread over the workers
+
+    def objects(self) -> list[Json]:
+        labels, metadata = {"part": self.name}, {"name": self.name}
+        selector = {"matchLabels": labels}
+        container: Json = {"name": "server", "image": "busybox", "imagePullPolicy": "IfNotPresent",
+                           "command": ["sh", "-c", SERVER, str(self.start_s)],
+                           "resources": {"requests": {"cpu": "50m"}}}
+        if self.readiness_path:
+            container["readinessProbe"] = {"httpGet": {"port": 8080, "path": self.readiness_path},
+                                           "periodSeconds": 1, "timeoutSeconds": 2}
+        if self.pre_stop:
+            container["lifecycle"] = {"preStop": {"sleep": {"seconds": 8}}}
+        spread = {"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
+                  "nodeTaintsPolicy": "Honor", "labelSelector": selector}
+        placement: Json = {"nodeName": self.node} if self.node else {"topologySpreadConstraints": [spread]}
+        template = {"metadata": {"labels": labels}, "spec": {"containers": [container], **placement}}
+        budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": metadata,
+                  "spec": {"selector": selector, "maxUnavailable": 1}}
+        return [{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata,
+                 "spec": {"replicas": self.replicas, "selector": selector, "template": template}},
+                {"apiVersion": "v1", "kind": "Service", "metadata": metadata,
+                 "spec": {"selector": labels, "ports": [{"port": 80, "targetPort": 8080}]}},
+                *([budget] if self.budget else [])]
+
+
+@contextlib.contextmanager
+def deployed(cluster: Cluster, workload: Workload) -> Iterator[str]:
+    backend = Workload("backend", replicas=1, pre_stop=False, budget=False, node="node-0")
+    with cluster.namespace("audit") as namespace:
+        cluster.apply(namespace, *backend.objects(), *workload.objects())
+        cluster.kubectl("rollout", "status", "deployment", "-n", namespace, "--timeout=180s")
+        yield namespace
+
+
+def audit(workload: Workload, expected: dict[str, str], *flags: str) -> Case:
+    """`expected` has the checks to run, each with "pass" or with the cause of its failure."""
+    def case(cluster: Cluster) -> None:
+        with deployed(cluster, workload) as namespace:
+            done = cluster.kubeproof("chaos", "audit", "deployment/web", "-n", namespace, "--allow-disruptive",
+                                     "--checks", ",".join(expected), "--duration=15s", "--output", namespace, *flags)
+            assert done.returncode == (0 if set(expected.values()) == {"pass"} else 1), done.stdout
+            result = json.loads((cluster.scratch / namespace / "audit.json").read_text())
+            found = {check["name"]: ",".join(cause["id"] for cause in check["causes"]) or check["outcome"]
+                     for check in result["checks"]}
+            assert (found, result["risks"]) == (expected, []), done.stdout
+            print(done.stdout[done.stdout.index("results:"):done.stdout.index("report:")], end="")
+            assert not cluster.get("pods", "-n", namespace, "-l", "!part")["items"]
+            assert not cluster.get("configmaps", "-n", namespace, "-l", "chaos.kubeproof/journal")["items"]
+            assert not any(node["spec"].get("unschedulable") for node in cluster.get("nodes")["items"])
+    return case
+
+
+def as_namespace_admin(cluster: Cluster) -> None:
+    with deployed(cluster, Workload()) as namespace:
+        cluster.kubectl("create", "rolebinding", "team", "-n", namespace, "--clusterrole=admin",
+                        f"--serviceaccount={namespace}:default")
+        config = json.loads(cluster.kubectl("config", "view", "--raw", "--output=json"))
+        config["users"][0]["user"] = {"token": cluster.kubectl("create", "token", "default", "-n", namespace).strip()}
+        config["contexts"][0]["context"]["namespace"] = namespace
+        kubeconfig, first = cluster.scratch / "team.kubeconfig", str(cluster.scratch / "first.yaml")
+        kubeconfig.write_text(json.dumps(config))
+
+        def chaos(*words: str) -> str:
+            return output_of(*cluster.client(cluster.program, "chaos", *words, "--kubeconfig", kubeconfig))
+
+        chaos("init", "deployment/web", "--output", first)
+        for words in (["run", first], ["run", "pod-loss", "--target=deployment/web"],
+                      ["audit", "deployment/web", "--checks=pod-loss", "--image=kubeproof:1"]):
+            said = chaos(*words, "--allow-disruptive", f"--output={cluster.scratch / namespace}")
+            assert "delete-pods web-" in said and "\npass\n" in said, said
+
+
+CASES: dict[str, Case] = {
+    "pods/sound": audit(Workload(), dict.fromkeys(
+        ["slow-dependency", "dns-outage", "pod-loss", "eviction", "rollout"], "pass")),
+    # A terminating pod serves while no other is ready, so these two must take longer to start than to stop.
+    "pods/one-replica": audit(Workload(replicas=1, start_s=12), {"pod-loss": "one-replica"}),
+    "pods/no-budget": audit(Workload(budget=False, start_s=12), {"eviction": "no-disruption-budget"}),
+    "pods/no-readiness-probe": audit(Workload(readiness_path=""), {"rollout": "no-readiness-probe"}),
+    "pods/no-prestop": audit(Workload(replicas=4, pre_stop=False), {"rollout": "no-prestop"}, "--rate=100"),
+    "pods/deep-probe": audit(Workload(readiness_path="/cgi-bin/deep"), dict.fromkeys(
+        ["slow-dependency", "dns-outage"], "probe-needs-dependency"), "--latency=2s"),
+    "pods/namespace-admin": as_namespace_admin,
+    "nodes/sound": audit(Workload(), {"node-loss": "pass", "drain": "pass"}),
+    "nodes/one-node": audit(Workload(node="node-2"), {"node-loss": "all-pods-on-one-node"}),
+}
