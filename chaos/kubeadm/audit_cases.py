@@ -105,7 +105,7 @@ CASES: dict[str, Case] = {
     "pods/no-readiness-probe": audit(Workload(readiness_path=""), {"rollout": "no-readiness-probe"}),
     "pods/no-prestop": audit(Workload(replicas=4, pre_stop=False), {"rollout": "no-prestop"}, "--rate=100"),
     "pods/deep-probe": audit(Workload(readiness_path="/cgi-bin/deep"), dict.fromkeys(
-        ["slow-dependency", "dns-outage"], "probe-needs-dependency"), "--latency=2s"),
+        ["slow-dependency", "dns-outage"], "probe-needs-dependency"), "--latency=2s", "--dependency=backend"),
     "pods/namespace-admin": as_namespace_admin,
     "nodes/sound": audit(Workload(), {"node-loss": "pass", "drain": "pass"}),
     "nodes/one-node": audit(Workload(node="node-2"), {"node-loss": "all-pods-on-one-node"}),

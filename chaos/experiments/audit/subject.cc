@@ -81,8 +81,10 @@ Result<std::vector<std::string>> FetchDependencies(fixtures::Cluster& cluster, c
   std::set<std::string> others(named.begin(), named.end());
   for (const Value& service : services) {
     const bool is_own = std::ranges::any_of(target.pods, [&](const Value& pod) { return Selects(service, pod); });
-    if (named.empty() ? !is_own : others.erase(service["metadata"]["name"].str()) > 0)
-      peers.merge(AddressesOf(service, *pods));
+    if (named.empty() ? is_own : others.erase(service["metadata"]["name"].str()) == 0) continue;
+    // The pods of a Service that was not named may be clients, and responses to them are not calls of a dependency.
+    const bool needs_pods = !named.empty() || service["spec"]["clusterIP"].AsString() == "None";
+    peers.merge(AddressesOf(service, needs_pods ? *pods : std::vector<Value>()));
   }
   for (const std::string& other : others) {
     if (other.find_first_of(".:") == std::string::npos) return Unsuitable("--dependency: there is no Service " + other);
