@@ -96,6 +96,17 @@ def as_namespace_admin(cluster: Cluster) -> None:
             assert "delete-pods web-" in said and "\npass\n" in said, said
 
 
+def single_stateful_pod(cluster: Cluster) -> None:
+    """The pod stays ready during its preStop hook, which must not hide that it is the only one."""
+    with cluster.namespace("audit") as namespace:
+        cluster.apply(namespace, {**Workload(replicas=1).objects()[0], "kind": "StatefulSet"})
+        cluster.kubectl("rollout", "status", "statefulset/web", "-n", namespace, "--timeout=180s")
+        cluster.kubeproof("chaos", "init", "statefulset/web", "-n", namespace)
+        for words in ["web-pod-loss.yaml"], ["pod-loss", "--target=statefulset/web"]:
+            done = cluster.kubeproof("chaos", "run", *words, "-n", namespace, "--allow-disruptive")
+            assert done.returncode == 1 and "fail: a pod is available" in done.stdout, done.stdout
+
+
 CASES: dict[str, Case] = {
     "pods/sound": audit(Workload(), dict.fromkeys(
         ["slow-dependency", "dns-outage", "pod-loss", "eviction", "rollout"], "pass")),
@@ -107,6 +118,7 @@ CASES: dict[str, Case] = {
     "pods/deep-probe": audit(Workload(readiness_path="/cgi-bin/deep"), dict.fromkeys(
         ["slow-dependency", "dns-outage"], "probe-needs-dependency"), "--latency=2s", "--dependency=backend"),
     "pods/namespace-admin": as_namespace_admin,
+    "pods/single-stateful-pod": single_stateful_pod,
     "nodes/sound": audit(Workload(), {"node-loss": "pass", "drain": "pass"}),
     "nodes/one-node": audit(Workload(node="node-2"), {"node-loss": "all-pods-on-one-node"}),
 }

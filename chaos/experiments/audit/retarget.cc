@@ -15,6 +15,11 @@ constexpr std::string_view kSampleSelector = "app=web";
 // The sample starts and stops within a second, and real applications do not.
 constexpr Duration kStartTime = 5min;
 
+constexpr char kOneIsAvailable[] = "self.status.availableReplicas >= 1";
+constexpr char kOneIsReady[] =
+    "self.items.exists(pod, !has(pod.metadata.deletionTimestamp) && has(pod.status.conditions) && "
+    "pod.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))";
+
 bool IsSample(const Value& reference) {
   return reference["kind"].AsString() == "Deployment" && reference["name"].AsString() == "web";
 }
@@ -29,8 +34,14 @@ Value WithSelectorIn(const Value& parent, const char* field, const Target& targe
   return parent.With(field, parent[field].With("selector", target.selector()).Without("namespace"));
 }
 
+// The status of a StatefulSet or DaemonSet counts a deleted pod until it stops, which may be after the faults.
+bool CountsDeletedPods(const Target& target) { return target.kind != "Deployment"; }
+
 Value RetargetProbe(Value probe, const Target& target) {
   if (!IsSample(probe["object"])) return WithSelectorIn(probe, "object", target);
+  if (CountsDeletedPods(target) && probe["expect"].AsString() == kOneIsAvailable) {
+    return probe.With("object", target.TerminationProbe(kStartTime)["object"]).With("expect", kOneIsReady);
+  }
   if (probe.Has("mayFailFor") && probe["expect"].AsString().ends_with("self.spec.replicas")) {
     probe = probe.With("mayFailFor", AtLeastStartTime(probe["mayFailFor"]));
   }
@@ -91,6 +102,7 @@ std::string FirstExperiment(const Target& target) {
   const std::string object =
       "    object: {apiVersion: apps/v1, kind: " + target.kind + ", name: " + Quote(target.name) + "}";
   const std::string selector = "selector: " + Quote(target.selector());
+  const std::string pods = "    object: {apiVersion: v1, kind: Pod, " + selector + "}";
   const std::vector<std::string> lines = {
       "apiVersion: chaos.kubeproof/v1",
       "kind: Experiment",
@@ -100,14 +112,14 @@ std::string FirstExperiment(const Target& target) {
       "  namespace: " + Quote(target.ns),
       "  steadyState:  # must hold before, during and after the faults",
       "  - name: a pod is available" + std::string(target.replicas() == 1 ? "  # needs a second replica" : ""),
-      object,
-      "    expect: " + target.Expression("self.status.availableReplicas >= 1"),
+      CountsDeletedPods(target) ? pods : object,
+      "    expect: " + std::string(CountsDeletedPods(target) ? kOneIsReady : kOneIsAvailable),
       "  - name: all pods are available",
       object,
       "    expect: " + target.AvailabilityProbe(kStartTime)["expect"].str(),
       "    mayFailFor: 5m",
       "  - name: no pod is terminating",
-      "    object: {apiVersion: v1, kind: Pod, " + selector + "}",
+      pods,
       "    expect: " + target.TerminationProbe(kStartTime)["expect"].str(),
       "    mayFailFor: 5m",
       "  faults:  # `kubeproof chaos faults` lists them; most need `kubeproof agent install`",

@@ -308,7 +308,9 @@ const std::map<std::string, LitmusFault>& LitmusFaults() {
 void NoteMechanism(const Field& name) {
   static const std::map<std::string, std::string> kDifferences = {
       {"pod-network-partition", "unlike a NetworkPolicy, it also drops the kubelet's probes, so pods may restart"},
-      {"node-memory-hog", "the size is not capped at the node's allocatable memory"},
+      {"node-memory-hog",
+       "the size is not capped at the node's allocatable memory, and nodes with protected pods are spared"},
+      {"disk-fill", "it is refused if less than 15% of the node's disk would stay free"},
       {"docker-service-kill", "it kills the node's container runtime, also if that is containerd or CRI-O"},
       {"kubelet-service-kill", "the kubelet is killed with SIGKILL, and does not shut down"},
       {"node-drain", "protected pods and pods without an owner are not evicted"},
