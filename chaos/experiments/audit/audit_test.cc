@@ -5,6 +5,7 @@
 #include "chaos/experiments/audit/verdict.h"
 #include "chaos/experiments/runner/evidence.h"
 #include "chaos/experiments/runner/experiment_library.h"
+#include "chaos/experiments/runner/experiment_timeline.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 
@@ -72,7 +73,6 @@ TEST(Measure, JoinsFailuresThatAreAtMostASecondApart) {
   EXPECT_EQ(measured.failed, 5);
   EXPECT_EQ(measured.outage, 700ms);
   EXPECT_EQ(measured.full_outage, 300ms);
-  EXPECT_EQ(measured.span, 2s);
   EXPECT_EQ(measured.error, "refused");
 }
 
@@ -99,12 +99,13 @@ TEST(Judge, PassesOnlyWithEvidence) {
 }
 
 TEST(Judge, AcceptsAPartialOutageUntilALostNodeIsDetected) {
-  const auto outcome = [](Duration outage, Duration full) {
-    return Judge(Check::kNodeLoss, Observed({99, 9, outage, full, outage}), {}, 0s).outcome;
-  };
-  EXPECT_EQ(outcome(50s, 200ms), Outcome::kPass);
-  EXPECT_EQ(outcome(kNodeLossTime, 200ms), Outcome::kInconclusive);
-  EXPECT_EQ(outcome(kNodeLossTime, kNodeLossTime), Outcome::kFail);
+  Observation observed = Observed({.requests = 99, .failed = 9, .outage = 50s, .full_outage = 200ms});
+  observed.pods_after = observed.pods_before;
+  EXPECT_EQ(Judge(Check::kNodeLoss, observed, {}, 0s).outcome, Outcome::kInconclusive);
+  observed.run.timeline = {{50s, kAvailabilityProbe, kFails}};
+  EXPECT_EQ(Judge(Check::kNodeLoss, observed, {}, 0s).outcome, Outcome::kPass);
+  observed.measured.full_outage = 50s;
+  EXPECT_EQ(Judge(Check::kNodeLoss, observed, {}, 0s).outcome, Outcome::kFail);
 }
 
 TEST(Retarget, LeavesNothingOfTheSampleInAnyLibraryExperiment) {

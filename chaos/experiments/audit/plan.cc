@@ -25,6 +25,9 @@ const std::map<Check, std::string> kCheckNames = {{Check::kSlowDependency, "slow
                                                   {Check::kEviction, "eviction"},
                                                   {Check::kRollout, "rollout"}};
 
+// By default a node becomes NotReady after 50 seconds, and its pods are evicted five minutes later.
+constexpr Duration kNodeLossTime = 80s;
+
 bool HitsWholeNode(Check check) { return check == Check::kNodeLoss || check == Check::kDrain; }
 
 Result<std::string> BusiestWorker(fixtures::Cluster& cluster, const Target& target) {

@@ -12,9 +12,6 @@ namespace kp::chaos::audit {
 // The checks run in this order. Those that move pods come last, so that the plan's addresses and nodes stay valid.
 enum class Check : unsigned char { kSlowDependency, kDnsOutage, kNodeLoss, kDrain, kPodLoss, kEviction, kRollout };
 
-// By default a node becomes NotReady after 50 seconds, and its pods are evicted five minutes later.
-inline constexpr Duration kNodeLossTime = 80s;
-
 std::string NameOf(Check check);
 // Parses the values of --checks. The word "default" stands for the checks that leave whole nodes alone.
 Result<std::set<Check>> ParseChecks(const std::vector<std::string>& names);

@@ -63,7 +63,7 @@ std::string Target::Expression(std::string of_deployment) const {
 }
 
 Value Target::AvailabilityProbe(Duration may_fail_for) const {
-  return Obj({{"name", "all pods are available"},
+  return Obj({{"name", kAvailabilityProbe},
               {"object", Reference()},
               {"expect", Expression("self.status.availableReplicas >= self.spec.replicas")},
               {"mayFailFor", FormatDuration(may_fail_for)}});

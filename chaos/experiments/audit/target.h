@@ -8,6 +8,8 @@
 
 namespace kp::chaos::audit {
 
+inline constexpr char kAvailabilityProbe[] = "all pods are available";
+
 struct Target {
   std::string kind;  // "Deployment"
   std::string name;

@@ -157,7 +157,7 @@ Measurement Measure(std::span<const TrafficBatch> batches) {
       if (result == '.') continue;
       ++sum.failed;
       sum.outage += since_failure <= 1s ? since_failure : period;
-      sum.span += std::exchange(since_failure, Duration(0));
+      since_failure = 0s;
       sum.full_outage = std::max(sum.full_outage, since_success);
     }
   }

@@ -45,7 +45,6 @@ struct Measurement {
   int64_t failed = 0;
   Duration outage{};       // the sum of the periods in which failures were at most a second apart
   Duration full_outage{};  // the longest period in which every request failed
-  Duration span{};         // from the first failure to the last
   Duration slowest{};
   Duration pause{};
   std::string error;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "chaos/experiments/runner/evidence.h"
-#include "reference/api/views/pod.h"
+#include "chaos/experiments/runner/experiment_timeline.h"
 
 namespace kp::chaos::audit {
 
@@ -31,11 +31,14 @@ Value Later(const Observation& observed, const Value& pod) {
   return {};
 }
 
-bool ReadinessChanged(const Observation& observed) {
-  return std::ranges::any_of(observed.pods_before, [&](const Value& pod) {
-    const api::PodView after(Later(observed, pod));
-    return !after.IsAbsent() &&
-           after.Condition("Ready")["lastTransitionTime"] != api::PodView(pod).Condition("Ready")["lastTransitionTime"];
+bool LostPod(const Observation& observed) {
+  return std::ranges::any_of(observed.pods_before, [&](const Value& pod) { return Later(observed, pod).is_null(); });
+}
+
+// The pods' conditions cannot tell this afterwards: a kubelet that returns restores their old transition times.
+bool LostAvailability(const Observation& observed) {
+  return std::ranges::any_of(observed.run.timeline, [](const reports::TimelineEntry& entry) {
+    return entry.object == kAvailabilityProbe && entry.event == kFails;
   });
 }
 
@@ -48,8 +51,8 @@ std::vector<Weakness> CausesOf(Check check, const Observation& observed, const s
   };
   std::vector<Weakness> causes;
   switch (check) {
-    case Check::kSlowDependency: return {ReadinessChanged(observed) ? kProbeNeedsDependency : kWaitsForDependency};
-    case Check::kDnsOutage: return {ReadinessChanged(observed) ? kProbeNeedsDependency : kNeedsDns};
+    case Check::kSlowDependency: return {LostAvailability(observed) ? kProbeNeedsDependency : kWaitsForDependency};
+    case Check::kDnsOutage: return {LostAvailability(observed) ? kProbeNeedsDependency : kNeedsDns};
     case Check::kNodeLoss: return present({kOneReplica, kOneNode});
     case Check::kDrain:
       causes = present({kOneNode, kNoDisruptionBudget});
@@ -77,14 +80,12 @@ std::pair<Outcome, std::string> Decide(Check check, const Observation& observed,
   if (is_too_long && (check != Check::kNodeLoss || measured.full_outage >= kFullOutage)) return {kFail, ""};
   if (measured.pause > kLongestPause)
     return {kInconclusive, "the traffic pod was paused for " + RoundedText(measured.pause)};
-  if (is_too_long && measured.span > kNodeLossTime - 5s) {
-    return {kInconclusive, "the lost node's pods were not removed from the Service during the fault"};
+  if (is_too_long && !LostAvailability(observed)) {
+    return {kInconclusive, "the lost node's pods were not marked as unready during the fault"};
   }
   if (is_too_long)
     return {kPass, "the other pods kept serving, and any workload loses requests until the node is NotReady"};
-  const bool lost_pod =
-      std::ranges::any_of(observed.pods_before, [&](const Value& pod) { return Later(observed, pod).is_null(); });
-  if (check >= Check::kDrain && !lost_pod) return {kInconclusive, "no pod of the workload was replaced"};
+  if (check >= Check::kDrain && !LostPod(observed)) return {kInconclusive, "no pod of the workload was replaced"};
   return {kPass, ""};
 }
 
