@@ -239,7 +239,9 @@ int SendTraffic(int argc, char** argv) {
 Result<chaos::Experiment> PointedAt(const std::string& target, const Ground& ground,
                                     const chaos::Experiment& experiment) {
   if (!ground.foreign()) return BadFlag("--target needs the cluster: add --kubeconfig or --context");
-  const auto found = ReadTarget(audit::Target::Parse(target, NamespaceOf(ground)), ground);
+  const bool file_decides = ground.ns.empty() && !experiment.ns.empty() && experiment.ns != chaos::kNamespaceOfContext;
+  const auto found =
+      ReadTarget(audit::Target::Parse(target, file_decides ? experiment.ns : NamespaceOf(ground)), ground);
   const auto pointed = found.ok() ? audit::Retarget(experiment.written, *found) : found.status();
   return pointed.ok() ? chaos::Experiment::FromValue(*pointed) : pointed.status();
 }

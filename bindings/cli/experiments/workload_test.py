@@ -68,6 +68,12 @@ class Workloads(ChaosCase):
                               ("registry-down", "would overwrite"), ("leader-loss-at-entry", "no sample workload")):
             self.assertIn(message, self.expect(2, "plan", name, "--target=ds/logs"))
 
+    def test_the_target_is_in_the_namespace_of_the_file_unless_a_flag_names_one(self) -> None:
+        path = self.write("own", namespace="team", steadyState=[{"name": "a", "path": "/readyz"}],
+                          faults=[{"fault": "delete-pods"}])
+        self.assertIn("in the namespace team", self.chaos("plan", path, "--target=deploy/none", *self.flags[2:])[1])
+        self.assertIn("in the namespace shop", self.expect(2, "plan", path, "--target=deploy/none"))
+
     def test_refuses_a_selector_that_matches_foreign_pods(self) -> None:
         self.deploy("wide", replicas=1)
         self.admin.call(CORE + "pods", {"metadata": {"name": "canary", "labels": {"part": "wide"}},

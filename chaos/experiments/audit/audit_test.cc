@@ -124,6 +124,15 @@ TEST(Retarget, LeavesNothingOfTheSampleInAnyLibraryExperiment) {
   EXPECT_GT(accepted, 30);
 }
 
+TEST(Retarget, RefusesFaultsOfOtherObjects) {
+  for (const char* faults : {"[{fault: delete-pods}]", "[{fault: pause, objects: {selector: app=db}}]",
+                             "[{fault: drain, objects: {hosting: {selector: app=db}}}]",
+                             "[{fault: restart-workload, object: {kind: Deployment, name: db}}]"}) {
+    const Value experiment = Yaml(LibraryText("pod-loss")).With({"spec", "faults"}, Yaml(faults));
+    EXPECT_THAT(Retarget(experiment, Sound().target).status().message(), HasSubstr("something other")) << faults;
+  }
+}
+
 TEST(Retarget, SparesAPodWhereTheLibraryDoes) {
   const auto count = [](const char* name) {
     return (*Retarget(Yaml(LibraryText(name)), Sound().target))["spec"]["faults"][0]["count"];

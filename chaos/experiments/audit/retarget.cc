@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "fixtures/faults/fault_table.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 
@@ -59,6 +60,17 @@ Value RetargetFault(Value fault, const Target& target) {
   return WithSelectorIn(WithSelectorIn(fault, "objects", target), "peers", target);
 }
 
+// Such a fault would stay as it is, and hit something else than the user has named.
+bool HitsOtherObjects(const Value& fault) {
+  if (fault.Has("object")) return !IsSample(fault["object"]);
+  const Value& objects = fault["objects"];
+  if (objects.Has("hosting")) return objects["hosting"]["selector"].AsString() != kSampleSelector;
+  const auto* info = fixtures::FindFault(fault["fault"].AsString(), fixtures::Scope::kObject);
+  const bool on_pods =
+      info != nullptr ? !info->Has(fixtures::kOnNodes) : fault.Has("objects") && objects["kind"].AsString() != "Node";
+  return on_pods && (objects["selector"].AsString() != kSampleSelector || objects.Has("names"));
+}
+
 std::string WhyNotRetargetable(const Value& spec, const Target& target) {
   if (spec["objects"].empty()) return "it has no sample workload to replace";
   for (const Value& object : spec["objects"].items()) {
@@ -71,6 +83,7 @@ std::string WhyNotRetargetable(const Value& spec, const Target& target) {
   for (const Value& fault : spec["faults"].items()) {
     const std::string_view name = fault["fault"].AsString();
     if (IsSample(fault["object"]) && name != "restart-workload") return "it would overwrite the workload's spec";
+    if (HitsOtherObjects(fault)) return std::string(name) + " selects something other than its sample Deployment";
     if (IsSample(fault["when"])) return "it waits for a state that only its sample Deployment has";
     if (name == "drain" && target.kind == "DaemonSet") return "a drain does not evict the pods of a DaemonSet";
   }
