@@ -273,6 +273,17 @@ TEST_P(PacketFaultsTest, HitTheServerPortsOfANodeAlsoOnLoopback) {
   EXPECT_EQ(TryToBegin("node-2", {.kind = kReset, .port = 81, .ports = {80}}).code(), Code::kInvalidArgument);
 }
 
+TEST_F(NetworkFaultsTest, HandlePacketsOfEverySize) {
+  Begin(kCustomer, {.kind = kDuplicate, .port = 53});
+  for (size_t size = 1001; size > 50; size -= 37) {
+    const std::string datagram(size, 'x');
+    Send(datagram);
+    ASSERT_EQ(Receive(server_), datagram);
+    ASSERT_EQ(Receive(server_), datagram);
+  }
+  EXPECT_TRUE(fault_->Renew().ok());
+}
+
 TEST_F(NetworkFaultsTest, ReorderPackets) {
   Begin(kCustomer, {.kind = kReorder, .port = 53, .probability = 0.5, .amount = 100ms});
   const std::string sent = "abcdefghijklmnopqrstuvwxyz";

@@ -117,7 +117,7 @@ class PacketQueue {
     alignas(nlmsghdr) char buffer[2 * kLargestPacket];
     const ssize_t size = recv(socket_.get(), buffer, sizeof buffer, MSG_DONTWAIT);
     if (size < 0) return;
-    auto left = static_cast<unsigned>(size);
+    ssize_t left = size;  // becomes negative, because the kernel does not pad the last message
     for (auto* header = reinterpret_cast<nlmsghdr*>(buffer); NLMSG_OK(header, left);
          header = NLMSG_NEXT(header, left)) {
       if (header->nlmsg_type == NLMSG_ERROR) continue;  // a verdict came after its rule was gone
