@@ -218,6 +218,14 @@ class TheirVdso {
   const uint64_t start_;
 };
 
+// A paused process reads no clock, so its patch can wait.
+bool RunsUnderTracer(int pid) {
+  const auto status = containers::ReadFile("/proc/" + std::to_string(pid) + "/status");
+  const auto has = [&](const std::string& text) { return status->find(text) != std::string::npos; };
+  return status.ok() && !has("\nTracerPid:\t0\n") && !has("\nTracerPid:\t" + std::to_string(getpid()) + "\n") &&
+         has("\nState:\tS");
+}
+
 }  // namespace
 
 Status CanPatchClocks() {
@@ -243,7 +251,11 @@ Status ShiftClock(int pid, int64_t owner, Duration offset) {
     if (!theirs.Write(vdso.patch() + sizeof(ClockShift), {kp_patched_clock_gettime, kp_clock_patch_end})) return;
     for (const auto& [at, jump] : vdso.jumps) theirs.Write(at, jump);
   });
-  return theirs.HasJumps() ? Status::Ok() : Status(Code::kNotFound, "the process cannot be stopped now");
+  if (theirs.HasJumps()) return Status::Ok();
+  if (RunsUnderTracer(pid)) {
+    return {Code::kFailedPrecondition, "the process is traced; begin a clock fault before faults of system calls"};
+  }
+  return {Code::kNotFound, "the process cannot be stopped now"};
 }
 
 // The functions stay, for a thread that is in one.
