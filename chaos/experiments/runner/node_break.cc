@@ -75,6 +75,7 @@ std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault) {
   const NodeFaultInfo* info = FindNodeFault(fault.name());
   if (info == nullptr) return std::nullopt;
   NodeBreakPlan plan{.fault = {.kind = info->kind, .probability = fault.probability, .amount = fault.amount}};
+  if (info->kind == FaultKind::kReorder) plan.fault.amount = info->amount;  // with a target, it has no such field
   std::string_view target = fault.target;
   if (ConsumePrefix(target, "kubelet-")) {
     plan.on_nodes = true;
