@@ -15,7 +15,7 @@ FIXTURE = Path(__file__).resolve().parent.parent.parent / "fixtures/kubeadm"
 RELEASE = "1.34.3"
 SETTINGS = {"STACKED_ETCD": "yes", "TOLERANT": "yes", "WORKER_DISK_MIB": "4096", "WORKER_MEMORY_MIB": "2048"}
 PEERS = ("micromamba", "containerd", "runc", "conntrack", "iptables", "etcd", "busybox", "mkfs.ext4", "ip", "cc",
-         "/usr/lib/cni/bridge")
+         "etcdctl", "nft", "/usr/lib/cni/bridge")
 Json = dict[str, Any]
 T = TypeVar("T")
 
@@ -41,6 +41,7 @@ class Cluster:
     def __init__(self, directory: Path, program: Path, scratch: Path) -> None:
         self.directory, self.program, self.scratch = directory, program, scratch
         self.kubeconfig = directory / "kubeconfig"
+        self.until_next_module = contextlib.ExitStack()  # for what the cases of one module share
 
     def client(self, *command: str | Path) -> list[str]:
         """Returns a command line that runs in the cluster's network, where nodes and pods can be reached."""

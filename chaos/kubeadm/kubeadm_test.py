@@ -4,6 +4,7 @@
 import argparse
 import fnmatch
 import importlib
+import itertools
 import signal
 import sys
 import time
@@ -51,7 +52,10 @@ def main() -> int:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     program = options.kubeproof.resolve()
     with existing_cluster(options.cluster.resolve(), program) if options.cluster else new_cluster(program) as cluster:
-        results = [passes(name, cases[name], cluster) for name in names]
+        results: list[bool] = []
+        for _, of_module in itertools.groupby(names, lambda name: name.partition("/")[0]):
+            with cluster.until_next_module:
+                results += [passes(name, cases[name], cluster) for name in of_module]
     print(f"{results.count(True)} passed, {results.count(False)} failed")
     return 0 if all(results) else 1
 
