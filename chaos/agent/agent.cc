@@ -34,7 +34,7 @@ Agent::Agent(runtime::Env& env, std::unique_ptr<client::KubeClient> client, std:
               {.ns = kAgentNamespace, .label_selector = kOrderLabel, .max_backoff = kRetry}),
       next_(env) {
   std::map<Means, Status> abilities;
-  for (const NodeFaultInfo& fault : NodeFaults()) {
+  for (const FaultInfo& fault : FaultsIn(Scope::kNode)) {
     const Means means = fault.mechanism.means;
     if (!abilities.contains(means)) abilities[means] = CanBreakHost(means, injectors_->place());
     const Status& able = abilities[means];
@@ -64,7 +64,7 @@ void Agent::Begin() {
 
 void Agent::OnOrder(const Value& old, const Value& now) {
   const std::string name = (now.is_null() ? old : now)["metadata"]["name"].str();
-  const auto fault = now.is_null() ? Result<NodeFault>(Status(Code::kNotFound, "")) : OrderFor(node_, now);
+  const auto fault = now.is_null() ? Result<Fault>(Status(Code::kNotFound, "")) : OrderFor(node_, now);
   const auto known = accepted_.find(name);
   if (fault.status().code() == Code::kNotFound) {
     injectors_->End(name);

@@ -99,17 +99,18 @@ std::string Fill(std::string_view text, std::string_view word, const std::string
 
 }  // namespace
 
-std::vector<std::string> CapabilitiesFor(const std::vector<NodeFaultKind>& faults) {
+std::vector<std::string> CapabilitiesFor(const std::vector<FaultKind>& faults) {
   std::set<std::string> needed;
-  for (const NodeFaultKind fault : faults) {
-    for (const std::string_view capability : InfoOf(fault).mechanism.capabilities) needed.emplace(capability);
+  for (const FaultKind fault : faults) {
+    for (const std::string_view capability : InfoOf(fault, Scope::kNode).mechanism.capabilities)
+      needed.emplace(capability);
   }
   // Spares the agent's own packets, see packet_selection.h.
   if (needed.contains("NET_ADMIN")) needed.emplace("SETGID");
   return {needed.begin(), needed.end()};
 }
 
-std::string AgentManifest(const std::string& image, const std::vector<NodeFaultKind>& faults) {
+std::string AgentManifest(const std::string& image, const std::vector<FaultKind>& faults) {
   std::string text(kRights);
   if (!image.empty()) text += kDaemonSet;
   text = Fill(text, "CAPABILITIES", Join(CapabilitiesFor(faults), ", "));

@@ -9,10 +9,10 @@
 namespace kp::chaos {
 
 // Of Linux, sorted: what an agent needs that can do these faults and no others.
-std::vector<std::string> CapabilitiesFor(const std::vector<NodeFaultKind>& faults);
+std::vector<std::string> CapabilitiesFor(const std::vector<FaultKind>& faults);
 
 // YAML: a namespace, what agents may do there, and a DaemonSet. Without an image there is no DaemonSet, for agents that
 // are started by hand.
-std::string AgentManifest(const std::string& image, const std::vector<NodeFaultKind>& faults);
+std::string AgentManifest(const std::string& image, const std::vector<FaultKind>& faults);
 
 }  // namespace kp::chaos

@@ -20,7 +20,7 @@ constexpr std::string_view kTexts[] = {"fault", "component", "peer", "folder", "
 constexpr std::string_view kCommon[] = {"fault",   "component",    "containers", "for",
                                         "follows", "servingPorts", "unattended", "sparesNode"};
 
-Status Wrong(const NodeFaultInfo& info, const std::string& why) {
+Status Wrong(const FaultInfo& info, const std::string& why) {
   return {Code::kInvalidArgument, std::string(info.name) + " " + why};
 }
 
@@ -67,13 +67,12 @@ Status CheckTypes(const Value& value) {
   return Status::Ok();
 }
 
-Status CheckRanges(const NodeFault& fault, const NodeFaultInfo& info) {
+Status CheckRanges(const Fault& fault, const FaultInfo& info) {
   constexpr int64_t kLastPort = 65535;
   if (fault.port < 0 || fault.port > kLastPort) return Wrong(info, "needs a port between 1 and 65535");
   if (fault.size < 0) return Wrong(info, "needs a size that is not negative");
   constexpr int64_t kMostCpus = 8192;
-  if (fault.kind == NodeFaultKind::kCpu && fault.size > kMostCpus)
-    return Wrong(info, "needs a number of CPUs as its size");
+  if (fault.kind == FaultKind::kCpu && fault.size > kMostCpus) return Wrong(info, "needs a number of CPUs as its size");
   if (fault.after < 0) return Wrong(info, "needs a number of calls that is not negative");
   if (!(fault.probability >= 0 && fault.probability <= 1)) return Wrong(info, "needs a probability between 0 and 1");
   if (fault.amount < Duration(0) && info.mechanism.means != Means::kClockPatch) {
@@ -87,9 +86,9 @@ Status CheckRanges(const NodeFault& fault, const NodeFaultInfo& info) {
   return Status::Ok();
 }
 
-Status CheckWords(const NodeFault& named, const NodeFaultInfo& info) {
+Status CheckWords(const Fault& named, const FaultInfo& info) {
   const auto any_address = [](const std::string&) { return std::vector<std::string>{"0.0.0.0"}; };
-  const NodeFault fault = *WithHostsResolved(named, any_address);
+  const Fault fault = *WithHostsResolved(named, any_address);
   if (!fault.folder.empty() && !fault.folder.starts_with('/')) return Wrong(info, "needs a folder that begins with /");
   if (!fault.direction.empty() && fault.direction != "in" && fault.direction != "out") {
     return Wrong(info, "needs the direction in or out");
@@ -104,7 +103,7 @@ Status CheckWords(const NodeFault& named, const NodeFaultInfo& info) {
       return Wrong(info, "needs headers with a name, in one line each");
     }
   }
-  if (fault.kind == NodeFaultKind::kHttpRewrite && fault.status == 0 && fault.headers.empty() && fault.body.empty()) {
+  if (fault.kind == FaultKind::kHttpRewrite && fault.status == 0 && fault.headers.empty() && fault.body.empty()) {
     return Wrong(info, "needs a status, headers or a body");
   }
   if (!fault.error.empty() && ErrorNumber(fault.error) == 0) return Wrong(info, "knows no error " + Quote(fault.error));
@@ -116,7 +115,7 @@ Status CheckWords(const NodeFault& named, const NodeFaultInfo& info) {
   return Status::Ok();
 }
 
-Status CheckVictim(const NodeFault& fault, const NodeFaultInfo& info) {
+Status CheckVictim(const Fault& fault, const FaultInfo& info) {
   const unsigned victim = !fault.component.empty()    ? unsigned{kComponentOf}
                           : !fault.containers.empty() ? unsigned{kPodsOf}
                                                       : unsigned{kNodeItself};
@@ -135,8 +134,8 @@ bool HitsNetwork(FaultKind kind) {
   return means == Means::kPacketRules || means == Means::kPacketQueue || means == Means::kProxy;
 }
 
-Status CheckNodeFault(const NodeFault& fault) {
-  const NodeFaultInfo& info = InfoOf(fault.kind);
+Status CheckNodeFault(const Fault& fault) {
+  const FaultInfo& info = InfoOf(fault.kind, Scope::kNode);
   const Value given = ToValue(fault);
   for (const auto& [key, field] : given.members()) {
     if (!IsAmong(key.text(), kCommon) && !IsAmong(key.text(), info.fields)) {
@@ -153,11 +152,11 @@ Status CheckNodeFault(const NodeFault& fault) {
 }
 
 // Without what is empty: an agent of an older version refuses only the faults that it does not know.
-Value ToValue(const NodeFault& fault) {
+Value ToValue(const Fault& fault) {
   std::vector<api::Member> headers;
   for (const auto& [name, text] : fault.headers) headers.push_back({api::Key(name), text});
   const auto time = [](Duration amount) { return amount == Duration(0) ? "" : FormatDuration(amount); };
-  std::vector<api::Member> fields = {{"fault", InfoOf(fault.kind).name},
+  std::vector<api::Member> fields = {{"fault", InfoOf(fault.kind, Scope::kNode).name},
                                      {"component", fault.component},
                                      {"containers", ListOf(fault.containers)},
                                      {"peer", fault.peer},
@@ -186,33 +185,33 @@ Value ToValue(const NodeFault& fault) {
   return Value::Object(std::move(fields));
 }
 
-Result<NodeFault> ReadNodeFault(const Value& value) {
-  const NodeFaultInfo* info = FindNodeFault(value["fault"].AsString());
+Result<Fault> ReadNodeFault(const Value& value) {
+  const FaultInfo* info = FindFault(value["fault"].AsString(), Scope::kNode);
   if (info == nullptr) return Status(Code::kInvalidArgument, "no fault " + Quote(value["fault"].AsString()));
   const auto amount = ParseDuration(value["amount"].AsString("0s"));
   if (!amount.ok()) return amount.status();
   const auto lasts = ParseDuration(value["for"].AsString("0s"));
   if (!lasts.ok()) return lasts.status();
-  NodeFault fault{.kind = info->kind,
-                  .component = value["component"].str(),
-                  .peer = value["peer"].str(),
-                  .port = value["port"].AsInt(),
-                  .folder = value["folder"].str(),
-                  .size = value["size"].AsInt(),
-                  .probability = value["probability"].AsDouble(),
-                  .amount = *amount,
-                  .lasts = *lasts,
-                  .direction = value["direction"].str(),
-                  .host = value["host"].str(),
-                  .answer = value["answer"].str(),
-                  .path = value["path"].str(),
-                  .method = value["method"].str(),
-                  .status = value["status"].AsInt(),
-                  .body = value["body"].str(),
-                  .error = value["error"].str(),
-                  .after = value["after"].AsInt(),
-                  .unattended = value["unattended"].AsBool(),
-                  .spares_node = value["sparesNode"].AsBool()};
+  Fault fault{.kind = info->kind,
+              .component = value["component"].str(),
+              .peer = value["peer"].str(),
+              .port = value["port"].AsInt(),
+              .folder = value["folder"].str(),
+              .size = value["size"].AsInt(),
+              .probability = value["probability"].AsDouble(),
+              .amount = *amount,
+              .lasts = *lasts,
+              .direction = value["direction"].str(),
+              .host = value["host"].str(),
+              .answer = value["answer"].str(),
+              .path = value["path"].str(),
+              .method = value["method"].str(),
+              .status = value["status"].AsInt(),
+              .body = value["body"].str(),
+              .error = value["error"].str(),
+              .after = value["after"].AsInt(),
+              .unattended = value["unattended"].AsBool(),
+              .spares_node = value["sparesNode"].AsBool()};
   for (const Value& name : value["follows"].items()) fault.follows.push_back(name.str());
   for (const Value& port : value["servingPorts"].items()) fault.ports.push_back(port.AsInt());
   for (const Value& id : value["containers"].items()) fault.containers.push_back(id.str());
@@ -221,9 +220,9 @@ Result<NodeFault> ReadNodeFault(const Value& value) {
   return fault;
 }
 
-Result<NodeFault> ToNodeFault(const Value& value) {
+Result<Fault> ToNodeFault(const Value& value) {
   if (Status good = CheckTypes(value); !good.ok()) return good;
-  Result<NodeFault> fault = ReadNodeFault(value);
+  Result<Fault> fault = ReadNodeFault(value);
   if (!fault.ok()) return fault;
   if (Status good = CheckNodeFault(*fault); !good.ok()) return good;
   return fault;

@@ -10,16 +10,16 @@
 namespace kp::chaos {
 namespace {
 
-TEST(NodeFault, SurvivesTheWayToAnAgent) {
-  const NodeFault fault{.kind = NodeFaultKind::kHttpError,
-                        .containers = {"a1", "b2"},
-                        .peer = "10.0.0.0/8",
-                        .port = 80,
-                        .probability = 0.25,
-                        .lasts = 1500ms,
-                        .path = "/cart/*",
-                        .status = 429,
-                        .headers = {{"Retry-After", "1"}}};
+TEST(Fault, SurvivesTheWayToAnAgent) {
+  const Fault fault{.kind = FaultKind::kHttpError,
+                    .containers = {"a1", "b2"},
+                    .peer = "10.0.0.0/8",
+                    .port = 80,
+                    .probability = 0.25,
+                    .lasts = 1500ms,
+                    .path = "/cart/*",
+                    .status = 429,
+                    .headers = {{"Retry-After", "1"}}};
   const Order order{.name = "fault-1", .run = "x", .faults = {{"node-1", fault}}};
   const auto received = OrderFor("node-1", order.ToObject());
   ASSERT_TRUE(received.ok()) << received.status().message();
@@ -27,37 +27,36 @@ TEST(NodeFault, SurvivesTheWayToAnAgent) {
   EXPECT_EQ(OrderFor("node-2", order.ToObject()).status().code(), Code::kNotFound);
 }
 
-TEST(NodeFault, IsRefusedWithTheReason) {
+TEST(Fault, IsRefusedWithTheReason) {
   const std::vector<std::string> pod = {"a1"};
-  const std::vector<std::pair<NodeFault, std::string>> wrong = {
-      {{.kind = NodeFaultKind::kKill}, "kill needs pods, or a component of the node"},
-      {{.kind = NodeFaultKind::kCpu, .component = "kubelet"}, "cpu hits no component of a node"},
-      {{.kind = NodeFaultKind::kMemory, .containers = pod}, "memory needs a size"},
-      {{.kind = NodeFaultKind::kPause, .containers = pod, .port = 80}, "pause has no port"},
-      {{.kind = NodeFaultKind::kFullDisk, .containers = pod, .folder = "data"},
+  const std::vector<std::pair<Fault, std::string>> wrong = {
+      {{.kind = FaultKind::kKill}, "kill needs pods, or a component of the node"},
+      {{.kind = FaultKind::kCpu, .component = "kubelet"}, "cpu hits no component of a node"},
+      {{.kind = FaultKind::kMemory, .containers = pod}, "memory needs a size"},
+      {{.kind = FaultKind::kPause, .containers = pod, .port = 80}, "pause has no port"},
+      {{.kind = FaultKind::kFullDisk, .containers = pod, .folder = "data"},
        "full-disk needs a folder that begins with /"},
-      {{.kind = NodeFaultKind::kPartition, .containers = pod, .port = 65616},
-       "partition needs a port between 1 and 65535"},
-      {{.kind = NodeFaultKind::kFullDisk, .containers = pod, .folder = "/data", .size = -1},
+      {{.kind = FaultKind::kPartition, .containers = pod, .port = 65616}, "partition needs a port between 1 and 65535"},
+      {{.kind = FaultKind::kFullDisk, .containers = pod, .folder = "/data", .size = -1},
        "full-disk needs a size that is not negative"},
-      {{.kind = NodeFaultKind::kClockSkew, .containers = pod}, "clock-skew needs an amount"},
-      {{.kind = NodeFaultKind::kSyscallError, .containers = pod, .calls = {"conect"}},
+      {{.kind = FaultKind::kClockSkew, .containers = pod}, "clock-skew needs an amount"},
+      {{.kind = FaultKind::kSyscallError, .containers = pod, .calls = {"conect"}},
        "syscall-error knows no system call \"conect\""},
-      {{.kind = NodeFaultKind::kSyscallError, .containers = pod, .calls = {"exit_group"}},
+      {{.kind = FaultKind::kSyscallError, .containers = pod, .calls = {"exit_group"}},
        "syscall-error cannot hit exit_group, which never fails"},
-      {{.kind = NodeFaultKind::kIoError, .containers = pod, .calls = {"connect"}},
+      {{.kind = FaultKind::kIoError, .containers = pod, .calls = {"connect"}},
        "io-error needs calls among open, read, write and sync"},
-      {{.kind = NodeFaultKind::kIoError, .containers = pod, .error = "EOI"}, "io-error knows no error \"EOI\""},
-      {{.kind = NodeFaultKind::kHttpError, .port = 80}, "http-error needs pods"},
-      {{.kind = NodeFaultKind::kHttpRewrite, .containers = pod, .port = 80},
+      {{.kind = FaultKind::kIoError, .containers = pod, .error = "EOI"}, "io-error knows no error \"EOI\""},
+      {{.kind = FaultKind::kHttpError, .port = 80}, "http-error needs pods"},
+      {{.kind = FaultKind::kHttpRewrite, .containers = pod, .port = 80},
        "http-rewrite needs a status, headers or a body"},
-      {{.kind = NodeFaultKind::kWrongDns, .answer = "shop"},
+      {{.kind = FaultKind::kWrongDns, .answer = "shop"},
        "wrong-dns needs an answer that is an address, NXDOMAIN or SERVFAIL"},
   };
   for (const auto& [fault, message] : wrong) EXPECT_EQ(CheckNodeFault(fault).message(), message);
 }
 
-TEST(NodeFault, WithAWrongFieldHitsNothing) {
+TEST(Fault, WithAWrongFieldHitsNothing) {
   const std::vector<std::pair<std::string, std::string>> wrong = {
       {R"({"fault":"full-disk","folder":"/data","size":"1Gi"})", "size must be a whole number"},
       {R"({"fault":"partition","port":"5432"})", "port must be a whole number"},
@@ -72,7 +71,7 @@ TEST(NodeFault, WithAWrongFieldHitsNothing) {
     EXPECT_EQ(ToNodeFault(*api::ParseJson(text)).status().message(), message) << text;
 }
 
-TEST(NodeFault, ByHandHasNoEmptyValueThatMeansAll) {
+TEST(Fault, ByHandHasNoEmptyValueThatMeansAll) {
   for (const char* field :
        {R"("size":0)", R"("containers":[])", R"("peer":"")", R"("probability":0.0)", R"("for":"0s")"}) {
     EXPECT_FALSE(CheckNothingIsEmpty(*api::ParseJson("{" + std::string(field) + "}")).ok()) << field;
@@ -80,7 +79,7 @@ TEST(NodeFault, ByHandHasNoEmptyValueThatMeansAll) {
   EXPECT_TRUE(CheckNothingIsEmpty(*api::ParseJson(R"({"size":1,"after":0,"for":"1s","peer":"10.0.0.1"})")).ok());
 }
 
-TEST(NodeFault, ReportSurvivesTheWayToTheController) {
+TEST(Fault, ReportSurvivesTheWayToTheController) {
   const AgentReport report{.faults = {{"fault-1", {FaultState::kOver, "hit 3 packets"}}},
                            .lacks = {{"delay", "the node's kernel has no netem"}}};
   const AgentReport received = ToAgentReport(ToLease("node-1", report, WallTime()));
@@ -89,8 +88,8 @@ TEST(NodeFault, ReportSurvivesTheWayToTheController) {
 }
 
 TEST(AgentManifest, AsksForNoMoreThanItsFaultsNeed) {
-  EXPECT_EQ(CapabilitiesFor({NodeFaultKind::kPause}), std::vector<std::string>{"SYS_PTRACE"});
-  const auto objects = api::ParseYamlDocuments(AgentManifest("kubeproof:1", {NodeFaultKind::kKill}), {});
+  EXPECT_EQ(CapabilitiesFor({FaultKind::kPause}), std::vector<std::string>{"SYS_PTRACE"});
+  const auto objects = api::ParseYamlDocuments(AgentManifest("kubeproof:1", {FaultKind::kKill}), {});
   ASSERT_TRUE(objects.ok()) << objects.status().message();
   const api::Value& pod = objects->back()["spec"]["template"]["spec"];
   EXPECT_EQ(pod["containers"][0]["image"].AsString(), "kubeproof:1");
@@ -99,7 +98,7 @@ TEST(AgentManifest, AsksForNoMoreThanItsFaultsNeed) {
   EXPECT_EQ(capabilities["add"][0].AsString(), "KILL");
 }
 
-TEST(NodeFault, AnUnattendedOneNeedsADuration) {
+TEST(Fault, AnUnattendedOneNeedsADuration) {
   Fault fault{.kind = FaultKind::kReset,
               .containers = {"3f2a"},
               .lasts = 1s,
@@ -112,7 +111,7 @@ TEST(NodeFault, AnUnattendedOneNeedsADuration) {
   EXPECT_EQ(ToNodeFault(ToValue(fault)).status().message(), "reset needs a duration if it is unattended");
 }
 
-TEST(NodeFault, AnOrderOfAnEarlierVersionKeepsItsForm) {
+TEST(Fault, AnOrderOfAnEarlierVersionKeepsItsForm) {
   const api::Value order = *api::ParseJson(R"({"fault":"kill","containers":["3f2a"],"for":"10s"})");
   EXPECT_EQ(ToValue(*ToNodeFault(order)), order);
 }

@@ -31,7 +31,7 @@ Value Order::ToObject() const {
                    {"data", Value::Object(std::move(data))}});
 }
 
-Result<NodeFault> OrderFor(const std::string& node, const Value& object) {
+Result<Fault> OrderFor(const std::string& node, const Value& object) {
   const Value& text = object["data"][node];
   if (text.is_null()) return Status(Code::kNotFound, "nothing to do");
   const auto fault = api::ParseJson(text.AsString());

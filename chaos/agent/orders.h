@@ -22,14 +22,14 @@ inline constexpr Duration kForgetOrder = 10s;  // an order that is not renewed
 
 struct Order {
   std::string name;
-  std::string run;                          // of an experiment's journal
-  std::map<std::string, NodeFault> faults;  // by node
+  std::string run;                      // of an experiment's journal
+  std::map<std::string, Fault> faults;  // by node
   int64_t renewals = 0;
 
   api::Value ToObject() const;
 };
 // Of the ConfigMap, for this node. kNotFound: there is nothing to do, which ends the fault.
-Result<NodeFault> OrderFor(const std::string& node, const api::Value& object);
+Result<Fault> OrderFor(const std::string& node, const api::Value& object);
 // What to change for a renewal, and for the end of all faults that it orders.
 api::Value RenewalOf(const Order& order);
 api::Value EndOf(const Order& order);

@@ -207,12 +207,12 @@ int ManageAgents(int argc, char** argv) {
 Result<std::string> AgentManifestFor(const std::string& image, const std::vector<std::string>& faults) {
   std::vector<fixtures::FaultKind> kinds;
   for (const std::string& name : faults) {
-    const auto* known = chaos::FindNodeFault(name);
+    const auto* known = FindFault(name, chaos::Scope::kNode);
     if (known == nullptr) return Status(Code::kInvalidArgument, "--faults: no fault " + Quote(name));
     kinds.push_back(known->kind);
   }
   if (kinds.empty()) {
-    for (const auto& fault : chaos::NodeFaults()) kinds.push_back(fault.kind);
+    for (const auto& fault : FaultsIn(chaos::Scope::kNode)) kinds.push_back(fault.kind);
   }
   return chaos::AgentManifest(image, kinds);
 }

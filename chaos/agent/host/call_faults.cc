@@ -30,8 +30,8 @@ namespace traced = containers::traced;
 
 constexpr uint64_t kLongestWrite = 16 << 20;  // of the half that is stored
 
-std::vector<int64_t> CallsOf(const NodeFault& fault) {
-  using enum NodeFaultKind;
+std::vector<int64_t> CallsOf(const Fault& fault) {
+  using enum fixtures::FaultKind;
   if (fault.kind == kFailSync || fault.kind == kLyingSync) return FileCalls("sync");
   if (fault.kind == kShortWrite || fault.kind == kTornWrite) return {SYS_write, SYS_pwrite64};
   if (fault.kind == kCorruptRead) return {SYS_read, SYS_pread64};
@@ -111,16 +111,16 @@ std::optional<int64_t> WriteHalf(const TracedCall& call, bool admits_it) {
 
 class CallBreaker : public CallTracer::Handler {
  public:
-  CallBreaker(const NodeFault& fault, HelperLink& link)
+  CallBreaker(const Fault& fault, HelperLink& link)
       : fault_(fault),
         link_(link),
         calls_(CallsOf(fault)),
         opens_(FileCalls("open")),
-        of_files_(std::ranges::count(InfoOf(fault.kind).fields, "folder") > 0),
-        error_(fault.kind == NodeFaultKind::kNoDescriptors ? EMFILE
-               : fault.kind == NodeFaultKind::kNoPorts     ? EADDRNOTAVAIL
-               : fault.error.empty()                       ? EIO
-                                                           : ErrorNumber(fault.error)) {}
+        of_files_(std::ranges::count(InfoOf(fault.kind, Scope::kNode).fields, "folder") > 0),
+        error_(fault.kind == FaultKind::kNoDescriptors ? EMFILE
+               : fault.kind == FaultKind::kNoPorts     ? EADDRNOTAVAIL
+               : fault.error.empty()                   ? EIO
+                                                       : ErrorNumber(fault.error)) {}
 
   CallVerdict OnCall(const TracedCall& call) override {
     if (std::ranges::find(calls_, call.number) == calls_.end() || !IsMeant(call)) return {};
@@ -141,7 +141,7 @@ class CallBreaker : public CallTracer::Handler {
 
  private:
   CallVerdict Break(const TracedCall& call) const {
-    using enum NodeFaultKind;
+    using enum fixtures::FaultKind;
     switch (fault_.kind) {
       case kSyscallDelay:
       case kIoDelay: return {.delay = fault_.amount};
@@ -154,7 +154,7 @@ class CallBreaker : public CallTracer::Handler {
   }
 
   bool IsMeant(const TracedCall& call) const {
-    if (fault_.kind == NodeFaultKind::kNoPorts) {
+    if (fault_.kind == FaultKind::kNoPorts) {
       sa_family_t family = AF_UNSPEC;
       return traced::ReadValue(call.thread, call.arguments[1], family) && (family == AF_INET || family == AF_INET6);
     }
@@ -185,7 +185,7 @@ class CallBreaker : public CallTracer::Handler {
     return std::filesystem::path(path).lexically_normal();
   }
 
-  const NodeFault& fault_;
+  const Fault& fault_;
   HelperLink& link_;
   const std::vector<int64_t> calls_;
   const std::vector<int64_t> opens_;
@@ -207,7 +207,7 @@ class BrokenCalls : public HostFault {
 
 }  // namespace
 
-Result<std::unique_ptr<HostFault>> HitCalls(const NodeFault& fault, const HostPlace& place) {
+Result<std::unique_ptr<HostFault>> HitCalls(const Fault& fault, const HostPlace& place) {
   const auto victims = VictimsOf(fault, place);
   if (!victims.ok()) return victims.status();
   auto helper = HelperProcess::Start("", [&](HelperLink& link) {

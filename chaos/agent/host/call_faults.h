@@ -5,7 +5,7 @@
 
 namespace kp::chaos {
 
-Result<std::unique_ptr<HostFault>> HitCalls(const NodeFault& fault, const HostPlace& place);
+Result<std::unique_ptr<HostFault>> HitCalls(const Fault& fault, const HostPlace& place);
 // An error says what this machine lacks.
 Status CanHitCalls();
 

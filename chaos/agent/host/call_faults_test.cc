@@ -10,7 +10,7 @@ namespace kp::chaos {
 namespace {
 
 using containers::Fd;
-using enum NodeFaultKind;
+using enum fixtures::FaultKind;
 
 int64_t OrError(int64_t result) { return result < 0 ? -errno : result; }
 Fd NewFile(const std::string& folder) { return Fd(open((folder + "/file").c_str(), O_RDWR | O_CREAT | O_TRUNC, 0600)); }
@@ -34,7 +34,7 @@ TEST_F(CallFaultsTest, FailTheCallsThatAreNamed) {
 
 TEST_F(CallFaultsTest, LetSomeCallsPassFirst) {
   auto record = UndoRecord::Open(folder_ + "/journal", "test");
-  const NodeFault fault{.kind = kIoError, .containers = {id_}, .calls = {"write"}, .after = 2};
+  const Fault fault{.kind = kIoError, .containers = {id_}, .calls = {"write"}, .after = 2};
   const auto begun = BeginHostFault(fault, {}, "test", *record);
   ASSERT_TRUE(begun.ok()) << begun.status().message();
   for (const int64_t expected : {8, 8, -EIO}) EXPECT_EQ(Ask(WriteEight), expected);
@@ -73,7 +73,7 @@ TEST_F(CallFaultsTest, PassSignalsOn) {
 
 TEST_F(CallFaultsTest, DelayCalls) {
   auto record = UndoRecord::Open(folder_ + "/journal", "test");
-  const NodeFault fault{.kind = kIoDelay, .containers = {id_}, .amount = 100ms, .calls = {"write"}};
+  const Fault fault{.kind = kIoDelay, .containers = {id_}, .amount = 100ms, .calls = {"write"}};
   const auto begun = BeginHostFault(fault, {}, "test", *record);
   ASSERT_TRUE(begun.ok()) << begun.status().message();
   const Duration start = SinceBoot();

@@ -11,9 +11,9 @@
 namespace kp::chaos {
 namespace {
 
-Status CheckSparesMachine(const NodeFault& fault, const HostPlace& place) {
+Status CheckSparesMachine(const Fault& fault, const HostPlace& place) {
   if (!fault.containers.empty() || fault.component == "kubelet" || !SharesMachine(place)) return Status::Ok();
-  const NodeFaultInfo& info = InfoOf(fault.kind);
+  const FaultInfo& info = InfoOf(fault.kind, Scope::kNode);
   const bool of_packets = HitsNetwork(fault.kind);
   const std::string hits = std::string(info.name) + " of a node would hit this machine: ";
   if (!of_packets && fault.component.empty()) return {Code::kFailedPrecondition, hits + "select pods instead"};
@@ -28,17 +28,17 @@ Status CheckSparesMachine(const NodeFault& fault, const HostPlace& place) {
 
 bool SharesMachine(const HostPlace& place) { return !place.network.empty() || IsBundledNode(place.node); }
 
-Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const HostPlace& place,
-                                                  const std::string& name, UndoRecord& record) {
+Result<std::unique_ptr<HostFault>> BeginHostFault(const Fault& fault, const HostPlace& place, const std::string& name,
+                                                  UndoRecord& record) {
   if (Status good = CheckNodeFault(fault); !good.ok()) return good;
   if (Status spared = CheckSparesMachine(fault, place); !spared.ok()) return spared;
   if (fault.kind == FaultKind::kReset && !fault.ports.empty() && !fault.containers.empty())
     return DisconnectProcesses(fault, place);
-  switch (InfoOf(fault.kind).mechanism.means) {
+  switch (InfoOf(fault.kind, Scope::kNode).mechanism.means) {
     case Means::kPacketRules:
     case Means::kPacketQueue:
     case Means::kProxy: {
-      const Result<NodeFault> resolved = WithHostsResolved(fault, AddressesOfHost);
+      const Result<Fault> resolved = WithHostsResolved(fault, AddressesOfHost);
       if (!resolved.ok()) return resolved.status();
       return HitPackets(*resolved, place, name, record);
     }
@@ -47,15 +47,15 @@ Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const 
     case Means::kOther: break;
   }
   switch (fault.kind) {
-    case NodeFaultKind::kKill: return KillProcesses(fault, place);
-    case NodeFaultKind::kPause: return PauseProcesses(fault, place);
-    case NodeFaultKind::kCpu:
-    case NodeFaultKind::kMemory: return UseUp(fault);
-    case NodeFaultKind::kOomKill: return RunOutOfMemory(fault, record);
-    case NodeFaultKind::kFullDisk: return FillDisk(fault, place);
-    case NodeFaultKind::kStallDisk: return SlowDisksDown(fault, record);
-    case NodeFaultKind::kReadOnlyDisk: return ForbidWrites(fault, record);
-    case NodeFaultKind::kIoLoad: return KeepDiskBusy(fault);
+    case FaultKind::kKill: return KillProcesses(fault, place);
+    case FaultKind::kPause: return PauseProcesses(fault, place);
+    case FaultKind::kCpu:
+    case FaultKind::kMemory: return UseUp(fault);
+    case FaultKind::kOomKill: return RunOutOfMemory(fault, record);
+    case FaultKind::kFullDisk: return FillDisk(fault, place);
+    case FaultKind::kStallDisk: return SlowDisksDown(fault, record);
+    case FaultKind::kReadOnlyDisk: return ForbidWrites(fault, record);
+    case FaultKind::kIoLoad: return KeepDiskBusy(fault);
     default: UNREACHABLE();
   }
 }

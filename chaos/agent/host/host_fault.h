@@ -30,8 +30,8 @@ class HostFault {
 };
 
 // `name` tells it from others of this machine.
-Result<std::unique_ptr<HostFault>> BeginHostFault(const NodeFault& fault, const HostPlace& place,
-                                                  const std::string& name, UndoRecord& record);
+Result<std::unique_ptr<HostFault>> BeginHostFault(const Fault& fault, const HostPlace& place, const std::string& name,
+                                                  UndoRecord& record);
 // An error says what this machine lacks for the faults that are done so.
 Status CanBreakHost(Means means, const HostPlace& place);
 

@@ -23,28 +23,28 @@ namespace kp::chaos {
 namespace {
 
 TEST_F(HostFaultTest, PausesAndLetsGo) {
-  ExpectWhileOn({.kind = NodeFaultKind::kPause}, [&] { return StatOf(victim_).state == 't'; });
+  ExpectWhileOn({.kind = FaultKind::kPause}, [&] { return StatOf(victim_).state == 't'; });
 }
 
 TEST_F(HostFaultTest, FillsADisk) {
-  ExpectWhileOn({.kind = NodeFaultKind::kFullDisk, .folder = folder_}, [&] { return Disk().f_bavail == 0; });
+  ExpectWhileOn({.kind = FaultKind::kFullDisk, .folder = folder_}, [&] { return Disk().f_bavail == 0; });
 }
 
 TEST_F(HostFaultTest, FollowsLinksWithinTheFilesOfTheContainer) {
   const std::string files = "/proc/" + std::to_string(victim_) + "/root" + folder_;
   std::filesystem::create_symlink(folder_, files + "/link");
   const auto free = Disk().f_bavail;
-  ExpectWhileOn({.kind = NodeFaultKind::kFullDisk, .folder = folder_ + "/link", .size = 1 << 16},
+  ExpectWhileOn({.kind = FaultKind::kFullDisk, .folder = folder_ + "/link", .size = 1 << 16},
                 [&] { return Disk().f_bavail < free; });
 }
 
 TEST_F(HostFaultTest, ForbidsWrites) {
-  ExpectWhileOn({.kind = NodeFaultKind::kReadOnlyDisk, .folder = folder_},
+  ExpectWhileOn({.kind = FaultKind::kReadOnlyDisk, .folder = folder_},
                 [&] { return (Disk().f_flag & ST_RDONLY) != 0; });
 }
 
 TEST_F(HostFaultTest, UsesMemoryWithinTheLimitsOfTheContainer) {
-  ExpectWhileOn({.kind = NodeFaultKind::kMemory, .size = 8 << 20},
+  ExpectWhileOn({.kind = FaultKind::kMemory, .size = 8 << 20},
                 [&] { return group_->Processes().size() == 2 && group_->Usage().memory_bytes >= 8 << 20; });
 }
 
@@ -81,7 +81,7 @@ TEST_F(HostFaultTest, LeavesTheSettingOfAnotherProcessWithTheSameNumber) {
 
 TEST_F(HostFaultTest, RunsAContainerOutOfMemory) {
   auto record = UndoRecord::Open(folder_ + "/journal", "test");
-  const auto begun = BeginHostFault({.kind = NodeFaultKind::kOomKill, .containers = {id_}}, {}, "test", *record);
+  const auto begun = BeginHostFault({.kind = FaultKind::kOomKill, .containers = {id_}}, {}, "test", *record);
   ASSERT_TRUE(begun.ok()) << begun.status().message();
   ASSERT_GT(waitpid(std::exchange(victim_, 0), nullptr, 0), 0);
   EXPECT_GE(group_->OomKills(), 1);
@@ -91,7 +91,7 @@ TEST_F(HostFaultTest, RunsAContainerOutOfMemory) {
 
 TEST_F(HostFaultTest, KeepsADiskBusy) {
   const auto free = Disk().f_bavail;
-  ExpectWhileOn({.kind = NodeFaultKind::kIoLoad, .folder = folder_}, [&] { return Disk().f_bavail == free * 7 / 8; });
+  ExpectWhileOn({.kind = FaultKind::kIoLoad, .folder = folder_}, [&] { return Disk().f_bavail == free * 7 / 8; });
 }
 
 // Each of the three functions, to the minute.
@@ -109,8 +109,8 @@ int64_t MinutesAhead(const std::string&) {
 
 TEST_F(HostFaultTest, ShiftsTheClockOfARunningProgram) {
   if (!CanPatchClocks().ok()) GTEST_SKIP() << CanPatchClocks().message();
-  ExpectWhileOn({.kind = NodeFaultKind::kClockSkew, .amount = 1h + 999ms}, [&] { return Ask(MinutesAhead) == 60; });
-  ExpectWhileOn({.kind = NodeFaultKind::kClockStrobe, .amount = -2h - 1ms}, [&] { return Ask(MinutesAhead) == -120; });
+  ExpectWhileOn({.kind = FaultKind::kClockSkew, .amount = 1h + 999ms}, [&] { return Ask(MinutesAhead) == 60; });
+  ExpectWhileOn({.kind = FaultKind::kClockStrobe, .amount = -2h - 1ms}, [&] { return Ask(MinutesAhead) == -120; });
   EXPECT_EQ(Ask(MinutesAhead), 0);
 }
 
@@ -124,7 +124,7 @@ TEST_F(HostFaultTest, AShiftedClockBecomesRightByItself) {
 TEST_F(HostFaultTest, Kills) {
   auto record = UndoRecord::Open(folder_ + ".journal", "test");
   ASSERT_TRUE(record.ok()) << record.status().message();
-  const NodeFault fault{.kind = NodeFaultKind::kKill, .containers = {id_}};
+  const Fault fault{.kind = FaultKind::kKill, .containers = {id_}};
   const auto killed = BeginHostFault(fault, {.node = "here"}, "test", *record);
   ASSERT_TRUE(killed.ok()) << killed.status().message();
   int ended = 0;
@@ -139,14 +139,14 @@ TEST_F(HostFaultTest, Kills) {
 
 TEST_F(HostFaultTest, SparesTheMachineThatNodesShare) {
   const std::string network = "/proc/" + std::to_string(victim_) + "/ns/net";
-  const auto begin = [&](const NodeFault& fault) {
+  const auto begin = [&](const Fault& fault) {
     auto record = UndoRecord::Open(folder_ + "/journal", "test");
     return BeginHostFault(fault, {.node = "here", .network = network}, "test", *record).status().message();
   };
-  EXPECT_EQ(begin({.kind = NodeFaultKind::kMemory, .size = 4096}),
+  EXPECT_EQ(begin({.kind = FaultKind::kMemory, .size = 4096}),
             "memory of a node would hit this machine: select pods instead");
-  EXPECT_EQ(begin({.kind = NodeFaultKind::kMemory, .containers = {id_}, .size = 4096}), "");
-  EXPECT_EQ(begin({.kind = NodeFaultKind::kFullDisk, .containers = {id_}, .folder = folder_}), "") << "in memory";
+  EXPECT_EQ(begin({.kind = FaultKind::kMemory, .containers = {id_}, .size = 4096}), "");
+  EXPECT_EQ(begin({.kind = FaultKind::kFullDisk, .containers = {id_}, .folder = folder_}), "") << "in memory";
 }
 
 // Only asks: no disk is filled if the answer is wrong.

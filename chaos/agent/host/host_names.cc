@@ -36,7 +36,7 @@ Result<std::vector<std::string>> AddressesOfHost(const std::string& name) {
   return std::vector<std::string>(addresses.begin(), addresses.end());
 }
 
-Result<NodeFault> WithHostsResolved(NodeFault fault, const HostResolver& resolve) {
+Result<Fault> WithHostsResolved(Fault fault, const HostResolver& resolve) {
   const auto addresses_of = [&](std::string_view text) -> Result<std::vector<std::string>> {
     if (!IsHostName(text)) return std::vector{std::string(text)};
     auto addresses = resolve(std::string(text));

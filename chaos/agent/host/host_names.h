@@ -19,6 +19,6 @@ Result<std::vector<std::string>> AddressesOfHost(const std::string& name);
 
 // With addresses in place of the names in `peer` and `answer`.
 using HostResolver = std::function<Result<std::vector<std::string>>(const std::string& name)>;
-Result<NodeFault> WithHostsResolved(NodeFault fault, const HostResolver& resolve);
+Result<Fault> WithHostsResolved(Fault fault, const HostResolver& resolve);
 
 }  // namespace kp::chaos

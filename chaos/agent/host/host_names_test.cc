@@ -23,7 +23,7 @@ TEST(HostNames, BecomeAddresses) {
   ASSERT_TRUE(fault.ok()) << fault.status().message();
   EXPECT_EQ(fault->peer, "10.0.0.0/8,2001:db8::1,192.0.2.1");
   EXPECT_EQ(fault->answer, "192.0.2.1");
-  EXPECT_EQ(*WithHostsResolved({}, OnlyDb), NodeFault());
+  EXPECT_EQ(*WithHostsResolved({}, OnlyDb), Fault());
 }
 
 TEST(HostNames, WithoutAnAddressHitNobody) {

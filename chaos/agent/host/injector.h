@@ -18,7 +18,7 @@ struct InjectorOptions {
   std::string name;
   std::string journal;  // a folder
   HostPlace place;
-  NodeFault fault;
+  Fault fault;
   bool awaits_signs = false;  // ends as well when nothing comes to its input for a while: the agent hangs
 };
 

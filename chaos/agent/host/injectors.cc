@@ -99,7 +99,7 @@ Status Injectors::KeepGuard() {
 
 bool Injectors::HasEnded(const Child& child) { return child.pid == 0 || waitpid(child.pid, nullptr, WNOHANG) != 0; }
 
-void Injectors::Begin(const std::string& name, const NodeFault& fault) {
+void Injectors::Begin(const std::string& name, const Fault& fault) {
   const Status guarded = KeepGuard();
   auto child = !guarded.ok()
                    ? guarded

@@ -25,7 +25,7 @@ class Injectors {
   Injectors& operator=(const Injectors&) = delete;
 
   // Names are new ones.
-  void Begin(const std::string& name, const NodeFault& fault);
+  void Begin(const std::string& name, const Fault& fault);
   void End(const std::string& name);
   void Forget(const std::string& name);  // one that is over
   // What became of them up to now. Replaces a guard that was killed, and undoes what a killed injector has left.

@@ -21,10 +21,10 @@ constexpr int kDnsPort = 53;
 std::string NetworkOf(int pid) { return "/proc/" + std::to_string(pid) + "/ns/net"; }
 
 // By default, packets are queued when they leave, so that none is late twice.
-Direction DirectionOf(const NodeFault& fault) {
+Direction DirectionOf(const Fault& fault) {
   if (!fault.direction.empty()) return fault.direction == "in" ? Direction::kIn : Direction::kOut;
-  const Means means = InfoOf(fault.kind).mechanism.means;
-  if (means == Means::kProxy || fault.kind == NodeFaultKind::kWrongDns) return Direction::kIn;
+  const Means means = InfoOf(fault.kind, Scope::kNode).mechanism.means;
+  if (means == Means::kProxy || fault.kind == FaultKind::kWrongDns) return Direction::kIn;
   return means == Means::kPacketQueue ? Direction::kOut : Direction::kBoth;
 }
 
@@ -40,12 +40,12 @@ Status CheckProxyBeside(const MeshProxy& mesh, const PacketFault& packets) {
           "the clients with direction: out"};
 }
 
-Result<PacketFault> PacketsOf(const NodeFault& fault, const std::string& network) {
-  const bool is_dns = fault.kind == NodeFaultKind::kDns || fault.kind == NodeFaultKind::kWrongDns;
-  const bool by_proxy = InfoOf(fault.kind).mechanism.means == Means::kProxy;
+Result<PacketFault> PacketsOf(const Fault& fault, const std::string& network) {
+  const bool is_dns = fault.kind == FaultKind::kDns || fault.kind == FaultKind::kWrongDns;
+  const bool by_proxy = InfoOf(fault.kind, Scope::kNode).mechanism.means == Means::kProxy;
   PacketFault packets = {.peer = fault.peer,
                          .port = is_dns ? kDnsPort : static_cast<int>(fault.port),
-                         .reset = fault.kind == NodeFaultKind::kReset,
+                         .reset = fault.kind == FaultKind::kReset,
                          .ports = {fault.ports.begin(), fault.ports.end()},
                          .mesh = FindMeshProxy(network),
                          .direction = DirectionOf(fault)};
@@ -78,12 +78,12 @@ Status NeedsNfTables() { return {Code::kUnimplemented, "connections are redirect
 
 class HitNetworks : public HostFault {
  public:
-  HitNetworks(NodeFault fault, std::string name) : fault_(std::move(fault)), name_(std::move(name)) {}
+  HitNetworks(Fault fault, std::string name) : fault_(std::move(fault)), name_(std::move(name)) {}
 
   Status Add(const IptablesPlace& place, UndoRecord& record) {
     auto packets = PacketsOf(fault_, place.network);
     if (!packets.ok()) return packets.status();
-    if (!place.program.empty() && fault_.kind == NodeFaultKind::kBandwidth && packets->direction == Direction::kBoth) {
+    if (!place.program.empty() && fault_.kind == FaultKind::kBandwidth && packets->direction == Direction::kBoth) {
       // Each direction has the whole rate, and so its own queue.
       packets->direction = Direction::kIn;
       if (Status added = Hit(place, *packets, record); !added.ok()) return added;
@@ -111,7 +111,7 @@ class HitNetworks : public HostFault {
   }
 
  private:
-  Means means() const { return InfoOf(fault_.kind).mechanism.means; }
+  Means means() const { return InfoOf(fault_.kind, Scope::kNode).mechanism.means; }
 
   Status Hit(const IptablesPlace& place, PacketFault packets, UndoRecord& record) {
     const bool by_iptables = !place.program.empty();
@@ -131,7 +131,7 @@ class HitNetworks : public HostFault {
     return made.status();
   }
 
-  const NodeFault fault_;
+  const Fault fault_;
   const std::string name_;
   std::vector<PacketRules> rules_;
   std::vector<HelperProcess> helpers_;  // end first: clients of a proxy learn of its end through the rules
@@ -140,7 +140,7 @@ class HitNetworks : public HostFault {
 
 }  // namespace
 
-Result<std::vector<int>> OneOfEachNetwork(const NodeFault& fault, const HostPlace& place) {
+Result<std::vector<int>> OneOfEachNetwork(const Fault& fault, const HostPlace& place) {
   const auto victims = VictimsOf(fault, place);
   if (!victims.ok()) return victims.status();
   std::vector<int> found;
@@ -154,7 +154,7 @@ Result<std::vector<int>> OneOfEachNetwork(const NodeFault& fault, const HostPlac
   return found;
 }
 
-Result<std::unique_ptr<HostFault>> HitPackets(const NodeFault& fault, const HostPlace& place, const std::string& name,
+Result<std::unique_ptr<HostFault>> HitPackets(const Fault& fault, const HostPlace& place, const std::string& name,
                                               UndoRecord& record) {
   const auto pids = fault.containers.empty() ? std::vector<int>{0} : OneOfEachNetwork(fault, place);
   if (!pids.ok()) return pids.status();
@@ -179,7 +179,7 @@ Status CanHitPackets(Means means, const HostPlace& place) {
     return iptables->empty() ? PacketRules::Make(network, name, {.port = 1, .redirect = 2}).status() : NeedsNfTables();
   }
   if (means == Means::kPacketRules && iptables->empty()) return Status::Ok();
-  const auto queue = StartPacketQueue(network, {.kind = NodeFaultKind::kDelay});
+  const auto queue = StartPacketQueue(network, {.kind = FaultKind::kDelay});
   if (!queue.ok() || !iptables->empty()) return queue.status();
   return PacketRules::Make(network, name, {.queue = queue->number()}).status();
 }

@@ -19,7 +19,7 @@ namespace {
 
 using containers::Fd;
 using ::testing::HasSubstr;
-using enum NodeFaultKind;
+using enum fixtures::FaultKind;
 
 constexpr char kShop[] = "10.244.2.2";
 constexpr char kCustomer[] = "10.244.1.2";
@@ -56,14 +56,14 @@ class NetworkFaultsTest : public testing::Test {
     const auto done = proxy::RunCommandNow(PathOf(where), {words.begin(), words.end()}, "");
     CHECK(done.ok()) << command << ": " << done.status().message();
   }
-  Status TryToBegin(const char* where, const NodeFault& fault) {
+  Status TryToBegin(const char* where, const Fault& fault) {
     End();
     record_.emplace(*UndoRecord::Open(journal_, "test"));
     auto begun = HitPackets(fault, {.network = PathOf(where), .iptables = iptables_}, "test", *record_);
     if (begun.ok()) fault_ = std::move(*begun);
     return begun.status();
   }
-  void Begin(const char* where, const NodeFault& fault) {
+  void Begin(const char* where, const Fault& fault) {
     const Status begun = TryToBegin(where, fault);
     CHECK(begun.ok()) << begun.message();
   }
@@ -181,8 +181,8 @@ TEST_P(PacketFaultsTest, LosePacketsWithoutAnErrorForTheirSender) {
   const int on = 1;
   ASSERT_EQ(setsockopt(client_.get(), IPPROTO_IP, IP_RECVERR, &on, sizeof on), 0);  // reports local drops, too
   const std::string datagram(1000, 'x');
-  for (const NodeFault& fault : {NodeFault{.kind = kPartition}, NodeFault{.kind = kLoss, .probability = 0.9},
-                                 NodeFault{.kind = kBandwidth, .size = 1000}}) {
+  for (const Fault& fault :
+       {Fault{.kind = kPartition}, Fault{.kind = kLoss, .probability = 0.9}, Fault{.kind = kBandwidth, .size = 1000}}) {
     Begin(kCustomer, fault);
     for (int i = 0; i < 20; ++i) ASSERT_EQ(send(client_.get(), datagram.data(), datagram.size(), 0), 1000) << errno;
     EXPECT_THAT(AwaitEffect(), HasSubstr("hit"));
@@ -196,7 +196,7 @@ TEST_P(PacketFaultsTest, SpareTheAgentBehindAServiceAddress) {
   if (access(kLegacy, X_OK) != 0) GTEST_SKIP() << "needs " << kLegacy;
   Execute("node-1", std::string(kLegacy) + " -t nat -A OUTPUT -p tcp -d 10.96.0.1 -j DNAT --to 10.244.2.2:80");
   Execute("node-1", std::string(kLegacy) + " -t nat -A POSTROUTING -j MASQUERADE --random-fully");
-  for (const NodeFaultKind kind : {kPartition, kReset}) {
+  for (const FaultKind kind : {kPartition, kReset}) {
     End();
     ASSERT_EQ(setegid(kSparedGroup), 0);
     const Fd watch = Dial("node-1", "10.96.0.1", 443);
@@ -356,8 +356,8 @@ TEST_F(StreamFaultsTest, AbortDelayOrRewrite) {
 TEST_F(StreamFaultsTest, CutSliceOrCloseLate) {
   Begin(kShop, {.kind = kCutStream, .port = 80, .size = 12});
   EXPECT_EQ(Ask("GET /"), "HTTP/1.1 200[Connection reset by peer]");
-  for (const NodeFault& fault : {NodeFault{.kind = kSliceStream, .port = 80, .size = 4, .amount = 5ms},
-                                 NodeFault{.kind = kSlowClose, .port = 80, .amount = 50ms}}) {
+  for (const Fault& fault : {Fault{.kind = kSliceStream, .port = 80, .size = 4, .amount = 5ms},
+                             Fault{.kind = kSlowClose, .port = 80, .amount = 50ms}}) {
     Begin(kShop, fault);
     const Duration start = SinceBoot();
     EXPECT_EQ(Ask("GET /"), kResponse);

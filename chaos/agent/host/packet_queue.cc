@@ -39,19 +39,19 @@ nfgenmsg QueueHeader(int queue) {
   return header;
 }
 
-bool NeedsContent(NodeFaultKind kind) {
-  using enum NodeFaultKind;
+bool NeedsContent(FaultKind kind) {
+  using enum fixtures::FaultKind;
   return kind == kDuplicate || kind == kCorrupt || kind == kWrongDns || kind == kBandwidth;
 }
 
 // 0, or the kernel's error. Without NFQA_CFG_F_GSO, packets come as they are on the wire, with their checksums.
-int BindQueue(const Fd& socket, int queue, NodeFaultKind kind) {
+int BindQueue(const Fd& socket, int queue, FaultKind kind) {
   NetlinkRequest request(NFNL_SUBSYS_QUEUE << 8 | NFQNL_MSG_CONFIG, 0, QueueHeader(queue));
   const nfqnl_msg_config_cmd bind{NFQNL_CFG_CMD_BIND, 0, 0};
   const bool whole = NeedsContent(kind);
   const nfqnl_msg_config_params content{htonl(whole ? kLargestPacket : 0),
                                         static_cast<uint8_t>(whole ? NFQNL_COPY_PACKET : NFQNL_COPY_META)};
-  using enum FaultKind;
+  using enum fixtures::FaultKind;
   // Packets that overflow the queue pass, unless the fault would drop them anyway.
   const bool drops = kind == kPartition || kind == kDns || kind == kBandwidth;
   const uint32_t flags = (drops ? 0 : NFQA_CFG_F_FAIL_OPEN) | NFQA_CFG_F_UID_GID | (whole ? 0 : NFQA_CFG_F_GSO);
@@ -76,7 +76,7 @@ Fd OpenRaw(int family) {
 
 class PacketQueue {
  public:
-  PacketQueue(const NodeFault& fault, HelperLink& link) : fault_(fault), link_(link) {}
+  PacketQueue(const Fault& fault, HelperLink& link) : fault_(fault), link_(link) {}
 
   Status Open() {
     socket_ = Fd(socket(AF_NETLINK, SOCK_RAW, NETLINK_NETFILTER));
@@ -89,7 +89,7 @@ class PacketQueue {
     if (error == EINVAL || error == EOPNOTSUPP)
       return {Code::kUnimplemented, "the node's kernel hands no packets to processes (nfnetlink_queue)"};
     if (error != 0) return SystemError("take packets", error);
-    if (fault_.kind != NodeFaultKind::kDuplicate) return Status::Ok();
+    if (fault_.kind != FaultKind::kDuplicate) return Status::Ok();
     raw_v6_ = OpenRaw(AF_INET6);
     raw_v4_ = OpenRaw(AF_INET);
     return raw_v4_ ? Status::Ok() : SystemError("open a raw socket");
@@ -136,7 +136,7 @@ class PacketQueue {
 
   // False: the fault leaves it alone, and nothing is decided.
   bool Hit(uint32_t id, std::string_view packet) {
-    using enum NodeFaultKind;
+    using enum fixtures::FaultKind;
     switch (fault_.kind) {
       case kDelay:
       case kReorder: late_.emplace(SinceBoot() + fault_.amount, id); break;
@@ -194,7 +194,7 @@ class PacketQueue {
   }
 
   using Late = std::pair<Duration, uint32_t>;  // when it goes on, and its number
-  const NodeFault& fault_;
+  const Fault& fault_;
   HelperLink& link_;
   Fd socket_;
   Fd raw_v4_;
@@ -207,7 +207,7 @@ class PacketQueue {
 
 }  // namespace
 
-Result<HelperProcess> StartPacketQueue(const std::string& network, const NodeFault& fault) {
+Result<HelperProcess> StartPacketQueue(const std::string& network, const Fault& fault) {
   return HelperProcess::Start(network, [&](HelperLink& link) {
     PacketQueue queue(fault, link);
     Status opened = queue.Open();

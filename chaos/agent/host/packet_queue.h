@@ -10,6 +10,6 @@ namespace kp::chaos {
 
 // Does this fault to all packets that it gets, or to its share of them, and counts these. Its number is that of its
 // queue in this network, for rules. kUnimplemented where the kernel hands no packets to processes.
-Result<HelperProcess> StartPacketQueue(const std::string& network, const NodeFault& fault);
+Result<HelperProcess> StartPacketQueue(const std::string& network, const Fault& fault);
 
 }  // namespace kp::chaos

@@ -14,7 +14,7 @@
 namespace kp::chaos {
 namespace {
 
-std::vector<int> Search(const NodeFault& fault, const HostPlace& place) {
+std::vector<int> Search(const Fault& fault, const HostPlace& place) {
   if (fault.component.empty()) return ProcessesOfContainers(fault.containers);
   std::vector<int> found = ProcessesOfComponent(fault.component, place.node, place.network);
   // Pods may run a Docker or a kubelet of their own.
@@ -26,7 +26,7 @@ std::vector<int> Search(const NodeFault& fault, const HostPlace& place) {
 // if the agent may not trace it.
 class Killed : public HostFault {
  public:
-  Killed(NodeFault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
+  Killed(Fault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
 
   Status Renew() override {
     const std::vector<int> found = Search(fault_, place_);
@@ -44,7 +44,7 @@ class Killed : public HostFault {
   std::string Effect() override { return killed_.empty() ? "" : "killed " + Counted(killed_.size(), "process"); }
 
  private:
-  const NodeFault fault_;
+  const Fault fault_;
   const HostPlace place_;
   std::set<int> killed_;
   StoppedThreads replacements_;
@@ -52,7 +52,7 @@ class Killed : public HostFault {
 
 class Paused : public HostFault {
  public:
-  Paused(NodeFault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
+  Paused(Fault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
 
   Status Renew() override {
     const Status stopped = threads_.Stop(Search(fault_, place_));
@@ -66,7 +66,7 @@ class Paused : public HostFault {
   }
 
  private:
-  const NodeFault fault_;
+  const Fault fault_;
   const HostPlace place_;
   StoppedThreads threads_;
   size_t most_ = 0;
@@ -75,10 +75,10 @@ class Paused : public HostFault {
 // Programs that start meanwhile have the true time until the next renewal.
 class Shifted : public HostFault {
  public:
-  Shifted(NodeFault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
+  Shifted(Fault fault, HostPlace place) : fault_(std::move(fault)), place_(std::move(place)) {}
 
   Status Renew() override {
-    is_off_ = fault_.kind == NodeFaultKind::kClockSkew || !is_off_;
+    is_off_ = fault_.kind == FaultKind::kClockSkew || !is_off_;
     for (const int pid : Search(fault_, place_)) {
       const Status shifted = ShiftClock(pid, getpid(), is_off_ ? fault_.amount : Duration(0));
       if (shifted.ok()) patched_.insert(pid);
@@ -92,7 +92,7 @@ class Shifted : public HostFault {
   }
 
  private:
-  const NodeFault fault_;
+  const Fault fault_;
   const HostPlace place_;
   bool is_off_ = false;
   std::set<int> patched_;
@@ -119,7 +119,7 @@ class Disconnected : public HostFault {
 };
 
 template <typename Kind>
-Result<std::unique_ptr<HostFault>> Begin(const NodeFault& fault, const HostPlace& place) {
+Result<std::unique_ptr<HostFault>> Begin(const Fault& fault, const HostPlace& place) {
   const auto victims = VictimsOf(fault, place);
   if (!victims.ok()) return victims.status();
   std::unique_ptr<HostFault> begun = std::make_unique<Kind>(fault, place);
@@ -129,18 +129,18 @@ Result<std::unique_ptr<HostFault>> Begin(const NodeFault& fault, const HostPlace
 
 }  // namespace
 
-Result<std::vector<int>> VictimsOf(const NodeFault& fault, const HostPlace& place) {
+Result<std::vector<int>> VictimsOf(const Fault& fault, const HostPlace& place) {
   std::vector<int> found = Search(fault, place);
   if (!found.empty()) return found;
   const std::string what = fault.component.empty() ? "the container" : "the " + fault.component;
   return Status(Code::kNotFound, "no process of " + what + " runs on " + place.node);
 }
 
-Result<std::unique_ptr<HostFault>> KillProcesses(const NodeFault& fault, const HostPlace& place) {
+Result<std::unique_ptr<HostFault>> KillProcesses(const Fault& fault, const HostPlace& place) {
   return Begin<Killed>(fault, place);
 }
 
-Result<std::unique_ptr<HostFault>> PauseProcesses(const NodeFault& fault, const HostPlace& place) {
+Result<std::unique_ptr<HostFault>> PauseProcesses(const Fault& fault, const HostPlace& place) {
   return Begin<Paused>(fault, place);
 }
 
@@ -148,7 +148,7 @@ Result<std::unique_ptr<HostFault>> DisconnectProcesses(const Fault& fault, const
   return Begin<Disconnected>(fault, place);
 }
 
-Result<std::unique_ptr<HostFault>> ShiftClocks(const NodeFault& fault, const HostPlace& place, UndoRecord& record) {
+Result<std::unique_ptr<HostFault>> ShiftClocks(const Fault& fault, const HostPlace& place, UndoRecord& record) {
   if (Status able = CanPatchClocks(); !able.ok()) return able;
   const api::Value undo = RestoreClocks(getpid(), fault.containers, fault.component);
   if (Status noted = record.Add(undo); !noted.ok()) return noted;

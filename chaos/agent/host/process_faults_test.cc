@@ -93,7 +93,7 @@ TEST_F(ProcessFaultsTest, SpareTheDockerOfAPod) {
 
 TEST_F(ProcessFaultsTest, HoldTheNextRuntimeStillInsteadOfKillingIt) {
   const pid_t first = StartReadyShell("dockerd");
-  auto killed = KillProcesses({.kind = NodeFaultKind::kKill, .component = "runtime"}, Node());
+  auto killed = KillProcesses({.kind = FaultKind::kKill, .component = "runtime"}, Node());
   ASSERT_TRUE(killed.ok()) << killed.status().message();
   ASSERT_EQ(waitpid(first, nullptr, 0), first);
   shells_.clear();
@@ -109,7 +109,7 @@ TEST_F(ProcessFaultsTest, HoldTheNextRuntimeStillInsteadOfKillingIt) {
 TEST_F(ProcessFaultsTest, DoNotTraceTheChildrenOfARuntime) {
   StartReadyShell("containerd");
   auto record = UndoRecord::Open(folder_ + "/journal", "test");
-  const NodeFault fault{.kind = NodeFaultKind::kSyscallError, .component = "runtime", .calls = {"chdir"}};
+  const Fault fault{.kind = FaultKind::kSyscallError, .component = "runtime", .calls = {"chdir"}};
   const auto begun = BeginHostFault(fault, Node(), "test", *record);
   ASSERT_TRUE(begun.ok()) << begun.status().message();
   EXPECT_EQ(Tell("cd / 2>&- && echo spared || echo hit"), "hit\n");

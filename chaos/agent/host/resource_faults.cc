@@ -33,7 +33,7 @@ Status NothingRuns() { return {Code::kNotFound, "no process of the containers ru
 
 class UsedUp : public HostFault {
  public:
-  UsedUp(NodeFaultKind kind, std::map<int, HostLoad> loads) : kind_(kind), loads_(std::move(loads)) {}
+  UsedUp(FaultKind kind, std::map<int, HostLoad> loads) : kind_(kind), loads_(std::move(loads)) {}
 
   // A container that has ended must not wait for a load to leave its group.
   Status Renew() override {
@@ -45,8 +45,7 @@ class UsedUp : public HostFault {
   std::string Effect() override {
     Measure();
     if (most_ == 0) return "";
-    if (kind_ == NodeFaultKind::kMemory)
-      return "used " + Size(most_ * kKib) + (is_short_ ? ", until memory ran out" : "");
+    if (kind_ == FaultKind::kMemory) return "used " + Size(most_ * kKib) + (is_short_ ? ", until memory ran out" : "");
     return "used " + FormatDuration(std::chrono::milliseconds(most_ * 1000 / sysconf(_SC_CLK_TCK))) + " of CPU time";
   }
 
@@ -59,13 +58,13 @@ class UsedUp : public HostFault {
   void Measure() {
     int64_t now = 0;
     for (const auto& [beside, load] : loads_) {
-      now += kind_ == NodeFaultKind::kMemory ? load.MemoryKib() : load.CpuTicks();
+      now += kind_ == FaultKind::kMemory ? load.MemoryKib() : load.CpuTicks();
       is_short_ = is_short_ || (!load.Runs() && !HasEnded(beside));
     }
     most_ = std::max(most_, now);
   }
 
-  const NodeFaultKind kind_;
+  const FaultKind kind_;
   std::map<int, HostLoad> loads_;  // by the process that they are beside
   int64_t most_ = 0;               // KiB or ticks
   bool is_short_ = false;
@@ -202,7 +201,7 @@ class OutOfMemory : public HostFault {
 
 }  // namespace
 
-Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRecord& record) {
+Result<std::unique_ptr<HostFault>> RunOutOfMemory(const Fault& fault, UndoRecord& record) {
   std::vector<MemorySqueeze> squeezes;
   for (const int pid : FirstOfEach(fault.containers)) {
     auto squeeze = MemorySqueeze::Begin(pid, fault.containers, record);
@@ -213,7 +212,7 @@ Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRe
   return std::unique_ptr<HostFault>(std::make_unique<OutOfMemory>(std::move(squeezes)));
 }
 
-Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
+Result<std::unique_ptr<HostFault>> KeepDiskBusy(const Fault& fault) {
   std::vector<HelperProcess> writers;
   for (const int pid : fault.containers.empty() ? std::vector{ProcessOfNode()} : FirstWithDirectory(fault)) {
     auto writer =
@@ -225,7 +224,7 @@ Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault) {
   return std::unique_ptr<HostFault>(std::make_unique<BusyDisk>(std::move(writers)));
 }
 
-Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
+Result<std::unique_ptr<HostFault>> UseUp(const Fault& fault) {
   std::vector<int> beside =
       fault.containers.empty() ? std::vector{NeighborOfNodeLoad()} : FirstOfEach(fault.containers);
   if (beside.empty()) return NothingRuns();
@@ -235,15 +234,14 @@ Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault) {
   const auto cpus = static_cast<int>(fault.size > 0 ? fault.size : sysconf(_SC_NPROCESSORS_ONLN));
   std::map<int, HostLoad> loads;
   for (const int pid : beside) {
-    auto load =
-        fault.kind == NodeFaultKind::kCpu ? HostLoad::BusyCpus(cpus, pid) : HostLoad::UsedMemory(fault.size, pid);
+    auto load = fault.kind == FaultKind::kCpu ? HostLoad::BusyCpus(cpus, pid) : HostLoad::UsedMemory(fault.size, pid);
     if (!load.ok()) return load.status();
     loads.emplace(pid, std::move(*load));
   }
   return std::unique_ptr<HostFault>(std::make_unique<UsedUp>(fault.kind, std::move(loads)));
 }
 
-Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault, const HostPlace& place) {
+Result<std::unique_ptr<HostFault>> FillDisk(const Fault& fault, const HostPlace& place) {
   std::vector<int> pids = FirstWithDirectory(fault);
   if (fault.containers.empty()) pids.push_back(ProcessOfNode());
   if (pids.empty()) return NothingRuns();
@@ -258,7 +256,7 @@ Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault, const HostPl
   return std::unique_ptr<HostFault>(std::make_unique<Filled>(std::move(disks)));
 }
 
-Result<std::unique_ptr<HostFault>> SlowDisksDown(const NodeFault& fault, UndoRecord& record) {
+Result<std::unique_ptr<HostFault>> SlowDisksDown(const Fault& fault, UndoRecord& record) {
   const std::vector<int> pids = FirstOfEach(fault.containers);
   if (pids.empty()) return NothingRuns();
   for (const int pid : pids) {
@@ -267,7 +265,7 @@ Result<std::unique_ptr<HostFault>> SlowDisksDown(const NodeFault& fault, UndoRec
   return std::unique_ptr<HostFault>(std::make_unique<SlowedDown>(pids));
 }
 
-Result<std::unique_ptr<HostFault>> ForbidWrites(const NodeFault& fault, UndoRecord& record) {
+Result<std::unique_ptr<HostFault>> ForbidWrites(const Fault& fault, UndoRecord& record) {
   const std::vector<int> pids = FirstOfEach(fault.containers);
   if (pids.empty()) return NothingRuns();
   std::vector<int> changed;

@@ -5,11 +5,11 @@
 
 namespace kp::chaos {
 
-Result<std::unique_ptr<HostFault>> UseUp(const NodeFault& fault);
-Result<std::unique_ptr<HostFault>> RunOutOfMemory(const NodeFault& fault, UndoRecord& record);
-Result<std::unique_ptr<HostFault>> KeepDiskBusy(const NodeFault& fault);
-Result<std::unique_ptr<HostFault>> FillDisk(const NodeFault& fault, const HostPlace& place);
-Result<std::unique_ptr<HostFault>> SlowDisksDown(const NodeFault& fault, UndoRecord& record);
-Result<std::unique_ptr<HostFault>> ForbidWrites(const NodeFault& fault, UndoRecord& record);
+Result<std::unique_ptr<HostFault>> UseUp(const Fault& fault);
+Result<std::unique_ptr<HostFault>> RunOutOfMemory(const Fault& fault, UndoRecord& record);
+Result<std::unique_ptr<HostFault>> KeepDiskBusy(const Fault& fault);
+Result<std::unique_ptr<HostFault>> FillDisk(const Fault& fault, const HostPlace& place);
+Result<std::unique_ptr<HostFault>> SlowDisksDown(const Fault& fault, UndoRecord& record);
+Result<std::unique_ptr<HostFault>> ForbidWrites(const Fault& fault, UndoRecord& record);
 
 }  // namespace kp::chaos

@@ -57,11 +57,11 @@ pid_t ForkTied() {
 // One connection, in a process that ends with it.
 class ProxiedStream {
  public:
-  ProxiedStream(const NodeFault& fault, HelperLink& link, int client, bool is_chosen)
+  ProxiedStream(const Fault& fault, HelperLink& link, int client, bool is_chosen)
       : fault_(fault), link_(link), client_(client), is_chosen_(is_chosen) {}
 
   void Serve() {
-    using enum NodeFaultKind;
+    using enum fixtures::FaultKind;
     const int on = 1;
     setsockopt(client_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     const bool is_http = Is(kHttpAbort) || Is(kHttpDelay) || Is(kHttpError) || Is(kHttpRewrite);
@@ -84,8 +84,8 @@ class ProxiedStream {
   }
 
  private:
-  bool Is(NodeFaultKind kind) const { return fault_.kind == kind; }
-  bool Hits(NodeFaultKind kind) const { return is_chosen_ && Is(kind); }
+  bool Is(FaultKind kind) const { return fault_.kind == kind; }
+  bool Hits(FaultKind kind) const { return is_chosen_ && Is(kind); }
 
   // Whether it is one that the fault selects. The server is asked to close the connection after it, so that the next
   // request comes by here as well.
@@ -158,7 +158,7 @@ class ProxiedStream {
 
   void PassResponse(pid_t sender) {
     std::string bytes;
-    if (auto head = Hits(NodeFaultKind::kHttpRewrite) ? ReadResponse(bytes) : std::nullopt) {
+    if (auto head = Hits(FaultKind::kHttpRewrite) ? ReadResponse(bytes) : std::nullopt) {
       link_.Count();
       if (!fault_.body.empty()) return Respond(*head);
       Change(*head);
@@ -168,7 +168,7 @@ class ProxiedStream {
       if (!Pass(bytes)) return Reset();
       bytes.clear();
     } while (ReadMore(server_.get(), bytes));
-    if (Hits(NodeFaultKind::kSlowClose)) {
+    if (Hits(FaultKind::kSlowClose)) {
       link_.Count();
       WaitFor(fault_.amount);
     }
@@ -180,13 +180,13 @@ class ProxiedStream {
   bool Pass(std::string_view bytes) {
     const auto size = static_cast<size_t>(fault_.size);
     const size_t before = std::exchange(passed_, passed_ + bytes.size());
-    if (Hits(NodeFaultKind::kCutStream) && passed_ > size) {
+    if (Hits(FaultKind::kCutStream) && passed_ > size) {
       link_.Count();
       SendAll(client_, bytes.substr(0, size - before));
       WaitFor(50ms);  // a reset discards what is not sent yet
       return false;
     }
-    if (!Hits(NodeFaultKind::kSliceStream)) return SendAll(client_, bytes);
+    if (!Hits(FaultKind::kSliceStream)) return SendAll(client_, bytes);
     if (before == 0 && !bytes.empty()) link_.Count();
     for (; !bytes.empty(); bytes.remove_prefix(std::min(size, bytes.size()))) {
       if (!SendAll(client_, bytes.substr(0, size))) return false;
@@ -195,7 +195,7 @@ class ProxiedStream {
     return true;
   }
 
-  const NodeFault& fault_;
+  const Fault& fault_;
   HelperLink& link_;
   const int client_;
   bool is_chosen_;
@@ -204,7 +204,7 @@ class ProxiedStream {
   Fd server_;
 };
 
-Status RunProxy(const NodeFault& fault, HelperLink& link) {
+Status RunProxy(const Fault& fault, HelperLink& link) {
   // Both versions of IP, where there are two.
   Fd listener(socket(AF_INET6, SOCK_STREAM, 0));
   const int off = 0;
@@ -234,7 +234,7 @@ Status RunProxy(const NodeFault& fault, HelperLink& link) {
 
 }  // namespace
 
-Result<HelperProcess> StartStreamProxy(const std::string& network, const NodeFault& fault) {
+Result<HelperProcess> StartStreamProxy(const std::string& network, const Fault& fault) {
   return HelperProcess::Start(network, [&](HelperLink& link) { return RunProxy(fault, link); });
 }
 

@@ -10,6 +10,6 @@
 namespace kp::chaos {
 
 // Its number is its port. It counts the connections that it broke.
-Result<HelperProcess> StartStreamProxy(const std::string& network, const NodeFault& fault);
+Result<HelperProcess> StartStreamProxy(const std::string& network, const Fault& fault);
 
 }  // namespace kp::chaos

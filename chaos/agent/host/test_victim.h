@@ -71,7 +71,7 @@ class HostFaultTest : public testing::Test {
   }
 
   // While it is on, `holds` says what it does to the victim; afterwards that is over.
-  void ExpectWhileOn(NodeFault fault, const std::function<bool()>& holds) {
+  void ExpectWhileOn(Fault fault, const std::function<bool()>& holds) {
     fault.containers = {id_};
     EXPECT_FALSE(holds());
     {

@@ -52,7 +52,7 @@ std::map<std::string, std::string> FaultsWithoutCapabilities(const Value& pod) {
   const Value& context = pod["spec"]["containers"][0]["securityContext"];
   if (pod.is_null() || context["privileged"].AsBool()) return lacks;
   const auto granted = context["capabilities"]["add"].items();
-  for (const auto& fault : NodeFaults()) {
+  for (const auto& fault : FaultsIn(Scope::kNode)) {
     for (const std::string& capability : CapabilitiesFor({fault.kind})) {
       if (std::ranges::count(granted, Value(capability)) > 0) continue;
       lacks.emplace(fault.name, "the agent was installed without the capability " + capability);

@@ -28,7 +28,7 @@ std::string_view ObjectsOf(const FaultInfo& fault) {
 
 // Agents have many faults that processes have, too.
 void AddNodeFaults(std::vector<Row>& rows) {
-  for (const NodeFaultInfo& fault : NodeFaults()) {
+  for (const FaultInfo& fault : FaultsIn(Scope::kNode)) {
     auto row = std::ranges::find(rows, fault.name, &Row::fault);
     if (row == rows.end()) row = rows.insert(rows.end(), {fault.name, {}});
     if ((fault.mechanism.victims & (kNodeItself | kComponentOf)) != 0) row->possible.emplace_back("nodes");

@@ -113,7 +113,7 @@ Status Without(const Value& text, const std::string& path, std::initializer_list
   return Status::Ok();
 }
 
-Status TakeNodeBreak(const Value& text, const std::string& path, const NodeFaultInfo& info, PlannedBreak& fault) {
+Status TakeNodeBreak(const Value& text, const std::string& path, const FaultInfo& info, PlannedBreak& fault) {
   if (text["objects"].is_null()) return Wrong(path + ".objects", std::string(info.name) + " needs pods or nodes");
   if (!text["target"].is_null()) return Wrong(path + ".target", "use either objects or target");
   if (Status good = Without(text, path, {"patch"}); !good.ok()) return good;
@@ -231,7 +231,7 @@ Status TakeKind(const Value& text, const std::string& path, const Value& own, Pl
   const FaultInfo* of_api = FindFault(name, Scope::kApi);
   const FaultInfo* of_objects = FindFault(name, Scope::kObject);
   const fixtures::FaultInfo* of_processes = FindFault(name, Scope::kProcess);
-  const NodeFaultInfo* of_nodes = FindNodeFault(name);
+  const FaultInfo* of_nodes = FindFault(name, Scope::kNode);
   const bool is_of_api = of_api != nullptr;
   const bool is_of_objects = of_objects != nullptr;
   if (!is_of_api && !is_of_objects && of_processes == nullptr && of_nodes == nullptr) return NoSuchFault(path, name);

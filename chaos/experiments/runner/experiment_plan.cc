@@ -106,7 +106,7 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
     step.mechanism = std::string(NameOf(support.fidelity)) + ": " + support.how;
     if (!placed.ok()) step.notes.push_back("only nodes that will run pods with " + fault.hosting["selector"].str());
     if (fault.node) {
-      const NodeFaultInfo& info = InfoOf(fault.node->fault.kind);
+      const FaultInfo& info = InfoOf(fault.node->fault.kind, Scope::kNode);
       const NodeBreakPlan& plan = *fault.node;
       const auto forecast = ForeseeNodeBreak(written, experiment, cluster);
       if (!forecast.ok()) return forecast.status();

@@ -66,7 +66,7 @@ class IdleFieldSearch {
 
   void FindContainer() {
     if (!text_["objects"].Has("container")) return;
-    const Means means = fault_.node ? InfoOf(fault_.node->fault.kind).mechanism.means : Means::kOther;
+    const Means means = fault_.node ? InfoOf(fault_.node->fault.kind, Scope::kNode).mechanism.means : Means::kOther;
     if (!fault_.node || fault_.node->on_nodes) {
       Add("objects.container", name_ + " hits whole pods or nodes here");
     } else if (means == Means::kPacketRules || means == Means::kPacketQueue || means == Means::kProxy) {

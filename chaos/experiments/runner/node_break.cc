@@ -20,17 +20,17 @@ bool IsReplicated(std::string_view target) {
 }
 
 // 0 for a size that is no share.
-Result<int64_t> PercentOf(const Value& size, const NodeFaultInfo& info) {
+Result<int64_t> PercentOf(const Value& size, const FaultInfo& info) {
   if (!size.AsString().ends_with('%')) return int64_t{0};
   const auto share = Share::Parse(size);
   if (!share.ok()) return Status(Code::kInvalidArgument, "size: expected a share from 1% to 100%");
-  if (info.kind == NodeFaultKind::kMemory || info.kind == NodeFaultKind::kFullDisk) return share->count;
+  if (info.kind == FaultKind::kMemory || info.kind == FaultKind::kFullDisk) return share->count;
   return Status(Code::kInvalidArgument, "size: only that of memory and full-disk can be a share");
 }
 
 }  // namespace
 
-Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& info) {
+Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const FaultInfo& info) {
   const Value& objects = text["objects"];
   const auto share = Share::Parse(text["count"]);
   if (!share.ok()) return Status(Code::kInvalidArgument, "count: " + share.status().message());
@@ -55,7 +55,7 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& inf
   plan.fault = *std::move(fault);
   if (text["amount"].is_null()) plan.fault.amount = info.amount;
   if (text["probability"].is_null()) plan.fault.probability = info.probability;
-  NodeFault tried = plan.fault;
+  Fault tried = plan.fault;
   if (plan.size_percent > 0) tried.size = 1;
   if (text.Has("peers")) {
     if (text.Has("peer")) return Status(Code::kInvalidArgument, "use either peer or peers");
@@ -72,7 +72,7 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const NodeFaultInfo& inf
 }
 
 std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault) {
-  const NodeFaultInfo* info = FindNodeFault(fault.name());
+  const FaultInfo* info = FindFault(fault.name(), Scope::kNode);
   if (info == nullptr) return std::nullopt;
   NodeBreakPlan plan{.fault = {.kind = info->kind, .probability = fault.probability, .amount = fault.amount}};
   if (info->kind == FaultKind::kReorder) plan.fault.amount = info->amount;  // with a target, it has no such field
@@ -96,7 +96,7 @@ std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault) {
     plan.selector = "component=" + (is_store ? "etcd" : "kube-" + std::string(target));
     if (target == "dns") plan.selector = "k8s-app=kube-dns";
   }
-  NodeFault tried = plan.fault;
+  Fault tried = plan.fault;
   if (!plan.on_nodes) tried.containers = {"any"};
   return CheckNodeFault(tried).ok() ? std::optional(plan) : std::nullopt;
 }
@@ -106,9 +106,9 @@ bool TargetsReplicas(const Value& text) {
 }
 
 std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Backend backend) {
-  using enum NodeFaultKind;
-  const NodeFault& fault = plan.fault;
-  const NodeFaultKind kind = fault.kind;
+  using enum fixtures::FaultKind;
+  const Fault& fault = plan.fault;
+  const FaultKind kind = fault.kind;
   const bool of_kubelet = (kind == kKill || kind == kPause) && fault.component == "kubelet";
   const bool of_all_packets =
       fault.peer.empty() && !plan.peers && fault.port == 0 && fault.direction.empty() &&
@@ -116,7 +116,7 @@ std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Back
   const bool is_able = backend == fixtures::Backend::kSim ? of_kubelet || of_all_packets
                                                           : of_kubelet && backend == fixtures::Backend::kProcess;
   if (!plan.on_nodes || !is_able) return std::nullopt;
-  FaultSpec spec{.kind = FindFault(InfoOf(kind).name, Scope::kProcess)->kind};
+  FaultSpec spec{.kind = FindFault(InfoOf(kind, Scope::kNode).name, Scope::kProcess)->kind};
   spec.amount = fault.amount;
   spec.probability = fault.probability;
   return spec;

@@ -21,7 +21,7 @@ struct ExperimentGround;
 inline constexpr char kFirstContainer[] = ".first";
 
 struct NodeBreakPlan {
-  NodeFault fault;        // without its containers
+  Fault fault;            // without its containers
   bool on_nodes = false;  // else on pods
   std::string ns;
   std::string selector;
@@ -40,7 +40,7 @@ struct NodeBreakPlan {
 };
 
 // Of one fault in a file, whose fields the schema has checked.
-Result<NodeBreakPlan> ParseNodeBreak(const api::Value& text, const NodeFaultInfo& info);
+Result<NodeBreakPlan> ParseNodeBreak(const api::Value& text, const FaultInfo& info);
 
 // Faults of processes, as the bundled cluster has them, become those of nodes and of the control plane's pods, where
 // that is possible: "kill apiserver" hits what runs in kube-system with the label that kubeadm gives it.

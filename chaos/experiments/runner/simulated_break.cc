@@ -16,8 +16,8 @@ namespace {
 constexpr Duration kStrobe = 100ms;
 
 // In the words of agents. `amount` is PodFault::effect.
-std::string EffectText(NodeFaultKind kind, uint64_t amount) {
-  using enum NodeFaultKind;
+std::string EffectText(FaultKind kind, uint64_t amount) {
+  using enum fixtures::FaultKind;
   switch (kind) {
     case kKill: return "killed " + Counted(amount, "container");
     case kOomKill: return "ran " + Counted(amount, "container") + " out of memory";
@@ -30,7 +30,7 @@ std::string EffectText(NodeFaultKind kind, uint64_t amount) {
     case kSlowClose: return "hit " + Counted(amount, "connection");
     default: break;
   }
-  const Means means = InfoOf(kind).mechanism.means;
+  const Means means = InfoOf(kind, Scope::kNode).mechanism.means;
   return "hit " + Counted(amount, means == Means::kProxy ? "request" : means == Means::kTracer ? "call" : "packet");
 }
 
@@ -77,7 +77,7 @@ class SimulatedBreak : public BreakAtWork {
   }
 
  private:
-  bool is_of_clocks() const { return InfoOf(plan_.fault.kind).mechanism.means == Means::kClockPatch; }
+  bool is_of_clocks() const { return InfoOf(plan_.fault.kind, Scope::kNode).mechanism.means == Means::kClockPatch; }
   uint64_t SkewedReads() const { return fixtures::CountEffects(*cluster_.faults(), FaultKind::kClockSkew); }
 
   Result<std::string> Hit(const TargetLists& lists, Duration lasts) {
@@ -106,7 +106,7 @@ class SimulatedBreak : public BreakAtWork {
 
   void Shift(Duration offset) {
     SetClocks(offset);
-    if (plan_.fault.kind != NodeFaultKind::kClockStrobe) return;
+    if (plan_.fault.kind != FaultKind::kClockStrobe) return;
     strobe_.Start(kStrobe, [this, offset] { Shift(plan_.fault.amount - offset); });
   }
 

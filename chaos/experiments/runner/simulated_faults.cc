@@ -8,13 +8,13 @@ namespace {
 
 using kubelet::PodFault;
 using Kind = PodFault::Kind;
-using enum NodeFaultKind;
+using enum fixtures::FaultKind;
 
 constexpr unsigned kAllStages = PodFault::kAccept | PodFault::kIn | PodFault::kOut;
 constexpr int kUnavailable = 503;
 
 struct Counterpart {
-  NodeFaultKind of;
+  FaultKind of;
   Kind kind;
   unsigned stages;
   unsigned victims;
@@ -49,7 +49,7 @@ constexpr Counterpart kCounterparts[] = {
     {kClockStrobe, {}, 0, kComponentOf},
 };
 
-const Counterpart* CounterpartOf(NodeFaultKind kind) {
+const Counterpart* CounterpartOf(FaultKind kind) {
   const auto* found = std::ranges::find(kCounterparts, kind, &Counterpart::of);
   return found == std::end(kCounterparts) ? nullptr : found;
 }
@@ -64,15 +64,15 @@ unsigned StageOfCall(const std::string& call) {
 }
 
 // A handshake has packets in both directions.
-unsigned StagesOfPackets(const NodeFault& fault, unsigned stages) {
-  const bool leaves_by_default = InfoOf(fault.kind).mechanism.means == Means::kPacketQueue;
+unsigned StagesOfPackets(const Fault& fault, unsigned stages) {
+  const bool leaves_by_default = InfoOf(fault.kind, Scope::kNode).mechanism.means == Means::kPacketQueue;
   if (fault.direction == "in") return stages & ~unsigned{PodFault::kOut};
   return fault.direction == "out" || leaves_by_default ? stages & ~unsigned{PodFault::kIn} : stages;
 }
 
 // "": nothing.
 std::string WhatIsLacking(const NodeBreakPlan& plan) {
-  const NodeFault& fault = plan.fault;
+  const Fault& fault = plan.fault;
   const Counterpart* counterpart = CounterpartOf(fault.kind);
   if (counterpart == nullptr) return "of pods and nodes";
   const unsigned victim = !fault.component.empty() ? kComponentOf : plan.on_nodes ? kNodeItself : kPodsOf;
@@ -80,7 +80,8 @@ std::string WhatIsLacking(const NodeBreakPlan& plan) {
     return victim == kPodsOf ? "of pods" : victim == kNodeItself ? "of nodes in this form" : "of a " + fault.component;
   }
   if (plan.peers || !fault.peer.empty()) return "with peers";
-  if (fault.direction == "out" && InfoOf(fault.kind).mechanism.means == Means::kProxy) return "with direction: out";
+  if (fault.direction == "out" && InfoOf(fault.kind, Scope::kNode).mechanism.means == Means::kProxy)
+    return "with direction: out";
   // A real server would try again.
   if (fault.error == "EINTR" || fault.error == "EAGAIN") return "with " + fault.error;
   const auto other = std::ranges::find(fault.calls, 0U, StageOfCall);
@@ -92,12 +93,12 @@ std::string WhatIsLacking(const NodeBreakPlan& plan) {
 Status CheckSimulated(const NodeBreakPlan& plan) {
   const std::string lacking = WhatIsLacking(plan);
   if (lacking.empty()) return Status::Ok();
-  return {Code::kUnimplemented, "the simulator has no " + std::string(InfoOf(plan.fault.kind).name) + " " + lacking +
-                                    ": see --backend process and --kubeconfig"};
+  return {Code::kUnimplemented, "the simulator has no " + std::string(InfoOf(plan.fault.kind, Scope::kNode).name) +
+                                    " " + lacking + ": see --backend process and --kubeconfig"};
 }
 
-std::vector<PodFault> ToPodFaults(const NodeFault& fault) {
-  const Means means = InfoOf(fault.kind).mechanism.means;
+std::vector<PodFault> ToPodFaults(const Fault& fault) {
+  const Means means = InfoOf(fault.kind, Scope::kNode).mechanism.means;
   if (means == Means::kClockPatch) return {};
   const Counterpart& counterpart = *CounterpartOf(fault.kind);
   const bool of_packets = means == Means::kPacketRules || means == Means::kPacketQueue;

@@ -14,6 +14,6 @@ namespace kp::chaos {
 Status CheckSimulated(const NodeBreakPlan& plan);
 
 // Of one node. None for a fault of clocks, which the simulated kubelet has as a process.
-std::vector<kubelet::PodFault> ToPodFaults(const NodeFault& fault);
+std::vector<kubelet::PodFault> ToPodFaults(const Fault& fault);
 
 }  // namespace kp::chaos
