@@ -20,7 +20,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "64ec85d2"
+CLEAN = "6851a6fb"
 CLANG_TIDY = "clang-tidy-14"
 
 
