@@ -36,7 +36,7 @@ spec:
     expect: self.status.availableReplicas >= self.spec.replicas
     mayFailFor: 5s
   faults:
-  - {fault: reset, target: apiserver, at: 1s}
-  - {fault: reset, target: apiserver, at: 3s-5s}
+  - {fault: reset, target: apiserver, count: all, at: 1s}
+  - {fault: reset, target: apiserver, count: all, at: 3s-5s}
   # Replacing a pod needs the watches of the controllers, the scheduler and a kubelet.
   - {fault: delete-pods, objects: {selector: app=web}, at: 10s}

@@ -34,5 +34,5 @@ spec:
       pod.metadata.uid == old.metadata.uid && !has(pod.metadata.deletionTimestamp) &&
       pod.status.containerStatuses.map(c, c.state) == old.status.containerStatuses.map(c, c.state)))
   faults:
-  - {fault: kill, target: apiserver, at: 1s, for: 10s}
+  - {fault: kill, target: apiserver, count: all, at: 1s, for: 10s}
   recoverWithin: 6m  # a kubelet waits up to five minutes before it restarts a static pod

@@ -38,7 +38,7 @@ spec:
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
   faults:
-  - {fault: clock-skew, target: apiserver, amount: 100000h, at: 1s, for: 10s}
+  - {fault: clock-skew, target: apiserver, count: all, amount: 100000h, at: 1s, for: 10s}
   # This forces new TLS handshakes. A real API server already rejects each request, including the order for this fault.
-  - {fault: reset, target: apiserver, at: 1100ms, optional: true}
+  - {fault: reset, target: apiserver, count: all, at: 1100ms, optional: true}
   recoverWithin: 3m

@@ -37,5 +37,5 @@ spec:
   - {fault: kill, target: scheduler, at: 1s, for: 10s}
   - {fault: kill, target: controller-manager, at: 1s, for: 10s}
   # Agents get their orders through the API server, so it goes last.
-  - {fault: kill, target: apiserver, at: 2s, for: 9s}
+  - {fault: kill, target: apiserver, count: all, at: 2s, for: 9s}
   recoverWithin: 6m  # a kubelet waits up to five minutes before it restarts a static pod

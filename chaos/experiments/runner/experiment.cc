@@ -282,11 +282,13 @@ Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
   return fault;
 }
 
-// The schema's default of `count` is for faults that choose among objects.
+// The schema's default of `count` is for faults that choose among objects, and for API servers: a file must ask for the
+// loss of all of them.
 Value WithAllReplicas(const Value& value) {
   std::vector<Value> faults;
   for (const Value& fault : value["spec"]["faults"].items()) {
-    faults.push_back(TargetsReplicas(fault) && !fault.Has("count") ? fault.With("count", "all") : fault);
+    const bool hits_all = TargetsReplicas(fault) && !fault.Has("count") && fault["target"].AsString() != "apiserver";
+    faults.push_back(hits_all ? fault.With("count", "all") : fault);
   }
   return faults.empty() ? value : value.With({"spec", "faults"}, Value::Array(std::move(faults)));
 }

@@ -82,8 +82,8 @@ std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault) {
     plan.names = {std::string(target)};
     if ((info->mechanism.victims & kComponentOf) != 0) plan.fault.component = "kubelet";
   } else {
-    const bool is_one = target == "one" || target == "any";
-    const bool is_store = is_one || target == "store" || target == "all";
+    const bool is_one = target == "one" || target == "any" || target == "store";
+    const bool is_store = is_one || target == "all";
     if (!is_store && !IsReplicated(target)) return std::nullopt;
     if (!is_one) plan.share = {100, true};
     if (is_store && info->kind == FaultKind::kStallDisk) {

@@ -46,7 +46,7 @@ Result<NodeBreakPlan> ParseNodeBreak(const api::Value& text, const FaultInfo& in
 // that is possible: "kill apiserver" hits what runs in kube-system with the label that kubeadm gives it.
 std::optional<NodeBreakPlan> OnRealNodes(const FaultSpec& fault);
 
-// Whether a fault in a file names a component, all of whose replicas it hits unless it has a `count`.
+// Whether a fault in a file names a component, among whose replicas its `count` chooses.
 bool TargetsReplicas(const api::Value& text);
 
 // The other way round: in the bundled cluster, some faults of nodes are faults of their kubelets' processes. It has no

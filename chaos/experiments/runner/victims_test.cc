@@ -58,6 +58,17 @@ TEST_F(VictimsTest, AComponentStaysDownInAllReplicasUnlessACountNarrowsIt) {
   EXPECT_EQ(OrderOf("{fault: kill, target: dns, count: 1}").follows.size(), 1U);
 }
 
+TEST_F(VictimsTest, AFileMustAskForAllApiServersOrAllMembersOfTheStore) {
+  for (const std::string replica : {"one", "two"}) {
+    AddPod("kube-system", "api-" + replica, "component: kube-apiserver");
+    AddPod("kube-system", "etcd-" + replica, "component: etcd");
+  }
+  EXPECT_EQ(OrderOf("{fault: kill, target: apiserver}").follows.size(), 1U);
+  EXPECT_EQ(OrderOf("{fault: kill, target: store}").follows.size(), 1U);
+  EXPECT_EQ(OrderOf("{fault: kill, target: apiserver, count: all}").follows.size(), 2U);
+  EXPECT_EQ(OrderOf("{fault: kill, target: all}").follows.size(), 2U);
+}
+
 TEST_F(VictimsTest, TheStoreIsAStaticPodWithPorts) {
   Value& pod =
       AddPod("kube-system", "etcd", "component: etcd",
