@@ -13,6 +13,8 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|amd64|AMD64)$")
 endif()
 # A seed gives the same simulation on every processor: char has a sign, and no multiplication is fused with an addition.
 add_compile_options(-fsigned-char -ffp-contract=off)
+# The Python extension module is linked from the same objects as the program.
+add_compile_options(-fPIC -fno-semantic-interposition)
 set(woven ${CMAKE_BINARY_DIR}/generated/woven)
 if(KP_MUTANTS)
   include_directories(${woven})  # first: a header that has mutants comes from there for everybody
