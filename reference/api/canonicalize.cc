@@ -95,9 +95,8 @@ Value InWholeMillis(const Value& amount) {
   return is_finer ? Value(Quantity::FromMilli(Quantity::OrZero(amount).MilliValue()).ToString()) : amount;
 }
 
-// Values never cross threads.
 RecentResults<>& Recent() {
-  static thread_local RecentResults recent;
+  static auto& recent = *new RecentResults<>();
   return recent;
 }
 

@@ -17,9 +17,8 @@ bool DefaultHolds(const Message& message, const Field& field, const Value& paren
   return std::find(values.begin(), values.end(), held.AsString()) != values.end();
 }
 
-// Values never cross threads.
 RecentResults<>& RecentlyFilled() {
-  static thread_local RecentResults recent;
+  static auto& recent = *new RecentResults<>();
   return recent;
 }
 

@@ -5,7 +5,7 @@
 //   Value scaled = deployment.With({"spec", "replicas"}, 3);
 //
 // Objects keep their members sorted by key, so printing is canonical and equality is structural.
-// Reference counts are plain: a Value never crosses threads. Integers are kept apart from doubles
+// Reference counts are plain, so only one thread at a time may use Values. Integers are kept apart from doubles
 // (`3` and `3.0` differ); integers beyond int64 are doubles.
 #pragma once
 

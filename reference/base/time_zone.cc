@@ -130,7 +130,7 @@ std::chrono::seconds TimeZone::OffsetAt(WallTime time) const {
 
 const TimeZone* FindTimeZone(std::string_view name) {
   if (name == "UTC") return &TimeZone::Utc();
-  static thread_local std::map<std::string, TimeZone, std::less<>> zones;
+  static auto& zones = *new std::map<std::string, TimeZone, std::less<>>();
   const auto known = zones.find(name);
   if (known != zones.end()) return &known->second;
   std::optional<TimeZone> zone = Load(name);

@@ -36,7 +36,7 @@ Result<Program> Compile(std::string_view expression) {
 // The same conditions are put on one device after the other.
 const Result<Program>& Compiled(std::string_view expression) {
   constexpr size_t kMost = 64;
-  static thread_local std::list<std::pair<std::string, Result<Program>>> recent;
+  static auto& recent = *new std::list<std::pair<std::string, Result<Program>>>();
   for (auto known = recent.begin(); known != recent.end(); ++known) {
     if (known->first != expression) continue;
     recent.splice(recent.begin(), recent, known);

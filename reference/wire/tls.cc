@@ -208,7 +208,7 @@ Result<std::unique_ptr<TlsConfig::State>> TlsConfig::Common(const TlsParameters&
 // Simulated nodes are servers with one certificate, thousands in a process: to read it takes a thousand times as long
 // as to compare it.
 Result<std::shared_ptr<const TlsConfig>> TlsConfig::Server(const TlsParameters& parameters) {
-  static thread_local std::weak_ptr<const TlsConfig> last;
+  static auto& last = *new std::weak_ptr<const TlsConfig>();
   if (auto config = last.lock(); config && IsSame(config->state_->parameters, parameters)) return config;
   auto state = Common(parameters, true);
   if (!state) return state.status();

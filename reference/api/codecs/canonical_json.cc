@@ -7,9 +7,8 @@
 namespace kp::api {
 namespace {
 
-// Values never cross threads.
 RecentParts& RecentCanonical() {
-  static thread_local RecentParts recent;
+  static auto& recent = *new RecentParts();
   return recent;
 }
 

@@ -48,13 +48,12 @@ std::string Shown(char c) {
   return std::string("'\\x") + kHex[byte >> 4] + kHex[byte & 15] + "'";
 }
 
-// Values never cross threads.
 RecentParts& RecentJson() {
-  static thread_local RecentParts recent;
+  static auto& recent = *new RecentParts();
   return recent;
 }
 RecentTexts& RecentJsonTexts() {
-  static thread_local RecentTexts recent;
+  static auto& recent = *new RecentTexts();
   return recent;
 }
 

@@ -77,13 +77,12 @@ class JsonText {
     Memory room;
   };
   static Kept& Spare() {
-    static thread_local Kept spare;
+    static auto& spare = *new Kept();
     return spare;
   }
 
-  // Values never cross threads.
   static RecentResults<8>& Recent() {
-    static thread_local RecentResults<8> recent;
+    static auto& recent = *new RecentResults<8>();
     return recent;
   }
 

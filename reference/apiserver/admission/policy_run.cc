@@ -48,7 +48,7 @@ std::optional<ParameterSource> SourceOf(const api::GroupVersionKind& gvk, const 
 
 const PolicyProgram& ProgramOf(const Value& policy) {
   constexpr size_t kMost = 256;
-  static thread_local std::map<std::string, std::shared_ptr<const PolicyProgram>> known;
+  static auto& known = *new std::map<std::string, std::shared_ptr<const PolicyProgram>>();
   const Value& meta = policy["metadata"];
   const std::string version = meta["uid"].str() + "/" + std::to_string(meta["generation"].AsInt());
   if (known.size() > kMost) known.clear();

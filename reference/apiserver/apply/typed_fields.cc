@@ -77,9 +77,8 @@ class Members {
 // The fields of parts that are new: first of those that were not there, then of those that had no value.
 using RecentFields = std::array<api::RecentResults<6>, 2>;
 
-// Values never cross threads.
 RecentFields& RecentlyAdded() {
-  static thread_local RecentFields recent;
+  static auto& recent = *new RecentFields();
   return recent;
 }
 

@@ -56,7 +56,7 @@ std::string ListJson(const api::Kind& kind, const Value& meta, const std::vector
 // The client that wrote an object and those that watch it receive the same text within a short time: it is cached.
 void AppendObject(std::string& json, const Value& object) {
   constexpr size_t kLongest = 16 << 10;
-  static thread_local api::RecentResults<8> recent;
+  static auto& recent = *new api::RecentResults<8>();
   const bool has_content = object.size() > 0;
   if (const Value* known = has_content ? recent.Find(nullptr, object) : nullptr) {
     json.reserve(json.size() + known->AsString().size() + 2);  // an event or a line ends behind it

@@ -12,7 +12,7 @@ namespace {
 // Those of rules come again and again.
 const re2::RE2& Compiled(std::string_view pattern) {
   constexpr size_t kMost = 64;
-  static thread_local std::list<std::unique_ptr<const re2::RE2>> recent;
+  static auto& recent = *new std::list<std::unique_ptr<const re2::RE2>>();
   for (auto known = recent.begin(); known != recent.end(); ++known) {
     if ((*known)->pattern() != pattern) continue;
     recent.splice(recent.begin(), recent, known);

@@ -81,6 +81,11 @@ void EventLoop::Turn(Duration longest_wait) {
   RunTimers();
 }
 
+Duration EventLoop::IdleTime(Duration longest) const {
+  if (!posted_.empty()) return Duration(0);
+  return timers_.empty() ? longest : std::clamp(timers_.NextTime() - Now(), Duration(0), longest);
+}
+
 int EventLoop::Wait(Duration longest_wait) {
   epoll_event events[kBatch];
   // epoll_wait knows milliseconds only, which would make every short timer a millisecond late.

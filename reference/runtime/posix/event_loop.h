@@ -40,6 +40,11 @@ class EventLoop {
   // timers that it should have stopped), and due timers.
   void Turn(Duration longest_wait);
 
+  // For a caller that waits for several loops at once: a turn has work when this descriptor is readable, or after
+  // IdleTime, which is at most `longest`.
+  int descriptor() const { return epoll_fd_; }
+  Duration IdleTime(Duration longest) const;
+
   // No callback runs after this one, until ClearStop.
   void Stop() { stopped_ = true; }
   void ClearStop() { stopped_ = false; }

@@ -39,7 +39,7 @@ constexpr std::string_view kTokenPath = "/var/run/secrets/kubernetes.io/servicea
 
 // Pods of one Deployment come with the same nodes in their spec (RecentParts), which then stay the same.
 Value Defaults(const Value& object) {
-  static thread_local api::RecentResults<6> recent;
+  static auto& recent = *new api::RecentResults<6>();
   const Value& spec = object["spec"];
   const Value* known = spec.empty() ? nullptr : recent.Find(nullptr, spec);
   if (known != nullptr) return object.With("spec", *known);
