@@ -4,73 +4,13 @@ from __future__ import annotations
 
 import itertools
 from random import Random
-from typing import TYPE_CHECKING, Any, Iterator, NamedTuple
+from typing import TYPE_CHECKING, Any, Iterator
 
 from .store import Store
+from .workload import Op as Op, Refused as Refused, Workload as Workload
 
 if TYPE_CHECKING:
     from .cluster import Cluster
-
-
-class Op(NamedTuple):
-    """An operation that a client is to do: `f` with `value`, on the object `key` where there are several."""
-
-    f: str
-    value: Any = None
-    key: Any = None
-
-
-class Workload:
-    """Operations, how a client does them, and the judge of the history that comes out.
-
-    Everything is plain sequential code, also with many clients at once: a client waits for its own calls only.
-
-    >>> class Orders(kp.Workload):
-    ...     checker = "set-full"
-    ...     def operations(self, random, client):
-    ...         for number in itertools.count():
-    ...             yield kp.Op("add", f"{client}-{number}")
-    ...             yield kp.Op("read")
-    ...     def invoke(self, store, op):
-    ...         if op.f == "read":
-    ...             return [order.value for order in store.list("orders/")]
-    ...         store.put(f"orders/{op.value}", op.value)
-
-    Attributes:
-        checker: what `Run.check()` asks by default: a name of `kubeproof.checkers()`, such as "linearizable:register".
-    """
-
-    checker: str = ""
-
-    def setup(self, cluster: Cluster) -> None:
-        """Runs once, before all clients."""
-
-    def client(self, cluster: Cluster, number: int) -> Any:
-        """What `invoke` is given: by default a client of the store, each at another member. It stays there whatever
-        happens: a member that is cut off and does not know it tells its lies to those who still ask."""
-        store = cluster.store_member(number % cluster.members)
-        store.timeout = 1
-        return store
-
-    def operations(self, random: Random, client: int) -> Iterator[Op]:
-        """What one client does, one after the other; endless ones end with the run."""
-        raise NotImplementedError
-
-    def invoke(self, client: Any, op: Op) -> Any:
-        """Does an operation; what it returns is its answer, None stands for `op.value`.
-
-        An `ApiError`, `StoreError` or `Unreachable` is part of the history: it says whether the operation may have been
-        done. `Refused` says that it certainly was not. Any other exception ends the run and is raised by it.
-        """
-        raise NotImplementedError
-
-    def final(self, cluster: Cluster) -> Iterator[Op]:
-        """What one client does in the end, when everything is whole again: the last reads."""
-        return iter(())
-
-
-class Refused(Exception):
-    """Raised by `Workload.invoke`: the operation has certainly not been done."""
 
 
 class _Register(Workload):

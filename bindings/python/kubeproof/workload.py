@@ -1,0 +1,120 @@
+"""The base class of workloads: the operations of a run's clients, and how they are checked."""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import threading
+from random import Random
+from typing import TYPE_CHECKING, Any, Iterable, NamedTuple
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+    from .history import History
+
+
+class Op(NamedTuple):
+    """An operation of a client: the function `f` with `value`, on the object `key` if there are several.
+
+    >>> kp.Op("write", 3, key="x")
+    """
+
+    f: str
+    value: Any = None
+    key: Any = None
+
+
+class Refused(Exception):
+    """Raised by `Workload.invoke` to report that the operation certainly had no effect."""
+
+
+class Workload:
+    """The operations of a run's clients, the code that performs them, and the checker of the resulting history.
+
+    On real clusters, each client has its own thread, so `client` and `invoke` may use any blocking library, or be
+    `async def`. In the simulator, clients take turns, and may only wait in calls of kubeproof.
+
+    >>> class Orders(kp.Workload):
+    ...     checker = "set-full"
+    ...     def operations(self, random, client):
+    ...         for number in itertools.count():
+    ...             yield kp.Op("add", f"{client}-{number}")
+    ...             yield kp.Op("read")
+    ...     def invoke(self, store, op):
+    ...         if op.f == "read":
+    ...             return [order.value for order in store.list("orders/")]
+    ...         store.put(f"orders/{op.value}", op.value)
+
+    Attributes:
+        checker: the checker of `Run.check()`, a name of `kubeproof.checkers()` such as "linearizable:register".
+        refused: exception types which, like `Refused`, mean that the operation certainly had no effect.
+    """
+
+    checker: str = ""
+    refused: tuple[type[BaseException], ...] = ()
+
+    def setup(self, cluster: Cluster) -> Any:
+        """Runs once, before the clients start."""
+
+    def client(self, cluster: Cluster, number: int) -> Any:
+        """Returns the first argument of `invoke` for one client, such as a connection.
+
+        The default is a client of one member of the cluster's store. It stays with that member, so that it sees the
+        stale answers of a member that is cut off.
+        """
+        store = cluster.store_member(number % cluster.members)
+        store.timeout = 1
+        return store
+
+    def close(self, client: Any) -> Any:
+        """Releases a client, at the end of the run and after its own library has raised an exception."""
+
+    def operations(self, random: Random, client: int) -> Iterable[Op]:
+        """Yields the operations of one client. An endless generator ends with the run."""
+        raise NotImplementedError
+
+    def invoke(self, client: Any, op: Op) -> Any:
+        """Performs an operation and returns its result. None stands for `op.value`.
+
+        | exception | recorded as |
+        |---|---|
+        | `Refused`, a type in `refused`, an `ApiError` or `StoreError` without `maybe_done` | `fail`: no effect |
+        | a programming error, such as `AssertionError`, `TypeError` or `KeyError` | nothing: the run raises it |
+        | any other, such as a timeout or a 5xx | `info`: the outcome is unknown |
+
+        After an unknown outcome from another library, the client is closed and created again.
+        """
+        raise NotImplementedError
+
+    def final(self, cluster: Cluster) -> Iterable[Op]:
+        """Yields the operations that one client performs after all faults have ended, such as a last read."""
+        return iter(())
+
+    def check(self, history: History) -> Any:
+        """Override this instead of setting `checker` to judge the history in Python, like a function of `check`."""
+        return NotImplemented
+
+
+_thread = threading.local()
+
+
+def resolve(value: Any) -> Any:
+    """Returns the value, or the result of an awaitable. Each thread runs its awaitables on its own event loop."""
+    if not inspect.isawaitable(value):
+        return value
+    if getattr(_thread, "loop", None) is None:
+        _thread.loop = asyncio.new_event_loop()
+    return _thread.loop.run_until_complete(value)
+
+
+def close_event_loop() -> None:
+    """Closes the event loop of this thread, if `resolve` has made one."""
+    loop, _thread.loop = getattr(_thread, "loop", None), None
+    if loop is None:
+        return
+    tasks = asyncio.all_tasks(loop)
+    for task in tasks:
+        task.cancel()
+    if tasks:
+        loop.run_until_complete(asyncio.wait(tasks, timeout=5))
+    loop.close()
