@@ -36,10 +36,12 @@ class BrokenApi {
     virtual void OnEnd(const Fault& what) = 0;
   };
 
+  virtual ~BrokenApi() = default;
+
   // Its number.
-  uint64_t Begin(const Fault& what, const std::string& revision);
+  virtual uint64_t Begin(const Fault& what, const std::string& revision);
   // How many requests or events it has hit.
-  uint64_t End(uint64_t number);
+  virtual uint64_t End(uint64_t number);
   // Whether any fault has hit something so far.
   bool had_effect() const;
 
