@@ -1,11 +1,11 @@
-# The form in which objects leave the server.
+# The encodings and representations in which the API server returns objects.
 
 - id: api/forms/items-of-lists-leave-the-kind-to-the-list
   level: must
   source: [UP:FORM-01]
   given: objects of a built-in kind
   when: they are listed, in full or in pages
-  then: the list has kind and apiVersion, its items do not
+  then: the list has kind and apiVersion, but its items do not
   runs_on: [sim, process, remote]
 
 - id: api/forms/what-nobody-set-is-written-empty
@@ -29,7 +29,7 @@
   source: [UP:FORM-03]
   given: a Pod, a Service and a ConfigMap
   when: they are read as application/vnd.kubernetes.protobuf
-  then: objects and lists have the same content as in JSON
+  then: the objects and lists have the same content as in JSON
   runs_on: [sim, process, remote]
 
 - id: api/forms/watches-come-in-protobuf
@@ -37,14 +37,14 @@
   source: [UP:FORM-04]
   given: an object that is created and deleted
   when: a client watches it and accepts protobuf
-  then: each event is a length-prefixed message with type and object; the content type says stream=watch
+  then: each event is a length-prefixed message with a type and an object, and the Content-Type includes stream=watch
   runs_on: [sim, process, remote]
 
 - id: api/forms/errors-come-in-protobuf
   level: must
   source: [UP:FORM-05]
-  given: no object with that name
-  when: a client that accepts only protobuf reads it
+  given: an object name that does not exist
+  when: a client that accepts only protobuf gets that object
   then: the response is 404 with a Status in protobuf
   runs_on: [sim, process, remote]
 
@@ -61,7 +61,7 @@
   source: [UP:FORM-07]
   given: a ConfigMap
   when: the object is read as PartialObjectMetadataList, and the list as PartialObjectMetadata
-  then: both requests get 406
+  then: both requests are rejected with 406
   runs_on: [sim, process, remote]
 
 - id: api/forms/the-best-accepted-type-is-taken
@@ -69,7 +69,7 @@
   source: [UP:FORM-06]
   given: Accept headers with several types, with and without quality values
   when: a list is read
-  then: the response has the best type that the server supports; if it supports none, 406 lists the supported types
+  then: the response uses the most preferred media type that the server supports; if it supports none, it returns 406 and lists the supported types
   runs_on: [sim, process, remote]
 
 - id: api/representation/reviews-have-no-table
@@ -77,7 +77,7 @@
   source: ["OFFICIAL:NO-TABLE"]
   maps_to:
     - "[sig-api-machinery] Servers with support for Table transformation should return a 406 for a backend which does not implement metadata"
-  given: a review, which is created but never listed
-  when: it is requested as a Table, alone and with JSON as an alternative
-  then: 406, and the review as JSON
+  given: a SelfSubjectAccessReview, which can be created but not listed
+  when: it is created with an Accept header for a Table, first alone and then with JSON as a fallback
+  then: the first request is rejected with 406, and the second returns the review as JSON
   runs_on: [sim, process, remote]

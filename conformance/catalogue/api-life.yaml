@@ -1,4 +1,4 @@
-# What the official tests of each API do with its objects, for all kinds at once.
+# The lifecycle operations that the official conformance tests perform on each API, for all kinds at once.
 
 - id: api/kind/each-has-a-whole-life
   level: must
@@ -68,8 +68,8 @@
     - "[sig-storage] VolumeAttachment Conformance should run through the lifecycle of a VolumeAttachment"
     - "[sig-storage] VolumeAttributesClass [FeatureGate:VolumeAttributesClass] should run through the lifecycle of a VolumeAttributesClass"
   given: every kind except Namespace
-  when: "an object is created, read, listed in the whole cluster, patched, replaced and deleted, and another one is deleted with all that have its label"
-  then: "discovery lists these verbs, each takes effect, and a watch delivers all changes"
+  when: an object is created, read, listed cluster-wide, patched, updated and deleted, and another one is deleted as a collection by label
+  then: discovery lists these verbs, each request takes effect, and a watch delivers all changes
   runs_on: [sim, process, remote]
 
 - id: api/kind/each-status-is-read-and-written
@@ -98,8 +98,8 @@
     - "[sig-storage] PersistentVolumes CSI Conformance should apply changes to a pv/pvc status"
     - "[sig-storage] VolumeAttachment Conformance should apply changes to a volumeattachment status"
   given: every kind with a status subresource
-  when: "the status is read, replaced and patched"
-  then: "discovery lists these verbs, and others see what was written"
+  when: the status is read, updated and patched
+  then: discovery lists these verbs, and later reads return the status that was written
   runs_on: [sim, process, remote]
 - id: api/kind/nodes-and-address-ranges-have-a-whole-life
   level: must
@@ -108,8 +108,8 @@
     - "[sig-network] ServiceCIDR and IPAddress API should support IPAddress API operations"
     - "[sig-network] ServiceCIDR and IPAddress API should support ServiceCIDR API operations"
     - "[sig-node] Node Lifecycle should run through the lifecycle of a node"
-  given: a Node, a ServiceCIDR and an IPAddress, as far as the release has these kinds
+  given: a Node, a ServiceCIDR and an IPAddress, if the Kubernetes release has these kinds
   when: each is created, read, listed, watched, patched, updated and deleted, and its status is written
-  then: all of that succeeds, and others see it
+  then: every request succeeds, and its effect is visible to later requests
   needs: [disruption]
   runs_on: [sim, process, remote]

@@ -1,12 +1,12 @@
-# Objects that lie in the store in an older version than new ones.
+# Migration of objects that are stored in an older API version.
 
 - id: api/migration/leaves-one-stored-version
   level: must
   source: ["UP:MIGRATION"]
   since: "1.37"
-  given: a custom kind whose objects were stored in version v1, and are stored in v2 from now on
-  when: a StorageVersionMigration is created for it
-  then: each object is written again, and v2 remains as the definition's only stored version
+  given: a CRD whose storage version has changed from v1 to v2, with a custom resource stored as v1
+  when: a StorageVersionMigration is created for the resource
+  then: the custom resource is rewritten, and the CRD's status.storedVersions lists only v2
   runs_on: [sim, process, remote]
 
 - id: api/migration/fails-for-what-is-not-served
@@ -14,7 +14,7 @@
   source: ["UP:MIGRATION"]
   since: "1.37"
   given: a StorageVersionMigration for a resource that does not exist
-  when: a minute has passed
-  then: it has failed
+  when: the migration controller has had time to discover the resource
+  then: the migration has the condition Failed
   needs: [fast-time]
   runs_on: [sim, process]

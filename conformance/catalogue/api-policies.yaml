@@ -1,4 +1,4 @@
-# ValidatingAdmissionPolicies: rules in CEL that objects have to keep.
+# ValidatingAdmissionPolicies and MutatingAdmissionPolicies.
 
 - id: api/policy/refuses-what-breaks-a-rule
   level: must
@@ -6,27 +6,27 @@
   maps_to:
     - "[sig-api-machinery] ValidatingAdmissionPolicy [Privileged:ClusterAdmin] should validate against a Deployment"
   since: "1.30"
-  given: a policy with rules for creates, updates and deletions, and its binding
-  when: a request breaks a rule, and the binding is deleted
-  then: it is refused with the rule's message and reason, until the binding is gone
+  given: a ValidatingAdmissionPolicy that validates creates, updates and deletes, and its binding
+  when: requests violate a validation, and the binding is deleted later
+  then: the requests are rejected with the validation's message and reason until the binding is deleted
   runs_on: [sim, process, remote]
 
 - id: api/policy/is-about-the-requests-that-it-names
   level: must
   source: ["UP:POLICY-MATCH", "UP:POLICY-RULES"]
   since: "1.30"
-  given: a policy with a condition, and a binding for objects with a label
-  when: objects without the label, of another kind, or that do not meet the condition are created
-  then: they are accepted
+  given: a ValidatingAdmissionPolicy with matchConditions, and a binding with an objectSelector
+  when: objects are created that lack the label, are of another kind, or do not meet the match condition
+  then: the policy does not apply, and the objects are accepted
   runs_on: [sim, process, remote]
 
 - id: api/policy/refuses-what-it-cannot-annotate
   level: must
   source: ["UP:POLICY-DISPATCH"]
   since: "1.30"
-  given: a policy with an audit annotation that is made of a field, and a binding that never denies
-  when: an object without this field is created
-  then: it is refused, because the policy fails closed
+  given: a ValidatingAdmissionPolicy whose audit annotation reads a field, and a binding whose only action is Audit
+  when: an object without that field is created
+  then: the request is rejected with 422, because the policy fails closed
   runs_on: [sim, process, remote]
 
 - id: api/policy/takes-parameters
@@ -35,45 +35,45 @@
   maps_to:
     - "[sig-api-machinery] ValidatingAdmissionPolicy [Privileged:ClusterAdmin] should allow expressions to refer variables."
   since: "1.30"
-  given: a policy whose rule compares a variable with a field of a custom resource
-  when: that object changes
-  then: the rule goes by the new value
+  given: a ValidatingAdmissionPolicy that compares a variable with a field of its parameter, a custom resource
+  when: that field of the parameter changes
+  then: the policy validates requests against the new value
   runs_on: [sim, process, remote]
 
 - id: api/policy/warns-where-the-binding-says-so
   level: must
   source: ["UP:POLICY-DISPATCH"]
   since: "1.30"
-  given: a binding with the action Warn
-  when: an object breaks a rule
-  then: it is accepted, and the answer has a warning
+  given: a ValidatingAdmissionPolicyBinding with the action Warn
+  when: an object that fails the validation is created
+  then: the object is accepted, and the response has a Warning header that names the policy
   runs_on: [sim, process, remote]
 
 - id: api/policy/decides-about-rules-that-fail
   level: must
   source: ["UP:POLICY-RULES", "UP:WH-18"]
   since: "1.30"
-  given: a rule that cannot be evaluated for an object
+  given: a ValidatingAdmissionPolicy with an expression that fails to evaluate for an object
   when: the object is created under each failurePolicy
-  then: Fail refuses it, and Ignore lets the other rules decide
+  then: with Fail the request is rejected; with Ignore the remaining validations decide
   runs_on: [sim, process, remote]
 
 - id: api/policy/has-only-valid-expressions
   level: must
   source: ["UP:POLICY-VALIDATION"]
   since: "1.30"
-  given: a policy with an expression that does not compile, or has another type than it needs
-  when: it is created
-  then: it is refused, with the place of the expression
+  given: a ValidatingAdmissionPolicy with an expression that does not compile or has the wrong type
+  when: the policy is created
+  then: it is rejected with 422 and a cause that gives the field path of the expression
   runs_on: [sim, process, remote]
 
 - id: api/policy/asks-what-users-may-do
   level: must
   source: ["UP:POLICY-AUTHORIZER"]
   since: "1.30"
-  given: a policy for which a user must be allowed to delete Secrets
-  when: a user who may only create ConfigMaps does so, and an administrator
-  then: only the administrator may
+  given: a ValidatingAdmissionPolicy that uses the CEL authorizer to require permission to delete Secrets
+  when: a user without that permission and an administrator each create a ConfigMap
+  then: only the administrator's request is accepted
   needs: [identities]
   runs_on: [sim, process, remote]
 
@@ -84,43 +84,43 @@
     - "[sig-api-machinery] MutatingAdmissionPolicy [Privileged:ClusterAdmin] should mutate a Deployment"
     - "[sig-api-machinery] MutatingAdmissionPolicy [Privileged:ClusterAdmin] should mutate a Deployment with annotations"
   since: "1.36"
-  given: policies that apply a configuration and a JSON patch to new objects
-  when: a pod and a ConfigMap are created
-  then: they have the changes, and keep all else
+  given: MutatingAdmissionPolicies that use an ApplyConfiguration or a JSONPatch
+  when: a pod, a Deployment and a ConfigMap are created
+  then: the objects contain the mutations, and their other fields are unchanged
   runs_on: [sim, process, remote]
 
 - id: api/policy/changes-objects-again
   level: must
   source: ["UP:POLICY-MUTATIONS"]
   since: "1.36"
-  given: policies with reinvocationPolicy IfNeeded and Never, and a later one that changes the object
+  given: MutatingAdmissionPolicies with reinvocationPolicy IfNeeded and Never, followed by a policy that mutates the object
   when: an object is created
-  then: only the first one sees the change
+  then: only the policy with IfNeeded is reinvoked and sees the later mutation
   runs_on: [sim, process, remote]
 
 - id: api/policy/changes-must-be-possible
   level: must
   source: ["UP:POLICY-MUTATIONS", "UP:POLICY-VALIDATION"]
   since: "1.36"
-  given: policies whose expressions make no patch, and one that would replace a whole list
-  when: they are created, and a pod after them
-  then: the policies are refused, and the pod by the last one
+  given: MutatingAdmissionPolicies whose expressions do not produce a patch, and one that mutates an atomic list
+  when: the policies are created, and then a pod is created
+  then: the invalid policies are rejected with 422, and the policy that mutates the atomic list rejects the pod with 403
   runs_on: [sim, process, remote]
 
 - id: api/policy/takes-parameters-of-custom-kinds
   level: must
   source: ["UP:POLICY-PARAMS", "UP:WH-17"]
   since: "1.30"
-  given: a policy whose parameters are an object of a custom kind
-  when: a request breaks the limit in that object
-  then: it is refused, and one within the limit is accepted
+  given: a ValidatingAdmissionPolicy whose parameter is a custom resource that sets a limit
+  when: one request exceeds the limit, and another does not
+  then: the first request is rejected, and the second is accepted
   runs_on: [sim, process, remote]
 
 - id: api/policy/warns-of-fields-that-do-not-exist
   level: must
   source: ["UP:WH-17"]
   since: "1.30"
-  given: a policy about ConfigMaps with an expression that reads their spec
-  when: it is created
-  then: its status warns of that expression alone
+  given: a ValidatingAdmissionPolicy for ConfigMaps with one expression that reads the nonexistent field spec
+  when: the policy is created
+  then: status.typeChecking has a warning for that expression only
   runs_on: [sim, process, remote]

@@ -1,11 +1,11 @@
-# Requests as the generic machinery of Kubernetes answers them, whatever the kind.
+# Request handling that is common to all kinds.
 
 - id: api/managers/of-a-new-object-is-who-made-it
   level: must
   source: [REQ-01]
   given: a client that sends its name as fieldManager
-  when: it creates an object
-  then: managedFields records which fields it set, when and in which version; fields set by the server have no manager
+  when: the client creates an object
+  then: managedFields records the fields that the client set, the time and the apiVersion; fields set by the server have no manager
   runs_on: [sim, process, remote]
 
 - id: api/managers/updates-and-patches-take-what-they-change
@@ -30,23 +30,23 @@
   source: [REQ-02]
   given: an object
   when: eleven clients change it
-  then: managedFields has ten entries, one of which combines the oldest changes
+  then: managedFields has ten entries, one of which merges the oldest updates
   runs_on: [sim, process, remote]
 
 - id: api/managers/an-apply-meets-who-made-the-object
   level: must
   source: [REQ-01]
   given: an object created by one client
-  when: another client uses server-side apply to set another value
-  then: 409 that names the client that created the object
+  when: another client uses server-side apply to set a field to a different value
+  then: the apply is rejected with 409, and the message names the client that created the object
   runs_on: [sim, process, remote]
 
 - id: api/apply/unknown-fields-are-refused
   level: must
   source: [REQ-03]
-  given: a configuration with a field that the kind does not have
+  given: an applied configuration with a field that the kind does not have
   when: it is sent with server-side apply
-  then: 500 that names the field, and nothing is stored
+  then: the request fails with 500 and a message that names the field, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/apply/keys-may-not-stand-twice
@@ -54,7 +54,7 @@
   source: [REQ-03]
   given: a Service with two ports that have the same number and protocol
   when: it is sent with server-side apply
-  then: 500 that names the list and the duplicate key
+  then: the request fails with 500 and a message that names the list and the duplicate key
   runs_on: [sim, process, remote]
 
 - id: api/apply/of-a-scale-owns-the-replicas
@@ -62,16 +62,16 @@
   source: [REQ-04]
   since: "1.23"
   given: a Deployment
-  when: another number of replicas is applied to its scale subresource
-  then: 409 unless the apply is forced; then the client that applied it owns the replicas
+  when: a different replica count is applied to its scale subresource
+  then: the apply is rejected with 409 unless it is forced; after a forced apply, the applying manager owns spec.replicas
   runs_on: [sim, process, remote]
 
 - id: api/request/body-of-a-change-has-the-name
   level: must
   source: [REQ-05]
-  given: an existing object, and a name that no object has
-  when: the object is replaced, and the other name applied, with bodies that contain no name
-  then: 400, and nothing changes
+  given: an existing object, and a name that is not in use
+  when: the object is updated, and the unused name is applied, with request bodies that have no metadata.name
+  then: both requests are rejected with 400, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/request/timeouts-are-durations
@@ -79,15 +79,15 @@
   source: [REQ-TIMEOUT]
   given: an object
   when: it is read with timeout=10s, and with a timeout that is not a duration
-  then: the first request succeeds, the second gets 400
+  then: the first request succeeds, and the second is rejected with 400
   runs_on: [sim, process, remote]
 
 - id: api/request/managers-have-short-names
   level: must
   source: [REQ-06]
   given: a fieldManager of 129 characters, or one with a line break
-  when: an object is written with it
-  then: 422 with a cause on fieldManager
+  when: an object is written with that fieldManager
+  then: the API server returns 422 with a cause on fieldManager
   runs_on: [sim, process, remote]
 
 - id: api/request/version-of-the-future-is-504
@@ -95,15 +95,15 @@
   source: [REQ-07]
   given: an object
   when: it is read at a resourceVersion that does not exist yet
-  then: 504 Timeout with the cause ResourceVersionTooLarge
+  then: the API server returns 504 Timeout with the cause ResourceVersionTooLarge
   runs_on: [sim, process, remote]
 
 - id: api/request/new-objects-have-no-version
   level: must
   source: [REQ-08]
-  given: an object with a resourceVersion
+  given: a new object that has metadata.resourceVersion set
   when: it is created
-  then: 500, although a dry run succeeds
+  then: the request fails with 500, although a dry run succeeds
   runs_on: [sim, process, remote]
 
 - id: api/request/owners-that-stand-twice-become-one
@@ -120,15 +120,15 @@
   source: [REQ-10]
   given: nodes and namespaces
   when: they are listed with a field selector on metadata.namespace
-  then: 400; other kinds support this selector
+  then: both requests are rejected with 400; other kinds support this selector
   runs_on: [sim, process, remote]
 
 - id: api/patch/that-makes-no-object-is-422
   level: must
   source: [REQ-11]
   given: an object
-  when: a patch puts a string where a number belongs, or has an unknown operation
-  then: 422, and the object does not change
+  when: a patch sets a numeric field to a string, or has an unknown operation
+  then: the API server returns 422, and the object does not change
   runs_on: [sim, process, remote]
 
 - id: api/delete/options-in-the-body-are-all
@@ -136,14 +136,14 @@
   source: [REQ-12]
   given: an object
   when: it is deleted with options in the body and different ones in the query
-  then: only the options in the body count
+  then: only the options in the body are used
   runs_on: [sim, process, remote]
 
 - id: api/delete/some-kinds-answer-what-was-there
   level: must
   source: [REQ-13]
   given: a Service and a ServiceAccount
-  when: they are deleted
+  when: each is deleted
   then: the response is the deleted object
   runs_on: [sim, process, remote]
 
@@ -153,7 +153,7 @@
   since: "1.19"
   given: an object that is being deleted and still has a finalizer
   when: another object with the same name is created
-  then: 409 AlreadyExists with a message that the object is being deleted
+  then: the API server returns 409 AlreadyExists, with a message that the object is being deleted
   runs_on: [sim, process, remote]
 
 - id: api/request/deletions-are-no-fields
@@ -161,15 +161,15 @@
   source: [REQ-15]
   given: an object
   when: an update sets its deletionTimestamp or deletionGracePeriodSeconds
-  then: 422 with a cause for the field, and the object does not change
+  then: the API server returns 422 with a cause for the field, and the object does not change
   runs_on: [sim, process, remote]
 
 - id: api/apply/names-its-type
   level: must
   source: [REQ-16]
-  given: a configuration without a kind, or with the apiVersion of another group
+  given: an applied configuration without a kind, or with the apiVersion of another group
   when: it is sent with server-side apply
-  then: 400 that names the type in the configuration, and nothing is stored
+  then: the request is rejected with 400 and a message that names the type in the configuration, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/list/of-one-name-is-whole
@@ -177,7 +177,7 @@
   source: [REQ-17]
   given: two objects
   when: a list with limit=1 selects one of them by name
-  then: there is no further page
+  then: the response has no continue token
   runs_on: [sim, process, remote]
 
 - id: api/watch/from-a-version-to-come-ends-with-an-error
@@ -186,5 +186,5 @@
   since: "1.34"
   given: a resourceVersion that the server has not reached
   when: a watch requests initial events that are at least that new
-  then: the watch is accepted, and ends with a single event, a 504
+  then: the watch is accepted, delivers a single ERROR event with code 504, and closes
   runs_on: [sim, process, remote]

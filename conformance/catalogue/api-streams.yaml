@@ -11,14 +11,14 @@
   source: ["STREAMS:01"]
   given: an object that was changed several times
   when: a watch over a WebSocket starts from one of its resourceVersions
-  then: it delivers only the later changes, and ends after its timeout
+  then: the watch delivers only the later changes, and closes after its timeout
   runs_on: [sim, process, remote]
 
 - id: api/streams/watch-by-websocket-tells-of-a-forgotten-version
   level: must
   source: ["STREAMS:01", "UP:API-15"]
-  given: a resourceVersion that the store has compacted, and an API server that was restarted since
-  when: a watch over a WebSocket starts from it
+  given: a resourceVersion that etcd has compacted, and an API server that has restarted since
+  when: a watch over a WebSocket starts from that resourceVersion
   then: its only message is an ERROR event with code 410
   needs: [store, faults]
   runs_on: [sim, process]
@@ -27,8 +27,8 @@
   level: must
   source: ["STREAMS:02"]
   given: a client that cannot set headers, such as a browser that opens a WebSocket
-  when: it offers its bearer token as a subprotocol, next to another one
-  then: the token authenticates it, and the server selects the other subprotocol
+  when: the client offers its bearer token as one subprotocol, together with a second subprotocol
+  then: the token authenticates the client, and the server selects the second subprotocol
   runs_on: [sim, process, remote]
 
 - id: api/streams/exec-speaks-each-protocol
@@ -38,7 +38,7 @@
   maps_to:
     - "[sig-node] Pods should support remote command execution over websockets [NodeConformance]"
   given: a running container
-  when: commands run in it over a WebSocket with each version of the protocol, binary and base64, and with none
+  when: commands are executed in it over a WebSocket with each version of the channel subprotocol, binary and base64, and with no subprotocol
   then: output and failures are reported in the format of that version
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
@@ -49,7 +49,7 @@
   since: "1.35"
   given: a user who may get pods and their subresources
   when: exec, attach and port forwarding are requested over a WebSocket, which starts with a GET
-  then: each is forbidden, because the user lacks the verb create
+  then: each request is forbidden, because the user lacks the create verb
   needs: [nodes>=1, identities]
   runs_on: [sim, process, remote]
 
@@ -67,7 +67,7 @@
   source: ["STREAMS:05", "RM-2.1-13"]
   given: a pod that listens on a port
   when: a client forwards ports over a WebSocket, binary and base64
-  then: each port gets a connection with two channels of its own, which start with the port number
+  then: each port gets a connection with its own data and error channels, and each channel starts with the port number
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -75,8 +75,8 @@
   level: must
   source: ["STREAMS:06"]
   given: a node
-  when: health, metrics, usage and pods are read through its proxy subresource
-  then: its kubelet responds; a user without the permission is rejected
+  when: the kubelet's health, metrics, resource usage and pods are read through the node's proxy subresource
+  then: the kubelet responds, and a user without permission for that subresource is rejected
   needs: [registered-nodes>=1, identities]
   runs_on: [sim, process, remote]
 
@@ -85,8 +85,8 @@
   source: ["OFFICIAL:LOG-SOCKET"]
   maps_to:
     - "[sig-node] Pods should support retrieving logs from the container over websockets [NodeConformance]"
-  given: a container that has written a line
-  when: its log is read over a WebSocket, binary, in base64 and without a subprotocol
-  then: the messages have the line; another subprotocol is refused
+  given: a container that has written a line to its log
+  when: the log is read over a WebSocket with the binary subprotocol, the base64 subprotocol, and no subprotocol
+  then: the messages contain the line, and any other subprotocol is rejected
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]

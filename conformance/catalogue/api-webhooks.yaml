@@ -1,4 +1,4 @@
-# Admission webhooks: servers beside the cluster that may change or refuse what clients write.
+# Admission webhooks and conversion webhooks.
 
 - id: api/webhook/refuses-writes
   level: must
@@ -6,9 +6,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny pod and configmap creation"
   since: "1.16"
-  given: a validating webhook that refuses some ConfigMaps
-  when: such a ConfigMap is created, replaced, patched or applied
-  then: the request is refused with the webhook's code and message, until the configuration is gone
+  given: a validating webhook that denies some ConfigMaps
+  when: such a ConfigMap is created, updated, patched or applied
+  then: the request is rejected with the webhook's status code and message until the webhook configuration is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -16,9 +16,9 @@
   level: must
   source: ["UP:WEBHOOK-VALIDATING", "UP:WH-08"]
   since: "1.16"
-  given: a validating webhook that refuses the deletion of one of two objects
-  when: the object is deleted, alone and with its collection
-  then: it stays, and the other one goes
+  given: a validating webhook that denies the deletion of one of two objects
+  when: the protected object is deleted individually, and then both are deleted as a collection
+  then: the protected object remains, and the other object is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -26,9 +26,9 @@
   level: must
   source: ["UP:WEBHOOK-REVIEW", "UP:WEBHOOK-REFUSAL", "UP:WH-02"]
   since: "1.16"
-  given: a validating webhook that refuses everything without a reason
+  given: a validating webhook that denies every request without giving a reason
   when: a Service is created in a dry run
-  then: the webhook has received the object with defaults, its resource, the operation and the user
+  then: the AdmissionReview contains the defaulted object, its resource, the operation and the user
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -36,9 +36,9 @@
   level: must
   source: ["UP:WEBHOOK-MATCH", "UP:WH-08", "UP:WH-09"]
   since: "1.16"
-  given: webhooks for some operations, resources, labels and namespaces
-  when: objects with and without the labels are written
-  then: only requests that match in everything are refused, by the labels before or after the change
+  given: webhooks that deny requests, limited by operation, resource, objectSelector and namespaceSelector
+  when: objects with and without the selected label are written
+  then: only requests that match every criterion are rejected; the objectSelector matches the labels of the old or the new object
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -52,9 +52,9 @@
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should reject mutating webhook configurations with invalid match conditions"
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate everything except 'skip-me' configmaps"
   since: "1.30"
-  given: a webhook with a condition in CEL
-  when: objects are created for which the condition holds, does not hold, or fails
-  then: the webhook is asked where it holds, a failure refuses the request, and an expression that is none the configuration
+  given: a webhook with a CEL expression in matchConditions
+  when: objects are created for which the expression is true, is false, or fails to evaluate
+  then: the webhook is called only if it is true, an evaluation error rejects the request, and a configuration whose expression does not compile is rejected
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -65,9 +65,9 @@
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] listing validating webhooks should work"
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] listing mutating webhooks should work"
   since: "1.16"
-  given: several webhook configurations with a label
-  when: they are listed, and deleted as a collection
-  then: the list has them all, and none is in effect afterwards
+  given: three ValidatingWebhookConfigurations with the same label
+  when: they are listed by label, and deleted as a collection
+  then: the list returns all three, and none is in effect after the deletion
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -77,9 +77,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] patching/updating a validating webhook should work"
   since: "1.16"
-  given: a webhook that refuses new objects
-  when: its rules are changed to updates, and back
-  then: new objects are accepted, and refused again
+  given: a webhook that denies CREATE requests
+  when: its rule is changed to match only UPDATE, and then changed back
+  then: creates are accepted after the first change, and rejected again after the second
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -89,9 +89,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should not be able to mutate or prevent deletion of webhook configuration objects"
   since: "1.16"
-  given: a webhook that refuses every operation on webhook configurations
-  when: a configuration is created and deleted
-  then: both succeed, and the webhook is not asked
+  given: a webhook that denies every operation on webhook configurations
+  when: a webhook configuration is created and deleted
+  then: both requests succeed, and the webhook is not called
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -102,9 +102,9 @@
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate configmap"
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] patching/updating a mutating webhook should work"
   since: "1.16"
-  given: two mutating webhooks, of which the second adds a key where the first has added one
+  given: two mutating webhooks, where the second adds a key only if the first has added its key
   when: a ConfigMap is created, and another is patched
-  then: both keys are stored; the configurations are asked in the order of their names
+  then: both keys are stored, because the webhook configurations are called in the order of their names
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -116,7 +116,7 @@
   since: "1.16"
   given: a mutating webhook that adds an init container to pods
   when: a pod is created
-  then: the new container has its defaults
+  then: the added container has its default values
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -124,9 +124,9 @@
   level: must
   source: ["UP:WEBHOOK-MUTATING", "UP:WH-20"]
   since: "1.16"
-  given: mutating webhooks whose patches do not apply
+  given: mutating webhooks that return patches that cannot be applied
   when: objects are created
-  then: the requests fail with code 500
+  then: the requests fail with 500
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -134,9 +134,9 @@
   level: must
   source: ["UP:WEBHOOK-MUTATING", "UP:WH-05"]
   since: "1.16"
-  given: a mutating webhook with reinvocationPolicy IfNeeded, and a later one that changes the object
+  given: a mutating webhook with reinvocationPolicy IfNeeded, followed by a webhook that mutates the object
   when: an object is created
-  then: the first one is asked again and sees the change; with Never it is not
+  then: the first webhook is called again and sees the mutation; with Never it is not called again
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -144,9 +144,9 @@
   level: must
   source: ["UP:WEBHOOK-REVIEW", "UP:WEBHOOK-VALIDATING", "UP:WH-07"]
   since: "1.16"
-  given: a webhook that answers nonsense, nothing, an error, or another question
+  given: a webhook that returns invalid JSON, an empty body, an HTTP error or an invalid AdmissionReview, or closes the connection
   when: an object is created
-  then: the request fails with code 500 and the reason, or goes on where failurePolicy is Ignore
+  then: the request fails with an internal error that gives the cause; with failurePolicy Ignore it succeeds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -154,9 +154,9 @@
   level: must
   source: ["UP:WEBHOOK-CLIENT", "UP:WH-13"]
   since: "1.16"
-  given: a webhook whose certificate is of another authority than its caBundle
+  given: a webhook whose serving certificate is not signed by its caBundle
   when: an object is created
-  then: the request fails, and the webhook receives nothing
+  then: the request fails with a TLS verification error, and the webhook receives no request
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -168,7 +168,7 @@
   since: "1.16"
   given: a webhook behind a Service that does not exist, with failurePolicy Fail
   when: an object is created
-  then: the request fails with code 500
+  then: the request fails with 500
   runs_on: [sim, process, remote]
 
 - id: api/webhook/has-its-time
@@ -177,9 +177,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should honor timeout"
   since: "1.16"
-  given: a webhook that takes two seconds to answer
-  when: it has one second, with failurePolicy Fail and Ignore, and then more
-  then: the request fails, goes on without it, and waits for it
+  given: a webhook that takes two seconds to respond
+  when: timeoutSeconds is 1 with failurePolicy Fail, then 1 with Ignore, and then 20 with Fail
+  then: the first request times out, the second succeeds without the webhook, and the third waits for the webhook and succeeds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -187,9 +187,9 @@
   level: must
   source: ["UP:WEBHOOK-VALIDATING"]
   since: "1.16"
-  given: a webhook that never answers
-  when: a request waits for it, and another object is created
-  then: the other request is answered meanwhile
+  given: a webhook that never responds
+  when: one request is waiting for the webhook, and an object that the webhook does not match is created
+  then: the second request completes while the first is still waiting
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -197,9 +197,9 @@
   level: must
   source: ["UP:WEBHOOK-REVIEW", "UP:WH-15"]
   since: "1.16"
-  given: a webhook without side effects on dry runs
-  when: objects are created in a dry run, and for good
-  then: the webhook is told which it is
+  given: a webhook with sideEffects NoneOnDryRun
+  when: an object is created in a dry run, and then without one
+  then: the AdmissionReview has dryRun true for the first request and false for the second
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -207,9 +207,9 @@
   level: must
   source: ["UP:WEBHOOK-REVIEW", "UP:WH-14"]
   since: "1.19"
-  given: a webhook that accepts an object with a warning
-  when: it is created
-  then: the client receives the warning
+  given: a webhook that allows requests and returns a warning
+  when: an object is created
+  then: the client receives the warning in a Warning header
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -219,9 +219,9 @@
   maps_to:
     - "[sig-api-machinery] CustomResourceConversionWebhook [Privileged:ClusterAdmin] should be able to convert from CR v1 to CR v2"
   since: "1.16"
-  given: a custom kind with two versions and a conversion webhook
-  when: objects are read, created, replaced, patched and deleted in both versions
-  then: each version has them in its own form
+  given: a CRD with two versions and a conversion webhook
+  when: custom resources are read, created, updated, patched and deleted through both versions
+  then: each version returns the objects converted to its own schema
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -231,9 +231,9 @@
   maps_to:
     - "[sig-api-machinery] CustomResourceConversionWebhook [Privileged:ClusterAdmin] should be able to convert a non homogeneous list of CRs"
   since: "1.16"
-  given: such a kind with objects that were stored in different versions
-  when: they are listed in either version
-  then: all have the form of that version
+  given: a CRD with a conversion webhook, and custom resources stored in different versions
+  when: the custom resources are listed in each version
+  then: all items are converted to the requested version
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -241,9 +241,9 @@
   level: must
   source: ["UP:CONVERSION-WEBHOOK"]
   since: "1.16"
-  given: a watch of such a kind in the version that is not stored
-  when: an object is changed and deleted in the other version
-  then: the events have the object in the version of the watch
+  given: a CRD with a conversion webhook, and a watch on the version that is not the storage version
+  when: a custom resource is changed and deleted through the storage version
+  then: the events contain the object converted to the watched version
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -251,9 +251,9 @@
   level: must
   source: [UP:APPLY-VERSIONS]
   since: "1.22"
-  given: an object with managers in two versions, between which a webhook moves fields
+  given: a custom resource with field managers in two versions, and a conversion webhook that moves fields between them
   when: a write changes a field
-  then: it conflicts with, or takes the field from, exactly those managers for whose version an owned field changes
+  then: the write conflicts with, or takes ownership from, exactly those managers that own a field that changes in their own version
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -261,9 +261,9 @@
   level: must
   source: [UP:APPLY-VERSIONS]
   since: "1.22"
-  given: a field that two appliers own, in versions in which it has different names
-  when: one after the other no longer applies it
-  then: it is removed with the last one, also if that one has moved to the other version
+  given: a field that two managers apply through CRD versions in which it has different names
+  when: one manager after the other stops applying the field
+  then: the field is removed when the last manager omits it, even if that manager has switched to the other version
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -271,9 +271,9 @@
   level: must
   source: ["UP:CONVERSION-WEBHOOK"]
   since: "1.16"
-  given: a conversion webhook that refuses, leaves objects out, or renames them
-  when: an object is read in the version that is not stored
-  then: the request fails with code 500 and the reason; the other version is there all the time
+  given: a conversion webhook that returns a failure, omits objects, or renames them
+  when: a custom resource is read in the version that is not the storage version
+  then: the request fails with 500 and a message that gives the cause; the storage version remains readable
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -283,9 +283,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny attaching pod"
   since: "1.16"
-  given: a webhook that refuses CONNECT on pods/attach
+  given: a webhook that denies CONNECT on pods/attach
   when: a client attaches to a pod
-  then: it is refused, and the webhook has received the options of the connection
+  then: the request is rejected, and the AdmissionReview contains the PodAttachOptions
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -293,9 +293,9 @@
   level: must
   source: ["UP:WEBHOOK-MATCH"]
   since: "1.16"
-  given: a webhook that refuses changes of the status of pods, and evictions
-  when: a pod is evicted, its status changed, and its labels
-  then: only the labels change
+  given: a webhook that denies requests to pods/eviction and pods/status
+  when: a client evicts a pod, patches its status, and patches its labels
+  then: only the patch of the labels succeeds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -305,9 +305,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny custom resource creation, update and deletion"
   since: "1.16"
-  given: a webhook that refuses some custom objects, with a rule for one of their versions
-  when: such an object is created, changed in either version, and deleted
-  then: it is refused, and the webhook has received it in the version of its rule
+  given: a webhook that denies some custom resources, with a rule that names one of two CRD versions
+  when: such a custom resource is created, patched through each version, and deleted
+  then: each request is rejected, and the webhook receives the object in the version that its rule names
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -319,9 +319,9 @@
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate custom resource with different stored version"
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should mutate custom resource with pruning"
   since: "1.16"
-  given: a webhook that adds to custom objects what their schema knows, and what it does not
-  when: objects are created and changed, also after another version is stored
-  then: they have what the schema knows
+  given: a mutating webhook that adds two fields to custom resources, only one of which is in the CRD's schema
+  when: a custom resource is created, and is patched after the storage version has changed
+  then: the field in the schema is stored, and the unknown field is pruned
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -331,9 +331,9 @@
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should deny crd creation"
   since: "1.16"
-  given: a webhook that refuses CustomResourceDefinitions with a label
-  when: one is created
-  then: it is refused
+  given: a webhook that denies CRDs with a certain label
+  when: a CRD with that label is created
+  then: the request is rejected
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -341,9 +341,9 @@
   level: must
   source: ["UP:WEBHOOK-CLIENT"]
   since: "1.16"
-  given: a webhook behind a Service, with a certificate for the name of the Service
+  given: a webhook behind a Service, with a certificate for the DNS name of the Service
   when: an object is created
-  then: the webhook is asked
+  then: the API server calls the webhook
   needs: [nodes>=1]
   runs_on: [sim, remote]
 
@@ -351,15 +351,15 @@
   level: must
   source: ["UP:WEBHOOK-CLIENT", "UP:WEBHOOK-PATH"]
   since: "1.16"
-  given: a webhook whose URL has doubled slashes, and one at its end
+  given: a webhook whose URL path has duplicate and trailing slashes
   when: an object is created
-  then: the webhook is asked at the path without them
+  then: the API server calls the webhook at the normalized path
   runs_on: [sim, process]
 
 - id: api/webhook/configurations-get-defaults-and-are-checked
   level: must
   source: ["UP:WEBHOOK-VALIDATION", "UP:WH-01"]
-  given: a webhook with only the fields that are required
-  when: it is configured, also with 31 seconds, without sideEffects, or with a query in its URL
-  then: the first fails closed, matches equivalent requests and has 10 seconds; the others are refused
+  given: a webhook with only the required fields
+  when: it is configured as is, with timeoutSeconds 31, without sideEffects, and with a query in its URL
+  then: the first configuration defaults to failurePolicy Fail, matchPolicy Equivalent and timeoutSeconds 10; the others are rejected with 422
   runs_on: [sim, process, remote]

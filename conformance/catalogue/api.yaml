@@ -1,83 +1,83 @@
-# The API: what holds for objects of every kind, and for the server as such.
+# API behaviour that applies to objects of every kind, and the API server's own endpoints.
 
 - id: api/object/create-conflicts-on-a-taken-name
   level: must
   source: [UP:API-01]
   given: an existing object
   when: another object with the same name is created
-  then: 409 AlreadyExists with details; the existing object does not change
+  then: the API server returns 409 AlreadyExists with details; the existing object does not change
   runs_on: [sim, process, remote]
 
 - id: api/object/create-answers-201
   level: must
   source: [UP:API-01]
-  given: no object with that name
-  when: one is created
-  then: 201 with the object, including kind and apiVersion
+  given: an object name that is not in use
+  when: an object with that name is created
+  then: the API server returns 201 with the object, including kind and apiVersion
   runs_on: [sim, process, remote]
 
 - id: api/object/create-in-a-missing-namespace-is-404
   level: must
   source: [UP:API-01]
-  given: no namespace with that name
+  given: a namespace that does not exist
   when: an object is created in it, by POST or by PUT
-  then: 404 NotFound for the namespace
+  then: the API server returns 404 NotFound for the namespace
   runs_on: [sim, process, remote]
 
 - id: api/object/missing-object-is-404
   level: must
   source: [UP:API-02]
-  given: no object with that name
-  when: "it is read, replaced or patched"
-  then: 404 NotFound with details; nothing is created
+  given: an object that does not exist
+  when: it is read, updated or patched
+  then: the API server returns 404 NotFound with details; nothing is created
   runs_on: [sim, process, remote]
 
 - id: api/object/update-creates-where-the-kind-allows-it
   level: should
   source: [UP:API-02, UP:LEASE-01]
-  given: no Lease with that name
-  when: a Lease is sent there with PUT
-  then: it is created
+  given: a Lease that does not exist
+  when: the Lease is sent with PUT
+  then: the Lease is created
   runs_on: [sim, process, remote]
 
 - id: api/object/some-kinds-refuse-update-without-version
   level: should
   source: [UP:API-03]
   given: a Lease
-  when: it is replaced without a resourceVersion
-  then: 422 with a cause on metadata.resourceVersion
+  when: it is updated without a resourceVersion
+  then: the API server returns 422 with a cause on metadata.resourceVersion
   runs_on: [sim, process, remote]
 
 - id: api/object/stale-update-conflicts-and-changes-nothing
   level: must
   source: [UP:API-03]
   given: an object that has changed since it was read
-  when: it is replaced with the resourceVersion that was read
-  then: 409 Conflict, and the newer change is kept
+  when: it is updated with the stale resourceVersion
+  then: the API server returns 409 Conflict, and the newer change is kept
   runs_on: [sim, process, remote]
 
 - id: api/object/stale-patch-conflicts-and-changes-nothing
   level: must
   source: [UP:API-03]
   given: an object that has changed since it was read
-  when: it is patched with the resourceVersion that was read
-  then: 409 Conflict, and the newer change is kept
+  when: it is patched with the stale resourceVersion
+  then: the API server returns 409 Conflict, and the newer change is kept
   runs_on: [sim, process, remote]
 
 - id: api/object/update-without-version-is-unconditional
   level: must
   source: [UP:API-03]
   given: an object that has changed since it was read
-  when: it is replaced without a resourceVersion
-  then: the replacement succeeds, and the uid stays the same
+  when: it is updated without a resourceVersion
+  then: the update succeeds, and the UID does not change
   runs_on: [sim, process, remote]
 
 - id: api/object/uid-and-creation-time-never-change
   level: must
   source: [UP:API-06]
   given: an object
-  when: it is replaced with another uid, or with another creationTimestamp
-  then: another uid gets 409, another creationTimestamp is ignored
+  when: it is updated with a different uid or a different creationTimestamp
+  then: a different uid is rejected with 409, and a different creationTimestamp is ignored
   runs_on: [sim, process, remote]
 
 - id: api/object/recreated-object-has-another-uid
@@ -85,15 +85,15 @@
   source: [UP:API-06]
   given: an object that was deleted
   when: an object with the same name is created
-  then: it has a new uid
+  then: the new object has a different UID
   runs_on: [sim, process, remote]
 
 - id: api/object/no-op-update-keeps-the-version
   level: must
   source: [UP:API-07]
   given: an object
-  when: a write changes nothing in it
-  then: its resourceVersion stays the same; a real change gives it a new one
+  when: a write leaves the object unchanged
+  then: its resourceVersion does not change; a write that changes the object gives it a new resourceVersion
   runs_on: [sim, process, remote]
 
 - id: api/object/generation-counts-changes-of-the-spec
@@ -117,7 +117,7 @@
   source: [RM-1.1-03, UP:API-29]
   given: objects with a missing, an invalid or an unsupported field
   when: they are created
-  then: "422 with a cause that names the field, and nothing is stored"
+  then: the API server returns 422 with a cause that names the field, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/name/generated-from-a-prefix
@@ -125,7 +125,7 @@
   source: [UP:API-09]
   given: objects with a generateName
   when: they are created
-  then: the server appends five characters of a fixed alphabet to at most 58 characters of the prefix
+  then: the server appends five characters from a fixed alphabet to the prefix, which it truncates to 58 characters
   runs_on: [sim, process, remote]
 
 - id: api/name/invalid-ones-are-refused
@@ -133,7 +133,7 @@
   source: [UP:API-10]
   given: invalid object names
   when: objects with these names are created
-  then: 422 with a cause on metadata.name; the longest valid name is accepted
+  then: the API server returns 422 with a cause on metadata.name; the longest valid name is accepted
   runs_on: [sim, process, remote]
 
 - id: api/name/labels-and-annotations-are-checked
@@ -141,15 +141,15 @@
   source: [UP:API-10]
   given: labels and annotations that are malformed or too long
   when: objects with them are created
-  then: "422 with a cause, and nothing is stored"
+  then: the API server returns 422 with a cause, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/name/of-body-and-url-must-agree
   level: must
   source: [UP:API-02]
-  given: a body whose name or namespace differs from that in the URL
+  given: a request body whose name or namespace differs from the one in the URL
   when: it is sent
-  then: "400 BadRequest, and nothing is stored"
+  then: the API server returns 400 BadRequest, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/patch/json-patch-applies-its-steps
@@ -157,7 +157,7 @@
   source: [UP:API-04]
   given: a ConfigMap
   when: a JSON patch with every kind of operation is sent
-  then: its operations are applied in order
+  then: the operations are applied in order
   runs_on: [sim, process, remote]
 
 - id: api/patch/failed-json-patch-test-changes-nothing
@@ -165,7 +165,7 @@
   source: [UP:API-04]
   given: a JSON patch whose test operation fails
   when: it is sent
-  then: 422, and none of its operations is applied
+  then: the API server returns 422 and applies none of the operations
   runs_on: [sim, process, remote]
 
 - id: api/patch/malformed-is-400
@@ -173,7 +173,7 @@
   source: [UP:API-04]
   given: a malformed patch
   when: it is sent
-  then: "400, and nothing changes"
+  then: the API server returns 400, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/patch/unknown-media-type-is-415
@@ -181,7 +181,7 @@
   source: [UP:API-04]
   given: a patch with the content type application/json
   when: it is sent
-  then: "415 UnsupportedMediaType, and nothing changes"
+  then: the API server returns 415 UnsupportedMediaType, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/patch/merge-removes-by-null-and-replaces-lists
@@ -197,9 +197,9 @@
   source: [UP:API-04]
   maps_to:
     - "[sig-cli] Kubectl client Kubectl patch should add annotations for pods in rc"
-  given: a template with two containers
+  given: a pod template with two containers
   when: strategic merge patches of its containers are sent
-  then: "containers are merged by name, and $patch deletes and replaces"
+  then: containers are merged by name, and the $patch directives delete and replace work
   runs_on: [sim, process, remote]
 
 - id: api/patch/result-must-be-valid
@@ -207,37 +207,37 @@
   source: [UP:API-04, RM-1.1-03]
   given: a ReplicaSet
   when: a patch would make it invalid
-  then: "422 with a cause, and nothing changes"
+  then: the API server returns 422 with a cause, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/apply/creates-what-is-missing
   level: must
   source: [UP:API-22]
-  given: no object with that name
-  when: a configuration is applied, and then a changed one
-  then: 201 and a new object, then 200 and the changed object
+  given: an object that does not exist
+  when: a configuration is applied with server-side apply, and then a changed configuration
+  then: the first apply creates the object and returns 201; the second changes it and returns 200
   runs_on: [sim, process, remote]
 
 - id: api/apply/creates-namespaces
   level: must
   source: [UP:API-22]
-  given: no namespace with that name
-  when: one is applied, as Helm does
-  then: it is created
+  given: a namespace that does not exist
+  when: the Namespace is sent with server-side apply, as Helm does
+  then: the namespace is created
   runs_on: [sim, process, remote]
 
 - id: api/apply/needs-a-manager
   level: must
   source: [UP:API-22]
-  given: no object with that name
+  given: an object that does not exist
   when: a configuration is applied without a fieldManager
-  then: "422 with a cause on fieldManager, and nothing is stored"
+  then: the API server returns 422 with a cause on fieldManager, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/apply/removes-what-is-no-longer-applied
   level: must
   source: [UP:API-22]
-  given: an object that two managers apply
+  given: an object that two field managers apply
   when: one of them applies fewer fields than before
   then: the fields that only this manager applied are removed
   runs_on: [sim, process, remote]
@@ -245,39 +245,39 @@
 - id: api/apply/conflicts-name-manager-and-field
   level: must
   source: [UP:API-22]
-  given: an applied object
-  when: another manager applies another value
-  then: 409 that names manager and field; a forced apply takes over the field
+  given: an object created with server-side apply
+  when: another field manager applies a different value for a field
+  then: the apply is rejected with 409 and a message that names the manager and the field; a forced apply takes ownership of the field
   runs_on: [sim, process, remote]
 
 - id: api/apply/lists-merge-by-key
   level: must
   source: [UP:API-22]
   given: a Deployment with one container in its template
-  when: another manager applies another container
-  then: the template has both, and each manager changes its own
+  when: another field manager applies a second container
+  then: the template has both containers, and each manager can change its own
   runs_on: [sim, process, remote]
 
 - id: api/apply/other-writes-take-fields
   level: must
   source: [UP:API-23]
-  given: an applied object
+  given: an object created with server-side apply
   when: another client patches one of its fields
-  then: that client owns the field, and the next apply with another value conflicts
+  then: that client becomes the field's owner, and the next apply with a different value conflicts
   runs_on: [sim, process, remote]
 
 - id: api/apply/scaling-takes-the-replicas
   level: must
   source: [UP:API-23]
-  given: an applied Deployment
+  given: a Deployment created with server-side apply
   when: it is scaled through its scale subresource
-  then: applying another number of replicas conflicts; applying none keeps the current number
+  then: applying a different replica count conflicts, and applying without spec.replicas keeps the current count
   runs_on: [sim, process, remote]
 
 - id: api/apply/the-same-again-changes-nothing
   level: must
   source: [UP:API-22]
-  given: an applied object
+  given: an object created with server-side apply
   when: the same configuration is applied again later
   then: the object does not change, not even its resourceVersion
   runs_on: [sim, process, remote]
@@ -285,15 +285,15 @@
 - id: api/apply/managers-are-not-applied
   level: must
   source: [UP:API-22]
-  given: no object with that name
+  given: an object that does not exist
   when: a configuration with managedFields is applied
-  then: "400, and nothing is stored"
+  then: the API server returns 400, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/apply/tracking-can-be-reset
   level: must
   source: [UP:API-23]
-  given: an applied object
+  given: an object created with server-side apply
   when: its managedFields are set to a single empty entry
   then: its fields keep their values but no longer have a manager
   runs_on: [sim, process, remote]
@@ -311,7 +311,7 @@
   source: [UP:API-12, RM-1.1-06]
   given: objects in a namespace
   when: they are listed in that namespace and across all namespaces
-  then: the result is a list of that kind with a resourceVersion; the first one has only objects of the namespace
+  then: each response is a list of that kind with a resourceVersion, and the namespaced list contains only objects from that namespace
   runs_on: [sim, process, remote]
 
 - id: api/list/pages-show-one-state-of-the-store
@@ -329,31 +329,31 @@
   source: [UP:API-11]
   given: a continue token that the server did not issue
   when: a list is requested with it
-  then: 400 BadRequest
+  then: the API server returns 400 BadRequest
   runs_on: [sim, process, remote]
 
 - id: api/list/exact-version-shows-the-past
   level: must
   source: [UP:API-12]
   given: an object that was changed
-  when: the list is requested at the earlier resourceVersion
-  then: Exact returns the object as it was; NotOlderThan may return a newer state
+  when: a list is requested at the resourceVersion before the change
+  then: resourceVersionMatch=Exact returns the object as it was; NotOlderThan may return a newer state
   runs_on: [sim, process, remote]
 
 - id: api/list/version-of-the-future-is-504
   level: must
   source: [UP:API-12]
   given: a resourceVersion that does not exist yet
-  when: a list is requested at it
-  then: 504 Timeout with cause ResourceVersionTooLarge and retryAfterSeconds 1
+  when: a list is requested at that resourceVersion
+  then: the API server returns 504 Timeout with cause ResourceVersionTooLarge and retryAfterSeconds 1
   runs_on: [sim, process, remote]
 
 - id: api/list/impossible-versions-are-refused
   level: must
   source: [UP:API-12]
   given: resourceVersionMatch without a resourceVersion, with an unknown value, or Exact with resourceVersion 0
-  when: a list is requested with it
-  then: 422 with a cause on resourceVersionMatch
+  when: a list is requested with these options
+  then: the API server returns 422 with a cause on resourceVersionMatch
   runs_on: [sim, process, remote]
 
 - id: api/selector/label-requirements
@@ -361,7 +361,7 @@
   source: [UP:API-17]
   given: objects with different labels
   when: they are listed with each form of label requirement
-  then: exactly the matching objects are returned; a malformed selector gets 400
+  then: exactly the matching objects are returned, and a malformed selector is rejected with 400
   runs_on: [sim, process, remote]
 
 - id: api/selector/fields
@@ -375,9 +375,9 @@
 - id: api/selector/unknown-field-is-400
   level: must
   source: [UP:API-17]
-  given: a field that selectors of the kind do not support
-  when: a list is requested with it
-  then: 400 BadRequest
+  given: a field that the kind does not support in field selectors
+  when: a list is requested with a selector on that field
+  then: the API server returns 400 BadRequest
   runs_on: [sim, process, remote]
 
 - id: api/watch/delivers-each-change-once-in-order
@@ -388,7 +388,7 @@
     - "[sig-api-machinery] Watchers should receive events on concurrent watches in same order"
   given: two watches that start at the resourceVersion of a list
   when: "objects are created, changed and deleted"
-  then: both deliver every change once, in order, with its resourceVersion
+  then: both watches deliver every change once, in order, with its resourceVersion
   runs_on: [sim, process, remote]
 
 - id: api/watch/resumes-from-any-version
@@ -399,7 +399,7 @@
     - "[sig-api-machinery] Watchers should be able to start watching from a specific resource version"
   given: an object that was changed several times
   when: a watch starts from each of its resourceVersions
-  then: it delivers exactly the later changes
+  then: each watch delivers exactly the later changes
   runs_on: [sim, process, remote]
 
 - id: api/watch/without-version-starts-with-what-is-there
@@ -407,7 +407,7 @@
   source: [UP:API-14, RM-1.4-21]
   given: existing objects
   when: a watch starts without a resourceVersion
-  then: it first delivers each object as ADDED, then later changes
+  then: the watch first delivers an ADDED event for each object, and then later changes
   runs_on: [sim, process, remote]
 
 - id: api/watch/bookmark-ends-the-initial-events
@@ -415,8 +415,8 @@
   source: [UP:API-14]
   since: "1.34"
   given: existing objects
-  when: a watch requests initial events
-  then: each object arrives as ADDED, then a BOOKMARK marks the end; another watch can start at its resourceVersion
+  when: a watch starts with sendInitialEvents=true
+  then: each object arrives as an ADDED event, followed by a BOOKMARK; another watch can start at the bookmark's resourceVersion
   runs_on: [sim, process, remote]
 
 - id: api/watch/initial-events-need-bookmarks-and-a-match
@@ -424,8 +424,8 @@
   source: [UP:API-14]
   since: "1.34"
   given: sendInitialEvents without resourceVersionMatch=NotOlderThan
-  when: a watch is requested with it
-  then: 422 with one cause on resourceVersionMatch
+  when: a watch is requested with these options
+  then: the API server returns 422 with one cause on resourceVersionMatch
   runs_on: [sim, process, remote]
 
 - id: api/watch/selector-shows-comers-and-goers
@@ -436,7 +436,7 @@
     - "[sig-api-machinery] Watchers should observe an object deletion if it stops meeting the requirements of the selector"
   given: a watch with a label selector
   when: an object starts and stops matching
-  then: ADDED when it starts, DELETED when it stops, with its last matching state and the resourceVersion of the change
+  then: the watch delivers ADDED when the object starts matching, and DELETED when it stops, with its last matching state and the resourceVersion of the change
   runs_on: [sim, process, remote]
 
 - id: api/watch/of-one-object-by-field-selector
@@ -451,16 +451,16 @@
   level: must
   source: [UP:API-13]
   given: two namespaces in which objects are created
-  when: one watch covers one of them, another covers all namespaces
-  then: the first delivers only objects of its namespace, the second all objects in the order of their changes
+  when: one watch covers one of the namespaces, and another covers all namespaces
+  then: the first watch delivers only objects from its namespace, and the second delivers all objects in the order of their changes
   runs_on: [sim, process, remote]
 
 - id: api/watch/ends-in-order-after-its-time
   level: must
   source: [UP:API-13, RM-1.1-07]
   given: a watch with timeoutSeconds
-  when: the time has passed
-  then: the stream ends without an error; each of its lines was one JSON document
+  when: the timeout expires
+  then: the stream closes without an error, and each of its lines is one JSON document
   runs_on: [sim, process, remote]
 
 - id: api/watch/version-that-is-no-number-is-refused
@@ -476,7 +476,7 @@
   source: [RM-1.3-16, RM-1.4-10, RM-2.1-03]
   given: a cluster in which nothing changes
   when: 20 minutes pass
-  then: scheduler, controllers and kubelets have not listed pods or nodes again
+  then: the scheduler, the controllers and the kubelets do not relist pods or nodes
   needs: [nodes>=1, alone, fast-time]
   runs_on: [sim]
 
@@ -494,15 +494,15 @@
   source: [UP:API-05]
   given: an object
   when: it is deleted twice
-  then: "first a Status Success that names it, then 404"
+  then: the first request returns a Status of Success that names the object, and the second returns 404
   runs_on: [sim, process, remote]
 
 - id: api/delete/preconditions-must-hold
   level: must
   source: [UP:API-05]
   given: an object
-  when: it is deleted with a precondition on another uid or resourceVersion
-  then: 409 Conflict, and the object stays; with its own values it is deleted
+  when: it is deleted with a precondition on a different uid or resourceVersion
+  then: the API server returns 409 Conflict and keeps the object; with matching preconditions, the object is deleted
   runs_on: [sim, process, remote]
 
 - id: api/delete/unreadable-options-are-refused
@@ -510,8 +510,8 @@
   source: [UP:API-05]
   since: "1.35"
   given: an object
-  when: it, or its whole collection, is deleted with options that are malformed or have wrong types
-  then: 400 BadRequest, and the object stays
+  when: the object or its collection is deleted with DeleteOptions that are malformed or have wrong types
+  then: the API server returns 400 BadRequest, and the object is not deleted
   runs_on: [sim, process, remote]
 
 - id: api/delete/finalizer-holds-the-object
@@ -519,7 +519,7 @@
   source: [UP:API-19, UP:API-05]
   given: an object with a finalizer
   when: it is deleted
-  then: it stays, with a deletionTimestamp, until the finalizer is removed
+  then: the object remains, with a deletionTimestamp, until the finalizer is removed
   runs_on: [sim, process, remote]
 
 - id: api/delete/goes-on-once-begun
@@ -527,15 +527,15 @@
   source: [UP:API-19]
   given: an object that is being deleted and still has a finalizer
   when: another finalizer is added, or the deletionTimestamp is removed
-  then: the first gets 422, the second has no effect
+  then: adding the finalizer is rejected with 422, and removing the deletionTimestamp has no effect
   runs_on: [sim, process, remote]
 
 - id: api/delete/collection-honours-its-selector
   level: must
   source: [UP:API-18]
-  given: objects of which some match a selector, one of these with a finalizer
+  given: objects of which some match a selector, including one with a finalizer
   when: the collection is deleted with that selector
-  then: the matching objects are deleted, the one with the finalizer stays until that is removed, the others stay
+  then: the matching objects are deleted, the one with the finalizer remains until the finalizer is removed, and the other objects are not affected
   runs_on: [sim, process, remote]
 
 - id: api/write/dry-run-stores-nothing
@@ -545,15 +545,15 @@
     - "[sig-cli] Kubectl client Kubectl server-side dry-run should check if kubectl can dry-run update Pods"
   given: objects
   when: "they are created, changed and deleted with dryRun=All"
-  then: the responses are those of real writes, including validation, and nothing is stored
+  then: the responses are the same as for real writes, including validation errors, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/write/dry-run-is-refused-like-the-write
   level: must
   source: [UP:API-24, UP:RQ-15]
-  given: a name that is in use, and an exhausted quota
-  when: "an object is created there with dryRun=All"
-  then: 409 AlreadyExists for the name, 403 for the quota; a dry run is not charged to the quota
+  given: a name that is in use, and a ResourceQuota
+  when: objects are created with dryRun=All under that name, within the quota, and beyond the quota
+  then: the used name is rejected with 409 AlreadyExists and exceeding the quota with 403; a dry run is not charged to the quota
   runs_on: [sim, process, remote]
 
 - id: api/write/other-dry-runs-are-refused
@@ -561,7 +561,7 @@
   source: [UP:API-24]
   given: a dryRun value other than All
   when: an object is created with it
-  then: "422 with a cause, and nothing is stored"
+  then: the API server returns 422 with a cause, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/write/strict-validation-names-unknown-and-duplicate-fields
@@ -573,7 +573,7 @@
     - "[sig-api-machinery] FieldValidation should detect unknown metadata fields of a typed object"
   given: a body with unknown and duplicate fields
   when: it is sent with fieldValidation=Strict
-  then: 400 that lists each of them
+  then: the request is rejected with 400 and a message that lists each of these fields
   runs_on: [sim, process, remote]
 
 - id: api/write/strict-validation-is-for-changes-too
@@ -583,8 +583,8 @@
     - "[sig-api-machinery] FieldValidation should detect unknown and duplicate fields of a typed object"
     - "[sig-api-machinery] FieldValidation should detect unknown metadata fields of a typed object"
   given: an object
-  when: "it is replaced, or patched in any way, with fieldValidation=Strict and an unknown field"
-  then: 400 for the replacement, 422 for the patches, and nothing changes
+  when: it is updated, or patched with any patch type, with fieldValidation=Strict and an unknown field
+  then: the update is rejected with 400, the patches are rejected with 422, and nothing changes
   runs_on: [sim, process, remote]
 
 - id: api/write/unknown-fields-are-warned-of-and-dropped
@@ -609,8 +609,8 @@
   level: must
   source: [UP:API-26]
   given: a Pod
-  when: spec and status are changed in one request, to the object and to its status subresource
-  then: each request changes only its own part
+  when: a change of both spec and status is sent to the Pod, and then to its status subresource
+  then: the request to the Pod changes only the spec, and the request to the subresource changes only the status
   runs_on: [sim, process, remote]
 
 - id: api/subresource/create-ignores-status
@@ -618,15 +618,15 @@
   source: [UP:API-26]
   given: a Pod with a status
   when: it is created
-  then: the server ignores it and sets a status of its own
+  then: the server ignores the submitted status and sets the initial status itself
   runs_on: [sim, process, remote]
 
 - id: api/subresource/scale-changes-replicas-only
   level: must
   source: [UP:API-27]
   given: a ReplicaSet
-  when: its scale subresource is read, replaced and patched
-  then: it is an autoscaling/v1 Scale with the selector as a string; writes only change replicas; a negative number gets 422
+  when: its scale subresource is read, updated and patched
+  then: the subresource is an autoscaling/v1 Scale with the selector as a string; writes change only spec.replicas, and a negative count is rejected with 422
   runs_on: [sim, process, remote]
 
 - id: api/representation/protobuf-bodies-are-taken
@@ -634,7 +634,7 @@
   source: [UP:API-28]
   given: a ReplicaSet with zero replicas, encoded in protobuf
   when: it is created
-  then: every field is decoded, including the zero; invalid bytes get 400
+  then: every field is decoded, including the zero, and invalid bytes are rejected with 400
   runs_on: [sim, process, remote]
 
 - id: api/representation/yaml-in-and-out
@@ -650,7 +650,7 @@
   source: [UP:API-28]
   given: pods
   when: they are listed as a Table
-  then: the result has columns, and for each pod a row of cells with the pod's metadata
+  then: the Table has column definitions and, for each pod, a row with cells and the pod's metadata
   runs_on: [sim, process, remote]
 
 - id: api/representation/metadata-only
@@ -658,7 +658,7 @@
   source: [UP:API-28]
   given: ConfigMaps
   when: they are read as PartialObjectMetadata
-  then: the result has metadata but no data
+  then: the response contains metadata but no data
   runs_on: [sim, process, remote]
 
 - id: api/error/unsupported-accept-is-406
@@ -666,7 +666,7 @@
   source: [UP:API-28, UP:API-29]
   given: an Accept header without a type that the server supports
   when: an object is read
-  then: 406 NotAcceptable
+  then: the API server returns 406 NotAcceptable
   runs_on: [sim, process, remote]
 
 - id: api/error/unsupported-body-is-415
@@ -674,7 +674,7 @@
   source: [UP:API-28, UP:API-29]
   given: a body with an unknown media type
   when: it is sent
-  then: 415 UnsupportedMediaType
+  then: the API server returns 415 UnsupportedMediaType
   runs_on: [sim, process, remote]
 
 - id: api/error/malformed-body-is-400
@@ -682,7 +682,7 @@
   source: [UP:API-29, RM-1.1-03]
   given: bodies that are not valid objects of the kind
   when: they are sent
-  then: "400 BadRequest, and nothing is stored"
+  then: the API server returns 400 BadRequest, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/error/body-over-the-limit-is-413
@@ -690,7 +690,7 @@
   source: [UP:API-28]
   given: a body of 4 MiB
   when: it is sent
-  then: "413, and nothing is stored"
+  then: the API server returns 413, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/error/status-tells-all
@@ -706,7 +706,7 @@
   source: [UP:API-29]
   given: paths, groups, versions and resources that do not exist
   when: they are read
-  then: 404
+  then: the API server returns 404
   runs_on: [sim, process, remote]
 
 - id: api/error/wrong-method-is-405
@@ -714,7 +714,7 @@
   source: [UP:API-29]
   given: an existing path
   when: it is requested with a method that it does not support
-  then: 405
+  then: the API server returns 405
   runs_on: [sim, process, remote]
 
 - id: api/discovery/lists-versions-groups-and-resources
@@ -726,7 +726,7 @@
     - "[sig-cli] Kubectl client Kubectl api-versions should check if v1 is in available api versions"
   given: an API server
   when: its discovery documents are read
-  then: they list versions, groups, and each resource with kind, scope, names, verbs and subresources
+  then: the documents list the versions, the groups, and each resource with its kind, scope, names, verbs and subresources
   runs_on: [sim, process, remote]
 
 - id: api/discovery/aggregated-in-two-documents
@@ -738,7 +738,7 @@
     - "[sig-api-machinery] AggregatedDiscovery should support raw aggregated discovery endpoint Accept headers"
   given: an API server
   when: /api and /apis are requested in the aggregated format
-  then: they list all groups with their versions and resources, and have an ETag
+  then: both documents list their groups with versions and resources, and have an ETag
   runs_on: [sim, process, remote]
 
 - id: api/discovery/openapi-index-leads-to-schemas
@@ -747,7 +747,7 @@
   since: "1.27"
   given: an API server
   when: the OpenAPI v3 index is read, and its links are followed
-  then: they lead to the schema of each kind, at a URL that contains its hash
+  then: the links lead to the schema of each kind, at a URL that contains the document's hash
   runs_on: [sim, process, remote]
 
 - id: api/server/health
@@ -755,7 +755,7 @@
   source: [UP:API-33]
   given: a healthy API server
   when: "/healthz, /livez and /readyz are read"
-  then: each returns ok; ?verbose lists the checks, exclude skips one, and each check has its own path
+  then: each endpoint returns ok; ?verbose lists the checks, ?exclude skips a check, and each check has its own path
   runs_on: [sim, process, remote]
 
 - id: api/server/version
@@ -766,47 +766,47 @@
     - "[sig-cli] Kubectl client Kubectl version should check is all data is printed"
   given: an API server
   when: /version is read
-  then: it has major, minor and a matching gitVersion
+  then: the response has major, minor and a matching gitVersion
   runs_on: [sim, process, remote]
 
 - id: api/kind/serves-every-verb
   level: must
   source: [API-VERBS, RM-3.4-01, RM-1.1-07]
   given: each namespaced kind
-  when: objects are created, read, listed, watched, patched, replaced and deleted, one by one and as a collection
+  when: objects are created, read, listed, watched, patched, updated and deleted, individually and as a collection
   then: every verb works
   runs_on: [sim, process, remote]
 
 - id: api/kind/each-is-kept-until-it-is-deleted
   level: must
   source: [API-VERBS]
-  given: "each kind that has no tests of its own, from StatefulSet to StorageVersionMigration"
-  when: an object is created, read, listed, replaced and deleted
-  then: it is there with its changes until then, and gone afterwards
+  given: each kind that has no dedicated tests, from StatefulSet to StorageVersionMigration
+  when: an object is created, read, listed, updated and deleted
+  then: reads return the object and its changes until it is deleted, and 404 afterwards
   runs_on: [sim, process, remote]
 
 - id: api/kind/each-is-patched-and-applied
   level: must
   source: [API-VERBS, "UP:API-04"]
-  given: the same kinds
-  when: "an object is applied by two managers, and patched by a merge and a strategic merge"
-  then: "the first apply creates it, the second one conflicts, and both patches are taken"
+  given: each kind that has no dedicated tests, from StatefulSet to StorageVersionMigration
+  when: two field managers apply different values to an object, and it is then changed by a merge patch and a strategic merge patch
+  then: the first apply creates the object, the second conflicts, and both patches take effect
   runs_on: [sim, process, remote]
 
 - id: api/kind/each-is-watched-and-deleted-as-a-collection
   level: must
   source: [API-VERBS]
-  given: a watch of each of the same kinds
-  when: an object is created, and deleted with all that have its label
-  then: the watch tells of both
+  given: a watch on each kind that has no dedicated tests, from StatefulSet to StorageVersionMigration
+  when: an object is created, and then deleted as a collection by label
+  then: the watch delivers an ADDED and a DELETED event
   runs_on: [sim, process, remote]
 
 - id: api/kind/each-keeps-its-status-apart
   level: must
   source: [API-VERBS]
-  given: the same kinds, as far as they have a status
-  when: it is sent with a new object, then to its subresource, then the object is changed
-  then: only the subresource writes it, and nothing else
+  given: each kind that has a status but no dedicated tests, from StatefulSet to StorageVersionMigration
+  when: a status is sent in a create request, to the status subresource, and in a patch of the object
+  then: only the status subresource changes the status, and it does not change the spec
   runs_on: [sim, process, remote]
 
 - id: api/event/one-object-in-two-groups
@@ -816,15 +816,15 @@
     - "[sig-instrumentation] Events API should ensure that an event can be fetched, patched, deleted, and listed"
   given: an Event created in the core group
   when: it is read and deleted through events.k8s.io
-  then: it is the same object, with the field names of that group
+  then: both groups serve the same object, each with its own field names
   runs_on: [sim, process, remote]
 
 - id: api/event/each-group-watches-its-own-form
   level: must
   source: [UP:EV-01]
-  given: a watch of Events in each of the two groups
+  given: a watch on Events in the core group, and one in events.k8s.io
   when: an Event is created
-  then: each watch delivers it with the version and the fields of its group
+  then: each watch delivers the Event with the apiVersion and the field names of its group
   runs_on: [sim, process, remote]
 
 - id: api/event/selected-by-what-it-is-about
@@ -840,34 +840,34 @@
   source: [UP:EV-03]
   given: an Event about an object in another namespace
   when: it is created
-  then: 422 with a cause on involvedObject.namespace
+  then: the API server returns 422 with a cause on involvedObject.namespace
   runs_on: [sim, process, remote]
 
 - id: api/event/neither-limited-nor-waited-for
   level: must
   source: [UP:EV-10]
   since: "1.30"
-  given: a policy that refuses the Events of a namespace, in which 150 were created at once before
-  when: a pod is created there
-  then: it runs as if nobody had refused anything
+  given: a namespace in which 150 Events were created in a burst, and an admission policy that rejects all further Events there
+  when: a pod is created in that namespace
+  then: the pod becomes ready although its Events are rejected
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: api/event/lasts-an-hour
   level: must
   source: [UP:EV-04]
-  given: two Events, one of which changes after 50 minutes
-  when: time passes
-  then: each is gone an hour after its last change
+  given: two Events, one of which is updated after 50 minutes
+  when: 65 minutes have passed since their creation
+  then: the unchanged Event has expired and the updated one still exists, because an Event expires one hour after its last change
   needs: [fast-time]
   runs_on: [sim]
 
 - id: api/event/repeated-ones-are-counted
   level: must
   source: [UP:EV-07]
-  given: a container whose readiness probe fails each second
-  when: the events about its pod are read
-  then: there is one for all failures, with their number
+  given: a container whose readiness probe fails every second
+  when: the Events of its pod are listed
+  then: all failures are aggregated into one Unhealthy Event with a count
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -876,26 +876,26 @@
   source: [UP:API-11, UP:API-12]
   maps_to:
     - "[sig-api-machinery] Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent [Slow]"
-  given: the continue token of a page and a resourceVersion that the store has since compacted
-  when: the list is continued, or requested at that resourceVersion
-  then: 410 Expired, with a token to continue with a newer, inconsistent state
+  given: a continue token and a resourceVersion that etcd has since compacted
+  when: the list is continued with the token, or requested at that resourceVersion
+  then: both requests return 410 Expired; the response to the first has a new token that continues the list from a newer, inconsistent state
   needs: [fast-time]
   runs_on: [sim, remote]
 
 - id: api/watch/forgotten-version-is-410-in-the-stream
   level: must
   source: [UP:API-15]
-  given: a resourceVersion that the store has compacted, and an API server that was restarted since
-  when: a watch starts from it
-  then: the stream contains one ERROR event with a Status 410 Expired, and ends
+  given: a resourceVersion that etcd has compacted, and an API server that has restarted since
+  when: a watch starts from that resourceVersion
+  then: the watch delivers one ERROR event with a 410 Expired Status, and closes
   needs: [store, faults]
   runs_on: [sim, process]
 
 - id: api/watch/bookmarks-cover-what-was-sent-and-no-more
   level: must
   source: [UP:API-15]
-  given: a watch that allows bookmarks
+  given: a watch with allowWatchBookmarks
   when: a bookmark arrives
-  then: it has only a resourceVersion, which covers all events sent so far; a watch that starts there misses nothing
+  then: the bookmark contains only a resourceVersion, which covers all events sent so far; a watch that starts from it misses nothing
   needs: [fast-time]
   runs_on: [sim, process, remote]
