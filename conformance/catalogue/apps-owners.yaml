@@ -1,4 +1,4 @@
-# Which pods belong to a workload, and how their number is changed.
+# Adoption and release of pods by workloads, and the scale subresource.
 
 - id: apps/replicationcontroller/adopts-and-releases-pods
   level: must
@@ -6,7 +6,7 @@
   maps_to:
     - "[sig-apps] ReplicationController should adopt matching pods on creation"
     - "[sig-apps] ReplicationController should release no longer matching pods"
-  given: a pod without a controller whose labels match
+  given: a pod that has matching labels and no controller
   when: "a ReplicationController that selects it is created, and later the pod's labels change"
   then: "the ReplicationController adopts the pod, and then releases and replaces it"
   needs: [nodes>=1]
@@ -16,8 +16,8 @@
   level: must
   source: ["UP:STS-17"]
   given: a StatefulSet with two ready pods
-  when: "it is deleted without its pods, and created again; later the labels of a pod change"
-  then: "it adopts the same pods, and then releases that one"
+  when: the StatefulSet is deleted with its pods orphaned and is recreated; later, the labels of one pod change
+  then: the new StatefulSet adopts the existing pods, and then releases the relabeled pod
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -25,8 +25,8 @@
   level: must
   source: ["UP:DS-11"]
   given: a DaemonSet with a pod
-  when: "it is deleted without its pod, and created again; later the labels of the pod change"
-  then: "it adopts the same pod, and then releases and replaces it"
+  when: the DaemonSet is deleted with its pod orphaned and is recreated; later, the labels of the pod change
+  then: the new DaemonSet adopts the existing pod, and then releases and replaces it
   runs_on: [sim, process, remote]
 
 - id: apps/scale/each-workload-has-one
@@ -40,6 +40,6 @@
     - "[sig-apps] ReplicationController should test the lifecycle of a ReplicationController"
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should have a working scale subresource"
   given: "a Deployment, a ReplicaSet, a StatefulSet and a ReplicationController"
-  when: "the scale subresource of each is read, replaced and patched"
-  then: "it has the selector and the number of replicas, and the number of pods follows; an outdated version gets 409"
+  when: the scale subresource of each is read, updated and patched
+  then: the Scale has the selector and the replica count, the number of pods follows each change, and a stale resourceVersion is rejected with 409
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# StatefulSets, DaemonSets and Deployments: in which order pods change, and what is reported.
+# The order and status reporting of StatefulSet, DaemonSet and Deployment rollouts.
 
 - id: apps/statefulset/waits-for-each-unready-pod
   level: must
@@ -6,8 +6,8 @@
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow]"
   given: a StatefulSet whose first pod is not ready
-  when: it is scaled up or down
-  then: "nothing happens to its other pods until the first one is ready"
+  when: the StatefulSet is scaled up or down
+  then: no other pod is created or deleted until the first pod is ready
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -16,9 +16,9 @@
   source: ["UP:STS-06"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Burst scaling should run to completion even with unhealthy pods [Slow]"
-  given: podManagementPolicy Parallel, and three pods that never get ready
+  given: a StatefulSet with podManagementPolicy Parallel and three pods that never become ready
   when: the StatefulSet is scaled to zero
-  then: all of them are deleted
+  then: all three pods are deleted
   runs_on: [sim, process, remote]
 
 - id: apps/statefulset/replaces-several-at-once-when-asked
@@ -26,17 +26,17 @@
   source: ["UP:STS-18"]
   since: "1.37"
   given: a StatefulSet with three ready pods and maxUnavailable 2
-  when: its template changes
-  then: two pods are replaced at the same time, and one is always ready
+  when: its pod template changes
+  then: two pods are replaced at the same time, and one pod is always ready
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/statefulset/restores-a-missing-claim
   level: must
   source: ["UP:STS-14"]
-  given: a pod of a StatefulSet that waits for its claim
-  when: the claim is deleted
-  then: there is another one
+  given: a pending StatefulSet pod whose PersistentVolumeClaim is not bound
+  when: the PersistentVolumeClaim is deleted
+  then: the StatefulSet controller recreates the PersistentVolumeClaim
   runs_on: [sim, process, remote]
 
 - id: apps/statefulset/tells-of-created-and-deleted-pods
@@ -44,39 +44,39 @@
   source: ["UP:STS-21"]
   given: a StatefulSet
   when: it creates and deletes a pod
-  then: the events SuccessfulCreate and SuccessfulDelete name the pod
+  then: SuccessfulCreate and SuccessfulDelete events that name the pod are recorded
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/reports-status
   level: must
   source: ["UP:DS-09", "UP:DS-10"]
-  given: a DaemonSet with pods on two nodes that do not run yet
+  given: a DaemonSet with two pods that are scheduled but not yet running
   when: its status is read
-  then: "it has all numbers, and the pods' labels name revision and template"
+  then: the status has the correct counts and observedGeneration, and the pods have the labels controller-revision-hash and pod-template-generation
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/replaces-unready-pods-at-once
   level: must
   source: ["UP:DS-13"]
   given: a DaemonSet with maxUnavailable 1 and three pods that are not ready
-  when: its template changes
-  then: all three are replaced
+  when: its pod template changes
+  then: all three old pods are deleted without waiting, because they are already unavailable
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/keeps-the-older-of-two-pods
   level: must
   source: ["UP:DS-14"]
-  given: a DaemonSet with its pod on a node
-  when: another pod with the same labels is created there
-  then: the newer one is deleted
+  given: a DaemonSet with a pod on a node
+  when: a second pod with the same labels is created on that node
+  then: the newer pod is deleted
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/pods-wait-for-room-on-their-node
   level: must
   source: ["UP:DS-16", "UP:DS-02"]
-  given: a node without room for the pod of a DaemonSet
+  given: a node with too little allocatable CPU for a DaemonSet's pod
   when: the DaemonSet is created
-  then: "the pod waits, and its affinity selects this node by name"
+  then: the pod is unschedulable, and its node affinity selects that node by name
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/rolls-back-without-restarts
@@ -85,9 +85,9 @@
   maps_to:
     - "[sig-apps] ControllerRevision should manage the lifecycle of a ControllerRevision [Serial]"
     - "[sig-apps] Daemon set should rollback without unnecessary restarts [Serial]"
-  given: a roll-out that stops at its first pod, which never gets ready
-  when: the former template is restored
-  then: only this pod is replaced
+  given: a DaemonSet rollout that is stuck because its first new pod never becomes ready
+  when: the previous pod template is restored
+  then: only that pod is replaced
   needs: [nodes>=2]
   runs_on: [sim, process, remote]
 
@@ -96,18 +96,18 @@
   source: ["UP:DEP-08"]
   maps_to:
     - "[sig-apps] Deployment deployment should support proportional scaling"
-  given: a rollout that cannot finish, with four old replicas and two new ones
-  when: the Deployment is scaled from four to eight
-  then: "the old ReplicaSet gets seven and the new one three, as annotations explain"
+  given: a stuck Deployment rollout with maxSurge 2, four old replicas and two new replicas
+  when: the Deployment is scaled from four to eight replicas
+  then: the old ReplicaSet is scaled to seven and the new one to three, and their desired-replicas and max-replicas annotations are updated
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/says-why-it-has-no-pods
   level: must
   source: ["UP:DEP-14"]
-  given: a quota that allows no pods
+  given: a ResourceQuota that allows no pods
   when: a Deployment is created
-  then: its condition ReplicaFailure gives the reason
+  then: the Deployment has a ReplicaFailure condition that gives the reason
   runs_on: [sim, process, remote]
 
 - id: apps/replicationcontroller/says-why-it-lacks-pods
@@ -115,24 +115,24 @@
   source: ["UP:RC-03"]
   maps_to:
     - "[sig-apps] ReplicationController should surface a failure condition on a common issue like exceeded quota"
-  given: a ReplicationController with three replicas, and a quota that allows two pods
-  when: it is scaled down to two
-  then: the condition ReplicaFailure gives the reason until then
+  given: a ReplicationController with three replicas, and a ResourceQuota that allows two pods
+  when: the ReplicationController is scaled down to two replicas
+  then: its ReplicaFailure condition reports the quota error before the scale-down, and is removed afterwards
   runs_on: [sim, process, remote]
 
 - id: apps/replicationcontroller/reports-status
   level: must
   source: ["UP:RC-09"]
   given: a ReplicationController with two replicas
-  when: its pods are available
-  then: its status counts them, and has the current observedGeneration
+  when: its pods become available
+  then: its status counts both pods and has the current observedGeneration
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/replicaset/stops-at-the-first-refusal
   level: must
   source: ["UP:RS-08"]
-  given: a quota that allows no pods
+  given: a ResourceQuota that allows no pods
   when: a ReplicaSet with 200 replicas is created
-  then: only a few pods are tried
+  then: the controller attempts to create fewer than 20 pods, because it stops at the first failed batch
   runs_on: [sim, process, remote]

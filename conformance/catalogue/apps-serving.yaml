@@ -1,4 +1,4 @@
-# Replicas at work.
+# Replicas that serve requests.
 
 - id: apps/replicaset/each-replica-serves
   level: must
@@ -6,8 +6,8 @@
   maps_to:
     - "[sig-apps] ReplicaSet should serve a basic image on each replica with a public image"
   given: a ReplicaSet with two replicas that serve HTTP
-  when: each pod is asked through its proxy subresource
-  then: it answers with its own name
+  when: a request is sent to each pod through its proxy subresource
+  then: each pod responds with its own name
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -17,7 +17,7 @@
   maps_to:
     - "[sig-apps] ReplicationController should serve a basic image on each replica with a public image"
   given: a ReplicationController with two replicas that serve HTTP
-  when: each pod is asked through its proxy subresource
-  then: it answers with its own name
+  when: a request is sent to each pod through its proxy subresource
+  then: each pod responds with its own name
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -6,7 +6,7 @@
   since: "1.31"
   given: a StatefulSet with ordinals.start 5
   when: its pods are created
-  then: they have the numbers from 5 on in their names, host names and labels
+  then: the ordinals in their names, hostnames and labels start at 5
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -17,7 +17,7 @@
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow]"
   given: no pods
   when: a StatefulSet with three replicas is created
-  then: each pod is created when all before it are ready
+  then: each pod is created only after all pods with lower ordinals are ready
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -28,7 +28,7 @@
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow]"
   given: a StatefulSet with three ready pods
   when: it is scaled to zero
-  then: the pods go from the last to the first, one after the other
+  then: the pods are terminated one at a time, from the highest ordinal to the lowest
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -37,9 +37,9 @@
   source: [UP:STS-06]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Burst scaling should run to completion even with unhealthy pods [Slow]"
-  given: podManagementPolicy Parallel, and no node that takes the pods
+  given: podManagementPolicy Parallel, and a pod template that cannot be scheduled
   when: a StatefulSet with three replicas is created
-  then: all three pods exist
+  then: all three pods are created although none is ready
   runs_on: [sim, process, remote]
 
 - id: apps/statefulset/replaces-pods-from-the-last
@@ -48,8 +48,8 @@
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should perform rolling updates and roll backs of template modifications"
   given: a StatefulSet with three ready pods
-  when: its template changes
-  then: the pods are replaced from the last to the first
+  when: its pod template changes
+  then: the pods are replaced from the highest ordinal to the lowest
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -59,8 +59,8 @@
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should perform canary updates and phased rolling updates of template modifications"
   given: a StatefulSet with three ready pods and partition 2
-  when: its template changes, and its first pod is deleted
-  then: only the last pod is from the new template, and the first one comes back from the old one
+  when: its pod template changes, and the pod with ordinal 0 is deleted
+  then: only the pod with ordinal 2 is updated, and pod 0 is recreated from the old revision
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -68,8 +68,8 @@
   level: must
   source: [UP:STS-09]
   given: a StatefulSet with updateStrategy OnDelete
-  when: its template changes, and one pod is deleted
-  then: only that pod is replaced by a new one
+  when: its pod template changes, and one pod is deleted
+  then: only the deleted pod is recreated from the new template
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -79,8 +79,8 @@
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should perform rolling updates and roll backs of template modifications"
   given: a StatefulSet with two revisions
-  when: its first template is restored
-  then: the first revision gets the next number, and there is no third one
+  when: its first pod template is restored
+  then: the first ControllerRevision is reused with the next revision number, and no third one is created
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -91,7 +91,7 @@
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Should recreate evicted statefulset"
   given: a StatefulSet with a ready pod
   when: the pod fails
-  then: a new pod with the same name takes its place
+  then: a new pod with the same name replaces it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -101,7 +101,7 @@
   since: "1.25"
   given: a StatefulSet with minReadySeconds 3
   when: its first pod becomes ready
-  then: the second one is created three seconds later
+  then: the second pod is created no earlier than three seconds later
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -109,8 +109,8 @@
   level: must
   source: [UP:STS-12, RM-4-02]
   given: a StatefulSet with a volumeClaimTemplate
-  when: it is scaled up, down, and deleted
-  then: each pod gets a claim of its own, which stays
+  when: it is created with two replicas, scaled down, and deleted
+  then: each pod gets its own PersistentVolumeClaim, and the claims are retained after the pods are deleted
   runs_on: [sim, process, remote]
 
 - id: apps/statefulset/deletes-claims-when-asked
@@ -119,7 +119,7 @@
   since: "1.27"
   given: a StatefulSet whose persistentVolumeClaimRetentionPolicy is Delete
   when: it is scaled down, and then deleted
-  then: the claims of the pods go with them
+  then: the PersistentVolumeClaims are deleted together with their pods
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/a-pod-on-each-matching-node
@@ -129,24 +129,24 @@
     - "[sig-apps] Daemon set should run and stop complex daemon [Serial]"
     - "[sig-apps] Daemon set should run and stop simple daemon [Serial]"
   given: a DaemonSet that selects nodes by a label
-  when: nodes come, and lose the label
-  then: each node with the label has one pod, and the others have none
+  when: a node with the label is added, and the label is removed from another node
+  then: each node with the label has one pod, and the other nodes have none
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/tolerates-trouble-of-nodes
   level: must
   source: [UP:DS-03]
-  given: an unschedulable node
+  given: a cordoned node
   when: a DaemonSet is created
-  then: the node gets its pod, which stays there whatever happens to the node
+  then: the node gets a pod, which tolerates the not-ready and unreachable NoExecute taints indefinitely
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/leaves-nodes-with-other-taints
   level: must
   source: [UP:DS-02, UP:DS-12]
   given: a node with a taint that a DaemonSet does not tolerate
-  when: the DaemonSet is created, and another node gets the taint
-  then: the first node gets no pod, and the other loses its pod only by NoExecute
+  when: the DaemonSet is created, and a second node is tainted later
+  then: the first node gets no pod; the second keeps its pod under NoSchedule and loses it under NoExecute
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/replaces-a-failed-pod
@@ -155,8 +155,8 @@
   maps_to:
     - "[sig-apps] Daemon set should retry creating failed daemon pods [Serial]"
   given: a DaemonSet with its pods
-  when: one of them fails
-  then: its node gets a new one
+  when: one of the pods fails
+  then: a new pod replaces it on the same node
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -166,8 +166,8 @@
   maps_to:
     - "[sig-apps] Daemon set should update pod when spec was updated and update strategy is RollingUpdate [Serial]"
   given: a DaemonSet with its pods
-  when: its template changes
-  then: at most one node has no ready pod at any time
+  when: its pod template changes
+  then: at most one node is without a ready pod at any time
   needs: [nodes>=2]
   runs_on: [sim, process, remote]
 
@@ -176,8 +176,8 @@
   source: [UP:DS-06]
   since: "1.25"
   given: a DaemonSet with maxSurge 1
-  when: its template changes
-  then: each node has a ready pod at any time
+  when: its pod template changes
+  then: every node has a ready pod throughout the rollout
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -187,8 +187,8 @@
   maps_to:
     - "[sig-apps] Daemon set should run and stop simple daemon [Serial]"
   given: a DaemonSet with updateStrategy OnDelete
-  when: its template changes, and one pod is deleted
-  then: only that pod is replaced by a new one
+  when: its pod template changes, and one pod is deleted
+  then: only the deleted pod is recreated from the new template
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -196,8 +196,8 @@
   level: must
   source: [UP:DS-08, RM-3.4-03]
   given: a DaemonSet with two revisions
-  when: its first template is restored
-  then: the first revision gets the next number, and there is no third one
+  when: its first pod template is restored
+  then: the first ControllerRevision is reused with the next revision number, and no third one is created
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -206,7 +206,7 @@
   source: [UP:RC-02, RM-1.2-04]
   given: a ReplicationController with its pods
   when: one pod is deleted
-  then: a new pod takes its place
+  then: a new pod replaces it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -215,6 +215,6 @@
   source: [UP:RC-07]
   given: a ReplicationController with a pod
   when: its selector and the labels of its template change
-  then: it releases the pod and creates another one
+  then: the ReplicationController releases the pod and creates a new one
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]

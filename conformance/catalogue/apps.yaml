@@ -7,7 +7,7 @@
     - "[sig-apps] ReplicaSet Replace and Patch tests"
   given: no matching pods
   when: a ReplicaSet with three replicas is created
-  then: exactly three pods exist, named after it and controlled by it
+  then: exactly three pods exist, with the ReplicaSet as their controller and its name as their name prefix
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -34,7 +34,7 @@
   source: [UP:RS-04, RM-1.2-17, UP:RS-CLAIM]
   maps_to:
     - "[sig-apps] ReplicaSet should adopt matching pods on creation and release no longer matching pods"
-  given: a pod without a controller whose labels match
+  given: a pod that has matching labels and no controller
   when: a ReplicaSet that selects it is created
   then: the ReplicaSet becomes its controller and creates no other pod
   needs: [registered-nodes>=1]
@@ -45,14 +45,14 @@
   source: [UP:RS-CLAIM]
   given: a pod that matches the matchLabels of a selector but not its matchExpressions
   when: a ReplicaSet with that selector is created
-  then: it creates a pod of its own and does not adopt the existing one
+  then: the ReplicaSet creates its own pod and does not adopt the existing one
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/replicaset/leaves-pods-that-have-ended
   level: must
   source: [UP:RS-04, UP:RS-ACTIVE]
-  given: a finished pod without a controller whose labels match
+  given: a terminated pod that has matching labels and no controller
   when: a ReplicaSet that selects it is created
   then: the pod is not adopted, and therefore not deleted with the ReplicaSet
   needs: [nodes>=1]
@@ -65,7 +65,7 @@
     - "[sig-apps] ReplicaSet should adopt matching pods on creation and release no longer matching pods"
   given: a ReplicaSet with a pod
   when: the pod's labels change and no longer match
-  then: the pod loses its owner and keeps running, and a replacement is created
+  then: the pod loses its owner reference and keeps running, and a replacement is created
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -74,7 +74,7 @@
   source: [UP:RS-06, UP:RS-CLAIM]
   given: a ReplicaSet with its pods
   when: a second ReplicaSet with the same selector is created
-  then: it creates its own pods and does not touch the existing ones
+  then: the second ReplicaSet creates its own pods and does not adopt the existing ones
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -82,7 +82,7 @@
   level: must
   source: [UP:RS-07, UP:RS-RANKS]
   given: running pods and one that cannot be scheduled, all matching the selector
-  when: there is one pod too many
+  when: the ReplicaSet has one pod more than spec.replicas
   then: the pod that is not running is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
@@ -90,8 +90,8 @@
 - id: apps/replicaset/deletes-pods-of-lower-deletion-cost-first
   level: must
   source: [UP:RS-07, UP:RS-RANKS]
-  given: equally healthy pods, one of them with a lower deletion cost
-  when: the set is scaled down by one
+  given: equally healthy pods, one of which has a lower pod-deletion-cost annotation
+  when: the ReplicaSet is scaled down by one
   then: the pod with the lower cost is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
@@ -110,7 +110,7 @@
   source: [UP:RS-09, UP:RS-STATUS]
   given: a ReplicaSet with two replicas
   when: its pods are ready
-  then: status counts all, fully labelled, ready and available replicas, and has the current observedGeneration
+  then: its status has the correct replicas, fullyLabeledReplicas, readyReplicas and availableReplicas, and the current observedGeneration
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -119,7 +119,7 @@
   source: [UP:RS-09, UP:RS-STATUS]
   given: a ReplicaSet with minReadySeconds 4
   when: its pod becomes ready
-  then: it counts as ready immediately, and as available four seconds later
+  then: the pod counts as ready immediately, and as available four seconds later
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -128,16 +128,16 @@
   source: [UP:RS-11, UP:RS-EVENTS]
   given: a ReplicaSet
   when: it creates and deletes a pod
-  then: the events SuccessfulCreate and SuccessfulDelete name the pod
+  then: SuccessfulCreate and SuccessfulDelete events that name the pod are recorded
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/replicaset/says-why-it-has-no-pods
   level: must
   source: [UP:RS-10, RM-3.3-02, UP:RS-STATUS]
-  given: a ReplicaSet whose second pod a quota rejects
+  given: a ReplicaSet whose second pod is rejected by a ResourceQuota
   when: the quota is raised
-  then: the condition ReplicaFailure and an event give the reason until then; the condition disappears with the second pod
+  then: a ReplicaFailure condition and an event report the quota error; the condition is removed once the second pod is created
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -157,7 +157,7 @@
   source: [UP:RS-16, UP:RS-MANAGE]
   given: a ReplicaSet with pods
   when: it is scaled to zero
-  then: its pods are deleted; the ReplicaSet stays and reports zero replicas
+  then: its pods are deleted, and the ReplicaSet remains and reports zero replicas
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -165,15 +165,15 @@
   level: must
   source: [UP:RS-01, RM-4-01, RM-1.1-03, UP:RS-RULES]
   given: no ReplicaSet
-  when: one is created whose template does not match its selector
-  then: 422 with the field as the cause, and nothing is stored
+  when: a ReplicaSet is created whose template does not match its selector
+  then: the API server returns 422 with a cause that names the field, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/makes-a-replicaset-named-by-its-template
   level: must
   source: [UP:DEP-03, RM-1.2-05, UP:DEP-NEW-SET]
   given: no Deployment
-  when: one is created
+  when: a Deployment is created
   then: it creates a ReplicaSet <name>-<hash>, with the hash in its labels, its selector and the labels of its pods
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
@@ -184,18 +184,18 @@
   maps_to:
     - "[sig-apps] Deployment RollingUpdateDeployment should delete old pods and create new ones"
     - "[sig-apps] Deployment should run the lifecycle of a Deployment"
-  given: a complete Deployment
+  given: a Deployment whose rollout is complete
   when: its template changes
-  then: a second ReplicaSet takes over, and no old pod remains
+  then: a second ReplicaSet replaces the first, and no old pod remains
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/scaling-is-no-rollout
   level: must
   source: [UP:DEP-04, UP:DEP-SCALE]
-  given: a complete Deployment
+  given: a Deployment whose rollout is complete
   when: its number of replicas changes
-  then: the ReplicaSet and the revision stay the same
+  then: no new ReplicaSet is created, and the revision does not change
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -215,7 +215,7 @@
     - "[sig-apps] Deployment RecreateDeployment should delete old pods and create new ones"
   given: a Deployment with the strategy Recreate
   when: its template changes
-  then: no new pod is created before every old pod has stopped, however long that takes
+  then: no new pod is created until every old pod has terminated, however long that takes
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -224,7 +224,7 @@
   source: [UP:DEP-09, RM-1.2-05, UP:DEP-NEW-SET]
   given: a Deployment at revision 1
   when: its template changes
-  then: the Deployment and the new ReplicaSet have revision 2, the old ReplicaSet keeps revision 1
+  then: the Deployment and the new ReplicaSet have revision 2, and the old ReplicaSet keeps revision 1
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -233,7 +233,7 @@
   source: [UP:DEP-09, RM-3.4-03, UP:DEP-NEW-SET]
   given: a Deployment that was rolled out twice
   when: its first template is restored
-  then: the first ReplicaSet is used again and gets the next revision; its old revision is recorded in its history
+  then: the first ReplicaSet is reused with the next revision number, and its old number is recorded in its revision-history annotation
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -244,7 +244,7 @@
     - "[sig-apps] Deployment deployment should delete old replica sets"
   given: a Deployment with revisionHistoryLimit 1
   when: it is rolled out four times
-  then: the new and one old ReplicaSet remain
+  then: only the current ReplicaSet and one old ReplicaSet remain
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -253,7 +253,7 @@
   source: [UP:DEP-11, RM-3.4-03, UP:DEP-PAUSED, UP:DEP-SCALE]
   given: a paused Deployment
   when: its template and its number of replicas change
-  then: it scales, but creates no new ReplicaSet until it is resumed
+  then: the Deployment scales, but creates no new ReplicaSet until it is resumed
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -270,7 +270,7 @@
   level: must
   source: [UP:DEP-12, RM-1.2-05, UP:DEP-PROGRESS]
   given: a Deployment whose pods cannot be scheduled
-  when: progressDeadlineSeconds have passed
+  when: progressDeadlineSeconds elapses
   then: the condition Progressing is False with reason ProgressDeadlineExceeded
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
@@ -306,14 +306,14 @@
   source: [UP:DEP-16, UP:RS-STATUS]
   given: a Deployment with minReadySeconds 4
   when: its pod becomes ready
-  then: it counts as available four seconds later
+  then: the pod counts as available four seconds later
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/min-ready-seconds-can-go-back-to-zero
   level: must
   source: [UP:DEP-16, UP:DEP-NEW-SET]
-  given: a rollout whose pods are ready and wait for a long minReadySeconds
+  given: a rollout whose pods are ready but not yet available because of a long minReadySeconds
   when: minReadySeconds is set to 0
   then: the pods are available immediately
   needs: [nodes>=1]
@@ -326,7 +326,7 @@
     - "[sig-apps] Deployment RollingUpdateDeployment should delete old pods and create new ones"
   given: a ReplicaSet without an owner, with the same template as a Deployment
   when: the Deployment is created
-  then: it adopts the ReplicaSet and creates none of its own
+  then: the Deployment adopts the ReplicaSet and does not create another one
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -347,7 +347,7 @@
   since: "1.32"
   given: a Deployment
   when: it scales its ReplicaSet
-  then: an event ScalingReplicaSet gives the old and the new number of replicas
+  then: a ScalingReplicaSet event reports the old and the new replica count
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -355,8 +355,8 @@
   level: should
   source: [UP:DEP-21, UP:DEP-SCALE-EVENT]
   since: "1.32"
-  given: a Deployment that recorded an event about scaling, which was then deleted
-  when: it scales its ReplicaSet in the same way again
+  given: a Deployment whose ScalingReplicaSet event has been deleted
+  when: the Deployment scales its ReplicaSet in the same way again
   then: a new event is recorded
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
@@ -365,8 +365,8 @@
   level: must
   source: [UP:DEP-02, RM-1.1-03, UP:DEP-RULES]
   given: no Deployment
-  when: one with maxSurge 0 and maxUnavailable 0 is created
-  then: 422 with maxUnavailable as the cause
+  when: a Deployment with maxSurge 0 and maxUnavailable 0 is created
+  then: the API server returns 422 with a cause on maxUnavailable
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/selector-is-immutable
@@ -374,23 +374,23 @@
   source: [UP:DEP-02, RM-1.1-03, UP:DEP-UPDATE]
   given: a Deployment
   when: its selector is changed
-  then: "422 \"field is immutable\""
+  then: the API server returns 422 with the message "field is immutable"
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/defaults
   level: must
   source: [UP:DEP-01, RM-1.1-03, UP:DEP-DEFAULTS]
   given: no Deployment
-  when: one is created with only the required fields
-  then: replicas, strategy, revision history limit and progress deadline have their documented defaults
+  when: a Deployment is created with only the required fields
+  then: replicas, strategy, revisionHistoryLimit and progressDeadlineSeconds have their documented defaults
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/ends-at-the-last-of-many-changes
   level: must
   source: [UP:DEP-05, RM-1.1-03, UP:DEP-ROLLING]
   given: a Deployment
-  when: its template and size change repeatedly, each time before the previous change is complete
-  then: it ends with the last template and the last size
+  when: its template and replica count change repeatedly, each time before the previous rollout is complete
+  then: the Deployment converges to the last template and the last replica count
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -399,7 +399,7 @@
   source: [UP:RS-02, RM-1.2-17, UP:RS-MANAGE]
   given: no ReplicaSets
   when: a dozen ReplicaSets are created one after another
-  then: the pods of each are created, scheduled and become ready
+  then: the pods of every ReplicaSet are created, are scheduled and become ready
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -407,8 +407,8 @@
   level: must
   source: [UP:RS-02, RM-1.2-17, UP:RS-MANAGE]
   given: no ReplicaSet
-  when: one with thirty replicas is created
-  then: exactly thirty pods are ever created
+  when: a ReplicaSet with 30 replicas is created
+  then: exactly 30 pods are created in total
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -416,8 +416,8 @@
   level: must
   source: [UP:RS-03, UP:RS-MANAGE, RM-1.2-02]
   given: a ReplicaSet with its pods
-  when: one pod is deleted and the ReplicaSet is scaled while no controller is running, and the controllers restart
-  then: it has the requested number of pods
+  when: a pod is deleted and the ReplicaSet is scaled while the controller manager is down, and the controller manager restarts
+  then: the ReplicaSet converges to the requested number of pods
   needs: [nodes>=1, alone, faults]
   runs_on: [sim, process]
 
@@ -425,7 +425,7 @@
   level: must
   source: [UP:RS-02, UP:API-21, KC-RELIST]
   given: a ReplicaSet with its pods
-  when: it is deleted and recreated with the same name while the controllers are paused, and their watches have expired when they resume
+  when: it is deleted and recreated with the same name while the controller manager is paused for so long that its watches expire
   then: only the pods of the new ReplicaSet exist
   needs: [nodes>=1, store, alone, faults]
   runs_on: [sim, process]
@@ -433,8 +433,8 @@
 - id: apps/deployment/recreated-while-the-watch-was-lost
   level: must
   source: [UP:API-21, KC-RELIST]
-  given: a complete Deployment
-  when: it is deleted and recreated with the same name while the controllers are paused, and their watches have expired when they resume
+  given: a Deployment whose rollout is complete
+  when: it is deleted and recreated with the same name while the controller manager is paused for so long that its watches expire
   then: only the ReplicaSet and the pod of the new Deployment exist
   needs: [nodes>=1, store, alone, faults]
   runs_on: [sim, process]
@@ -453,6 +453,6 @@
   source: [UP:DEP-05, "UP:DEP-ROUND"]
   given: a Deployment with 1 replica, maxSurge 0% and maxUnavailable 10%
   when: its template changes
-  then: the rollout completes, with one pod unavailable in between
+  then: the rollout completes, with one pod temporarily unavailable
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# HorizontalPodAutoscalers, and the metrics that they follow.
+# HorizontalPodAutoscalers and the metrics APIs.
 
 - id: autoscaling/object/watches-the-cpu-by-default
   level: must
@@ -6,7 +6,7 @@
   since: "1.23"
   given: a HorizontalPodAutoscaler without metrics and minReplicas
   when: it is created
-  then: it follows a CPU utilization of 80 percent, and has at least one replica
+  then: it defaults to a target CPU utilization of 80% and minReplicas 1
   runs_on: [sim, process, remote]
 
 - id: autoscaling/object/is-one-in-both-versions
@@ -14,44 +14,44 @@
   source: [UP:HPA-01]
   since: "1.23"
   given: a HorizontalPodAutoscaler that was created in autoscaling/v1
-  when: it is read and changed in both versions
-  then: both show the same target, and a change in v1 keeps what only v2 has
+  when: it is read and changed through autoscaling/v1 and autoscaling/v2
+  then: both versions show the same CPU target, and an update through v1 preserves the metrics that only v2 can represent
   runs_on: [sim, process, remote]
 
 - id: autoscaling/object/needs-bounds-that-fit
   level: must
   source: [UP:HPA-02]
   since: "1.23"
-  given: bounds that are negative, zero or in the wrong order
-  when: a HorizontalPodAutoscaler with them is created
-  then: it gets 422 that names the field
+  given: a negative minReplicas, a maxReplicas of 0, or a minReplicas above maxReplicas
+  when: a HorizontalPodAutoscaler is created with these values
+  then: it is rejected with 422 and a cause that names the field
   runs_on: [sim, process, remote]
 
 - id: autoscaling/object/goes-to-zero-by-metrics-without-pods
   level: must
   source: [UP:HPA-ZERO]
   since: "1.37"
-  given: HorizontalPodAutoscalers with minReplicas 0
-  when: one follows the CPU, and one an external metric
-  then: the first one gets 422, and the second one is accepted
+  given: two HorizontalPodAutoscalers with minReplicas 0
+  when: one is created with a CPU metric, and the other with an external metric
+  then: the first is rejected with 422, and the second is accepted
   runs_on: [sim, process, remote]
 
 - id: autoscaling/object/limits-windows-and-periods
   level: must
   source: [UP:HPA-02]
   since: "1.23"
-  given: rules with a window of more than an hour, a period of more than half an hour, or a policy of nothing
-  when: a HorizontalPodAutoscaler with them is created
-  then: it gets 422 that names the field
+  given: scaling rules with stabilizationWindowSeconds above 3600, periodSeconds above 1800, or a policy value of 0
+  when: a HorizontalPodAutoscaler is created with these rules
+  then: it is rejected with 422 and a cause that names the field
   runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/follow-a-metric
   level: must
   source: [UP:HPA-03, UP:HPA-15, UP:HPA-17, RM-3.1-01, RM-3.1-02, RM-3.1-04, RM-1.2-13]
   since: "1.23"
-  given: a Deployment with one replica, and a metric whose value is three times the target for each pod
-  when: an autoscaler follows it
-  then: there are three replicas, and they stay
+  given: a Deployment with one replica, and an external metric at three times the target average value
+  when: a HorizontalPodAutoscaler scales the Deployment on that metric
+  then: the Deployment is scaled to three replicas and stays at three
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -60,8 +60,8 @@
   source: [UP:HPA-03, RM-3.1-04, RM-3.1-06]
   since: "1.23"
   given: a Deployment whose pods use five times the CPU that they request
-  when: an autoscaler wants a utilization of 100 percent, with at most three replicas
-  then: there are three, and the status has the utilization
+  when: a HorizontalPodAutoscaler targets 100% CPU utilization with maxReplicas 3
+  then: the Deployment is scaled to three replicas, and the autoscaler's status reports the utilization
   needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process, remote]
 
@@ -69,9 +69,9 @@
   level: must
   source: [UP:HPA-04, RM-3.1-02]
   since: "1.23"
-  given: a metric that is five percent above its target
-  when: an autoscaler follows it
-  then: the number of replicas stays
+  given: a metric that is 5% above its target
+  when: a HorizontalPodAutoscaler scales on that metric
+  then: the replica count does not change, because the deviation is within the default tolerance
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -79,9 +79,9 @@
   level: must
   source: [UP:HPA-04, UP:HPA-TOLERANCE]
   since: "1.35"
-  given: a metric that is five percent above its target
-  when: an autoscaler with a tolerance of two percent follows it
-  then: there is one replica more
+  given: a metric that is 5% above its target
+  when: a HorizontalPodAutoscaler with a scale-up tolerance of 2% scales on that metric
+  then: one replica is added
   needs: [nodes>=1]
   runs_on: [sim, process]
 
@@ -89,9 +89,9 @@
   level: must
   source: [UP:HPA-05, RM-3.1-02]
   since: "1.23"
-  given: two metrics, of which one asks for two replicas and one for four
-  when: an autoscaler follows both
-  then: there are four
+  given: two metrics, one that requires two replicas and one that requires four
+  when: a HorizontalPodAutoscaler scales on both metrics
+  then: the Deployment is scaled to four replicas
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -99,27 +99,27 @@
   level: must
   source: [UP:HPA-05, UP:HPA-12, UP:HPA-19]
   since: "1.23"
-  given: an autoscaler with a metric that nobody serves
-  when: its other metric asks for fewer replicas, and later for more
-  then: the number stays at first, with the condition FailedGetExternalMetric, and grows later
+  given: a HorizontalPodAutoscaler with two metrics, one of which is unavailable
+  when: the other metric requires fewer replicas, and later more
+  then: the autoscaler does not scale down and reports FailedGetExternalMetric, but it does scale up
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: autoscaling/replicas/take-unready-pods-for-idle
   level: must
   source: [UP:HPA-07, RM-3.1-02]
-  given: a Deployment with a busy pod and three that are not ready
-  when: an autoscaler follows their CPU
-  then: it neither adds nor removes pods, because the others count as idle
+  given: a Deployment with one ready pod above its CPU target and three pods that are not ready
+  when: a HorizontalPodAutoscaler scales it on CPU utilization
+  then: the replica count does not change, because the unready pods are assumed to use no CPU
   needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/replicas/take-unmeasured-pods-for-busy
   level: must
   source: [UP:HPA-07, RM-3.1-02]
-  given: a ReplicaSet with a pod that does little and one without metrics
-  when: an autoscaler follows the metrics of its pods
-  then: it removes no pod
+  given: a ReplicaSet with one pod far below the metric's target and one pod without metrics
+  when: a HorizontalPodAutoscaler scales it on that Pods metric
+  then: no pod is removed, because the pod without metrics is assumed to be at the target
   needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process]
 
@@ -127,9 +127,9 @@
   level: must
   source: [UP:HPA-10, RM-3.1-02, RM-3.1-05]
   since: "1.23"
-  given: a metric that asks for ten replicas
-  when: an autoscaler with at most three follows it
-  then: there are three, and ScalingLimited has the reason TooManyReplicas
+  given: a metric that requires ten replicas
+  when: a HorizontalPodAutoscaler with maxReplicas 3 scales on that metric
+  then: the Deployment is scaled to three replicas, and the ScalingLimited condition has reason TooManyReplicas
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -137,9 +137,9 @@
   level: must
   source: [UP:HPA-13]
   since: "1.23"
-  given: an autoscaler whose only metric is unknown
-  when: the number of replicas is below its minimum, and later above its maximum
-  then: it becomes the minimum, and later the maximum
+  given: a HorizontalPodAutoscaler whose only metric is unavailable
+  when: the replica count is below minReplicas, and later above maxReplicas
+  then: the Deployment is scaled to minReplicas, and later to maxReplicas
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -148,8 +148,8 @@
   source: [UP:HPA-12]
   since: "1.23"
   given: a Deployment with zero replicas
-  when: an autoscaler follows a metric that asks for three
-  then: there are none, and ScalingActive has the reason ScalingDisabled
+  when: a HorizontalPodAutoscaler targets it with a metric that requires three replicas
+  then: the Deployment stays at zero replicas, and the ScalingActive condition is False with reason ScalingDisabled
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -157,9 +157,9 @@
   level: must
   source: [UP:HPA-ZERO]
   since: "1.37"
-  given: an autoscaler with minReplicas 0 and an external metric
-  when: the metric is zero, and later at its target
-  then: there are no replicas, with the condition ScaledToZero, and later one
+  given: a HorizontalPodAutoscaler with minReplicas 0 and an external metric
+  when: the metric is zero, and later rises to its target
+  then: the Deployment is scaled to zero with the condition ScaledToZero, and later back to one replica
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process]
 
@@ -167,9 +167,9 @@
   level: must
   source: [UP:HPA-20]
   since: "1.23"
-  given: an autoscaler that has changed the number of replicas
-  when: it is deleted
-  then: the number stays
+  given: a HorizontalPodAutoscaler that has scaled a Deployment
+  when: the HorizontalPodAutoscaler is deleted
+  then: the Deployment keeps its replica count
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -177,9 +177,9 @@
   level: must
   source: [UP:HPA-15, RM-1.2-13]
   since: "1.23"
-  given: a ReplicaSet, a StatefulSet and a ReplicationController with one replica
-  when: an autoscaler follows a metric that asks for three
-  then: each of them gets three
+  given: a ReplicaSet, a StatefulSet and a ReplicationController, each with one replica
+  when: a HorizontalPodAutoscaler targets each with a metric that requires three replicas
+  then: each is scaled to three replicas
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -187,9 +187,9 @@
   level: must
   source: [UP:HPA-08]
   since: "1.23"
-  given: a Deployment with three replicas, and a metric that asks for a hundred
-  when: an autoscaler without rules of its own follows it
-  then: it asks for six first, and ScalingLimited has the reason ScaleUpLimit
+  given: a Deployment with three replicas, and a metric that requires 100
+  when: a HorizontalPodAutoscaler without spec.behavior scales on that metric
+  then: each step doubles the replica count, starting with six, and the ScalingLimited condition has reason ScaleUpLimit
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -197,9 +197,9 @@
   level: must
   source: [UP:HPA-09, RM-3.1-03]
   since: "1.23"
-  given: policies that allow one more pod, or twice as many, in a minute
-  when: a metric asks for a hundred replicas
-  then: two replicas become four at once, and eight after a minute
+  given: a HorizontalPodAutoscaler with scale-up policies of one pod per minute and 100% per minute
+  when: a metric requires 100 replicas
+  then: the Deployment is scaled from two to four replicas immediately, and to eight a minute later
   needs: [nodes>=1, fast-time, disruption]
   runs_on: [sim, process, remote]
 
@@ -207,9 +207,9 @@
   level: must
   source: [UP:HPA-09, RM-3.1-03]
   since: "1.23"
-  given: policies that allow one more pod, or twice as many, and selectPolicy Min
-  when: a metric asks for a hundred replicas
-  then: two replicas become three
+  given: a HorizontalPodAutoscaler with scale-up policies of one pod and 100%, and selectPolicy Min
+  when: a metric requires 100 replicas
+  then: the Deployment is scaled from two to three replicas
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -217,9 +217,9 @@
   level: must
   source: [UP:HPA-09, UP:HPA-10, RM-3.1-03]
   since: "1.23"
-  given: a scaleDown with selectPolicy Disabled
-  when: a metric asks for fewer replicas
-  then: the number stays, and ScalingLimited has the reason ScaleDownLimit
+  given: a HorizontalPodAutoscaler whose scaleDown has selectPolicy Disabled
+  when: a metric requires fewer replicas
+  then: the replica count does not change, and the ScalingLimited condition has reason ScaleDownLimit
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -227,9 +227,9 @@
   level: must
   source: [UP:HPA-08, UP:HPA-11, RM-3.1-03]
   since: "1.23"
-  given: a Deployment with three replicas, and a metric that asks for one
-  when: an autoscaler without rules of its own follows it
-  then: there are three for five minutes, with the condition ScaleDownStabilized, and one after that
+  given: a Deployment with three replicas, and a metric that requires one
+  when: a HorizontalPodAutoscaler without spec.behavior scales on that metric
+  then: the Deployment keeps three replicas for five minutes, with AbleToScale reason ScaleDownStabilized, and is then scaled to one
   needs: [nodes>=1, fast-time, disruption]
   runs_on: [sim, process]
 
@@ -237,9 +237,9 @@
   level: must
   source: [UP:HPA-09, RM-3.1-03]
   since: "1.23"
-  given: a scaleDown with a stabilization window of a minute
-  when: a metric asks for fewer replicas
-  then: the number stays for a minute
+  given: a HorizontalPodAutoscaler whose scaleDown has stabilizationWindowSeconds 60
+  when: a metric requires fewer replicas
+  then: the Deployment is scaled down only after the stabilization window
   needs: [nodes>=1, fast-time, disruption]
   runs_on: [sim, process, remote]
 
@@ -247,9 +247,9 @@
   level: must
   source: [UP:HPA-14, RM-3.1-05]
   since: "1.23"
-  given: an autoscaler that has changed the number of replicas
-  when: it is read
-  then: its status has both numbers, the metric and the time, and an event has the new size with the reason
+  given: a HorizontalPodAutoscaler that has scaled a Deployment
+  when: its status and events are read
+  then: the status has currentReplicas, desiredReplicas, currentMetrics and lastScaleTime, and a SuccessfulRescale event gives the new size and the reason
   needs: [nodes>=1, fast-time, disruption]
   runs_on: [sim, process, remote]
 
@@ -257,27 +257,27 @@
   level: must
   source: [UP:HPA-11, RM-3.1-05]
   since: "1.23"
-  given: no Deployment
-  when: an autoscaler is created for it
-  then: AbleToScale is false with the reason FailedGetScale, and names it
+  given: a Deployment that does not exist
+  when: a HorizontalPodAutoscaler that targets it is created
+  then: the AbleToScale condition is False with reason FailedGetScale and a message that names the target
   runs_on: [sim, process, remote]
 
 - id: autoscaling/status/a-container-without-request
   level: must
   source: [UP:HPA-06, UP:HPA-12]
   since: "1.23"
-  given: a Deployment whose containers request no CPU
-  when: an autoscaler follows their utilization
-  then: ScalingActive is false with the reason FailedGetResourceMetric, and names the container
+  given: a Deployment whose containers have no CPU request
+  when: a HorizontalPodAutoscaler scales it on CPU utilization
+  then: the ScalingActive condition is False with reason FailedGetResourceMetric and a message that names the container
   needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process, remote]
 
 - id: autoscaling/status/two-for-the-same-pods
   level: must
   source: [UP:HPA-18]
-  given: an autoscaler
-  when: another one is created for the same pods
-  then: neither of them scales, and ScalingActive has the reason AmbiguousSelector in both
+  given: a HorizontalPodAutoscaler
+  when: a second HorizontalPodAutoscaler is created for the same pods
+  then: neither one scales, and both have a ScalingActive condition that is False with reason AmbiguousSelector
   needs: [nodes>=1, fast-time, disruption]
   runs_on: [sim, process, remote]
 
@@ -285,9 +285,9 @@
   level: must
   source: [UP:HPA-17, RM-3.1-04]
   since: "1.23"
-  given: two pods that serve a metric, each half as much again as its target
-  when: an autoscaler follows it
-  then: it asks for a third one, and its status has the average
+  given: two pods that each expose a metric at 150% of its target
+  when: a HorizontalPodAutoscaler scales on that Pods metric
+  then: the Deployment is scaled to three replicas, and the autoscaler's status reports the average value
   needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
@@ -295,9 +295,9 @@
   level: must
   source: [UP:HPA-17, RM-3.1-04]
   since: "1.23"
-  given: a metric of a Service that is three times the target for each pod, and the same of another Service
-  when: an autoscaler follows the first one
-  then: there are three replicas
+  given: a metric that is three times the target average value for one Service, and higher for another Service
+  when: a HorizontalPodAutoscaler scales on the Object metric of the first Service
+  then: the Deployment is scaled to three replicas
   needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
@@ -305,9 +305,9 @@
   level: must
   source: [UP:HPA-16, RM-3.1-04]
   since: "1.30"
-  given: pods with a busy and an idle container
-  when: an autoscaler follows the CPU of the idle one
-  then: two replicas become one
+  given: a Deployment whose two pods each have a busy and an idle container
+  when: a HorizontalPodAutoscaler scales it on a ContainerResource metric for the idle container's CPU
+  then: the Deployment is scaled down to one replica
   needs: [nodes>=1, fast-time, metrics-api]
   runs_on: [sim, process, remote]
 
@@ -315,9 +315,9 @@
   level: must
   source: [UP:HPA-17, UP:CUSTOM-METRICS, RM-3.1-04]
   since: "1.23"
-  given: pods that serve metrics in the form of Prometheus
-  when: custom.metrics.k8s.io and external.metrics.k8s.io are asked for them
-  then: they have a value of each pod, of the namespace, and of each time series, by selectors
+  given: pods that expose metrics in the Prometheus format
+  when: a client queries custom.metrics.k8s.io and external.metrics.k8s.io
+  then: the APIs return values per pod, for the namespace and per time series, and honor label selectors
   needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
@@ -325,18 +325,18 @@
   level: should
   source: [UP:CUSTOM-METRICS]
   since: "1.23"
-  given: a pod that serves a counter, requests_total
-  when: custom.metrics.k8s.io is asked for requests_per_second
-  then: it has the counter's growth in a second
+  given: a pod that exposes the counter requests_total
+  when: a client queries custom.metrics.k8s.io for requests_per_second
+  then: the API returns the counter's rate per second
   needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
 
 - id: autoscaling/metrics/also-in-the-form-of-heapster
   level: must
   source: [RM-3.1-07]
-  given: two running pods (Heapster was a service of its own, and is no part of Kubernetes any more)
-  when: a metric of both is read at /api/v1/model/namespaces/NAMESPACE/pod-list/POD,POD/metrics/NAME
-  then: there is a value with its time for each
+  given: two running pods, and the API of Heapster, which is no longer part of Kubernetes
+  when: a metric of both pods is read at /api/v1/model/namespaces/NAMESPACE/pod-list/POD,POD/metrics/NAME
+  then: the response has a value and a timestamp for each pod
   needs: [nodes>=1, metrics-api]
   runs_on: [sim, process]
   profile: roadmap
@@ -344,9 +344,9 @@
 - id: autoscaling/metrics/averages-the-last-minute-with-a-history
   level: must
   source: [RM-3.1-09]
-  given: "an autoscaler with the annotation kubeproof.test/metrics-history (those of Kubernetes take the latest sample)"
+  given: a HorizontalPodAutoscaler with the annotation kubeproof.test/metrics-history (Kubernetes itself uses only the latest sample)
   when: a metric of its pods has grown steadily for five minutes
-  then: it goes by the average of the last minute
+  then: the autoscaler uses the average of the last minute
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process]
   profile: roadmap

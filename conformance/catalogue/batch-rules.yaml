@@ -1,4 +1,4 @@
-# Jobs: whose pods are counted, and by which rules they end. CronJobs: what changes mean for them.
+# Pod accounting and the success and failure policies of Jobs, and changes to CronJobs.
 
 - id: batch/job/adopts-and-releases-pods
   level: must
@@ -7,7 +7,7 @@
   maps_to:
     - "[sig-apps] Job should adopt matching orphans and release non-matching pods"
   given: a Job with two pods
-  when: "one of them loses its owner reference, and later the Job's labels"
+  when: the owner reference is removed from one pod, and later the Job's labels are removed from it
   then: "the Job adopts the pod, and then releases and replaces it"
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
@@ -18,9 +18,9 @@
   since: "1.33"
   maps_to:
     - "[sig-apps] Job should execute all indexes despite some failing when using backoffLimitPerIndex"
-  given: a Job with three indexes and backoffLimitPerIndex 1
-  when: the pods of the second and the third index fail
-  then: "each of these indexes is tried twice, and the Job fails with FailedIndexes"
+  given: an Indexed Job with three completions and backoffLimitPerIndex 1
+  when: the pods of indexes 1 and 2 fail
+  then: each of these indexes is attempted twice, and the Job fails with reason FailedIndexes
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]
 
@@ -30,9 +30,9 @@
   since: "1.33"
   maps_to:
     - "[sig-apps] Job should mark indexes as failed when the FailIndex action is matched in podFailurePolicy"
-  given: a podFailurePolicy with FailIndex for an exit code
-  when: the pod of an index ends with it
-  then: "the index has failed without another try, and so has the Job"
+  given: an Indexed Job whose podFailurePolicy has the action FailIndex for an exit code
+  when: the pod of one index exits with that code
+  then: the index fails without a retry, and the Job fails with reason FailedIndexes
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -44,7 +44,7 @@
     - "[sig-apps] Job should terminate job execution when the number of failed indexes exceeds maxFailedIndexes"
   given: a Job with maxFailedIndexes 1
   when: a second index fails
-  then: "the Job fails with MaxFailedIndexesExceeded, and its other pods are deleted"
+  then: the Job fails with reason MaxFailedIndexesExceeded, and its remaining pods are deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -54,9 +54,9 @@
   since: "1.31"
   maps_to:
     - "[sig-apps] Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition"
-  given: "a Job with backoffLimit 0, whose podFailurePolicy ignores disrupted pods"
+  given: a Job with backoffLimit 0 whose podFailurePolicy ignores the DisruptionTarget condition
   when: its pod is evicted
-  then: "another one takes its place, and the Job goes on"
+  then: a new pod replaces it, and the Job does not fail
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -67,7 +67,7 @@
     - "[sig-apps] Job should run a job to completion when tasks sometimes fail and are locally restarted"
   given: a Job with restartPolicy OnFailure
   when: its container fails once
-  then: "the container restarts in the same pod, and the Job is complete"
+  then: the container restarts in the same pod, and the Job completes
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -75,9 +75,9 @@
   level: must
   source: ["UP:JOB-06"]
   since: "1.31"
-  given: "a Job without completions, and one with 0"
-  when: a pod succeeds
-  then: "the first one is complete; the other one is from the start"
+  given: a Job without spec.completions, and a Job with completions 0
+  when: a pod of the first Job succeeds
+  then: the first Job completes, and the second completes without any successful pod
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -88,9 +88,9 @@
   maps_to:
     - "[sig-apps] Job with successPolicy should succeeded when all indexes succeeded"
     - "[sig-apps] Job with successPolicy succeededCount rule should succeeded even when some indexes remain pending"
-  given: "a successPolicy with a number of indexes, and one with all of them"
-  when: so many succeed
-  then: the Job is complete by SuccessPolicy
+  given: an Indexed Job whose successPolicy has succeededCount 1, and one whose succeededIndexes lists all indexes
+  when: the required indexes succeed
+  then: each Job completes with reason SuccessPolicy
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -98,24 +98,24 @@
   level: must
   source: ["UP:JOB-26"]
   given: a Job
-  when: "it creates a pod, is suspended and resumed"
-  then: there is an event for each
+  when: the Job creates a pod, is suspended, and is resumed
+  then: SuccessfulCreate, Suspended, SuccessfulDelete and Resumed events are recorded
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/a-new-schedule-is-for-times-to-come
   level: must
   source: ["UP:CJ-14"]
-  given: a CronJob of which nothing is due
-  when: it gets a schedule that would have had many times since its last Job
-  then: it starts no Job for them
+  given: a CronJob with no run due
+  when: its schedule is changed to one that would have run many times since lastScheduleTime
+  then: no Job is created for those past times
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/warns-of-many-missed-times
   level: must
   source: ["UP:CJ-10"]
-  given: a CronJob that has missed a whole year of hours
-  when: it looks at its schedule
-  then: "it starts one Job, and an event TooManyMissedTimes warns"
+  given: an hourly CronJob that has missed more than a year of runs
+  when: the controller reconciles the CronJob
+  then: one Job is created, and a TooManyMissedTimes event is recorded
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/a-new-template-is-for-later-jobs
@@ -123,15 +123,15 @@
   source: ["UP:CJ-17"]
   given: a CronJob that has started a Job
   when: its jobTemplate changes
-  then: the Job stays as it is
+  then: the existing Job does not change
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/is-never-early
   level: must
   source: ["UP:CJ-18"]
   since: "1.32"
-  given: a CronJob for each minute
-  when: the next minute comes
-  then: "a Job is created in its first seconds, and not before"
+  given: a CronJob that runs every minute
+  when: the next minute starts
+  then: a Job is created within ten seconds of the scheduled time, and not before it
   needs: [fast-time]
   runs_on: [sim, process, remote]

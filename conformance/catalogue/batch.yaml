@@ -6,7 +6,7 @@
   since: "1.31"
   given: a Job with three completions and parallelism 2
   when: its pods succeed
-  then: it is complete after three, and never more than two were at work
+  then: the Job completes after three successes, and never has more than two active pods
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -16,7 +16,7 @@
   since: "1.31"
   given: a Job with backoffLimit 0
   when: its pod fails
-  then: the Job fails with BackoffLimitExceeded
+  then: the Job fails with reason BackoffLimitExceeded
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -26,7 +26,7 @@
   since: "1.31"
   given: a Job with backoffLimit 1
   when: its pod fails
-  then: another one is created ten seconds later
+  then: the replacement pod is created after a back-off of at least ten seconds
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]
 
@@ -35,8 +35,8 @@
   source: [UP:JOB-10, RM-1.2-08]
   since: "1.31"
   given: a Job with activeDeadlineSeconds 1
-  when: its pod runs longer
-  then: the Job fails with DeadlineExceeded, and its pod is deleted
+  when: its pod runs past the deadline
+  then: the Job fails with reason DeadlineExceeded, and its pod is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -48,7 +48,7 @@
     - "[sig-apps] Job should create pods for an Indexed job with completion indexes and specified hostname"
   given: a Job with completionMode Indexed
   when: its pods are created
-  then: each has an index in its annotation, label, environment and host name
+  then: each pod has its completion index in an annotation, a label, JOB_COMPLETION_INDEX and its hostname
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -56,9 +56,9 @@
   level: must
   source: [UP:JOB-14]
   since: "1.33"
-  given: a Job with two indexes and backoffLimitPerIndex 0
-  when: the pod of the first index fails
-  then: the second one is tried, too, and then the Job fails with FailedIndexes
+  given: an Indexed Job with two completions and backoffLimitPerIndex 0
+  when: the pod of index 0 fails
+  then: index 1 is still attempted, and the Job then fails with reason FailedIndexes
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -68,9 +68,9 @@
   since: "1.31"
   maps_to:
     - "[sig-apps] Job should allow to use the pod failure policy on exit code to fail the job early"
-  given: a podFailurePolicy with FailJob for an exit code
-  when: a pod ends with it
-  then: the Job fails with PodFailurePolicy, and there is no second pod
+  given: a Job whose podFailurePolicy has the action FailJob for an exit code
+  when: a pod exits with that code
+  then: the Job fails with reason PodFailurePolicy, and no second pod is created
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -80,9 +80,9 @@
   since: "1.33"
   maps_to:
     - "[sig-apps] Job with successPolicy succeededIndexes rule should succeeded even when some indexes remain pending"
-  given: a successPolicy with the first of two indexes
-  when: its pod succeeds
-  then: the Job is complete without the second
+  given: an Indexed Job with two completions whose successPolicy requires only index 0
+  when: the pod of index 0 succeeds
+  then: the Job completes with reason SuccessPolicy, without index 1
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -91,7 +91,7 @@
   source: [UP:JOB-18, RM-1.2-08]
   given: a Job with two pods
   when: it is suspended and resumed
-  then: its pods are deleted, then there are two again; it has a new start time, and no pod counts as failed
+  then: its pods are deleted on suspension and recreated on resumption; startTime is reset, and no pod counts as failed
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -100,8 +100,8 @@
   source: [UP:JOB-19]
   since: "1.34"
   given: a Job with podReplacementPolicy Failed
-  when: its pod is deleted and takes long to stop
-  then: another one is created when it has ended
+  when: its pod is deleted and is slow to terminate
+  then: the replacement pod is created only after the first pod has terminated
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -109,9 +109,9 @@
   level: must
   source: [UP:JOB-07]
   since: "1.31"
-  given: a pod of a Job that has succeeded while no controller was running
-  when: it is deleted, and the controllers restart
-  then: it counts, and the Job is complete
+  given: a Job whose pod succeeded while the controller manager was down
+  when: the pod is deleted, and the controller manager restarts
+  then: the pod is counted as succeeded, and the Job completes
   needs: [nodes>=1, alone, faults]
   runs_on: [sim, process]
 
@@ -119,17 +119,17 @@
   level: must
   source: [UP:JOB-23]
   since: "1.32"
-  given: spec.managedBy is another controller
+  given: a Job whose spec.managedBy names an external controller
   when: the Job is created
-  then: it gets no pods and no status
+  then: the built-in controller creates no pods and does not set the status
   runs_on: [sim, process, remote]
 
 - id: batch/job/goes-when-its-time-is-over
   level: must
   source: [UP:JOB-20, RM-1.2-08]
   given: a Job with ttlSecondsAfterFinished 0
-  when: it is complete
-  then: it is deleted with its pods
+  when: the Job completes
+  then: the Job and its pods are deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -138,25 +138,25 @@
   source: [UP:CJ-03, UP:CJ-11, RM-1.2-09]
   since: "1.32"
   given: a CronJob
-  when: its time has come
-  then: a Job is created whose name and annotation have this time
+  when: a scheduled time is due
+  then: a Job is created with the scheduled time in its name and in an annotation
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/starts-one-job-for-each-time
   level: must
   source: [UP:CJ-04]
   given: a CronJob that has started a Job
-  when: its status forgets this
-  then: no second Job is started for the same time
+  when: its status is reset so that it no longer records that run
+  then: no second Job is created for the same scheduled time
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/follows-its-time-zone
   level: must
   source: [UP:CJ-13, RM-1.2-09]
   since: "1.32"
-  given: a CronJob with a timeZone
-  when: midnight has come there
-  then: a Job is created
+  given: a CronJob with a timeZone and a schedule at midnight
+  when: midnight has passed in that time zone
+  then: a Job is created whose scheduled time is midnight in that time zone
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/rests-while-suspended
@@ -165,16 +165,16 @@
   maps_to:
     - "[sig-apps] CronJob should not schedule jobs when suspended [Slow]"
   given: a suspended CronJob
-  when: its time has come, and it is resumed later
-  then: a Job is created only then
+  when: a scheduled time passes, and the CronJob is resumed later
+  then: the missed Job is created only after the CronJob is resumed
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/leaves-out-what-is-too-late
   level: must
   source: [UP:CJ-09, RM-1.2-09]
   given: a CronJob with startingDeadlineSeconds
-  when: it notices a time that has passed for longer
-  then: there is no Job until the deadline is removed
+  when: a scheduled time was missed by more than that deadline
+  then: no Job is created until startingDeadlineSeconds is removed
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/keeps-the-asked-history
@@ -192,8 +192,8 @@
   maps_to:
     - "[sig-apps] CronJob should not schedule new jobs when ForbidConcurrent [Slow]"
   given: a CronJob with concurrencyPolicy Forbid and a running Job
-  when: its next time has come
-  then: there is no other Job
+  when: the next scheduled time passes
+  then: no second Job is created
   needs: [fast-time]
   runs_on: [sim, process, remote]
 
@@ -203,8 +203,8 @@
   maps_to:
     - "[sig-apps] CronJob should replace jobs when ReplaceConcurrent"
   given: a CronJob with concurrencyPolicy Replace and a running Job
-  when: its next time has come
-  then: a new Job takes the place of the old one
+  when: the next scheduled time passes
+  then: a new Job replaces the running one
   needs: [fast-time]
   runs_on: [sim, process, remote]
 
@@ -214,7 +214,7 @@
   maps_to:
     - "[sig-apps] CronJob should schedule multiple jobs concurrently"
   given: a CronJob with concurrencyPolicy Allow and a running Job
-  when: its next time has come
-  then: both Jobs exist
+  when: the next scheduled time passes
+  then: a second Job is created, and both Jobs exist
   needs: [fast-time]
   runs_on: [sim, process, remote]

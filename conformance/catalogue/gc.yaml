@@ -4,15 +4,15 @@
   level: must
   source: [UP:API-20]
   given: an owner with a chain of dependents
-  when: it is deleted with the policy Background
-  then: it is gone immediately, its dependents are deleted afterwards, other objects stay
+  when: the owner is deleted with propagationPolicy Background
+  then: the owner is removed immediately, its dependents are deleted afterwards, and other objects are not affected
   runs_on: [sim, process, remote]
 
 - id: gc/delete/background-is-the-default
   level: must
   source: [UP:API-20]
   given: a ReplicaSet with a dependent
-  when: it is deleted without a propagation policy
+  when: the ReplicaSet is deleted without a propagationPolicy
   then: its dependent is deleted too
   runs_on: [sim, process, remote]
 
@@ -20,16 +20,16 @@
   level: must
   source: [UP:API-20]
   given: an owner with a dependent that has blockOwnerDeletion and a finalizer
-  when: it is deleted with the policy Foreground
-  then: it stays, with the finalizer foregroundDeletion, until the dependent is gone
+  when: the owner is deleted with propagationPolicy Foreground
+  then: the owner remains, with the foregroundDeletion finalizer, until the dependent has been removed
   runs_on: [sim, process, remote]
 
 - id: gc/delete/foreground-waits-for-blocking-dependents-only
   level: must
   source: [UP:API-20]
   given: an owner with a dependent that has a finalizer but no blockOwnerDeletion
-  when: it is deleted with the policy Foreground
-  then: it is gone without waiting, and the dependent is being deleted
+  when: the owner is deleted with propagationPolicy Foreground
+  then: the owner is removed without waiting, and the dependent is marked for deletion
   runs_on: [sim, process, remote]
 
 - id: gc/delete/a-circle-of-owners-goes-as-a-whole
@@ -38,7 +38,7 @@
   maps_to:
     - "[sig-api-machinery] Garbage collector should not be blocked by dependency circle"
   given: three objects that own each other in a cycle, with blockOwnerDeletion
-  when: one is deleted with the policy Foreground
+  when: one of them is deleted with propagationPolicy Foreground
   then: all three are deleted
   runs_on: [sim, process, remote]
 
@@ -46,16 +46,16 @@
   level: must
   source: [UP:API-20]
   given: an owner with a dependent
-  when: it is deleted with the policy Orphan
-  then: the dependent stays, without the owner reference
+  when: the owner is deleted with propagationPolicy Orphan
+  then: the dependent remains, without the owner reference
   runs_on: [sim, process, remote]
 
 - id: gc/delete/a-dependent-may-orphan-its-own
   level: should
   source: [UP:API-20]
-  given: a chain of three objects, the middle one with the finalizer orphan
-  when: the first one is deleted with the policy Background
-  then: the middle one is deleted too; its dependent stays, without the owner reference
+  given: an ownership chain of three objects, in which the middle one has the orphan finalizer
+  when: the first object is deleted with propagationPolicy Background
+  then: the middle object is deleted too, and its dependent remains, without the owner reference
   runs_on: [sim, process, remote]
 
 - id: gc/owner/another-living-owner-keeps-the-dependent
@@ -64,31 +64,31 @@
   maps_to:
     - "[sig-api-machinery] Garbage collector should not delete dependents that have both valid owner and owner that's waiting for dependents to be deleted [Serial]"
   given: a dependent with two owners
-  when: they are deleted one after the other
-  then: the first deletion only removes its owner reference, the second deletes the dependent
+  when: the owners are deleted one after the other
+  then: the first deletion only removes that owner's reference, and the second deletes the dependent
   runs_on: [sim, process, remote]
 
 - id: gc/owner/another-uid-is-another-owner
   level: must
   source: [UP:API-21]
-  given: a dependent whose owner reference has the wrong uid
+  given: a dependent whose owner reference has the wrong UID
   when: the garbage collector processes it
-  then: the owner counts as missing, and the dependent is deleted
+  then: the owner is treated as absent, and the dependent is deleted
   runs_on: [sim, process, remote]
 
 - id: gc/owner/counts-in-its-own-namespace-only
   level: must
   source: [UP:API-21]
   given: a dependent whose owner is in another namespace
-  when: the garbage collector processes it
-  then: the owner counts as missing, and the dependent is deleted
+  when: the garbage collector processes the dependent
+  then: the owner is treated as absent, and the dependent is deleted
   runs_on: [sim, process, remote]
 
 - id: gc/owner/may-go-while-the-collector-is-away
   level: must
   source: [API-GC-ABSENT-OWNER]
   given: an owner with a dependent
-  when: the owner is deleted while no controller is running, and the controllers restart
+  when: the owner is deleted while the controller manager is down, and the controller manager restarts
   then: the dependent is deleted too
   needs: [alone, faults]
   runs_on: [sim, process]
@@ -97,7 +97,7 @@
   level: must
   source: [API-GC-ABSENT-OWNER, KC-RELIST]
   given: an owner with a dependent
-  when: "the owner is deleted while the controllers are paused, and their watches have expired when they resume"
+  when: the owner is deleted while the controller manager is paused for so long that its watches expire
   then: the dependent is deleted too
   needs: [store, alone, faults]
   runs_on: [sim, process]
@@ -106,17 +106,17 @@
   level: must
   source: [UP:API-21, KC-RELIST]
   given: an owner with a dependent
-  when: the owner is deleted and recreated with the same name while the controllers are paused, and their watches have expired when they resume
-  then: the dependent is deleted, the new object stays
+  when: the owner is deleted and recreated with the same name while the controller manager is paused for so long that its watches expire
+  then: the dependent is deleted, and the recreated owner remains
   needs: [store, alone, faults]
   runs_on: [sim, process]
 
 - id: gc/custom/owners-take-their-dependents
   level: must
   source: ["UP:CRD-OWNERS"]
-  given: objects that an object of a custom kind owns
-  when: their owner is deleted
-  then: they go with it
+  given: a ConfigMap and a custom resource that are both owned by another custom resource
+  when: the owner is deleted
+  then: both dependents are garbage-collected
   runs_on: [sim, process, remote]
 
 - id: gc/owner/may-be-in-an-aggregated-api
@@ -124,7 +124,7 @@
   source: [UP:API-20, UP:AGG-03]
   given: two objects whose owners are in an aggregated API
   when: one of the owners is deleted
-  then: only its dependent is deleted
+  then: only that owner's dependent is deleted
   needs: [fast-time, alone]
   runs_on: [sim]
 
@@ -133,7 +133,7 @@
   source: [UP:API-20, UP:AGG-03]
   given: two owners whose dependents are in an aggregated API
   when: one of the owners is deleted
-  then: only its dependent is deleted
+  then: only that owner's dependent is deleted
   needs: [fast-time, alone]
   runs_on: [sim]
 
@@ -141,7 +141,7 @@
   level: should
   source: [UP:API-20, UP:AGG-09]
   given: an aggregated API that has become unavailable
-  when: objects are deleted in the foreground
-  then: those without dependents in this API go at once, and the others when its APIService is deleted
+  when: objects are deleted with propagationPolicy Foreground
+  then: an object without dependents in that API is removed; an object with a dependent there is removed once the APIService is deleted
   needs: [fast-time, alone]
   runs_on: [sim]
