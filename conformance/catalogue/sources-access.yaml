@@ -1,25 +1,25 @@
-# What the ids under `source:` of auth-access.yaml stand for, in our own words, and the page or source file.
+# Summaries of the sources that auth-access.yaml cites, each with its page or source file.
 - id: "ACCESS:PROXY"
-  words: A proxy with a certificate of the authority for proxies names the user in headers, and everybody else who sends them is not believed.
+  words: An authenticating proxy with a certificate from the request header CA passes the user in headers. These headers are ignored from any other client.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/authentication/#authenticating-proxy"
 - id: "ACCESS:ISSUER"
-  words: The API server publishes its issuer URL, and the keys that verify tokens of ServiceAccounts, for these to read.
+  words: The API server publishes its issuer URL and the keys that verify ServiceAccount tokens, and ServiceAccounts may read both.
   page: "https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#service-account-issuer-discovery"
 - id: "ACCESS:OIDC"
-  words: Tokens of a trusted issuer are verified with the keys that it publishes, and must be for this cluster.
+  words: Tokens from a trusted OIDC issuer are verified with its published keys, and must have the configured audience.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/authentication/#openid-connect-tokens"
 - id: "ACCESS:CLAIMS"
-  words: An authentication configuration says by claims or expressions who the bearer of a token is, and which tokens are refused.
+  words: An AuthenticationConfiguration maps claims or CEL expressions to a user, and defines which tokens are rejected.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration"
 - id: "ACCESS:TOKEN-WEBHOOK"
-  words: A webhook can be asked about tokens by TokenReviews. Its answers are remembered for a while.
+  words: The API server can authenticate tokens by sending TokenReviews to a webhook. It caches the responses.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/authentication/#webhook-token-authentication"
 - id: "ACCESS:WEBHOOK"
-  words: A webhook can be asked by SubjectAccessReviews whether a user may do something. Its answers are remembered for a while.
+  words: The API server can authorize requests by sending SubjectAccessReviews to a webhook. It caches the responses.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/webhook/"
 - id: "ACCESS:CONSTRAINED-IMPERSONATION"
-  words: The verbs impersonate:MODE and impersonate-on:MODE:VERB say whom a user may impersonate, and for which requests.
+  words: The verbs impersonate:MODE and impersonate-on:MODE:VERB define whom a user may impersonate, and for which requests.
   page: "https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/endpoints/filters/impersonation/mode.go"
 - id: "UP:SA-10"
-  words: The configuration of the issuer names it and its keys, which verify tokens. ServiceAccounts may read both.
+  words: The OIDC discovery document names the issuer and the keys that verify its tokens. ServiceAccounts may read both.
   page: "https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/#service-account-issuer-discovery"

@@ -1,5 +1,5 @@
-# Functions of the servers that show what the pages of api.yaml, auth.yaml, config-*.yaml, gc.yaml, namespaces.yaml and
-# storage.yaml tell.
+# Server functions that implement the behaviours in api.yaml, auth.yaml, config-*.yaml, gc.yaml, namespaces.yaml and
+# storage.yaml.
 
 - id: "API-TOKEN-ID"
   words: Each ServiceAccount token has a new UUID as its jti claim; since 1.30 without a feature gate.

@@ -1,4 +1,4 @@
-# What the ids under `source:` in api-forms.yaml stand for, in our own words, and the page or source they come from.
+# Summaries of the sources that api-forms.yaml cites, each with its page or source file.
 - id: "UP:FORM-01"
   words: "Objects in a list have neither kind nor apiVersion: in Go's types only the list has them."
   page: "https://github.com/kubernetes/apimachinery/blob/v0.37.2/pkg/runtime/serializer/json/collections.go"

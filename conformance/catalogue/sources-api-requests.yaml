@@ -1,4 +1,4 @@
-# What api-requests.yaml stands on. Pages of k8s.io/apiserver and k8s.io/apimachinery are their sources, with the function.
+# Sources for api-requests.yaml. For k8s.io/apiserver and k8s.io/apimachinery, the page is a source file and a function.
 
 - id: "REQ-01"
   words: Each write records the fields that it changes in its manager's entry in managedFields, starting with the creation.

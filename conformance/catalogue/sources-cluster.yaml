@@ -1,9 +1,9 @@
-# What containers, Services and the control plane as a whole promise, beside the pages in sources.yaml.
+# Sources for containers, Services and the control plane, in addition to those in sources.yaml.
 - id: "CL-01"
   words: A container can have its own restart policy with rules for exit codes; a rule can restart all containers.
   page: "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restart-rules"
 - id: "CL-02"
-  words: A control plane with three store members survives the loss of any one of them.
+  words: A control plane with three etcd members survives the loss of any one of them.
   page: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#multi-node-etcd-cluster"
 - id: "CL-03"
   words: "Responses that are not forwarded from a node have an Audit-Id header: the one of the request, or a new one."
@@ -21,7 +21,7 @@
   words: Pods have the priority of their PriorityClass; two classes are reserved for the system.
   page: "https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#priorityclass; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/apis/scheduling/validation/validation.go (ValidatePriorityClass)"
 - id: "CL-08"
-  words: For a pod that fits on no node, pods with lower priority are removed from a node where that helps.
+  words: If a pod fits on no node, lower-priority pods are preempted on a node where that makes room for it.
   page: "https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#preemption"
 - id: "CL-09"
   words: A pod that is bound to a node gets the node's zone and region labels.

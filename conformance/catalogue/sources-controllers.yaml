@@ -1,4 +1,4 @@
-# What controllers, scheduler and authorizers of kube-controller-manager, kube-scheduler and kube-apiserver decide.
+# Decisions of the controllers, the scheduler and the authorizers.
 - id: "KC-01"
   words: Among equally healthy pods, those on nodes with more pods of the same controller are deleted first.
   page: "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#scaling-down"
@@ -9,7 +9,7 @@
   words: When no zone has a healthy node, the control plane does not evict pods.
   page: "https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction"
 - id: "KC-04"
-  words: Problems in the conditions of a node are also NoSchedule taints.
+  words: Node conditions that report a problem are mirrored as NoSchedule taints.
   page: "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-nodes-by-condition"
 - id: "KC-05"
   words: Pods without their own spread constraints are spread over nodes and zones by Service and controller.

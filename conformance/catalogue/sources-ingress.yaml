@@ -1,30 +1,30 @@
-# What Ingresses do to requests.
+# Request routing by Ingresses and the Gateway API.
 - id: "UP:ING-04"
   words: An Ingress without a class and without the class annotation gets the default class when it is created. If it has both, they must agree.
   page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#default-ingress-class; https://github.com/kubernetes/kubernetes/blob/v1.37.0/plugin/pkg/admission/network/defaultingressclass/admission.go"
 - id: "UP:ING-05"
-  words: Of several default classes the newest counts. The documentation says that the Ingress is refused.
+  words: If there are several default IngressClasses, the newest is used. The documentation says that the Ingress is rejected.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/plugin/pkg/admission/network/defaultingressclass/admission.go"
 - id: "UP:ING-09"
-  words: How paths match, by their type, and which of several matches counts.
+  words: How each pathType matches, and which of several matching paths takes precedence.
   page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#path-types"
 - id: "UP:ING-10"
-  words: How hosts and wildcards match, and what the default backend gets.
+  words: How hosts and wildcards match, and which requests go to the default backend.
   page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#hostname-wildcards"
 - id: "UP:ING-11"
-  words: TLS ends at the Ingress, with the certificate of the Secret for the name that the client asks for.
+  words: TLS terminates at the Ingress, with the certificate from the Secret for the host name that the client requests.
   page: "https://kubernetes.io/docs/concepts/services-networking/ingress/#tls"
 - id: "UP:INGRESS"
   words: What an Ingress controller does with the fields of an Ingress.
   page: "https://kubernetes.io/docs/concepts/services-networking/ingress/"
 - id: "UP:INGRESS-CONFORMANCE"
-  words: What the scenarios of SIG Network expect of every Ingress controller.
+  words: The behavior that the SIG Network conformance scenarios expect of every Ingress controller.
   page: "https://github.com/kubernetes-sigs/ingress-controller-conformance/tree/master/features"
 - id: "RFC-9113-COOKIES"
-  words: The cookie headers of an HTTP/2 request become one before it is passed on in HTTP/1.1.
+  words: The cookie headers of an HTTP/2 request are concatenated before it is forwarded over HTTP/1.1.
   page: "https://www.rfc-editor.org/rfc/rfc9113#section-8.2.3"
 - id: "RM-1.2-12"
-  words: An Ingress controller gives HTTP and HTTPS access from outside, by the rules of Ingresses.
+  words: An Ingress controller provides external HTTP and HTTPS access according to Ingress rules.
   page: "roadmap 1.2"
 - id: "RM-2.3-09"
   words: An Ingress controller balances requests over the pods of a Service.
@@ -39,7 +39,7 @@
   words: The addresses and listeners of a Gateway, the routes that they allow, and their conditions.
   page: "https://github.com/kubernetes-sigs/gateway-api/blob/v1.6.3/apis/v1/gateway_types.go"
 - id: "UP:GATEWAY-API-HTTPROUTE"
-  words: How an HTTPRoute attaches to listeners, matches requests, changes them and divides them among backends.
+  words: How an HTTPRoute attaches to listeners, matches and modifies requests, and splits them among backends.
   page: "https://github.com/kubernetes-sigs/gateway-api/blob/v1.6.3/apis/v1/httproute_types.go"
 - id: "UP:GATEWAY-API-GRANT"
   words: A reference into another namespace needs a ReferenceGrant there.

@@ -1,30 +1,30 @@
-# What NetworkPolicies do to connections.
+# NetworkPolicies and dual-stack networking.
 - id: "UP:NETWORK-POLICIES"
   words: Which connections policies allow.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/"
 - id: "UP:DUAL-STACK-NODES"
-  words: Nodes get a pod subnet of each range of the cluster, and have an address of each family.
+  words: Each node gets a pod CIDR from each cluster CIDR, and has an address of each IP family.
   page: "https://kubernetes.io/docs/concepts/services-networking/dual-stack/"
 - id: "UP:DUAL-STACK-PODS"
-  words: Pods have an address of each family, in the order of their node.
+  words: Pods have an address of each IP family, in the same order as their node.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go#sortPodIPs"
 - id: "UP:DUAL-STACK-ENDPOINTS"
-  words: Each family of a Service has its EndpointSlices. Endpoints have the first family.
+  words: A Service has EndpointSlices for each of its IP families. Endpoints contain only the primary family.
   page: "https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/endpointslice/utils.go#getAddressTypesForService"
 - id: "UP:DUAL-STACK-DNS"
-  words: Addresses of IPv6 have AAAA and PTR records.
+  words: IPv6 addresses have AAAA and PTR records.
   page: "https://github.com/kubernetes/dns/blob/master/docs/specification.md"
 - id: "UP:DUAL-STACK-PROXY"
-  words: A node has rules for each family, which lead to endpoints of the same family.
+  words: A node has proxy rules for each IP family, which route to endpoints of that family.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/proxy/serviceport.go#newBaseServiceInfo"
 - id: "UP:NP-03"
-  words: Pods that no policy selects are open; the others allow what their policies list.
+  words: Pods that no NetworkPolicy selects are not isolated. Selected pods allow only the traffic that their policies list.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation"
 - id: "UP:NP-04"
-  words: Policies add up. An empty list of rules allows nothing, an empty rule everything.
+  words: NetworkPolicies are additive. An empty list of rules allows nothing, and an empty rule allows everything.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#default-policies"
 - id: "UP:NP-05"
-  words: Which pods a peer is, by podSelector, namespaceSelector or both.
+  words: A peer selects pods by podSelector, namespaceSelector or both.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors"
 - id: "UP:NP-06"
   words: Ports by number, name, range and protocol.
@@ -33,13 +33,13 @@
   words: Both the source's egress and the target's ingress must allow a connection.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation"
 - id: "UP:NP-09"
-  words: Labels of pods and namespaces decide, as they are now.
+  words: NetworkPolicies apply to the current labels of pods and namespaces.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors"
 - id: "UP:NP-10"
-  words: A pod and its own node are not kept apart.
+  words: Traffic between a pod and its own node is always allowed.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/"
 - id: "UP:NP-08"
-  words: Replies to allowed connections pass.
+  words: Reply traffic of an allowed connection is allowed.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation"
 - id: "UP:NP-12"
   words: Once a policy is in force, new pods are isolated before they start.

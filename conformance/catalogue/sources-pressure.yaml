@@ -1,22 +1,22 @@
-# What kubelets do when their node runs out of memory or disk.
+# Node-pressure eviction.
 - id: "RM-2.10-02"
-  words: "Kubelets evict pods when their node is short of memory, disk or process ids, by soft and hard thresholds."
+  words: The kubelet evicts pods when its node is low on memory, disk space or PIDs, according to soft and hard thresholds.
   page: "roadmap 2.10"
 - id: "RM-4-04"
-  words: "A deleted file takes room as long as a process has it open, and the node's disk pressure shows that."
+  words: A deleted file uses disk space as long as a process has it open, and counts toward the node's disk pressure.
   page: "roadmap 4"
 - id: "UP:PRESSURE-SYNC"
-  words: "The kubelet compares what is left with its thresholds, reports conditions, and evicts one pod at a time."
+  words: The kubelet compares available resources with its eviction thresholds, reports conditions, and evicts one pod at a time.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/eviction/eviction_manager.go#synchronize"
 - id: "UP:PRESSURE-ADMIT"
-  words: "A node under pressure refuses pods; one that only lacks memory takes those that have asked for some."
+  words: A node under pressure rejects new pods. Under memory pressure alone, it still admits pods that have requests.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/eviction/eviction_manager.go#Admit"
 - id: "UP:PRESSURE-RANK"
-  words: "Pods that use more than they have asked for go first, then those of low priority, then the largest."
+  words: Pods are ranked for eviction by whether they exceed their requests, then by priority, and then by usage.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/eviction/helpers.go#rankMemoryPressure"
 - id: "UP:PRESSURE-RECLAIM"
-  words: "When the disk is full, containers that have ended and images without containers go before pods do."
+  words: Under disk pressure, the kubelet removes terminated containers and unused images before it evicts pods.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/eviction/helpers.go#buildSignalToNodeReclaimFuncs"
 - id: "RM-2.1-11"
-  words: "Each container has namespaces and a control group of its own, whose limits for memory and CPU hold."
+  words: Each container has its own namespaces and its own cgroup, which enforces its memory and CPU limits.
   page: "roadmap 2.1"

@@ -7,10 +7,10 @@
   words: Labels of a namespace name a level and a version for each of the modes enforce, audit and warn.
   page: "https://kubernetes.io/docs/concepts/security/pod-security-admission/#pod-security-admission-labels-for-namespaces"
 - id: "PSS:TEMPLATES"
-  words: Workloads are only warned of; the pods that they lead to are refused.
+  words: Workloads that violate a standard only cause a warning, but their pods are rejected.
   page: "https://kubernetes.io/docs/concepts/security/pod-security-admission/#workload-resources-and-pod-templates"
 - id: "PSS:UPDATES"
-  words: An update of a pod is judged if it changes an image or brings a container.
+  words: A pod update is evaluated if it changes an image or adds a container.
   page: "https://github.com/kubernetes/pod-security-admission/blob/v0.37.3/admission/admission.go (isSignificantPodUpdate)"
 - id: "RM-8-01"
   words: "Pod Security Standards, security contexts, RBAC and the audit log."

@@ -1,4 +1,4 @@
-# What behaviours of the store rest on beside the pages in sources.yaml: mostly etcd's own source.
+# Sources for the store's behaviours in addition to those in sources.yaml, mostly etcd's source code.
 - id: "UP:ETCD-ADVISORY"
   words: Compaction requires the root role; listing leases requires read permission for their keys (CVE-2026-33413).
   page: "https://github.com/etcd-io/etcd/security/advisories/GHSA-q8m4-xhhv-38mg"

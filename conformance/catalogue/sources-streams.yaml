@@ -1,4 +1,4 @@
-# What the ids under `source:` of api-streams.yaml stand for, in our own words, and the page or source file.
+# Summaries of the sources that api-streams.yaml cites, each with its page or source file.
 - id: "STREAMS:01"
   words: A watch over a WebSocket sends one event per message, with the same time limit as over HTTP.
   page: "apiserver, pkg/endpoints/handlers/watch.go, HandleWS"

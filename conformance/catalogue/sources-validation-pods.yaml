@@ -1,4 +1,4 @@
-# The rules of pods: functions of the API server.
+# The API server functions that validate pods.
 - id: "UP:POD-RULE-01"
   words: "Validation of tolerations: operators, values and seconds."
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go#ValidateTolerations"

@@ -1,4 +1,4 @@
-# Rules of all kinds but pods: functions of the API server.
+# The API server functions that validate all kinds other than pods.
 - id: "UP:RULE-META"
   words: Validation of labels, annotations, owner references and finalizers.
   page: "https://github.com/kubernetes/apimachinery/blob/master/pkg/api/validation/objectmeta.go#ValidateObjectMetaAccessor"
@@ -105,7 +105,7 @@
   words: A ServiceAccount without a namespace is in the namespace of the binding.
   page: "https://github.com/kubernetes/kubernetes/blob/master/plugin/pkg/auth/authorizer/rbac/rbac.go#appliesToUser"
 - id: "UP:WARN-SERVICE"
-  words: Warnings about fields of a Service without effect or with a limited future.
+  words: Warnings about Service fields that have no effect or are deprecated.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/api/service/warnings.go#GetWarningsForService"
 - id: "UP:WARN-VOLUME"
   words: Warnings about deprecated fields of volumes, claims and storage classes.

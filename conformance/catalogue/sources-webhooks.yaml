@@ -1,66 +1,66 @@
-# Admission webhooks, and webhooks that convert custom objects.
+# Admission webhooks and conversion webhooks.
 - id: "UP:WEBHOOK-REVIEW"
-  words: "What an AdmissionReview tells a webhook, and which answers count."
+  words: The content of an AdmissionReview, and which responses are valid.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/request/admissionreview.go"
 - id: "UP:WEBHOOK-VALIDATING"
-  words: "Validating webhooks are asked all at once, and one refusal is enough."
+  words: Validating webhooks are called in parallel, and one denial rejects the request.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/validating/dispatcher.go#Dispatch"
 - id: "UP:WEBHOOK-MUTATING"
-  words: "Mutating webhooks are asked in turn, and again where a later one changed the object."
+  words: Mutating webhooks are called in sequence, and can be reinvoked if a later one changes the object.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go#Dispatch"
 - id: "UP:WEBHOOK-MATCH"
-  words: "Which requests a webhook is asked about: rules, selectors, equivalent resources and conditions."
+  words: Rules, selectors, matchPolicy and matchConditions determine which requests are sent to a webhook.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/generic/webhook.go#ShouldCallHook"
 - id: "UP:WEBHOOK-REFUSAL"
-  words: "What a client receives of a refusal."
+  words: The error that a client receives when a webhook denies its request.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/errors/statuserror.go#ToStatusErr"
 - id: "UP:WEBHOOK-CLIENT"
-  words: "How the server finds a webhook, and whom it trusts."
+  words: How the API server locates a webhook and verifies its certificate.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiserver/pkg/util/webhook/client.go#HookClient"
 - id: "UP:WEBHOOK-VALIDATION"
-  words: "What a webhook configuration must be."
+  words: Validation of webhook configurations.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/apis/admissionregistration/validation/validation.go#validateMatchConditions"
 - id: "UP:CONVERSION-WEBHOOK"
-  words: "How a webhook converts custom objects between versions, and which answers count."
+  words: How a webhook converts custom resources between versions, and which responses are valid.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go#Convert"
 - id: "UP:WEBHOOK-PATH"
-  words: "The paths of a client's requests are joined and cleaned."
+  words: The client joins and normalizes the paths of its requests.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/staging/src/k8s.io/client-go/rest/request.go#NewRequest"
 - id: "UP:WH-01"
-  words: "Webhooks have defaults, at most 30 seconds, and must state their side effects."
+  words: Webhooks have defaults and a timeout of at most 30 seconds, and must declare sideEffects.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-02"
-  words: "An AdmissionReview describes the request, and the answer must repeat its uid."
+  words: An AdmissionReview describes the request, and the response must contain the same uid.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-03"
-  words: "A refusal has the code and the message that the webhook gives."
+  words: A denied request returns the status code and message from the webhook.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-04"
-  words: "Mutating webhooks are asked in turn, and each sees the changes before it."
+  words: Mutating webhooks are called in sequence, and each sees the earlier mutations.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-05"
-  words: "A webhook with reinvocationPolicy IfNeeded is asked again after later changes."
+  words: A webhook with reinvocationPolicy IfNeeded is called again after later mutations.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-06"
-  words: "One refusal of a validating webhook is enough."
+  words: A denial by any validating webhook rejects the request.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-07"
-  words: "failurePolicy decides about a webhook that fails or takes too long."
+  words: failurePolicy determines what happens when a webhook fails or times out.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-08"
   words: "Rules select requests by operation, group, version, resource and scope."
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-09"
-  words: "Selectors narrow a webhook to namespaces and objects with some labels."
+  words: namespaceSelector and objectSelector restrict a webhook to namespaces and objects with matching labels.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-10"
-  words: "matchConditions in CEL narrow it further."
+  words: CEL expressions in matchConditions further restrict the requests that a webhook receives.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-11"
-  words: "Webhooks are not asked about their own configurations."
+  words: Webhooks are not called for requests on webhook configurations.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-12"
-  words: "With matchPolicy Equivalent, a webhook is also asked about other versions of its resources."
+  words: With matchPolicy Equivalent, a webhook is also called for other versions of its resources.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-13"
   words: "A webhook has a URL or a Service, and its certificate is verified."
@@ -69,14 +69,14 @@
   words: "The warnings of a webhook reach the client."
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-15"
-  words: "Webhooks are told of dry runs, and have no side effects then."
+  words: The AdmissionReview indicates a dry run, during which the webhook must have no side effects.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-16"
-  words: "A change of a configuration takes effect within moments."
+  words: A change to a webhook configuration takes effect shortly afterwards.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:WH-20"
-  words: "Objects are changed first, then validated, and then judged by validating webhooks."
+  words: Objects are first mutated, then validated by the API server, and then checked by validating webhooks.
   page: "https://github.com/kubernetes/apiserver/tree/v0.37.0/pkg/admission/plugin/webhook"
 - id: "UP:APPLY-VERSIONS"
-  words: The fields of each manager are compared and pruned in the version that it wrote in.
+  words: The fields of each manager are compared and pruned in the API version that the manager used.
   page: "https://github.com/kubernetes-sigs/structured-merge-diff/blob/v4.6.0/merge/update.go (update, prune)"

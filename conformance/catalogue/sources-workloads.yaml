@@ -1,4 +1,4 @@
-# What kubelet, scheduler and controllers do by their source, for pods, nodes, Services and workloads.
+# Source code of the kubelet, the scheduler and the controllers for pods, nodes, Services and workloads.
 - id: "UP:SIDECAR-END"
   words: Sidecars stop after the other containers, in reverse order, within the grace period of the pod.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kuberuntime/kuberuntime_termination_order.go#newTerminationOrdering"
@@ -21,10 +21,10 @@
   words: A named target port must have the same protocol, and belong to a container or, since 1.33, to a sidecar.
   page: "https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/endpointslice/utils.go#FindPort"
 - id: "UP:POD-SUM"
-  words: A pod needs the sum of its containers and sidecars, or more if an init container does.
+  words: The effective request of a pod is the sum of its containers and sidecars, or more if an init container needs more.
   page: "https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/component-helpers/resource/helpers.go#PodRequests"
 - id: "UP:POD-WHOLE"
-  words: Requests for the whole pod replace the sum of its containers.
+  words: Pod-level requests replace the sum of the container requests.
   page: "https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#pod-level-resource-specification; https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/component-helpers/resource/helpers.go#PodRequests; https://github.com/kubernetes/kubernetes/blob/master/pkg/quota/v1/evaluator/core/pods.go (Constraints, PodUsageFunc)"
 - id: "UP:SCH-PORTS"
   words: Host ports of containers and, since 1.33, of sidecars count for a node.
@@ -48,7 +48,7 @@
   words: A pod is initialized when its init containers have finished.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/status/generate.go#GeneratePodInitializedCondition"
 - id: "UP:KUBELET-RESTORES"
-  words: A status that others have changed is written again within ten seconds.
+  words: The kubelet restores a pod status that another client has changed within ten seconds.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/status/status_manager.go#needsReconcile"
 - id: "UP:KUBELET-TERMINAL"
   words: A final phase is only reported when all containers have stopped.
@@ -138,7 +138,7 @@
   words: A token is replaced before it expires.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/token/token_manager.go#requiresRefresh"
 - id: "UP:KUBELET-FILES"
-  words: Each file in the folder for static pods is a pod.
+  words: Each file in the static pod directory defines a pod.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/config/file.go#extractFromFile"
 - id: "UP:KUBELET-LOGS"
   words: Logs since a time, the last lines, or a limited number of bytes; optionally with timestamps.
@@ -351,10 +351,10 @@
   words: Which endpoints serve the clients on a node.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/proxy/topology.go#CategorizeEndpoints"
 - id: "UP:PROXY-SYNC"
-  words: Addresses and ports of Services lead to their endpoints, or connections are refused.
+  words: Service addresses and ports route to their endpoints; without endpoints, connections are refused.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/proxy/iptables/proxier.go#syncProxyRules"
 - id: "UP:PROXY-LOCAL"
-  words: Pods and programs on a node reach all endpoints through external addresses and node ports, whatever the external policy.
+  words: Pods and processes on a node reach all endpoints through external addresses and node ports, regardless of externalTrafficPolicy.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/proxy/iptables/proxier.go#syncProxyRules"
 - id: "UP:NODE-TAINTS"
   words: Conditions of a node, and cordoning, result in taints.
@@ -384,7 +384,7 @@
   words: A pod that fits on no node reports the reason.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/schedule_one.go#handleSchedulingFailure"
 - id: "UP:SCH-MESSAGE"
-  words: "The nodes are counted by reason."
+  words: The message about an unschedulable pod counts the nodes by reason.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/types.go#Error"
 - id: "UP:SCH-OURS"
   words: A scheduler handles the pods with its schedulerName.

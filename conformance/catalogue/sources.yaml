@@ -1,15 +1,15 @@
-# What the ids under `source:` stand for, in our own words, and the page or field they come from.
+# Summaries of the sources cited under `source:`, each with the page or field that it comes from.
 - id: "RM-1.1-03"
   words: The API server validates objects and sets defaults; invalid objects are rejected with their fields, and not stored.
   page: "roadmap 1.1"
 - id: "RM-1.1-06"
-  words: "The components get data and status from the API server at their start: a list, then a watch from its resourceVersion."
+  words: At startup, components list objects from the API server, and then watch from the list's resourceVersion.
   page: "roadmap 1.1"
 - id: "RM-1.1-07"
   words: A watch is one long response that delivers changes as they happen.
   page: "roadmap 1.1"
 - id: "RM-1.1-08"
-  words: The same stream as Server-Sent Events; Kubernetes itself only has newline-delimited JSON.
+  words: A watch can be streamed as Server-Sent Events; Kubernetes itself only streams newline-delimited JSON.
   page: "roadmap 1.1"
 - id: "RM-1.2-03"
   words: A node that stops reporting becomes Unknown, gets a taint, and its pods are evicted.
@@ -45,7 +45,7 @@
   words: Volumes are Available, Bound or Released, depending on their claims; Retain keeps the data.
   page: "roadmap 1.2"
 - id: "RM-1.3-01"
-  words: The scheduler only handles pods without a node that have its name.
+  words: The scheduler only handles unassigned pods that have its schedulerName.
   page: "roadmap 1.3"
 - id: "RM-1.3-02"
   words: Taints keep pods without a toleration away.
@@ -78,7 +78,7 @@
   words: Several schedulers work in parallel, distinguished by name.
   page: "roadmap 1.3"
 - id: "RM-1.4-02"
-  words: "The store speaks the etcd v3 API."
+  words: The store implements the etcd v3 API.
   page: "roadmap 1.4"
 - id: "RM-1.4-04"
   words: A linearizable read returns the latest state, whichever member it is sent to.
@@ -105,7 +105,7 @@
   words: DNS resolves the names of Services, and follows their changes.
   page: "roadmap 1.4"
 - id: "RM-1.6-01"
-  words: A node runs the static pods in its manifest folder and follows its files, without an API server.
+  words: A node runs the static pods in its manifest directory and tracks changes to the files, without an API server.
   page: "roadmap 1.6"
 - id: "RM-1.6-02"
   words: Each static pod has a mirror pod in the API, which only reflects it.
@@ -141,7 +141,7 @@
   words: "A failed pod is replaced by its controller."
   page: "roadmap 2.2"
 - id: "RM-2.3-02"
-  words: A Service's ports lead to the pods' ports, by number or name.
+  words: A Service's ports map to the pods' ports, by number or name.
   page: "roadmap 2.3"
 - id: "RM-2.3-03"
   words: "NodePort: the same port on every node, from the documented range."
@@ -168,7 +168,7 @@
   words: Storage classes provision volumes for claims without one.
   page: "roadmap 2.7"
 - id: "RM-2.7-04"
-  words: "A volume has files, or is a raw block device."
+  words: A volume is either a filesystem or a raw block device.
   page: "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#raw-block-volume-support"
 - id: "RM-2.7-05"
   words: Projected volumes; changes are applied to all files atomically.
@@ -180,7 +180,7 @@
   words: Claims with the storage class of a missing cloud provider stay Pending, with an event.
   page: "roadmap 2.7"
 - id: "RM-2.8-01"
-  words: ConfigMaps can be immutable; they configure a program without a new image.
+  words: ConfigMaps can be immutable, and configure an application without a new image.
   page: "roadmap 2.8"
 - id: "RM-2.8-02"
   words: "Secrets: encoded data, write-only stringData, and validated types."
@@ -204,10 +204,10 @@
   words: Filters run in the documented order, taints first, and the explanation shows it.
   page: "roadmap 2.9"
 - id: "RM-3.3-02"
-  words: "Pods that are missing or rejected because of a quota: its status shows it; a higher limit or fewer objects fix it."
+  words: When a quota rejects pods, its status shows the usage. Raising the limit or deleting objects fixes the problem.
   page: "roadmap 3.3"
 - id: "RM-3.3-03"
-  words: "Pods that wait for a claim: the claim has the reason; a new claim or volume fixes it."
+  words: When pods wait for a claim, the claim reports the reason. A new claim or volume fixes the problem.
   page: "roadmap 3.3"
 - id: "RM-3.4-01"
   words: The listed kinds, each with every verb.
@@ -234,7 +234,7 @@
   words: One Service represents many pods.
   page: "roadmap, network"
 - id: "RM-N-03"
-  words: "Every node has rules that lead from a Service's address to its pods."
+  words: Every node has rules that route a Service's address to its pods.
   page: "roadmap, network"
 - id: "UP:API-01"
   words: The response to a create.
@@ -297,7 +297,7 @@
   words: Dependents are deleted after or before their owner, or orphaned, depending on the policy.
   page: "https://kubernetes.io/docs/concepts/architecture/garbage-collection/; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/controller/garbagecollector/garbagecollector.go (attemptToDeleteItem)"
 - id: "UP:API-21"
-  words: "Which owners count: existing ones, with the same uid, in the same namespace."
+  words: An owner reference is valid only if the owner exists, has the same UID and is in the same namespace.
   page: "https://kubernetes.io/docs/concepts/overview/working-with-objects/owners-dependents/; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/controller/garbagecollector/garbagecollector.go (classifyReferences)"
 - id: "UP:API-22"
   words: "Server-side apply: managers own fields, and conflicts between them."
@@ -432,7 +432,7 @@
   words: With authentication enabled, each request belongs to a user and is limited to the permissions of the user's roles.
   page: "https://etcd.io/docs/v3.5/op-guide/authentication/rbac/"
 - id: "UP:ETCD-BUGS"
-  words: "Bugs that etcd's changelogs describe: other servers of the API must not have them either."
+  words: Bugs described in etcd's changelogs, which other implementations of the API must not have either.
   page: "https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.4.md"
 - id: "UP:ETCD-COMPACT"
   words: Compaction removes the revisions before the given one; later reads of them fail with a fixed error.
@@ -462,7 +462,7 @@
   words: Members are added, promoted from learners, and removed one at a time, as long as there is a quorum.
   page: "https://etcd.io/docs/v3.5/op-guide/runtime-configuration/"
 - id: "UP:ETCD-STREAM"
-  words: A range can be read in parts, all at one revision.
+  words: A range can be streamed in chunks, all at one revision.
   page: "https://github.com/etcd-io/etcd/blob/main/api/etcdserverpb/rpc.proto"
 - id: "UP:ETCD-TXN"
   words: A transaction first compares, then executes all operations of one branch at one revision.
@@ -612,7 +612,7 @@
   words: Environment variables can refer to earlier ones.
   page: "https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/"
 - id: "UP:POD-25"
-  words: Programs can read fields and resources of their pod.
+  words: Containers can read the fields and resources of their pod through the downward API.
   page: "https://kubernetes.io/docs/concepts/workloads/pods/downward-api/"
 - id: "UP:POD-26"
   words: The termination message of a container is in its status.
@@ -726,7 +726,7 @@
   words: A binding to a missing role grants nothing until the role exists.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/registry/rbac/validation/rule.go (GetRoleReferenceRules)"
 - id: "UP:RBAC-16"
-  words: Permissions for paths that are not resources.
+  words: Permissions for non-resource URLs.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/apis/rbac/v1/evaluation_helpers.go (NonResourceURLMatches)"
 - id: "UP:RQ-01"
   words: A quota can limit compute resources, and the number of objects of any kind.
@@ -789,7 +789,7 @@
   words: The order in which a ReplicaSet deletes pods when it scales down.
   page: "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#scaling-a-replicaset"
 - id: "UP:RS-09"
-  words: The numbers in a ReplicaSet's status; available means ready for minReadySeconds.
+  words: The counts in a ReplicaSet's status. A pod is available once it has been ready for minReadySeconds.
   page: "apps/v1 ReplicaSetStatus"
 - id: "UP:RS-10"
   words: A ReplicaSet whose pods are rejected reports the reason, in a condition and in events.
@@ -810,7 +810,7 @@
   words: No Secret with a token is created automatically.
   page: "https://kubernetes.io/docs/concepts/configuration/secret/#serviceaccount-token-secrets; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/controller/serviceaccount/tokens_controller.go (TokensController.syncServiceAccount)"
 - id: "UP:SA-05"
-  words: "Tokens on request, and their limits."
+  words: The TokenRequest API and its limits.
   page: "authentication.k8s.io/v1 TokenRequest; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/registry/core/serviceaccount/storage/token.go (TokenREST.Create)"
 - id: "UP:SA-06"
   words: "The claims of a ServiceAccount's token."
@@ -873,10 +873,10 @@
   words: "The defaults of a Service."
   page: "core/v1 ServiceSpec"
 - id: "UP:SVC-02"
-  words: Cluster addresses are unique, come from one range, can be requested, and are released.
+  words: Cluster IPs are unique, come from one range, can be requested, and are released.
   page: "https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/"
 - id: "UP:SVC-03"
-  words: The cluster address of a Service does not change.
+  words: The cluster IP of a Service does not change.
   page: "core/v1 ServiceSpec.clusterIP"
 - id: "UP:SVC-04"
   words: "clusterIP None makes a Service headless."
@@ -897,13 +897,13 @@
   words: default/kubernetes points to the API servers.
   page: "https://kubernetes.io/docs/tasks/access-application-cluster/access-cluster/"
 - id: "UP:SVC-13"
-  words: A Service's address and port lead to the target port of a ready endpoint.
+  words: A Service's address and port route to the target port of a ready endpoint.
   page: "https://kubernetes.io/docs/concepts/services-networking/service/"
 - id: "UP:SVC-14"
   words: Without ready endpoints, connections are refused immediately.
   page: "https://kubernetes.io/docs/reference/networking/virtual-ips/"
 - id: "UP:SVC-15"
-  words: "Node ports answer on every node."
+  words: Node ports accept connections on every node.
   page: "https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport"
 - id: "UP:SVC-16"
   words: internalTrafficPolicy Local only uses endpoints on the client's node.
