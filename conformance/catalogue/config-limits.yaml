@@ -1,4 +1,4 @@
-# LimitRanges: what each container, pod and claim of a namespace may use.
+# LimitRanges, which constrain each container, pod and PersistentVolumeClaim in a namespace.
 
 - id: config/limits/give-containers-what-they-do-not-say
   level: must
@@ -14,8 +14,8 @@
   level: must
   source: [UP:LR-01]
   given: no LimitRange
-  when: one is created with only some of its values
-  then: a missing default limit becomes the maximum, a missing default request the default limit or the minimum
+  when: a LimitRange is created with only some of its values
+  then: default is set to max where it is missing, and a missing defaultRequest is set to default or else to min
   runs_on: [sim, process, remote]
 
 - id: config/limits/refuse-what-is-too-small-or-too-large
@@ -24,40 +24,40 @@
   maps_to:
     - "[sig-scheduling] LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied."
   given: a LimitRange with a minimum and a maximum for containers
-  when: a pod is created whose container is outside of them
-  then: 403 that lists every violation, and nothing is stored
+  when: a pod is created with a container outside that range
+  then: the pod is rejected with 403 and a message that lists every violation, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: config/limits/are-for-init-containers-too
   level: must
   source: [UP:LR-03]
   given: a LimitRange with a minimum and a maximum for containers
-  when: a pod is created whose init container is outside of them
-  then: 403, although its other containers are within the limits
+  when: a pod is created with an init container outside that range
+  then: the pod is rejected with 403, although its other containers are within the range
   runs_on: [sim, process, remote]
 
 - id: config/limits/bound-how-far-a-limit-exceeds-its-request
   level: must
   source: [UP:LR-03, UP:LR-04]
   given: a LimitRange with a maxLimitRequestRatio
-  when: a pod is created whose container exceeds it, or has no request and limit
-  then: 403 that names the ratio
+  when: a pod is created whose container exceeds the ratio, or has no request and no limit
+  then: the pod is rejected with 403 and a message that names the ratio
   runs_on: [sim, process, remote]
 
 - id: config/limits/add-up-the-containers-of-a-pod
   level: must
   source: [UP:LR-05]
   given: a LimitRange with a maximum for pods
-  when: a pod is created whose containers exceed it in total
-  then: 403 that names their sum
+  when: a pod is created whose containers together exceed the maximum
+  then: the pod is rejected with 403 and a message that gives their sum
   runs_on: [sim, process, remote]
 
 - id: config/limits/bound-claims
   level: must
   source: [UP:LR-06]
   given: a LimitRange with a minimum and a maximum for PersistentVolumeClaims
-  when: claims outside of them are created
-  then: "403"
+  when: PersistentVolumeClaims outside that range are created
+  then: they are rejected with 403
   runs_on: [sim, process, remote]
 
 - id: config/limits/of-several-ranges-all-hold
@@ -65,15 +65,15 @@
   source: [UP:LR-08]
   given: two LimitRanges
   when: a pod is created that satisfies only one of them
-  then: "403"
+  then: the pod is rejected with 403
   runs_on: [sim, process, remote]
 
 - id: config/limits/leave-what-exists-alone
   level: must
   source: [UP:LR-09]
   given: an existing pod that violates a new LimitRange
-  when: the pod is changed
-  then: the change succeeds and adds no defaults; a new pod gets them
+  when: the pod is updated
+  then: the update succeeds and adds no defaults; a new pod does get the defaults
   runs_on: [sim, process, remote]
 
 - id: config/limits/a-default-may-contradict-a-request
@@ -81,13 +81,13 @@
   source: [UP:LR-11]
   given: a LimitRange with a default limit
   when: a pod is created whose container has a larger request and no limit
-  then: 422, as if the container had set both
+  then: the pod is rejected with 422, as if the container had set both values itself
   runs_on: [sim, process, remote]
 
 - id: config/limits/must-make-sense
   level: must
   source: [UP:LR-07, UP:LR-05]
   given: no LimitRange
-  when: LimitRanges with contradicting values or with unknown names are created
-  then: 422 that names the field
+  when: LimitRanges with contradictory values or unknown names are created
+  then: each is rejected with 422 and a cause that names the field
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# What ResourceQuotas count while objects come and go.
+# ResourceQuota usage as objects are created and deleted.
 
 - id: config/quota/follows-the-life-of-objects
   level: must
@@ -10,9 +10,9 @@
     - "[sig-api-machinery] ResourceQuota should create a ResourceQuota and capture the life of a secret."
     - "[sig-api-machinery] ResourceQuota should create a ResourceQuota and capture the life of a service."
     - "[sig-api-machinery] ResourceQuota should create a ResourceQuota and ensure its status is promptly calculated."
-  given: "a quota for objects of several kinds"
-  when: "one of each is created and deleted"
-  then: "the usage rises by one, and falls again"
+  given: a ResourceQuota that counts objects of several kinds
+  when: one object of each kind is created and deleted
+  then: status.used increases by one after each create, and decreases after each delete
   runs_on: [sim, process, remote]
 
 - id: config/quota/follows-the-life-of-pods-by-scope
@@ -21,7 +21,7 @@
   maps_to:
     - "[sig-api-machinery] ResourceQuota should verify ResourceQuota with best effort scope."
     - "[sig-api-machinery] ResourceQuota should verify ResourceQuota with terminating scopes."
-  given: "quotas with the scopes BestEffort, NotBestEffort, Terminating and NotTerminating"
-  when: "pods with and without requests and a deadline are created and deleted"
-  then: "each pod counts for the two quotas whose scope it is in, as long as it exists"
+  given: ResourceQuotas with the scopes BestEffort, NotBestEffort, Terminating and NotTerminating
+  when: pods with and without requests and activeDeadlineSeconds are created and deleted
+  then: each pod is counted by exactly the two quotas whose scopes it matches, until it is deleted
   runs_on: [sim, process, remote]

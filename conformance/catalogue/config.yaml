@@ -1,4 +1,4 @@
-# ConfigMaps and Secrets as objects; pods use them elsewhere.
+# ConfigMaps and Secrets as API objects. Their use by pods is in the pods area.
 
 - id: config/configmap/immutable-never-changes
   level: must
@@ -6,8 +6,8 @@
   maps_to:
     - "[sig-storage] ConfigMap should be immutable if `immutable` field is set"
   given: an immutable ConfigMap
-  when: its data, its field immutable and its labels are changed
-  then: changes of data and immutable get 422, labels can change, and it can be deleted
+  when: its data, its immutable field and its labels are changed
+  then: changes to data and immutable are rejected with 422; the labels can be changed, and the ConfigMap can be deleted
   runs_on: [sim, process, remote]
 
 - id: config/configmap/keys-are-checked
@@ -17,7 +17,7 @@
     - "[sig-node] ConfigMap should fail to create ConfigMap with empty key"
   given: keys that are not valid file names, or are in both data and binaryData
   when: ConfigMaps with them are created
-  then: 422 with a cause that names the key
+  then: the API server returns 422 with a cause that names the key
   runs_on: [sim, process, remote]
 
 - id: config/configmap/binary-data-is-base64
@@ -25,7 +25,7 @@
   source: [UP:CM-11]
   given: binary data
   when: it is stored in binaryData
-  then: it is returned unchanged; invalid base64 gets 400
+  then: the data is returned unchanged, and invalid base64 is rejected with 400
   runs_on: [sim, process, remote]
 
 - id: config/configmap/holds-a-mebibyte-at-most
@@ -33,7 +33,7 @@
   source: [UP:CM-01]
   given: more than 1 MiB of data
   when: a ConfigMap with it is created
-  then: "422, and nothing is stored"
+  then: the API server returns 422, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: config/secret/string-data-is-merged-and-never-read
@@ -49,7 +49,7 @@
   source: [UP:SEC-02, RM-2.8-02]
   given: data that is not valid base64
   when: a Secret with it is created
-  then: "400, and nothing is stored"
+  then: the API server returns 400, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: config/secret/type-is-opaque-by-default-and-never-changes
@@ -57,7 +57,7 @@
   source: [UP:SEC-01, UP:SEC-10]
   given: a Secret without a type
   when: it is created, and its type is changed
-  then: its type is Opaque; the change gets 422; Secrets can be selected by type
+  then: the type defaults to Opaque, the change is rejected with 422, and Secrets can be selected by type
   runs_on: [sim, process, remote]
 
 - id: config/secret/types-have-keys-they-must-have
@@ -65,7 +65,7 @@
   source: [UP:SEC-03, RM-2.8-02]
   given: Secrets of the built-in types
   when: they are created with and without their required keys
-  then: a missing key gets 422 with a cause for it; otherwise they are accepted
+  then: a Secret that lacks a required key is rejected with 422 and a cause for that key; the others are accepted
   runs_on: [sim, process, remote]
 
 - id: config/secret/immutable-never-changes
@@ -74,8 +74,8 @@
   maps_to:
     - "[sig-storage] Secrets should be immutable if `immutable` field is set"
   given: an immutable Secret
-  when: its data, its field immutable and its labels are changed
-  then: changes of data and immutable get 422, labels can change, and it can be deleted
+  when: its data, its immutable field and its labels are changed
+  then: changes to data and immutable are rejected with 422; the labels can be changed, and the Secret can be deleted
   runs_on: [sim, process, remote]
 
 - id: config/secret/keys-are-checked
@@ -85,14 +85,14 @@
     - "[sig-node] Secrets should fail to create secret due to empty secret key"
   given: keys that are not valid file names
   when: Secrets with them are created
-  then: 422 with a cause that names the key
+  then: the API server returns 422 with a cause that names the key
   runs_on: [sim, process, remote]
 
 - id: config/secret/values-stay-where-they-are
   level: must
   source: [UP:SEC-11]
   given: a Secret
-  when: it is changed, and a pod refers to an entry that it lacks
-  then: no value of the Secret is in its managedFields or in an event
+  when: the Secret is patched, and a pod refers to a key that it does not have
+  then: no value of the Secret appears in its managedFields or in any Event
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

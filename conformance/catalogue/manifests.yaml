@@ -1,11 +1,11 @@
-# Manifests as people write them.
+# Example manifests, with and without typical mistakes.
 
 - id: manifests/roadmap/mistakes-are-named-and-nothing-is-stored
   level: must
   source: [RM-5-02, RM-1.1-03]
-  given: the example manifests of the roadmap as printed there, with tabs, wrong indentation and misspelt fields
-  when: they are sent
-  then: each mistake is rejected with its line or field, and nothing is stored; manifests without a mistake are accepted
+  given: the roadmap's example manifests as printed, with tabs, wrong indentation and misspelled fields
+  when: they are created with fieldValidation=Strict
+  then: each invalid manifest is rejected with the line or field of its mistake, and is not stored; valid manifests are accepted
   profile: roadmap  # kube-apiserver names no column
   needs: [alone]
   runs_on: [sim, process]
@@ -13,17 +13,17 @@
 - id: manifests/roadmap/mended-they-work
   level: must
   source: [RM-5-02, RM-5-01, RM-1.2-22]
-  given: the same manifests with the mistakes corrected
+  given: the roadmap's example manifests with their mistakes corrected
   when: they are created
-  then: pods run, claims are bound, Deployments are available
+  then: the pods run, the PersistentVolumeClaims are bound, and the Deployments are available
   needs: [alone, nodes>=1, simulated-runtime]
   runs_on: [sim, process]
 
 - id: manifests/roadmap/pod-security-policies-name-their-successor
   level: must
   source: [RM-8-02]
-  given: a PodSecurityPolicy, which Kubernetes removed in 1.25 (it answers a plain 404)
+  given: a PodSecurityPolicy, an API that was removed in Kubernetes 1.25 (Kubernetes itself returns a plain 404)
   when: it is created
-  then: 404, with a message that names the labels of Pod Security admission
+  then: the API server returns 404 with a message that points to the Pod Security admission labels
   runs_on: [sim, process]
   profile: roadmap

@@ -2,16 +2,16 @@
   level: must
   source: [RM-9-01, UP:METRICS]
   given: an API server
-  when: it refuses a create and a get
-  then: apiserver_request_total counts them by resource, scope, HTTP verb and code, and a histogram has their durations
+  when: it rejects a create and a get
+  then: apiserver_request_total counts both by resource, scope, verb and code, and apiserver_request_duration_seconds records the duration
   runs_on: [sim, process, remote]
 
 - id: monitoring/scheduler/counts-attempts-and-waiting-pods
   level: must
   source: [RM-9-01, UP:METRICS]
-  given: a pod that fits, one that fits no node, and one with a scheduling gate
-  when: the scheduler is scraped
-  then: it has counted its attempts by result, and reports the waiting pods by queue until they are deleted
+  given: a schedulable pod, an unschedulable pod, and a pod with a scheduling gate
+  when: the scheduler's metrics are scraped
+  then: scheduler_schedule_attempts_total counts attempts by result, and scheduler_pending_pods reports pending pods by queue until they are deleted
   needs: [nodes>=1, metrics-ports]
   runs_on: [sim, process]
 
@@ -19,17 +19,17 @@
   level: must
   source: [RM-9-01, UP:METRICS]
   given: a ReplicaSet whose pods cannot be created
-  when: the controller manager is scraped
-  then: it says that it leads, and the queue "replicaset" has counted adds, retries, waits and work
+  when: the controller manager's metrics are scraped
+  then: leader_election_master_status is 1, and the "replicaset" workqueue metrics count adds, retries, queue durations and work durations
   needs: [metrics-ports]
   runs_on: [sim, process]
 
 - id: monitoring/dns/counts-queries-by-type-and-code
   level: must
   source: [RM-9-01, UP:COREDNS-METRICS]
-  given: the cluster's DNS
-  when: it is asked for a name that does not exist
-  then: it counts the query by its type, the answer by its code, and the duration
+  given: the cluster DNS server
+  when: it receives a query for a name that does not exist
+  then: its metrics count the request by type and the response by rcode, and record the duration
   needs: [dns, metrics-ports]
   runs_on: [sim]
 
@@ -37,25 +37,25 @@
   level: must
   source: [RM-9-01, UP:METRICS-ACCESS]
   given: a scheduler and a controller manager that delegate authentication and authorization
-  when: /metrics is read with certificates, tokens and without credentials
-  then: only users who may get the path /metrics get it; /healthz is open to everybody
+  when: /metrics is read with client certificates, with tokens and without credentials
+  then: only users who may get the non-resource URL /metrics can read it; /healthz needs no credentials
   needs: [identities, metrics-ports]
   runs_on: [sim, process]
 
 - id: monitoring/access/kubelets-need-permission-for-their-node
   level: must
   source: [RM-9-01, UP:METRICS-ACCESS]
-  given: an account that may get nodes/metrics of one node
-  when: it asks kubelets
-  then: it gets the metrics of this node, but not its pods, and not the metrics of another node
+  given: a ServiceAccount that may get nodes/metrics for one node
+  when: the ServiceAccount sends requests directly to kubelets
+  then: it can read that node's metrics, but not that node's /pods or another node's metrics
   needs: [nodes>=2, identities, metrics-ports]
   runs_on: [sim]
 
 - id: monitoring/kubelet/reports-when-its-certificate-expires
   level: must
   source: [RM-9-01, UP:METRICS]
-  given: a kubelet whose certificates are good for 20 minutes
+  given: a kubelet whose client certificates are valid for 20 minutes
   when: 30 minutes pass
-  then: kubelet_certificate_manager_client_ttl_seconds is always that of its present certificate
+  then: kubelet_certificate_manager_client_ttl_seconds always reports the remaining lifetime of the current certificate
   needs: [nodes>=1, joining-node, fast-time, metrics-ports]
   runs_on: [sim]

@@ -4,8 +4,8 @@
   level: must
   source: [UP:NS-10, UP:SA-01, RM-2.8-04]
   given: a new namespace
-  when: its ServiceAccount default is read, and deleted
-  then: it exists from the start, and is created again
+  when: its default ServiceAccount is read, and then deleted
+  then: the ServiceAccount is created automatically, and is recreated after the deletion
   runs_on: [sim, process, remote]
 
 - id: namespaces/content/root-certificate-is-published-and-restored
@@ -15,7 +15,7 @@
     - "[sig-auth] ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace"
   given: a new namespace
   when: its ConfigMap kube-root-ca.crt is read, changed, and deleted
-  then: it exists from the start, and is restored each time
+  then: the ConfigMap is created automatically, and is restored after the change and after the deletion
   runs_on: [sim, process, remote]
 
 - id: namespaces/meta/name-label-always-holds-the-name
@@ -39,7 +39,7 @@
   source: [UP:NS-02]
   given: a cluster
   when: its four initial namespaces are read and deleted
-  then: all are Active; deleting default, kube-system or kube-public gets 403
+  then: all four are Active, and deleting default, kube-system or kube-public is rejected with 403
   runs_on: [sim, process, remote]
 
 - id: namespaces/delete/empties-it-and-it-goes
@@ -49,8 +49,8 @@
     - "[sig-api-machinery] Namespaces should ensure that all pods are removed when a namespace is deleted [Serial]"
     - "[sig-api-machinery] Namespaces should ensure that all services are removed when a namespace is deleted [Serial]"
   given: a namespace with objects of several kinds
-  when: it is deleted
-  then: the objects and the namespace are gone; a new namespace with the same name is empty
+  when: the namespace is deleted
+  then: the objects and the namespace are removed, and a new namespace with the same name is empty
   runs_on: [sim, process, remote]
 
 - id: namespaces/finalize/changes-what-must-be-done-first
@@ -59,31 +59,31 @@
   maps_to:
     - "[sig-api-machinery] Namespaces should apply a finalizer to a Namespace [Serial]"
   given: a namespace
-  when: its finalize subresource is written, and the namespace is deleted
-  then: spec.finalizers and metadata are changed, names without a domain get 422, and the last finalizer blocks the deletion
+  when: a finalizer is added through its finalize subresource, and the namespace is deleted
+  then: spec.finalizers and metadata are updated, a finalizer without a domain is rejected with 422, and the added finalizer blocks the deletion
   runs_on: [sim, process, remote]
 
 - id: namespaces/delete/foreign-finalizer-holds-it
   level: must
   source: [UP:NS-09, UP:NS-06]
   given: a namespace with an object that has a finalizer
-  when: it is deleted
-  then: it stays Terminating until the finalizer is removed, and its conditions give the reason
+  when: the namespace is deleted
+  then: the namespace stays Terminating until the finalizer is removed, and its conditions give the reason
   runs_on: [sim, process, remote]
 
 - id: namespaces/delete/takes-nothing-new
   level: must
   source: [UP:NS-05, UP:API-01]
-  given: a namespace that is being deleted
-  when: an object is created in it, and an existing one is changed
-  then: the create gets 403 with the cause NamespaceTerminating; the change succeeds
+  given: a terminating namespace
+  when: an object is created in it, and an existing object is updated
+  then: the create is rejected with 403 and the cause NamespaceTerminating; the update succeeds
   runs_on: [sim, process, remote]
 
 - id: namespaces/delete/goes-on-when-its-controller-is-back
   level: must
   source: [UP:NS-04]
   given: a namespace with an object
-  when: it is deleted while no controller is running, and the controllers restart
+  when: the namespace is deleted while the controller manager is down, and the controller manager restarts
   then: the object and the namespace are deleted
   needs: [alone, faults]
   runs_on: [sim, process]
@@ -91,7 +91,7 @@
 - id: namespaces/delete/takes-objects-of-custom-kinds
   level: must
   source: ["UP:CRD-OWNERS"]
-  given: a namespace with an object of a custom kind that has a finalizer
+  given: a namespace with a custom resource that has a finalizer
   when: the namespace is deleted
-  then: the object is deleted too, and the namespace waits for it
+  then: the custom resource is marked for deletion, and the namespace remains until the finalizer is removed
   runs_on: [sim, process, remote]

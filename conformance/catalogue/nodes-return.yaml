@@ -4,7 +4,7 @@
   level: must
   source: ["UP:POD-35"]
   given: "a pod on a node"
-  when: "the node is deleted, and created again a few seconds later"
-  then: "the pod stays"
+  when: the Node is deleted, and is recreated a few seconds later
+  then: the pod is not deleted
   needs: [disruption, fast-time]
   runs_on: [sim, process, remote]

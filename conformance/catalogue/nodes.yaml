@@ -14,25 +14,25 @@
   source: [UP:NODE-05]
   given: nodes without an address from a cloud provider
   when: they are read
-  then: none has an ExternalIP
+  then: no node has an ExternalIP address
   needs: [nodes>=1]
   runs_on: [sim, process]
 
 - id: nodes/registration/pod-subnets-differ
   level: must
   source: [UP:NODE-04, RM-2.1-01, UP:NODE-RANGES]
-  given: a cluster that assigns subnets to nodes
+  given: a cluster that allocates pod CIDRs to nodes
   when: the nodes are read
-  then: each has its own subnet for pods
+  then: each node has a different podCIDR
   needs: [nodes>=2]
   runs_on: [sim, process, remote]
 
 - id: nodes/registration/pod-subnet-stays
   level: must
   source: [UP:NODE-04, UP:NODE-UPDATE]
-  given: a node with a subnet
-  when: the subnet is changed
-  then: "422, and the subnet stays"
+  given: a node with a podCIDR
+  when: the podCIDR is changed
+  then: the change is rejected with 422, and the node keeps its podCIDR
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -41,7 +41,7 @@
   source: [CL-ADMISSION]
   given: a node
   when: a pod that requests more than the node has is assigned to it with spec.nodeName
-  then: it fails with the reason OutOfcpu and never runs
+  then: the pod fails with reason OutOfcpu and never runs
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -50,7 +50,7 @@
   source: [CL-ADMISSION]
   given: a node
   when: pods are assigned to it with spec.nodeName, one with a nodeSelector that does not match and one for Windows
-  then: they fail with the reasons NodeAffinity and PodOSNotSupported, and never run
+  then: the pods fail with the reasons NodeAffinity and PodOSNotSupported, and never run
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -59,7 +59,7 @@
   source: [CL-ADMISSION]
   given: a pod that uses a host port of its node
   when: another pod with the same host port is assigned to that node with spec.nodeName
-  then: it fails with the reason NodePorts and never runs
+  then: the second pod fails with reason NodePorts and never runs
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -68,7 +68,7 @@
   source: [UP:NODE-01, RM-2.1-01, UP:KUBELET-LEASE]
   given: a node
   when: its Lease in kube-node-lease is watched for a while
-  then: it names the node as holder and owner, and is renewed long before it expires
+  then: the Lease names the node as its holder and owner, and is renewed long before it expires
   needs: [registered-nodes>=1, fast-time]
   runs_on: [sim, process, remote]
 
@@ -76,8 +76,8 @@
   level: should
   source: [UP:NODE-01, UP:KUBELET-NODE]
   given: a ready node
-  when: another client sets it to not ready
-  then: the node reports itself as ready again within half a minute
+  when: another client overwrites its Ready condition to mark it not ready
+  then: the kubelet reports the node as Ready again within 30 seconds
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process]
 
@@ -85,8 +85,8 @@
   level: should
   source: [UP:NODE-01, UP:NODE-HEALTH]
   given: nodes that renew their Leases
-  when: the clock of the control plane's host jumps five minutes forward
-  then: "every node stays ready: timeouts are measured with a monotonic clock"
+  when: the controller manager's wall clock jumps five minutes forward
+  then: every node stays Ready, because timeouts are measured with a monotonic clock
   needs: [nodes>=1, faults, fast-time]
   runs_on: [sim]
 
@@ -95,25 +95,25 @@
   source: [UP:NODE-01, RM-1.2-03, UP:NODE-HEALTH]
   given: a ready node
   when: its kubelet stops, and restarts later
-  then: after the grace period Ready is Unknown and the node has the taint unreachable; later it is ready without taints
+  then: after the grace period, Ready is Unknown and the node has the unreachable taint; after the restart, it is Ready and has no taints
   needs: [nodes>=2, faults, fast-time]
   runs_on: [sim, process]
 
 - id: nodes/failure/pods-of-a-silent-node-are-evicted
   level: must
   source: [UP:POD-34, RM-1.2-03, UP:NODE-EVICTION]
-  given: pods on a node, one of which tolerates the loss of the node for 20 s
-  when: its kubelet stops
-  then: the pods become not ready immediately, and are evicted after 20 s and after the default 300 s
+  given: pods on a node, one of which tolerates an unreachable node for only 20 seconds
+  when: the node's kubelet stops
+  then: the pods are marked not ready as soon as the node is, and are evicted after 20 seconds and after the default 300 seconds, respectively
   needs: [nodes>=2, faults, fast-time]
   runs_on: [sim, process]
 
 - id: nodes/failure/pods-stay-when-all-nodes-are-silent
   level: must
   source: [KC-03, UP:NODE-DISRUPTION, UP:NODE-03]
-  given: a pod that tolerates the loss of its node for 40 s
+  given: a pod that tolerates an unreachable node for 40 seconds
   when: the kubelets of all nodes stop
-  then: "the nodes are Unknown, but the pod is not evicted: more likely, the control plane is isolated"
+  then: Ready is Unknown on all nodes, but the pod is not evicted, because the control plane assumes that it is partitioned itself
   needs: [nodes>=1, alone, faults, fast-time]
   runs_on: [sim, process]
 
@@ -132,7 +132,7 @@
   since: "1.26"
   given: a pod on a node that is not ready
   when: the node gets the out-of-service taint
-  then: the pod is deleted without its kubelet's help
+  then: the pod is force-deleted without waiting for its kubelet
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -141,7 +141,7 @@
   source: [UP:POD-34, RM-2.9-02, UP:NODE-EVICTION]
   given: pods on a node, some of which tolerate a taint
   when: the node gets that taint with the effect NoExecute
-  then: pods without the toleration are deleted immediately, the others stay
+  then: pods without the toleration are deleted immediately, and the others remain
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -150,18 +150,18 @@
   source: [UP:POD-34, RM-2.9-02, UP:NODE-EVICTION]
   maps_to:
     - "[sig-node] NoExecuteTaintManager Multiple Pods evicts pods with minTolerationSeconds [Disruptive] [Serial]"
-  given: a pod that tolerates a taint for 3 s
+  given: a pod that tolerates a taint with tolerationSeconds 3
   when: its node gets the taint with the effect NoExecute
-  then: "the pod is deleted after that time, not before"
+  then: the pod is deleted after three seconds, and not before
   needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: nodes/taints/first-toleration-that-matches-counts
   level: should
   source: [UP:POD-34, UP:NODE-EVICTION]
-  given: pods with two tolerations for one taint, one unlimited and one for 1 s, in either order
+  given: pods with two tolerations for the same taint, one unlimited and one with tolerationSeconds 1, in either order
   when: their node gets the taint with the effect NoExecute
-  then: only the first matching toleration counts
+  then: only the first matching toleration applies
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -170,9 +170,9 @@
   source: [UP:POD-34, UP:NODE-EVICTION]
   maps_to:
     - "[sig-node] NoExecuteTaintManager Single Pod removing taint cancels eviction [Disruptive] [Serial]"
-  given: a pod that tolerates a NoExecute taint for 2 s, on a node that has just received it
-  when: the taint is removed in time
-  then: the pod stays
+  given: a pod that tolerates a NoExecute taint with tolerationSeconds 2, on a node that has just received that taint
+  when: the taint is removed before the toleration expires
+  then: the pod is not evicted
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -181,8 +181,8 @@
   source: [UP:POD-33, UP:NODE-EVICTED]
   since: "1.26"
   given: a pod on a node
-  when: a NoExecute taint evicts it
-  then: it has the condition DisruptionTarget with reason DeletionByTaintManager
+  when: a NoExecute taint evicts the pod
+  then: the pod has the condition DisruptionTarget with reason DeletionByTaintManager
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -191,7 +191,7 @@
   source: [RM-2.9-01, UP:NODE-EVICTION, UP:SCH-TAINTS]
   given: a pod on a node
   when: the node gets a taint with the effect NoSchedule
-  then: the pod stays; new pods are not scheduled there
+  then: the existing pod remains, and new pods are not scheduled to the node
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -208,7 +208,7 @@
   level: must
   source: [KC-04, UP:NODE-TAINTS]
   given: a node
-  when: its conditions report pressure on memory, disk or PIDs or an unavailable network, and later recovery
+  when: its conditions report MemoryPressure, DiskPressure, PIDPressure or NetworkUnavailable, and later recover
   then: the corresponding NoSchedule taint is added and removed
   needs: [disruption]
   runs_on: [sim, process, remote]
@@ -236,8 +236,8 @@
   level: should
   source: [UP:NODE-04]
   given: a ready node
-  when: it is deleted while its kubelet is running, and the kubelet restarts later
-  then: it only exists again after the restart
+  when: the Node is deleted while its kubelet is running, and the kubelet restarts later
+  then: the Node is registered again only after the kubelet restarts
   needs: [nodes>=1, alone, faults]
   runs_on: [sim, process]
 
@@ -246,14 +246,14 @@
   source: [KC-04, "UP:NODE-TAINT"]
   given: no node
   when: a Node object is created
-  then: it has the NoSchedule taint not-ready
+  then: the Node has the taint node.kubernetes.io/not-ready with the effect NoSchedule
   runs_on: [sim, process, remote]
 
 - id: nodes/taints/evict-also-while-their-controller-was-away
   level: must
   source: [UP:POD-34, UP:NODE-EVICTION]
   given: a pod on a node
-  when: the node gets a NoExecute taint while no controller is running, and the controllers restart
+  when: the node gets a NoExecute taint while the controller manager is down, and the controller manager restarts
   then: the pod is evicted
   needs: [alone, faults]
   runs_on: [sim, process]
@@ -262,8 +262,8 @@
   level: must
   source: [RM-3.2-03, UP:PDB-11, RM-3.2-02, RM-3.2-05]
   since: "1.21"
-  given: six ready pods of a Deployment on several nodes, of which a budget needs five
+  given: a Deployment with six ready pods on several nodes, and a PodDisruptionBudget with minAvailable 5
   when: one of the nodes is cordoned, and its pods are evicted
-  then: they are replaced on other nodes, and five are always ready
+  then: the evicted pods are replaced on other nodes, and at least five pods are ready at all times
   needs: [alone, nodes>=2]
   runs_on: [sim, process]
