@@ -1,12 +1,12 @@
-# What PodDisruptionBudgets do not hold back.
+# Disruptions that PodDisruptionBudgets do not prevent.
 
 - id: pods/budget/does-not-hold-deletions-and-rollouts-back
   level: must
   source: ["UP:PDB-13", "UP:PDB-14", "UP:PDB-15"]
   since: "1.21"
-  given: a Deployment with a budget that allows no disruption
-  when: "a pod is evicted and deleted, and the Deployment gets a new template and fewer replicas"
-  then: only the eviction is refused
+  given: a Deployment with a PodDisruptionBudget that allows no disruptions
+  when: a pod is evicted and then deleted directly, and the Deployment is rolled out and scaled down
+  then: the eviction is rejected with 429; the deletion, the rollout and the scale-down succeed
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -14,17 +14,17 @@
   level: must
   source: ["UP:PDB-17"]
   since: "1.21"
-  given: a pod that its budget needs
-  when: its node gets a NoExecute taint
-  then: the pod is evicted
+  given: a pod protected by a PodDisruptionBudget that allows no disruptions
+  when: a NoExecute taint is added to its node
+  then: the pod is deleted despite the budget
   runs_on: [sim, process, remote]
 
 - id: pods/budget/holds-rollouts-back-when-strict
   level: must
   source: ["RM-3.2-04"]
-  given: "a Deployment with a budget that allows no disruption and has the annotation kubeproof.test/strict (Kubernetes itself has no such budgets)"
-  when: its template changes
-  then: "its pods are only replaced when the budget allows it"
+  given: a Deployment with a PodDisruptionBudget that allows no disruptions and has the annotation kubeproof.test/strict (not an upstream Kubernetes feature)
+  when: the Deployment's pod template is changed
+  then: the rollout deletes an old pod only after the budget allows a disruption
   needs: [nodes>=1]
   runs_on: [sim, process]
   profile: roadmap

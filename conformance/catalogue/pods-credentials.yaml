@@ -1,4 +1,4 @@
-# Root certificates and certificates of its own, in the volumes of a pod.
+# ClusterTrustBundles and pod certificates in projected volumes.
 
 - id: pods/trust-bundles/come-by-name-and-by-signer
   level: must
@@ -11,9 +11,9 @@
     - "[sig-auth] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should be capable to mount multiple trust bundles by signer+labels can combine multiple CTBs with signer name and label selector [MinimumKubeletVersion:1.37]"
     - "[sig-auth] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should be capable to mount multiple trust bundles by signer+labels should start if only signer name and explicit label selector matches nothing + optional=true [MinimumKubeletVersion:1.37]"
     - "[sig-auth] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should be capable to mount multiple trust bundles by signer+labels should start if only signer name and nil label selector + optional=true [MinimumKubeletVersion:1.37]"
-  given: ClusterTrustBundles, of a signer and of none, with different labels
-  when: pods project them into volumes by name, by signer and label selector, and optional ones that do not exist
-  then: each file has the certificates of the selected bundles and no others
+  given: ClusterTrustBundles with different labels, with and without a signerName
+  when: pods project them into volumes by name or by signerName and labelSelector, and project optional bundles that do not exist
+  then: each projected file contains exactly the certificates of the selected bundles
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -24,9 +24,9 @@
   maps_to:
     - "[sig-auth] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should prevent a pod from starting if: sets optional=false and no trust bundle matches query [MinimumKubeletVersion:1.37]"
     - "[sig-auth] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should prevent a pod from starting if: sets optional=false and the configured CTB does not exist [MinimumKubeletVersion:1.37]"
-  given: no ClusterTrustBundle with the name or the labels that a pod needs
+  given: a pod with a required clusterTrustBundle projection whose name or labelSelector matches no ClusterTrustBundle
   when: the pod is created
-  then: it does not start
+  then: the pod stays Pending and its container does not start
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -37,8 +37,8 @@
   maps_to:
     - "[sig-auth] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should be able to mount a big number (>100) of CTBs [MinimumKubeletVersion:1.37]"
   given: 101 ClusterTrustBundles
-  when: a pod has all of them in one volume, and another one each in a volume of its own
-  then: both start, and their files have the certificates
+  when: one pod projects all of them into a single volume, and another pod projects each into a separate volume
+  then: both pods start, and the projected files contain the certificates
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -50,9 +50,9 @@
     - "[sig-auth] Projected PodCertificate [FeatureGate:PodCertificateRequest] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] MaxExpirationSeconds validations should issue certificate with default life time (24h) when MaxExpirationSeconds is not set [MinimumKubeletVersion:1.37]"
     - "[sig-auth] Projected PodCertificate [FeatureGate:PodCertificateRequest] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] MaxExpirationSeconds validations should issue certificate with specified duration (1h) when MaxExpirationSeconds is set [MinimumKubeletVersion:1.37]"
     - "[sig-auth] Projected PodCertificate [FeatureGate:PodCertificateRequest] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] should honor UserAnnotations for SPIFFE URI path [MinimumKubeletVersion:1.37]"
-  given: pods with a podCertificate volume, one of them with a maximum life and annotations for the signer
-  when: the signer issues what their kubelets request
-  then: each request has the pod's settings, by default 24 hours, and the volume has the key and the certificate
+  given: pods with a podCertificate projected volume, one of which sets maxExpirationSeconds and userAnnotations
+  when: the signer issues certificates for the kubelet's PodCertificateRequests
+  then: each request carries the pod's settings (maxExpirationSeconds defaults to 24 hours), and the volume contains the private key and the certificate chain
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -63,7 +63,7 @@
   maps_to:
     - "[sig-auth] Projected PodCertificate [FeatureGate:PodCertificateRequest] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] MaxExpirationSeconds validations should reject pod creation when MaxExpirationSeconds exceeds maximum (91d) [MinimumKubeletVersion:1.37]"
     - "[sig-auth] Projected PodCertificate [FeatureGate:PodCertificateRequest] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] MaxExpirationSeconds validations should reject pod creation when MaxExpirationSeconds is less than minimum (1h) [MinimumKubeletVersion:1.37]"
-  given: a podCertificate volume
-  when: its certificate may live for more than 91 days, or for less than an hour
-  then: the pod gets 422 with the limit
+  given: a pod with a podCertificate projected volume
+  when: it is created with a maxExpirationSeconds of more than 91 days or less than one hour
+  then: the request is rejected with 422, and the message states the limit
   runs_on: [sim, process, remote]

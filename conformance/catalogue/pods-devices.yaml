@@ -1,12 +1,12 @@
-# What drivers and signers do for pods while they are on their node.
+# DRA devices, trust bundles and pod certificates during the life of a pod.
 
 - id: pods/devices/are-prepared-before-the-pod-starts
   level: must
   source: ["UP:DEVICE-KUBELET", "UP:DEVICE-CDI"]
   since: "1.34"
-  given: a node with a driver of devices, and claims of which it can prepare one
-  when: a pod uses each
-  then: one finds what the driver gives to it; the other does not start, and gets an event with the driver's reason
+  given: a node with a DRA driver, and two ResourceClaims of which the driver can prepare only one
+  when: a pod is created for each claim
+  then: the pod with the prepared claim gets the environment variable that the driver injects; the other pod stays Pending and gets a FailedPrepareDynamicResources event with the driver's error
   needs: [nodes>=1, device-driver]
   runs_on: [sim]
 
@@ -14,9 +14,9 @@
   level: must
   source: ["UP:DEVICE-KUBELET"]
   since: "1.34"
-  given: a pod with a device that its driver cannot take back for some seconds
-  when: the container of the pod ends
-  then: the pod counts as running until the driver has taken the device back
+  given: a pod with a device that its DRA driver fails to unprepare for several seconds
+  when: the pod's container exits
+  then: the pod's phase becomes Succeeded only after the driver has unprepared the device
   needs: [nodes>=1, device-driver]
   runs_on: [sim]
 
@@ -24,9 +24,9 @@
   level: must
   source: ["UP:DEVICE-WIPE"]
   since: "1.34"
-  given: a node with ResourceSlices of two drivers
-  when: one driver leaves
-  then: its slice is deleted after half a minute, and the other one stays
+  given: a node with ResourceSlices from two DRA drivers
+  when: one driver unregisters from the kubelet
+  then: that driver's ResourceSlice is deleted after about 30 seconds, and the other ResourceSlice is kept
   needs: [nodes>=1, device-driver, fast-time]
   runs_on: [sim]
 
@@ -34,9 +34,9 @@
   level: must
   source: ["UP:DEVICE-HEALTH"]
   since: "1.36"
-  given: a pod whose container has a claimed device
-  when: it runs
-  then: the container's status lists the device under allocatedResourcesStatus
+  given: a pod whose container uses a device from a ResourceClaim
+  when: the pod becomes ready
+  then: the container status lists the device in allocatedResourcesStatus
   needs: [nodes>=1, device-driver]
   runs_on: [sim]
 
@@ -44,9 +44,9 @@
   level: must
   source: ["UP:CSR-14", "UP:TRUST-BUNDLE-FILES"]
   since: "1.37"
-  given: running pods with the certificates of a ClusterTrustBundle, chosen by name and by signer
-  when: the bundle changes
-  then: the files do, too
+  given: running pods that project a ClusterTrustBundle, one by name and one by signerName
+  when: the bundle's spec.trustBundle is changed
+  then: the projected file is updated in both pods
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -54,9 +54,9 @@
   level: must
   source: ["UP:POD-CERTIFICATES"]
   since: "1.37"
-  given: a running pod with a certificate that its signer wants to be renewed after 45 minutes
-  when: this time has passed
-  then: the kubelet asks for another one, and the pod's file has it once it is issued
+  given: a running pod with a podCertificate volume whose signer asks for a refresh after 45 minutes
+  when: the refresh time passes
+  then: the kubelet creates a new PodCertificateRequest, and updates the projected file once the certificate is issued
   needs: [nodes>=1, fast-time]
   runs_on: [sim]
 
@@ -64,8 +64,8 @@
   level: must
   source: ["UP:POD-CERTIFICATES"]
   since: "1.37"
-  given: a pod with a podCertificate volume
-  when: the signer denies its certificate
-  then: the pod gets an event with the signer's reason and does not start
+  given: a pod with a podCertificate projected volume
+  when: the signer denies the PodCertificateRequest
+  then: the pod stays Pending and gets a FailedMount event with the signer's reason
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# Evictions, and the PodDisruptionBudgets that allow or refuse them.
+# API-initiated eviction and PodDisruptionBudgets.
 
 - id: pods/budget/says-how-many-pods-may-go
   level: must
@@ -7,8 +7,8 @@
   maps_to:
     - "[sig-apps] DisruptionController should observe PodDisruptionBudget status updated"
   given: a Deployment with three ready pods
-  when: a PodDisruptionBudget selects them, with minAvailable 2
-  then: its status allows one disruption, with the numbers and the condition that explain it
+  when: a PodDisruptionBudget with minAvailable 2 selects them
+  then: the budget's status reports expectedPods 3, desiredHealthy 2, disruptionsAllowed 1 and the condition DisruptionAllowed=True
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -17,8 +17,8 @@
   source: [UP:PDB-03, RM-3.2-01]
   since: "1.21"
   given: a Deployment with three ready pods
-  when: budgets have minAvailable 50% or maxUnavailable 30%
-  then: two pods must stay, and one may go
+  when: a PodDisruptionBudget selects them, first with minAvailable 50% and then with maxUnavailable 30%
+  then: the percentage is rounded up, so desiredHealthy is 2 and disruptionsAllowed is 1 in both cases
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -27,8 +27,8 @@
   source: [UP:PDB-03]
   since: "1.21"
   given: two ready pods without a controller
-  when: a budget has maxUnavailable 1, and another one minAvailable 1
-  then: the first one allows no disruption, and the second one allows one
+  when: a PodDisruptionBudget selects them, first with maxUnavailable 1 and then with minAvailable 1
+  then: disruptionsAllowed is 0 with maxUnavailable and 1 with minAvailable
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -38,9 +38,9 @@
   since: "1.21"
   maps_to:
     - "[sig-apps] DisruptionController should block an eviction until the PDB is updated to allow it"
-  given: a ready pod that its budget needs
-  when: it is evicted
-  then: the response is 429, with the budget as the cause; once the budget allows it, the pod is deleted
+  given: a ready pod protected by a PodDisruptionBudget that allows no disruptions
+  when: the pod is evicted before and after minAvailable is lowered
+  then: the first eviction is rejected with 429 and the cause DisruptionBudget; the second eviction deletes the pod
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -48,9 +48,9 @@
   level: must
   source: [UP:PDB-10, UP:PDB-11]
   since: "1.21"
-  given: a budget that allows one disruption
-  when: two pods are evicted while no controller is running
-  then: the second eviction is refused
+  given: a PodDisruptionBudget that allows one disruption
+  when: two pods are evicted while the controller manager is down
+  then: the first pod is recorded in status.disruptedPods, and the second eviction is rejected with 429
   needs: [alone, faults, nodes>=1]
   runs_on: [sim, process]
 
@@ -58,9 +58,9 @@
   level: must
   source: [UP:PDB-06]
   since: "1.21"
-  given: a budget that allows one disruption
-  when: the budget changes while no controller is running, and a pod is evicted
-  then: the eviction is refused
+  given: a PodDisruptionBudget that allows one disruption
+  when: its spec is changed while the controller manager is down, and a pod is evicted
+  then: the eviction is rejected with 429 because the budget's status is out of date
   needs: [alone, faults, nodes>=1]
   runs_on: [sim, process]
 
@@ -68,9 +68,9 @@
   level: must
   source: [UP:PDB-10]
   since: "1.21"
-  given: a pod whose eviction was allowed, but that was not deleted
-  when: two minutes have passed
-  then: the budget allows another disruption
+  given: a PodDisruptionBudget whose only allowed disruption was used by an eviction that failed to delete the pod
+  when: two minutes pass
+  then: disruptionsAllowed returns to 1
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]
 
@@ -78,9 +78,9 @@
   level: must
   source: [UP:PDB-08]
   since: "1.21"
-  given: a budget that allows no disruption
-  when: a pod that is pending and one that has ended are evicted
-  then: they are deleted
+  given: a PodDisruptionBudget that allows no disruptions
+  when: a Pending pod and a Succeeded pod that it selects are evicted
+  then: both pods are deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -88,9 +88,9 @@
   level: must
   source: [UP:PDB-09, RM-3.2-01]
   since: "1.21"
-  given: a budget for one pod, a ready pod, and one that runs but is not ready
-  when: they are evicted
-  then: only the one that is not ready is deleted
+  given: a PodDisruptionBudget with minAvailable 1 that selects a ready pod and a running but unready pod
+  when: both pods are evicted
+  then: the unready pod is deleted, and the eviction of the ready pod is rejected with 429
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -98,9 +98,9 @@
   level: must
   source: [UP:PDB-09, RM-3.2-01]
   since: "1.27"
-  given: a running pod that is not ready, and a budget that needs it
-  when: it is evicted
-  then: this is refused, unless the budget has unhealthyPodEvictionPolicy AlwaysAllow
+  given: a running but unready pod, selected by a PodDisruptionBudget whose minAvailable is not met
+  when: the pod is evicted
+  then: the eviction is rejected with 429 unless the budget has unhealthyPodEvictionPolicy AlwaysAllow
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -108,9 +108,9 @@
   level: must
   source: [UP:PDB-07]
   since: "1.21"
-  given: a ready pod that two budgets select
-  when: it is evicted
-  then: the response is 500 and says why
+  given: a ready pod selected by two PodDisruptionBudgets
+  when: the pod is evicted
+  then: the eviction fails with 500, and the message says that the pod has more than one PodDisruptionBudget
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -118,17 +118,17 @@
   level: must
   source: [UP:PDB-04, UP:POD-33]
   since: "1.26"
-  given: a pod on a node
-  when: it is evicted with a grace period
-  then: it is deleted with this grace period, and has the condition DisruptionTarget with the reason
+  given: a pod that is bound to a node
+  when: it is evicted with gracePeriodSeconds in deleteOptions
+  then: the pod is deleted with that grace period and has the condition DisruptionTarget with the reason EvictionByEvictionAPI
   runs_on: [sim, process, remote]
 
 - id: pods/eviction/dry-run-changes-nothing
   level: must
   source: [UP:PDB-12]
   since: "1.21"
-  given: a budget that allows one disruption
-  when: an eviction is a dry run
-  then: it succeeds, and neither the pod nor the budget changes
+  given: a PodDisruptionBudget that allows one disruption
+  when: a pod is evicted with dryRun
+  then: the request succeeds, the pod is not deleted, and the budget's status does not change
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# What programs find in their containers: files, variables, users and rights.
+# The container environment: files, environment variables, users and privileges.
 
 - id: pods/files/have-the-asked-modes
   level: must
@@ -35,9 +35,9 @@
     - "[sig-storage] Secrets should be consumable from pods in volume with mappings [NodeConformance]"
     - "[sig-storage] Secrets should be consumable from pods in volume with mappings and Item Mode set [LinuxOnly] [NodeConformance]"
     - "[sig-storage] Secrets should be consumable in multiple volumes in a pod [NodeConformance]"
-  given: "volumes from a ConfigMap, a Secret and fields of the pod, also projected ones"
-  when: "they ask for no mode, for one for all files, and for one of a single file"
-  then: "each file has its text and this mode, by default 0644"
+  given: configMap, secret and downwardAPI volumes, both plain and projected
+  when: a pod mounts them without a file mode, with defaultMode, and with a mode for a single item
+  then: each file has the expected content and the requested mode, or 0644 by default
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -52,9 +52,9 @@
     - "[sig-storage] Projected secret should be consumable from pods in volume as non-root with defaultMode and fsGroup set [LinuxOnly] [NodeConformance]"
     - "[sig-storage] Secrets should be able to mount in a volume regardless of a different secret existing with same name in different namespace [NodeConformance]"
     - "[sig-storage] Secrets should be consumable from pods in volume as non-root with defaultMode and fsGroup set [LinuxOnly] [NodeConformance]"
-  given: "the same volumes under other file names, and a Secret of the same name in another namespace"
-  when: "a user other than root reads them, with fsGroup"
-  then: "it reads the texts of its own namespace"
+  given: configMap, secret and downwardAPI volumes that map items to other paths, and a Secret with the same name in another namespace
+  when: a non-root container reads the files in a pod with fsGroup
+  then: every file is readable and contains the data from the pod's own namespace
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -79,9 +79,9 @@
     - "[sig-storage] Projected downwardAPI should provide node allocatable (cpu) as default cpu limit if the limit is not set [NodeConformance]"
     - "[sig-storage] Projected downwardAPI should provide node allocatable (memory) as default memory limit if the limit is not set [NodeConformance]"
     - "[sig-storage] Projected downwardAPI should provide podname only [NodeConformance]"
-  given: "volumes with the name, the requests and the limits of a pod, and one with objects as well"
-  when: "a program reads them"
-  then: "they have these values; a missing limit is what the node has"
+  given: a downwardAPI volume with the pod's name and its containers' requests and limits, and a projected volume that adds a ConfigMap and a Secret
+  when: a container reads the files
+  then: the files contain those values, and an unset limit is reported as the node's allocatable amount
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -93,9 +93,9 @@
     - "[sig-storage] Projected configMap optional updates should be reflected in volume [NodeConformance]"
     - "[sig-storage] Projected secret optional updates should be reflected in volume [NodeConformance]"
     - "[sig-storage] Secrets optional updates should be reflected in volume [NodeConformance]"
-  given: "a running pod with volumes from optional ConfigMaps and Secrets"
-  when: "one of these is deleted, one changed and one created"
-  then: "the files follow"
+  given: a running pod with optional configMap and secret volumes, both plain and projected
+  when: one source object of each kind is deleted, one is updated and one is created
+  then: the files in the volumes are updated accordingly
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -107,9 +107,9 @@
     - "[sig-storage] Downward API volume should update labels on modification [NodeConformance]"
     - "[sig-storage] Projected downwardAPI should update annotations on modification [NodeConformance]"
     - "[sig-storage] Projected downwardAPI should update labels on modification [NodeConformance]"
-  given: "a running pod with a label and an annotation of its own as files"
-  when: "both change"
-  then: "the files follow"
+  given: a running pod that exposes one of its labels and one of its annotations through downwardAPI and projected volumes
+  when: the label and the annotation are changed
+  then: the files are updated with the new values
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -122,9 +122,9 @@
     - "[sig-storage] Subpath Atomic writer volumes should support subpaths with downward pod"
     - "[sig-storage] Subpath Atomic writer volumes should support subpaths with projected pod"
     - "[sig-storage] Subpath Atomic writer volumes should support subpaths with secret pod"
-  given: "volumes from a ConfigMap, a Secret and fields of the pod"
-  when: "single files of them are mounted with subPath, one in place of an existing file"
-  then: "the program reads them there"
+  given: configMap, secret and downwardAPI volumes, both plain and projected
+  when: a container mounts single files from them with subPath, one of them over an existing file
+  then: the container reads the expected content at each mount path
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -138,9 +138,9 @@
     - "[sig-node] Containers should use the image defaults if command and args are blank [NodeConformance]"
     - "[sig-node] Variable Expansion should allow substituting values in a container's args [NodeConformance]"
     - "[sig-node] Variable Expansion should allow substituting values in a container's command [NodeConformance]"
-  given: "an image with a program of its own"
-  when: "containers have a command, arguments, both or neither"
-  then: "each runs what it says, with variables replaced, and else the program of the image"
+  given: an image with a default entrypoint
+  when: containers set command, args, both or neither
+  then: each container runs the specified command and args with $(VAR) references expanded, and uses the image's entrypoint if command is not set
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -156,8 +156,8 @@
     - "[sig-node] Secrets should be consumable from pods in env vars [NodeConformance]"
     - "[sig-node] Secrets should be consumable via the environment [NodeConformance]"
   given: "a ConfigMap and a Secret"
-  when: "a container takes single entries as variables, and all of them with prefixes such as 1- and #@!"
-  then: "the program has all of these variables"
+  when: "a container references single keys with valueFrom, and all keys with envFrom and prefixes such as 1- and #@!"
+  then: all of these environment variables are set in the container
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -172,9 +172,9 @@
     - "[sig-node] Downward API should provide hostIPs as an env var [NodeConformance]"
     - "[sig-node] Downward API should provide pod UID as env vars [NodeConformance]"
     - "[sig-node] Downward API should provide pod name, namespace and IP address as env vars [NodeConformance]"
-  given: "variables that refer to names, addresses, requests and limits"
-  when: "the program starts"
-  then: "it has those of its pod and node"
+  given: environment variables that use the downward API for names, IP addresses, requests and limits
+  when: the container starts
+  then: the variables contain the values of its own pod and node
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -184,8 +184,8 @@
   maps_to:
     - "[sig-node] Pods should contain environment variables for services [NodeConformance]"
   given: "a Service with a port"
-  when: "a pod starts in its namespace"
-  then: "it has the documented variables with address and port, unless enableServiceLinks is false; those of the API are always there"
+  when: a pod starts in the same namespace
+  then: the container has the documented environment variables for the Service's host and port unless enableServiceLinks is false; the variables for the kubernetes Service are always set
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -194,9 +194,9 @@
   source: ["UP:SA-03"]
   maps_to:
     - "[sig-auth] ServiceAccounts should allow opting out of API token automount"
-  given: "service accounts and pods with automountServiceAccountToken true, false or unset"
+  given: ServiceAccounts and pods with automountServiceAccountToken set to true, set to false or unset
   when: "the pods are created"
-  then: "the pod decides, then its account; by default there is a token"
+  then: the pod's setting takes precedence over the ServiceAccount's, and a token is mounted if neither is set
   runs_on: [sim, process, remote]
 
 - id: pods/files/in-scratch-volumes-keep-their-modes
@@ -217,9 +217,9 @@
     - "[sig-storage] EmptyDir volumes should support (root,0777,tmpfs) [LinuxOnly] [NodeConformance]"
     - "[sig-storage] EmptyDir volumes volume on default medium should have the correct mode [LinuxOnly] [NodeConformance]"
     - "[sig-storage] EmptyDir volumes volume on tmpfs should have the correct mode [LinuxOnly] [NodeConformance]"
-  given: "emptyDir volumes on disk and in memory, of root and of another user"
-  when: "programs make files there with several modes"
-  then: "others of the pod find them with text and mode; everybody may write in the volume"
+  given: disk-backed and memory-backed emptyDir volumes, in pods that run as root and as a non-root user
+  when: init containers create files with different modes in the volume
+  then: another container in the pod sees the same content and modes, and the volume's directory has mode 0777
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -228,9 +228,9 @@
   source: ["UP:PV-20"]
   maps_to:
     - "[sig-storage] EmptyDir wrapper volumes should not cause race condition when used for configmaps [Serial]"
-  given: "fifty ConfigMaps"
-  when: "each of five pods has them all as volumes"
-  then: "all pods start, with all files"
+  given: 50 ConfigMaps
+  when: five pods each mount all of them as volumes
+  then: all pods start and can read the mounted files
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -239,9 +239,9 @@
   source: ["UP:KUBELET-MESSAGE"]
   maps_to:
     - "[sig-node] Container Runtime blackbox test on terminated container should report termination message if TerminationMessagePath is set as non-root user and at a non-default path [NodeConformance]"
-  given: "a container with a terminationMessagePath of its own"
-  when: "its program, which is not root, writes there or elsewhere"
-  then: "the status has what was written there"
+  given: a non-root container with a custom terminationMessagePath
+  when: the container writes to that path, or to a different path, and exits
+  then: the termination message in the container status contains only what was written to terminationMessagePath
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -253,8 +253,8 @@
     - "[sig-node] Container Runtime blackbox test on terminated container should report termination message from file when pod succeeds and TerminationMessagePolicy FallbackToLogsOnError is set [NodeConformance]"
     - "[sig-node] Container Runtime blackbox test on terminated container should report termination message from log output if TerminationMessagePolicy FallbackToLogsOnError is set [NodeConformance]"
   given: "a container with terminationMessagePolicy FallbackToLogsOnError"
-  when: "its program prints something, and fails, succeeds or writes a message"
-  then: "the status has the message, after a failure without one the end of the log, else nothing"
+  when: the container writes to its log and fails, writes to its log and succeeds, or writes a termination message
+  then: the status reports the end of the log after the failure, no message after the success, and the termination message if one was written
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -266,9 +266,9 @@
     - "[sig-network] Networking Granular Checks: Pods should function for intra-pod communication: udp [NodeConformance]"
     - "[sig-network] Networking Granular Checks: Pods should function for node-pod communication: http [LinuxOnly] [NodeConformance]"
     - "[sig-network] Networking Granular Checks: Pods should function for node-pod communication: udp [LinuxOnly] [NodeConformance]"
-  given: "a pod with a server"
-  when: "another pod and the node ask it at its own address, by TCP and by UDP"
-  then: "it answers"
+  given: a pod that runs a server
+  when: another pod and a hostNetwork pod send requests to its pod IP over TCP and UDP
+  then: the server responds to all of them
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -279,9 +279,9 @@
     - "[sig-node] Security Context When creating a container with runAsUser should run the container with uid 65534 [LinuxOnly] [NodeConformance]"
     - "[sig-node] Security Context should support container.SecurityContext.RunAsUser And container.SecurityContext.RunAsGroup [LinuxOnly]"
     - "[sig-node] Security Context should support pod.Spec.SecurityContext.RunAsUser And pod.Spec.SecurityContext.RunAsGroup [LinuxOnly]"
-  given: "pods and containers with runAsUser and runAsGroup"
-  when: "their programs start"
-  then: "they run as the container says, else as the pod says"
+  given: pods that set runAsUser and runAsGroup in the pod's securityContext, with and without a container-level override
+  when: the containers start
+  then: each process runs with the container's UID and GID if they are set, and otherwise with the pod's
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -293,18 +293,18 @@
     - "[sig-node] Security Context When creating a pod with privileged should run the container as unprivileged when false [LinuxOnly] [NodeConformance]"
     - "[sig-node] Security Context When creating a pod with readOnlyRootFilesystem should run the container with writable rootfs when readOnlyRootFilesystem=false [NodeConformance]"
     - "[sig-node] Security Context when creating containers with AllowPrivilegeEscalation should not allow privilege escalation when false [LinuxOnly] [NodeConformance]"
-  given: "containers that are not privileged, with allowPrivilegeEscalation false or readOnlyRootFilesystem true"
-  when: "their programs start"
-  then: "they cannot gain privileges, administer the node or write to their root file system"
+  given: containers with allowPrivilegeEscalation false, privileged false or readOnlyRootFilesystem true
+  when: the containers run
+  then: the first has no_new_privs set, the second lacks CAP_SYS_ADMIN, and the third cannot write to its root filesystem
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/admission/takes-over-from-its-account
   level: must
   source: ["UP:SA-02"]
-  given: "a service account with imagePullSecrets"
-  when: "pods name it, none or an unknown one"
-  then: "they get its imagePullSecrets unless they name some, the account default, or 403"
+  given: a ServiceAccount with imagePullSecrets
+  when: pods are created with that serviceAccountName, with none, and with one that does not exist
+  then: the first pod inherits the imagePullSecrets unless it sets its own, the second uses the default ServiceAccount, and the third is rejected with 403
   runs_on: [sim, process, remote]
 
 - id: pods/admission/gives-each-container-the-files-of-its-account
@@ -312,8 +312,8 @@
   source: ["UP:SA-11", RM-1.4-24]
   maps_to:
     - "[sig-auth] ServiceAccounts should mount an API token into pods"
-  given: "a pod with an init container"
-  when: "its programs look where clients look for their account"
-  then: "each finds the namespace, the certificate of the API and a token of the account"
+  given: a pod with an init container and an app container
+  when: the containers read /var/run/secrets/kubernetes.io/serviceaccount
+  then: both find the pod's namespace and the cluster's CA certificate, and the mounted token authenticates as the pod's ServiceAccount
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

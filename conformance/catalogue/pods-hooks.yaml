@@ -1,4 +1,4 @@
-# What kubelets do for programs beside running them: hooks, health and the hosts file.
+# Lifecycle hooks, gRPC probes, the hosts file and inline CSI volumes.
 
 - id: pods/hooks/run-after-the-start-and-before-the-end
   level: must
@@ -9,9 +9,9 @@
     - "[sig-node] Container Lifecycle Hook when create a pod with lifecycle hook should execute prestop exec hook properly [NodeConformance]"
     - "[sig-node] Container Lifecycle Hook when create a pod with lifecycle hook should execute prestop http hook properly [NodeConformance]"
     - "[sig-node] PreStop should call prestop when killing a pod"
-  given: pods whose postStart and preStop hooks reach another pod, by a command and by an HTTP request
-  when: they start, and are deleted later
-  then: the other pod receives the request of each postStart hook, and that of each preStop hook only after the deletion
+  given: pods with exec and httpGet postStart and preStop hooks that send a request to a server pod
+  when: the pods start and are later deleted
+  then: the server receives each postStart request by the time the pod is ready, and each preStop request only after the pod is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -21,8 +21,8 @@
   maps_to:
     - "[sig-node] Probing container should *not* be restarted with a GRPC liveness probe [NodeConformance]"
   given: two containers with gRPC liveness probes, one healthy and one that reports NOT_SERVING
-  when: both run for a while
-  then: only the one that is not serving is restarted
+  when: both containers run through several probe periods
+  then: only the container that reports NOT_SERVING is restarted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -32,8 +32,8 @@
   maps_to:
     - "[sig-node] KubeletManagedEtcHosts should test kubelet managed /etc/hosts file [NodeConformance]"
   given: a container that mounts a file at /etc/hosts, one that does not, and a pod with hostNetwork
-  when: they read /etc/hosts
-  then: the first has its own file, the second that of the kubelet, and the third that of the node
+  when: each of them reads /etc/hosts
+  then: the first sees the file that it mounted, the second sees the kubelet-managed file, and the hostNetwork pod sees the node's file
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -42,7 +42,7 @@
   source: ["OFFICIAL:CSI-INLINE"]
   maps_to:
     - "[sig-storage] CSIInlineVolumes should support CSIVolumeSource in Pod API"
-  given: no pod with that name
-  when: a pod with volumes of a storage driver is created, read, listed, patched and deleted
-  then: each response has the volumes as they were written
+  given: a pod manifest with inline CSI volumes
+  when: the pod is created, read, listed, patched and deleted
+  then: every request succeeds, and the CSI volumes are returned unchanged
   runs_on: [sim, process, remote]

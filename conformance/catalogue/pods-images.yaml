@@ -1,29 +1,29 @@
-# How the images of containers come to their nodes.
+# Image pulls and image updates.
 
 - id: pods/image/status-says-why-it-is-missing
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE, RM-3.3-06]
-  given: an image that does not exist
-  when: a pod waits for the next attempt to pull it
-  then: the container's status and an event name the image and the error of the last attempt
+  given: a pod whose image does not exist
+  when: its container is waiting with the reason ImagePullBackOff
+  then: the waiting message contains the image name and the last pull error, and a Failed event names the image
   needs: [nodes>=1, simulated-runtime]
   runs_on: [sim, process, remote]
 
 - id: pods/image/present-is-not-pulled
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
-  given: a node that has an image
-  when: a pod uses it with the pull policy IfNotPresent
-  then: the pod runs, and nothing is pulled
+  given: a node on which an image is already present
+  when: a pod uses the image with imagePullPolicy IfNotPresent
+  then: the pod becomes ready without a Pulling event
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/image/always-is-pulled-again
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
-  given: a node that has an image
-  when: a pod uses it with the pull policy Always
-  then: it is pulled again
+  given: a node on which an image is already present
+  when: a pod uses the image with imagePullPolicy Always
+  then: the kubelet pulls the image again and records a Pulling event
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -31,26 +31,26 @@
   level: should
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
   given: an invalid image name
-  when: a pod uses it
-  then: its container waits with InvalidImageName
+  when: a pod is created with that image
+  then: its container is waiting with the reason InvalidImageName
   needs: [registered-nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/image/a-missing-login-is-reported
   level: must
   source: [UP:SEC-09]
-  given: an image that needs no login
-  when: a pod uses it with imagePullSecrets that do not exist
-  then: the pod runs, and an event names the missing Secret
+  given: an image that can be pulled without credentials
+  when: a pod uses the image and lists a nonexistent Secret in imagePullSecrets
+  then: the pod becomes ready, and a FailedToRetrieveImagePullSecret event names the Secret
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/image/a-new-one-restarts-its-container
   level: must
   source: [UP:POD-06, UP:KUBELET-ACTIONS]
-  given: running pods with two containers, one pod for each restart policy
+  given: running pods with two containers each, one pod for each restartPolicy
   when: the image of one container is changed
-  then: this container restarts once, and the other one runs on
+  then: that container is restarted once, and the other container keeps running
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -60,15 +60,15 @@
   since: "1.33"
   given: a running pod with an init container and a sidecar
   when: the images of both are changed
-  then: only the sidecar restarts
+  then: only the sidecar is restarted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/image/a-new-one-ends-the-back-off
   level: should
   source: [UP:POD-06, UP:KUBELET-BACKOFF]
-  given: a container that waits for minutes in CrashLoopBackOff
+  given: a container in CrashLoopBackOff whose back-off delay has grown to several minutes
   when: its image is changed
-  then: it starts again without this delay
+  then: the container is restarted without waiting for the back-off delay
   needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]

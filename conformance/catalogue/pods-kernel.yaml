@@ -1,4 +1,4 @@
-# What the kernel tells the programs of a pod.
+# Kernel settings of pods: sysctls, the hostname and the OOM score.
 
 - id: pods/kernel/settings-are-the-pods-own
   level: must
@@ -6,8 +6,8 @@
   maps_to:
     - "[sig-node] Sysctls [LinuxOnly] should support sysctls [Environment:NotInUserNS] [NodeConformance]"
   given: a pod that sets a network sysctl
-  when: programs in this pod and in one without the setting read it
-  then: only the first pod has the new value
+  when: this pod and a pod without the sysctl read the value from /proc/sys
+  then: only the pod that sets the sysctl sees the new value
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -15,25 +15,25 @@
   level: must
   source: [UP:SYSCTLS, UP:KUBELET-SYSCTLS]
   given: a node that allows no unsafe sysctls
-  when: a pod with one is created
-  then: it fails with the reason SysctlForbidden
+  when: a pod that sets an unsafe sysctl is created
+  then: the pod's phase becomes Failed with the reason SysctlForbidden
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/kernel/host-name-can-be-the-full-one
   level: must
   source: [UP:POD-FQDN, UP:KUBELET-SANDBOX]
-  given: a pod with a subdomain
-  when: a program in it reads the host name, without and with setHostnameAsFQDN
-  then: it is the pod's name, and the fully qualified name
+  given: a pod with spec.subdomain
+  when: its container reads the hostname, with and without setHostnameAsFQDN
+  then: the hostname is the pod's FQDN with setHostnameAsFQDN, and the pod's name without it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: pods/kernel/sure-pods-go-last-when-memory-runs-out
   level: must
   source: [UP:NODE-OOM, UP:KUBELET-OOM]
-  given: one pod with a memory request equal to its limit, one with a lower request and one without
-  when: programs in them read their OOM score adjustment
-  then: the kernel would kill the first pod last and the third pod first
+  given: a Guaranteed pod, a Burstable pod and a BestEffort pod
+  when: their containers read /proc/self/oom_score_adj
+  then: the value is lowest for the Guaranteed pod and highest for the BestEffort pod, which the OOM killer would kill first
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

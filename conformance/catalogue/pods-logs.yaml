@@ -1,4 +1,4 @@
-# What containers have written, as the API tells it.
+# Container logs, read through the log subresource.
 
 - id: pods/logs/are-what-a-container-wrote
   level: must
@@ -6,18 +6,18 @@
   maps_to:
     - "[sig-cli] Kubectl logs logs should be able to retrieve and filter logs"
     - "[sig-node] Kubelet when scheduling a busybox command in a pod should print the output to logs [NodeConformance]"
-  given: a container that has written three lines
-  when: "its log is requested: in full, its last lines, its first bytes, recent lines, and with timestamps"
-  then: each response has exactly the requested part
+  given: a container that has logged three lines
+  when: its log is requested in full and with tailLines, limitBytes, sinceSeconds and timestamps
+  then: each response contains exactly the requested part of the log
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]
 
 - id: pods/logs/of-the-run-before
   level: must
   source: [UP:KUBELET-FORMER-LOG, RM-2.1-09, RM-3.3-05]
-  given: a container that fails repeatedly
-  when: the log of its previous run is requested
-  then: 400 during the first run; later the log is older than that of the current run
+  given: a container that fails repeatedly, and a container that has never restarted
+  when: their logs are requested with previous=true
+  then: the restarted container returns a log that is older than its current log; for the other, the error says that there is no previous terminated container
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]
 
@@ -25,18 +25,18 @@
   level: must
   source: [UP:POD-LOG, UP:KUBELET-FORMER-LOG, UP:POD-29]
   since: "1.25"
-  given: a pod with a finished init container, two containers and an ephemeral container
-  when: the log of each is requested, and one without the name of a container
-  then: each container has its own log; the last request gets 400
+  given: a pod with a completed init container, two app containers and an ephemeral container
+  when: the log is requested for each container, and once without a container name
+  then: each container's own log is returned, and the request without a name is rejected with 400
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]
 
 - id: pods/logs/need-a-container-that-has-started
   level: must
   source: [UP:POD-LOG, UP:KUBELET-FORMER-LOG]
-  given: a pod that is not scheduled, and one whose image is missing
+  given: an unscheduled pod, and a pod whose image cannot be pulled
   when: their logs are requested
-  then: the first log is empty; the second request gets 400 with the reason why the container is waiting
+  then: the unscheduled pod's log is empty; the other request is rejected with 400 and the reason why the container is waiting
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]
 
@@ -44,7 +44,7 @@
   level: must
   source: [UP:POD-LOG-OPTIONS, UP:POD-29]
   given: a pod
-  when: its log is requested with a negative number of lines, zero bytes, zero seconds, or both sinceSeconds and sinceTime
-  then: each request gets 422
+  when: its log is requested with a negative tailLines, limitBytes 0, sinceSeconds 0, or both sinceSeconds and sinceTime
+  then: each request is rejected with 422
   needs: [nodes>=1, logs]
   runs_on: [sim, process, remote]

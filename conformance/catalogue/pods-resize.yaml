@@ -1,12 +1,12 @@
-# Pods whose resources change while they run.
+# In-place resizing of pods.
 
 - id: pods/resize/containers-run-on
   level: must
   source: [UP:RESIZE-ACTION, UP:RESIZE-API]
   since: "1.33"
   given: a running container
-  when: its requests grow by a write to the subresource resize
-  then: the status shows the new ones, and the container was not restarted
+  when: its resource requests are increased through the resize subresource
+  then: the container status reports the new requests, and the container is not restarted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -14,9 +14,9 @@
   level: must
   source: [UP:RESIZE-ACTION]
   since: "1.33"
-  given: a container whose resizePolicy wants a restart for memory
-  when: its CPU grows, and then its memory
-  then: it is restarted once, for the memory
+  given: a container with a resizePolicy of RestartContainer for memory
+  when: its CPU request is increased, and then its memory request
+  then: the container is restarted once, for the memory change only
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -25,8 +25,8 @@
   source: [UP:RESIZE-FIT]
   since: "1.33"
   given: a running pod
-  when: it is to get more than its node has at all
-  then: the condition PodResizePending has the reason Infeasible, and the container keeps what it had
+  when: it is resized to request more CPU than its node's capacity
+  then: the pod has the condition PodResizePending with the reason Infeasible, and the container keeps its previous resources
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -34,9 +34,9 @@
   level: must
   source: [UP:RESIZE-FIT]
   since: "1.33"
-  given: two pods that leave little of their node
-  when: one is to get what the other has, and the other is deleted
-  then: the condition PodResizePending has the reason Deferred; afterwards the first pod gets it
+  given: two pods on one node, one of which requests most of the node's CPU
+  when: the smaller pod is resized to more CPU than is free, and the larger pod is later deleted
+  then: the resized pod has the condition PodResizePending with the reason Deferred, and the resize is applied after the deletion
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -45,7 +45,7 @@
   source: [UP:POD-GENERATION]
   since: "1.34"
   given: a running pod
-  when: its resources change, and then its labels
-  then: metadata.generation counts the first change alone, and status.observedGeneration follows
+  when: it is resized, and then its labels are changed
+  then: only the resize increments metadata.generation, and status.observedGeneration catches up with it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -2,9 +2,9 @@
   level: must
   source: ["CL-01", UP:KUBELET-RESTART, UP:KUBELET-PHASE]
   since: "1.35"
-  given: containers whose restartPolicy differs from that of their pod
-  when: they exit
-  then: their own policy decides whether they restart, and counts for the pod's phase
+  given: containers whose restartPolicy differs from their pod's
+  when: the containers exit
+  then: the container-level policy determines whether each container is restarted, and the pod's phase reflects that
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -12,9 +12,9 @@
   level: must
   source: ["CL-01", UP:KUBELET-RESTART]
   since: "1.35"
-  given: containers that only restart after certain exit codes
-  when: some exit with such a code, others with a different one
-  then: only the first ones restart
+  given: containers with restartPolicyRules that match exit codes with In or NotIn
+  when: the containers exit
+  then: only the containers whose exit code matches their rule are restarted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -22,8 +22,8 @@
   level: must
   source: ["CL-01", UP:KUBELET-ACTIONS, UP:KUBELET-STATES]
   since: "1.36"
-  given: a pod with the restart policy Never, and a container with an exit code that restarts all containers
-  when: that container exits with this code
-  then: all containers run again, init containers first, in the same pod with the same address
+  given: a pod with restartPolicy Never, and a container with a RestartAllContainers rule for an exit code
+  when: the container exits with that code
+  then: all containers, including the init container, are restarted in place, and the pod keeps its IP address
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# Running pods that change.
+# Updates to running pods.
 
 - id: pods/resize/changes-running-containers
   level: must
@@ -8,8 +8,8 @@
     - "[sig-node] Pod InPlace Resize Container burstable pods - extended 6 containers - various operations performed (including adding limits and requests) [MinimumKubeletVersion:1.34]"
     - "[sig-node] Pod InPlace Resize Container burstable pods - extended resize with equivalents [MinimumKubeletVersion:1.34]"
   given: "a running pod with six containers"
-  when: "their requests and limits are raised, lowered and added through pods/resize"
-  then: "the status shows what they have now, and no container was restarted"
+  when: their requests and limits are increased, decreased and added through the resize subresource
+  then: the container statuses report the new resources, and no container is restarted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -20,8 +20,8 @@
   maps_to:
     - "[sig-node] Pod InPlace Resize Container resize pod via the replace endpoint [MinimumKubeletVersion:1.34]"
   given: "a running pod"
-  when: "its resources are replaced through pods/resize"
-  then: "the container gets them, and the subresource reads as the pod; a change of its class of service is refused"
+  when: its resources are replaced with a PUT to the resize subresource
+  then: the container is resized, a GET of the subresource returns the pod, and a resize that would change the QoS class is rejected with 422
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -35,7 +35,7 @@
     - "[sig-node] Pods Extended (pod generation) Pod Generation issue 500 podspec updates and verify generation and observedGeneration eventually converge [MinimumKubeletVersion:1.34]"
     - "[sig-node] Pods Extended (pod generation) Pod Generation pod generation should start at 1 and increment per update [MinimumKubeletVersion:1.34]"
   given: "a running pod"
-  when: "its spec changes 499 times, and its metadata"
-  then: "metadata.generation counts the changes of the spec, and the status tells up to which of them its node has seen"
+  when: its metadata is changed, and its spec is changed 499 times
+  then: metadata.generation is incremented for each spec change but not for metadata changes, and status.observedGeneration catches up with it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -3,9 +3,9 @@
   source: ["CL-04", UP:ADMIT-RUNTIME, "UP:RTC-01"]
   maps_to:
     - "[sig-node] RuntimeClass should schedule a Pod requesting a RuntimeClass and initialize its Overhead [NodeConformance]"
-  given: "a RuntimeClass with overhead, a node selector and tolerations"
-  when: pods that use it are created, some with conflicting fields
-  then: they get its overhead, node selector and tolerations in addition to their own; a conflict gets 403
+  given: a RuntimeClass with overhead, a nodeSelector and tolerations
+  when: pods are created with that runtimeClassName, some with a conflicting nodeSelector or overhead
+  then: the overhead, nodeSelector and tolerations are merged into the pod's spec, and a conflicting pod is rejected with 403
   runs_on: [sim, process, remote]
 
 - id: pods/runtime/runs-by-its-class
@@ -15,7 +15,7 @@
     - "[sig-node] RuntimeClass should reject a Pod requesting a deleted RuntimeClass [NodeConformance]"
     - "[sig-node] RuntimeClass should schedule a Pod requesting a RuntimeClass without PodOverhead [NodeConformance]"
   given: a RuntimeClass whose handler exists on every node
-  when: a pod that uses it is created
-  then: it runs
+  when: a pod is created with that runtimeClassName
+  then: the pod becomes ready; after the RuntimeClass is deleted, new pods that use it are rejected with 403
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -4,7 +4,7 @@
   since: "1.29"
   given: a pod with a sidecar whose startup probe fails
   when: the sidecar is running
-  then: the pod is Pending and not initialized, and its other containers wait
+  then: the pod is Pending with the condition Initialized=False, and its app container is waiting
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -12,9 +12,9 @@
   level: must
   source: [UP:POD-15, "UP:SIDECAR-END"]
   since: "1.29"
-  given: a pod with two sidecars, of which the second is slow to stop
-  when: it is deleted
-  then: first the other containers stop, then the second sidecar, then the first
+  given: a pod with two sidecars, the second of which ignores SIGTERM
+  when: the pod is deleted
+  then: the app container terminates first, and the first sidecar keeps running until the second has terminated
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -23,7 +23,7 @@
   source: [UP:POD-15, "UP:SIDECAR-READY"]
   since: "1.29"
   given: a pod with a sidecar whose readiness probe fails
-  when: its other container is ready
-  then: the pod is not ready
+  when: the app container becomes ready
+  then: the pod's Ready condition stays False
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

@@ -1,11 +1,11 @@
-# Pods that a node runs from files, without an apiserver.
+# Static pods and their mirror pods.
 
 - id: pods/static/run-from-files
   level: must
   source: [RM-1.6-01, RM-1.6-02, UP:KUBELET-FILES, UP:KUBELET-MIRROR]
-  given: a node with a folder for static pods
-  when: a manifest is put there
-  then: the pod runs, and the API has a mirror pod, named after the pod and its node
+  given: a node with a static pod directory
+  when: a pod manifest is added to the directory
+  then: the pod runs, and the API server has a mirror pod whose name combines the pod name and the node name
   needs: [nodes>=1, static-pods]
   runs_on: [sim, process]
 
@@ -13,8 +13,8 @@
   level: must
   source: [RM-1.6-01, UP:KUBELET-FILES]
   given: a static pod
-  when: its manifest is changed, and later removed
-  then: a pod with the new content replaces it, and stops when the manifest is removed
+  when: its manifest is changed and later removed
+  then: the pod is replaced by one that matches the new manifest, and is deleted when the manifest is removed
   needs: [nodes>=1, static-pods]
   runs_on: [sim, process]
 
@@ -23,7 +23,7 @@
   source: [RM-1.6-02, UP:KUBELET-MIRROR]
   given: a static pod
   when: its mirror pod is deleted
-  then: the containers keep running, and the mirror pod is created again
+  then: the static pod's container keeps running, and the mirror pod is recreated
   needs: [nodes>=1, static-pods]
   runs_on: [sim, process]
 
@@ -31,17 +31,17 @@
   level: must
   source: [UP:POD-11, RM-1.6-02, UP:KUBELET-RESTORES]
   given: the mirror pod of a ready static pod
-  when: another client sets it to not ready
-  then: its node reports it as ready again within half a minute
+  when: another client updates the pod's status to not ready
+  then: the kubelet reports the pod as ready again within 30 seconds
   needs: [nodes>=1, static-pods]
   runs_on: [sim, process]
 
 - id: pods/static/are-not-harmed-by-broken-files
   level: must
   source: [RM-1.6-04, UP:KUBELET-FILES]
-  given: a manifest that is not a valid pod
-  when: a valid manifest is added next to it
-  then: its pod runs, and an event names the invalid file and the line
+  given: a static pod directory that contains a malformed manifest
+  when: a valid manifest is added to the directory
+  then: the pod from the valid manifest runs, and an event names the malformed file and the line of the error
   needs: [nodes>=1, static-pods]
   runs_on: [sim, process]
   profile: roadmap
@@ -49,9 +49,9 @@
 - id: pods/static/refer-to-nothing-in-the-api
   level: must
   source: [RM-1.6-04]
-  given: a node with a folder for static pods
-  when: a manifest is put there whose pod uses environment variables from a ConfigMap
-  then: it does not run, and an event gives the reason
+  given: a node with a static pod directory
+  when: a manifest is added whose container takes environment variables from a ConfigMap
+  then: no mirror pod is created, and an event reports that static pods may not refer to ConfigMaps
   needs: [nodes>=1, static-pods]
   runs_on: [sim, process]
   profile: roadmap
@@ -59,8 +59,8 @@
 - id: pods/static/need-no-apiserver
   level: must
   source: [RM-1.6-01, UP:KUBELET-FILES]
-  given: a node whose API server is down
-  when: a manifest is put into its folder for static pods, and the API server restarts later
-  then: the pod has been running since the manifest was added
+  given: a cluster whose API server is down
+  when: a manifest is added to a node's static pod directory, and the API server is restarted later
+  then: the mirror pod shows that the container started while the API server was still down
   needs: [nodes>=1, static-pods, faults]
   runs_on: [sim, process]

@@ -1,29 +1,29 @@
-# Who leaves for whom, what compares pods of one revision, and schedulers with a configuration of their own.
+# Victim selection in preemption, matchLabelKeys, scheduler profiles and extenders, and volume constraints.
 
 - id: scheduling/preemption/the-least-important-leave
   level: must
   source: [UP:SCH-05, RM-2.10-01, UP:SCH-PICK]
-  given: two full nodes, whose pods have different priorities
-  when: a more important pod fits on neither
-  then: the pod with the lower priority is preempted
+  given: two full nodes whose pods have different priorities
+  when: a pod with a higher priority than both is created and fits on neither node
+  then: only the lowest-priority pod is preempted
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/spares-pods-of-a-disruption-budget
   level: must
   source: [UP:SCH-05, RM-2.10-01, UP:SCH-PICK]
-  given: two full nodes; a PodDisruptionBudget allows no disruption of the pod on one of them
-  when: a more important pod fits on neither
-  then: the other pod is preempted, although it has a higher priority
+  given: two full nodes, one of which runs a pod protected by a PodDisruptionBudget that allows no disruptions
+  when: a high-priority pod is created and fits on neither node
+  then: the unprotected pod is preempted, even though its priority is higher than the protected pod's
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/nobody-else-while-victims-end
   level: must
   source: [UP:SCH-05, UP:SCH-PREEMPT-MAY]
-  given: a pod that another one is being deleted for
-  when: it is tried again before that one is gone
-  then: it waits, and no further pod is preempted
+  given: a pending pod whose preemption victim is still terminating
+  when: the scheduler retries the pending pod
+  then: the pod stays unschedulable, and no additional pod is preempted
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -34,35 +34,35 @@
   maps_to:
     - "[sig-scheduling] SchedulerPreemption validates pod disruption condition is added to the preempted pod [Serial]"
   given: a full node
-  when: a pod is preempted
-  then: its condition DisruptionTarget and an event give the reason
+  when: a pod on the node is preempted by a higher-priority pod
+  then: the victim's DisruptionTarget condition gives preemption as the cause, and a Preempted event identifies the preemptor and the node
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/the-most-important-gets-the-room
   level: must
   source: [UP:SCH-05, UP:SCH-EVICT]
-  given: a pod that a node is nominated for
-  when: a still more important pod needs the node
-  then: the node is nominated for that pod alone, which gets it
+  given: a pending pod that has a nominatedNodeName after a preemption
+  when: a pod with an even higher priority needs the same node
+  then: the nomination moves to the higher-priority pod, which is scheduled on the node while the first pod stays pending
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/priority/needs-a-class-that-exists
   level: must
   source: [UP:PC-01, UP:ADMIT-PRIORITY]
-  given: no PriorityClass of some name
-  when: a pod with this class is created
-  then: it is rejected
+  given: a pod whose priorityClassName refers to a nonexistent PriorityClass
+  when: the pod is created
+  then: the request is rejected with 403
   runs_on: [sim, process, remote]
 
 - id: scheduling/neighbours/compares-pods-of-one-revision
   level: must
   source: [UP:SCH-03, RM-1.3-05, UP:SCH-NEIGHBOURS]
   since: "1.33"
-  given: a pod with a label for its revision
-  when: pods that avoid others of their revision (matchLabelKeys) are created for its node
-  then: one of another revision is scheduled there, and one of the same is not
+  given: a node that runs a pod with a revision label
+  when: pods are created for that node with pod anti-affinity whose matchLabelKeys lists the revision label
+  then: a pod of a different revision is scheduled on the node, and a pod of the same revision is unschedulable
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -70,9 +70,9 @@
   level: must
   source: [UP:SCH-04, UP:SCH-SPREAD]
   since: "1.27"
-  given: two pods of a revision in one of two zones
-  when: pods that must spread among those of their revision (matchLabelKeys) are created for this zone
-  then: one of another revision is scheduled there, and one of the same is not
+  given: two zones, one of which runs two pods with the same revision label
+  when: pods are created for that zone with a topology spread constraint whose matchLabelKeys lists the revision label
+  then: a pod of a different revision is scheduled in the zone, and a pod of the same revision is unschedulable
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -80,9 +80,9 @@
   level: must
   source: [UP:SCH-04, UP:SCH-SPREAD]
   since: "1.26"
-  given: a zone whose only node has a taint that the pods do not tolerate
-  when: pods that must spread over zones are created
-  then: the zone is ignored with nodeTaintsPolicy Honor, and counts without it
+  given: two zones, one of which has only a node with a taint that the pods do not tolerate
+  when: pods are created with a DoNotSchedule topology spread constraint across zones
+  then: the tainted zone is excluded from the skew calculation with nodeTaintsPolicy Honor, and included with nodeTaintsPolicy Ignore
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -90,80 +90,80 @@
   level: must
   source: [UP:SCH-01, RM-1.3-03, UP:SCH-FIT]
   given: a node with two units of an extended resource
-  when: three pods that need one each are created for it
-  then: two are scheduled, and the condition of the third names the resource
+  when: three pods that each request one unit are created for that node
+  then: two pods are scheduled, and the third is unschedulable with a message that names the resource
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/taints/a-wish-decides-among-nodes
   level: must
   source: [RM-2.9-01, RM-1.3-07, UP:SCH-TAINT-WISH]
-  given: a node with a PreferNoSchedule taint, and one without it that has room for three pods
+  given: a node with a PreferNoSchedule taint, and an untainted node with capacity for three pods
   when: four pods that do not tolerate the taint are created one after another
-  then: only the fourth goes to the tainted node
+  then: only the fourth pod is scheduled on the tainted node
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/score/equals-are-chosen-by-chance
   level: should
   source: [RM-1.3-09, UP:SCH-TIES]
-  given: two equal nodes
-  when: pods are created and deleted one after another
-  then: both nodes are chosen at some time
+  given: two identical nodes
+  when: up to 30 pods are created and deleted one at a time
+  then: the scheduler picks each node at least once
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/profiles/each-decides-for-its-own-pods
   level: must
   source: [RM-1.3-08, RM-1.3-14, UP:SCH-PROFILES]
-  given: a scheduler with two profiles, one of which packs pods and the other spreads them
-  when: a pod is created for each
-  then: the first goes to the fuller node, and the second to the emptier one
+  given: a scheduler with a MostAllocated profile and a LeastAllocated profile, and two nodes of which one is partly allocated
+  when: a pod is created for each profile
+  then: the MostAllocated pod is scheduled on the partly allocated node, and the LeastAllocated pod on the empty node
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process]
 
 - id: scheduling/extenders/leave-out-nodes
   level: must
   source: [RM-1.3-08, UP:SCH-EXTENDER]
-  given: a scheduler with an extender that accepts one of three nodes
-  when: pods are created for this scheduler
-  then: all go to that node
+  given: a scheduler with a filter extender that accepts only one of three nodes
+  when: pods are created for that scheduler
+  then: all of them are scheduled on the accepted node
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process]
 
 - id: scheduling/extenders/prefer-nodes
   level: must
   source: [RM-1.3-08, UP:SCH-EXTENDER]
-  given: a scheduler with an extender that gives the fuller of two nodes more points
-  when: a pod is created for this scheduler
-  then: it goes to that node
+  given: a scheduler with a prioritize extender that gives the higher score to the more allocated of two nodes
+  when: a pod is created for that scheduler
+  then: the pod is scheduled on the node that the extender prefers
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process]
 
 - id: scheduling/volumes/no-more-than-the-node-allows
   level: must
   source: [RM-1.3-06, UP:SCH-VOLUME-LIMIT]
-  given: a node whose CSINode allows one volume of a driver
-  when: two pods with a volume each are created for it
-  then: the first is scheduled, and the second waits
+  given: a node whose CSINode limits a driver to one volume
+  when: two pods that each use a volume of that driver are created for the node
+  then: the first pod is scheduled, and the second is unschedulable because the node would exceed its maximum volume count
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/volumes/take-their-pods-to-their-zone
   level: must
   source: [RM-1.3-06, UP:SCH-VOLUME-ZONE]
-  given: nodes in several zones, and a PersistentVolume that is labelled with one of them
-  when: a pod that uses the volume is created
-  then: it goes to the node in that zone
+  given: nodes in several zones, and a PersistentVolume labeled with one of the zones
+  when: pods that use the volume are created
+  then: they are scheduled on the node in that zone
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/volumes/wait-for-room-in-the-storage
   level: must
   source: [RM-1.3-06, UP:SCH-CAPACITY]
-  given: a CSIDriver with storageCapacity, and a claim that waits for its first consumer
+  given: a CSIDriver with storageCapacity enabled, and a PersistentVolumeClaim whose StorageClass uses WaitForFirstConsumer
   when: a pod that uses the claim is created
-  then: it waits until a CSIStorageCapacity has room, and then the claim gets the node
+  then: the pod is unschedulable until a CSIStorageCapacity reports enough capacity, and the claim then gets the selected-node annotation
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -172,8 +172,8 @@
   source: ["OFFICIAL:PREEMPTION-PATH"]
   maps_to:
     - "[sig-scheduling] SchedulerPreemption PreemptionExecutionPath runs ReplicaSets to verify preemption running path [Serial]"
-  given: a node that is full of the pods of three ReplicaSets with different priorities
-  when: a more important pod needs the room of two of them
-  then: the two least important pods are preempted once, and their replacements preempt nobody
+  given: a node filled by the pods of three ReplicaSets with different priorities
+  when: a higher-priority pod needs the resources of two of those pods
+  then: the two lowest-priority pods are each preempted once, and their replacements do not preempt any pod
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]

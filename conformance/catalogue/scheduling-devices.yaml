@@ -1,12 +1,12 @@
-# Devices of drivers, which pods claim.
+# Scheduling with Dynamic Resource Allocation (DRA).
 
 - id: scheduling/devices/decide-where-a-pod-runs
   level: must
   source: [UP:DEVICE-PLUGIN, UP:DEVICE-ALLOCATOR]
   since: "1.34"
-  given: a device that one node has, and a claim for it
-  when: a pod uses the claim
-  then: it gets that node, and the claim says which device it is and who may use it
+  given: a device that is available on only one node, and a ResourceClaim for it
+  when: a pod that uses the claim is created
+  then: the pod is scheduled on that node, and the claim's status reports the allocated device and lists the pod in reservedFor
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -14,9 +14,9 @@
   level: must
   source: [UP:DEVICE-ALLOCATOR, UP:DEVICE-CONDITIONS]
   since: "1.34"
-  given: three devices of a class
-  when: a claim has a condition in CEL that one of them meets, or one that is no valid expression
-  then: it gets this device, or is refused
+  given: three devices of one DeviceClass
+  when: ResourceClaims are created with a CEL selector that matches one device, and with an invalid CEL expression
+  then: the matching device is allocated to the valid claim, and the invalid claim is rejected with 422
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -24,9 +24,9 @@
   level: must
   source: [UP:DEVICE-ALLOCATOR, UP:DEVICE-CLAIMS]
   since: "1.34"
-  given: one device, which a pod uses
-  when: another pod claims such a device, and the first one is deleted
-  then: it waits, and gets the device afterwards
+  given: a single device that is allocated to a pod
+  when: a second pod claims a device of the same class, and the first pod is later deleted
+  then: the second pod is unschedulable until the first pod is deleted, and is then allocated the device
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -35,8 +35,8 @@
   source: [UP:DEVICE-CLAIMS]
   since: "1.34"
   given: a ResourceClaimTemplate
-  when: two pods use it, and one is deleted
-  then: each has a claim of its own, which its status names and which goes with it
+  when: two pods use the template, and one of them is deleted
+  then: each pod owns a separate ResourceClaim, listed in status.resourceClaimStatuses, and the deleted pod's claim is deleted too
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -44,8 +44,8 @@
   level: must
   source: [UP:DEVICE-TAINT-RULES, UP:DEVICE-ALLOCATOR]
   since: "1.37"
-  given: a device that a pod claims
-  when: DeviceTaintRules give it a taint with the effect NoSchedule, and later one with NoExecute
-  then: the pod waits until the first taint has gone, and is evicted for the second
+  given: a pod that claims a device
+  when: a DeviceTaintRule taints the device with NoSchedule and is deleted, and another rule later taints it with NoExecute
+  then: the pod is unschedulable until the NoSchedule taint is removed, and is evicted because of the NoExecute taint
   needs: [nodes>=1]
   runs_on: [sim, process, remote]

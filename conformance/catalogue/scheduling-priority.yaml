@@ -5,17 +5,17 @@
   source: ["CL-07", UP:ADMIT-PRIORITY]
   maps_to:
     - "[sig-scheduling] SchedulerPreemption PriorityClass endpoints verify PriorityClass endpoints can be operated with different HTTP methods [Serial]"
-  given: a PriorityClass with a value and a preemption policy
-  when: a pod uses it
-  then: the pod gets both and cannot set different ones; the class cannot change them
+  given: a PriorityClass with a value and a preemptionPolicy
+  when: pods are created with that class, and the class's value is updated
+  then: a pod inherits the priority and preemptionPolicy, a pod with a different preemptionPolicy is rejected with 403, and the update of the value is rejected with 422
   runs_on: [sim, process, remote]
 
 - id: scheduling/priority/has-classes-of-the-system
   level: must
   source: ["CL-07", UP:PRIORITY-SYSTEM]
   given: a cluster
-  when: its PriorityClasses are read
-  then: two are for system pods, and cannot be deleted
+  when: the built-in PriorityClasses are read, and one is deleted with dryRun
+  then: system-cluster-critical and system-node-critical have their documented values, and the deletion is rejected with 403
   runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/who-matters-less-makes-room
@@ -24,27 +24,27 @@
   maps_to:
     - "[sig-scheduling] SchedulerPreemption validates basic preemption works [Serial]"
     - "[sig-scheduling] SchedulerPreemption validates lower priority pod preemption by critical pod [Serial]"
-  given: a node that is full of pods without a priority class
-  when: a pod with a higher priority fits on no node
-  then: no more lower-priority pods than necessary are deleted, and the pod gets the node
+  given: a node filled by pods without a PriorityClass
+  when: a higher-priority pod is created that fits on no node
+  then: only as many pods as necessary are preempted, and the higher-priority pod is scheduled on the node
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/keeps-the-room
   level: must
   source: ["CL-08", UP:SCH-NOMINATED]
-  given: victims of a preemption, of which the first is gone
-  when: another pod would fit in its place
-  then: it waits
+  given: a preemption with two victims, of which only the first has been removed
+  when: a lower-priority pod is created that would fit into the freed resources
+  then: the new pod stays unschedulable, because the resources are reserved for the preemptor
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
 - id: scheduling/preemption/a-policy-can-forbid-it
   level: must
   source: ["CL-08", UP:SCH-PREEMPT-MAY]
-  given: a PriorityClass with the preemption policy Never, and a full node
-  when: a pod of that class fits on no node
-  then: it waits
+  given: a PriorityClass with preemptionPolicy Never, and a full node
+  when: a pod with that class is created and fits on no node
+  then: the pod is unschedulable, and no pod is preempted
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -52,8 +52,8 @@
   level: must
   source: ["UP:PREEMPT-TEXT", UP:SCH-PREEMPT-MAY]
   given: a full node
-  when: pods with the same priority, or with the preemption policy Never, fit on no node
-  then: their condition gives the reason why nothing is preempted
+  when: a pod with the same priority as the existing pod, and a pod with preemptionPolicy Never, are created for the node
+  then: each pod's PodScheduled condition explains why no pod was preempted
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
 
@@ -61,8 +61,8 @@
   level: must
   source: ["CL-09", UP:ADMIT-TOPOLOGY, RM-2.1-15]
   since: "1.35"
-  given: a node with zone and region labels
+  given: a node with the labels topology.kubernetes.io/zone and topology.kubernetes.io/region
   when: a pod is bound to the node
-  then: it has the same labels
+  then: both labels are copied to the pod
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]

@@ -1,4 +1,4 @@
-# What DNS tells of Services and their pods.
+# DNS records for Services and pods.
 
 - id: services/dns/resolves-a-service
   level: must
@@ -6,8 +6,8 @@
   maps_to:
     - "[sig-network] DNS should provide DNS for services"
   given: a Service with a clusterIP
-  when: its name is resolved, before and after it is deleted
-  then: first to its address, then NXDOMAIN
+  when: its DNS name is resolved before and after the Service is deleted
+  then: the first lookup returns the cluster IP, and the second returns NXDOMAIN
   needs: [dns]
   runs_on: [sim, process, remote]
 
@@ -17,8 +17,8 @@
   maps_to:
     - "[sig-network] DNS should provide DNS for services"
   given: a Service with named ports
-  when: the SRV records of the ports are resolved
-  then: each has the port's number and the Service's name
+  when: the SRV record of each port is resolved
+  then: each record contains the port number and the Service's DNS name
   needs: [dns]
   runs_on: [sim, process, remote]
 
@@ -28,8 +28,8 @@
   maps_to:
     - "[sig-network] DNS should provide DNS for services"
   given: a Service with a clusterIP
-  when: a reverse lookup (PTR) of the address is made
-  then: it returns the Service's name
+  when: a reverse (PTR) lookup is made for the cluster IP
+  then: the lookup returns the Service's DNS name
   needs: [dns]
   runs_on: [sim, process, remote]
 
@@ -38,9 +38,9 @@
   source: [UP:SVC-22, RM-2.4-02, RM-4-03]
   maps_to:
     - "[sig-network] DNS should provide DNS for services"
-  given: a headless Service with one pod that is ready and one that never will be
+  given: a headless Service with one ready pod and one pod that never becomes ready
   when: another pod becomes ready
-  then: its name resolves to the addresses of the ready pods
+  then: the Service's DNS name resolves to the IP addresses of the ready pods only
   needs: [dns, nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -50,9 +50,9 @@
   maps_to:
     - "[sig-network] DNS should provide DNS for pods for Hostname"
     - "[sig-network] DNS should provide DNS for pods for Subdomain"
-  given: a headless Service, and pods with hostname and subdomain, one of them with another subdomain
-  when: the name of a pod below the Service's name is resolved
-  then: it resolves to the pod whose subdomain is the Service, and a reverse lookup of the address returns the name
+  given: a headless Service, and two pods with the same hostname, only one of which has the Service's name as its subdomain
+  when: that hostname is resolved under the Service's DNS name
+  then: the lookup returns only the IP address of the pod with the matching subdomain, and a reverse lookup of that address returns the pod's DNS name
   needs: [dns, nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -60,8 +60,8 @@
   level: must
   source: [UP:SVC-22, RM-2.3-05]
   given: a Service of type ExternalName
-  when: its name is resolved
-  then: it is a CNAME of the external name
+  when: its DNS name is resolved
+  then: the lookup returns a CNAME record for spec.externalName
   needs: [dns]
   runs_on: [sim, process, remote]
 
@@ -69,8 +69,8 @@
   level: must
   source: [UP:SVC-22]
   given: a Service
-  when: a record type that it does not have and a missing name are resolved
-  then: an empty response for the first, NXDOMAIN for the second
+  when: DNS is queried for a record type that the Service does not have, and for a name that does not exist
+  then: the first query returns an empty answer, and the second returns NXDOMAIN
   needs: [dns]
   runs_on: [sim, process, remote]
 
@@ -78,8 +78,8 @@
   level: should
   source: [UP:SVC-22]
   given: a namespace
-  when: a name made of an address, such as 10-244-3-7, is resolved below the namespace's pod domain
-  then: it resolves to that address; below a missing namespace, NXDOMAIN
+  when: a pod DNS name such as 10-244-3-7.NAMESPACE.pod.cluster.local is resolved
+  then: the lookup returns the IP address in the name, or NXDOMAIN if the namespace does not exist
   needs: [dns]
   runs_on: [sim, process, remote]
 
@@ -87,7 +87,7 @@
   level: must
   source: [UP:SVC-22]
   given: a cluster with DNS
-  when: the TXT record of dns-version is resolved
-  then: it is the version of the DNS specification
+  when: the TXT record for dns-version in the cluster domain is resolved
+  then: the record contains a released version of the Kubernetes DNS specification
   needs: [dns]
   runs_on: [sim, process, remote]

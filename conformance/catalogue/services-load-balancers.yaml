@@ -1,19 +1,19 @@
-# Load balancers. The algorithms of services/balancing are chosen by an annotation of the local cloud.
+# Load balancers. The services/balancing tests select an algorithm with an annotation of the local cloud provider.
 - id: services/load-balancer/address-leads-to-its-pods
   level: must
   source: [RM-2.3-04, "UP:SVC-23"]
   given: a Service of type LoadBalancer with two ready pods
-  when: a pod connects to its address
-  then: both pods answer
+  when: a client pod connects repeatedly to the load balancer's address
+  then: both backend pods receive connections
   needs: [nodes>=1, load-balancer]
   runs_on: [sim, remote]
 
 - id: services/load-balancer/external-ips-lead-to-its-pods
   level: must
   source: ["UP:SVC-23"]
-  given: a Service with an external IP
-  when: a pod connects to this address
-  then: the Service's pod answers
+  given: a Service with an address in externalIPs
+  when: a client pod connects to that address
+  then: the Service's backend pod responds
   needs: [nodes>=1]
   runs_on: [sim, remote]
 
@@ -21,8 +21,8 @@
   level: must
   source: ["UP:SVC-26"]
   given: a Service of type LoadBalancer
-  when: it has got its address
-  then: it has the finalizer of load balancers, which does not keep it from being deleted
+  when: the Service has been assigned an external address
+  then: it has the finalizer service.kubernetes.io/load-balancer-cleanup, and can still be deleted
   needs: [cloud]
   runs_on: [sim]
 
@@ -30,8 +30,8 @@
   level: must
   source: [RM-2.3-04]
   given: a Service of type LoadBalancer
-  when: it gets source ranges
-  then: only clients in one of them reach its address
+  when: loadBalancerSourceRanges is set
+  then: only clients within one of the ranges can connect to the load balancer's address
   needs: [cloud]
   runs_on: [sim]
 
@@ -39,89 +39,89 @@
   level: must
   source: [RM-2.3-04, "UP:HEALTH-CHECK-PORT"]
   given: a Service of type LoadBalancer with externalTrafficPolicy Local and one pod
-  when: its health check node port is asked
-  then: the node of the pod answers 200 until the pod is gone, and other nodes 503
+  when: its healthCheckNodePort is queried on the pod's node and on another node
+  then: the pod's node returns 200 until the pod is deleted and 503 afterwards, and the other node returns 503
   needs: [nodes>=2]
   runs_on: [sim, remote]
 
 - id: services/load-balancer/health-check-port-goes-with-the-local-policy
   level: must
   source: ["UP:HEALTH-CHECK-PORT"]
-  given: a Service with a health check node port
-  when: its externalTrafficPolicy becomes Cluster
-  then: the port is closed
+  given: a Service with externalTrafficPolicy Local and a healthCheckNodePort
+  when: its externalTrafficPolicy is changed to Cluster
+  then: the health check port is closed
   needs: [nodes>=2]
   runs_on: [sim, remote]
 
 - id: services/balancing/round-robin-takes-turns
   level: must
   source: [RM-2.4-01]
-  given: a load balancer with the algorithm round-robin and three pods
-  when: twelve connections come
-  then: each pod gets four
+  given: a load balancer with the round-robin algorithm and three backend pods
+  when: a client opens 12 connections
+  then: each pod receives four connections
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/weights-decide-the-shares
   level: must
   source: [RM-2.4-01]
-  given: a load balancer with the algorithm weighted-round-robin
-  when: its pods have the weights 3, none and 0
-  then: their shares are 3 to 1 to 0
+  given: a load balancer with the weighted-round-robin algorithm and three backend pods
+  when: the pods are given weight 3, no weight and weight 0
+  then: connections are distributed in the ratio 3:1:0
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/source-keeps-a-client-with-one-pod
   level: must
   source: [RM-2.4-01]
-  given: a load balancer with the algorithm source
-  when: one client connects again and again
-  then: the same pod answers
+  given: a load balancer with the source algorithm and three backend pods
+  when: one client connects repeatedly
+  then: all connections go to the same pod
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/ip-hash-keeps-a-network-with-one-pod
   level: must
   source: [RM-2.4-01]
-  given: a load balancer with the algorithm ip-hash
-  when: connections come from one network
-  then: the same pod answers
+  given: a load balancer with the ip-hash algorithm and three backend pods
+  when: connections are opened from a single client network
+  then: all connections go to the same pod
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/uri-hash-keeps-a-path-with-one-pod
   level: must
   source: [RM-2.4-01]
-  given: a load balancer with the algorithm uri-hash
-  when: forty paths are asked for, with and without a query
-  then: each path is answered by one pod, and all pods have paths
+  given: a load balancer with the uri-hash algorithm and three backend pods
+  when: 40 different paths are requested, with and without a query string
+  then: each path always goes to the same pod, and every pod serves at least one path
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/least-connections-avoids-busy-pods
   level: must
   source: [RM-2.4-01]
-  given: a load balancer with the algorithm least-connections and three pods
-  when: two connections stay open
-  then: the third pod gets all others, until they are closed
+  given: a load balancer with the least-connections algorithm and three backend pods
+  when: two connections are held open
+  then: all new connections go to the third pod until the open connections are closed
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/leaves-out-pods-that-are-not-ready
   level: must
   source: [RM-2.4-01, RM-2.3-08]
-  given: a load balancer with an algorithm and two pods
-  when: one is no longer ready
-  then: only the other gets connections
+  given: a load balancer with the round-robin algorithm and two backend pods
+  when: one pod becomes unready
+  then: only the ready pod receives connections
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/admits-only-the-source-ranges
   level: must
   source: [RM-2.3-04]
-  given: a load balancer with an algorithm
-  when: it gets source ranges
-  then: only clients in one of them are served, and none if all ranges are of IPv6
+  given: a load balancer with the round-robin algorithm
+  when: loadBalancerSourceRanges is set
+  then: only clients within one of the ranges are served, and an IPv4 client is not served if all ranges are IPv6
   needs: [cloud]
   runs_on: [sim]
 
@@ -129,16 +129,16 @@
   level: must
   source: [RM-2.4-01, "UP:SVC-23"]
   given: a Service of type LoadBalancer
-  when: it gets an algorithm, and loses it again
-  then: it keeps its address, whose ipMode becomes Proxy and then VIP
+  when: the load-balancing algorithm annotation is added and later removed
+  then: the Service keeps its external address, and the address's ipMode changes to Proxy and back to VIP
   needs: [cloud]
   runs_on: [sim]
 
 - id: services/balancing/an-unknown-algorithm-is-reported
   level: must
   source: [RM-2.4-01]
-  given: a Service of type LoadBalancer that names an unknown algorithm
-  when: the cloud sees it
-  then: an event says so, and the Service gets its address once the name is corrected
+  given: a Service of type LoadBalancer whose annotation specifies an unknown load-balancing algorithm
+  when: the cloud provider reconciles the Service
+  then: a SyncLoadBalancerFailed event names the algorithm, and the Service gets an address only after the annotation is corrected
   needs: [cloud]
   runs_on: [sim]

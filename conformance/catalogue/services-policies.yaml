@@ -1,117 +1,117 @@
-# Who may connect to whom, by NetworkPolicies. A cluster's network may leave them without effect.
+# NetworkPolicies. They have no effect if the cluster's network plugin does not enforce them.
 
 - id: services/policies/close-the-pods-they-select
   level: must
   source: [UP:NP-03, UP:NETWORK-POLICIES]
-  given: two pods that serve a page, and a policy without ingress rules that selects one of them
-  when: other pods connect to both, and again when the policy is deleted
-  then: nobody reaches the selected pod while the policy exists; the other one is always reached
+  given: two server pods, and an Ingress NetworkPolicy with no rules that selects one of them
+  when: client pods connect to the servers before and after the policy is deleted
+  then: the selected pod is unreachable while the policy exists and reachable afterwards; the other pod is not affected
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/allow-pods-by-their-labels
   level: must
   source: [UP:NP-05, UP:NETWORK-POLICIES, RM-2.6-01]
-  given: a policy that allows connections from pods with a label
-  when: pods with and without it connect
-  then: only those with the label reach the server
+  given: a NetworkPolicy that allows ingress to a server pod from pods with a certain label
+  when: client pods with and without the label connect to the server
+  then: only the clients with the label can connect
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/allow-namespaces-by-their-labels
   level: must
   source: [UP:NP-05, UP:NP-09, UP:NETWORK-POLICIES]
-  given: a policy with a peer that has both a namespaceSelector and a podSelector
-  when: the namespace gets the label, and loses it again
-  then: pods with the label of the podSelector reach the server while the namespace has its own, others never
+  given: a NetworkPolicy with an ingress peer that has both a namespaceSelector and a podSelector
+  when: the selected label is added to the clients' namespace and later removed
+  then: a client can connect only while it matches the podSelector and its namespace matches the namespaceSelector
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/add-up
   level: must
   source: [UP:NP-04, UP:NETWORK-POLICIES]
-  given: a pod that a policy without rules selects
-  when: other policies that select it allow some pods, and then all
-  then: each connection that one of the policies allows succeeds
+  given: a pod isolated by a NetworkPolicy with no ingress rules
+  when: additional policies for the pod allow ingress from some pods, and then from all sources
+  then: a connection succeeds if at least one of the policies allows it
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/are-about-ports
   level: must
   source: [UP:NP-06, UP:NETWORK-POLICIES]
-  given: a server at port 80, for connections and for datagrams
-  when: a policy allows ports by number, by name, by range and by protocol
-  then: exactly what it allows reaches the server; TCP is the default
+  given: a server pod that listens on TCP and UDP port 80
+  when: a NetworkPolicy allows ingress ports by number, by name, by range (endPort) and by protocol
+  then: only traffic to an allowed port and protocol reaches the server, and the protocol defaults to TCP
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/say-where-pods-may-connect-to
   level: must
   source: [UP:NP-03, UP:NETWORK-POLICIES, RM-2.6-01]
-  given: a policy with an egress rule
-  when: a pod that it selects and another one connect to several servers
-  then: the selected pod reaches only what the rule allows; the other one reaches all
+  given: a NetworkPolicy with an egress rule
+  when: a pod that the policy selects and a pod that it does not select connect to server pods
+  then: the selected pod can reach only the destinations that the rule allows, and the other pod is not restricted
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/allow-what-is-behind-a-service
   level: must
   source: [UP:NETWORK-POLICIES]
-  given: a Service whose port is not that of its pods, and an egress rule for the pods and their port
-  when: a selected pod connects to the Service
-  then: it reaches the pod behind it
+  given: a Service whose port differs from its targetPort, and a NetworkPolicy that allows egress to the backend pods on the target port
+  when: a pod that the policy selects connects to the Service
+  then: the connection reaches the backend pod
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/ask-both-sides
   level: must
   source: [UP:NP-07, UP:NETWORK-POLICIES]
-  given: policies for the egress of a client and for the ingress of a server
-  when: one of them allows the connection, and then both
-  then: it succeeds only when both do
+  given: NetworkPolicies that isolate a client pod for egress and a server pod for ingress
+  when: the connection is allowed by only one side's policy, or by both
+  then: the connection succeeds only when both sides allow it
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/follow-the-labels-of-pods
   level: must
   source: [UP:NP-09, UP:NETWORK-POLICIES]
-  given: a policy that closes pods with a label
-  when: a pod loses the label, and gets it back
-  then: it is open without the label, and closed with it
+  given: a NetworkPolicy that denies all ingress to pods with a certain label
+  when: a pod's label is changed so that it no longer matches, and is then restored
+  then: the pod is reachable while its label does not match, and unreachable while it does
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/leave-the-own-node-out
   level: must
   source: [UP:NP-10, UP:NETWORK-POLICIES]
-  given: a namespace whose pods nobody may connect to
-  when: a pod with a readiness probe starts there, and a program of its node connects to it
-  then: it becomes ready, and answers its node
+  given: a NetworkPolicy that denies all ingress to the pods in a namespace
+  when: a pod with a readiness probe starts in the namespace, and a hostNetwork pod on the same node connects to it
+  then: the pod becomes ready and accepts the connection from its own node
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/know-addresses-with-exceptions
   level: must
   source: [UP:NP-02, UP:NETWORK-POLICIES]
-  given: an egress rule with an ipBlock
-  when: the server's address is among its exceptions
-  then: it is reached without the exception, and not with it
+  given: a NetworkPolicy with an egress rule for the ipBlock 0.0.0.0/0
+  when: a server pod's IP address is added to the except list
+  then: the server is reachable before the change and unreachable afterwards
   runs_on: [sim, process]
 
 - id: services/policies/let-replies-pass
   level: must
   source: [UP:NP-08, UP:NETWORK-POLICIES]
-  given: a server that may connect to nobody, and a client to which nobody may connect
-  when: the client asks the server, over TCP and UDP
-  then: the replies arrive
+  given: NetworkPolicies that deny all egress from a server pod and all ingress to a client pod
+  when: the client sends allowed requests to the server over TCP and UDP
+  then: the client receives the replies
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
 - id: services/policies/hold-from-the-first-connection
   level: must
   source: [UP:NP-12, UP:NETWORK-POLICIES]
-  given: a policy that is in force on a node, and forbids all egress
-  when: the init container of a new pod that it selects connects
-  then: it does not get through
+  given: a NetworkPolicy that denies all egress and is already enforced on a node
+  when: a new pod that the policy selects starts on that node, and its init container opens a connection
+  then: the connection is blocked
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]

@@ -1,13 +1,13 @@
-# Pods and Services reached through the API server, and how soon.
+# The proxy subresources of pods and Services, short DNS names, and endpoint latency.
 
 - id: services/proxy/reaches-each-port
   level: must
   source: ["OFFICIAL:PROXY-PORTS"]
   maps_to:
     - "[sig-network] Proxy version v1 should proxy through a service and a pod"
-  given: a pod that serves two ports, and a Service in front of them
-  when: pages are read through their proxy subresources, by the names and numbers of the ports
-  then: each port answers under its own names
+  given: a pod that listens on two ports, and a Service that exposes both
+  when: requests are sent through the pod's and the Service's proxy subresources, with the port given by name or by number
+  then: each request reaches the port that it specifies
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -17,9 +17,9 @@
   maps_to:
     - "[sig-network] Proxy version v1 A set of valid responses are returned for both pod and service Proxy"
     - "[sig-network] Proxy version v1 A set of valid responses are returned for both pod and service ProxyWithPath"
-  given: a pod that serves HTTP, and a Service in front of it
-  when: requests with each method are sent to their proxy subresources, with a path and without
-  then: each arrives with its method, path and query; without a path, GET and HEAD are redirected to the path /
+  given: an HTTP server pod, and a Service that exposes it
+  when: requests with each HTTP method are sent to their proxy subresources, with and without a path
+  then: each request arrives with its method, path and query string; GET and HEAD requests without a path are redirected to / with 301
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -28,9 +28,9 @@
   source: ["OFFICIAL:PROXY-LINKS"]
   maps_to:
     - "[sig-network] Proxy version v1 should proxy through a service and a pod"
-  given: a pod that serves a page of HTML with a link, and a redirect
-  when: they are read through the proxy subresources of the pod and of its Service
-  then: the link and the redirect lead through the same proxy subresource
+  given: a pod that serves an HTML page with a link and also serves a redirect, and a Service that exposes it
+  when: the page is requested through the pod's proxy subresource, and the redirect through the Service's
+  then: the link and the Location header are rewritten to point to the proxy subresource that was used
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -40,9 +40,9 @@
   maps_to:
     - "[sig-network] DNS should provide DNS for the cluster"
     - "[sig-network] DNS should resolve DNS of partial qualified names for services [LinuxOnly]"
-  given: a Service with a clusterIP, a headless one and the search path of a pod
-  when: their names are resolved without the domain of the cluster, without svc, and without the namespace
-  then: all lead to the Services, and so does kubernetes.default to the API server
+  given: a ClusterIP Service, a headless Service, and the DNS search list of a pod in the same namespace
+  when: the names SERVICE, SERVICE.NAMESPACE and SERVICE.NAMESPACE.svc are resolved with that search list
+  then: each name resolves to the Service, and kubernetes.default resolves to the API server's cluster IP
   needs: [dns, nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -52,8 +52,8 @@
   maps_to:
     - "[sig-network] Service endpoints latency should not be very high"
   given: a ready pod
-  when: 100 Services select it
-  then: all of them have the pod as their endpoint within 20 seconds
+  when: 100 Services that select the pod are created
+  then: every Service has an EndpointSlice that lists the pod within 20 seconds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -62,8 +62,8 @@
   source: ["OFFICIAL:PROXY-PORTS"]
   maps_to:
     - "[sig-network] Proxy version v1 should proxy through a service and a pod"
-  given: a server that speaks HTTPS with a certificate of its own, in a pod and behind a Service
-  when: its port is asked with https in front of the name, and with http
-  then: only the requests over HTTPS are answered
+  given: a pod with a port that serves HTTPS with its own certificate, and a Service that exposes the port
+  when: the port is requested through the proxy subresources, with the https and http scheme prefixes
+  then: only the requests with the https prefix get a response from the server
   needs: [nodes>=1]
   runs_on: [sim, remote]  # kubelets of local processes are at no address of a pod

@@ -1,4 +1,4 @@
-# Services whose type or affinity changes.
+# Changes of Service type and session affinity, endpoint limits, and ServiceCIDRs.
 
 - id: services/traffic/affinity-can-be-switched
   level: must
@@ -7,8 +7,8 @@
     - "[sig-network] Services should be able to switch session affinity for NodePort service [LinuxOnly]"
     - "[sig-network] Services should be able to switch session affinity for service with type clusterIP [LinuxOnly]"
   given: "a Service of type NodePort with sessionAffinity ClientIP and two ready pods"
-  when: "its sessionAffinity changes to None and back"
-  then: "one pod answers a client, then both, then one again, at the address of the Service and at the node port"
+  when: its sessionAffinity is changed to None and back to ClientIP
+  then: a client's connections go to one pod, then to both pods, and then to one pod again, on both the cluster IP and the node port
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -22,8 +22,8 @@
     - "[sig-network] Services should be able to change the type from ExternalName to NodePort"
     - "[sig-network] Services should be able to change the type from NodePort to ExternalName"
   given: "a Service of type ExternalName, and a ready pod"
-  when: "its type changes to ClusterIP, to NodePort, and back"
-  then: "its name leads to the alias or to its address, and the pod answers there and at the node port"
+  when: its type is changed to ClusterIP, then to NodePort, and then back to ExternalName
+  then: its DNS name resolves to the CNAME or the cluster IP according to the type, and the pod responds on the cluster IP and the node port while they exist
   needs: [nodes>=1, dns]
   runs_on: [sim, process, remote]
 
@@ -33,9 +33,9 @@
   maps_to:
     - "[sig-network] EndpointSlice should support a Service with multiple endpoint IPs specified in multiple EndpointSlices"
     - "[sig-network] EndpointSlice should support a Service with multiple ports specified in multiple EndpointSlices"
-  given: "a Service without selector"
-  when: "users create EndpointSlices for it, with different addresses and ports"
-  then: "each port leads to all addresses that the slices have for it"
+  given: a Service without a selector
+  when: EndpointSlices with different addresses and ports are created for it manually
+  then: each Service port forwards to all endpoints of the slices that list that port
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
@@ -43,16 +43,16 @@
   level: must
   source: ["UP:EPS-04"]
   given: "a Service with publishNotReadyAddresses"
-  when: "101 pods match it"
-  then: "there are two EndpointSlices, one with a hundred endpoints"
+  when: 101 pods match its selector
+  then: the Service has two EndpointSlices, one with 100 endpoints and one with a single endpoint
   runs_on: [sim, process, remote]
 
 - id: services/slices/leave-out-pods-without-a-node
   level: must
   source: ["UP:SLICES-NODE"]
-  given: two pods with addresses, of which one has no node
-  when: Services select them
-  then: that pod is only an endpoint of a Service with publishNotReadyAddresses
+  given: two pods with IP addresses, one of which is not bound to a node
+  when: Services with and without publishNotReadyAddresses select both pods
+  then: the unbound pod is listed only in the EndpointSlices of the Service with publishNotReadyAddresses
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -60,8 +60,8 @@
   level: must
   source: [UP:EPS-11]
   given: a Service, and a pod that it selects
-  when: the pod becomes ready, and is deleted
-  then: the EndpointSlice and the Endpoints have the time of the change that led to them in an annotation; none after a deletion
+  when: the pod becomes ready and is later deleted
+  then: the last-change-trigger-time annotation on the EndpointSlice and the Endpoints is set to the time when the pod became ready, and is removed after the deletion
   needs: [disruption]
   runs_on: [sim, process, remote]
 
@@ -69,8 +69,8 @@
   level: must
   source: [UP:EP-02]
   given: a Service
-  when: 1001 ready pods match it
-  then: its Endpoints have a thousand addresses and the annotation over-capacity, as long as there are more
+  when: 1001 ready pods match its selector, and one of them is later deleted
+  then: its Endpoints object is truncated to 1000 addresses, and has the annotation endpoints.kubernetes.io/over-capacity until the pod is deleted
   needs: [alone]  # so many pods delay other tests
   runs_on: [sim, process]
 
@@ -78,8 +78,8 @@
   level: must
   source: [UP:SERVICE-RANGES, UP:SVC-12]
   since: "1.33"
-  given: an address outside of the cluster's range for Services
-  when: a ServiceCIDR that holds it is created, and deleted while a Service has the address
-  then: Services can have addresses of the range, each of which is an IPAddress; the range stays until none is left
+  given: an IP address outside the cluster's service IP range
+  when: a ServiceCIDR that contains the address is created, and is deleted while a Service uses the address
+  then: the Service is accepted and gets an IPAddress object, and the ServiceCIDR is not removed until the Service is deleted
   needs: [alone]  # other tests' Services may get addresses of the range
   runs_on: [sim, process]

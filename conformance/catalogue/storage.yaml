@@ -1,49 +1,49 @@
-# Storage that outlives pods: volumes, claims, classes.
+# PersistentVolumes, PersistentVolumeClaims and StorageClasses.
 
 - id: storage/claim/gets-the-smallest-volume-that-fits
   level: must
   source: [UP:PV-04, RM-1.2-14, RM-1.2-21]
-  given: volumes of different sizes
-  when: a claim requests a size between two of them
-  then: it gets the smallest volume that is large enough; both are Bound and refer to each other
+  given: PersistentVolumes of different sizes
+  when: a PersistentVolumeClaim requests a size between two of them
+  then: the claim is bound to the smallest volume that is large enough; both are Bound and refer to each other
   runs_on: [sim, process, remote]
 
 - id: storage/claim/needs-a-volume-that-matches
   level: must
   source: [UP:PV-04, RM-1.2-21]
-  given: a volume
-  when: claims request another class, more storage, another access mode or other labels
-  then: they stay Pending, and a matching claim gets the volume
+  given: an available PersistentVolume
+  when: claims request a different StorageClass, more storage, a different access mode or different labels
+  then: those claims stay Pending, and a matching claim is bound to the volume
   runs_on: [sim, process, remote]
 
 - id: storage/claim/can-name-its-volume
   level: must
   source: [UP:PV-BOUND-BEFORE, UP:PV-06]
-  given: a small and a large volume
-  when: one claim names the large volume, another one a volume that is too small
-  then: the first gets the volume that it names, the second none
+  given: a small and a large PersistentVolume
+  when: one claim sets volumeName to the large volume, and another sets it to a volume that is too small
+  then: the first claim is bound to the large volume, and the second stays unbound with a VolumeMismatch event
   runs_on: [sim, process, remote]
 
 - id: storage/volume/can-be-kept-for-a-claim
   level: must
   source: [UP:PV-BOUND-BEFORE, UP:PV-06]
-  given: a volume that is reserved for a claim that does not exist yet
-  when: other claims are created, and then this one
-  then: only this claim gets the volume, although a smaller one would be large enough
+  given: a PersistentVolume whose claimRef names a claim that does not exist yet
+  when: another claim is created, and then the named claim
+  then: only the named claim is bound to the volume, even though a smaller volume would satisfy it
   runs_on: [sim, process, remote]
 
 - id: storage/claim/has-its-volume-for-itself
   level: must
   source: [UP:PV-05]
-  given: three identical volumes
-  when: four claims request one at the same time
-  then: three get one each, the fourth stays Pending
+  given: three identical PersistentVolumes
+  when: four matching claims are created at the same time
+  then: three claims are each bound to a different volume, and the fourth stays Pending
   runs_on: [sim, process, remote]
 
 - id: storage/claim/keeps-its-volume
   level: must
   source: [UP:PV-05]
-  given: a claim and its volume
+  given: a PersistentVolumeClaim that is bound to a PersistentVolume
   when: a client removes the volume's claimRef
   then: the claimRef is restored
   runs_on: [sim, process, remote]
@@ -51,60 +51,60 @@
 - id: storage/claim/says-why-it-has-no-volume
   level: must
   source: [UP:PV-18, RM-2.7-06, RM-2.7-07]
-  given: claims without a class, with a missing class, and with a class whose provisioner is not running
-  when: no volume matches
-  then: they stay Pending, with an event that gives the reason
+  given: PersistentVolumeClaims with no StorageClass, with a nonexistent class, and with a class whose provisioner is not running
+  when: no PersistentVolume matches them
+  then: the claims stay Pending and get FailedBinding, ProvisioningFailed and ExternalProvisioning events respectively
   runs_on: [sim, process, remote]
 
 - id: storage/claim/gets-the-default-class
   level: must
   source: [UP:PV-02, RM-2.7-03]
-  given: a default storage class
-  when: claims are created
-  then: a claim without a class gets it, a claim with an empty class name does not
+  given: a default StorageClass
+  when: PersistentVolumeClaims are created without storageClassName and with an empty storageClassName
+  then: only the claim without storageClassName is assigned the default class
   needs: [alone]
   runs_on: [sim, process]
 
 - id: storage/claim/keeps-its-spec
   level: must
   source: [UP:PV-03, RM-3.3-03]
-  given: a claim
-  when: its class or its access modes are changed
-  then: the change gets 422
+  given: a PersistentVolumeClaim
+  when: its storageClassName or accessModes are changed
+  then: the update is rejected with 422
   runs_on: [sim, process, remote]
 
 - id: storage/claim/stays-while-a-pod-uses-it
   level: must
   source: [UP:PV-10]
-  given: a claim that a running pod uses
-  when: it is deleted
-  then: it is Terminating until the pod is gone
+  given: a PersistentVolumeClaim that a running pod uses
+  when: the claim is deleted
+  then: the claim stays Terminating until the pod is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: storage/claim/stays-until-its-pod-is-deleted
   level: must
   source: [UP:PV-10]
-  given: a claim of a pod that has succeeded
+  given: a PersistentVolumeClaim used by a pod in the Succeeded phase
   when: the claim is deleted
-  then: it is Terminating until the pod is deleted
+  then: the claim stays Terminating until the pod is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: storage/claim/is-not-held-by-a-pod-without-a-node
   level: must
   source: [UP:PV-10]
-  given: a claim without a volume, and a pod that waits for it
+  given: an unbound PersistentVolumeClaim, and an unscheduled pod that is waiting for it
   when: the claim is deleted
-  then: it is gone immediately
+  then: the claim is removed even though the pod still exists
   runs_on: [sim, process, remote]
 
 - id: storage/claim/is-released-by-a-pod-recreated-while-the-watch-was-lost
   level: must
   source: [UP:PV-10, KC-RELIST]
-  given: a deleted claim that a running pod still uses
-  when: the pod is deleted and recreated without the claim while the controllers are paused, and their watches have expired when they resume
-  then: the claim is gone
+  given: a Terminating PersistentVolumeClaim that a running pod still uses
+  when: the pod is deleted and recreated without the claim while the controller manager is paused and its watches expire
+  then: the claim is removed after the controller manager resumes
   needs: [nodes>=1, store, alone, faults, default-storage-class]
   runs_on: [sim, process]
 
@@ -112,9 +112,9 @@
   level: must
   source: [UP:EPHEMERAL, UP:EPHEMERAL-CONTROLLER]
   since: "1.23"
-  given: a pod with an ephemeral volume and a claim template
-  when: it is created
-  then: the claim POD-VOLUME is created from the template, the pod runs with it, and the claim is deleted with the pod
+  given: a pod with a generic ephemeral volume
+  when: the pod is created
+  then: a PersistentVolumeClaim named POD-VOLUME is created from the volumeClaimTemplate, the pod runs with it, and the claim is deleted with the pod
   needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process, remote]
 
@@ -122,95 +122,95 @@
   level: must
   source: [UP:EPHEMERAL, UP:EPHEMERAL-CONTROLLER]
   since: "1.23"
-  given: an unrelated claim with the name that a pod's ephemeral volume will need
+  given: an unrelated PersistentVolumeClaim that has the name a pod's generic ephemeral volume would use
   when: the pod is created
-  then: it is not scheduled, and its condition gives the reason
+  then: the pod is unschedulable, and its condition reports that the pod does not own the claim
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: storage/claim/waits-for-its-first-consumer
   level: must
   source: [UP:PV-07, UP:PV-08, RM-2.7-03]
-  given: a storage class with WaitForFirstConsumer
-  when: a claim is created
-  then: it is Pending, with an event, until a pod uses it; then it gets a volume on the pod's node
+  given: a StorageClass with volumeBindingMode WaitForFirstConsumer
+  when: a PersistentVolumeClaim of that class is created
+  then: the claim stays Pending with a WaitForFirstConsumer event until a pod uses it, and is then bound to a volume on the pod's node
   needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process, remote]
 
 - id: storage/claim/holds-its-pod-back-until-it-is-bound
   level: must
   source: [UP:PV-18, RM-1.3-06, RM-3.3-03]
-  given: a pod whose claim has no volume
-  when: the scheduler handles it
-  then: it is not scheduled, its condition gives the reason, and it runs once there is a volume
+  given: a pod whose PersistentVolumeClaim is unbound
+  when: the scheduler tries to schedule the pod
+  then: the pod is reported as unschedulable because of the unbound claim, and runs once a matching PersistentVolume is created
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: storage/claim/of-one-pod-is-not-shared
   level: must
   source: [UP:PV-13, RM-1.2-23]
-  given: a claim with ReadWriteOncePod that a pod uses
-  when: a second pod uses it too
-  then: the second pod waits until the first is gone
+  given: a ReadWriteOncePod PersistentVolumeClaim that a running pod uses
+  when: a second pod uses the same claim
+  then: the second pod is unschedulable until the first pod is deleted
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 
 - id: storage/volume/keeps-files-from-pod-to-pod
   level: must
   source: [RM-1.2-20, RM-1.2-21]
-  given: a file that a pod wrote to the volume of its claim
-  when: the pod is deleted and another uses the claim
-  then: it finds the file
+  given: a file that a pod wrote to a PersistentVolume
+  when: the pod is deleted, and a new pod uses the same claim
+  then: the new pod can read the file
   needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process, remote]
 
 - id: storage/volume/can-be-a-raw-device
   level: must
   source: [RM-2.7-04, UP:PV-04]
-  given: a volume with volumeMode Block, and claims with volumeMode Filesystem and Block
-  when: pods use the bound claim as a block device, and another pod mounts it
-  then: the Block claim gets the volume; data that one pod writes to the device, another pod reads; mounting it fails
+  given: a PersistentVolume with volumeMode Block, and claims with volumeMode Filesystem and Block
+  when: two pods use the bound claim as a block device, and a third pod mounts it as a file system
+  then: only the Block claim is bound; one pod reads the data that the other wrote to the device, and the mount fails with a FailedMount event
   needs: [nodes>=1, simulated-runtime]
   runs_on: [sim, process]
 
 - id: storage/volume/lies-where-pods-may-go
   level: should
   source: [RM-1.2-21]
-  given: a node with a taint that keeps pods away
-  when: a volume is provisioned from the nodes' local storage before its pod exists
-  then: the pod can run with it
+  given: a cluster in which one node has a taint that the pod does not tolerate
+  when: a node-local volume is provisioned for the pod's claim before the pod is created
+  then: the volume is placed on a node where the pod can run
   needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process]
 
 - id: storage/volume/is-released-and-kept
   level: must
   source: [UP:PV-09, RM-1.2-24]
-  given: a volume with the reclaim policy Retain, and its claim
+  given: a PersistentVolume with the reclaim policy Retain, bound to a claim
   when: the claim is deleted
-  then: the volume is Released, and no other claim gets it until its claimRef is removed
+  then: the volume becomes Released, and is not bound to another claim until its claimRef is removed
   runs_on: [sim, process, remote]
 
 - id: storage/claim/is-lost-with-its-volume
   level: must
   source: [UP:PV-11, RM-1.2-24]
-  given: a claim with its volume
-  when: the volume is deleted, and its finalizers are removed
-  then: the claim is Lost, an event says so, and it gets no other volume
+  given: a bound PersistentVolumeClaim
+  when: its PersistentVolume is deleted, and the volume's finalizers are removed
+  then: the claim's phase becomes Lost, a ClaimLost event is recorded, and the claim is not bound to another volume
   runs_on: [sim, process, remote]
 
 - id: storage/volume/says-since-when-it-has-its-phase
   level: must
   source: [UP:PV-19]
   since: "1.31"
-  given: a volume
-  when: its status is written without the time of the last change
-  then: the server sets this time if the phase is another one, and keeps it otherwise
+  given: a PersistentVolume
+  when: its status is updated without setting lastPhaseTransitionTime
+  then: the API server updates lastPhaseTransitionTime if the phase changed, and keeps it otherwise
   runs_on: [sim, process, remote]
 
 - id: storage/volume/goes-with-its-claim-when-made-for-it
   level: must
   source: [UP:PV-08, UP:PV-09, RM-2.7-03]
-  given: a volume that was provisioned for a claim
+  given: a PersistentVolume that was dynamically provisioned for a claim
   when: the claim is deleted
   then: the volume is deleted too
   needs: [nodes>=1, default-storage-class]
@@ -219,17 +219,17 @@
 - id: storage/volume/keeps-its-source
   level: must
   source: [UP:PV-01]
-  given: a volume
-  when: its source is changed
-  then: the change gets 422
+  given: a PersistentVolume
+  when: its volume source is changed
+  then: the update is rejected with 422
   runs_on: [sim, process, remote]
 
 - id: storage/volume/takes-its-pods-to-its-node
   level: must
   source: [UP:PV-17, RM-1.3-06]
-  given: a volume that only one node can access
-  when: pods use its claim
-  then: they run on that node
+  given: a PersistentVolume with node affinity to a single node
+  when: pods that use its claim are created
+  then: the pods run on that node
   needs: [nodes>=2]
   runs_on: [sim, process, remote]
 
@@ -237,7 +237,7 @@
   level: should
   source: [RM-1.2-23]
   given: a volume with ReadOnlyMany as its only access mode, whose driver enforces access modes
-  when: a program writes to it
+  when: a container writes to the volume
   then: the write fails
   needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process]

@@ -3,18 +3,18 @@
 - id: store/lease/the-server-picks-an-id
   level: must
   source: [UP:ETCD-LEASE]
-  given: a store
+  given: an etcd cluster
   when: two leases are granted without an ID
-  then: each gets a positive ID
+  then: the server assigns each lease a unique positive ID
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/takes-the-id-given
   level: must
   source: [UP:ETCD-LEASE]
-  given: a store
-  when: a lease is granted with an ID
-  then: it has this ID and the requested TTL
+  given: an etcd cluster
+  when: a lease is granted with a client-specified ID
+  then: the lease has that ID and the requested TTL
   needs: [store]
   runs_on: [sim, process]
 
@@ -22,44 +22,44 @@
   level: must
   source: [UP:ETCD-LEASE]
   given: a lease
-  when: another lease with the same ID is granted
-  then: the request fails with the documented error
+  when: another lease is requested with the same ID
+  then: the request fails with FailedPrecondition (lease already exists)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/a-short-time-is-raised
   level: must
   source: [UP:ETCD-LEASE]
-  given: a store
-  when: leases with a TTL of -1, 0 and 1 s are granted
-  then: each gets the shortest TTL that the server supports, which is at least one second
+  given: an etcd cluster
+  when: leases are requested with TTLs of -1, 0 and 1 second
+  then: each lease is granted the server's minimum TTL, which is at least one second
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/refuses-too-long-a-time
   level: must
   source: [UP:ETCD-LEASE]
-  given: a store
-  when: leases with a TTL of 9e9 s, and of one second more, are granted
-  then: the first request succeeds, the second fails with the documented error
+  given: an etcd cluster
+  when: leases are requested with TTLs of 9,000,000,000 and 9,000,000,001 seconds
+  then: the first request succeeds, and the second fails with OutOfRange (too large lease TTL)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/revoke-deletes-its-keys-at-once
   level: must
   source: [UP:ETCD-LEASE]
-  given: two keys with a lease and one without
+  given: two keys attached to a lease, and one key without a lease
   when: the lease is revoked
-  then: only the two keys are deleted
+  then: the two attached keys are deleted, and the other key remains
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/revoke-needs-the-lease
   level: must
   source: [UP:ETCD-LEASE]
-  given: no lease with that ID
-  when: it is revoked
-  then: the request fails with the documented error
+  given: a lease ID that does not exist
+  when: LeaseRevoke is called with that ID
+  then: the request fails with NotFound (requested lease not found)
   needs: [store]
   runs_on: [sim, process]
 
@@ -67,17 +67,17 @@
   level: must
   source: [UP:ETCD-LEASE]
   given: a lease
-  when: it is renewed
-  then: the response has its TTL
+  when: a keep-alive is sent for the lease
+  then: the response contains the lease's ID and granted TTL
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/keep-alive-of-an-unknown-one-is-zero
   level: must
   source: [UP:ETCD-LEASE]
-  given: no lease with that ID
-  when: it is renewed
-  then: the response has the TTL 0, and the stream stays open
+  given: a lease ID that does not exist
+  when: a keep-alive is sent for that ID
+  then: the response has a TTL of 0, and the stream stays open
   needs: [store]
   runs_on: [sim, process]
 
@@ -85,17 +85,17 @@
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-BUGS]
   given: a revoked lease
-  when: it is renewed
-  then: the response has the TTL 0
+  when: a keep-alive is sent for the lease
+  then: the response has a TTL of 0
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/keep-alive-keeps-its-keys
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key with a lease of 4 s
-  when: the lease is renewed for 12 s
-  then: the key stays that long, and is deleted when the renewals stop
+  given: a key attached to a lease with a TTL of 4 seconds
+  when: keep-alives are sent for 12 seconds and then stop
+  then: the key exists while the lease is kept alive, and is deleted afterwards
   needs: [store, fast-time]
   runs_on: [sim, process]
 
@@ -103,70 +103,70 @@
   level: must
   source: [UP:ETCD-LEASE]
   given: a lease
-  when: its remaining time is requested
-  then: the response has the remaining time and the granted TTL
+  when: LeaseTimeToLive is called for the lease
+  then: the response contains the remaining TTL and the granted TTL
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/tells-its-keys
   level: must
   source: [UP:ETCD-LEASE]
-  given: two keys with a lease
-  when: the keys of the lease are requested
-  then: both are listed; a key is no longer listed after it was put without the lease
+  given: two keys attached to a lease
+  when: LeaseTimeToLive is called with the keys option, before and after one key is put without the lease
+  then: both keys are listed at first, and only one afterwards
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/nothing-is-left-of-an-unknown-one
   level: must
   source: [UP:ETCD-LEASE]
-  given: no lease with that ID
-  when: its remaining time is requested
-  then: the response has the TTL -1
+  given: a lease ID that does not exist
+  when: LeaseTimeToLive is called with that ID
+  then: the response has a TTL of -1
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/lists-all
   level: must
   source: [UP:ETCD-LEASE]
-  given: a granted and a revoked lease
+  given: an active lease and a revoked lease
   when: all leases are listed
-  then: only the first one is in the list
+  then: the list contains the active lease but not the revoked one
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/a-key-moves-to-another
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key with a lease
-  when: it is put with another lease
-  then: it is deleted with the second lease, not with the first
+  given: a key attached to a lease
+  when: the key is put with a second lease, and both leases are revoked in turn
+  then: the key survives the revocation of the first lease and is deleted with the second
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/a-deleted-key-leaves-it
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key with a lease
-  when: it is deleted, and put again without a lease
-  then: the key still exists after the lease has ended
+  given: a key attached to a lease
+  when: the key is deleted and put again without a lease, and the lease is revoked
+  then: the key still exists
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/a-transaction-needs-it-too
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-TXN]
-  given: no lease with that ID
-  when: a transaction puts a key with it
-  then: the transaction fails, and changes nothing
+  given: a lease ID that does not exist
+  when: a transaction puts a key with that lease
+  then: the transaction fails with NotFound (requested lease not found), and none of its operations is applied
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lease/survives-a-restart
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key with a lease
-  when: the only member is killed and restarted
+  given: a key attached to a lease, in a single-member etcd cluster
+  when: the member is killed and restarted
   then: the lease and the key still exist
   needs: [store, faults]
   runs_on: [sim, process]
@@ -174,18 +174,18 @@
 - id: store/lease/is-renewed-while-a-leader-is-elected
   level: must
   source: [UP:ETCD-LEASE]
-  given: a lease that is renewed through a follower
+  given: a lease that is kept alive through a follower
   when: the leader is killed
-  then: the next renewal on the same stream succeeds
+  then: the next keep-alive on the same stream succeeds
   needs: [store, faults, members>=3]
   runs_on: [sim, process]
 
 - id: store/lease/a-paused-leader-ends-none-early
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-BUGS]
-  given: a lease of 6 s that is being renewed
-  when: the leader is paused for ten seconds
-  then: the lease does not expire
+  given: a lease with a TTL of 6 seconds that is being kept alive through a follower
+  when: the leader is paused for at least ten seconds and then resumed
+  then: the lease does not expire, and its key is not deleted
   needs: [store, faults, members>=3, fast-time]
   runs_on: [sim, process]
 
@@ -193,7 +193,7 @@
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-LESSOR]
   given: a revoked lease
-  when: a lease with the same ID is granted, and revoked
-  then: only the keys of the second lease are deleted with it
+  when: a new lease with the same ID is granted and revoked
+  then: only the keys attached to the new lease are deleted
   needs: [store]
   runs_on: [sim, process]

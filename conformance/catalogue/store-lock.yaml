@@ -1,11 +1,11 @@
-# Locks and elections that the server runs.
+# The Lock and Election services of the etcd v3 API.
 
 - id: store/lock/is-a-key-of-its-lease
   level: must
   source: [UP:ETCD-LOCK]
   given: a lease
-  when: it acquires a lock
-  then: a key with the lock's name and the lease's ID exists until it is unlocked
+  when: a client acquires a lock with the lease
+  then: a key made of the lock name and the lease ID exists until the lock is released
   needs: [store]
   runs_on: [sim, process]
 
@@ -13,17 +13,17 @@
   level: must
   source: [UP:ETCD-LOCK]
   given: a lock that is held
-  when: another lease requests it
-  then: the request waits until the lock is released
+  when: a client with a different lease requests the lock
+  then: the request blocks until the lock is released
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lock/goes-in-the-order-of-asking
   level: must
   source: [UP:ETCD-LOCK]
-  given: a lock that is held, and three waiting requests
-  when: it is released repeatedly
-  then: the requests acquire it in their order of arrival
+  given: a lock that is held, and three Lock requests that are waiting for it
+  when: each holder releases the lock in turn
+  then: the waiting requests acquire the lock in the order in which they arrived
   needs: [store]
   runs_on: [sim, process]
 
@@ -31,8 +31,8 @@
   level: must
   source: [UP:ETCD-LOCK]
   given: a lock that is held
-  when: the same lease requests it again
-  then: the request succeeds immediately
+  when: the lock is requested again with the holder's lease
+  then: the request succeeds immediately and returns the same key
   needs: [store]
   runs_on: [sim, process]
 
@@ -48,7 +48,7 @@
 - id: store/lock/goes-with-its-lease
   level: must
   source: [UP:ETCD-LOCK, UP:ETCD-LEASE]
-  given: a lock that is held, and a waiting request
+  given: a lock that is held, and a Lock request that is waiting for it
   when: "the holder's lease is revoked"
   then: the waiting request acquires the lock
   needs: [store]
@@ -57,45 +57,45 @@
 - id: store/lock/needs-a-lease-that-is-there
   level: must
   source: [UP:ETCD-LOCK, UP:ETCD-UNCODED]
-  given: no lease with that ID
-  when: a lock is requested with it
-  then: the request fails with the documented error
+  given: a lease ID that does not exist
+  when: a lock is requested with that lease
+  then: the request fails with the error 'requested lease not found'
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lock/a-lease-lost-while-waiting-is-told
   level: must
   source: [UP:ETCD-LOCK, UP:ETCD-LEASE]
-  given: a lease whose request waits for a lock
-  when: the lease is revoked
-  then: the request fails with an error that the session has expired
+  given: a Lock request that is waiting for a lock
+  when: the waiting request's lease is revoked, and the lock is released
+  then: the request fails with the error 'session is expired'
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lock/who-leaves-the-queue-is-out-of-it
   level: must
   source: [UP:ETCD-LOCK]
-  given: a client that waits for a lock
-  when: it cancels its request
-  then: its key is deleted
+  given: a client that is waiting for a lock
+  when: the client cancels its request
+  then: the client's key is removed from the lock's queue
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/the-first-leads
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a lease
-  when: it campaigns
-  then: it becomes the leader; the response has its key, revision and lease
+  given: a lease, and an election without candidates
+  when: a client campaigns with the lease
+  then: the client becomes the leader, and the response contains the leader's key, creation revision and lease
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/the-leader-is-told
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a leader
-  when: the leader is requested
-  then: the response has its key and the proclaimed value
+  given: an election with a leader
+  when: a client calls Leader for the election
+  then: the response contains the leader's key and proclaimed value
   needs: [store]
   runs_on: [sim, process]
 
@@ -103,24 +103,24 @@
   level: must
   source: [UP:ETCD-ELECTION]
   given: an election without candidates
-  when: the leader is requested
-  then: the request fails with the documented error
+  when: a client calls Leader for the election
+  then: the request fails with the error 'no leader'
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/the-second-waits-until-the-first-resigns
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a leader
-  when: "another lease campaigns, and the leader resigns"
-  then: the other lease becomes the leader only then
+  given: an election with a leader
+  when: a second candidate campaigns, and the leader later resigns
+  then: the second candidate becomes the leader only after the resignation
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/goes-on-when-a-lease-is-lost
   level: must
   source: [UP:ETCD-ELECTION, UP:ETCD-LEASE]
-  given: a leader and a waiting candidate
+  given: an election with a leader and a waiting candidate
   when: "the leader's lease is revoked"
   then: the candidate becomes the leader
   needs: [store]
@@ -129,80 +129,80 @@
 - id: store/election/the-leader-proclaims
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a leader
-  when: it proclaims another value
-  then: the new value is returned, and the key keeps its lease
+  given: an election with a leader
+  when: the leader proclaims a new value
+  then: Leader returns the new value, and the leader's key keeps its lease
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/who-does-not-lead-proclaims-nothing
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a leader
-  when: a value is proclaimed with another revision, or after the leader has resigned
-  then: the request fails with the documented error
+  given: an election with a leader
+  when: Proclaim is called with a leader key that has the wrong revision, or after the leader has resigned
+  then: the request fails with the error 'not leader'
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/resigning-what-is-not-held-changes-nothing
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a leader
-  when: a resignation with another revision is sent
-  then: it stays the leader
+  given: an election with a leader
+  when: Resign is called with a leader key that has the wrong revision
+  then: the leader does not change
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/the-leaders-key-must-be-given
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a store
-  when: proclamations and resignations without a leader are sent
-  then: the requests fail with the documented error
+  given: an etcd cluster
+  when: Proclaim and Resign are called without the leader field
+  then: both requests fail with an error saying that the leader field must be provided
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/proclamations-are-observed-in-order
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a client that observes an election
-  when: leaders proclaim values and succeed each other
-  then: the client receives all of it, in order
+  given: a client that is observing an election
+  when: the leader proclaims several values and resigns, and another candidate takes over
+  then: the observer receives every proclaimed value and then the new leader, in order
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/who-never-led-is-not-observed
   level: must
   source: [UP:ETCD-ELECTION]
-  given: a leader and two waiting candidates, and a client that observes the election
+  given: an election with a leader, two waiting candidates and an observer
   when: the keys of all three are deleted in one request, and a fourth candidate campaigns
-  then: the fourth candidate is the next leader that the client receives
+  then: the next leader that the observer receives is the fourth candidate
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/lock/who-comes-back-is-last
   level: must
   source: [UP:ETCD-LOCK]
-  given: a lock that its holder has released to a waiting client
-  when: the first client requests it again
-  then: it waits for the second client
+  given: a lock that one client has released and a waiting client has acquired
+  when: the first client requests the lock again
+  then: the request blocks until the second client releases the lock
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/the-leader-campaigns-again
   level: must
   source: [UP:ETCD-ELECTION, UP:ETCD-CAMPAIGN]
-  given: a leader
-  when: it campaigns again with another value
-  then: it stays the leader, and the new value is its proclaimed one
+  given: an election with a leader
+  when: the leader campaigns again with the same lease and a new value
+  then: it remains the leader, and the new value becomes its proclaimed value
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/election/who-observes-late-is-told-the-leader
   level: must
   source: [UP:ETCD-ELECTION, UP:ETCD-CAMPAIGN]
-  given: a leader
-  when: a client starts to observe the election
-  then: the client first receives the current leader
+  given: an election with a leader
+  when: a client starts observing the election
+  then: the first response that the client receives is the current leader
   needs: [store]
   runs_on: [sim, process]

@@ -3,9 +3,9 @@
 - id: store/watch/says-it-is-created-before-any-event
   level: must
   source: [UP:ETCD-WATCH]
-  given: a key with a history
-  when: it is watched from its first revision
-  then: the first response says that the watch is created, and has no events
+  given: a key with several revisions
+  when: a watch is created that starts at the key's first revision
+  then: the first response has created set to true and contains no events
   needs: [store]
   runs_on: [sim, process]
 
@@ -13,8 +13,8 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch stream
-  when: two watches without an ID are created
-  then: each gets its own ID
+  when: two watches are created without a watch_id
+  then: the server assigns each watch a unique ID
   needs: [store]
   runs_on: [sim, process]
 
@@ -22,26 +22,26 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch stream
-  when: a watch with an ID is created
-  then: its events have that ID
+  when: a watch is created with a client-specified watch_id
+  then: the watch's responses carry that ID
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/an-id-that-is-picked-is-free
   level: must
   source: [UP:ETCD-WATCHER]
-  given: watches with IDs chosen by the client
-  when: others are created without an ID
-  then: each gets a unique ID and receives its events
+  given: watches with client-specified IDs
+  when: more watches are created on the same stream without a watch_id
+  then: every watch has a unique ID and receives its events
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/refuses-an-id-in-use
   level: must
   source: [UP:ETCD-WATCH]
-  given: a watch with an ID
-  when: another watch with the same ID is created
-  then: it is canceled with the documented reason, and the first continues
+  given: a watch with a client-specified watch_id
+  when: another watch with the same ID is created on the stream
+  then: the new watch is canceled with the reason 'duplicate watch ID provided on the WatchStream', and the first watch keeps running
   needs: [store]
   runs_on: [sim, process]
 
@@ -49,8 +49,8 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch stream
-  when: a range that ends before it starts is watched
-  then: it is canceled with the documented reason
+  when: a watch is created whose range_end sorts before its key
+  then: the watch is canceled with the reason 'watcher range is empty'
   needs: [store]
   runs_on: [sim, process]
 
@@ -58,62 +58,62 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch stream
-  when: a watch starts at the empty key with an open end
-  then: it covers every key
+  when: a watch is created with an empty key and an open-ended range_end
+  then: the watch covers the entire keyspace
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/from-a-revision-to-come-waits-for-it
   level: must
   source: [UP:ETCD-WATCH]
-  given: a store
-  when: a watch starts after the next two revisions
-  then: those two are not delivered, all later ones are
+  given: an etcd cluster
+  when: a watch is created with a start_revision three revisions in the future, and keys are written
+  then: the events before start_revision are skipped, and all later events are delivered
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/watch/refuses-a-revision-below-zero
   level: must
   source: [UP:ETCD-WATCH]
-  given: a store
-  when: a watch starts from revision -1
-  then: it is canceled
+  given: an etcd cluster
+  when: a watch is created with start_revision -1
+  then: the watch is canceled with the reason 'required revision has been compacted'
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/a-compacted-start-is-told
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-COMPACT]
-  given: a compacted store
-  when: a watch starts from an earlier revision
-  then: it is created, then canceled with the compacted revision
+  given: an etcd cluster whose history has been compacted
+  when: a watch is created with a start_revision before the compaction revision
+  then: the watch is created and then canceled, and the response reports compact_revision
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/watch/may-start-at-the-compacted-revision
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-COMPACT]
-  given: a compacted store
-  when: a watch starts at the compacted revision
-  then: the events of this and all later revisions are delivered
+  given: an etcd cluster whose history has been compacted
+  when: a watch is created that starts exactly at the compaction revision
+  then: the events of that revision and of all later revisions are delivered
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/watch/leaves-out-puts
   level: must
   source: [UP:ETCD-WATCH]
-  given: a watch with the filter NOPUT
-  when: "a key is put, deleted and put"
-  then: only the deletion is delivered, and no response is sent for the puts
+  given: a watch with the NOPUT filter
+  when: a key is put, deleted and put again
+  then: only the DELETE event is delivered, and no response is sent for the puts
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/leaves-out-deletions
   level: must
   source: [UP:ETCD-WATCH]
-  given: a watch with the filter NODELETE
-  when: a key is put and deleted
-  then: only the put is delivered
+  given: a watch with the NODELETE filter
+  when: keys are put and deleted
+  then: only the PUT events are delivered
   needs: [store]
   runs_on: [sim, process]
 
@@ -121,26 +121,26 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch without prev_kv
-  when: a key is changed and deleted
-  then: no event has a prev_kv
+  when: a key is updated and deleted
+  then: the events do not contain prev_kv
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/former-pairs-are-for-those-that-ask
   level: must
   source: [UP:ETCD-WATCH]
-  given: watches of the same keys with and without prev_kv
-  when: a key is changed
-  then: only the watches with prev_kv receive the previous pair
+  given: watches on the same keys, with and without prev_kv
+  when: a key is updated
+  then: only the watches that set prev_kv receive the previous key-value pair
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/a-compacted-former-pair-is-left-out
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-COMPACT]
-  given: a store that was compacted at a revision
-  when: a watch with prev_kv starts there
-  then: the first event has no prev_kv, the next one has
+  given: an etcd cluster that has been compacted at some revision
+  when: a watch with prev_kv starts at that revision
+  then: the first event has no prev_kv because the previous revision is compacted, and the next event has one
   needs: [store, alone]
   runs_on: [sim, process]
 
@@ -149,7 +149,7 @@
   source: [UP:ETCD-WATCH]
   given: a watch
   when: a key is deleted
-  then: the event has only its key and the revision
+  then: the DELETE event contains only the key and its mod_revision
   needs: [store]
   runs_on: [sim, process]
 
@@ -157,8 +157,8 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch
-  when: a key is written with a lease
-  then: the event has the same key-value pair as a read
+  when: a key is put with a lease
+  then: the PUT event contains the same key-value pair that a Range request returns
   needs: [store]
   runs_on: [sim, process]
 
@@ -166,17 +166,17 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch
-  when: a transaction puts fifty keys
-  then: all events arrive in one response
+  when: a transaction puts 50 keys
+  then: all 50 events arrive in one watch response
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/deletions-by-a-lease-are-told
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-LEASE]
-  given: a watch of two keys with the same lease
+  given: a watch on two keys that are attached to the same lease
   when: the lease is revoked
-  then: both deletions are delivered, ordered by key, at one revision
+  then: both DELETE events are delivered in key order, with the same revision
   needs: [store]
   runs_on: [sim, process]
 
@@ -184,8 +184,8 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: two watches on one stream
-  when: one is canceled
-  then: the response has no cancel reason, and the other watch continues
+  when: the client cancels one of them
+  then: the cancellation is confirmed without a cancel_reason, and the other watch keeps delivering events
   needs: [store]
   runs_on: [sim, process]
 
@@ -193,26 +193,26 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch stream
-  when: a watch that does not exist is canceled
-  then: there is no response
+  when: the client cancels a watch ID that does not exist
+  then: the server sends no response
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/several-on-a-stream-keep-apart
   level: must
   source: [UP:ETCD-WATCH]
-  given: watches of two keys on one stream
+  given: watches on two different keys on one stream
   when: both keys are written
-  then: each watch receives the events of its own key
+  then: each watch receives only the events for its own key
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/asked-progress-is-for-the-whole-stream
   level: must
   source: [UP:ETCD-WATCH]
-  given: a stream with a watch that still has to receive 200 past events
-  when: progress is requested
-  then: the progress notification arrives after all of these events
+  given: a stream with a watch that has yet to receive 200 historical events
+  when: the client sends a progress request
+  then: the progress notification arrives only after all 200 events
   needs: [store]
   runs_on: [sim, process]
 
@@ -220,26 +220,26 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: an idle watch with progress_notify
-  when: ten minutes pass
-  then: a response without events has the current revision
+  when: the progress notification interval (ten minutes) passes
+  then: the watch receives a response with no events and the current revision
   needs: [store, fast-time]
   runs_on: [sim]
 
 - id: store/watch/long-replies-come-in-fragments-when-asked-for
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-LIMITS]
-  given: a watch with fragment and prev_kv
-  when: keys with 2.8 MB of values are deleted in one request
-  then: the events arrive in fragments, and all but the last have the fragment flag
+  given: a watch with the fragment and prev_kv options
+  when: keys with 2800 KiB of values are deleted in one request
+  then: the events are split across several responses, and every response except the last has fragment set to true
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/long-replies-come-whole-unasked
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-LIMITS]
-  given: a watch with prev_kv and without fragment
-  when: keys with 2.1 MB of values are deleted in one request
-  then: the events arrive in one response
+  given: a watch with prev_kv but without the fragment option
+  when: keys with 2100 KiB of values are deleted in one request
+  then: all events arrive in one response
   needs: [store]
   runs_on: [sim, process]
 
@@ -247,17 +247,17 @@
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-BUGS]
   given: a watch stream
-  when: thirty watches are created from the same revision while keys are being written
-  then: each receives all thirty changes in order
+  when: 30 watches with the same start_revision are created while a key is written 30 times
+  then: each watch receives all 30 events in order
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/slow-readers-and-big-reads-share-a-connection
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-BUGS]
-  given: a watch and reads of 2 MB on one connection
-  when: a key is written twenty times
-  then: the watch receives all changes, and all reads succeed
+  given: a watch that shares its connection with concurrent 2 MB reads
+  when: the watched key is written 20 times
+  then: the watch receives all 20 events, and all reads succeed
   needs: [store]
   runs_on: [sim, process]
 
@@ -265,7 +265,7 @@
   level: must
   source: [UP:ETCD-WATCH]
   given: a watch
-  when: keys are read, and a missing key is deleted
+  when: a key is read, and a key that does not exist is deleted
   then: no event is delivered
   needs: [store]
   runs_on: [sim, process]
@@ -273,62 +273,62 @@
 - id: store/compaction/a-deletion-at-its-revision-is-still-told
   level: must
   source: [UP:ETCD-COMPACT, UP:ETCD-BUGS]
-  given: a key that was deleted at a revision
-  when: the store is compacted at this revision, and a watch starts there
-  then: the deletion is delivered
+  given: a key that was deleted at some revision
+  when: the history is compacted at that revision, and a watch starts at that revision
+  then: the DELETE event is delivered
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/compaction/keeps-the-newest-of-each-key
   level: must
   source: [UP:ETCD-COMPACT]
-  given: keys with a history, one of them deleted
-  when: the store is compacted
-  then: at the compacted revision, each key that existed has its value
+  given: keys with several revisions, one of which has been deleted
+  when: the history is compacted
+  then: a read at the compaction revision returns the latest version of every key that existed at that revision
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/compaction/physical-ones-are-answered-too
   level: must
   source: [UP:ETCD-COMPACT]
-  given: a key with a history
-  when: the store is compacted with physical
-  then: the response arrives when the compaction is complete
+  given: a key with several revisions
+  when: a compaction is requested with the physical option
+  then: the request succeeds, and repeating it fails with OutOfRange (required revision has been compacted)
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/compaction/is-no-revision-of-its-own
   level: must
   source: [UP:ETCD-COMPACT]
-  given: a key
-  when: the store is compacted
-  then: the revision does not change
+  given: an existing key
+  when: the history is compacted
+  then: the store's revision does not change
   needs: [store, alone]
   runs_on: [sim, process]
 
 - id: store/watch/leaves-out-what-is-past-too
   level: must
   source: [UP:ETCD-WATCH]
-  given: a key with a history
-  when: a watch with the filter NOPUT starts from its first revision
-  then: only the deletions are delivered, past and new ones
+  given: a key that has been put and deleted
+  when: a watch with the NOPUT filter starts at the key's first revision
+  then: only DELETE events are delivered, both historical and new
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/a-cancelled-id-can-be-used-again
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-WATCHER]
-  given: a canceled watch
-  when: another watch with the same ID is created
-  then: it receives its own events
+  given: a watch that has been canceled
+  when: a new watch for a different key is created with the same watch_id
+  then: the new watch receives only the events for its own key
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/goes-on-over-a-compaction
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-COMPACT]
-  given: a watch that has delivered all events
-  when: the store is compacted, and keys are written
-  then: the watch continues
+  given: a watch that has received all events so far
+  when: the history is compacted, and a key is then written
+  then: the watch stays open and delivers the new event
   needs: [store, alone]
   runs_on: [sim, process]

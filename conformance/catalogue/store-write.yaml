@@ -3,88 +3,88 @@
 - id: store/put/tells-the-former-pair
   level: must
   source: [UP:ETCD-KV]
-  given: a key
-  when: it is put with and without prev_kv
-  then: only with prev_kv, the response has the previous pair
+  given: an existing key
+  when: the key is put with and without prev_kv
+  then: the response contains the previous key-value pair only when prev_kv is set
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/a-new-key-has-no-former-pair
   level: must
   source: [UP:ETCD-KV]
-  given: no key
-  when: it is put with prev_kv, also after it was deleted
-  then: the response has no prev_kv
+  given: a key that does not exist
+  when: the key is put with prev_kv, deleted, and put with prev_kv again
+  then: neither Put response contains a previous key-value pair
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/needs-a-key
   level: must
   source: [UP:ETCD-KV]
-  given: a store
-  when: a put without a key is sent
-  then: the request fails with the documented error
+  given: an etcd cluster
+  when: a Put request is sent without a key
+  then: the request fails with InvalidArgument (key is not provided)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/ignore-value-keeps-it
   level: must
   source: [UP:ETCD-KV]
-  given: a key
-  when: it is put with ignore_value
-  then: its value is unchanged, its version increases
+  given: an existing key
+  when: the key is put with ignore_value
+  then: its value is unchanged, and its version is incremented
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/ignore-value-takes-none
   level: must
   source: [UP:ETCD-KV]
-  given: a key
-  when: it is put with ignore_value and a value
-  then: the request fails with the documented error
+  given: an existing key
+  when: the key is put with both ignore_value and a value
+  then: the request fails with InvalidArgument (value is provided)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/ignore-value-needs-the-key
   level: must
   source: [UP:ETCD-KV]
-  given: no key
-  when: it is put with ignore_value
-  then: the request fails with the documented error
+  given: a key that does not exist
+  when: the key is put with ignore_value
+  then: the request fails with InvalidArgument (key not found)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/ignore-lease-keeps-it
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key with a lease
-  when: it is put with ignore_lease
-  then: its lease is unchanged
+  given: a key attached to a lease
+  when: the key is put with ignore_lease
+  then: its value is updated, and it stays attached to the lease
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/ignore-lease-takes-none
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key
-  when: it is put with ignore_lease and a lease
-  then: the request fails with the documented error
+  given: an existing key
+  when: the key is put with both ignore_lease and a lease
+  then: the request fails with InvalidArgument (lease is provided)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/ignore-lease-needs-the-key
   level: must
   source: [UP:ETCD-LEASE]
-  given: no key
-  when: it is put with ignore_lease
-  then: the request fails with the documented error
+  given: a key that does not exist
+  when: the key is put with ignore_lease
+  then: the request fails with InvalidArgument (key not found)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/put/any-bytes-are-kept
   level: must
   source: [UP:ETCD-KV]
-  given: keys and values with every possible byte
+  given: a key and a value that contain every possible byte value
   when: they are written and read
   then: they are returned unchanged
   needs: [store]
@@ -94,8 +94,8 @@
   level: must
   source: [UP:ETCD-KV]
   given: three keys
-  when: a range with two of them is deleted twice
-  then: the first response counts two, the second none
+  when: a range that contains two of them is deleted twice
+  then: the first response reports two deleted keys, and the second reports none
   needs: [store]
   runs_on: [sim, process]
 
@@ -104,16 +104,16 @@
   source: [UP:ETCD-KV]
   given: two keys
   when: they are deleted with prev_kv
-  then: both previous pairs are returned, in order
+  then: both previous key-value pairs are returned in key order
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/delete/needs-a-key
   level: must
   source: [UP:ETCD-KV]
-  given: a store
-  when: a deletion without a key is sent
-  then: the request fails with the documented error
+  given: an etcd cluster
+  when: a DeleteRange request is sent without a key
+  then: the request fails with InvalidArgument (key is not provided)
   needs: [store]
   runs_on: [sim, process]
 
@@ -121,35 +121,35 @@
   level: must
   source: [UP:ETCD-KV]
   given: two keys
-  when: a range that ends before it starts is deleted
-  then: both keys stay
+  when: a DeleteRange request is sent whose range_end sorts before its key
+  then: no key is deleted
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/delete/one-key-only-without-an-end
   level: must
   source: [UP:ETCD-KV]
-  given: a key, and a longer one that starts with it
-  when: the first is deleted
-  then: the longer key stays
+  given: a key, and a longer key that has it as a prefix
+  when: the shorter key is deleted without a range_end
+  then: the longer key is not deleted
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/header/names-cluster-member-and-term
   level: must
   source: [UP:ETCD-KV]
-  given: a store
-  when: requests of all kinds are sent
-  then: each response header has the cluster ID, the member ID and the term
+  given: an etcd cluster
+  when: Put, Range, DeleteRange, Status, MemberList and LeaseLeases requests are sent
+  then: each response header contains cluster_id, member_id and raft_term
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/revision/a-transaction-is-one
   level: must
   source: [UP:ETCD-KV]
-  given: a store
+  given: an etcd cluster
   when: a transaction puts three keys
-  then: the revision increases by one, and all three keys have it
+  then: the store's revision increases by one, and all three keys have that mod_revision
   needs: [store, alone]
   runs_on: [sim, process]
 
@@ -165,7 +165,7 @@
 - id: store/revision/a-lease-revoke-is-one
   level: must
   source: [UP:ETCD-LEASE]
-  given: three keys with the same lease
+  given: three keys attached to the same lease
   when: the lease is revoked
   then: the revision increases by one
   needs: [store, alone]
@@ -174,9 +174,9 @@
 - id: store/revision/what-changes-nothing-is-none
   level: must
   source: [UP:ETCD-KV]
-  given: a store
-  when: an empty transaction, a deletion of missing keys, a lease grant and a rejected put are sent
-  then: the revision does not change
+  given: an etcd cluster
+  when: an empty transaction, a deletion of a nonexistent key, a lease grant and an invalid put are sent
+  then: the store's revision does not change
   needs: [store, alone]
   runs_on: [sim, process]
 
@@ -184,7 +184,7 @@
   level: must
   source: [UP:ETCD-KV]
   given: three keys
-  when: an open-ended range from the second key is deleted
-  then: only the first key stays
+  when: an open-ended range that starts at the second key is deleted
+  then: only the first key remains
   needs: [store, alone]
   runs_on: [sim, process]

@@ -3,45 +3,45 @@
 - id: store/revision/counts-each-write-and-nothing-else
   level: must
   source: [UP:ETCD-KV, RM-1.4-02]
-  given: a store
-  when: it is written to, and missing keys are deleted
-  then: each write increases the revision by one, no matter how many keys it changes; a request without a change does not
+  given: an etcd cluster
+  when: keys are written and deleted, including keys that do not exist
+  then: each write increases the revision by one, however many keys it changes, and a request that changes nothing does not increase it
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/kv/tells-creation-change-and-version
   level: must
   source: [UP:ETCD-KV, RM-1.4-02]
-  given: no key
-  when: "it is put twice, deleted and put again"
-  then: create_revision, mod_revision and version are updated, and start again after the deletion
+  given: a key that does not exist
+  when: the key is put twice, deleted and put again
+  then: the second put updates mod_revision and version but not create_revision; after the deletion, the key gets a new create_revision and version 1
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/kv/needs-a-key
   level: must
   source: [UP:ETCD-KV]
-  given: a store
-  when: a range without a key is requested
-  then: the request fails with the documented error
+  given: an etcd cluster
+  when: a Range request is sent without a key
+  then: the request fails with InvalidArgument (key is not provided)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/txn/guarded-create-fails-when-present
   level: must
   source: [UP:ETCD-TXN, RM-1.4-02]
-  given: a key
-  when: a transaction creates it on the condition that it does not exist
-  then: the failure branch runs, which returns the key, and nothing changes
+  given: an existing key
+  when: a transaction tries to create the key on the condition that it does not exist
+  then: the failure branch runs and returns the existing key, which is unchanged
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/txn/guarded-change-needs-the-revision
   level: must
   source: [UP:ETCD-TXN, RM-1.4-02]
-  given: a key that was changed
-  when: transactions change and delete it on the condition of a mod_revision
-  then: they only succeed with the current revision
+  given: a key that has been updated
+  when: transactions update and delete the key on the condition that it has a given mod_revision
+  then: the transactions succeed only with the key's current mod_revision
   needs: [store]
   runs_on: [sim, process]
 
@@ -49,8 +49,8 @@
   level: must
   source: [UP:ETCD-KV, RM-1.4-02]
   given: five keys
-  when: ranges are read with a limit, with keys_only and with count_only
-  then: the keys are returned in order; more is set if the limit cuts them off, and the count ignores the limit
+  when: they are read with a limit, with keys_only and with count_only
+  then: the keys are returned in order, more is true only if the limit truncates the result, and count ignores the limit
   needs: [store]
   runs_on: [sim, process]
 
@@ -58,71 +58,71 @@
   level: must
   source: [UP:ETCD-KV]
   given: three keys
-  when: ranges between them are read
-  then: the first key is included, the end is excluded, and a range that ends before it starts is empty
+  when: ranges with different values of key and range_end are read
+  then: key is inclusive, range_end is exclusive, and a range whose range_end sorts before its key is empty
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/range/at-an-old-revision
   level: must
   source: [UP:ETCD-KV, RM-1.4-02]
-  given: a key with a history
-  when: it is read at each revision
-  then: the value at that revision is returned, and nothing after the deletion
+  given: a key that has been updated, deleted and recreated
+  when: the key is read at each revision
+  then: each read returns the value at that revision, and the read at the revision of the deletion returns no key
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/range/at-a-future-revision
   level: must
   source: [UP:ETCD-KV]
-  given: a store
-  when: a revision higher than the current one is read
-  then: the request fails with the documented error
+  given: an etcd cluster
+  when: a key is read at a revision higher than the current revision
+  then: the request fails with OutOfRange (required revision is a future revision)
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/compaction/refuses-what-is-older
   level: must
   source: [UP:ETCD-COMPACT, RM-1.4-11]
-  given: a key with a history
-  when: the store is compacted at its second revision
-  then: older reads and watches fail with the documented error; this revision and later ones can be read
+  given: a key with several revisions
+  when: the history is compacted at the key's second revision
+  then: reads of older revisions fail with OutOfRange (required revision has been compacted) and watches from them are canceled; the compaction revision and later revisions can still be read
   needs: [store, faults]
   runs_on: [sim, process]
 
 - id: store/lease/expiry-deletes-its-keys
   level: must
   source: [UP:ETCD-LEASE, RM-1.4-02]
-  given: two keys with a lease of 5 s
-  when: the lease is not renewed
-  then: both are deleted at one revision, and not before the lease expires
+  given: two keys attached to a lease with a TTL of 5 seconds
+  when: the lease is not kept alive
+  then: the keys exist until the lease expires, and are then both deleted in the same revision
   needs: [store, fast-time]
   runs_on: [sim, process]
 
 - id: store/lease/put-without-one-detaches-the-key
   level: must
   source: [UP:ETCD-LEASE]
-  given: a key with a lease
-  when: it is put without a lease
-  then: the key stays when the lease ends
+  given: a key attached to a lease
+  when: the key is put again without a lease
+  then: the key still exists after the lease expires
   needs: [store, fast-time]
   runs_on: [sim, process]
 
 - id: store/lease/must-exist
   level: must
   source: [UP:ETCD-LEASE]
-  given: no lease with that ID
-  when: a key is put with it
-  then: the request fails with the documented error, and nothing is stored
+  given: a lease ID that does not exist
+  when: a key is put with that lease
+  then: the request fails with NotFound (requested lease not found), and the key is not stored
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/from-a-revision-in-order-without-gaps
   level: must
   source: [UP:ETCD-WATCH, RM-1.4-09]
-  given: keys with a history
+  given: keys with several revisions
   when: a watch starts from a past revision while more keys are written
-  then: each change is delivered once and in order, the past ones first
+  then: every event is delivered exactly once and in revision order, starting with the historical events
   needs: [store]
   runs_on: [sim, process]
 
@@ -130,17 +130,17 @@
   level: must
   source: [UP:ETCD-WATCH, RM-1.4-09]
   given: a watch with prev_kv
-  when: "a key is created, changed and deleted"
-  then: the last two events have the previous value
+  when: a key is created, updated and deleted
+  then: the events for the update and the deletion contain the previous value, and the event for the creation does not
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/tells-a-revision-in-one-piece
   level: must
   source: [UP:ETCD-WATCH, RM-1.4-09]
-  given: a watch of several keys
-  when: they are deleted in one request
-  then: all deletions arrive in one response with one revision
+  given: a watch on several keys
+  when: the keys are deleted in one request
+  then: all DELETE events arrive in one response and have the same revision
   needs: [store]
   runs_on: [sim, process]
 
@@ -148,52 +148,52 @@
   level: must
   source: [UP:ETCD-WATCH, RM-1.4-09]
   given: a watch
-  when: progress is requested after each write
-  then: no notification arrives before the events up to its revision
+  when: a progress notification is requested after each write
+  then: a notification never arrives before all events up to its revision have been delivered
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/watch/keeps-to-its-range
   level: must
   source: [UP:ETCD-WATCH, RM-1.4-09]
-  given: a watch of a range, and one of a single key
-  when: keys inside and outside are written
-  then: only events of keys inside are delivered
+  given: a watch on a key range, and a watch on a single key
+  when: keys inside and outside the watched ranges are written
+  then: each watch delivers only the events for keys in its range
   needs: [store]
   runs_on: [sim, process]
 
 - id: store/members/read-through-any-is-fresh
   level: must
   source: [UP:ETCD-LINEAR, RM-1.4-04, RM-1.4-03]
-  given: three members
-  when: a key is written through one of them and immediately read through the others
-  then: all return the new value
+  given: a three-member etcd cluster
+  when: a key is written through one member and immediately read through the others
+  then: every linearizable read returns the new value
   needs: [store, members>=3]
   runs_on: [sim, process]
 
 - id: store/members/watch-through-any-tells-all
   level: must
   source: [UP:ETCD-WATCH, RM-1.4-09]
-  given: a watch through each of three members
-  when: a key is written through all of them
-  then: each watch delivers all changes in order
+  given: a watch on each member of a three-member etcd cluster
+  when: a key is written through each member in turn
+  then: each watch delivers all events in order
   needs: [store, members>=3]
   runs_on: [sim, process]
 
 - id: store/members/nothing-acknowledged-is-lost-with-a-leader
   level: must
   source: [UP:ETCD-LINEAR, RM-1.4-06]
-  given: three members
-  when: each of them is killed once while keys are being written
-  then: writes continue, and no acknowledged write is lost
+  given: a three-member etcd cluster
+  when: each member is killed and restarted in turn while keys are being written
+  then: writes keep succeeding, and no acknowledged write is lost
   needs: [store, members>=3, faults]
   runs_on: [sim, process]
 
 - id: store/members/all-killed-at-once-lose-nothing
   level: must
   source: [UP:ETCD-LINEAR, RM-1.4-08]
-  given: three members
-  when: all are killed at the same time and restarted
+  given: a three-member etcd cluster
+  when: all members are killed at the same time and restarted
   then: no acknowledged write is lost
   needs: [store, members>=3, faults]
   runs_on: [sim, process]
@@ -201,8 +201,8 @@
 - id: store/members/without-majority-nothing-is-acknowledged
   level: must
   source: [UP:ETCD-LINEAR, RM-1.4-05, RM-1.4-03]
-  given: three members
-  when: two of them are down
-  then: writes and linearizable reads do not succeed, serializable reads do, and everything works again when the two are back
+  given: a three-member etcd cluster
+  when: two members are down, so the cluster has no quorum
+  then: writes and linearizable reads do not succeed, serializable reads do, and writes succeed again once the two members are restarted
   needs: [store, members>=3, faults, fast-time]
   runs_on: [sim, process]

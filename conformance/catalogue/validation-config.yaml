@@ -1,50 +1,50 @@
-# Configuration, and what bounds the use of a namespace.
-# Tables of what is refused, by field, and of what is accepted next to it.
+# Validation of ConfigMaps, Secrets, ResourceQuotas and LimitRanges.
+# Most tests are tables of invalid objects, each with the field that the error must name, and of similar valid objects.
 
 - id: validation/configmaps/entries
   level: must
   source: [UP:RULE-CONFIGMAP]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: ConfigMaps with valid and invalid data and binaryData
   when: they are created with dryRun
-  then: keys are valid file names and unique, and the total size is at most 1 MiB
+  then: keys must be unique, valid file names, and the total size must not exceed 1 MiB; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/secrets/types
   level: must
   source: [UP:RULE-SECRET]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: Secrets of different types, with valid and invalid data
   when: they are created with dryRun
-  then: a Secret has the entries that its type requires
+  then: a Secret must have the keys that its type requires; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/secrets/key-pairs
   level: must
   source: [UP:WARN-SECRET]
-  given: TLS Secrets whose entries are not a certificate with its key
+  given: TLS Secrets whose data is not a valid certificate and private key
   when: they are created with dryRun
-  then: the response has a warning with the problem
+  then: the response includes a warning that describes the problem
   runs_on: [sim, process, remote]
 
 - id: validation/quotas/resources
   level: must
   source: [UP:RULE-QUOTA]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: ResourceQuotas with valid and invalid spec.hard
   when: they are created with dryRun
-  then: only known resources can be limited, and countable ones are whole numbers
+  then: only known resources can be limited, and object counts must be integers; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/quotas/scopes
   level: must
   source: [UP:RULE-QUOTA]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: ResourceQuotas with valid and invalid scopes and scopeSelector
   when: they are created with dryRun
-  then: scopes are compatible with each other and with the limited resources
+  then: scopes must be compatible with each other and with the limited resources; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/limits/resources
   level: must
   source: [UP:RULE-LIMITS]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: LimitRanges with valid and invalid limits
   when: they are created with dryRun
-  then: the resources are allowed for the type, and the values are consistent
+  then: each resource must be allowed for the limit's type, and the values must be consistent with each other; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]

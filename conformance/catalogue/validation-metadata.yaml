@@ -1,33 +1,34 @@
-# Metadata of any object. Tables of what is refused, by field, and of what is accepted next to it.
+# Validation of object metadata.
+# Most tests are tables of invalid objects, each with the field that the error must name, and of similar valid objects.
 
 - id: validation/metadata/finalizers
   level: must
   source: [UP:RULE-META, UP:RULE-FINALIZERS]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: objects with valid and invalid metadata.finalizers
   when: they are created with dryRun
-  then: a finalizer has a domain or is one of the built-in ones
+  then: a finalizer must be domain-qualified or built in; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/metadata/owners
   level: must
   source: [UP:RULE-META]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: objects with valid and invalid ownerReferences
   when: they are created with dryRun
-  then: an owner has apiVersion, kind, name and uid and is not an Event, and at most one owner is the controller
+  then: an owner reference must have apiVersion, kind, name and uid and must not refer to a core Event, and at most one can be the controller; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/metadata/labels-and-annotations
   level: must
   source: [UP:RULE-META]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: objects with valid and invalid labels and annotations
   when: they are created with dryRun
-  then: keys and values have the required format and length
+  then: keys and values must have the required format and length; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/metadata/names
   level: must
   source: [UP:RULE-NAMES]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: objects with valid and invalid name and generateName values
   when: they are created with dryRun
-  then: a name has the format that its kind requires
+  then: a name must have the format that its kind requires; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]

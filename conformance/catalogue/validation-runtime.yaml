@@ -1,23 +1,23 @@
 - id: validation/runtimeclasses/fields
   level: must
   source: ["CL-04"]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: RuntimeClasses with valid and invalid fields
   when: they are created with dryRun
-  then: "the handler is a DNS label; overhead and tolerations follow the rules of pods"
+  then: handler must be a DNS label, and overhead and tolerations must follow the validation rules for pods; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/nodes/avoided-pods
   level: must
   source: ["CL-06"]
-  given: nodes with the annotation preferAvoidPods
+  given: Nodes with valid and invalid preferAvoidPods annotations
   when: they are created with dryRun
-  then: each entry must name a controller; otherwise the request gets 422
+  then: each entry in the annotation must refer to a controller; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/priorityclasses/fields
   level: must
   source: ["CL-07"]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: PriorityClasses with valid and invalid fields
   when: they are created with dryRun
-  then: the value is at most 1000000000, and names with the prefix system- are reserved
+  then: value must not exceed 1000000000, and the name prefix system- is reserved; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]

@@ -1,57 +1,58 @@
-# Volumes, claims and classes of storage. Tables of what is refused, by field, and of what is accepted next to it.
+# Validation of PersistentVolumes, PersistentVolumeClaims and StorageClasses.
+# Most tests are tables of invalid objects, each with the field that the error must name, and of similar valid objects.
 
 - id: validation/volumes/fields
   level: must
   source: [UP:RULE-VOLUME]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: PersistentVolumes with valid and invalid fields
   when: they are created with dryRun
-  then: a volume has a capacity, access modes and valid node affinity
+  then: a volume must have a capacity and accessModes, and its nodeAffinity and other fields must be valid; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/volumes/sources
   level: must
   source: [UP:RULE-VOLUME]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: PersistentVolumes with valid and invalid volume sources
   when: they are created with dryRun
-  then: there is exactly one source, with its required fields
+  then: a volume must have exactly one source, with that source's required fields; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/volumes/changes
   level: must
   source: [UP:RULE-VOLUME-UPDATE]
-  given: a volume
-  when: "it is changed with dryRun, each time violating one rule or none"
-  then: its source and its volumeMode are immutable
+  given: a PersistentVolume
+  when: valid and invalid updates are sent with dryRun
+  then: the volume source and volumeMode are immutable; invalid updates are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/claims/fields
   level: must
   source: [UP:RULE-CLAIM, UP:PV-16]
-  given: "objects that each violate one rule, and similar valid ones"
+  given: PersistentVolumeClaims with valid and invalid fields
   when: they are created with dryRun
-  then: a claim has a size, access modes and at most one data source
+  then: a claim must have a storage request and accessModes, and dataSource and dataSourceRef must not conflict; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/claims/changes
   level: must
   source: [UP:RULE-CLAIM-UPDATE]
-  given: a claim without a volume
-  when: "it is changed with dryRun, each time violating one rule or none"
-  then: its spec is immutable
+  given: an unbound PersistentVolumeClaim
+  when: valid and invalid updates are sent with dryRun
+  then: the storage request, storageClassName and volumeMode cannot be changed; invalid updates are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/storageclasses/fields
   level: must
   source: [UP:RULE-CLASS, UP:PV-15]
-  given: "objects that each violate one rule, and similar valid ones"
-  when: they are created with dryRun
-  then: provisioner, parameters and topologies are complete, and cannot be changed
+  given: StorageClasses with valid and invalid fields
+  when: they are created or updated with dryRun
+  then: provisioner, parameters and allowedTopologies must be valid, and provisioner and parameters are immutable; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
 
 - id: validation/volumes/warnings
   level: must
   source: [UP:WARN-VOLUME]
-  given: no volumes, claims or storage classes
-  when: some are created with deprecated annotations, labels or sources, or with fractional bytes
-  then: they are accepted, and the response has warnings
+  given: PersistentVolumes, PersistentVolumeClaims and StorageClasses that use deprecated annotations, labels or volume sources, or fractional byte values
+  when: they are created with dryRun
+  then: they are accepted, and the responses include warnings
   runs_on: [sim, process, remote]
