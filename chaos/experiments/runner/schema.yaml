@@ -1,35 +1,40 @@
-# What an experiment may say. It has the form of a CustomResourceDefinition's schema, is read by the same code, and works
-# in editors (`kubeproof chaos schema`).
+# The schema of experiment files. It is an OpenAPI schema as in a CustomResourceDefinition, and the same code validates
+# both. `kubeproof chaos schema` prints it for editors.
 type: object
 required: [apiVersion, kind, metadata, spec]
 properties:
   apiVersion:
     type: string
     enum: [chaos.kubeproof/v1]
+    description: The version of the experiment format.
   kind:
     type: string
     enum: [Experiment]
+    description: The kind of this document.
   metadata:
     type: object
+    description: >-
+      The metadata of the experiment. Its name is required, and identifies the experiment in output and reports.
   spec:
     type: object
     required: [steadyState]
+    description: The steady state to check, the faults to inject, and the settings of the run.
     properties:
       about:
         type: string
-        description: What the experiment shows, in a sentence.
+        description: One sentence that states what the experiment verifies. It appears in plans and reports.
       namespace:
         type: string
         pattern: ^(\.context|[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$
         description: >-
-          The namespace of all objects, probes and faults that name none, and of the journal. The value .context means the
-          namespace of the kubeconfig's context.
+          The default namespace for objects, probes and faults, and the namespace of the ConfigMap that records how to
+          undo the run. The value .context selects the namespace of the kubeconfig context.
       runsOn:
         type: array
         minItems: 1
         description: >-
-          The clusters that the experiment is meant for. The value stock means --kubernetes, and remote means --kubeconfig.
-          If remote is not listed, the experiment is refused there.
+          The backends that the experiment is written for. The value stock means --kubernetes, and remote means
+          --kubeconfig. If the list omits remote, the experiment is rejected with --kubeconfig.
         items:
           type: string
           enum: [sim, process, stock, remote]
@@ -37,29 +42,31 @@ properties:
         type: integer
         minimum: 1
         default: 1
-        description: Decides all that is drawn, such as targets and times in ranges.
+        description: The seed for all random choices, such as the targets of faults and the times within a range.
       cluster:
         type: object
         default: {}
-        description: The bundled cluster that is started for the experiment. Without effect on other clusters.
+        description: >-
+          The size of the bundled cluster that is started for the experiment. It has no effect on other clusters.
         properties:
           members:
             type: integer
             minimum: 1
             maximum: 9
             default: 3
-            description: Members of the store.
+            description: The number of members of the store (etcd).
           nodes:
             type: integer
             minimum: 0
             maximum: 1000
             default: 3
+            description: The number of nodes.
           storeOnly:
             type: boolean
-            description: The members of the store, and nothing else.
+            description: If true, only the store is started, without a control plane or nodes.
       objects:
         type: array
-        description: Objects that are created before the experiment, and deleted afterwards.
+        description: Kubernetes objects that are created before the experiment and deleted afterwards.
         items:
           type: object
           x-kubernetes-embedded-resource: true
@@ -67,26 +74,31 @@ properties:
       load:
         type: object
         required: [workload]
-        description: Clients that work meanwhile. What they saw is checked, so that nothing is lost or done twice.
+        description: >-
+          Clients that send requests during the experiment. Their history is checked for lost and duplicated operations.
         properties:
           workload:
             type: string
             minLength: 1
-            description: Such as register. `kubeproof run --help` lists them.
+            description: >-
+              The workload that the clients run, such as register. `kubeproof run --help` lists the workloads.
           clients:
             type: integer
             minimum: 1
             maximum: 1000
             default: 5
+            description: The number of concurrent clients.
           rate:
             type: integer
             minimum: 1
             default: 100
-            description: Operations a second, of all clients together.
+            description: The total number of operations per second across all clients.
       steadyState:
         type: array
         minItems: 1
-        description: What has to hold before, during and after the faults.
+        description: >-
+          Probes that must succeed before, during and after the faults. Each probe sets exactly one of object, path,
+          http, prometheus, dns, key and command.
         items:
           type: object
           required: [name]
@@ -94,28 +106,35 @@ properties:
             name:
               type: string
               minLength: 1
-              description: What holds, for people.
+              description: >-
+                A description of the condition, such as "two pods are available". It appears in output and reports.
             object: &object
               type: object
               required: [apiVersion, kind]
-              description: An object, or all of a kind if it has no name. `expect` calls it self.
+              description: >-
+                The Kubernetes object to read. Without a name, all objects of the kind are listed. In `expect`, self is
+                the object or the list.
               properties:
                 apiVersion:
                   type: string
                   minLength: 1
+                  description: The API version of the object, such as apps/v1.
                 kind:
                   type: string
                   minLength: 1
+                  description: The kind of the object, such as Deployment.
                 name:
                   type: string
                   default: ""
+                  description: The name of the object. It cannot be combined with selector.
                 namespace:
                   type: string
                   default: default
+                  description: The namespace of the object. If it is omitted, spec.namespace applies.
                 selector:
                   type: string
                   default: ""
-                  description: Labels of the objects, such as app=web.
+                  description: A label selector that filters the list, such as app=web. It cannot be combined with name.
               x-kubernetes-validations:
               - rule: self.name == '' || self.selector == ''
                 message: has either a name or a selector
@@ -123,69 +142,81 @@ properties:
               type: string
               pattern: ^/
               description: >-
-                A path of the API server, such as /readyz, that must answer with 200. `expect` calls its answer self. The
-                API server leads to Services, too: /api/v1/namespaces/default/services/web:80/proxy/.
+                An API server path that must return 200, such as /readyz. In `expect`, self is the response body. To
+                reach a Service, use its proxy path, such as /api/v1/namespaces/default/services/web:80/proxy/.
             http: &http
               type: object
               required: [url]
-              description: A server that must answer. `expect` calls its answer self, read as JSON where it is some.
+              description: >-
+                An HTTP request that must succeed. In `expect`, self is the response body, which is parsed if it is
+                JSON.
               properties:
                 url:
                   type: string
                   pattern: ^https?://
+                  description: The URL to request, such as https://shop.example.com/health.
                 status:
                   type: integer
                   minimum: 100
                   maximum: 599
-                  description: With which it has to answer. By default, any status of success.
+                  description: The expected status code. By default, any successful status code is accepted.
             prometheus: &prometheus
               type: object
               required: [url, query]
               description: >-
-                A query in PromQL. `expect` calls its result self, which is a list of {metric, value}, such as
-                self.all(each, each.value < 0.01).
+                A Prometheus query. It requires `expect`, in which self is the result as a list of {metric, value}. An
+                example is self.all(each, each.value < 0.01).
               properties:
                 url:
                   type: string
                   pattern: ^(https?://|/)
                   description: >-
-                    Such as http://prometheus:9090, or a path of the API server that leads there:
-                    /api/v1/namespaces/monitoring/services/prometheus:9090/proxy.
+                    The URL of Prometheus, such as http://prometheus:9090, or an API server path that proxies to it,
+                    such as /api/v1/namespaces/monitoring/services/prometheus:9090/proxy.
                 query:
                   type: string
                   minLength: 1
+                  description: The query, in PromQL.
             dns: &dns
               type: object
               required: [name]
-              description: A name that must have an IPv4 address. `expect` calls the list of its addresses self.
+              description: A DNS lookup that must return an IPv4 address. In `expect`, self is the list of addresses.
               properties:
                 name:
                   type: string
                   minLength: 1
-                  description: A whole one, such as kubernetes.default.svc.cluster.local.
+                  description: The fully qualified name to resolve, such as kubernetes.default.svc.cluster.local.
                 server:
                   type: string
                   pattern: :[0-9]+$
-                  description: Such as 10.96.0.10:53, asked over TCP. By default, the DNS of the bundled cluster.
+                  description: >-
+                    The DNS server to query over TCP, such as 10.96.0.10:53. The default is the DNS server of the
+                    bundled cluster.
             key: &key
               type: string
               minLength: 1
-              description: A key whose linearizable read the store must answer. `expect` calls its value self, or null.
+              description: >-
+                A key in the store for which a linearizable read must succeed. In `expect`, self is the key's value, or
+                null if the key does not exist.
             command: &command
               type: array
               minItems: 1
-              description: A program that must exit with 0. KUBECONFIG leads it to the cluster.
+              description: >-
+                A command and its arguments. The command must exit with code 0. Its KUBECONFIG environment variable
+                points to the cluster. It cannot be combined with `expect`.
               items:
                 type: string
             expect: &expect
               type: string
               minLength: 1
-              description: An expression in CEL, such as self.status.availableReplicas >= 2. before is what self was when the faults began.
+              description: >-
+                A CEL expression that must be true, such as self.status.availableReplicas >= 2. The variable self is the
+                current result of the probe, and the variable before is its result when the faults began.
             mayFailFor:
               type: string
               format: duration
               default: 0s
-              description: For how long it may fail during the faults.
+              description: How long the probe may fail while faults are being injected.
           x-kubernetes-validations: &probeRules
           - rule: >-
               [has(self.object), has(self.path), has(self.http), has(self.prometheus), has(self.dns), has(self.key),
@@ -197,7 +228,8 @@ properties:
             message: prometheus needs expect
       abortIf:
         type: array
-        description: The experiment ends at once, and has no verdict, when one of these holds.
+        description: >-
+          Abort conditions, written as probes. As soon as one of them is true, the experiment stops without a verdict.
         items:
           type: object
           required: [name]
@@ -205,7 +237,7 @@ properties:
             name:
               type: string
               minLength: 1
-              description: What must not come, for people.
+              description: A description of the abort condition. It appears in output and reports.
             object: *object
             path: *path
             http: *http
@@ -217,42 +249,52 @@ properties:
           x-kubernetes-validations: *probeRules
       limits:
         type: object
-        description: How much faults of pods and nodes may break. One that would go beyond does not begin.
+        description: >-
+          Limits on the blast radius of pod and node faults. A fault that would exceed a limit is not injected.
         properties:
           nodes:
             x-kubernetes-int-or-string: true
-            description: How many may be broken at a time, such as 1 or 30%.
+            description: >-
+              The maximum number or percentage of nodes that may be affected at the same time, such as 1 or 30%.
           pods:
             x-kubernetes-int-or-string: true
-            description: How many may be deleted or evicted in all, such as 5 or 10% of those in the namespace.
+            description: >-
+              The maximum total number of pods that may be deleted or evicted, such as 5, or a percentage of the pods in
+              the namespace, such as 10%.
           time:
             type: string
             format: duration
-            description: When all faults end, whatever was planned.
+            description: >-
+              The maximum total duration of the faults. When it has elapsed, all faults end, regardless of their
+              schedule.
       protected:
         type: object
-        description: Faults leave these pods and nodes alone.
+        description: Pods and nodes that faults must not target.
         properties:
           namespaces:
             type: array
-            description: By default kube-system, on clusters that are not started for the experiment.
+            description: >-
+              The protected namespaces. On a cluster that was not started for the experiment, the default is
+              kube-system.
             items:
               type: string
           selector:
             type: string
             minLength: 1
-            description: Labels of pods and nodes, such as tier=payment.
+            description: A label selector for the protected pods and nodes, such as tier=payment.
       contexts:
         type: array
         description: >-
-          Of a kubeconfig. On clusters that are not started for it, the experiment runs in these contexts alone, and needs no
-          --allow-disruptive there.
+          The kubeconfig contexts in which the experiment may run. With --kubeconfig, the experiment is rejected in any
+          other context, and does not need --allow-disruptive in these.
         items:
           type: string
           minLength: 1
       programs:
         type: array
-        description: Programs of yours that run meanwhile. Their KUBECONFIG leads them through the faults of the API.
+        description: >-
+          Your own processes, such as an operator, that run during the experiment. Their KUBECONFIG points to a proxy
+          that injects the API faults.
         items:
           type: object
           required: [name, command]
@@ -260,14 +302,16 @@ properties:
             name:
               type: string
               minLength: 1
+              description: The name that identifies the process.
             command:
               type: array
               minItems: 1
+              description: The command to run, and its arguments.
               items:
                 type: string
       faults:
         type: array
-        description: What is broken. Only a file for `kubeproof upgrade` does without.
+        description: The faults to inject. Only a file for `kubeproof upgrade` may omit them.
         minItems: 1
         items:
           type: object
@@ -276,213 +320,257 @@ properties:
             name:
               type: string
               minLength: 1
-              description: Tells it from others of its kind, and decides what is drawn for it. By default, its place in the list.
+              description: >-
+                A unique name for this fault, which also determines its random choices unless draw is set. The default
+                is the fault's position in the list.
             fault:
               type: string
               minLength: 1
-              description: Such as kill. `kubeproof chaos faults` lists them.
+              description: The type of fault, such as kill. `kubeproof chaos faults` lists the types.
             target:
               type: string
               minLength: 1
               description: >-
-                Such as leader, one, store, kubelet-node-1, or the shape of a partition. For faults of the API, its client:
-                controller-manager, or a part of a user agent.
+                The component to inject the fault into, such as leader, one, store or kubelet-node-1, or the shape of a
+                partition, such as halves. For an API fault, it is the affected client, such as controller-manager or a
+                substring of a user agent.
             resource:
               type: string
               minLength: 1
-              description: Such as pods. Faults of the API then leave requests for others alone.
+              description: Limits an API fault to requests for this resource, such as pods.
             objects:
               type: object
-              description: The pods or nodes that a fault chooses from.
+              description: The pods or nodes from which the fault selects its targets.
               properties:
                 kind:
                   type: string
                   enum: [Pod, Node]
-                  description: Of faults that agents carry out. Pod by default.
+                  description: Whether a fault that agents inject targets pods or nodes. The default is Pod.
                 hosting:
                   type: object
                   required: [selector]
-                  description: Selects only the nodes that run such pods when the experiment's faults begin.
+                  description: Selects only the nodes that run matching pods when the experiment's faults begin.
                   properties:
                     namespace:
                       type: string
                       minLength: 1
                       default: default
+                      description: The namespace of the pods. If it is omitted, spec.namespace applies.
                     selector:
                       type: string
                       minLength: 1
+                      description: A label selector for the pods, such as app=web.
                 container:
                   type: string
-                  description: The one that such a fault hits. By default, all containers of the pods. .first is the first of each.
+                  description: >-
+                    The name of the container to target in each pod. The value .first selects each pod's first
+                    container. By default, all containers are targeted.
                 names:
                   type: array
                   minItems: 1
-                  description: Only those with one of these names.
+                  description: Selects only the pods or nodes with these names.
                   items:
                     type: string
                 namespace:
                   type: string
                   default: default
+                  description: The namespace of the pods. If it is omitted, spec.namespace applies.
                 selector:
                   type: string
                   default: ""
+                  description: A label selector for the pods or nodes, such as app=web. By default, all of them match.
             object:
               type: object
               required: [apiVersion, kind, name]
-              description: The one that change-object, delete-object or restart-workload hits.
+              description: The object that change-object, delete-object or restart-workload acts on.
               properties:
                 apiVersion:
                   type: string
                   minLength: 1
+                  description: The API version of the object, such as apps/v1.
                 kind:
                   type: string
                   minLength: 1
+                  description: The kind of the object, such as Deployment.
                 name:
                   type: string
                   minLength: 1
+                  description: The name of the object.
                 namespace:
                   type: string
                   default: default
+                  description: The namespace of the object. If it is omitted, spec.namespace applies.
             patch:
               type: object
               x-kubernetes-preserve-unknown-fields: true
-              description: A JSON merge patch, for change-object, tampered-read and tampered-write.
+              description: The JSON merge patch that change-object, tampered-read or tampered-write applies.
             effect:
               type: string
               enum: [NoSchedule, PreferNoSchedule, NoExecute]
-              description: Of a taint. NoExecute by default.
+              description: The effect of the taint that the taint fault adds. The default is NoExecute.
             optional:
               type: boolean
-              description: The run has a verdict even if this fault has no effect or ends early, provided that another one has an effect.
+              description: >-
+                If true, the run still has a verdict when this fault has no effect or ends early, provided that another
+                fault has an effect.
             force:
               type: boolean
               description: >-
-                Allows drain and taint to evict pods without an owner, which are then lost for good. Allows full-disk and
-                memory of pods to exhaust the disk or the memory of their node.
+                If true, drain and taint may evict pods without an owner, which are not recreated. It also allows
+                full-disk and memory faults in pods to exhaust the disk or memory of the node.
             gracePeriod:
               type: string
               format: duration
-              description: Of delete-pods, such as 0s. By default, that of each pod.
+              description: >-
+                The grace period for delete-pods, such as 0s. By default, each pod's own grace period applies.
             draw:
               type: string
               minLength: 1
-              description: Faults that have the same word here draw the same targets and times. By default, its name.
+              description: >-
+                A label that links the random choices of faults. Faults with the same value select the same targets and
+                times. The default is the fault's name.
             count:
               x-kubernetes-int-or-string: true
-              description: How many of the objects, such as 1, 50% or all. For a component as the target, the default is all.
+              description: >-
+                How many of the selected objects or of the component's replicas to target, such as 1, 50% or all. If the
+                target is a replicated component other than apiserver, the default is all.
               default: 1
             at:
               type: string
               default: 0s
-              description: When it begins, such as 2s, or 1s-5s for a time that is drawn.
+              description: When the fault starts, such as 2s. A range, such as 1s-5s, selects a random time within it.
             for:
               type: string
               default: 2s
-              description: How long it lasts, in the same form.
+              description: >-
+                How long the fault lasts, such as 10s. A range, such as 5s-15s, selects a random duration within it.
             amount:
               type: string
               format: duration
-              description: How late packets or answers are, how far a clock is off, and the like.
+              description: >-
+                The duration that the fault applies, such as the delay of packets or responses, or the offset of a
+                clock.
             component:
               type: string
               enum: [kubelet, runtime]
-              description: The program of a node that is hit.
+              description: The node component to target, either the kubelet or the container runtime.
             peer:
               type: string
-              description: Addresses, ranges or hosts, such as 10.0.0.0/8,db.example.com, whose packets are hit. By default, all.
+              description: >-
+                Limits a network fault to traffic with these IP addresses, CIDRs or hostnames, such as
+                10.0.0.0/8,db.example.com. By default, all traffic is affected.
             peers:
               type: object
-              description: Instead of peer, the pods or nodes whose addresses are meant, as they are when the fault begins.
+              description: >-
+                Limits a network fault to traffic with these pods or nodes, as an alternative to peer. Their IP
+                addresses are looked up when the fault starts.
               properties:
                 kind:
                   type: string
                   enum: [Pod, Node]
                   default: Pod
+                  description: Whether the peers are pods or nodes.
                 namespace:
                   type: string
                   minLength: 1
                   default: default
+                  description: The namespace of the pods. If it is omitted, spec.namespace applies.
                 selector:
                   type: string
                   default: ""
+                  description: A label selector for the peers, such as app=db. By default, all pods or nodes match.
                 names:
                   type: array
                   minItems: 1
+                  description: Selects only the pods or nodes with these names.
                   items:
                     type: string
                 count:
                   x-kubernetes-int-or-string: true
                   default: all
+                  description: How many of the selected pods or nodes to use as peers, such as 1, 50% or all.
             port:
               type: integer
               minimum: 1
               maximum: 65535
-              description: At either end of a connection.
+              description: Limits a network fault to connections that use this port at either end.
             direction:
               type: string
               enum: [in, out]
-              description: Only packets or connections that come to the target, or only those that leave it.
+              description: >-
+                Limits a network fault to the target's incoming (in) or outgoing (out) packets or connections.
             host:
               type: string
               minLength: 1
-              description: The names that wrong-dns hits, such as *.example.com. By default, all.
+              description: >-
+                The DNS names that wrong-dns affects, such as *.example.com. By default, all names are affected.
             answer:
               type: string
               minLength: 1
-              description: What they get. An address, that of another host, SERVFAIL, or by default NXDOMAIN.
+              description: >-
+                The answer that wrong-dns returns. It is an IP address, another hostname whose address is returned,
+                SERVFAIL or NXDOMAIN. The default is NXDOMAIN.
             path:
               type: string
               minLength: 1
-              description: Of the HTTP requests that are hit, such as /cart/*. By default, all.
+              description: >-
+                Limits an HTTP fault to requests for this path, such as /cart/*. By default, all paths are affected.
             method:
               type: string
               pattern: ^[A-Z]+$
-              description: Of the HTTP requests that are hit, such as POST. By default, all.
+              description: >-
+                Limits an HTTP fault to requests with this method, such as POST. By default, all methods are affected.
             status:
               type: integer
               minimum: 200
               maximum: 599
-              description: Of their responses. 503 by default for http-error.
+              description: >-
+                The status code that http-error or http-rewrite sets in the response. The default for http-error is 503.
             headers:
               type: object
-              description: Set in their responses.
+              description: The headers that http-error or http-rewrite sets in the response.
               additionalProperties:
                 type: string
             body:
               type: string
-              description: Of their responses.
+              description: The response body that http-error or http-rewrite returns.
             calls:
               type: array
               minItems: 1
-              description: System calls, such as connect. For io-error and io-delay, some of open, read, write and sync.
+              description: >-
+                The system calls to affect, such as connect. For io-error and io-delay, the values are open, read, write
+                and sync.
               items:
                 type: string
             error:
               type: string
               minLength: 1
-              description: With which calls fail, such as ENOSPC. EIO by default.
+              description: The error that the affected system calls return, such as ENOSPC. The default is EIO.
             after:
               type: integer
               minimum: 0
-              description: So many of the calls pass before the first one is hit.
+              description: The number of matching system calls to skip before the fault takes effect.
             folder:
               type: string
               pattern: ^/
-              description: On the disk that is hit, as the container sees it.
+              description: The directory whose disk or files the fault affects, as a path inside the container.
             size:
               x-kubernetes-int-or-string: true
               description: >-
-                How many CPUs, how many bytes such as 200Mi, or how many bytes a second. For memory and full-disk also a
-                share, such as 80%, of the container's limit or the node's capacity.
+                The size of the fault. Depending on the fault, it is a number of CPUs, a number of bytes such as 200Mi,
+                or bytes per second. For memory and full-disk, it can also be a percentage of the container's limit or
+                the node's capacity, such as 80%.
             probability:
               type: number
               exclusiveMinimum: true
               minimum: 0
               maximum: 1
-              description: Of each packet, request or call to be hit.
+              description: The probability that each packet, request or system call is affected.
             when:
               type: object
-              description: Begins with an event, and `at` counts from there.
+              description: >-
+                An event that triggers the fault. `at` is then measured from that event. Set either entry, or
+                apiVersion, kind, name and expect.
               x-kubernetes-validations:
               - rule: >-
                   [has(self.apiVersion), has(self.kind), has(self.name), has(self.expect)]
@@ -492,36 +580,45 @@ properties:
                 entry:
                   type: integer
                   minimum: 1
-                  description: The leader of the store has committed so many entries of its log since the faults began.
+                  description: >-
+                    Triggers the fault when the store's leader has committed this many log entries since the faults
+                    began.
                 apiVersion:
                   type: string
                   minLength: 1
+                  description: The API version of the object to watch, such as apps/v1.
                 kind:
                   type: string
                   minLength: 1
+                  description: The kind of the object to watch, such as Deployment.
                 name:
                   type: string
                   minLength: 1
+                  description: The name of the object to watch.
                 namespace:
                   type: string
                   default: default
+                  description: The namespace of the object. If it is omitted, spec.namespace applies.
                 expect:
                   type: string
                   minLength: 1
-                  description: An expression in CEL about the object, which it calls self.
+                  description: >-
+                    A CEL expression in which self is the watched object. The fault is triggered when a change of the
+                    object satisfies the expression.
                 times:
                   type: integer
                   minimum: 1
                   default: 1
-                  description: How many changes of the object have to fulfil it.
+                  description: How many changes of the object must satisfy `expect` before the fault is triggered.
       settle:
         type: string
         format: duration
         description: >-
-          How long the steady state must hold after the faults to count as recovered. The default is 1s on clusters that are
-          started for the experiment, and 5s on others, or 15s if a kubelet may have been unable to report.
+          How long the steady state must hold without interruption after the faults to count as recovered. The default
+          is 1s on a cluster that was started for the experiment. On other clusters it is 5s, or 15s if a kubelet may
+          have been unable to report its status.
       recoverWithin:
         type: string
         format: duration
         default: 30s
-        description: How long it may take until the steady state holds again after the last fault.
+        description: The maximum time between the end of the last fault and the recovery of the steady state.
