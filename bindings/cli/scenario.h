@@ -1,7 +1,7 @@
 // Common problems of clusters: the cause, the commands that show it, the fix, and the recovery. Kept as YAML in
 // fixtures/scenarios.
 //
-//   about: a container ends soon after each start
+//   about: a container exits soon after every start and enters CrashLoopBackOff
 //   source: RM-3.3-05
 //   missing: X is not served yet       # why it is not available; then there are no steps
 //   needs: real containers             # optional

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: all-pods-lost}
 spec:
-  about: An application comes back after all its pods were deleted.
+  about: An application recovers after all of its pods are deleted.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

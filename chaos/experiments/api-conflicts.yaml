@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: api-conflicts}
 spec:
-  about: Controllers try updates again that somebody else has overtaken.
+  about: Controllers retry updates that fail with a conflict.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

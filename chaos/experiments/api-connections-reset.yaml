@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: api-connections-reset}
 spec:
-  about: Everybody comes back to the API server after all connections broke.
+  about: All components reconnect after their connections to the API server are reset.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

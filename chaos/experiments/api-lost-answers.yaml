@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: api-lost-answers}
 spec:
-  about: No pod too many stays, although controllers do not learn that they have created some.
+  about: No surplus pods remain after the responses to the controller manager's requests are lost.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: api-server-errors}
 spec:
-  about: Controllers and nodes get through a time in which half of their requests fail.
+  about: Deleted pods are replaced even though half of all API requests fail.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

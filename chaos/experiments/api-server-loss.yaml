@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: api-server-loss}
 spec:
-  about: Pods run on without the API server.
+  about: Pods keep running while the API server is down.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

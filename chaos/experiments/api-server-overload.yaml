@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: api-server-overload}
 spec:
-  about: Pods that are deleted come back, although the API server is slow and refuses most requests.
+  about: Deleted pods are replaced even though the API server is slow and throttles most requests.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: certificate-expiry}
 spec:
-  about: Pods run on while all certificates have expired for the API server, and nodes are ready again afterwards.
+  about: Pods keep running while the API server sees all certificates as expired, and nodes are Ready afterwards.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: clients-of-a-broken-api}
 spec:
-  about: Clients of the API lose no update and see no old one, whatever answers they get.
+  about: API clients see no lost updates or stale reads despite server errors, lost responses and conflicts.
   runsOn: [sim, process, stock, remote]
   load: {workload: kube-register, clients: 5, rate: 50}
   steadyState:

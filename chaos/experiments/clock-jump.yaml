@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: clock-jump}
 spec:
-  about: A clock that is an hour off in the control plane makes no node NotReady, and stops no pod.
+  about: Nodes stay Ready and pods stay available when control plane clocks are off by an hour.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

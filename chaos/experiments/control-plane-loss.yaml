@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: control-plane-loss}
 spec:
-  about: Pods run on without any control plane.
+  about: Pods keep running while the API server, the scheduler and the controller manager are down.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: controller-manager-loss}
 spec:
-  about: Pods that are deleted come back once there is a controller manager again.
+  about: A pod that is deleted while the controller manager is down is replaced after it restarts.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: controllers-read-old-state}
 spec:
-  about: A controller manager that starts with an old state neither creates nor deletes too many pods in the end.
+  about: A controller manager that restarts with stale reads converges on the correct number of pods.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

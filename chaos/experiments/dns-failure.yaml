@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: dns-failure}
 spec:
-  about: Pods are replaced while the DNS is down, and it has addresses for all of them when it is back.
+  about: Pods are replaced while cluster DNS is down, and DNS returns all pod addresses after it recovers.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: leader-loss-at-entry}
 spec:
-  about: No write is lost when the leader is killed in the middle of its work.
+  about: No acknowledged write is lost when the store's leader is killed while it is committing writes.
   runsOn: [sim, process]
   cluster: {storeOnly: true}
   load: {workload: register}

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: leader-loss-during-recovery}
 spec:
-  about: The API goes on when the store loses its leader right after the application lost a pod.
+  about: The API stays available when the store's leader is killed just after a pod is deleted.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

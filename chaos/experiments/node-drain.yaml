@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-drain}
 spec:
-  about: A node can be emptied, and the application stays available.
+  about: An application stays available while one of its nodes is drained.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-frozen}
 spec:
-  about: A node that hangs for a moment loses no pod.
+  about: No pod is lost or restarted when a kubelet is paused for 20 seconds.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-restart}
 spec:
-  about: The kubelets of an application can restart without an interruption.
+  about: An application stays available while the kubelets on its nodes restart.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

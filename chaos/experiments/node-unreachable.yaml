@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: node-unreachable}
 spec:
-  about: A node that is cut off until it is NotReady loses no pod.
+  about: No pod is lost or restarted when a node is partitioned for long enough to become NotReady.
   runsOn: [sim, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: nodes-learn-late}
 spec:
-  about: Pods are replaced, although nodes learn seconds later what they have to run.
+  about: Deleted pods are replaced even though the kubelets receive watch events several seconds late.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

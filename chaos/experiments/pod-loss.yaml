@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: pod-loss}
 spec:
-  about: Pods that are deleted are replaced.
+  about: Deleted pods are replaced.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: pod-partition}
 spec:
-  about: A pod that nothing reaches is no longer ready, and the others stay available.
+  about: An application stays available while one of its pods is cut off from the network.
   runsOn: [sim, process, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: registry-down}
 spec:
-  about: A rollout whose image cannot be pulled takes no pod away.
+  about: Existing pods stay available during a rollout to an image that cannot be pulled.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: scheduler-loss}
 spec:
-  about: Pods that are deleted come back once there is a scheduler again.
+  about: A pod that is deleted while the scheduler is down is replaced after it restarts.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: scheduler-misses-events}
 spec:
-  about: Pods that appear while the scheduler gets no events are scheduled later.
+  about: Pods that are created while the scheduler misses watch events are eventually scheduled.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-full-disk}
 spec:
-  about: A member of the store whose disk is full does not stop the others.
+  about: The API stays available when the disk of one store member is full.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-leader-loss}
 spec:
-  about: The API goes on while the store elects a new leader.
+  about: The API stays available while the store elects a new leader.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

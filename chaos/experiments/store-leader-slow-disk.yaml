@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-leader-slow-disk}
 spec:
-  about: A leader with a slow disk slows the API down, and does not stop it.
+  about: The API stays available when the disk of the store's leader stalls.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-maintenance}
 spec:
-  about: Compaction, defragmentation and a new leader go unnoticed.
+  about: Compaction, defragmentation and a leader transfer in the store do not disrupt the API or watches.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-member-loss}
 spec:
-  about: The API goes on without one member of the store.
+  about: The API stays available while one follower of the store is down.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

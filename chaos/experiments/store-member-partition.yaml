@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-member-partition}
 spec:
-  about: A member of the store that is cut off disturbs nobody, then or when it comes back.
+  about: The API stays available while one store member is partitioned, and when that member rejoins.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

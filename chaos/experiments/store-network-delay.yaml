@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-network-delay}
 spec:
-  about: The store bears a network with delays of 50 ms and more.
+  about: The store tolerates network delays of 50 ms and more between its members.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-network-loss}
 spec:
-  about: The store bears a network that loses every tenth packet.
+  about: The store tolerates 10% packet loss between its members.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

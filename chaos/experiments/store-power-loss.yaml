@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-power-loss}
 spec:
-  about: What was acknowledged survives when all members of the store lose power at once.
+  about: Acknowledged writes survive when all store members lose power at the same time.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

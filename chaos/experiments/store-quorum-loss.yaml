@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-quorum-loss}
 spec:
-  about: Without most of its members the store takes no writes, and no pod is lost.
+  about: No pod or acknowledged write is lost when the store loses its quorum.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

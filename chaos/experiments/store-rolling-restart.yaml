@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-rolling-restart}
 spec:
-  about: The store can be restarted member by member under load.
+  about: The API stays available during a rolling restart of the store under load.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

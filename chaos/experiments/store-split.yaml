@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-split}
 spec:
-  about: The store goes on in the larger half of a split network.
+  about: The majority of the store's members keeps serving requests during a network partition.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

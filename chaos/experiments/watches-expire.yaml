@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: watches-expire}
 spec:
-  about: All watches end, and none can be resumed.
+  about: A deleted pod is replaced even though all watches expire and cannot be resumed.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1

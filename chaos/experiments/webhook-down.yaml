@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: webhook-down}
 spec:
-  about: Pods are replaced while a webhook for them is down that may fail.
+  about: Deleted pods are replaced while an admission webhook with failurePolicy Ignore is unreachable.
   runsOn: [sim, process, stock, remote]
   objects:
   - apiVersion: apps/v1

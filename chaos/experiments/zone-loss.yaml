@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: zone-loss}
 spec:
-  about: An application survives a short outage of a zone that has a member of the store and one of its nodes.
+  about: An application survives a short zone outage that stops one store member and the kubelet of one of its nodes.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
