@@ -29,7 +29,8 @@ kp_script_test(lint lint.py BUSY TIMEOUT 2400 ARGUMENTS ${CMAKE_BINARY_DIR}/gene
 kp_script_test(build/batches batches_test.py ARGUMENTS)
 kp_script_test(wrapper wrapper_test.py ARGUMENTS)
 kp_script_test(arm64 arm64_test.py ARGUMENTS)
-# It checks every behaviour on both back ends, each with as many workers as there are cores.
+kp_script_test(links links_test.py ARGUMENTS)
+# It checks every behaviour on both backends, each with as many workers as there are cores.
 kp_script_test(readme readme_test.py BUSY TIMEOUT 1500 ARGUMENTS ${KP_PROGRAM})
 if(KP_MUTANTS)
   add_library(kp_other_date MODULE other_date.cc)

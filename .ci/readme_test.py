@@ -1,9 +1,11 @@
 #!/usr/bin/python3
-"""Runs the commands of all README files: readme_test.py PROGRAM.
+"""Runs the examples of all Markdown files: readme_test.py PROGRAM [PAGE...].
 
 A command is a line of a ```sh block; it starts with `./kubeproof`, which stands for PROGRAM. It must exit with 0, or
 with the N of a comment `# exits with N` behind it. A block without a language right after it has lines that the last
-command must print. `up` and `serve` get a Ctrl-C once they are ready. A command that several pages have runs once.
+command must print, in which `...` matches any text. A block after a paragraph that ends in "`NAME`:" is saved as the
+file NAME for the commands that follow. `up` and `serve` get a Ctrl-C once they are ready. A command that several pages
+have runs once, unless it uses such a file.
 """
 import os
 import re
@@ -13,73 +15,91 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from typing import NamedTuple
 
-ROOT = Path(__file__).resolve().parent.parent
+from pages import ROOT, pages
+
 LIMIT = 600
-READY = {"up": "export KUBECONFIG=", "serve": "Runs of "}
+READY = {"up": "export KUBECONFIG=", "serve": "http://"}
 # The first would run this test again, the second takes an hour.
 LEFT_OUT = ("./kubeproof test", "./kubeproof mutants --generate")
+IN_CLONE = ("bindings/", "chaos/", "fixtures/")
+FILE = r"`(?P<name>[\w-]+\.\w+)`:\n\n```\w+\n(?P<content>.*?)^```"
+COMMANDS = r"^ *```sh\n(?P<commands>.*?)^ *```(?:\n\n```\n(?P<shown>.*?)^```)?"
 
 
-def pages() -> list[Path]:
-    """All README files, the top one first."""
-    folders = [path for path in sorted(ROOT.iterdir()) if path.is_dir() and path.name not in ("build", "runs", ".git")]
-    return [ROOT / "README.md", *(page for folder in folders for page in sorted(folder.rglob("README.md")))]
+class Example(NamedTuple):
+    command: str
+    shown: list[str]  # lines of its output
+    files: dict[str, str]  # those that the page has shown up to here
 
 
-def commands(text: str) -> list[tuple[str, list[str]]]:
-    """Each command with the lines that the page says it prints."""
+def examples(text: str) -> list[Example]:
     found = []
-    for block, shown in re.findall(r"^ *```sh\n(.*?)^ *```(?:\n\n```\n(.*?)^```)?", text, re.S | re.M):
-        lines = [line.strip() for line in block.splitlines() if line.strip()]
-        found += [(line, []) for line in lines[:-1]] + [(lines[-1], shown.splitlines())]
-    return [(line, shown) for line, shown in found if not line.startswith(LEFT_OUT)]
+    files: dict[str, str] = {}
+    for block in re.finditer(f"{FILE}|{COMMANDS}", text, re.S | re.M):
+        if block["name"]:
+            files = {**files, block["name"]: block["content"]}
+            continue
+        *first, last = [line.strip() for line in block["commands"].splitlines() if line.strip()]
+        found += [Example(line, [], files) for line in first]
+        found.append(Example(last, (block["shown"] or "").splitlines(), files))
+    return [example for example in found if not example.command.startswith(LEFT_OUT)]
 
 
-def run(program: str, line: str, shown: list[str], folder: str) -> str:
-    """Why the command failed; "" when it did as the page says."""
-    words = shlex.split(line, comments=True)
-    if words[0] != "./kubeproof":
-        return "only ./kubeproof is known here"
-    in_clone = ("bindings/", "chaos/", "fixtures/")
-    words = [program, *(str(ROOT / word) if word.startswith(in_clone) else word for word in words[1:])]
+def run(program: str, example: Example, folder: str) -> tuple[int, str]:
+    """The exit status and the output of the example's command."""
+    for name, content in example.files.items():
+        Path(folder, name).write_text(content, encoding="utf-8")
+    words = [program if word == "./kubeproof" else str(ROOT / word) if word.startswith(IN_CLONE) else word
+             for word in shlex.split(example.command, comments=True)]
     started = subprocess.Popen(words, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+    output = ""
+    if words[1] in READY and "--" not in words:
+        for line in started.stdout or ():
+            output += line
+            if READY[words[1]] in line:
+                break
+        started.send_signal(signal.SIGINT)
     try:
-        output = ""
-        if words[1] in READY:
-            for output in started.stdout:
-                if output.startswith(READY[words[1]]):
-                    break
-            started.send_signal(signal.SIGINT)
-        rest, _ = started.communicate(timeout=LIMIT)
+        output += started.communicate(timeout=LIMIT)[0]
     except subprocess.TimeoutExpired:
         started.kill()
-        started.communicate()
-        return f"no end within {LIMIT} s"
-    said = re.search(r"# exits with (\d+)$", line)
+        output += started.communicate()[0] + f"\nkilled after {LIMIT} s"
+    return started.returncode, output
+
+
+def mismatch(example: Example, status: int, output: str) -> str:
+    """How a result differs from what the page says; "" if it does not."""
+    said = re.search(r"# exits with (\d+)$", example.command)
     wanted = int(said.group(1)) if said else 0
-    missing = [text for text in shown if text not in (output + rest).splitlines()]
-    if missing:
-        return f"does not print {missing[0]!r}:\n{rest[-3000:]}"
-    if started.returncode == wanted:
-        return ""
-    return f"exit status {started.returncode}, not {wanted}:\n{output}{rest[-3000:]}"
+    if status != wanted:
+        return f"exit status {status}, not {wanted}:\n{output[-3000:]}"
+    for line in example.shown:
+        if not re.search("^" + ".*".join(map(re.escape, line.split("..."))) + "$", output, re.M):
+            return f"does not print {line!r}:\n{output[-3000:]}"
+    return ""
 
 
 def main() -> int:
     program = os.path.abspath(sys.argv[1])
-    lines: dict[str, list[str]] = {}
-    for page in pages():
-        for line, shown in commands(page.read_text(encoding="utf-8")):
-            lines[line] = shown or lines.get(line, [])
+    results: dict[tuple[str, ...], tuple[int, str]] = {}
     failed = 0
     with tempfile.TemporaryDirectory(prefix="kubeproof-readme-") as folder:
-        for line, shown in lines.items():
-            why = run(program, line, shown, folder)
-            print(("FAIL " if why else "ok   ") + line + (("\n" + why) if why else ""), flush=True)
-            failed += bool(why)
+        for page in [Path(name).resolve() for name in sys.argv[2:]] or pages():
+            for example in examples(page.read_text(encoding="utf-8")):
+                words = shlex.split(example.command, comments=True)
+                key = (*words, *(example.files.values() if example.files.keys() & set(words) else ()))
+                if words[0] != "./kubeproof":
+                    why = "a sh block may only run ./kubeproof; use a bash block for other commands"
+                else:
+                    if key not in results:
+                        results[key] = run(program, example, folder)
+                    why = mismatch(example, *results[key])
+                print(f"{'FAIL' if why else 'ok  '} {page.relative_to(ROOT)}: {example.command}\n{why}".strip(), flush=True)
+                failed += bool(why)
     # Pages without commands would prove nothing.
-    return 1 if failed or len(lines) < 3 else 0
+    return 1 if failed or not results else 0
 
 
 if __name__ == "__main__":
