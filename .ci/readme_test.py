@@ -4,8 +4,8 @@
 A command is a line of a ```sh block; it starts with `./kubeproof`, which stands for PROGRAM. It must exit with 0, or
 with the N of a comment `# exits with N` behind it. A block without a language right after it has lines that the last
 command must print, in which `...` matches any text. A block after a paragraph that ends in "`NAME`:" is saved as the
-file NAME for the commands that follow. `up` and `serve` get a Ctrl-C once they are ready. A command that several pages
-have runs once, unless it uses such a file.
+file NAME for the commands that follow, and "In `NAME`, change `OLD` to `NEW`" edits it. `up` and `serve` get a Ctrl-C
+once they are ready. A command that several pages have runs once, unless it uses such a file.
 """
 import os
 import re
@@ -25,6 +25,7 @@ READY = {"up": "export KUBECONFIG=", "serve": "http://"}
 LEFT_OUT = ("./kubeproof test", "./kubeproof mutants --generate")
 IN_CLONE = ("bindings/", "chaos/", "fixtures/")
 FILE = r"`(?P<name>[\w-]+\.\w+)`:\n\n```\w+\n(?P<content>.*?)^```"
+EDIT = r"In `(?P<edited>[\w.-]+)`, change `(?P<old>[^`]+)` to `(?P<new>[^`]+)`"
 COMMANDS = r"^ *```sh\n(?P<commands>.*?)^ *```(?:\n\n```\n(?P<shown>.*?)^```)?"
 
 
@@ -37,14 +38,17 @@ class Example(NamedTuple):
 def examples(text: str) -> list[Example]:
     found = []
     files: dict[str, str] = {}
-    for block in re.finditer(f"{FILE}|{COMMANDS}", text, re.S | re.M):
+    for block in re.finditer(f"{FILE}|{EDIT}|{COMMANDS}", text, re.S | re.M):
         if block["name"]:
             files = {**files, block["name"]: block["content"]}
-            continue
-        *first, last = [line.strip() for line in block["commands"].splitlines() if line.strip()]
-        found += [Example(line, [], files) for line in first]
-        found.append(Example(last, (block["shown"] or "").splitlines(), files))
-    return [example for example in found if not example.command.startswith(LEFT_OUT)]
+        elif block["edited"]:
+            files = {**files, block["edited"]: files[block["edited"]].replace(block["old"], block["new"])}
+        else:
+            lines = [line for line in map(str.strip, block["commands"].splitlines())
+                     if line and not line.startswith(LEFT_OUT)]
+            found += [Example(line, [], files) for line in lines[:-1]]
+            found += [Example(line, (block["shown"] or "").splitlines(), files) for line in lines[-1:]]
+    return found
 
 
 def run(program: str, example: Example, folder: str) -> tuple[int, str]:
@@ -96,7 +100,8 @@ def main() -> int:
                     if key not in results:
                         results[key] = run(program, example, folder)
                     why = mismatch(example, *results[key])
-                print(f"{'FAIL' if why else 'ok  '} {page.relative_to(ROOT)}: {example.command}\n{why}".strip(), flush=True)
+                place = f"{page.relative_to(ROOT)}: {example.command}"
+                print(f"FAIL {place}\n{why}" if why else f"ok   {place}", flush=True)
                 failed += bool(why)
     # Pages without commands would prove nothing.
     return 1 if failed or not results else 0
