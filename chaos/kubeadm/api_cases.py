@@ -66,10 +66,11 @@ class Client:
 
     def reads_stale_list(self) -> bool:
         self.write()
-        for _ in range(20):  # the real cache needs a moment, too
-            if self.read().encode() in self.request("GET", self.only_own + "&resourceVersion=0").read():
+        value = self.read().encode()
+        for _ in range(10):  # the real cache needs a moment, too
+            if value in self.request("GET", self.only_own + "&resourceVersion=0").read():
                 return False
-            time.sleep(0.05)
+            time.sleep(0.1)
         return True
 
     def has_expired_watch(self) -> bool:
@@ -97,22 +98,23 @@ class Client:
         return self.request("GET", f"?limit=1&continue={token}").status == 410
 
 
+HELD: Json = {"for": "5m"}  # the test releases the fault earlier
 PATCH = {"resource": "configmaps", "patch": {"data": {"value": "tampered"}}}
 ROWS: dict[str, tuple[Json, Callable[[Client], bool]]] = {
-    "stale-reads": ({"for": "8s"}, Client.reads_stale_list),
-    "missed-events": ({"for": "8s"}, lambda client: client.seconds_until_event() == float("inf")),
-    "slow-watch": ({"for": "8s", "amount": "2s"}, lambda client: 2 <= client.seconds_until_event() < 4),
+    "stale-reads": (HELD, Client.reads_stale_list),
+    "missed-events": (HELD, lambda client: client.seconds_until_event() == float("inf")),
+    "slow-watch": (HELD | {"amount": "2s"}, lambda client: 2 <= client.seconds_until_event() < 4),
     "expired-watch": ({}, Client.has_expired_watch),
-    "no-bookmarks": ({"for": "12s"}, Client.gets_no_bookmark),
-    "conflict": ({"for": "4s"}, lambda client: client.write() == (409, "old")),
-    "throttle": ({"for": "4s"}, lambda client: client.write() == (429, "old")),
-    "server-error": ({"for": "4s"}, lambda client: client.write() in [(code, "old") for code in (500, 502, 503, 504)]),
-    "lost-answer": ({"for": "4s"}, lambda client: client.write() == (504, "new")),
-    "dropped-write": ({"for": "4s"}, lambda client: client.write() == (200, "old")),
-    "slow-api": ({"for": "6s", "amount": "2s"}, Client.is_slow),
-    "expired-list": ({"for": "4s"}, Client.has_expired_list),
-    "tampered-write": ({"for": "4s", **PATCH}, lambda client: client.write() == (200, "tampered")),
-    "tampered-read": ({"for": "4s", **PATCH}, lambda client: client.read() == "tampered" != client.read("observer")),
+    "no-bookmarks": (HELD, Client.gets_no_bookmark),
+    "conflict": (HELD, lambda client: client.write() == (409, "old")),
+    "throttle": (HELD, lambda client: client.write() == (429, "old")),
+    "server-error": (HELD, lambda client: client.write() in [(code, "old") for code in (500, 502, 503, 504)]),
+    "lost-answer": (HELD, lambda client: client.write() == (504, "new")),
+    "dropped-write": (HELD, lambda client: client.write() == (200, "old")),
+    "slow-api": (HELD | {"amount": "2s"}, Client.is_slow),
+    "expired-list": (HELD, Client.has_expired_list),
+    "tampered-write": (HELD | PATCH, lambda client: client.write() == (200, "tampered")),
+    "tampered-read": (HELD | PATCH, lambda client: client.read() == "tampered" != client.read("observer")),
 }
 
 
@@ -127,13 +129,14 @@ def check_fault(name: str, cluster: Cluster) -> None:
         when = kind | {"name": "trigger", "expect": "self.data.value != 'first'"}
         spec = {"namespace": namespace, "programs": [{"name": "client", "command": program}], "settle": "2m",
                 "faults": [{"fault": name, "target": "victim", "when": when} | fields]}
-        with running(cluster, spec) as run:
+        with running(cluster, spec, "--hold") as run:
             run.wait_until("the program runs", kubeconfig.exists)
             victim, bystander, trigger = (Client(cluster, kubeconfig, namespace, each)
                                           for each in ("victim", "bystander", "trigger"))
             assert not symptom(victim) and not symptom(bystander)
             run.wait_until("the fault shows", lambda: trigger.write() == (200, "new") and symptom(victim))
             assert not symptom(bystander), "the bystander is harmed"
+            run.release()
             run.wait_until("the fault ends", lambda: not symptom(victim))
             assert victim.write() == (200, "new")
             run.interrupt()

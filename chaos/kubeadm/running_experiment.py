@@ -28,7 +28,7 @@ class Run:
         command = cluster.client(cluster.program, "chaos", "run", path, "--kubeconfig", cluster.kubeconfig,
                                  "--allow-disruptive", *flags)
         with self.log.open("w") as log:
-            self.process = subprocess.Popen(command, cwd=path.parent, stdout=log, stderr=log)
+            self.process = subprocess.Popen(command, cwd=path.parent, stdin=subprocess.PIPE, stdout=log, stderr=log)
 
     def wait_until(self, what: str, condition: Callable[[], object], timeout_s: float = 60) -> None:
         def holds() -> bool:
@@ -41,6 +41,11 @@ class Run:
     def expect_exit(self, code: int) -> None:
         assert self.process.wait(300) == code, f"expected the exit code {code}, got {self.process.returncode}"
         assert "left behind" not in self.log.read_text()
+
+    def release(self) -> None:
+        """Ends the faults of a run with --hold."""
+        assert self.process.stdin
+        self.process.stdin.close()
 
     def interrupt(self) -> None:
         assert self.process.poll() is None, "the run ended by itself"
