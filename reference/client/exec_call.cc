@@ -61,7 +61,8 @@ void ExecCall::OnAnswer(Result<transport::UpgradeAnswer> answer) {
   channels_ = wire::Channels(protocol);
   stream_ = std::move(answer->stream);
   stream_->SetHandler(this);
-  if (!input_.empty()) channels_.Send(socket_, 0, input_);
+  constexpr size_t kChunk = 1 << 20;  // servers limit the size of a message
+  for (size_t at = 0; at < input_.size(); at += kChunk) channels_.Send(socket_, 0, input_.substr(at, kChunk));
   if (!input_.empty() && protocol.starts_with("v5.")) socket_.Send(std::string("\xff\0", 2));  // it has ended
   stream_->Write(socket_.TakeOutput());
 }
