@@ -6,6 +6,7 @@
 #include "bindings/cli/version.h"
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
+#include "bindings/python/core/pod_streams.h"
 #include "chaos/mutants.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/api/codecs/yaml.h"
@@ -70,6 +71,8 @@ int RunPythonCore(int argc, char** argv) {
   python::AddHistories(methods);
   python::AddReports(methods);
   python::AddRuns(methods);
+  python::AddPodStreams(methods);
+  python::AddTraffic(methods);
   constexpr int kSocket = 0;  // in place of standard input
   Session(kSocket, std::move(methods)).Serve();
 }

@@ -29,8 +29,11 @@ import _kubeproof
 from . import nemesis, store as etcd, workloads
 from .behaviour import behaviour
 from .cluster import Cluster, connect, connect_store, simulate
+from .commands import CommandFailed
+from .containers import Rollout
 from .errors import (AlreadyExists, ApiError, Conflict, Error, Expired, Forbidden, Invalid, NotFound, StoreError, TimedOut,
                      Unreachable, Unsupported)
+from .forwarding import PortForward
 from .history import Checker, History, Verdict, check, checkers, linearizable, models
 from .kube import Kube, manifests
 from .model import Model
@@ -38,6 +41,7 @@ from .objects import Object, Objects
 from .processes import start, start_store
 from .run import Run
 from .store import Store
+from .traffic import Response, Traffic
 from .workloads import Op, Refused, Workload
 
 _kubeproof.set_mutant(os.environ.get("KUBEPROOF_MUTANT", ""))  # of `kubeproof --mutant NAME python ...`
@@ -53,6 +57,7 @@ def __getattr__(name: str) -> Any:
 
 
 __all__ = [
+    "CommandFailed", "PortForward", "Response", "Rollout", "Traffic",
     "AlreadyExists", "ApiError", "Checker", "Cluster", "Conflict", "Error", "Expired", "Forbidden", "History",
     "Invalid", "Kube", "Model", "NotFound", "Object", "Objects", "Op", "Refused", "Run", "Store", "StoreError",
     "TimedOut", "Unreachable", "Unsupported", "Verdict", "Workload", "behaviour", "check", "checkers", "connect",

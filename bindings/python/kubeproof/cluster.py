@@ -297,6 +297,7 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
 
     cluster = Cluster(_kubeproof.Cluster.connect(files, context, lambda name: Path(name).read_bytes(), login, []),
                       kubeconfig=paths[0] if len(paths) == 1 else Path(named), image=image)
+    cluster._context = context
     if allow_disruptive:
         if len(files) != 1:
             raise ValueError("allow_disruptive needs a single kubeconfig file")

@@ -2,48 +2,36 @@
 
 from __future__ import annotations
 
+import builtins
 import json
-from pathlib import Path
-from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, Optional, Sequence, Union
+from contextlib import ExitStack, contextmanager, suppress
+from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Optional, Sequence, Union
 from urllib.parse import urlencode
 
 import _kubeproof
 
-from .errors import ApiError, NotFound, TimedOut, Unreachable
-from .objects import Object, Objects
+from .errors import ApiError, Forbidden, NotFound, TimedOut, Unreachable
+from .manifest_files import Manifest, manifests
+from .objects import Object, Objects, selector_text
 from .resources import Resource, Resources
+from .simulated import describe_unmodeled
 
 if TYPE_CHECKING:
     from .cluster import Cluster
 
-Manifest = Union[str, bytes, Path, Mapping[str, Any], Iterable[Mapping[str, Any]]]
+__all__ = ["Kube", "Manifest", "Watch", "manifests"]
 
+Labels = Union[str, Mapping[str, str]]
+
+_CRD_TIMEOUT = 60.0
+# Server-side apply refuses an unknown field in these words, even without strict validation.
+_UNDECLARED = "field not declared in schema"
 _PATCHES = {
     "merge": "application/merge-patch+json",
     "strategic": "application/strategic-merge-patch+json",
     "json": "application/json-patch+json",
     "apply": "application/apply-patch+yaml",
 }
-
-
-def manifests(source: Manifest) -> list[Object]:
-    """The objects of a manifest: YAML or JSON text, a Path to a file of it, one object, or several.
-
-    Raises:
-        ValueError: the text is no YAML; the message says where.
-    """
-    if isinstance(source, Path):
-        source = _kubeproof.parse_yaml(source.read_bytes(), str(source))
-    elif isinstance(source, (str, bytes)):
-        source = _kubeproof.parse_yaml(source, "")
-    elif isinstance(source, Mapping):
-        source = [source]
-    else:
-        source = list(source)
-    for each in source:
-        if not isinstance(each, Mapping):
-            raise ValueError(f"expected objects, got {each!r:.80}; the manifest in a file is Path(\"web.yaml\")")
-    return [Object(each) for each in source]
 
 
 class Kube:
@@ -60,6 +48,8 @@ class Kube:
         self._client: Optional[_kubeproof.Kube] = None
         self.namespace = namespace
         self._resources = Resources(lambda path: self.request("GET", path))
+        self._cleanups = ExitStack()  # closed with the cluster, while it still answers
+        self._written_containers: set[str] = set()  # those that a simulated node would not really run
 
     @property
     def _kube(self) -> _kubeproof.Kube:
@@ -73,72 +63,119 @@ class Kube:
         """Reads an object.
 
         >>> cluster.get("deployment", "web").at("status.readyReplicas")
+
+        Backends: sim, process, remote
         """
+        if subresource == "log":
+            raise ValueError(f'a log is text, not an object: use logs("{kind}/{name}")')
         resource = self._resources.named(kind)
-        return Object(self.request("GET", resource.path(namespace or self.namespace, name, subresource)))
+        answer = self.request("GET", resource.path(namespace or self.namespace, name, subresource))
+        if not isinstance(answer, dict):
+            raise ValueError(f"{kind}/{name}/{subresource} is not an object: use request() to read it")
+        return Object(answer)
 
-    def list(self, kind: str, namespace: Optional[str] = None, *, labels: str = "", fields: str = "") -> Objects:
-        """All objects of a kind, with selectors as kubectl takes them. `namespace="*"` is all namespaces.
+    def list(self, kind: str, namespace: Optional[str] = None, *, labels: Labels = "", fields: Labels = "") -> Objects:
+        """Lists the objects of a kind. `namespace="*"` covers all namespaces.
 
-        >>> cluster.list("pods", labels="app=web").names
+        A selector is a dictionary, or a string as kubectl takes it.
+
+        >>> cluster.list("pods", labels={"app": "web"}).names
+        >>> cluster.list("pods", labels="app in (web, db)", fields="status.phase=Running")
+
+        Backends: sim, process, remote
         """
         resource = self._resources.named(kind)
         place = "" if namespace == "*" else namespace or self.namespace
-        query = {"labelSelector": labels, "fieldSelector": fields}
+        query = {"labelSelector": selector_text(labels), "fieldSelector": selector_text(fields)}
         answer = self.request("GET", resource.path(place), query=query)
         common = {"apiVersion": resource.api_version, "kind": resource.kind}
         return Objects((Object({**common, **item}) for item in answer["items"]), answer["metadata"]["resourceVersion"])
 
-    def create(self, manifest: Manifest) -> Object:
-        """Creates an object; of a manifest with several, the last one is returned."""
-        return self._each(manifest, lambda resource, place, item: self.request("POST", resource.path(place), item))
+    def create(self, manifest: Manifest, *, strict: bool = True) -> Object:
+        """Creates the objects of a manifest, and returns the last one. It takes the same arguments as `apply`.
 
-    def apply(self, manifest: Manifest, *, manager: str = "kubeproof", force: bool = False) -> Object:
-        """Creates or changes objects so that they have these fields.
+        >>> cluster.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}})
 
-        By server-side apply; a server without it gets a strategic merge, where fields have no managers.
-
-        >>> cluster.apply(Path("web.yaml"))
+        Backends: sim, process, remote
         """
-        query = {"fieldManager": manager, "force": "true" if force else ""}
+        return self._each(manifest, lambda resource, place, item: self.request(
+            "POST", resource.path(place), item, query=_validation(strict)))
+
+    def apply(self, manifest: Manifest, *, manager: str = "kubeproof", force: bool = False,
+              strict: bool = True) -> Object:
+        """Creates or updates the objects of a manifest by server-side apply, and returns the last one.
+
+        A manifest is YAML text, an object, the `Path` of a file, a directory or a kustomization, or a list of objects
+        and paths; see `kubeproof.manifests`. After a CRD, it waits until the CRD is established. A server without
+        server-side apply gets a merge patch.
+
+        Args:
+            force: takes over fields that belong to another manager.
+            strict: refuses unknown fields, as kubectl does. With False, the server drops them.
+
+        >>> cluster.apply(Path("manifests/"))
+
+        Backends: sim, process, remote
+        """
+        validation = _validation(strict)
+        query = {"fieldManager": manager, "force": "true" if force else "", **validation}
 
         def act(resource: Resource, place: str, item: Object) -> Any:
             path = resource.path(place, item.name)
+            for how in ("apply", "strategic"):
+                try:
+                    return self.request("PATCH", path, item, query=query if how == "apply" else validation,
+                                        content_type=_PATCHES[how])
+                except ApiError as error:
+                    if how == "strategic" and isinstance(error, NotFound):
+                        break
+                    if error.code != 415 and (strict or _UNDECLARED not in error.message):
+                        raise
             try:
-                return self.request("PATCH", path, item, query=query, content_type=_PATCHES["apply"])
-            except ApiError as error:
-                if error.code != 415:
-                    raise
-            try:
-                return self.request("PATCH", path, item, content_type=_PATCHES["strategic"])
+                return self.request("PATCH", path, item, query=validation, content_type=_PATCHES["merge"])
             except NotFound:
-                return self.request("POST", resource.path(place), item)
+                return self.request("POST", resource.path(place), item, query=validation)
 
         return self._each(manifest, act)
 
-    def replace(self, manifest: Manifest) -> Object:
-        """Writes whole objects. With the resourceVersion that was read, a change in between is a `Conflict`."""
+    def replace(self, manifest: Manifest, *, strict: bool = True) -> Object:
+        """Overwrites whole objects. If one has a resourceVersion and has changed since, it raises `Conflict`.
+
+        >>> settings = cluster.get("configmap", "settings")
+        >>> cluster.replace({**settings, "data": {"mode": "fast"}})
+
+        Backends: sim, process, remote
+        """
         return self._each(manifest, lambda resource, place, item: self.request(
-            "PUT", resource.path(place, item.name), item))
+            "PUT", resource.path(place, item.name), item, query=_validation(strict)))
 
     def patch(self, kind: str, name: str, patch: Any, namespace: Optional[str] = None, *, how: str = "merge",
-              subresource: str = "") -> Object:
+              subresource: str = "", strict: bool = True) -> Object:
         """Changes fields of an object. `how` is "merge", "strategic" or "json" (a list of operations).
 
+        Unknown fields are refused, unless `strict=False`.
+
         >>> cluster.patch("deployment", "web", {"spec": {"replicas": 5}})
+
+        Backends: sim, process, remote
         """
         if how not in _PATCHES:
             raise ValueError(f"how: expected one of {', '.join(_PATCHES)}, not '{how}'")
         path = self._resources.named(kind).path(namespace or self.namespace, name, subresource)
-        return Object(self.request("PATCH", path, patch, content_type=_PATCHES[how]))
+        with _explaining_strictness():
+            return self._note(self.request("PATCH", path, patch, query=_validation(strict), content_type=_PATCHES[how]))
 
     def delete(self, kind: str, name: str, namespace: Optional[str] = None, *, grace: Optional[float] = None,
                propagation: str = "") -> None:
-        """Asks for an object's end; it may take a while (`wait_gone`).
+        """Deletes an object. It may take a while to disappear; `wait_gone` waits for that.
 
         Args:
-            grace: seconds that its containers have to finish.
-            propagation: "Background", "Foreground" or "Orphan": what becomes of the objects that it owns.
+            grace: the seconds that its containers have to terminate.
+            propagation: "Background", "Foreground" or "Orphan": what happens to the objects that it owns.
+
+        >>> cluster.delete("pod", "web", grace=0)
+
+        Backends: sim, process, remote
         """
         options: dict[str, Any] = {"apiVersion": "v1", "kind": "DeleteOptions"}
         if grace is not None:
@@ -147,33 +184,54 @@ class Kube:
             options["propagationPolicy"] = propagation
         self.request("DELETE", self._resources.named(kind).path(namespace or self.namespace, name), options)
 
-    def events(self, about: Object) -> list[str]:
-        """What was said about an object, oldest first: ["Scheduled: Successfully assigned ..."]."""
+    def events(self, about: Object) -> builtins.list[str]:
+        """Returns the Events about an object, each as "Reason: message".
+
+        >>> cluster.events(cluster.get("pod", "web"))
+        ['Scheduled: Successfully assigned default/web to node-1', ...]
+
+        Backends: sim, process, remote
+        """
         place = about.namespace or "default"
         found = self.list("events", place, fields=f"involvedObject.uid={about.uid}" if about.uid else "")
         return [f"{event.get('reason', '')}: {event.get('message', '')}" for event in found]
 
-    def watch(self, kind: str, namespace: Optional[str] = None, *, since: str = "", labels: str = "",
-              fields: str = "") -> Watch:
-        """Follows the changes of a kind from a resourceVersion on ("": from now, beginning with what is there)."""
+    def watch(self, kind: str, namespace: Optional[str] = None, *, since: str = "", labels: Labels = "",
+              fields: Labels = "") -> Watch:
+        """Watches the objects of a kind from the resourceVersion `since`. Without one, it begins with those that exist.
+
+        >>> with cluster.watch("pods", labels={"app": "web"}) as watch:
+        ...     change, pod = watch.next()
+
+        Backends: sim, process, remote
+        """
         resource = self._resources.named(kind)
         place = "" if namespace == "*" or not resource.namespaced else namespace or self.namespace
-        opened = self._kube.watch(resource.group, resource.version, resource.plural, place, labels, fields, since)
+        opened = self._kube.watch(resource.group, resource.version, resource.plural, place, selector_text(labels),
+                                  selector_text(fields), since)
         return Watch(self._cluster, opened, f"{kind} of {place or 'the cluster'}")
 
     # ---- any request ----
 
     def request(self, method: str, path: str, body: Any = None, *, query: Optional[Mapping[str, Any]] = None,
                 content_type: str = "application/json") -> Any:
-        """Any HTTP request; the answer's JSON, or its text.
+        """Sends any request to the API server, and returns the parsed JSON or the text of the response.
 
         >>> cluster.request("GET", "/metrics")
+
+        Backends: sim, process, remote
         """
+        return self._request(method, path, body, query, content_type=content_type)
+
+    def _request(self, method: str, path: str, body: Any, query: Optional[Mapping[str, Any]], *,
+                 content_type: str = "application/json", within: Optional[float] = None) -> Any:
         given = {key: value for key, value in (query or {}).items() if value not in (None, "")}
         target = path + ("?" + urlencode(given) if given else "")
         text = "" if body is None else json.dumps(body)
         pending = self._kube.request(method, target, content_type if text else "", "application/json", text)
-        code, answered, body = self._cluster._answer(pending, f"{method} {path}")
+        if within is not None and not self._cluster._wait(pending, within):
+            raise TimedOut(f"{method} {path}: no answer within {within:g} s")
+        code, answered, body = self._cluster._answer(pending, f"{method} {path}") if within is None else pending.take()
         text = _plain(body)
         parsed = json.loads(text) if answered.startswith("application/json") else text
         if code >= 400:
@@ -181,14 +239,58 @@ class Kube:
             raise ApiError.of(code, status)
         return parsed
 
-    def _each(self, manifest: Manifest, act: Any) -> Object:
+    def _each(self, manifest: Manifest, act: Callable[[Resource, str, Object], Any]) -> Object:
         done: Optional[Object] = None
+        definitions: builtins.list[Object] = []  # waited for together
         for item in manifests(manifest):
+            is_definition = item.get("kind") == "CustomResourceDefinition"
+            while definitions and not is_definition:
+                self._await_served(definitions.pop())
             resource = self._resources.of(item.get("apiVersion", ""), item.get("kind", ""))
-            done = Object(act(resource, item.namespace or self.namespace, item))
+            with _explaining_strictness():
+                done = self._note(act(resource, item.namespace or self.namespace, item))
+            if is_definition:
+                definitions.append(done)
+        for definition in definitions:
+            self._await_served(definition)
         if done is None:
             raise ValueError("the manifest has no object")
         return done
+
+    def _note(self, answer: Any) -> Object:
+        written = Object(answer)
+        self._cluster._written_containers |= describe_unmodeled(written)
+        return written
+
+    def _await_served(self, definition: Object) -> None:
+        """Returns at once for a CRD that will not be served: its names conflict, or it is being deleted."""
+        def is_settled() -> bool:
+            now = self.get("customresourcedefinitions.apiextensions.k8s.io", definition.name)
+            if now.condition("NamesAccepted") == "False" or now.ending:
+                return True
+            return now.condition("Established") == "True" and all(
+                self._resources.serves(f"{now.at('spec.group')}/{version['name']}", now.at("spec.names.kind"))
+                for version in now.at("spec.versions") if version.get("served"))
+
+        with suppress(Forbidden):  # a user may be allowed to write CRDs, but not to read them
+            self._cluster.eventually(is_settled, within=_CRD_TIMEOUT, what=f'"the CRD {definition.name} is served"')
+
+
+def _validation(strict: bool) -> dict[str, str]:
+    return {"fieldValidation": "Strict"} if strict else {}
+
+
+@contextmanager
+def _explaining_strictness() -> Iterator[None]:
+    try:
+        yield
+    except ApiError as error:
+        if "strict decoding error" in error.message:
+            error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Earlier versions of kubeproof let the "
+                          "server drop them; pass strict=False to get that behavior.",)
+        elif _UNDECLARED in error.message:
+            error.args = (f"{error}\nUnknown fields are refused, as in kubectl. Pass strict=False to drop them.",)
+        raise
 
 
 class Watch:

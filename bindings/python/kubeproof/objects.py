@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import html
-from typing import Any, Optional
+from typing import Any, Mapping, Optional, Union
+
+_MISSING = object()
 
 
-class Object(dict):
+class Object(dict[str, Any]):
     """An object of the API: a dictionary with its JSON fields.
 
     >>> pod["spec"]["nodeName"], pod.at("status.phase"), pod.name
@@ -32,21 +34,27 @@ class Object(dict):
         """Whether its deletion has been asked for."""
         return self.at("metadata.deletionTimestamp") is not None
 
+    @property
+    def node(self) -> str:
+        """The name of a pod's node, or "" if the pod is not scheduled yet."""
+        return self.at("spec.nodeName", "")
+
+    @property
+    def ip(self) -> str:
+        """The IP address of a pod or the cluster IP of a Service, or "" if it has none yet."""
+        return self.at("status.podIP") or self.at("spec.clusterIP", "")
+
     def at(self, path: str, default: Any = None) -> Any:
-        """The field at a dotted path ("status.conditions.0.type"), or `default` where there is none."""
-        value: Any = self
-        for step in path.split("."):
-            if isinstance(value, dict) and step in value:
-                value = value[step]
-            elif isinstance(value, list) and step.isdigit() and int(step) < len(value):
-                value = value[int(step)]
-            else:
-                return default
-        return value
+        """Returns the field at a dotted path, or `default` if there is none. Keys may contain dots.
+
+        >>> pod.at("status.conditions.0.type"), node.at("metadata.labels.kubernetes.io/hostname")
+        """
+        value = _find(self, path.split("."))
+        return default if value is _MISSING else value
 
     def condition(self, kind: str) -> Optional[str]:
         """The status of a condition: "True", "False", "Unknown", or None when the object has no such one."""
-        for condition in self.at("status.conditions", []):
+        for condition in self.at("status.conditions") or ():
             if condition.get("type") == kind:
                 return condition.get("status")
         return None
@@ -59,7 +67,7 @@ class Object(dict):
         return _table([self])
 
 
-class Objects(list):
+class Objects(list[Object]):
     """A list of objects, as one consistent answer of the server.
 
     Attributes:
@@ -79,12 +87,30 @@ class Objects(list):
         return _table(self)
 
 
+def selector_text(labels: Union[str, Mapping[str, str]]) -> str:
+    """Returns a label selector as kubectl takes it: "app=web,tier=front"."""
+    return labels if isinstance(labels, str) else ",".join(f"{key}={value}" for key, value in labels.items())
+
+
+def _find(value: Any, steps: list[str]) -> Any:
+    if not steps:
+        return value
+    if isinstance(value, list) and steps[0].isdigit() and int(steps[0]) < len(value):
+        return _find(value[int(steps[0])], steps[1:])
+    for count in range(1, len(steps) + 1) if isinstance(value, dict) else ():
+        key = ".".join(steps[:count])
+        found = _find(value[key], steps[count:]) if key in value else _MISSING
+        if found is not _MISSING:
+            return found
+    return _MISSING
+
+
 def _table(objects: list) -> str:
     """What `kubectl get` shows of any kind, for notebooks."""
     rows = []
     for each in objects:
         state = each.at("status.phase") or ", ".join(
-            condition["type"] for condition in each.at("status.conditions", []) if condition.get("status") == "True")
+            condition["type"] for condition in each.at("status.conditions") or () if condition.get("status") == "True")
         cells = (each.get("kind", ""), each.namespace, each.name, state or "", each.at("metadata.creationTimestamp", ""))
         rows.append("<tr>" + "".join(f"<td>{html.escape(str(cell))}</td>" for cell in cells) + "</tr>")
     head = "".join(f"<th>{name}</th>" for name in ("kind", "namespace", "name", "state", "created"))

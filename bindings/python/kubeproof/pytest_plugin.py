@@ -64,6 +64,7 @@ def pytest_configure(config: pytest.Config) -> None:
     except (ValueError, Unsupported) as error:
         raise pytest.UsageError(f"--kubeproof-mutant: {error}") from None
     _choose_backend(config)
+    config.pluginmanager.import_plugin("kubeproof.pytest_pods")
     if config.getoption("--kubeproof-target") != "own" and config.getoption("--kubeproof-backend") != "process":
         raise pytest.UsageError("--kubeproof-target etcd needs --kubeproof-backend process")
     if not hasattr(config, "workerinput"):

@@ -50,6 +50,10 @@ class Resources:
                     return resource
         raise Error(f"this server has no {kind} in {api_version}")
 
+    def serves(self, api_version: str, kind: str) -> bool:
+        """Whether the server's discovery documents list this kind now."""
+        return any(resource.kind == kind for resource in self._of_version(api_version, True))
+
     def named(self, name: str) -> Resource:
         """By any name that kubectl takes: "pods", "pod", "po", "Pod", "deployments.apps"."""
         word, _, group = name.lower().partition(".")

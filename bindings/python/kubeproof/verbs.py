@@ -1,19 +1,119 @@
-"""The everyday operations on a cluster, as kubectl has them."""
+"""The everyday operations on a cluster, and those among them that run other tools."""
 
 from __future__ import annotations
 
-from contextlib import ExitStack
-from typing import TYPE_CHECKING
+import os
+import shlex
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import TYPE_CHECKING, Callable, Sequence, Union
 
-from .waits import Waits
+from .commands import run_command
+from .containers import Word
+from .errors import Unsupported
+from .forwarding import Forwarding
+from .node_images import load_into_nodes
+from .simulated import require_real_containers
+from .simulated_helm import SimulatedHelm
+from .traffic import Requests
 
 if TYPE_CHECKING:
     from .cluster import Cluster
 
+# Each is called with every new cluster.
+cluster_observers: list[Callable[[Cluster], None]] = []
 
-class Verbs(Waits):
+
+class Verbs(Requests, Forwarding):
     """The base class of `Cluster`: the Kubernetes API, and the operations built on it."""
+
+    _context = ""  # of the kubeconfig, if it is not the current one
 
     def __init__(self, cluster: Cluster):
         super().__init__(cluster)
-        self._cleanups = ExitStack()  # closed with the cluster, while it still answers
+        self._simulated_helm = SimulatedHelm(cluster)
+        self._kubectl_cache = ""
+        for observe in cluster_observers:
+            observe(cluster)
+
+    def kubectl(self, *arguments: Word, stdin: Union[str, bytes] = "", check: bool = True,
+                within: float = 300) -> subprocess.CompletedProcess[str]:
+        """Runs kubectl against this cluster, in its namespace, and returns `stdout`, `stderr` and `returncode`.
+
+        Raises:
+            CommandFailed: the exit code was not 0, unless `check=False`.
+
+        >>> cluster.kubectl("get", "pods", "-o", "name").stdout
+
+        Backends: process, remote
+        """
+        if self._cluster.backend == "sim":
+            raise Unsupported("the simulator has no address for kubectl. The process and remote backends have one: run "
+                              "pytest with --kubeproof-backend process, or use kubeproof.start()")
+        if not self._kubectl_cache:
+            self._kubectl_cache = self._cleanups.enter_context(tempfile.TemporaryDirectory(prefix="kubeproof-"))
+        environment = {**os.environ, "KUBECONFIG": str(self._cluster.kubeconfig), "KUBECACHEDIR": self._kubectl_cache}
+        flags = [f"--context={self._context}"] if self._context else []
+        # With --namespace, kubectl refuses manifests that name another one.
+        if self.namespace != "default" or self._cluster.backend == "remote":
+            flags.append(f"--namespace={self.namespace}")
+        return run_command(["kubectl", *flags, *map(str, arguments)], environment=environment, stdin=stdin, check=check,
+                           within=within)
+
+    def helm(self, *arguments: Word, check: bool = True, within: float = 600) -> subprocess.CompletedProcess[str]:
+        """Runs Helm against this cluster, in its namespace, and returns `stdout`, `stderr` and `returncode`.
+
+        In the simulator, `install` and `upgrade` render the chart with `helm template` and apply the result, and
+        `uninstall` deletes it. Hooks, `lookup` and the other commands are not available there, and every failure
+        raises an exception.
+
+        Raises:
+            CommandFailed: the exit code was not 0, unless `check=False`.
+
+        >>> cluster.helm("install", "web", "chart/", "--set", "tag=2")
+
+        Backends: sim, process, remote
+        """
+        words = [str(word) for word in arguments]
+        if self._cluster.backend == "sim":
+            return self._simulated_helm.run(words, within)
+        # Variables such as HELM_KUBEAPISERVER would lead Helm to another cluster.
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("HELM_KUBE")}
+        environment.update(KUBECONFIG=str(self._cluster.kubeconfig), HELM_NAMESPACE=self.namespace,
+                           HELM_KUBECONTEXT=self._context)
+        return run_command(["helm", *words], environment=environment, check=check, within=within)
+
+    def load_image(self, path: Union[str, os.PathLike[str]], *, name: str = "",
+                   command: Union[str, Sequence[str]] = "") -> None:
+        """Makes the images of an archive available to the nodes: the output of `docker save`, or an OCI image layout.
+
+        On the process backend, the images are deleted with the cluster. Stock kubelets try to pull an image with the
+        tag `latest` anyway, unless the container has `imagePullPolicy: IfNotPresent`.
+
+        Args:
+            name: on the process backend, the image gets this name instead of the one in the archive.
+            command: on a remote cluster, this command loads the archive, such as "kind load image-archive". The path
+                replaces `{}`, or is appended. The default is the environment variable KUBEPROOF_LOAD_IMAGE.
+
+        Raises:
+            Unsupported: the containers are simulated, or the cluster is remote and there is no command.
+
+        >>> cluster.load_image("kv.tar")
+
+        Backends: process, remote
+        """
+        archive = Path(path).resolve(strict=True)
+        if self._cluster.backend != "remote":
+            require_real_containers(self._cluster, "load_image")
+            load_into_nodes(self._cluster.kubeconfig.parent, archive, name)
+            return
+        command = command or os.environ.get("KUBEPROOF_LOAD_IMAGE", "")
+        words = shlex.split(command) if isinstance(command, str) else list(command)
+        if not words:
+            raise Unsupported("only the process backend can load an image by itself. For this cluster, pass "
+                              'command="kind load image-archive" or the like, set KUBEPROOF_LOAD_IMAGE to such a '
+                              "command, or push the image to a registry with `kubeproof image push`")
+        if not any("{}" in word for word in words):
+            words.append("{}")
+        run_command([word.replace("{}", str(archive)) for word in words])

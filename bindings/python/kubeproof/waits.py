@@ -2,32 +2,131 @@
 
 from __future__ import annotations
 
+import linecache
+import os
+import re
 from typing import Any, Callable, Optional, TypeVar, Union
 
-from .errors import Error, NotFound, StoreError, TimedOut, Unreachable
+from .diagnosis import diagnose, summarize
+from .errors import ApiError, NotFound, StoreError, TimedOut, Unreachable
 from .kube import Kube
-from .mistakes import refuse_unrun
+from .mistakes import name_of, refuse_unrun
 from .objects import Object
+from .rollout_status import ROLLING_KINDS, is_available_when_updated, remaining
 
 T = TypeVar("T")
 
 # The condition of an object that does its work, where it is not "Ready".
-_WORKING = {"APIService": "Available", "CustomResourceDefinition": "Established", "Deployment": "Available",
-            "Job": "Complete"}
+_WORKING = {"APIService": "Available", "CustomResourceDefinition": "Established", "Job": "Complete"}
+
+# The answers of API servers and kubelets to logs and exec before a container runs. They have no reason of their own.
+_NOT_STARTED = re.compile(r"is waiting to start|does not have a host assigned|in pod \S+ is not available|"
+                          r"previous terminated container .* not found|container not found|pod does not exist")
 
 
 class Waits(Kube):
     """The methods of a `Cluster` that wait. Times are in seconds of the cluster's clock."""
 
     def eventually(self, holds: Callable[[], T], *, within: float = 30, what: str = "") -> T:
-        """Waits until `holds()` is true, and returns what it gave. While an object is not there yet, or a server does not
-        answer, it is not.
+        """Waits until `holds()` returns a true value, and returns that value.
+
+        It keeps trying while an object does not exist, a container has not started, or a server does not answer.
 
         Raises:
-            TimedOut: it was not within so many seconds.
+            TimedOut: the condition did not hold in time. The message shows the pods, their logs and warning Events.
 
-        >>> cluster.eventually(lambda: cluster.get("deployment", "web").at("status.readyReplicas") == 3)
+        >>> cluster.eventually(lambda: "listening" in cluster.logs("deployment/web"))
+
+        Backends: sim, process, remote
         """
+        def problem(last: Optional[Exception]) -> str:
+            return f"{what or _describe(holds)} did not hold within {within:g} s" + (f": {last}" if last else "")
+
+        return self._poll(holds, within, problem, None)
+
+    def always(self, holds: Callable[[], Any], *, during: float = 2, what: str = "") -> None:
+        """Checks that `holds()` stays true for `during` seconds, and raises `AssertionError` if it does not.
+
+        It polls every millisecond at first, and every 50 ms in the end. To see every change, use `watch`.
+
+        >>> cluster.always(lambda: len(cluster.list("pods")) <= 4, during=10)
+
+        Backends: sim, process, remote
+        """
+        deadline = self._cluster.now + during
+        pause = 0.001
+        while self._cluster.now < deadline:
+            value = holds()
+            refuse_unrun(value, holds)
+            if not value:
+                raise AssertionError(f"{what or _describe(holds)} did not hold all the time")
+            self._cluster.sleep(pause)
+            pause = min(pause * 1.2, 0.05)
+
+    def wait_for(self, kind: str, name: str, condition: Union[str, Callable[[Object], Any]] = "", *,
+                 namespace: Optional[str] = None, within: float = 30) -> Object:
+        """Waits until an object exists and has a status condition, or until a function of it is true. Returns it.
+
+        Without a condition, it waits until the object works: a pod is Ready, a Job is Complete, a StatefulSet or
+        DaemonSet is rolled out, and a Deployment is Available with no pod of an older template left.
+
+        >>> cluster.wait_for("deployment", "web")
+        >>> cluster.wait_for("deployment", "web", "Progressing")
+        >>> cluster.wait_for("pod", "job", lambda pod: pod.at("status.phase") == "Succeeded")
+
+        Backends: sim, process, remote
+        """
+        seen: list[Object] = []
+
+        def holds() -> bool:
+            seen[:] = [self.get(kind, name, namespace)]
+            if isinstance(condition, str):
+                return seen[0].condition(condition) == "True" if condition else _works(seen[0])
+            value = condition(seen[0])
+            refuse_unrun(value, condition)
+            return bool(value)
+
+        def problem(last: Optional[Exception]) -> str:
+            wanted = (condition or "readiness") if isinstance(condition, str) else _describe(condition)
+            text = f"{kind}/{name}: {wanted} did not hold within {within:g} s" + (f": {last}" if last else "")
+            text += f"; last seen: {summarize(seen[0]) if seen else 'nothing'}"
+            if not condition and seen and seen[0].get("kind") == "Deployment" and seen[0].condition(
+                    "Available") == "True":
+                text += ("\nThe Deployment is Available, but not with pods of its current template alone. Earlier "
+                         f'versions of kubeproof accepted that; to do so, use wait_for("{kind}", "{name}", '
+                         '"Available").')
+            return text
+
+        self._poll(holds, within, problem, namespace)
+        return seen[0]
+
+    def wait_gone(self, kind: str, name: str, *, namespace: Optional[str] = None, within: float = 30) -> None:
+        """Waits until an object no longer exists.
+
+        >>> cluster.delete("pod", "web")
+        >>> cluster.wait_gone("pod", "web")
+
+        Backends: sim, process, remote
+        """
+        seen: list[Object] = []
+
+        def gone() -> bool:
+            try:
+                seen[:] = [self.get(kind, name, namespace)]
+            except NotFound:
+                return True
+            return False
+
+        def problem(last: Optional[Exception]) -> str:
+            finalizers = ", ".join(seen[0].at("metadata.finalizers", [])) if seen else ""
+            return (f"{kind}/{name} was not gone within {within:g} s" + (f": {last}" if last else "")
+                    + (finalizers and f"; its finalizers: {finalizers}"))
+
+        self._poll(gone, within, problem, namespace)
+
+    def _poll(self, holds: Callable[[], T], within: float, problem: Callable[[Optional[Exception]], str],
+              namespace: Optional[str]) -> T:
+        """`problem` gives the start of the timeout's message, from the exception of the last attempt."""
         deadline = self._cluster.now + within
         pause = 0.002  # quick answers stay quick, long waits cheap
         while True:
@@ -37,77 +136,36 @@ class Waits(Kube):
                 refuse_unrun(value, holds)
                 if value:
                     return value
-            except (NotFound, Unreachable) as error:
-                last = error
-            except StoreError as error:
-                if not error.maybe_done:
+            except (ApiError, StoreError, Unreachable) as error:
+                if not _may_pass(error):
                     raise
                 last = error
             if self._cluster.now >= deadline:
-                raise TimedOut(f"{what or 'this'} did not hold within {within} s" + (f": {last}" if last else ""))
+                raise self._timed_out(problem(last), namespace)
             self._cluster.sleep(pause)
             pause = min(pause * 2, 0.1)
 
-    def always(self, holds: Callable[[], Any], *, during: float = 2, what: str = "") -> None:
-        """Looks again and again whether `holds()` stays true for so long; `AssertionError` when it does not.
+    def _timed_out(self, problem: str, namespace: Optional[str]) -> TimedOut:
+        return TimedOut(f"{problem}\n{diagnose(self._cluster, namespace)}".rstrip())
 
-        It looks every millisecond at first and more and more rarely later. To miss nothing, use `watch`.
-        """
-        deadline = self._cluster.now + during
-        pause = 0.001
-        while self._cluster.now < deadline:
-            value = holds()
-            refuse_unrun(value, holds)
-            if not value:
-                raise AssertionError(f"{what or 'this'} did not hold all the time")
-            self._cluster.sleep(pause)
-            pause = min(pause * 1.2, 0.05)
 
-    def wait_for(self, kind: str, name: str, condition: Union[str, Callable[[Object], Any]] = "", *,
-                 namespace: Optional[str] = None, within: float = 30) -> Object:
-        """Waits until an object is there and has a condition, or a function of it is true. Without one it is the condition
-        that says that the object works: "Ready", or what its kind has in that place ("Available" of a Deployment).
+def _may_pass(error: Exception) -> bool:
+    if isinstance(error, ApiError):
+        return isinstance(error, NotFound) or (error.code in (400, 500) and bool(_NOT_STARTED.search(error.message)))
+    return error.maybe_done if isinstance(error, StoreError) else True
 
-        >>> cluster.wait_for("deployment", "web")
-        >>> cluster.wait_for("deployment", "web", "Progressing")
-        >>> cluster.wait_for("pod", "job", lambda pod: pod.at("status.phase") == "Succeeded")
-        """
-        seen: list[Object] = []
 
-        def holds() -> bool:
-            seen[:] = [self.get(kind, name, namespace)]
-            if isinstance(condition, str):
-                wanted = condition or _WORKING.get(seen[0].get("kind", ""), "Ready")
-                return seen[0].condition(wanted) == "True"
-            value = condition(seen[0])
-            refuse_unrun(value, condition)
-            return bool(value)
+def _works(item: Object) -> bool:
+    kind = item.get("kind", "")
+    if kind in ROLLING_KINDS and item.get("apiVersion") == "apps/v1":
+        return is_available_when_updated(item) if kind == "Deployment" else not remaining(item)
+    return item.condition(_WORKING.get(kind, "Available" if kind == "Deployment" else "Ready")) == "True"
 
-        try:
-            self.eventually(holds, within=within, what=f"{kind}/{name}: {condition or 'readiness'}")
-        except TimedOut as error:
-            status = f"last seen: {dict(seen[0]).get('status') if seen else 'nothing'}"
-            raise TimedOut("; ".join([str(error), status, *self._warned(namespace)])) from None
-        return seen[0]
 
-    def _warned(self, namespace: Optional[str]) -> list[str]:
-        """For a message: what the last events of a namespace warn of, such as an image that no node can get."""
-        try:
-            events = [event for event in self.list("events", namespace) if event.get("type") == "Warning"]
-        except Error:  # not everybody may read them
-            return []
-        events.sort(key=lambda event: event.get("lastTimestamp") or event.get("eventTime") or "")
-        # All pods of a template have the same problem.
-        names = {event.get("message"): event.at("involvedObject.name") for event in events}
-        return [f"{name}: {message}" for message, name in list(names.items())[-3:]]
-
-    def wait_gone(self, kind: str, name: str, *, namespace: Optional[str] = None, within: float = 30) -> None:
-        """Waits until an object has ended."""
-        def gone() -> bool:
-            try:
-                self.get(kind, name, namespace)
-            except NotFound:
-                return True
-            return False
-
-        self.eventually(gone, within=within, what=f"the end of {kind}/{name}")
+def _describe(function: Callable[..., Any]) -> str:
+    """A function by its name, and a lambda by its place and source line."""
+    code = getattr(function, "__code__", None)
+    if code is None or code.co_name != "<lambda>":
+        return f"{name_of(getattr(function, 'func', function))}()"
+    line = linecache.getline(code.co_filename, code.co_firstlineno).strip()
+    return f"the condition at {os.path.basename(code.co_filename)}:{code.co_firstlineno}" + (line and f" ({line:.120})")

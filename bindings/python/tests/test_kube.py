@@ -110,7 +110,7 @@ def test_waiting_has_an_end_that_says_what_was_seen(cluster):
 def test_waiting_in_vain_says_what_events_warn_of(cluster):
     pod = {"containers": [{"name": "c", "image": cluster.image}], "nodeSelector": {"disk": "none"}}
     cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": pod})
-    with pytest.raises(kp.TimedOut, match="; web: 0/. nodes are available"):
+    with pytest.raises(kp.TimedOut, match="pod/web: FailedScheduling: 0/. nodes are available"):
         cluster.wait_for("pod", "web", within=5)
 
 

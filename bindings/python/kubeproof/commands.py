@@ -1,0 +1,49 @@
+"""Commands that run to their end, on this machine or in a container."""
+
+from __future__ import annotations
+
+import shlex
+import shutil
+import subprocess
+from typing import Mapping, Optional, Sequence, Union
+
+from .errors import Error, TimedOut
+
+_MOST_OUTPUT = 4000  # characters in a message
+
+
+class CommandFailed(Error):
+    """A command exited with a code other than 0. Pass `check=False` to get its result instead.
+
+    Attributes:
+        returncode: the exit code.
+        stdout: its standard output.
+        stderr: its standard error.
+    """
+
+    def __init__(self, result: subprocess.CompletedProcess[str], where: str = ""):
+        output = (result.stderr.strip() or result.stdout.strip())[-_MOST_OUTPUT:]
+        output = output.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
+        super().__init__(f"`{shlex.join(result.args)}` exited with code {result.returncode}{where and ' in ' + where}"
+                         f"{output and ': ' + output}")
+        self.returncode = result.returncode
+        self.stdout = result.stdout
+        self.stderr = result.stderr
+
+
+def run_command(command: Sequence[str], *, environment: Optional[Mapping[str, str]] = None,
+                stdin: Union[str, bytes] = "", check: bool = True,
+                within: float = 600) -> subprocess.CompletedProcess[str]:
+    """Runs a command on this machine, and returns its output as text."""
+    if not shutil.which(command[0]):
+        raise Error(f"{command[0]} is not installed, or is not on PATH")
+    try:
+        ran = subprocess.run(command, env=environment, capture_output=True, timeout=within, check=False,
+                             input=stdin.encode("utf-8", "surrogateescape") if isinstance(stdin, str) else stdin)
+    except subprocess.TimeoutExpired:
+        raise TimedOut(f"`{shlex.join(command)}` did not exit within {within:g} s") from None
+    result = subprocess.CompletedProcess(list(command), ran.returncode, ran.stdout.decode("utf-8", "surrogateescape"),
+                                         ran.stderr.decode("utf-8", "surrogateescape"))
+    if check and result.returncode != 0:
+        raise CommandFailed(result)
+    return result

@@ -1,0 +1,35 @@
+"""Loads image archives into the nodes of a cluster of local processes."""
+
+from __future__ import annotations
+
+import re
+import tempfile
+from pathlib import Path
+
+import _kubeproof
+
+from .commands import run_command
+
+
+def load_into_nodes(directory: Path, archive: Path, name: str) -> None:
+    """`directory` is the cluster's own, which is deleted with it. fixtures/processes defines its layout."""
+    image = [_kubeproof.find_program(), "image"]
+    store = f"--image-store={directory / 'images'}"
+    # Bundled kubelets share this store.
+    names = run_command([*image, "import", str(archive), store, *([f"--name={name}"] if name else [])]).stdout.split()
+    stock_nodes = sorted(file.parent for file in directory.glob("node-*/containerd.toml"))
+    if not stock_nodes:
+        return
+    with tempfile.TemporaryDirectory(prefix="kubeproof-") as temporary:
+        for each in names:
+            exported = f"{temporary}/{len(list(Path(temporary).iterdir()))}.tar"
+            run_command([*image, "export", each, exported, store])
+            for node in stock_nodes:
+                _import_into_containerd(node, exported)
+
+
+def _import_into_containerd(node: Path, archive: str) -> None:
+    root = f"/proc/{int((node / 'init.pid').read_text())}/root"
+    snapshotters = re.findall(r'^snapshotter = "(\w+)"', (node / "containerd.toml").read_text(), re.MULTILINE)
+    run_command(["ctr", f"--address={root}/run/containerd/containerd.sock", "--namespace=k8s.io", "images", "import",
+                 *(f"--snapshotter={each}" for each in snapshotters), archive])

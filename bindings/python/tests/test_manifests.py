@@ -1,0 +1,153 @@
+"""Directories, lists, kustomizations and Helm charts, and strict fields."""
+import json
+import shutil
+
+import pytest
+
+import kubeproof as kp
+
+CRD = """
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: allowlists.example.com}
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {plural: allowlists, kind: AllowList}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    schema: {openAPIV3Schema: {type: object, properties: {items: {type: array, items: {type: string}}}}}
+"""
+CHART = {
+    "Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}",
+    "values.yaml": "{tag: '1', extra: true}",
+    "templates/main.yaml": """
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: {{ .Release.Name }}}
+data: {tag: {{ .Values.tag | quote }}, namespace: {{ .Release.Namespace }}}
+{{- if .Values.extra }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: {{ .Release.Name }}-extra}
+{{- end }}
+""",
+}
+
+needs_helm = pytest.mark.skipif(not shutil.which("helm"), reason="not run: helm is not installed")
+
+
+def config_map(name, **fields):
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name}, **fields}
+
+
+def write(directory, files):
+    for name, content in files.items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(content if isinstance(content, str) else json.dumps(content))
+    return directory
+
+
+@pytest.fixture(scope="module")
+def shared():
+    with kp.simulate(nodes=0, members=1) as cluster:
+        yield cluster
+
+
+def test_a_directory_is_applied_with_crds_and_namespaces_first(shared, tmp_path):
+    write(tmp_path, {
+        "a.yaml": "{apiVersion: example.com/v1, kind: AllowList, metadata: {name: a, namespace: shop}, items: [x]}",
+        "b.json": config_map("b"), "y.yml": "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}", "z.yaml": CRD,
+        "empty.yaml": "# nothing yet\n", "README.md": "[", "._a.yaml": "[", "below/c.yaml": "["})
+    assert [item.name for item in kp.manifests(tmp_path)] == ["shop", "allowlists.example.com", "a", "b"]
+    assert shared.apply(tmp_path).name == "b"
+    assert shared.get("allowlist", "a", "shop")["items"] == ["x"]
+
+
+def test_lists_stand_for_their_items(tmp_path):
+    write(tmp_path, {
+        "list.yaml": {"apiVersion": "v1", "kind": "List", "items": [config_map("a"), config_map("b")]},
+        "typed.json": {"apiVersion": "v1", "kind": "ConfigMapList", "items": [{"metadata": {"name": "c"}}]}})
+    found = kp.manifests([tmp_path / "list.yaml", tmp_path / "typed.json", config_map("d")])
+    assert found == [config_map(name) for name in "abcd"]
+
+
+@pytest.mark.parametrize("files, message", [
+    ({"below/a.yaml": config_map("a")}, "has no .yaml, .yml or .json file"),
+    ({"values.yaml": "replicas: 3"}, "values.yaml: an object needs an apiVersion"),
+    ({"a.yaml": "- 1"}, "a.yaml: expected objects"),
+    (CHART, "is a Helm chart"),
+])
+def test_a_directory_without_manifests_is_refused(tmp_path, files, message):
+    with pytest.raises(ValueError, match=message):
+        kp.manifests(write(tmp_path, files))
+
+
+@pytest.mark.skipif(not (shutil.which("kubectl") or shutil.which("kustomize")), reason="not run: no kubectl")
+def test_a_kustomization_is_built(tmp_path):
+    write(tmp_path, {"a.yaml": config_map("a"), "unlisted.yaml": config_map("b"),
+                     "kustomization.yaml": {"namePrefix": "test-", "resources": ["a.yaml"]}})
+    assert kp.manifests(tmp_path) == kp.manifests(tmp_path / "kustomization.yaml") == [config_map("test-a")]
+    (tmp_path / "a.yaml").unlink()
+    with pytest.raises(kp.CommandFailed, match="a.yaml"):
+        kp.manifests(tmp_path)
+
+
+@pytest.mark.parametrize("verb", ["create", "apply", "replace", "patch"])
+def test_an_unknown_field_is_refused_unless_the_test_opts_out(shared, verb):
+    def send(**options):
+        if verb == "patch":
+            return shared.patch("configmap", verb, {"date": {"a": "1"}}, **options)
+        return getattr(shared, verb)(config_map(verb, date={"a": "1"}), **options)
+
+    if verb in ("replace", "patch"):
+        shared.create(config_map(verb))
+    with pytest.raises(kp.ApiError, match="(?s)date.*as in kubectl.*strict=False"):
+        send()
+    assert "date" not in send(strict=False)
+
+
+def test_selectors_may_be_dictionaries_and_keys_may_have_dots(shared):
+    shared.create([{**config_map(name), "metadata": {"name": name, "labels": {"example.com/app": name, "tier": "x"}}}
+                   for name in ("one", "two")])
+    found = shared.list("configmaps", labels={"example.com/app": "one", "tier": "x"})
+    assert found.names == ["one"] and found[0].at("metadata.labels.example.com/app") == "one"
+    assert kp.Object({"a": {"x": 1}, "a.b": [{"c": None}]}).at("a.b.0.c", "missing") is None
+    assert found[0].at("metadata.labels.example.com", "missing") == "missing"
+
+
+@needs_helm
+@pytest.mark.parametrize("make", [kp.simulate, kp.start])
+def test_helm_does_the_same_in_the_simulator_as_on_processes(make, tmp_path):
+    chart = write(tmp_path, CHART)
+    with make(nodes=0, members=1) as cluster:
+        def tags():
+            return {each.name: each.at("data.tag") for each in cluster.list("configmaps") if "shop" in each.name}
+
+        cluster.namespace = cluster.create("{apiVersion: v1, kind: Namespace, metadata: {name: own}}").name
+        cluster.helm("install", "shop", chart)
+        assert tags() == {"shop": "1", "shop-extra": None}
+        assert cluster.get("configmap", "shop").at("data.namespace") == "own"
+        cluster.helm("upgrade", "--install", "shop", chart, "--set", "tag=2", "--set=extra=false")
+        assert tags() == {"shop": "2"}
+        cluster.helm("upgrade", "shop", chart)
+        assert tags() == {"shop": "2"}
+        for wrong in (["install", "shop", chart], ["upgrade", "other", chart]):
+            with pytest.raises(kp.Error):
+                cluster.helm(*wrong)
+        cluster.helm("uninstall", "shop")
+        assert tags() == {}
+
+
+@needs_helm
+def test_the_simulator_refuses_what_only_helm_itself_can_do(shared, tmp_path):
+    hook = {**config_map("hook"), "metadata": {"name": "hook", "annotations": {"helm.sh/hook": "pre-install"}}}
+    chart = write(tmp_path, {**CHART, "templates/hook.yaml": json.dumps(hook, indent=1)})
+    for arguments in (["rollback", "a", "1"], ["install", "a", chart, "--atomic"], ["install", "a", chart]):
+        with pytest.raises(kp.Unsupported, match="process and remote backends"):
+            shared.helm(*arguments)
+    shared.helm("install", "a", chart, "--no-hooks")
+    assert shared.get("configmap", "a").at("data.tag") == "1"
