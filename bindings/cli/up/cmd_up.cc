@@ -10,12 +10,14 @@
 #include "bindings/cli/components/node_rules.h"
 #include "bindings/cli/components/scheduler_config.h"
 #include "bindings/cli/store/up_store.h"
+#include "bindings/cli/up/chaos_control.h"
 #include "bindings/cli/up/monitoring_folder.h"
 #include "bindings/cli/up/rootless.h"
 #include "bindings/cli/up/traced_cluster.h"
 #include "bindings/cli/up/up_load_balancers.h"
 #include "bindings/cli/up/watched_definitions.h"
 #include "bindings/cli/up/with_cluster.h"
+#include "chaos/api/component_doors.h"
 #include "fixtures/cluster/default_storage.h"
 #include "fixtures/control/control.h"
 #include "fixtures/network/way_out.h"
@@ -141,6 +143,7 @@ struct UpOptions {
   apiserver::AuditFlags audit;
   StockFlags stock;
   bool real_containers = false;
+  bool api_faults = false;
   std::string timeout;
   bool die_with_parent = false;
 };
@@ -168,6 +171,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Boolean("store-only", &up.store_only);
   flags.Text("etcd", &up.cluster.etcd);
   flags.Text("control", &up.store.control);
+  flags.Boolean("api-faults", &up.api_faults);
   flags.List("member-flags", &up.store.member_flags);
   flags.Boolean("die-with-parent", &up.die_with_parent);
   flags.Text("runtime", &up.runtime);
@@ -265,6 +269,8 @@ Status Check(const UpOptions& up) {
   if (up.load_balancers.enabled && up.store_only)
     return wrong("--load-balancers and --store-only cannot be used together");
   if (Status balancers = up.load_balancers.Check(up.cluster); !balancers.ok()) return balancers;
+  if (up.api_faults && (up.store_only || up.store.control.empty()))
+    return wrong("--api-faults needs --control, and cannot be used with --store-only");
   if (up.store_only) return {};
   if (!up.cluster.scheduler_config.empty() && up.cluster.static_control_plane)
     return wrong("--scheduler-config and --static-pods cannot be used together");
@@ -329,6 +335,8 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
     const Status prepared = OpenedCluster::Prepare(outside, options);
     if (!prepared.ok()) return Complain("up", prepared.message(), kEnvironment);
   }
+  const auto api = std::make_shared<chaos::BrokenApi>();
+  if (up.api_faults) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/true);
   auto cluster = fixtures::ProcessCluster::Start(options);
   if (!cluster.ok()) return Complain("up", cluster.status().message(), kEnvironment);
   const bool reaches_nodes = OpenToMachine(**cluster, options);
@@ -365,9 +373,10 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (options.traced) traced = std::make_unique<TracedCluster>(**cluster, Tell);
   const auto entry = KubeconfigEntry::Add(up.kubeconfig, (*cluster)->kubeconfig());
   if (!entry.ok()) return Complain("up", "--kubeconfig: " + entry.status().message(), kEnvironment);
+  ChaosControl chaos_control(**cluster, options, api);
   std::unique_ptr<fixtures::LineServer> control;
   if (!up.store.control.empty()) {
-    auto listening = fixtures::ServeControl(**cluster, up.store.control);
+    auto listening = fixtures::ServeControl(**cluster, up.store.control, chaos_control.Extension());
     if (!listening.ok()) return Complain("up", "--control: " + listening.status().message(), kEnvironment);
     control = std::move(*listening);
   }
