@@ -14,6 +14,7 @@ import re
 import shutil
 import subprocess
 import sys
+import sysconfig
 import tempfile
 
 import batches
@@ -56,7 +57,8 @@ def lint_cpp(paths: list[str], generated: str) -> bool:
         return True
     # The kernel's headers define some of the names of netinet/in.h and net/if.h, unless those come first.
     flags = ["-std=c++20", f"-I{ROOT}", f"-I{generated}", "-Wno-everything", '-DKP_PROGRAM="kubeproof"',
-             "-include", "netinet/in.h", "-include", "net/if.h"]
+             "-include", "netinet/in.h", "-include", "net/if.h",
+             '-DKP_VERSION="0"', "-isystem", sysconfig.get_path("include")]
     covered_names = "|".join(re.escape(path) for path in paths if path.endswith((".cc", ".h")))
     # Most of the time goes to headers, so many files are read together.
     command = [CLANG_TIDY, "--quiet", f"--config-file={ROOT}/.clang-tidy", "--checks=-bugprone-suspicious-include",

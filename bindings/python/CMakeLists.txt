@@ -16,6 +16,8 @@ set(KP_PYTHON_DIR lib/python3/dist-packages CACHE STRING "Where the Python packa
 install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DESTINATION ${KP_PYTHON_DIR}
         PATTERN __pycache__ EXCLUDE)
 
+add_subdirectory(extension)
+
 if(KP_MUTANTS)
   kp_test(bindings/python COMMAND kubeproof python -m pytest -q ${package})
 endif()

@@ -1,7 +1,7 @@
 """Clusters, histories and faults as the package `kubeproof` uses them. Private: its shape follows what kubeproof/*.py
 need.
 
-Each object stands for one in the process of session.py, which drops it together with this one.
+Each object stands for one in the core (session.py), which drops it together with this one.
 """
 
 # mypy: disable-error-code="no-any-return"
@@ -16,13 +16,15 @@ from .cluster import Cluster
 from .faults import FaultInterval, Faults
 from .held import Awaited, Pending, text_of
 from .history import History, run, write_history
+from .injections import Injection, Proxy, fault_rows
 from .program import find_program
 from .session import current
 
 __all__ = [
     "Awaited", "Cluster", "FaultInterval", "Faults", "History", "Kube", "Pending", "Store", "Stream", "Watch",
     "catalogue_note", "checkers", "fault_named", "find_program", "models", "mutant", "parse_yaml", "run", "set_mutant",
-    "workloads", "write_history", "write_run",
+    "workloads", "write_history", "write_run", "Injection", "Proxy", "fault_rows", "library_experiment",
+    "validate_experiment",
 ]
 
 
@@ -56,6 +58,16 @@ def catalogue_note(id: str) -> str:
 def write_run(folder: str, json: str) -> str:
     """Writes the reports of a run of tests; the folder."""
     return current.get().ask("write_run", folder, json)
+
+
+def library_experiment(name: str) -> str:
+    """The YAML of an experiment of the library; "" if there is none of this name."""
+    return current.get().ask("library_experiment", name)
+
+
+def validate_experiment(experiment: dict[str, Any]) -> None:
+    """Raises a ValueError that names the wrong field."""
+    current.get().ask("validate_experiment", experiment)
 
 
 def models() -> list[tuple[str, str]]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import threading
 import time
 import weakref
 from typing import Any, Callable, Optional
@@ -16,20 +17,21 @@ from .session import Function, current
 class Cluster(Held):
     """A cluster of any back end."""
 
-    backend: str
+    backend = ""
 
     def __init__(self, method: str, *arguments: Any):
         super().__init__(current.get())
         self._turns: dict[int, tuple[Optional[Awaited], Callable[[bool], None]]] = {}
         self._wake = Function(self._session, _waking(weakref.ref(self)))
         self._now: Optional[float]
-        self.backend, self._now = self._ask(method, *arguments, runs=True)
+        self.backend, self._now = self._ask(method, *arguments)
 
     @staticmethod
     def simulate(*, seed: int, members: int, apiservers: int, nodes: int, managers: int, store_only: bool,
-                 tls: bool) -> Cluster:
+                 tls: bool, api_faults: bool) -> Cluster:
         """See kubeproof.simulate."""
-        return Cluster("cluster.simulate", seed_of(seed), members, apiservers, nodes, managers, store_only, tls)
+        return Cluster("cluster.simulate", seed_of(seed), members, apiservers, nodes, managers, store_only, tls,
+                       api_faults)
 
     @staticmethod
     def connect(kubeconfigs: list[tuple[str, bytes]], context: str, read: Callable[[str], bytes],
@@ -59,7 +61,13 @@ class Cluster(Held):
 
     def run_for(self, seconds: float) -> None:
         """Lets time pass."""
-        self._now = self._ask("cluster.run_for", seconds_of(seconds), runs=True)
+        if self.backend == "sim":
+            self._now = self._ask("cluster.run_for", seconds_of(seconds), runs=True)
+            return
+        if seconds_of(seconds) < 0:
+            raise ValueError("a time below 0")
+        self._session.flush()
+        time.sleep(min(seconds, 1e9))
 
     def skip_time(self, seconds: float) -> None:
         """Sets the date ahead."""
@@ -67,10 +75,32 @@ class Cluster(Held):
 
     def run_until(self, awaited: Awaited, seconds: float) -> bool:
         """Lets time pass until something is ready; False if it was not within so many seconds."""
+        if self.backend != "sim":
+            return self._wait_for_notification(awaited, seconds)
         outcome, self._now = self._ask("cluster.run_until", awaited.number, seconds_of(seconds), runs=True)
         if outcome is not None:
             awaited.arrive(outcome)
         return outcome is not None
+
+    def _wait_for_notification(self, awaited: Awaited, seconds: float) -> bool:
+        """A real cluster runs by itself, so other threads can use it meanwhile."""
+        if awaited.outcomes:  # of a wait that was interrupted
+            return True
+        arrived = threading.Lock()
+        arrived.acquire()
+
+        def receive(outcome: Optional[list[Any]]) -> None:
+            if outcome is not None:
+                awaited.arrive(outcome)
+            arrived.release()
+
+        turn = self._session.new_number()
+        self._session.notifications.expect(turn, receive)
+        self._session.ask("cluster.when_ready", awaited.number, self.number, seconds_of(seconds), 0, turn)
+        arrived.acquire()
+        if not awaited.outcomes:
+            self._session.ask("version")  # raises if the core has gone
+        return bool(awaited.outcomes)
 
     def when_ready(self, awaited: Awaited, seconds: float, wake: Callable[[bool], None]) -> None:
         """Has `wake` called with the result of `run_until`, by the one that is under way."""
@@ -122,7 +152,7 @@ class Cluster(Held):
     def server(self) -> str:
         """Its name and version."""
         try:
-            return self._ask("cluster.server", runs=True)
+            return self._ask("cluster.server", runs=self.backend == "sim")
         finally:
             self.changed()
 
@@ -134,6 +164,30 @@ class Cluster(Held):
     def has(self, capability: str) -> bool:
         """See fixtures/cluster/cluster.h."""
         return self._ask("cluster.has", capability)
+
+    def start_agents(self) -> bool:
+        """Starts the agents of a cluster of local processes. Returns whether they are ready."""
+        return self._ask("cluster.start_agents")
+
+    def describe_injection(self, experiment: dict[str, Any]) -> dict[str, Any]:
+        """See core/injections.cc, also for the next one."""
+        return self._ask("cluster.describe_injection", experiment)
+
+    def check_injection(self, experiment: dict[str, Any]) -> None:
+        """Raises if this cluster cannot inject the experiment's fault."""
+        self._ask("cluster.check_injection", experiment)
+
+    def experiment_needs(self, experiment: dict[str, Any]) -> tuple[bool, list[str]]:
+        """Returns whether it needs agents, and the targets of its API faults."""
+        return self._ask("cluster.experiment_needs", experiment)
+
+    def play_experiment(self, experiment: dict[str, Any], seed: int, kubeconfig: str, program_kubeconfig: str) -> str:
+        """Runs it, and returns the text of results.json."""
+        try:
+            return self._ask("cluster.play_experiment", experiment, seed_of(seed), kubeconfig, program_kubeconfig,
+                             runs=self.backend == "sim")
+        finally:
+            self.changed()
 
 
 def _waking(cluster: weakref.ref[Cluster]) -> Callable[..., None]:
@@ -155,6 +209,6 @@ class ClusterClient(Held):
 
     def _ask(self, method: str, *arguments: Any, runs: bool = False) -> Any:
         try:
-            return super()._ask(method, *arguments, runs=runs)
+            return super()._ask(method, *arguments, runs=runs and self._cluster.backend == "sim")
         finally:
             self._cluster.changed()

@@ -76,28 +76,29 @@ class History(Held):
 
     def check(self, checkers: list[str]) -> dict[str, Any]:
         """{"valid": ..., "details": ..., "explanation": ...}, by the names of checkers."""
-        return self._ask("history.check", checkers, runs=True)
+        return self._ask("history.check", checkers)
 
     def check_model(self, model: Any, steps: Optional[int], bytes: int) -> dict[str, Any]:
         """The same by the name of a model, or a kubeproof.Model."""
         if isinstance(model, str):
-            return self._ask("history.check_model", model, steps, bytes, runs=True)
+            return self._ask("history.check_model", model, steps, bytes)
         numbered = Steps(model)
         functions = [Function(self._session, numbered.step), Function(self._session, numbered.describe)]
         described = [type(model).__name__, list(model.pure), bool(model.by_key), *(each.number for each in functions)]
-        return self._ask("history.check_model", described, steps, bytes, runs=True)
+        return self._ask("history.check_model", described, steps, bytes)
 
 
 def run(cluster: Cluster, workload: str, faults: str, clients: int, seconds: float, rate: float,
-        seed: int) -> tuple[History, list[str], bool]:
-    """Runs a workload by its name; its history and checkers, and whether the cluster recovered."""
+        seed: int) -> tuple[History, list[str], bool, list[str]]:
+    """Runs a workload by its name; its history and checkers, whether the cluster recovered, and idle faults."""
     history = History._of(cluster._session)
     try:
-        history._length, names, recovered = history._ask("run", cluster.number, workload, faults, clients,
-                                                         seconds_of(seconds), float(rate), seed_of(seed), runs=True)
+        history._length, names, recovered, idle = history._ask(
+            "run", cluster.number, workload, faults, clients, seconds_of(seconds), float(rate), seed_of(seed),
+            runs=cluster.backend == "sim")
     finally:
         cluster.changed()
-    return history, names, recovered
+    return history, names, recovered, idle
 
 
 def write_history(folder: str, about: dict[str, Any], history: History, checker: str, valid: Optional[bool],

@@ -1,6 +1,6 @@
-"""The conversation with `kubeproof python-core`, the process that holds clusters and histories.
+"""The conversation with the core, which holds clusters and histories.
 
-bindings/python/core/session.h describes the messages.
+bindings/python/core/session.h describes the requests.
 """
 
 from __future__ import annotations
@@ -10,21 +10,16 @@ import itertools
 import json
 import operator
 import os
-import socket
-import subprocess
 import threading
-import time
 from collections import deque
 from typing import Any, Callable, Optional
 from weakref import WeakValueDictionary
 
-from .program import find_program
-
-_GRACE = 5.0
+from .notifications import Notifications
+from .transports import Lost, open_transport
 
 # "default" is for integers of numpy and the like.
 _encode = json.JSONEncoder(allow_nan=False, default=operator.index, separators=(",", ":")).encode
-_decode = json.JSONDecoder().raw_decode
 
 
 def _error(name: str, *arguments: Any) -> Exception:
@@ -39,7 +34,7 @@ def _error(name: str, *arguments: Any) -> Exception:
 
 
 class Function:
-    """A function that the process can call, as long as somebody here holds this object."""
+    """A function that the core can call, as long as somebody here holds this object."""
 
     def __init__(self, session: Session, function: Callable[..., Any]):
         self.number = session.new_number()
@@ -48,32 +43,24 @@ class Function:
 
 
 class Session:
-    """One process. It does one thing at a time, but the functions that it calls may make requests of their own."""
+    """One core. It does one thing at a time, but the functions that it calls may make requests of their own."""
 
-    def __init__(self, mutant: str):
-        self._program = find_program()
-        command = [self._program, "python-core"]
-        if threading.current_thread() is threading.main_thread():
-            command.append("--die-with-parent")  # for the kernel, the parent is a thread
-        self._socket, theirs = socket.socketpair()
-        with theirs:
-            # Ctrl-C is for Python alone: it stops what the process does, not the process.
-            self._process = subprocess.Popen(command, stdin=theirs.fileno(), start_new_session=True,
-                                             env={**os.environ, "KUBEPROOF_MUTANT": mutant})
+    def __init__(self) -> None:
+        reading, writing = os.pipe()
+        self.transport = open_transport(writing)
+        self.notifications = Notifications(reading)
         self.functions: WeakValueDictionary[int, Function] = WeakValueDictionary()
         self._numbers = itertools.count(1)
         self._lock = threading.RLock()  # held from a request to its reply, except while a function is called
-        self._runs = False  # a cluster, which can take long
+        self._runs = False  # a simulation, which can take long
         self._unsent: deque[str] = deque()
-        self._parts: list[bytes] = []
-        self._lines: deque[bytes] = deque()
         self._raised: Optional[BaseException] = None  # by a function, until the request that led to it has ended
         atexit.register(self.close)
 
     @property
     def ended(self) -> bool:
-        """Whether its process is gone."""
-        return self._socket.fileno() < 0
+        """Whether its core is gone."""
+        return self.transport.ended
 
     def new_number(self) -> int:
         """For an object, a function or a request."""
@@ -92,16 +79,15 @@ class Session:
         self._unsent.append(f'[0,"drop",{number}]\n')
 
     def ask(self, method: str, *arguments: Any, runs: bool = False) -> Any:
-        """The result of a request, or its exception. `runs`: other threads are refused meanwhile; else they wait."""
+        """The result of a request, or its exception. Of two threads that run a simulation, one is refused."""
         number = self.new_number()
         request = _encode([number, method, *arguments]) + "\n"
         if self._lock._is_owned():  # type: ignore[attr-defined]  # in a signal handler
             raise _error("Error", "kubeproof is busy: it does one thing at a time")
         try:  # Ctrl-C may come right after the lock is taken
-            while not self._lock.acquire(blocking=False):
-                if self._runs:
-                    raise _error("Error", "kubeproof is busy in another thread: it does one thing at a time")
-                time.sleep(0.0001)
+            while not self._lock.acquire(timeout=0 if runs and self._runs else 0.05):
+                if runs and self._runs:
+                    raise _error("Error", "the simulator is busy in another thread: it does one thing at a time")
             outcome = self._exchange(number, request, runs)
         finally:
             try:
@@ -110,15 +96,20 @@ class Session:
                 pass
         return self.result(outcome)
 
+    def flush(self) -> None:
+        """Sends the requests of `tell` and `drop`."""
+        if self._unsent and not self.ended:
+            self.ask("version")
+
     def _exchange(self, number: int, request: str, runs: bool) -> list[Any]:
+        if self.ended:
+            raise _error("Error", "this cluster or history is lost: its process has ended, or belongs to the parent of "
+                         "this one")
         try:
             self._runs = runs
-            self._send(request)
-            return self._reply(number)
-        except BaseException:  # Ctrl-C, mostly
-            if not self.ended:
-                self._socket.sendall(b'[0,"stop"]\n')
-            raise
+            return self.transport.exchange(number, self._after_unsent(request), self._answer_call)
+        except Lost as lost:
+            raise _error("Error", str(lost)) from None
         finally:
             self._runs = False
 
@@ -133,26 +124,22 @@ class Session:
         raise raised or _error("Error", "this was interrupted")
 
     def close(self) -> None:
-        """Ends the process, and all that it holds."""
-        self._socket.close()
-        try:
-            self._process.wait(_GRACE)
-        except subprocess.TimeoutExpired:
-            self._process.kill()
+        """Ends the core."""
+        self.transport.close()
 
     def leave(self) -> None:
         """In a forked process, which must not talk to the same one."""
         atexit.unregister(self.close)
-        self._socket.close()
+        self.transport.leave()
 
-    def _reply(self, number: int) -> list[Any]:
-        while True:
-            replied, outcome = self._receive()
-            if replied != number:
-                continue  # to a request for which nobody waits any more
-            if outcome[0] != "call":
-                return outcome
-            self._send(self._call(*outcome[1:]))
+    def _after_unsent(self, line: str) -> str:
+        lines = []
+        while self._unsent:
+            lines.append(self._unsent.popleft())
+        return "".join([*lines, line])
+
+    def _answer_call(self, number: int, *arguments: Any) -> str:
+        return self._after_unsent(self._call(number, *arguments))
 
     def _call(self, number: int, *arguments: Any) -> str:
         function = self.functions.get(number)
@@ -168,39 +155,6 @@ class Session:
             self._lock.acquire()
             self._runs = runs
 
-    def _send(self, line: str) -> None:
-        if self.ended:
-            raise _error("Error", "this cluster or history is lost: its process has ended, or belongs to the parent of "
-                         "this one")
-        lines = []
-        while self._unsent:
-            lines.append(self._unsent.popleft())
-        try:
-            self._socket.sendall("".join([*lines, line]).encode())
-        except ConnectionError:
-            raise self._lost() from None
-
-    def _receive(self) -> tuple[int, list[Any]]:
-        while not self._lines:
-            try:
-                part = self._socket.recv(1 << 16)
-            except ConnectionError:
-                part = b""
-            if not part:
-                raise self._lost()
-            self._parts.append(part)
-            if part.endswith(b"\n"):
-                self._lines.extend(b"".join(self._parts).split(b"\n")[:-1])
-                self._parts.clear()
-        (number, outcome), _ = _decode(self._lines.popleft().decode("utf-8", "surrogateescape"))
-        return number, outcome
-
-    def _lost(self) -> Exception:
-        self._socket.close()
-        code = self._process.wait()
-        how = f"signal {-code}" if code < 0 else f"exit code {code}"
-        return _error("Error", f"{self._program} python-core has ended with {how}; its error output has more")
-
 
 class Current:
     """The session in which new clusters and histories are made. It begins with the first of them."""
@@ -215,7 +169,9 @@ class Current:
         """Begins one if there is none, or if its process has crashed."""
         with self._lock:
             if self._session is None or self._session.ended:
-                self._session = Session(self.mutant)
+                self._session = Session()
+                if self.mutant:
+                    self._session.ask("set_mutant", self.mutant)
             return self._session
 
     def set_mutant(self, name: str) -> None:

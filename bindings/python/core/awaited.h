@@ -16,10 +16,14 @@ class Awaited : public Object {
   virtual api::Value Take() = 0;
   // Nothing comes after that: Python lets go of it without a word.
   virtual bool comes_once() const { return false; }
-  // Calls `wake` once, when it is ready; immediately if it is. An empty one withdraws the request.
-  void OnReady(std::function<void()> wake) {
+  // Calls `wake` once, when it is ready; immediately if it is. It replaces an earlier function.
+  void OnReady(int64_t waiter, std::function<void()> wake) {
+    waiter_ = waiter;
     wake_ = std::move(wake);
     if (ready()) Notify();
+  }
+  void Withdraw(int64_t waiter) {
+    if (waiter == waiter_) wake_ = nullptr;
   }
 
  protected:
@@ -28,6 +32,7 @@ class Awaited : public Object {
   }
 
  private:
+  int64_t waiter_ = 0;
   std::function<void()> wake_;
 };
 

@@ -4,8 +4,11 @@
 
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
+#include "chaos/api/component_doors.h"
+#include "chaos/api/forwarded_api.h"
 #include "fixtures/cluster/remote_cluster.h"
 #include "fixtures/control/controlled_cluster.h"
+#include "fixtures/control/line_server.h"
 #include "fixtures/simulated/sim_cluster.h"
 #include "fixtures/stores/foreign_store.h"
 #include "reference/api/codecs/plain_text.h"
@@ -19,8 +22,12 @@ constexpr Duration kStartBudget = 60s;
 api::Value NowOf(const Held& held) { return Seconds(held.cluster().env().Now().time_since_epoch()); }
 
 // The back end, and the cluster's time.
-api::Value KeepCluster(Session& session, int64_t number, std::unique_ptr<fixtures::Cluster> cluster) {
-  const auto held = std::make_shared<Held>(std::move(cluster));
+api::Value KeepCluster(Session& session, int64_t number, std::unique_ptr<fixtures::Cluster> cluster,
+                       std::shared_ptr<chaos::BrokenApi> api = std::make_shared<chaos::BrokenApi>()) {
+  const auto held = std::make_shared<Held>(std::move(cluster), std::move(api));
+  if (auto* real = dynamic_cast<runtime::posix::PosixEnv*>(&held->cluster().env())) {
+    session.loops().Add({held, &real->loop()});
+  }
   session.Keep(number, held);
   return api::Arr({BackendName(held->cluster().backend()), NowOf(*held)});
 }
@@ -32,8 +39,8 @@ int WithinBounds(const char* name, int value, int least, int most) {
 }
 
 api::Value Simulate(Session& session, int64_t number, uint64_t seed, int members, int apiservers, int nodes,
-                    int managers, bool store_only, bool tls) {
-  const fixtures::SimClusterOptions options{
+                    int managers, bool store_only, bool tls, bool api_faults) {
+  fixtures::SimClusterOptions options{
       .seed = seed,
       .members = WithinBounds("members", members, 1, 9),
       .apiservers = WithinBounds("apiservers", apiservers, 1, 9),
@@ -42,11 +49,13 @@ api::Value Simulate(Session& session, int64_t number, uint64_t seed, int members
       .store_only = store_only,
       .tls = tls,
   };
+  const auto api = std::make_shared<chaos::BrokenApi>();
+  if (api_faults) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/false);
   auto cluster = std::make_unique<fixtures::SimCluster>(options);
   if (!cluster->AwaitReady(kStartBudget)) {
     Raise({Code::kUnknown, "the simulated cluster was not ready within " + FormatDuration(kStartBudget)});
   }
-  return KeepCluster(session, number, std::move(cluster));
+  return KeepCluster(session, number, std::move(cluster), api);
 }
 
 // The bytes that a function of Python's returns with an empty error, or its error about `what`.
@@ -89,7 +98,19 @@ api::Value ConnectStore(Session& session, int64_t number, const std::vector<std:
 }
 
 api::Value ConnectControl(Session& session, int64_t number, const std::string& socket) {
-  return KeepCluster(session, number, Must(fixtures::ConnectControlled(socket)));
+  const std::shared_ptr<fixtures::ControlLine> line = Must(fixtures::ControlLine::Connect(socket));
+  api::Value described = KeepCluster(session, number, Must(fixtures::ConnectControlled(socket)),
+                                     std::make_shared<chaos::ForwardedApi>(line));
+  session.Find<Held>(number)->control = line;
+  return described;
+}
+
+// Starts the agents of a cluster of `kubeproof up`, unless it has them. Returns whether they are ready.
+api::Value StartAgents(Session&, const HeldCluster& held) {
+  if (!held->control) Raise({Code::kUnimplemented, "kubeproof has not started this cluster"});
+  const api::Value answer = Must(held->control->Ask(api::Obj({{"verb", "agents"}})));
+  Must(fixtures::ToStatus(answer));
+  return answer["ready"];
 }
 
 api::Value RunFor(Session& session, const HeldCluster& held, double seconds) {
@@ -127,21 +148,23 @@ api::Value RunUntil(Session& session, const HeldCluster& held, int64_t number, d
 
 // For code that takes turns with the loop, and must not pump itself: the loop calls the function `wake` of Python's
 // with the number `turn` and the same result. It does so in an event of its own, so that the function may end what it
-// has waited for.
+// has waited for. If `wake` is 0, the result is a notification instead.
 api::Value WhenReady(Session& session, int64_t number, const HeldCluster& held, double seconds, int64_t wake,
                      int64_t turn) {
   runtime::Env& env = held->cluster().env();
   const auto awaited = session.Find<Awaited>(number);
   const std::function<void()> call = [&session, number, awaited, weak = std::weak_ptr(held), wake, turn] {
-    if (const HeldCluster cluster = weak.lock()) {
-      session.Call(wake, {turn, TakenFrom(session, number, *awaited), NowOf(*cluster)});
-    }
+    const HeldCluster cluster = weak.lock();
+    if (!cluster) return;
+    const api::Value outcome = TakenFrom(session, number, *awaited);
+    if (wake == 0) return session.Notify(api::Arr({turn, outcome}));
+    session.Call(wake, {turn, outcome, NowOf(*cluster)});
   };
-  const runtime::TimerId timer = env.After(FromSeconds(seconds), [awaited, call] {
-    awaited->OnReady(nullptr);
+  const runtime::TimerId timer = env.After(FromSeconds(seconds), [awaited, turn, call] {
+    awaited->Withdraw(turn);
     call();
   });
-  awaited->OnReady([&env, timer, call] {
+  awaited->OnReady(turn, [&env, timer, call] {
     env.Cancel(timer);
     env.Post(call);
   });
@@ -192,6 +215,7 @@ void AddClusters(Methods& methods) {
   methods["cluster.connect"] = MethodOf(Connect);
   methods["cluster.connect_store"] = MethodOf(ConnectStore);
   methods["cluster.connect_control"] = MethodOf(ConnectControl);
+  methods["cluster.start_agents"] = MethodOf(StartAgents);
   methods["cluster.run_for"] = MethodOf(RunFor);
   methods["cluster.skip_time"] = MethodOf(SkipTime);
   methods["cluster.run_until"] = MethodOf(RunUntil);

@@ -7,17 +7,25 @@
 
 #include "bindings/python/core/awaited.h"
 #include "bindings/python/core/session.h"
+#include "chaos/api/broken_api.h"
 #include "fixtures/cluster/cluster.h"
+#include "fixtures/control/control_line.h"
 
 namespace kp::python {
 
 // Clients keep their cluster: they use its Env.
 class Held : public Object {
  public:
-  explicit Held(std::unique_ptr<fixtures::Cluster> cluster) : cluster_(std::move(cluster)) {}
+  Held(std::unique_ptr<fixtures::Cluster> cluster, std::shared_ptr<chaos::BrokenApi> api)
+      : api_(std::move(api)), cluster_(std::move(cluster)) {}
   fixtures::Cluster& cluster() const { return *cluster_; }
+  // The API faults that are in force, for the test's programs and for components that use the proxy.
+  chaos::BrokenApi& api() const { return *api_; }
+
+  std::shared_ptr<fixtures::ControlLine> control;  // only for a cluster of `kubeproof up`
 
  private:
+  std::shared_ptr<chaos::BrokenApi> api_;
   std::unique_ptr<fixtures::Cluster> cluster_;
 };
 using HeldCluster = std::shared_ptr<Held>;
@@ -33,6 +41,9 @@ void AddClusters(Methods& methods);
 void AddKube(Methods& methods);
 void AddStores(Methods& methods);
 void AddFaults(Methods& methods);
+void AddInjections(Methods& methods);
+void AddProxies(Methods& methods);
+void AddExperiments(Methods& methods);
 void AddHistories(Methods& methods);
 void AddReports(Methods& methods);
 void AddRuns(Methods& methods);

@@ -3,6 +3,7 @@
 #include "bindings/python/core/history.h"
 #include "bindings/python/core/method.h"
 #include "chaos/run/run.h"
+#include "fixtures/faults/fault_table.h"
 
 namespace kp::python {
 namespace {
@@ -10,7 +11,8 @@ namespace {
 // How many events pass before Ctrl-C takes effect.
 constexpr int kStopPeriod = 500;
 
-// Keeps the history: [number of its events, names of the workload's checkers, whether the cluster recovered]
+// Keeps the history: [number of its events, names of the workload's checkers, whether the cluster recovered,
+// the faults that never had an effect]
 api::Value Run(Session& session, int64_t number, const HeldCluster& held, const std::string& workload,
                const std::string& faults, int clients, double seconds, double rate, uint64_t seed) {
   chaos::RunOptions options{.workload = Must(workloads::FindWorkload(workload)),
@@ -27,7 +29,14 @@ api::Value Run(Session& session, int64_t number, const HeldCluster& held, const 
   const size_t count = done.events.size();
   session.Keep(number, std::make_shared<History>(std::move(done.events)));
   const std::vector<std::string>& checkers = options.workload.checkers;
-  return api::Arr({count, api::Value::Array({checkers.begin(), checkers.end()}), done.recovered});
+  std::vector<api::Value> idle;
+  for (const chaos::FaultSpec& fault : options.faults) {
+    const chaos::Tally tally = done.faults[fault.name()];
+    const bool stops = InfoOf(fault.kind, fixtures::Scope::kProcess).Has(fixtures::kEnds);
+    if ((stops ? tally.begun : tally.bit) == 0) idle.emplace_back(fault.name());
+  }
+  return api::Arr({count, api::Value::Array({checkers.begin(), checkers.end()}), done.recovered,
+                   api::Value::Array(std::move(idle))});
 }
 
 api::Value Workloads(Session&) {

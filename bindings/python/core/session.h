@@ -1,17 +1,14 @@
-// The other half of the Python package `kubeproof` (bindings/python/_kubeproof/session.py): a process that holds its
-// clusters and histories, so that the package runs in any Python.
+// The clusters, histories and other objects of the Python package `kubeproof`, and the calls that use them.
 //
-// The two talk over a socket, in JSON arrays of one line each:
+// Python reaches a session through the extension module (../extension/module.cc) or a socket (socket_server.h). On
+// both, a request is a JSON array, [NUMBER, METHOD, ARGUMENT...], and its outcome is one of these:
 //
-//   Python: [NUMBER, METHOD, ARGUMENT...]                 a request; with number 0 it gets no reply
-//   we:     [NUMBER, ["ok", VALUE]]                       or ["error", EXCEPTION, ARGUMENT...], or ["raised"] when a
-//                                                         function of Python's has raised one
-//   we:     [NUMBER, ["call", FUNCTION, ARGUMENT...]]     instead of the reply: first call this function
-//   Python: [0, "return", VALUE] or [0, "raise"]          its result. The function may make requests before
-//   Python: [0, "stop"]                                   no longer waits for the reply to its last request
+//   ["ok", VALUE]
+//   ["error", EXCEPTION, ARGUMENT...]
+//   ["raised"]                          a Python function has raised an exception, or Python no longer waits
 //
-// Python numbers the objects and functions that requests name. Bytes from Python are text, each a character from U+0000
-// to U+00FF; to Python they are sent as they are.
+// Python does not read the outcome of a request with the number 0. It numbers the objects and functions that requests
+// name. Bytes from Python are text, each a character from U+0000 to U+00FF; to Python they are sent as they are.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +20,7 @@
 #include <string_view>
 #include <vector>
 
+#include "bindings/python/core/background_loops.h"
 #include "bindings/python/core/failure.h"
 #include "reference/api/value.h"
 
@@ -39,20 +37,36 @@ class Object {
 using Method = std::function<api::Value(Session&, api::View<api::Value> arguments)>;
 using Methods = std::map<std::string_view, Method>;
 
+// The Python code that has made a request.
+class Caller {
+ public:
+  virtual ~Caller() = default;
+  // Returns the result of a Python function, or nothing if it raised an exception. The function may make requests.
+  virtual std::optional<api::Value> Call(int64_t function, const std::vector<api::Value>& arguments) = 0;
+  // Whether Python no longer waits for the outcome, as after Ctrl-C.
+  virtual bool IsStopped() = 0;
+};
+
+// Only one thread at a time may use it.
 class Session {
  public:
-  Session(int socket, Methods methods) : socket_(socket), methods_(std::move(methods)) {}
+  // `notifications` is the writing end of a pipe, which a Python thread reads.
+  Session(Methods methods, int notifications) : methods_(std::move(methods)), notifications_(notifications) {}
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 
-  // Until Python closes the connection, which ends the process.
-  [[noreturn]] void Serve();
+  // Returns the outcome of a request.
+  api::Value Handle(const api::Value& request, Caller& caller);
 
-  // The result of a function of Python's; nothing if it raised an exception.
+  // The next three are for the methods, and concern the request in progress.
   std::optional<api::Value> Call(int64_t function, const std::vector<api::Value>& arguments);
-  // Whether the request under way should end: a function has raised an exception, or Python no longer waits.
-  bool raised() const { return raised_; }
-  bool IsStopped() const;
+  // Whether the request should end: a function has raised an exception, or Python no longer waits.
+  bool raised() const { return request_->raised; }
+  bool IsStopped() const { return request_->raised || request_->caller.IsStopped(); }
+
+  // Sends a line of JSON that is not the outcome of a request.
+  void Notify(const api::Value& message) const;
+  BackgroundLoops& loops() { return loops_; }
 
   void Keep(int64_t number, std::shared_ptr<Object> object) { objects_[number] = std::move(object); }
   void Drop(int64_t number) { objects_.erase(number); }
@@ -66,18 +80,22 @@ class Session {
   }
 
  private:
-  void Handle(const api::Value& request);
-  api::Value Do(std::string_view method, api::View<api::Value> arguments);
-  api::Value Read();
-  void Write(const api::Value& message) const;
+  struct Request {
+    Caller& caller;
+    bool raised = false;
+  };
 
-  int socket_;
+  api::Value Do(std::string_view method, api::View<api::Value> arguments);
+
   Methods methods_;
+  int notifications_;
+  BackgroundLoops loops_;
   std::map<int64_t, std::shared_ptr<Object>> objects_;
-  std::string input_;
-  int64_t number_ = 0;  // of the request under way
-  bool raised_ = false;
+  Request* request_ = nullptr;
 };
+
+// Returns false if the reader has gone.
+bool WriteJsonLine(int descriptor, const api::Value& message);
 
 // ["ok", what `work` returns], or the exception that it throws instead.
 api::Value OutcomeOf(const std::function<api::Value()>& work);

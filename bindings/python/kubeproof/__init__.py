@@ -31,18 +31,22 @@ from .behaviour import behaviour
 from .cluster import Cluster, connect, connect_store, simulate
 from .commands import CommandFailed
 from .containers import Rollout
-from .errors import (AlreadyExists, ApiError, Conflict, Error, Expired, Forbidden, Invalid, NotFound, StoreError, TimedOut,
-                     Unreachable, Unsupported)
+from .errors import (AlreadyExists, ApiError, Conflict, Error, Expired, Forbidden, Invalid, NoEffect, NotFound,
+                     StoreError, TimedOut, Unreachable, Unsupported, UnsupportedFault)
+from .experiment import Experiment, ExperimentResult
+from .faults import Faults
 from .forwarding import PortForward
 from .history import Checker, History, Verdict, check, checkers, linearizable, models
 from .kube import Kube, manifests
 from .model import Model
 from .objects import Object, Objects
 from .processes import start, start_store
+from .program import Program
 from .run import Run
 from .store import Store
+from .targets import Selection, nodes, pods
 from .traffic import Response, Traffic
-from .workloads import Op, Refused, Workload
+from .workload import Op, Refused, Workload
 
 _kubeproof.set_mutant(os.environ.get("KUBEPROOF_MUTANT", ""))  # of `kubeproof --mutant NAME python ...`
 
@@ -57,9 +61,10 @@ def __getattr__(name: str) -> Any:
 
 
 __all__ = [
-    "CommandFailed", "PortForward", "Response", "Rollout", "Traffic",
-    "AlreadyExists", "ApiError", "Checker", "Cluster", "Conflict", "Error", "Expired", "Forbidden", "History",
-    "Invalid", "Kube", "Model", "NotFound", "Object", "Objects", "Op", "Refused", "Run", "Store", "StoreError",
-    "TimedOut", "Unreachable", "Unsupported", "Verdict", "Workload", "behaviour", "check", "checkers", "connect",
-    "connect_store", "etcd", "linearizable", "manifests", "models", "nemesis", "simulate", "start", "start_store", "workloads",
+    "AlreadyExists", "ApiError", "Checker", "Cluster", "CommandFailed", "Conflict", "Error", "Experiment",
+    "ExperimentResult", "Expired", "Faults", "Forbidden", "History", "Invalid", "Kube", "Model", "NoEffect", "NotFound",
+    "Object", "Objects", "Op", "PortForward", "Program", "Refused", "Response", "Rollout", "Run", "Selection", "Store",
+    "StoreError", "TimedOut", "Traffic", "Unreachable", "Unsupported", "UnsupportedFault", "Verdict", "Workload",
+    "behaviour", "check", "checkers", "connect", "connect_store", "etcd", "linearizable", "manifests", "models",
+    "nemesis", "nodes", "pods", "simulate", "start", "start_store", "workloads",
 ]

@@ -4,24 +4,31 @@ from __future__ import annotations
 
 import os
 import subprocess
+from collections import deque
 from datetime import datetime, timezone
 from pathlib import Path
-from typing import Any, Callable, Optional, Sequence, Union
+from typing import Any, Callable, Mapping, Optional, Sequence, TypeVar, Union
 
 import _kubeproof
 
 from .errors import Error, TimedOut, Unsupported
+from .evidence import Tally
 from .faults import Faults
 from .history import History
 from .kube import Kube
 from .mistakes import refuse_uncalled
 from .nemesis import Nemesis, mix
+from .program import Program
 from .remote_faults import RemoteFaults
-from .run import Run, Runner, about
+from .run import Run, about
+from .runner import Runner
 from .store import Store
 from .turn import Turn
 from .verbs import Verbs
-from .workloads import Workload
+from .worker import Worker
+from .workload import Workload
+
+T = TypeVar("T")
 
 # Longer than any client waits for an answer.
 _ANSWER_BUDGET = 60.0
@@ -47,6 +54,11 @@ class Cluster(Verbs):
         self._on_close = on_close
         self._store: Optional[Store] = None
         self._faults: Optional[Faults] = None
+        self._api_faults = False  # whether they reach the components
+        self._containers = ""  # "real", "simulated", or "" if the host decides
+        self._programs: list[Program] = []
+        self._last_run: Optional[Run] = None
+        self._deferred: deque[Callable[[], None]] = deque()
         self._start = cluster.now
         super().__init__(self)
 
@@ -81,8 +93,8 @@ class Cluster(Verbs):
         """
         if self._kubeconfig is None:
             raise Unsupported("a store has `endpoints`, and no kubeconfig" if self._endpoints else
-                              f"a cluster of the back end '{self.backend}' has no address for other programs; one of "
-                              "kubeproof.start() has")
+                              "a simulated cluster has no address for other programs; use kubeproof.start(), the "
+                              'marker kubeproof(backend="process"), or --kubeproof-backend process')
         return self._kubeconfig
 
     @property
@@ -165,11 +177,13 @@ class Cluster(Verbs):
 
     def sleep(self, seconds: float) -> None:
         """Lets the cluster run for so long."""
-        turn = Turn.current()
-        if turn is None:
-            self._held.run_for(seconds)
-        else:
+        turn, worker = Turn.current(), Worker.current()
+        if turn is not None:
             turn.give_up(lambda wake: self._held.when_passed(seconds, wake))
+        elif worker is not None:
+            worker.sleep(seconds)
+        else:
+            self._held.run_for(seconds)
 
     @property
     def date(self) -> datetime:
@@ -187,49 +201,123 @@ class Cluster(Verbs):
         """
         self._held.skip_time(seconds)
 
+    # ---- the test's own programs ----
+
+    def program(self, command: Sequence[Union[str, Path]], *, name: str = "", env: Optional[Mapping[str, str]] = None,
+                cwd: Union[str, Path, None] = None) -> Program:
+        """Starts a program on this machine, such as an operator. Its KUBECONFIG leads through a proxy that injects API
+        faults, and gives it the permissions of the test.
+
+        >>> operator = cluster.program(["./bin/manager"])
+        >>> with cluster.faults.inject("conflict", operator, probability=0.5): ...
+        >>> operator.wait_converged()
+
+        Backends: process, remote
+        """
+        if isinstance(command, str) or not command:
+            raise TypeError(f"command: expected a list of words, such as [\"./manager\", \"-v\"], got {command!r}")
+        if self.backend == "sim":
+            raise Unsupported('the simulator cannot run programs; use the marker kubeproof(backend="process")')
+        name = name or f"{Path(command[0]).name}#{len(self._programs) + 1}"
+        if name in [each.name for each in self._programs]:
+            raise ValueError(f"there is already a program named {name}")
+        program = Program(self, command, name, env or {}, cwd)
+        self._programs.append(program)
+        return program
+
     # ---- many clients at once ----
 
     def run(self, *, workload: Union[str, Workload], clients: int = 5, seconds: float = 10, rate: float = 10,
             nemesis: Union[str, Nemesis, Sequence[Nemesis]] = (), seed: Optional[int] = None) -> Run:
-        """Lets clients work for a while, breaks the cluster meanwhile, mends it, and returns what was recorded.
+        """Runs a workload with concurrent clients while a nemesis injects faults, and returns the recorded history.
+
+        On a real cluster, each client and each nemesis has its own thread. In the simulator they take turns, so that
+        a seed always gives the same run.
 
         Args:
-            workload: one of `kubeproof.workloads`, or a `Workload` of yours. Or a name of `kubeproof run`, such as "queue":
-                such a run is compiled, many times faster, and its nemesis has names as well.
-            clients: how many work at once.
-            rate: operations that each of them begins in a second, on average.
-            nemesis: what goes wrong: of `kubeproof.nemesis`, a function of yours, or names of `kubeproof run`, such as
+            workload: a `Workload`, or a name of `kubeproof run` such as "queue". A named workload is compiled and
+                much faster, and needs a named nemesis.
+            clients: the number of concurrent clients.
+            rate: the operations that each client begins per second, on average.
+            nemesis: one or several of `kubeproof.nemesis`, functions of your own, or names such as
                 "kill:leader,partition".
-            seed: of the clients' choices and the nemesis's; that of the cluster when none is given.
+            seed: decides the choices of the clients and the nemeses. The default is the seed of the cluster.
 
-        An exception of the workload's or the nemesis's own ends the run and is raised here, after the faults are undone.
+        A programming error in the workload or the nemesis ends the run, and is raised after the faults are undone.
 
         >>> run = cluster.run(workload=kp.workloads.register(keys=5), nemesis=kp.nemesis.kill("leader", every=5))
         >>> assert run.check(kp.linearizable()), run.explain()
+
+        Backends: sim, process, remote
         """
         seed = self._seed if seed is None else seed
         if isinstance(workload, str):
             name = nemesis or ""
             if not isinstance(name, str):
                 raise ValueError("a workload by name has a nemesis by name: nemesis='kill:leader:every=5s'")
-            history, checkers, recovered = _kubeproof.run(self._held, workload, name, clients, seconds, rate * clients,
-                                                          seed)
+            history, checkers, recovered, idle = _kubeproof.run(self._held, workload, name, clients, seconds,
+                                                                rate * clients, seed)
             if not recovered:
                 raise TimedOut("the cluster did not recover from its faults")
-            return Run(History._of(history), seed, checkers, about(self, workload, clients))
-        refuse_uncalled(workload, "workload")
-        return Runner(self, workload, clients, seconds, rate, seed).run(mix(nemesis))
+            self._last_run = Run(History._of(history), seed, checkers, about(self, workload, clients),
+                                 gaps=[f"the fault {fault} never took effect" for fault in idle])
+        else:
+            refuse_uncalled(workload, "workload")
+            self._last_run = Runner(self, workload, clients, rate, seed).run(mix(nemesis), seconds)
+        return self._last_run
+
+    def _outside_of_turns(self, function: Callable[[], T]) -> T:
+        """Calls a function that runs the simulator itself, which the turn of a nemesis must not do."""
+        turn = Turn.current()
+        if turn is None:
+            return function()
+        outcome: list[Any] = []
+
+        def call(wake: Callable[[Any], None]) -> None:
+            try:
+                outcome[:] = function(), None
+            except Exception as error:  # raised in the turn
+                outcome[:] = None, error
+            wake(None)
+
+        turn.give_up(lambda wake: self._deferred.append(lambda: call(wake)))
+        if outcome[1] is not None:
+            raise outcome[1]
+        result: T = outcome[0]
+        return result
+
+    def _serve_turns_until(self, end: float) -> None:
+        """Runs the simulator, and the functions of `_outside_of_turns` between its steps."""
+        try:
+            while end - self.now > 1e-6:
+                self.sleep(min(end - self.now, 0.1))
+                while self._deferred:
+                    self._deferred.popleft()()
+        finally:
+            self._deferred.clear()
+
+    def _note_write(self, method: str, path: str) -> None:
+        """The changes that a nemesis makes through the API show in the history of its run."""
+        tally = Tally.current()
+        if tally is not None and method != "GET":
+            tally.note(method.lower())
+            self.faults._report(f"{method.lower()} {'/'.join(path.split('/')[-2:])}")
 
     # ---- its end ----
 
     def close(self) -> None:
         """Ends a cluster that was started here; forgets one that was not."""
         if self._open is not None:
-            self._cleanups.close()
-            if isinstance(self._faults, RemoteFaults):
-                self._faults.heal_all()
-            self._client = self._store = self._faults = self._open = None  # type: ignore[assignment]
-            self._on_close()
+            try:
+                with self._cleanups:
+                    for program in self._programs:
+                        self._cleanups.callback(program._close)
+                    if self._faults is not None and self.backend != "sim":
+                        self._faults._stop_all()
+            finally:
+                self._client = self._store = self._faults = self._open = None  # type: ignore[assignment]
+                self._programs = []
+                self._on_close()
 
     def __enter__(self) -> Cluster:
         return self
@@ -256,7 +344,7 @@ class Cluster(Verbs):
 
 
 def simulate(*, nodes: int = 3, members: int = 3, seed: int = 1, apiservers: int = 1, managers: int = 1,
-             store_only: bool = False, tls: bool = False) -> Cluster:
+             store_only: bool = False, tls: bool = False, api_faults: bool = False) -> Cluster:
     """Starts a cluster in the simulator: every component as it is, on simulated networks, disks and clocks.
 
     Args:
@@ -266,12 +354,16 @@ def simulate(*, nodes: int = 3, members: int = 3, seed: int = 1, apiservers: int
         managers: schedulers and controller managers each, with leader election when more than one.
         store_only: the store alone: an etcd, started in no time.
         tls: real TLS on every connection; one such cluster at a time.
+        api_faults: the components reach the API server through a proxy, so that API faults can hit them.
 
     >>> with kp.simulate(nodes=2) as cluster: cluster.list("nodes").names
     ['node-1', 'node-2']
     """
-    return Cluster(_kubeproof.Cluster.simulate(seed=seed, members=members, apiservers=apiservers, nodes=nodes,
-                                               managers=managers, store_only=store_only, tls=tls), seed=seed)
+    cluster = Cluster(_kubeproof.Cluster.simulate(
+        seed=seed, members=members, apiservers=apiservers, nodes=nodes, managers=managers, store_only=store_only,
+        tls=tls, api_faults=api_faults), seed=seed)
+    cluster._api_faults = api_faults
+    return cluster
 
 
 def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", image: str = "",

@@ -13,6 +13,15 @@ class Unsupported(Error):
     """This cluster cannot do it: a store has no apiserver, a remote cluster may not be broken."""
 
 
+class UnsupportedFault(Unsupported):
+    """This cluster cannot inject the fault. The message names the backends that can. pytest does not skip such a test,
+    unless it has `--kubeproof-skip-unsupported-faults`."""
+
+
+class NoEffect(Error):
+    """A fault did not begin, had no effect, or ended early, so the test has not shown what it claims."""
+
+
 class Unreachable(Error):
     """No answer came. A write may or may not have been carried out."""
 
@@ -45,6 +54,7 @@ class ApiError(Error):
         reason: one word for programs: "AlreadyExists", "Conflict", "NotFound" ...
         message: the server's words.
         status: the whole Status object, with causes by field.
+        maybe_done: True if a write may have been carried out nevertheless, as after any 5xx.
     """
 
     def __init__(self, code: int, reason: str, message: str, status: Optional[dict[str, Any]] = None):
@@ -53,6 +63,7 @@ class ApiError(Error):
         self.reason = reason
         self.message = message
         self.status = status or {}
+        self.maybe_done = code >= 500 or code == 408
 
     @staticmethod
     def of(code: int, status: dict[str, Any]) -> ApiError:

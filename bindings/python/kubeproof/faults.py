@@ -3,29 +3,39 @@
 from __future__ import annotations
 
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Callable, ContextManager, Iterator, Optional
+from typing import TYPE_CHECKING, Any, Iterator, Optional
 
 import _kubeproof
 
-from .errors import Unsupported
+from .errors import UnsupportedFault
+from .evidence import Tally
+from .injection import Injection
+from .injector import Injector
+from .targets import Target, _is_component
 
 if TYPE_CHECKING:
     from .cluster import Cluster
 
+# These stop a process, which is an effect whatever else is counted.
+_STOPPING = ("kill", "crash", "power-cut", "vanish")
 
-class Faults:
-    """What can be done to the processes of a cluster: "store-0", "apiserver-0", "scheduler-0", "kubelet-node-1" ...
 
-    Each call is done when it returns. A verb that the back end cannot do is an `Unsupported`. Times are seconds of the
-    cluster's time. `heal_all` undoes everything.
+class Faults(Injector):
+    """Injects faults into a cluster: `cluster.faults`, or the fixture `chaos`.
+
+    `inject` has all faults, for all targets. The other methods are shortcuts for the processes of a simulated or local
+    cluster, such as "store-0", "apiserver-0" and "kubelet-node-1"; `kill`, `pause` and `isolate` also take pods and
+    programs. A fault is in force when its call returns, and `heal_all` undoes all of them. A fault that the cluster
+    lacks raises `UnsupportedFault`.
 
     >>> cluster.faults.kill("store-0"); cluster.sleep(3); cluster.faults.restart("store-0")
     """
 
     def __init__(self, cluster: Cluster, faults: _kubeproof.Faults):
-        self._cluster = cluster
+        super().__init__(cluster)
         self._faults = faults
-        self.listener: Optional[Callable[[str], None]] = None  # told of each call, in words
+        self._held: dict[tuple[str, str], Injection] = {}  # by `kill`, `pause` and `isolate`, for other targets
+        self._begun: dict[str, Optional[Tally]] = {}  # by `begin`
 
     @property
     def processes(self) -> list[str]:
@@ -41,25 +51,37 @@ class Faults:
         """Whether it is neither killed nor paused."""
         return self._faults.running(self._known(process))
 
-    def kill(self, process: str) -> None:
-        """Ends a process without a word. What its disk had not synced may be lost."""
-        self._begin(f"kill {process}", "crash", process)
+    def kill(self, process: Target) -> None:
+        """Kills a process, which may lose the data that it has not synced. The kubelet restarts a pod's containers."""
+        if self._is_process(process):
+            self._begin(f"kill {process}", "crash", str(process))
+        else:
+            self._hold("kill", process)
 
     def cut_power(self, process: str) -> None:
         """Ends a process with its machine: what was not synced is lost or torn."""
         self._begin(f"cut_power {process}", "power-cut", process)
 
-    def restart(self, process: str) -> None:
-        """Starts a killed process again, on its old data."""
-        self._end(f"restart {process}", "crash", process)
+    def restart(self, process: Target) -> None:
+        """Starts a killed process again, with its old data."""
+        if self._is_process(process):
+            self._end(f"restart {process}", "crash", str(process))
+        else:
+            self._release("kill", process)
 
-    def pause(self, process: str) -> None:
-        """Stops a process where it is (SIGSTOP)."""
-        self._begin(f"pause {process}", "pause", process)
+    def pause(self, process: Target) -> None:
+        """Suspends a process, like SIGSTOP."""
+        if self._is_process(process):
+            self._begin(f"pause {process}", "pause", str(process))
+        else:
+            self._hold("pause", process)
 
-    def resume(self, process: str) -> None:
-        """Lets a paused process go on."""
-        self._end(f"resume {process}", "pause", process)
+    def resume(self, process: Target) -> None:
+        """Resumes a paused process."""
+        if self._is_process(process):
+            self._end(f"resume {process}", "pause", str(process))
+        else:
+            self._release("pause", process)
 
     def cut(self, sender: str, receiver: str) -> None:
         """No byte passes from one process to another, in this direction; connections stay open."""
@@ -69,12 +91,16 @@ class Faults:
         """Undoes cuts, delays and losses of one direction."""
         self._end(f"heal {sender} {receiver}", "partition", sender, receiver)
 
-    def isolate(self, process: str) -> None:
-        """Cuts a process off from all others, both ways."""
+    def isolate(self, process: Target) -> None:
+        """Cuts a process off from all others, in both directions, until `heal_all`."""
+        has_own_node = self._cluster.backend == "process" and str(process).startswith("kubelet-")
+        if has_own_node or not self._is_process(process):
+            return self._hold("partition", process)
         for other in self.processes:
             if other != process:
-                self.cut(process, other)
-                self.cut(other, process)
+                self.cut(str(process), other)
+                self.cut(other, str(process))
+        return None
 
     def delay(self, sender: str, receiver: str, seconds: float) -> None:
         """What one process sends to another arrives so much later, in its order."""
@@ -109,7 +135,12 @@ class Faults:
 
     def heal_all(self) -> None:
         """Undoes everything and restarts what is down."""
-        self._faults.heal_all()
+        self._held.clear()
+        try:
+            self._stop_all()
+        finally:
+            self._faults.heal_all()
+        self._retired.clear()
         self._tell("heal_all")
 
     @property
@@ -118,7 +149,7 @@ class Faults:
         return dict(self._faults.effects())
 
     @contextmanager
-    def broken(self, process: str) -> Iterator[None]:
+    def broken(self, process: Target) -> Iterator[None]:
         """Without this process while the block runs.
 
         >>> with cluster.faults.broken("store-1"): cluster.store.put("a", "1")
@@ -129,46 +160,79 @@ class Faults:
         finally:
             self.restart(process)
 
-    def inject(self, fault: str, *, limit: float = 600, **fields: Any) -> ContextManager[None]:
-        """Holds a fault of pods, nodes or objects on your own cluster; see `kubeproof.remote_faults`."""
-        raise Unsupported("inject needs the backend remote, with --kubeproof-allow-disruptive")
-
     def draw_by(self, seed: int) -> None:
         """What `begin` draws from now on. All that is broken is mended."""
+        self._random.seed(seed)
         self._faults.draw_by(seed)
 
     def begin(self, fault: str) -> None:
-        """Breaks something by its name in `kubeproof run --help`: "kill:leader", "delay:minority:amount=50ms". What lasts
-        is ended by `end`. Where it comes to nothing, for lack of a leader say, nothing happens."""
+        """Injects a fault by its name in `kubeproof run --help`, such as "kill:leader" or "delay:minority:amount=50ms".
+        `end` ends a fault that lasts. If there is no such target at the moment, nothing happens."""
         name, lasts = _kubeproof.fault_named(fault)
-        met, why = self._cluster._answer(self._faults.begin(fault), fault)
-        if self.listener is not None:
-            self.listener(f"start-{name} {met}" if met and lasts else f"{name} {met or why}")
+        with self._naming_backends(name):
+            met, why = self._cluster._answer(self._faults.begin(fault), fault)
+        if met and lasts:
+            self._begun[name] = Tally.current()
+        if not met or not lasts or name in _STOPPING:
+            self._count(name, "" if met else why)
+        self._report(f"start-{name} {met}" if met and lasts else f"{name} {met or why}")
 
     def end(self, name: str) -> None:
-        """Mends what was begun by this name."""
-        self._faults.end(name)
-        if self.listener is not None:
-            self.listener(f"stop-{name}")
-        self._cluster.sleep(0)
+        """Ends the fault that `begin` injected under this name."""
+        self._end_named(name)
+        self._tell(f"stop-{name}")
+
+    def _end_named(self, name: str) -> None:
+        had_effect = self._faults.end(name)
+        tally = self._begun.pop(name, None)
+        if tally is not None:
+            tally.note(name, "" if had_effect else "it hit nothing")
+
+    def _stop_all(self) -> None:
+        for name in sorted(self._begun):
+            self._end_named(name)
+        super()._stop_all()
+
+    def _is_process(self, target: Any) -> bool:
+        return _is_component(target)
+
+    def _hold(self, fault: str, target: Any) -> None:
+        key = fault, self._key(target)
+        if fault == "kill" and not _is_component(target):  # a pod can be killed again without `restart`
+            self._release(fault, target)
+        if key not in self._held:
+            injection = self._prepare(fault, target, {})
+            self._start(injection)
+            self._held[key] = injection
+
+    def _release(self, fault: str, target: Any) -> None:
+        injection = self._held.pop((fault, self._key(target)), None)
+        if injection is not None:
+            self._stop(injection)
 
     def _begin(self, words: str, kind: str, process: str, peer: str = "", *, seconds: float = 0,
                probability: float = 0) -> None:
         """A fault by its name in `kubeproof run --help`; `words` are for the listener."""
-        self._faults.start(kind, self._known(process), peer and self._known(peer), seconds, probability)
+        with self._naming_backends(kind):
+            self._faults.start(kind, self._known(process), peer and self._known(peer), seconds, probability)
+        self._count(kind)
         self._tell(words)
 
     def _end(self, words: str, kind: str, process: str, peer: str = "") -> None:
-        self._faults.stop(kind, self._known(process), peer and self._known(peer), 0, 0)
+        with self._naming_backends(kind):
+            self._faults.stop(kind, self._known(process), peer and self._known(peer), 0, 0)
         self._tell(words)
 
     def _tell(self, words: str) -> None:
         """Faults act between two events of the cluster, so it runs for a moment."""
-        if self.listener is not None:
-            self.listener(words)
-        self._cluster.sleep(0)
+        self._report(words)
+        if self._cluster.backend == "sim":
+            self._cluster.sleep(0)
 
     def _known(self, process: str) -> str:
+        if not _is_component(process):
+            raise UnsupportedFault(f"this method only takes processes; use cluster.faults.inject for {process}")
         if process not in self.processes:
-            raise ValueError(f"no process '{process}'; there are {', '.join(self.processes)}")
+            raise ValueError(f"no process '{process}'; there are {', '.join(self.processes)}. A pod is "
+                             f"'pod/{process}', and a node 'node/{process}'")
         return process

@@ -237,6 +237,7 @@ class Kube:
         if code >= 400:
             status = parsed if isinstance(parsed, dict) else {"message": str(parsed)}
             raise ApiError.of(code, status)
+        self._cluster._note_write(method, path)
         return parsed
 
     def _each(self, manifest: Manifest, act: Callable[[Resource, str, Object], Any]) -> Object:

@@ -1,30 +1,35 @@
-"""What goes wrong during a run. A nemesis is a function of a cluster and a source of randomness: plain code that breaks
-something, waits, and mends it. It begins anew until the run ends; then everything is mended.
+"""The faults of a run. A nemesis is a function of a cluster and a random generator, which the run calls repeatedly.
 
-    def disk_of_a_follower(cluster, random):
+    def failover(cluster, random):
         cluster.sleep(5)
-        cluster.faults.stall_disk("store-1", 2)
+        with cluster.faults.record("failover", "to db-1"):
+            cluster.exec("pod/db-1", "promote")
 
-    cluster.run(workload=..., nemesis=kp.nemesis.mix(kp.nemesis.kill("leader", every=5), disk_of_a_follower))
+    cluster.run(workload=..., nemesis=[kp.nemesis.kill(kp.pods("app=db"), every=5), failover])
 
-Those here are the faults of `kubeproof run`. Times are seconds of the cluster's: `every` from one beginning to the next
-and `lasting` until the end, both on average. One fault of each kind is in force at a time.
+`every` is the time from one fault to the next, and `lasting` the duration of each. Both are averages, in seconds of the
+cluster's clock. All faults are undone when the run ends.
 
-`target` is a process, "any" of them, all of a component ("apiserver"), or of the store's members "one", the "leader", a
-"follower", a "minority", a "majority" or "all".
+A target is anything that `faults.inject` takes; of several pods, nodes or programs, one is drawn each time. The store's
+members are also "one", "leader", "follower", "minority", "majority" and "all", and "any" is any process.
 """
 
 from __future__ import annotations
 
 from random import Random
-from typing import TYPE_CHECKING, Callable, Sequence, Union
+from typing import TYPE_CHECKING, Any, Callable, Optional, Sequence, Union
 
 import _kubeproof
+
+from .program import Program
+from .recurring import RecurringFault, RecurringPartition
+from .targets import Target, _is_component
 
 if TYPE_CHECKING:
     from .cluster import Cluster
 
 Nemesis = Callable[["Cluster", Random], None]
+Targets = Union[Target, Sequence[Program]]
 
 
 def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
@@ -46,43 +51,77 @@ def named(faults: str) -> Sequence[Nemesis]:
     return [_named(fault) for fault in faults.split(",") if fault]
 
 
-def kill(target: str = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
-    """Kills a process and starts it again."""
+def fault(name: str, target: Optional[Targets] = None, *, every: float = 5, lasting: float = 2,
+          **fields: Any) -> Nemesis:
+    """Repeats any fault of `faults.inject`, with the same fields.
+
+    >>> kp.nemesis.fault("loss", kp.pods("app=db"), every=5, probability=0.3)
+
+    Backends: sim, process, remote
+    """
+    return RecurringFault(name, target, fields, every, lasting)
+
+
+def kill(target: Targets = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
+    """Kills a process and restarts it. The containers of a pod are restarted by their kubelet, with its back-off.
+
+    Backends: sim, process, remote
+    """
     return _lasting("kill", target, every, lasting)
 
 
 def cut_power(target: str = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
-    """The same with its machine: what was not synced is lost."""
+    """Kills a member of the store, which loses the data that it has not synced.
+
+    Backends: sim, process
+    """
     return _lasting("power-cut", target, every, lasting)
 
 
-def pause(target: str = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
-    """Stops a process where it is, and lets it go on."""
+def pause(target: Targets = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
+    """Suspends a process, and resumes it.
+
+    Backends: sim, process, remote
+    """
     return _lasting("pause", target, every, lasting)
 
 
-def skew_clock(target: str = "one", *, by: float = 60, every: float = 5, lasting: float = 1) -> Nemesis:
-    """Sets a process's wall clock off by so many seconds, ahead or behind, and right again."""
-    return _lasting("clock-skew", target, every, lasting, f":amount={_duration(by)}")
+def skew_clock(target: Targets = "one", *, by: float = 60, every: float = 5, lasting: float = 1) -> Nemesis:
+    """Shifts a wall clock by `by` seconds, and restores it. For the cluster's own processes, the sign is drawn.
+
+    Backends: sim, process, remote
+    """
+    return _lasting("clock-skew", target, every, lasting, by)
 
 
 class partition:  # pylint: disable=invalid-name  # reads as a module
-    """Networks of the store's members that fall apart. Cuts are both ways."""
+    """Network partitions between pods, between nodes, or by default between the members of the cluster's store.
+
+    >>> kp.nemesis.partition.halves(kp.pods("app=db"), every=7)
+
+    Backends: sim, process, remote
+    """
 
     @staticmethod
-    def majority_ring(*, every: float = 5, lasting: float = 2) -> Nemesis:
-        """Every member sees a majority, and no two the same one."""
-        return _lasting("partition", "majority-ring", every, lasting)
+    def majority_ring(target: Optional[Target] = None, *, every: float = 5, lasting: float = 2) -> Nemesis:
+        """Every member reaches a majority, and no two reach the same one. It needs at least four pods or nodes."""
+        if target is None:
+            return _lasting("partition", "majority-ring", every, lasting)
+        return RecurringPartition("majority-ring", target, every, lasting)
 
     @staticmethod
-    def halves(*, every: float = 5, lasting: float = 2) -> Nemesis:
-        """A minority on one side, a majority on the other."""
-        return _lasting("partition", "random-halves", every, lasting)
+    def halves(target: Optional[Target] = None, *, every: float = 5, lasting: float = 2) -> Nemesis:
+        """Separates a random minority from the majority."""
+        if target is None:
+            return _lasting("partition", "random-halves", every, lasting)
+        return RecurringPartition("halves", target, every, lasting)
 
     @staticmethod
-    def isolate(target: str = "leader", *, every: float = 5, lasting: float = 2) -> Nemesis:
-        """One member without the others."""
-        return _lasting("partition", target, every, lasting)
+    def isolate(target: Targets = "leader", *, every: float = 5, lasting: float = 2) -> Nemesis:
+        """Separates one member from the others, a single pod from everything, or a program from the API server."""
+        if _is_component(target):
+            return _lasting("partition", target, every, lasting)
+        return RecurringPartition("isolate", target, every, lasting)
 
 
 def members_of(cluster: Cluster) -> list[str]:
@@ -95,9 +134,24 @@ def leader_of(cluster: Cluster) -> str:
     return cluster.faults.leader
 
 
-def _lasting(name: str, target: str, every: float, lasting: float, more: str = "") -> Nemesis:
+def _lasting(name: str, target: Any, every: float, lasting: float, amount: Optional[float] = None) -> Nemesis:
     target = "one" if target == "member" else target
-    return _named(f"{name}:{target}:every={_duration(every)}:for={_duration(lasting)}{more}")
+    recurring = RecurringFault(name, target, {} if amount is None else {"amount": amount}, every, lasting)
+    if not _is_component(target):
+        return recurring
+    more = "" if amount is None else f":amount={_duration(amount)}"
+    of_processes = _named(f"{name}:{target}:every={_duration(every)}:for={_duration(lasting)}{more}")
+
+    def nemesis(cluster: Cluster, random: Random) -> None:
+        # Only agents reach the components of a user's cluster, and the links of a local node.
+        by_agents = cluster.backend == "remote" or (
+            cluster.backend == "process" and name == "partition" and target.startswith("kubelet-"))
+        if by_agents:
+            recurring.check(cluster)
+        (recurring if by_agents else of_processes)(cluster, random)
+
+    nemesis.__name__ = name
+    return nemesis
 
 
 def _duration(seconds: float) -> str:
@@ -116,4 +170,5 @@ def _named(fault: str) -> Nemesis:
                 cluster.sleep(interval.next())
                 cluster.faults.end(name)
 
+    nemesis.__name__ = name
     return nemesis

@@ -18,7 +18,8 @@ _GRACE = 20.0
 
 
 def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union[str, Path] = "",
-          stock: Sequence[str] = (), real_containers: bool = False, apiservers: int = 1) -> Cluster:
+          stock: Sequence[str] = (), real_containers: bool = False, apiservers: int = 1, containers: str = "",
+          api_faults: bool = False) -> Cluster:
     """Starts a cluster of processes on this machine: real time, real networks, ready in about a second.
 
     Its `kubeconfig` is for kubectl, python3-kubernetes and the like.
@@ -33,6 +34,9 @@ def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union
             "proxy".
         real_containers: pods are real processes. With `kubernetes`, stock kubelets run them, which needs root.
         apiservers: the number of API servers, behind a load balancer.
+        containers: "real" is the same as `real_containers`, and "simulated" runs no command. By default, the bundled
+            cluster has real containers if this host can run them.
+        api_faults: the components reach the API server through a proxy, so that API faults can hit them.
 
     Raises:
         Error: a process could not be started; with its last words.
@@ -42,9 +46,18 @@ def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union
     flags = [f"--nodes={nodes}", f"--members={members}", f"--apiservers={apiservers}", *_of(etcd)]
     if kubernetes:
         flags.append(f"--kubernetes={kubernetes}")
-    if real_containers:
+    if containers not in ("", "real", "simulated"):
+        raise ValueError(f'containers: expected "real" or "simulated", got {containers!r}')
+    if real_containers or containers == "real":
         flags.append("--real-containers")
-    return _up(*flags, *(f"--stock={name}" for name in ([stock] if isinstance(stock, str) else stock)))
+    if containers == "simulated":
+        flags.append("--runtime=simulated")
+    if api_faults:
+        flags.append("--api-faults")
+    cluster = _up(*flags, *(f"--stock={name}" for name in ([stock] if isinstance(stock, str) else stock)))
+    cluster._api_faults = api_faults
+    cluster._containers = "real" if real_containers else containers or ("simulated" if kubernetes else "")
+    return cluster
 
 
 def start_store(*, members: int = 3, etcd: str = "") -> Cluster:

@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import os
+import re
 import shlex
 import shutil
 import sys
 import zlib
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any, Iterator
 
 import pytest
@@ -19,7 +21,7 @@ import _kubeproof
 
 from .again import again
 from .cluster import Cluster, connect, connect_store, simulate
-from .errors import Unsupported
+from .errors import Error, Unsupported, UnsupportedFault
 from .faults import Faults
 from .processes import start, start_store
 from .report import Report, note
@@ -32,7 +34,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("kubeproof")
     group.addoption("--kubeproof-backend", choices=_BACKENDS,
                     help="what the fixture `cluster` is: simulated, local processes, or that of --kubeproof-kubeconfig; "
-                         "default: sim, or process with --kubeproof-kubernetes")
+                         "default: sim, or process with --kubeproof-kubernetes or --kubeproof-real-containers")
     group.addoption("--kubeproof-target", choices=("own", "etcd"), default="own",
                     help="of the back end process: our own store, or members of the etcd on PATH")
     group.addoption("--kubeproof-kubernetes", metavar="VERSION|DIR", default="",
@@ -46,6 +48,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--kubeproof-kubeconfig", metavar="FILE", help="for remote; default: $KUBECONFIG, ~/.kube/config")
     group.addoption("--kubeproof-allow-disruptive", action="store_true",
                     help="for remote: tests may inject faults into the cluster")
+    group.addoption("--kubeproof-skip-unsupported-faults", action="store_true",
+                    help="skip the tests that inject a fault which the backend lacks, instead of failing them")
     group.addoption("--kubeproof-image", metavar="NAME", default="",
                     help="for remote: `cluster.image`, which the cluster's nodes can get; see kubeproof image --help")
     group.addoption("--kubeproof-seed", type=int, metavar="N",
@@ -57,8 +61,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "kubeproof(nodes=3, members=3, store_only=False, ...): what cluster a test needs; "
-                                       "the arguments of kubeproof.simulate")
+    config.addinivalue_line("markers", "kubeproof(nodes=3, containers='real', backend='process', ...): the cluster that "
+                                       "a test needs; also takes the arguments of kubeproof.simulate")
     try:
         _kubeproof.set_mutant(config.getoption("--kubeproof-mutant"))
     except (ValueError, Unsupported) as error:
@@ -73,10 +77,11 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def _choose_backend(config: pytest.Config) -> None:
     options = config.option
-    options.kubeproof_backend = options.kubeproof_backend or ("process" if options.kubeproof_kubernetes else "sim")
+    needs_processes = options.kubeproof_kubernetes or options.kubeproof_real_containers
+    options.kubeproof_backend = options.kubeproof_backend or ("process" if needs_processes else "sim")
     if options.kubeproof_stock and not options.kubeproof_kubernetes:
         raise pytest.UsageError("--kubeproof-stock needs --kubeproof-kubernetes")
-    if (options.kubeproof_kubernetes or options.kubeproof_real_containers) and options.kubeproof_backend != "process":
+    if needs_processes and options.kubeproof_backend != "process":
         raise pytest.UsageError("--kubeproof-kubernetes and --kubeproof-real-containers need "
                                 "--kubeproof-backend process")
     if os.path.isdir(options.kubeproof_kubernetes):  # tests may change the working directory
@@ -98,7 +103,18 @@ def _wishes(request: pytest.FixtureRequest) -> dict[str, Any]:
     wishes: dict[str, Any] = {}
     for marker in request.node.iter_markers("kubeproof"):
         wishes = {**marker.kwargs, **wishes}
+    for key, allowed in ("backend", ("sim", "process")), ("containers", ("real", "simulated")):
+        if wishes.get(key, allowed[0]) not in allowed:
+            raise ValueError(f"the marker kubeproof: {key} must be {' or '.join(allowed)}, not {wishes[key]!r}")
     return wishes
+
+
+def _backend_for(wishes: dict[str, Any], chosen: str) -> str:
+    """A test that needs real processes gets them in place of the simulator. Other choices of the user stand."""
+    needs_processes = wishes.get("backend") == "process" or wishes.get("containers") == "real"
+    if wishes.get("backend") == "sim" and needs_processes:
+        raise ValueError("the marker kubeproof: the simulator has no real containers")
+    return "sim" if wishes.get("backend") == "sim" else "process" if chosen == "sim" and needs_processes else chosen
 
 
 @pytest.fixture
@@ -111,16 +127,17 @@ def kubeproof_seed(request: pytest.FixtureRequest) -> int:
 @pytest.fixture
 def sim(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Cluster]:
     """A simulated cluster of the test's own, whatever the back end is."""
-    with simulate(**{"seed": kubeproof_seed, **_wishes(request)}) as cluster:
+    wishes = {key: value for key, value in _wishes(request).items() if key not in ("backend", "containers")}
+    with simulate(**{"seed": kubeproof_seed, **wishes}) as cluster:
         yield cluster
 
 
 @pytest.fixture
 def cluster(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Cluster]:
     """A cluster of the back end that was chosen: the test's own, or on a remote one a namespace of its own."""
-    backend = request.config.getoption("--kubeproof-backend")
     stores = request.config.getoption("--kubeproof-store")
     wishes = _wishes(request)
+    backend = _backend_for(wishes, request.config.getoption("--kubeproof-backend"))
     if stores:
         if not wishes.get("store_only"):
             pytest.skip("this test needs more than a store")
@@ -137,14 +154,17 @@ def cluster(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Clu
         # As large as a simulated one.
         options = request.config.option
         with start(nodes=wishes.get("nodes", 3), members=wishes.get("members", 3), etcd=_etcd(request.config),
-                   kubernetes=options.kubeproof_kubernetes, real_containers=options.kubeproof_real_containers,
+                   kubernetes=options.kubeproof_kubernetes, api_faults=wishes.get("api_faults", False),
+                   containers=wishes.get("containers", "real" if options.kubeproof_real_containers else ""),
                    stock=options.kubeproof_stock.split(",") if options.kubeproof_stock else (),
                    apiservers=wishes.get("apiservers", 1) if options.kubeproof_kubernetes else 1) as processes:
+            processes._seed = kubeproof_seed
             yield processes
     else:
         kubeconfig, image = map(request.config.getoption, ("--kubeproof-kubeconfig", "--kubeproof-image"))
         disruptive = request.config.getoption("--kubeproof-allow-disruptive")
         with connect(kubeconfig, image=image, allow_disruptive=disruptive) as remote, _own_namespace(remote):
+            remote._seed = kubeproof_seed
             yield remote
             if disruptive:
                 remote.faults.heal_all()  # their journals are in the namespace
@@ -184,25 +204,49 @@ def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) ->
     if _is_beyond_its_cluster(item, call):
         report.outcome = "skipped"
         report.longrepr = (str(item.path), item.location[1] + 1, f"Skipped: {call.excinfo.value}")
+    elif call.excinfo is not None and call.excinfo.errisinstance(UnsupportedFault):
+        report.sections.append(("kubeproof", "Earlier releases skipped a test whose fault the backend lacks; "
+                                             "--kubeproof-skip-unsupported-faults still does."))
     if report.when != "call" and not (report.when == "setup" and not report.passed):
         return
     seed = getattr(item, "funcargs", {}).get("kubeproof_seed")
     if report.failed and seed is not None:
         report.sections.append(("kubeproof", f"again: {again(item, seed)}"))
+    used = getattr(item, "funcargs", {}).get("cluster")
+    used = used if isinstance(used, Cluster) else None
+    if report.failed and used is not None:
+        report.sections += _sections_of(used, item)
     behaviour = getattr(getattr(item, "function", None), "kubeproof_behaviour", None)
     if behaviour is None:
         return
-    result = {"id": behaviour.id, "test": item.nodeid, "backend": item.config.getoption("--kubeproof-backend"),
+    result = {"id": behaviour.id, "test": item.nodeid,
+              "backend": used.backend if used else item.config.getoption("--kubeproof-backend"),
               "seed": str(seed or 0), "outcome": _outcome(report), "duration_ms": report.duration * 1000,
               "message": _message(report, call), "steps": [], "timeline": [],
               "recipe": again(item, seed)}
     report.user_properties.append((_PROPERTY, [note(behaviour), result]))
 
 
+def _sections_of(cluster: Cluster, item: pytest.Item) -> Iterator[tuple[str, str]]:
+    """For a failed test: the logs of its programs, and the report of its last run."""
+    for program in cluster._programs:
+        yield f"kubeproof: log of {program.name}", "\n".join(program.logs().splitlines()[-30:])
+    if cluster._last_run is not None and cluster._last_run._verdict is not None:
+        name = re.sub(r"[^\w.-]+", "_", item.name)[:100]
+        wanted = item.config.getoption("--kubeproof-report")
+        directory = Path(wanted, name) if wanted else item.config._tmp_path_factory.mktemp(name)
+        try:
+            yield "kubeproof: run", f"report: {cluster._last_run.save(directory)}"
+        except Error as error:
+            yield "kubeproof: run", f"its report could not be written: {error}"
+
+
 def _is_beyond_its_cluster(item: pytest.Item, call: pytest.CallInfo[None]) -> bool:
     """Whether the test wanted what the cluster of its user's choice does not offer. What a simulated one does not offer, none
     does: such a test is wrong."""
     chosen = item.config.getoption("--kubeproof-backend") != "sim" or bool(item.config.getoption("--kubeproof-store"))
+    if call.excinfo is not None and call.excinfo.errisinstance(UnsupportedFault):
+        return bool(item.config.getoption("--kubeproof-skip-unsupported-faults"))
     return chosen and call.excinfo is not None and call.excinfo.errisinstance(Unsupported)
 
 

@@ -11,7 +11,7 @@ import threading
 from typing import Any, Callable, Optional
 
 
-class _End(BaseException):
+class Ended(BaseException):
     """Unwinds the code of a turn that is not wanted any more."""
 
 
@@ -49,12 +49,12 @@ class Turn:
     def give_up(self, ask: Callable[[Callable[[Any], None]], None]) -> Any:
         """Called by the body: lets the loop go on until it calls the function that `ask` is given, with an answer."""
         if self._ending:
-            raise _End
+            raise Ended
         ask(self._resume)
         self._loops.release()
         self._mine.acquire()
         if self._ending:
-            raise _End
+            raise Ended
         return self._given
 
     def end(self) -> None:
@@ -80,7 +80,7 @@ class Turn:
         Turn._here.turn = self
         try:
             self._body()
-        except _End:
+        except Ended:
             pass
         except BaseException as error:  # pylint: disable=broad-except  # raised again in the loop's thread
             self._error = error

@@ -5,8 +5,11 @@ from __future__ import annotations
 import asyncio
 import inspect
 import threading
+from contextlib import contextmanager
 from random import Random
-from typing import TYPE_CHECKING, Any, Iterable, NamedTuple
+from typing import TYPE_CHECKING, Any, Iterable, Iterator, NamedTuple
+
+from .errors import Unsupported
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -79,7 +82,7 @@ class Workload:
         | exception | recorded as |
         |---|---|
         | `Refused`, a type in `refused`, an `ApiError` or `StoreError` without `maybe_done` | `fail`: no effect |
-        | a programming error, such as `AssertionError`, `TypeError` or `KeyError` | nothing: the run raises it |
+        | a built-in one other than `OSError` and `EOFError`, such as `TypeError` | nothing: the run raises it |
         | any other, such as a timeout or a 5xx | `info`: the outcome is unknown |
 
         After an unknown outcome from another library, the client is closed and created again.
@@ -102,9 +105,22 @@ def resolve(value: Any) -> Any:
     """Returns the value, or the result of an awaitable. Each thread runs its awaitables on its own event loop."""
     if not inspect.isawaitable(value):
         return value
+    if getattr(_thread, "simulated", False):
+        getattr(value, "close", lambda: None)()
+        raise Unsupported("the simulator cannot run asyncio code deterministically; use the backend process")
     if getattr(_thread, "loop", None) is None:
         _thread.loop = asyncio.new_event_loop()
     return _thread.loop.run_until_complete(value)
+
+
+@contextmanager
+def refusing_asyncio(simulated: bool) -> Iterator[None]:
+    """Makes `resolve` refuse awaitables in this thread, if it works on a simulated cluster."""
+    _thread.simulated = simulated
+    try:
+        yield
+    finally:
+        _thread.simulated = False
 
 
 def close_event_loop() -> None:

@@ -30,3 +30,29 @@ def test_a_fault_without_evidence_is_an_error(remote):
         remote.eventually(lambda: not remote.list("configmaps", labels="chaos.kubeproof/journal"))
     with pytest.raises(kp.Error, match="agent"):
         remote.faults.pause("kubelet-node-1")
+
+
+def test_a_nemesis_works_through_the_runner(remote):
+    class Looking(kp.Workload):
+        def client(self, cluster, number):
+            return cluster
+
+        def operations(self, random, client):
+            while not (yield kp.Op("read")):
+                pass
+
+        def invoke(self, cluster, op):
+            return is_cordoned(cluster)
+
+    run = remote.run(workload=Looking(), clients=1, seconds=120,
+                     nemesis=kp.nemesis.fault("cordon", "node/node-1", every=0.2, lasting=120))
+    assert [what for _, what in run.faults] == ["start-cordon node-1", "stop-cordon node-1"]
+    assert run.check(lambda history: None) and not is_cordoned(remote)
+    with pytest.raises(kp.Error, match="agent"):
+        remote.run(workload=Looking(), nemesis=kp.nemesis.kill("kubelet-node-1", every=0.1))
+
+
+def test_an_experiment_works_through_the_runner(remote):
+    experiment = kp.Experiment("stays-schedulable", settle=0).fault("cordon", "node/node-1", lasting=60)
+    result = experiment.probe("node-1 takes pods", "node/node-1", expect="!has(self.spec.unschedulable)").run(remote)
+    assert result.outcome == "fail" and "node-1 takes pods" in result.message and not is_cordoned(remote)

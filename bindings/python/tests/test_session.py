@@ -1,8 +1,10 @@
 """The process behind the package: what happens when somebody ends it, or does not wait for it."""
+import importlib.util
 import os
 import signal
 import subprocess
 import sys
+import threading
 
 import pytest
 from _kubeproof.session import current
@@ -32,9 +34,35 @@ def test_importing_the_package_starts_nothing():
     assert subprocess.check_output([sys.executable, "-c", script], text=True) == "None\n"
 
 
-def test_a_process_that_was_killed_is_replaced():
+def test_the_extension_module_is_used_where_it_is_built():
+    built = importlib.util.find_spec("_kubeproof_core") is not None
+    assert current.get().transport.name == os.environ.get("KUBEPROOF_TRANSPORT", "module" if built else "socket")
+
+
+def test_other_threads_run_while_the_core_works():
+    interval, ran = sys.getswitchinterval(), []
+    with kp.simulate(store_only=True) as cluster:
+        go = threading.Lock()
+        go.acquire()
+        thread = threading.Thread(target=lambda: ran.append(go.acquire()))
+        thread.start()
+        sys.setswitchinterval(1000)  # this thread keeps the GIL unless it lets go of it
+        try:
+            go.release()
+            for _ in range(1000):
+                if not ran:
+                    cluster.sleep(10)
+            assert ran
+        finally:
+            sys.setswitchinterval(interval)
+            thread.join()
+
+
+def test_a_process_that_was_killed_is_replaced(monkeypatch):
+    monkeypatch.setenv("KUBEPROOF_TRANSPORT", "socket")
+    monkeypatch.setattr(current, "_session", None)
     with kp.simulate(store_only=True) as lost:
-        os.kill(current.get()._process.pid, signal.SIGKILL)
+        os.kill(current.get().transport.process.pid, signal.SIGKILL)
         with pytest.raises(kp.Error, match="has ended with signal 9"):
             lost.store.put("a", "1")
         with pytest.raises(kp.Error, match="this cluster or history is lost"):

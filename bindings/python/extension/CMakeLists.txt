@@ -1,0 +1,31 @@
+# The extension module of the Python package. Without it, the package talks to `kubeproof python-core` over a socket.
+# The module needs its own copy of OpenSSL, because the simulator replaces OpenSSL's random numbers.
+if(CMAKE_CROSSCOMPILING OR KP_SANITIZE OR KP_FUZZ OR NOT KP_CRYPTO MATCHES "\\.a$")
+  return()
+endif()
+if(NOT Python_EXECUTABLE)
+  set(Python_EXECUTABLE /usr/bin/python3)  # the one that `kubeproof python` starts
+endif()
+find_package(Python 3.9 QUIET COMPONENTS Interpreter Development.Module)
+if(Python_FOUND)
+  find_package(pybind11 CONFIG QUIET)
+endif()
+if(NOT pybind11_FOUND)
+  message(STATUS "No Python extension module: it needs pybind11 and the headers of Python")
+  return()
+endif()
+
+Python_add_library(_kubeproof_core MODULE WITH_SOABI module.cc)
+set_target_properties(_kubeproof_core PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${site} CXX_VISIBILITY_PRESET hidden)
+target_compile_definitions(_kubeproof_core PRIVATE KP_VERSION="${PROJECT_VERSION}")
+kp_optimize(_kubeproof_core LIGHT)
+# Debian's static forms of these libraries are not position-independent. The linker takes what comes first.
+foreach(name nghttp2 protobuf re2 yaml-cpp zstd)
+  find_library(KP_SHARED_${name} NAMES lib${name}.so REQUIRED)
+  target_link_libraries(_kubeproof_core PRIVATE ${KP_SHARED_${name}})
+endforeach()
+get_property(hot GLOBAL PROPERTY KP_HOT)
+kp_link(_kubeproof_core pybind11::headers ${hot} kp_bindings_python_core)
+target_link_options(_kubeproof_core PRIVATE -s LINKER:--exclude-libs,ALL LINKER:--gc-sections)
+add_dependencies(kubeproof _kubeproof_core)  # the two must be of the same sources
+install(TARGETS _kubeproof_core LIBRARY DESTINATION ${KP_PYTHON_DIR} COMPONENT python-module EXCLUDE_FROM_ALL)

@@ -1,0 +1,130 @@
+"""One client of a run: its connection, its pace, and the outcomes of its operations."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from random import Random
+from typing import TYPE_CHECKING, Any, Iterable
+
+from .errors import ApiError, Error, StoreError, TimedOut, Unreachable
+from .mistakes import name_of
+from .recorder import Recorder
+from .workload import Op, Refused, Workload, close_event_loop, resolve
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+_OWN_ERRORS = (StoreError, ApiError, Unreachable, TimedOut)
+_FINAL_ATTEMPTS = 10
+
+
+class ClientLoop:
+    """Performs operations one after another. After an unknown outcome it continues as a new process, as in Jepsen."""
+
+    def __init__(self, cluster: Cluster, workload: Workload, recorder: Recorder, number: int):
+        self._cluster, self._workload, self._recorder, self._number = cluster, workload, recorder, number
+        self._simulated = cluster.backend == "sim"
+        self._connected = False
+        self._client: Any = None
+        self.connection_error = ""
+
+    def work(self, random: Random, clients: int, rate: float, start: float, end: float) -> None:
+        """Performs the workload's operations until the time `end`."""
+        operations: Any = iter(self._workload.operations(random, self._number))
+        process, answer = self._number, None
+        try:
+            self._connect()
+            while self._pause(random, rate, start, end):
+                if not self._connect():
+                    continue
+                try:
+                    op = operations.send(answer) if hasattr(operations, "send") else next(operations)
+                except StopIteration:
+                    break
+                outcome, answer = self._perform(process, op)
+                if outcome == "info":
+                    process += clients
+        finally:
+            self._disconnect()
+            close_event_loop()
+
+    def finish(self, operations: Iterable[Op], process: int) -> list[str]:
+        """Repeats each of the last operations until it succeeds. Returns the functions of those that never did."""
+        failed = []
+        try:
+            for op in operations:
+                for _ in range(_FINAL_ATTEMPTS):
+                    process += 1
+                    if self._connect() and self._perform(process, op)[0] == "ok":
+                        break
+                    self._cluster.sleep(1)
+                else:
+                    failed.append(op.f)
+        finally:
+            self._disconnect()
+        return failed
+
+    def _pause(self, random: Random, rate: float, start: float, end: float) -> bool:
+        """Waits for the next operation, and returns whether the run goes on.
+
+        All clients round their times to the same ticks. Otherwise, quick operations at a low rate would seldom overlap.
+        """
+        tick = 0.5 / rate
+        now = self._cluster.now
+        due = now + random.expovariate(rate)
+        if tick > 0:
+            due = start + round((due - start) / tick) * tick
+        self._cluster.sleep(max(min(due, end) - now, 0))
+        return bool(due < end and self._cluster.now < end)
+
+    def _connect(self) -> bool:
+        if not self._connected:
+            try:
+                self._client = resolve(self._workload.client(self._cluster, self._number))
+                self._connected = True
+            except Exception as error:
+                if not isinstance(error, _OWN_ERRORS) and not self._is_foreign(error):
+                    raise
+                self.connection_error = _described(error)
+        return self._connected
+
+    def _disconnect(self) -> None:
+        if self._connected:
+            self._connected = False
+            with suppress(Exception):  # a broken connection often cannot be closed in order
+                resolve(self._workload.close(self._client))
+
+    def _perform(self, process: int, op: Op) -> tuple[str, Any]:
+        if not hasattr(op, "f"):
+            raise TypeError(f"{name_of(self._workload)} has the operation {op!r:.80}; "
+                            "expected kubeproof.Op(\"read\") or the like")
+        self._recorder.invoke(process, op)
+        try:
+            answer = resolve(self._workload.invoke(self._client, op))
+        except (Refused, *getattr(self._workload, "refused", ())) as error:
+            self._recorder.complete(process, op, "fail", op.value, str(error) and _described(error))
+            if not isinstance(error, Refused) and isinstance(error, OSError):
+                self._disconnect()
+            return "fail", None
+        except _OWN_ERRORS as error:
+            outcome = "info" if getattr(error, "maybe_done", True) else "fail"
+            self._recorder.complete(process, op, outcome, op.value, str(error))
+            return outcome, None
+        except Exception as error:
+            if not self._is_foreign(error):
+                raise
+            self._recorder.complete(process, op, "info", op.value, _described(error))
+            self._disconnect()  # a late response must not be taken for that of the next operation
+            return "info", None
+        self._recorder.complete(process, op, "ok", op.value if answer is None else answer)
+        return "ok", answer
+
+    def _is_foreign(self, error: Exception) -> bool:
+        """Whether a client library or the network has raised it, rather than a mistake in the test."""
+        if self._simulated or isinstance(error, (Error, AssertionError)):
+            return False
+        return isinstance(error, (OSError, EOFError)) or type(error).__module__ != "builtins"
+
+
+def _described(error: BaseException) -> str:
+    return f"{type(error).__name__}: {error}"[:300]

@@ -1,0 +1,153 @@
+"""Chaos experiments that a test builds, and runs on its own cluster."""
+
+from __future__ import annotations
+
+import copy
+import json
+import subprocess
+import tempfile
+import time
+from contextlib import ExitStack, closing
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Optional, Union
+
+import _kubeproof
+
+from .errors import Error
+from .fault_fields import experiment_fields, experiment_source, fault_entry
+from .injection import chaos_command
+from .kube import Manifest, manifests
+from .program import ApiProxy
+from .remote_faults import RemoteFaults
+from .targets import Target, _reference
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+
+class ExperimentResult:
+    """The result of `Experiment.run`. It is true in a condition only if the experiment passed.
+
+    Attributes:
+        outcome: "pass", "fail", or "inconclusive" if the run has shown nothing.
+        message: the cause of an outcome other than "pass".
+    """
+
+    def __init__(self, record: dict[str, Any]):
+        self._record = record
+        self._result = record["results"][0]
+        self.outcome: str = self._result["outcome"]
+        self.message: str = self._result["message"]
+
+    def __bool__(self) -> bool:
+        return self.outcome == "pass"
+
+    def explain(self) -> str:
+        """Returns the outcome, its cause and the steps of the run."""
+        steps = "".join(f"\n  {step['at_ms'] / 1000:7.2f} s  {step['text']}" for step in self._result["steps"])
+        return f"{self.outcome}{self.message and ': ' + self.message}{steps}"
+
+    def save(self, directory: Union[str, Path]) -> Path:
+        """Writes the reports of `kubeproof chaos run` into a directory, and returns the path of report.html."""
+        return Path(_kubeproof.write_run(str(directory), json.dumps(self._record)), "report.html")
+
+
+class Experiment:
+    """A steady state and the faults to inject, as in the files of `kubeproof chaos run`.
+
+    >>> experiment = kp.Experiment("web-survives-pod-loss", recover_within=30)
+    >>> experiment.probe("two pods are available", "deployment/web", expect="self.status.availableReplicas >= 2")
+    >>> experiment.fault("delete-pods", kp.pods("app=web", count=1), at=1)
+    >>> result = experiment.run(cluster)
+    >>> assert result, result.explain()
+
+    Args:
+        objects: are created before the experiment begins.
+        spec: further keys of the file's `spec`, with `recover_within=30` for `recoverWithin: 30s`.
+
+    Backends: sim, process, remote
+    """
+
+    def __init__(self, name: str, *, objects: Optional[Manifest] = None, **spec: Any):
+        self._source = experiment_source(name, experiment_fields(spec))
+        if objects is not None:
+            self._source["spec"]["objects"] = manifests(objects)
+        self._probes: list[tuple[Optional[str], dict[str, Any]]] = []
+        self._faults: list[tuple[str, Optional[Target], dict[str, Any]]] = []
+
+    @classmethod
+    def load(cls, source: Union[str, Path]) -> Experiment:
+        """Reads an experiment from a file, or by its name from `kubeproof chaos library`."""
+        from_library = "" if isinstance(source, Path) else _kubeproof.library_experiment(source)
+        documents = _kubeproof.parse_yaml(from_library or Path(source).read_bytes(), str(source))
+        if len(documents) != 1:
+            raise ValueError(f"{source}: expected one experiment, found {len(documents)} documents")
+        _kubeproof.validate_experiment(documents[0])
+        experiment = cls("")
+        experiment._source = documents[0]
+        return experiment
+
+    def probe(self, name: str, target: Optional[str] = None, **fields: Any) -> Experiment:
+        """Adds a probe to the steady state. `target` is an object such as "deployment/web".
+
+        The fields are those of the file, such as `expect`, `path`, `http` and `may_fail_for`.
+        """
+        self._probes.append((target, {"name": name, **experiment_fields(fields)}))
+        return self
+
+    def fault(self, fault: str, target: Optional[Target] = None, **fields: Any) -> Experiment:
+        """Adds a fault, with the arguments of `faults.inject`, `at` for its start and `lasting` for its duration."""
+        self._faults.append((fault, target, fields))
+        return self
+
+    def source(self, cluster: Cluster) -> dict[str, Any]:
+        """Returns the experiment in the form of its file, for the namespace of this cluster."""
+        source = copy.deepcopy(self._source)
+        spec = source["spec"]
+        if spec.get("namespace", ".context") == ".context":
+            spec["namespace"] = cluster.namespace
+        for target, probe in self._probes:
+            spec.setdefault("steadyState", []).append(
+                {**probe, "object": _reference(cluster, target)} if target else probe)
+        for fault, hit, fields in self._faults:
+            spec.setdefault("faults", []).append(fault_entry(cluster, fault, hit, fields))
+        return source
+
+    def run(self, cluster: Cluster, *, seed: Optional[int] = None) -> ExperimentResult:
+        """Runs the experiment on this cluster, whatever its key `cluster` says.
+
+        Its objects are deleted afterwards on your own cluster, and stay on a simulated or local one.
+        """
+        source = self.source(cluster)
+        if not source["spec"].get("faults"):
+            raise ValueError("the experiment has no faults")
+        seed = cluster._seed if seed is None else seed
+        faults = cluster.faults
+        if isinstance(faults, RemoteFaults):
+            return ExperimentResult(_run_by_command(source, [f"--seed={seed}", *faults._flags()]))
+        started = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+        needs_agents, api_clients = cluster._held.experiment_needs(source)
+        with faults._naming_backends(""), ExitStack() as stack:
+            kubeconfig = str(cluster._kubeconfig or "")
+            for_programs = kubeconfig
+            if source["spec"].get("programs") and kubeconfig:
+                for_programs = str(stack.enter_context(closing(ApiProxy(cluster, "programs"))).kubeconfig)
+            elif "load" not in source["spec"]:
+                for client in api_clients:
+                    faults._check_api_client(client)
+            if needs_agents:
+                faults._start_agents()
+            record = json.loads(cluster._held.play_experiment(source, seed, kubeconfig, for_programs))
+        return ExperimentResult({**record, "started": started, "tool": f"kubeproof {_kubeproof.version}, Python"})
+
+
+def _run_by_command(source: dict[str, Any], flags: list[str]) -> dict[str, Any]:
+    with tempfile.TemporaryDirectory(prefix="kubeproof-") as scratch:
+        done = subprocess.run(chaos_command("run", source, scratch, flags), stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, check=False)
+        results = Path(scratch, "report", "results.json")
+        if not results.exists():
+            raise Error(done.stdout.strip())
+        record: dict[str, Any] = json.loads(results.read_text(encoding="utf-8"))
+    record["command"] = record["results"][0]["recipe"] = ""  # they name a file that no longer exists
+    return record

@@ -1,0 +1,65 @@
+"""Translates the arguments of Python calls into the fields of an experiment."""
+
+from __future__ import annotations
+
+import functools
+import re
+from typing import TYPE_CHECKING, Any, Mapping
+
+import _kubeproof
+
+from .program import Program
+from .targets import _is_component, _objects, _reference, _selection
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+_DURATIONS = {"amount", "at", "for", "gracePeriod", "mayFailFor", "recoverWithin", "settle"}
+
+
+@functools.cache
+def fault_rows() -> list[dict[str, Any]]:
+    """Returns the core's table of faults."""
+    rows: list[dict[str, Any]] = _kubeproof.fault_rows()
+    return rows
+
+
+def experiment_fields(arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns `{"gracePeriod": "5s"}` for `grace_period=5`. Arguments that are None are left out."""
+    fields = {}
+    for name, value in arguments.items():
+        key = "for" if name == "lasting" else re.sub("_(.)", lambda found: found[1].upper(), name)
+        if key in _DURATIONS and isinstance(value, (int, float)):
+            value = f"{value:f}".rstrip("0").rstrip(".") + "s"
+        if value is not None:
+            fields[key] = value
+    return fields
+
+
+def fault_entry(cluster: Cluster, fault: str, target: Any, arguments: Mapping[str, Any],
+                count: Any = "all") -> dict[str, Any]:
+    """Returns an item of `spec.faults`. `count` applies to a selection that has none of its own."""
+    entry = {"fault": fault, **experiment_fields(arguments)}
+    if "peers" in entry and type(entry["peers"]) is not dict:
+        peers = _selection(cluster, entry["peers"])
+        entry["peers"] = {**_objects(cluster, peers), "count": peers.count or "all"}
+    if target is None:
+        return entry
+    if isinstance(target, Program):
+        return {**entry, "target": target.name}
+    if _is_component(target):
+        return {**entry, "target": target}
+    if any(row["name"] == fault and row["one_object"] for row in fault_rows()):
+        return {**entry, "object": _reference(cluster, target)}
+    selection = _selection(cluster, target)
+    objects = _objects(cluster, selection)
+    if selection.part and selection.kind == "Node":
+        entry["component"] = selection.part
+    elif selection.part:
+        objects["container"] = selection.part
+    return {"count": count if selection.count is None else selection.count, **entry, "objects": objects}
+
+
+def experiment_source(name: str, spec: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns a whole experiment."""
+    return {"apiVersion": "chaos.kubeproof/v1", "kind": "Experiment", "metadata": {"name": name}, "spec": dict(spec)}

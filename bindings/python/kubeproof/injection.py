@@ -1,0 +1,115 @@
+"""One fault from its beginning to its end, and the mechanisms that hold it."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import tempfile
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Optional, Sequence
+
+import _kubeproof
+
+from .errors import Error, NoEffect
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+_NO_VERDICT = 4  # an exit code of `kubeproof chaos run`
+_UNDO_TIMEOUT = 660.0  # restart-workload lasts for up to ten minutes
+
+
+class Injection:
+    """A fault that `Faults` begins and ends."""
+
+    name = ""
+    lasts = True
+
+    def begin(self) -> str:
+        """Returns the targets that were hit, or raises `NoEffect`."""
+        raise NotImplementedError
+
+    def end(self) -> None:
+        """Undoes the fault. Raises `NoEffect` if it had none, or did not go as planned."""
+        raise NotImplementedError
+
+
+class CoreInjection(Injection):
+    """A fault of a simulated or local cluster, or of an API proxy. The core holds it."""
+
+    def __init__(self, cluster: Cluster, experiment: dict[str, Any], described: dict[str, Any], seed: int):
+        self.name, self.lasts = described["name"], described["lasts"]
+        self.of_processes = described["of_processes"]
+        self._cluster = cluster
+        entry = experiment["spec"]["faults"][0]
+
+        def create() -> Any:
+            return _kubeproof.Injection(cluster._held, experiment, seed)
+
+        looks_up_objects = "object" in entry or "hosting" in entry.get("objects", {})
+        self._injection = cluster._outside_of_turns(create) if looks_up_objects else create()
+        self._ended: Optional[Any] = None
+
+    def begin(self) -> str:
+        """Returns when the fault is in force."""
+        hit, why = self._cluster._answer(self._injection.begin(), self.name)
+        if hit is None:
+            raise NoEffect(f"{self.name} did not begin: {why}")
+        return str(hit).removeprefix(self.name).strip()
+
+    def end(self) -> None:
+        """Returns when the fault has been undone. After an interruption, it can be called again."""
+        self._ended = self._ended or self._injection.end()
+        if not self._cluster._wait(self._ended, _UNDO_TIMEOUT):
+            raise Error(f"{self.name} could not be undone")
+        had_effect, _, problem = self._ended.take()
+        if problem:
+            raise NoEffect(f"{self.name} did not go as planned: {problem}")
+        if not had_effect:
+            raise NoEffect(f"{self.name} had no effect")
+
+
+def chaos_command(verb: str, experiment: dict[str, Any], directory: str, flags: Sequence[str]) -> list[str]:
+    """Writes an experiment into a directory, and returns the `kubeproof chaos` command for it."""
+    path = Path(directory, "experiment.json")
+    path.write_text(json.dumps(experiment), encoding="utf-8")
+    reports = ["--allow-disruptive", f"--output={directory}/report"] if verb == "run" else []
+    return [_kubeproof.find_program(), "chaos", verb, str(path), *reports, *flags]
+
+
+class RunnerInjection(Injection):
+    """A fault of a user's cluster. `kubeproof chaos run --hold` keeps a journal of it, so that `chaos stop` can end it,
+    and undoes it if the test is killed."""
+
+    def __init__(self, experiment: dict[str, Any], described: dict[str, Any], flags: Sequence[str], checked: bool):
+        self.name, self.lasts = described["name"], described["lasts"]
+        self._experiment, self._flags = experiment, flags
+        self._checked = checked  # the plan was accepted earlier, so a refusal concerns this moment only
+        self._runner: Optional[subprocess.Popen[str]] = None
+        self._output = ""
+
+    def begin(self) -> str:
+        """Returns when the runner holds the fault."""
+        self._scratch = tempfile.TemporaryDirectory(prefix="kubeproof-")
+        command = chaos_command("run", self._experiment, self._scratch.name, ["--hold", *self._flags])
+        self._runner = subprocess.Popen(command, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                        stderr=subprocess.STDOUT)
+        step = ""
+        for line in self._runner.stdout or ():
+            self._output += line
+            if line.endswith("holding the faults\n"):
+                return step.partition(f"{self.name} ")[2].rsplit(" for ", 1)[0].strip()
+            step = line
+        self.end()
+        raise NoEffect(self._output.strip())
+
+    def end(self) -> None:
+        """Returns when the runner has undone the fault and exited."""
+        runner, self._runner = self._runner, None
+        if runner is None:
+            return
+        self._output += runner.communicate("\n")[0]
+        self._scratch.cleanup()
+        if runner.returncode != 0:
+            kind = NoEffect if runner.returncode == _NO_VERDICT or self._checked else Error
+            raise kind(self._output.partition("\nreport: ")[0].strip())

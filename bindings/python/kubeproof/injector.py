@@ -1,0 +1,272 @@
+"""The part of `Faults` that injects the faults of experiments: those of pods, nodes, objects and API clients."""
+
+from __future__ import annotations
+
+from contextlib import contextmanager, suppress
+from random import Random
+from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Optional
+
+from .errors import NoEffect, Unsupported, UnsupportedFault
+from .evidence import Tally
+from .fault_fields import experiment_source, fault_entry, fault_rows
+from .injection import CoreInjection, Injection
+from .program import Program
+from .program_faults import PROGRAM_FAULTS
+from .targets import Target, _selection
+from .turn import Ended
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+_COMPONENTS = ("kubelet", "scheduler", "controller-manager")
+
+
+class Injector:
+    """The base class of `Faults`."""
+
+    def __init__(self, cluster: Cluster):
+        self._cluster = cluster
+        self.listener: Optional[Callable[[str], None]] = None  # is called with a description of each fault
+        self._recorder: Optional[Callable[[str, bool], None]] = None  # of a run
+        self._random = Random(cluster._seed)
+        self._open: dict[Injection, tuple[str, Optional[Tally]]] = {}
+        self._retired: list[Injection] = []  # dropping one of these would end all faults of processes
+
+    @staticmethod
+    def kinds() -> dict[str, list[str]]:
+        """Returns the names of all faults, each with the backends that have it for some target.
+
+        Backends: sim, process, remote
+        """
+        backends: dict[str, dict[str, None]] = {}
+        for row in fault_rows():
+            backends.setdefault(row["name"], {}).update(dict.fromkeys(row["backends"]))
+        return {name: list(found) for name, found in backends.items()}
+
+    @contextmanager
+    def inject(self, fault: str, target: Optional[Target] = None, *, limit: float = 600,
+               **fields: Any) -> Iterator[None]:
+        """Injects any fault of `kubeproof chaos faults`, and holds it while the block runs.
+
+        >>> with cluster.faults.inject("delay", kp.pods("app=db"), amount=0.2): ...
+        >>> with cluster.faults.inject("drain", "node/node-1"): ...
+        >>> with cluster.faults.inject("conflict", operator, probability=0.5): ...
+
+        Args:
+            target: pods, nodes, an object such as "deployment/web", a component such as "scheduler", or a `Program`.
+            limit: the seconds after which the fault ends, even if the block has not.
+            fields: the parameters of the fault, as in an experiment. Durations may be numbers of seconds.
+
+        Raises:
+            NoEffect: the fault did not begin, had no effect, or ended before the block did.
+            UnsupportedFault: this cluster does not have the fault.
+
+        Backends: sim, process, remote
+        """
+        with self._holding(self._prepare(fault, target, fields, limit=limit)):
+            yield
+
+    @contextmanager
+    def partition(self, side: Target, other_side: Target, **fields: Any) -> Iterator[None]:
+        """Drops all packets between two groups of pods or nodes, in both directions, while the block runs.
+
+        >>> with cluster.faults.partition("pod/db-0", ["pod/db-1", "pod/db-2"]): ...
+
+        Backends: sim, process, remote
+        """
+        with self.inject("partition", side, peers=other_side, **fields):
+            yield
+
+    @contextmanager
+    def lose_node(self, node: str) -> Iterator[None]:
+        """Takes a node away while the block runs: it stops reporting, and nothing reaches its pods.
+
+        A node with real containers is cut off from the network. A simulated one is stopped.
+
+        >>> with cluster.faults.lose_node("node-1"): ...
+
+        Backends: sim, process, remote
+        """
+        name = node.removeprefix("node/")
+        stops = self._cluster.backend == "sim" or self._cluster._containers == "simulated"
+        with self.inject("kill", f"kubelet-{name}") if stops else self.inject("partition", f"node/{name}"):
+            yield
+
+    @contextmanager
+    def record(self, name: str, detail: str = "") -> Iterator[None]:
+        """Shows a fault that the block itself causes in the history and the report of a run.
+
+        >>> with cluster.faults.record("failover", "to db-1"): cluster.exec("pod/db-1", "promote")
+
+        Backends: sim, process, remote
+        """
+        name = "-".join(name.split())
+        self._report(f"start-{name} {detail}")
+        try:
+            yield
+        except Exception as error:
+            self._count(name, str(error) or type(error).__name__)
+            raise
+        except Ended:  # the run is over
+            self._count(name)
+            raise
+        else:
+            self._count(name)
+        finally:
+            self._report(f"stop-{name} {detail}")
+
+    # ---- one fault ----
+
+    def _prepare(self, fault: str, target: Any, fields: Mapping[str, Any], *, limit: float = 600, count: Any = "all",
+                 checked: bool = False) -> Injection:
+        """`checked` says that `_check` has accepted such a fault before."""
+        if isinstance(target, Program) and fault in PROGRAM_FAULTS:
+            if fields:
+                raise TypeError(f"{fault} of a program takes no {', '.join(fields)}")
+            return PROGRAM_FAULTS[fault](target)
+        experiment, described = self._describe(fault, target, fields, limit, count)
+        if not checked:
+            self._check_experiment(experiment, described)
+        return self._injection(experiment, described, checked)
+
+    def _check(self, fault: str, target: Any, fields: Mapping[str, Any], count: Any = "all") -> None:
+        """Raises what `inject` would raise before it changes anything."""
+        if not (isinstance(target, Program) and fault in PROGRAM_FAULTS):
+            self._check_plan(*self._describe(fault, target, fields, 600, count))
+
+    def _describe(self, fault: str, target: Any, fields: Mapping[str, Any], limit: float,
+                  count: Any) -> tuple[dict[str, Any], dict[str, Any]]:
+        cluster = self._cluster
+        entry = fault_entry(cluster, fault, target, {"lasting": limit, **fields}, count)
+        probe = {"path": "/version"} if cluster.has("apiserver") else {"key": "kubeproof"}
+        spec = {"namespace": cluster.namespace, "settle": "0s", "faults": [entry],
+                "steadyState": [{"name": "the cluster answers", **probe, "mayFailFor": entry["for"]}]}
+        if fault == "delete-object" and "object" in entry:
+            spec["objects"] = [self._recreatable(entry["object"])]
+        experiment = experiment_source(f"python-{fault}", spec)
+        described: dict[str, Any] = cluster._held.describe_injection(experiment)
+        if not described["lasts"] and "lasting" not in fields:
+            del entry["for"]
+        if isinstance(target, Program) and not described["of_api"]:
+            raise UnsupportedFault(f"{fault} cannot hit a program; there are {', '.join(PROGRAM_FAULTS)}, and the "
+                                   "faults of the API. Run the program in a pod for the others")
+        return experiment, described
+
+    def _recreatable(self, reference: Mapping[str, str]) -> dict[str, Any]:
+        found = dict(self._cluster.get(reference["kind"], reference["name"], reference["namespace"]))
+        found.pop("status", None)
+        kept = ("name", "namespace", "labels", "annotations")
+        return {**found, "metadata": {key: value for key, value in found["metadata"].items() if key in kept}}
+
+    def _check_plan(self, experiment: dict[str, Any], described: dict[str, Any]) -> None:
+        self._check_experiment(experiment, described)
+
+    def _check_experiment(self, experiment: dict[str, Any], described: dict[str, Any]) -> None:
+        if described["of_api"]:
+            return self._check_api_client(experiment["spec"]["faults"][0].get("target", "all"))
+        with self._naming_backends(described["name"]):
+            if described["needs_agents"]:
+                self._start_agents()
+            self._cluster._held.check_injection(experiment)
+        return None
+
+    def _check_api_client(self, client: str) -> None:
+        cluster = self._cluster
+        if cluster._api_faults or (cluster._programs and not client.startswith(_COMPONENTS)):
+            return
+        raise UnsupportedFault(f"no API fault can reach {client}: start a program with cluster.program(...). For the "
+                               "cluster's components, use the backend sim or process with api_faults=True, in the "
+                               "marker or in kp.simulate and kp.start")
+
+    def _start_agents(self) -> None:
+        self._cluster.eventually(self._cluster._held.start_agents, within=60, what="the start of the agents")
+
+    @contextmanager
+    def _naming_backends(self, fault: str) -> Iterator[None]:
+        """Turns `Unsupported` into an error that pytest does not skip, and that says where to go."""
+        try:
+            yield
+        except UnsupportedFault:
+            raise
+        except Unsupported as error:
+            others = [each for each in self.kinds().get(fault, []) if each != self._cluster.backend]
+            where = {"sim": "--kubeproof-backend sim", "remote": "--kubeproof-backend remote",
+                     "process": '--kubeproof-backend process, as root and with containers="real" for pods'}
+            advice = f" Other backends that have {fault}: {'; '.join(where[each] for each in others)}." * bool(others)
+            raise UnsupportedFault(f"{error}.{advice}") from None
+
+    def _injection(self, experiment: dict[str, Any], described: dict[str, Any], checked: bool) -> Injection:
+        return CoreInjection(self._cluster, experiment, described, self._random.getrandbits(63))
+
+    @contextmanager
+    def _holding(self, injection: Injection) -> Iterator[None]:
+        self._start(injection)
+        try:
+            yield
+        except Ended:  # this thread may not wait any more; the run ends the fault
+            raise
+        except BaseException:
+            with suppress(NoEffect):
+                self._stop(injection)
+            raise
+        self._stop(injection)
+
+    def _start(self, injection: Injection) -> None:
+        tally = Tally.current()
+        if tally is not None:
+            tally.has_begun = True
+        self._open[injection] = "", tally  # from now on, `_stop_all` undoes it
+        if getattr(injection, "of_processes", False):
+            self._retired.append(injection)
+        try:
+            hit = injection.begin()
+        except Exception as error:
+            del self._open[injection]
+            self._count(injection.name, _last_line(error))
+            raise
+        self._open[injection] = hit, tally
+        self._report(f"{'start-' * injection.lasts}{injection.name} {hit}")
+
+    def _stop(self, injection: Injection) -> None:
+        if injection not in self._open:  # heal_all has ended it
+            return
+        try:
+            injection.end()
+        except Exception as error:
+            self._close(injection, _last_line(error))
+            raise
+        self._close(injection, "")
+
+    def _close(self, injection: Injection, problem: str) -> None:
+        hit, tally = self._open.pop(injection, ("", None))
+        if tally is not None:
+            tally.note(injection.name, problem)
+        if injection.lasts and hit:
+            self._report(f"stop-{injection.name} {hit}", not problem)
+
+    def _stop_all(self) -> None:
+        for injection in reversed(list(self._open)):
+            with suppress(NoEffect):
+                self._stop(injection)
+
+    def _report(self, words: str, had_effect: bool = True) -> None:
+        if self._recorder is not None:
+            self._recorder(words.strip(), had_effect)
+        if self.listener is not None:
+            self.listener(words.strip())
+
+    @staticmethod
+    def _count(fault: str, problem: str = "") -> None:
+        tally = Tally.current()
+        if tally is not None:
+            tally.note(fault, problem)
+
+    def _key(self, target: Any) -> str:
+        """Identifies a target of `kill` and `pause`, for `restart` and `resume`."""
+        if isinstance(target, Program):
+            return target.name
+        return target if isinstance(target, str) else repr(_selection(self._cluster, target))
+
+
+def _last_line(error: Exception) -> str:
+    return str(error).strip().rpartition("\n")[2] or type(error).__name__
