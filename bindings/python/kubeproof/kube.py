@@ -35,10 +35,10 @@ _PATCHES = {
 
 
 class Kube:
-    """The API as one user sees it. A cluster is its admin's; `Cluster.as_user` gives others.
+    """The Kubernetes API as one user sees it. A `Cluster` acts as the admin, and `Cluster.as_user` as anybody else.
 
-    Namespaced objects are in `namespace`, "default" unless the call or the object says otherwise. A refusal is an
-    `ApiError` of its kind (`NotFound`, `Conflict`, `Invalid` ...); no answer is `Unreachable`.
+    Namespaced objects are in `namespace`, unless the call or the object names another. A refusal raises a subclass of
+    `ApiError`, such as `NotFound`, `Conflict` or `Invalid`. A request without a response raises `Unreachable`.
     """
 
     def __init__(self, cluster: Cluster, *, user: str = "", groups: Sequence[str] = (), token: str = "",
@@ -295,7 +295,7 @@ def _explaining_strictness() -> Iterator[None]:
 
 
 class Watch:
-    """Changes of objects, in the server's order. Ends with its `with` block."""
+    """The changes of objects, in the server's order. A watch closes at the end of its `with` block."""
 
     def __init__(self, cluster: Cluster, watch: _kubeproof.Watch, what: str):
         self._cluster = cluster
@@ -303,12 +303,16 @@ class Watch:
         self._what = what
 
     def next(self, within: float = 30) -> tuple[str, Object]:
-        """The next change: ("ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK", object).
+        """Waits for the next change, and returns it as ("ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK", object).
 
         Raises:
-            TimedOut: there was none within so many seconds of the cluster's time.
+            TimedOut: there was no change within `within` seconds.
             ApiError: the server ended the watch.
             Unreachable: the connection was lost.
+
+        >>> change, pod = watch.next(within=10)
+
+        Backends: sim, process, remote
         """
         if not self._cluster._wait(self._watch, within):
             raise TimedOut(f"no change of {self._what} within {within} s")
@@ -329,7 +333,12 @@ class Watch:
                 return
 
     def close(self) -> None:
-        """Ends the watch."""
+        """Ends the watch.
+
+        >>> watch.close()
+
+        Backends: sim, process, remote
+        """
         self._watch.cancel()
 
     def __enter__(self) -> Watch:

@@ -16,22 +16,22 @@ class Object(dict[str, Any]):
 
     @property
     def name(self) -> str:
-        """Its `metadata.name`."""
+        """The object's `metadata.name`."""
         return self.at("metadata.name", "")
 
     @property
     def namespace(self) -> str:
-        """"" for objects without one."""
+        """"The object's namespace, or "" if it has none."""
         return self.at("metadata.namespace", "")
 
     @property
     def uid(self) -> str:
-        """Its `metadata.uid`: another object of the same name has another one."""
+        """The object's `metadata.uid`, which tells it apart from earlier objects of the same name."""
         return self.at("metadata.uid", "")
 
     @property
     def ending(self) -> bool:
-        """Whether its deletion has been asked for."""
+        """Whether the object is terminating: it has a deletion timestamp."""
         return self.at("metadata.deletionTimestamp") is not None
 
     @property
@@ -48,12 +48,19 @@ class Object(dict[str, Any]):
         """Returns the field at a dotted path, or `default` if there is none. Keys may contain dots.
 
         >>> pod.at("status.conditions.0.type"), node.at("metadata.labels.kubernetes.io/hostname")
+
+        Backends: sim, process, remote
         """
         value = _find(self, path.split("."))
         return default if value is _MISSING else value
 
     def condition(self, kind: str) -> Optional[str]:
-        """The status of a condition: "True", "False", "Unknown", or None when the object has no such one."""
+        """Returns the status of a condition: "True", "False" or "Unknown", or None if the object does not have it.
+
+        >>> pod.condition("Ready") == "True"
+
+        Backends: sim, process, remote
+        """
         for condition in self.at("status.conditions") or ():
             if condition.get("type") == kind:
                 return condition.get("status")
@@ -71,7 +78,7 @@ class Objects(list[Object]):
     """A list of objects, as one consistent answer of the server.
 
     Attributes:
-        resource_version: where a watch can go on from.
+        resource_version: pass it to `watch(since=...)` to see every later change.
     """
 
     def __init__(self, items: Any = (), resource_version: str = ""):
@@ -80,7 +87,7 @@ class Objects(list[Object]):
 
     @property
     def names(self) -> list[str]:
-        """The names of all, in the list's order."""
+        """The names of the objects, in the order of the list."""
         return [item.name for item in self]
 
     def _repr_html_(self) -> str:

@@ -18,7 +18,7 @@ spec:
   - name: v1
     served: true
     storage: true
-    schema: {openAPIV3Schema: {type: object, properties: {items: {type: array, items: {type: string}}}}}
+    schema: {openAPIV3Schema: {type: object, properties: {hosts: {type: array, items: {type: string}}}}}
 """
 CHART = {
     "Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}",
@@ -59,12 +59,12 @@ def shared():
 
 def test_a_directory_is_applied_with_crds_and_namespaces_first(shared, tmp_path):
     write(tmp_path, {
-        "a.yaml": "{apiVersion: example.com/v1, kind: AllowList, metadata: {name: a, namespace: shop}, items: [x]}",
+        "a.yaml": "{apiVersion: example.com/v1, kind: AllowList, metadata: {name: a, namespace: shop}, hosts: [x]}",
         "b.json": config_map("b"), "y.yml": "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}", "z.yaml": CRD,
         "empty.yaml": "# nothing yet\n", "README.md": "[", "._a.yaml": "[", "below/c.yaml": "["})
     assert [item.name for item in kp.manifests(tmp_path)] == ["shop", "allowlists.example.com", "a", "b"]
     assert shared.apply(tmp_path).name == "b"
-    assert shared.get("allowlist", "a", "shop")["items"] == ["x"]
+    assert shared.get("allowlist", "a", "shop")["hosts"] == ["x"]
 
 
 def test_lists_stand_for_their_items(tmp_path):
@@ -73,6 +73,8 @@ def test_lists_stand_for_their_items(tmp_path):
         "typed.json": {"apiVersion": "v1", "kind": "ConfigMapList", "items": [{"metadata": {"name": "c"}}]}})
     found = kp.manifests([tmp_path / "list.yaml", tmp_path / "typed.json", config_map("d")])
     assert found == [config_map(name) for name in "abcd"]
+    custom = {"apiVersion": "example.com/v1", "kind": "AllowList", "metadata": {"name": "a"}, "items": ["x"]}
+    assert kp.manifests(custom) == [custom]
 
 
 @pytest.mark.parametrize("files, message", [
