@@ -1,23 +1,23 @@
-"""Tests of a Kubernetes, or of an etcd, also while it is being broken.
+"""Tests of Kubernetes clusters, of the applications on them and of etcd, also under faults.
 
-    simulate, start, connect        a cluster: simulated, of local processes, or yours by its kubeconfig
-    start_store, connect_store      an etcd alone; `simulate(store_only=True)` is a simulated one
-    cluster.apply, get, wait_for    objects of Kubernetes, and waiting for them
-    cluster.store, endpoints        the etcd behind it, for this test and for your own program
-    cluster.faults.kill, cut, ...   breaks it by hand
-    cluster.run                     clients of `workloads` at work, while a `nemesis` breaks it
-    run.check, check                the verdict on what they saw: `linearizable()`, a name of `checkers()`, a function
-    Workload, Model, Verdict        for operations, objects and checkers of your own
-    behaviour                       puts a test into the reports
-    stateful                        state machines of Hypothesis
+    simulate, start, connect        a cluster: simulated, of local processes, or your own by its kubeconfig
+    start_store, connect_store      only an etcd; `simulate(store_only=True)` is a simulated one
+    cluster.apply, get, rollout     create and read objects, and wait for them; also logs, exec, http and kubectl
+    cluster.faults.inject           injects a fault into `pods`, `nodes`, a component or a `cluster.program`
+    cluster.run                     runs one of the `workloads` with concurrent clients while a `nemesis` injects faults
+    run.check, check                check the history with `linearizable()`, one of `checkers()`, or a function
+    Workload, Model, Verdict        for your own operations, models and checkers
+    Experiment, behaviour           build a chaos experiment; add a test to the reports
+    stateful                        state machines for Hypothesis
 
     import kubeproof as kp
 
     with kp.simulate(nodes=2) as cluster:
         cluster.apply(Path("web.yaml"))
-        cluster.wait_for("deployment", "web", "Available")
+        cluster.rollout("deployment/web")
 
-In pytest the fixtures `cluster` and `sim` are such clusters; `pytest --help` has the options.
+In pytest, the fixtures `cluster` and `sim` provide clusters, and `pytest --help` lists the options. The guide is
+docs/python.md in the repository, and docs/reference/python.md lists every call.
 """
 
 import importlib
@@ -51,8 +51,7 @@ from .workload import Op, Refused, Workload
 _kubeproof.set_mutant(os.environ.get("KUBEPROOF_MUTANT", ""))  # of `kubeproof --mutant NAME python ...`
 
 def __getattr__(name: str) -> Any:
-    """`kubeproof.stateful` needs Hypothesis, which the rest does without: it is imported when it is used. `__version__` is
-    that of the program, which is started then."""
+    """Imports `stateful` on first use, because only it needs Hypothesis. `__version__` starts the core."""
     if name == "stateful":
         return importlib.import_module(".stateful", __name__)
     if name == "__version__":

@@ -1,4 +1,4 @@
-"""Tests that stand for a documented claim, as the entries of the project's own catalogue do."""
+"""Tests of documented behaviours, like the entries of the built-in catalogue."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _LEVELS = ("must", "should", "may")
 
 
 class Behaviour(NamedTuple):
-    """What is claimed; `source` says where, mostly by an address."""
+    """A documented claim. `source` is usually the URL of the documentation."""
 
     id: str
     level: str
@@ -25,19 +25,24 @@ class Behaviour(NamedTuple):
 
 def behaviour(id: str, *, level: str = "must", source: Union[str, Sequence[str]] = (), given: str = "", when: str = "",
               then: str = "") -> Callable[[F], F]:
-    """Declares that a test proves a behaviour. Its result is then in the run's reports and in `kubeproof behaviours`.
+    """Declares that a test checks a behaviour. Its result then appears in the reports and in `kubeproof behaviours`.
 
     Args:
-        id: area/topic/claim in small letters, stable for ever. One of the built-in catalogue's adds a test to that.
-        level: "must", "should" or "may", as the documentation has it.
-        source: the page or pages that say so.
-        then: what is to be seen; by default the first line of the test's docstring.
+        id: a stable name of the form area/topic/claim, in lowercase. An ID of the built-in catalogue adds a test to
+            that entry.
+        level: "must", "should" or "may", as in the documentation.
+        source: the pages that document the behaviour.
+        given: the precondition.
+        when: the action.
+        then: the expected result. The default is the first line of the test's docstring.
 
     >>> @kp.behaviour("shop/orders/survive-a-restart", source="https://shop.example/docs#orders")
     ... def test_orders(cluster): ...
+
+    Backends: sim, process, remote
     """
     if not _ID.fullmatch(id):
-        raise ValueError(f"'{id}': expected area/topic/claim in small letters, digits and hyphens")
+        raise ValueError(f"'{id}': expected area/topic/claim in lowercase letters, digits and hyphens")
     if level not in _LEVELS:
         raise ValueError(f"level: expected must, should or may, not '{level}'")
     sources = (source,) if isinstance(source, str) else tuple(source)

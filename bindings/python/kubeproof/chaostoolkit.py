@@ -1,4 +1,4 @@
-"""Experiments of kubeproof as activities of Chaos Toolkit, which calls them by a provider of the type `python`:
+"""Activities for Chaos Toolkit that run kubeproof's experiments. Use them with a provider of the type `python`:
 
     provider:
       type: python
@@ -6,7 +6,9 @@
       func: run_experiment
       arguments: {experiment: pod-loss, kubeconfig: staging.yaml, allow_disruptive: true}
 
-This module does not need Chaos Toolkit itself.
+This module does not import Chaos Toolkit.
+
+Backends: sim, process, remote
 """
 
 from __future__ import annotations
@@ -51,13 +53,13 @@ def _run(experiment: str, output: Optional[str], **flags: object) -> dict[str, A
 def run_experiment(experiment: str, backend: Optional[str] = None, kubeconfig: Optional[str] = None,
                    context: Optional[str] = None, allow_disruptive: bool = False, seed: Optional[int] = None,
                    output: Optional[str] = None) -> dict[str, Any]:
-    """An action: runs an experiment, which is a file or a name of the library. The arguments are those of `chaos run`.
+    """An action that runs an experiment from a file or from the library, with the arguments of `kubeproof chaos run`.
 
     Returns:
-        Its result, as results.json has it. Chaos Toolkit keeps that in its journal.
+        The result as in results.json, which Chaos Toolkit keeps in its journal.
 
     Raises:
-        kubeproof.Error: it did not pass.
+        kubeproof.Error: the experiment did not pass.
     """
     result = _run(experiment, output, backend=backend, kubeconfig=kubeconfig, context=context,
                   allow_disruptive=allow_disruptive, seed=seed)
@@ -69,10 +71,10 @@ def run_experiment(experiment: str, backend: Optional[str] = None, kubeconfig: O
 def experiment_passes(experiment: str, backend: Optional[str] = None, kubeconfig: Optional[str] = None,
                       context: Optional[str] = None, allow_disruptive: bool = False, seed: Optional[int] = None,
                       output: Optional[str] = None) -> bool:
-    """A probe, for `tolerance: true`: runs an experiment as `run_experiment` does, and says whether it passed.
+    """A probe for `tolerance: true` that runs an experiment like `run_experiment`, and returns whether it passed.
 
     Raises:
-        kubeproof.Error: there is no verdict.
+        kubeproof.Error: the experiment has no verdict.
     """
     result = _run(experiment, output, backend=backend, kubeconfig=kubeconfig, context=context,
                   allow_disruptive=allow_disruptive, seed=seed)
@@ -89,18 +91,20 @@ def _output_of(done: subprocess.CompletedProcess[str]) -> str:
 
 def plan_experiment(experiment: str, backend: Optional[str] = None, kubeconfig: Optional[str] = None,
                     context: Optional[str] = None) -> str:
-    """A probe: returns what an experiment would break, and changes nothing.
+    """A probe that returns the faults and targets of an experiment, and changes nothing.
 
     Raises:
-        kubeproof.Error: it cannot run there.
+        kubeproof.Error: the experiment cannot run on this cluster.
     """
     return _output_of(_chaos("plan", experiment, backend=backend, kubeconfig=kubeconfig, context=context))
 
 
 def clean(kubeconfig: str, context: Optional[str] = None) -> str:
-    """A rollback: undoes all experiments that are open on the cluster, also those of other people, and lists them.
+    """A rollback that undoes and lists all unfinished experiments on the cluster, including those of other users.
 
     Raises:
-        kubeproof.Error: something could not be undone.
+        kubeproof.Error: a fault could not be undone.
+
+    Backends: remote
     """
     return _output_of(_chaos("clean", kubeconfig=kubeconfig, context=context))

@@ -35,12 +35,15 @@ _ANSWER_BUDGET = 60.0
 
 
 class Cluster(Verbs):
-    """A Kubernetes, or a store alone, and all that a test does with it. Made by `simulate`, `start` and `connect`.
+    """A Kubernetes cluster, or only its store. The fixture `cluster`, `simulate`, `start` and `connect` provide one.
 
-    Calls are plain and sequential. In a simulated cluster time passes only while one of them waits, and costs nothing:
-    an hour is over in seconds, and the same seed gives the same run. All times are seconds of the cluster's own.
+    Every call returns when it has its result. All times are in seconds of the cluster's clock. In the simulator, time
+    passes only while a call waits, so an hour takes seconds, and the same seed gives the same run.
 
-    A cluster ends with its `with` block, or with `close()`.
+    A cluster is closed at the end of its `with` block, or by `close()`.
+
+    Attributes:
+        namespace: the namespace of the calls and manifests that name none.
     """
 
     def __init__(self, cluster: _kubeproof.Cluster, *, kubeconfig: Optional[Path] = None, endpoints: Sequence[str] = (),
@@ -66,12 +69,18 @@ class Cluster(Verbs):
 
     @property
     def backend(self) -> str:
-        """"sim", "process" or "remote"."""
+        """The name of the backend: "sim", "process" or "remote".
+
+        Backends: sim, process, remote
+        """
         return self._backend
 
     @property
     def server(self) -> str:
-        """Whose server answers, with its version."""
+        """The name and version of the server.
+
+        Backends: sim, process, remote
+        """
         return self._held.server
 
     @property
@@ -82,14 +91,19 @@ class Cluster(Verbs):
 
     @property
     def recipe(self) -> str:
-        """How to get this cluster again, as arguments of pytest."""
+        """The pytest arguments that select this cluster again.
+
+        Backends: sim, process, remote
+        """
         return self._held.recipe
 
     @property
     def kubeconfig(self) -> Path:
-        """The file by which kubectl, python3-kubernetes and others reach it. `Unsupported` for a simulated one.
+        """The path of a kubeconfig for other clients, such as kubectl or the Python package `kubernetes`.
 
         >>> kubernetes.config.load_kube_config(str(cluster.kubeconfig))
+
+        Backends: process, remote
         """
         if self._kubeconfig is None:
             raise Unsupported("a store has `endpoints`, and no kubeconfig" if self._endpoints else
@@ -99,71 +113,98 @@ class Cluster(Verbs):
 
     @property
     def endpoints(self) -> list[str]:
-        """Where etcdctl, curl and your own program reach the store while it is being broken: a URL for each member.
-        `Unsupported` for a simulated one.
+        """The URL of each member of the store, for etcdctl or your own program. Faults affect these clients too.
+
+        A remote cluster has them only if it comes from `connect_store`.
 
         >>> with kp.start_store() as cluster:
         ...     program = subprocess.Popen(["my-program", "--etcd", ",".join(cluster.endpoints)])
         ...     cluster.faults.kill(cluster.faults.leader)
+
+        Backends: process, remote
         """
         if not self._endpoints:
-            raise Unsupported(f"a store of the back end '{self.backend}' has no address for other programs; one of "
-                              "kubeproof.start_store() has")
+            raise Unsupported(f"a store of the backend '{self.backend}' has no address for other programs; use "
+                              "kubeproof.start_store()")
         return list(self._endpoints)
 
     @property
     def image(self) -> str:
-        """For pods of tests: an image that runs until it is stopped, by the name under which the nodes can get it.
+        """The name under which the nodes can pull the test image. By default, it runs until it is stopped.
 
         >>> cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"},
         ...                 "spec": {"containers": [{"name": "c", "image": cluster.image}]}})
+
+        Backends: sim, process, remote
         """
         return self._image
 
     @property
     def nodes(self) -> int:
-        """How many kubelets it has."""
+        """The number of nodes.
+
+        Backends: sim, process, remote
+        """
         return self._held.nodes
 
     @property
     def members(self) -> int:
-        """Of the store, as far as they can be broken; else 1."""
+        """The number of the store's members, or 1 if faults cannot reach them.
+
+        Backends: sim, process, remote
+        """
         members = sum(process.startswith("store-") for process in self.faults.processes) if self.has("faults") else 1
         return max(members, 1)
 
     def has(self, capability: str) -> bool:
-        """Whether it offers something: "apiserver", "store", "faults", "fast-time", "identities" ..."""
+        """Returns whether the cluster has a capability, such as "apiserver", "store", "faults" or "fast-time".
+
+        Backends: sim, process, remote
+        """
         return self._held.has(capability)
 
     # ---- its parts ----
 
     @property
     def store(self) -> Store:
-        """The store behind the apiserver, through any of its members. `Unsupported` where it is not reachable."""
+        """A client of the cluster's store that may use any member. `connect_store` has one, and `connect` does not.
+
+        Backends: sim, process, remote
+        """
         if self._store is None:
             self._store = Store(self, _kubeproof.Store(self._held, -1, False))
         return self._store
 
     def store_member(self, index: int) -> Store:
-        """The store through one member and no other, counted from 0."""
+        """Returns a client that uses only one member of the store. Members are counted from 0.
+
+        Backends: sim, process, remote
+        """
         return Store(self, _kubeproof.Store(self._held, index, True))
 
     def store_client(self, number: int = 0) -> Store:
-        """A client of its own. Clients of different numbers begin at different members; each goes to the next one when
-        its member is silent."""
+        """Returns a new client of the store. It starts at member `number`, and moves on if a member does not answer.
+
+        Backends: sim, process, remote
+        """
         return Store(self, _kubeproof.Store(self._held, number % self.members, False))
 
     @property
     def faults(self) -> Faults:
-        """What can be broken. `Unsupported` where nothing may be."""
+        """The `Faults` of this cluster. A remote cluster needs `allow_disruptive`, or this raises `Unsupported`.
+
+        Backends: sim, process, remote
+        """
         if self._faults is None:
             self._faults = Faults(self, _kubeproof.Faults(self._held))
         return self._faults
 
     def as_user(self, name: str = "", *, groups: Sequence[str] = (), token: str = "") -> Kube:
-        """The API as somebody else sees it; without a name or a token, as an anonymous one does.
+        """Returns a client of the API for another user. Without a name or a token, the client is anonymous.
 
-        >>> cluster.as_user("ann", groups=["developers"]).list("secrets")   # kubeproof.errors.Forbidden
+        >>> cluster.as_user("developer", groups=["developers"]).list("secrets")   # raises kp.Forbidden
+
+        Backends: sim, process, remote
         """
         return Kube(self, user=name, groups=groups, token=token, anonymous=not name and not token,
                     namespace=self.namespace)
@@ -172,11 +213,17 @@ class Cluster(Verbs):
 
     @property
     def now(self) -> float:
-        """Seconds since this object was made."""
+        """The seconds that have passed on the cluster's clock since this object was created.
+
+        Backends: sim, process, remote
+        """
         return self._held.now - self._start
 
     def sleep(self, seconds: float) -> None:
-        """Lets the cluster run for so long."""
+        """Waits for `seconds` of the cluster's clock. Use it instead of `time.sleep`, which the simulator ignores.
+
+        Backends: sim, process, remote
+        """
         turn, worker = Turn.current(), Worker.current()
         if turn is not None:
             turn.give_up(lambda wake: self._held.when_passed(seconds, wake))
@@ -187,17 +234,22 @@ class Cluster(Verbs):
 
     @property
     def date(self) -> datetime:
-        """The cluster's date and time, in UTC. A simulated one begins on 1 January 2025."""
+        """The cluster's date and time, in UTC. The simulator starts on 1 January 2025.
+
+        Backends: sim, process, remote
+        """
         return datetime.fromtimestamp(self._held.wall, timezone.utc)
 
     def skip_time(self, seconds: float) -> None:
-        """Sets the `date` of a simulated cluster ahead, which takes no time. `Unsupported` for other clusters.
+        """Moves the `date` forward at once.
 
-        Controllers restart, and do what is due by then: a CronJob starts one Job for the last time that it missed, and
-        finished Jobs reach their time to live. What is measured as a duration, such as a container's run time or the
-        silence of a node, does not get older, and `now` stays as it is.
+        The controllers restart and do what is due by then: a CronJob starts one Job for its last missed schedule, and
+        finished Jobs reach their TTL. Durations, such as the run time of a container or the time since a node's last
+        heartbeat, do not grow, and `now` does not change.
 
         >>> cluster.skip_time(7 * 24 * 3600)
+
+        Backends: sim
         """
         self._held.skip_time(seconds)
 
@@ -241,7 +293,7 @@ class Cluster(Verbs):
             rate: the operations that each client begins per second, on average.
             nemesis: one or several of `kubeproof.nemesis`, functions of your own, or names such as
                 "kill:leader,partition".
-            seed: decides the choices of the clients and the nemeses. The default is the seed of the cluster.
+            seed: determines the choices of the clients and the nemeses. The default is the seed of the cluster.
 
         A programming error in the workload or the nemesis ends the run, and is raised after the faults are undone.
 
@@ -254,7 +306,7 @@ class Cluster(Verbs):
         if isinstance(workload, str):
             name = nemesis or ""
             if not isinstance(name, str):
-                raise ValueError("a workload by name has a nemesis by name: nemesis='kill:leader:every=5s'")
+                raise ValueError("a named workload needs a nemesis by name, such as nemesis='kill:leader:every=5s'")
             history, checkers, recovered, idle = _kubeproof.run(self._held, workload, name, clients, seconds,
                                                                 rate * clients, seed)
             if not recovered:
@@ -306,7 +358,10 @@ class Cluster(Verbs):
     # ---- its end ----
 
     def close(self) -> None:
-        """Ends a cluster that was started here; forgets one that was not."""
+        """Undoes open faults, and stops the cluster and its programs. A remote cluster keeps running.
+
+        Backends: sim, process, remote
+        """
         if self._open is not None:
             try:
                 with self._cleanups:
@@ -345,19 +400,22 @@ class Cluster(Verbs):
 
 def simulate(*, nodes: int = 3, members: int = 3, seed: int = 1, apiservers: int = 1, managers: int = 1,
              store_only: bool = False, tls: bool = False, api_faults: bool = False) -> Cluster:
-    """Starts a cluster in the simulator: every component as it is, on simulated networks, disks and clocks.
+    """Starts a cluster in the simulator, which runs the bundled components on simulated networks, disks and clocks.
 
     Args:
-        nodes: kubelets, with scripted containers.
-        members: of the Raft store.
-        seed: decides everything that is left to chance. The same one gives the same run.
-        managers: schedulers and controller managers each, with leader election when more than one.
-        store_only: the store alone: an etcd, started in no time.
-        tls: real TLS on every connection; one such cluster at a time.
+        nodes: the number of nodes. Their containers are simulated.
+        members: the number of the store's members.
+        seed: determines every random choice, so the same seed gives the same run.
+        apiservers: the number of API servers.
+        managers: the number of schedulers, and of controller managers. If there are several, they elect a leader.
+        store_only: starts only the store, which has the API of etcd.
+        tls: uses real TLS on every connection. Only one such cluster can exist at a time.
         api_faults: the components reach the API server through a proxy, so that API faults can hit them.
 
     >>> with kp.simulate(nodes=2) as cluster: cluster.list("nodes").names
     ['node-1', 'node-2']
+
+    Backends: sim
     """
     cluster = Cluster(_kubeproof.Cluster.simulate(
         seed=seed, members=members, apiservers=apiservers, nodes=nodes, managers=managers, store_only=store_only,
@@ -368,15 +426,18 @@ def simulate(*, nodes: int = 3, members: int = 3, seed: int = 1, apiservers: int
 
 def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", image: str = "",
             allow_disruptive: bool = False) -> Cluster:
-    """A cluster that runs elsewhere, by a kubeconfig file (those of $KUBECONFIG, else ~/.kube/config).
+    """Connects to a running cluster. The default kubeconfig is $KUBECONFIG, or else ~/.kube/config.
 
     Args:
-        image: where its nodes get `kubeproof/testpod`, when not by this name; `kubeproof image push` brings it there.
+        context: the default is the current context of the kubeconfig.
+        image: the name under which the nodes can pull `kubeproof/testpod`; see `kubeproof image push`.
         allow_disruptive: lets `cluster.faults` inject faults into this cluster.
 
     Raises:
-        ValueError: the file names no such context, or something that cannot be read.
-        Unreachable: the server does not answer.
+        ValueError: the kubeconfig lacks the context, or refers to a file that cannot be read.
+        Unreachable: the API server does not answer.
+
+    Backends: remote
     """
     named = str(kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config")
     paths = [Path(each).expanduser() for each in ([named] if kubeconfig else named.split(os.pathsep)) if each]
@@ -398,6 +459,11 @@ def connect(kubeconfig: Union[str, Path, None] = None, *, context: str = "", ima
 
 
 def connect_store(*endpoints: str) -> Cluster:
-    """A store that runs already, a stock etcd say: `connect_store("127.0.0.1:2379")`. Cleartext."""
+    """Connects to a running etcd, without TLS.
+
+    >>> kp.connect_store("127.0.0.1:2379").store.put("a", "1")
+
+    Backends: remote
+    """
     addresses = [each.removeprefix("http://") for each in endpoints]
     return Cluster(_kubeproof.Cluster.connect_store(addresses), endpoints=[f"http://{each}" for each in addresses])

@@ -1,4 +1,4 @@
-"""What can go wrong, as exceptions. All are `kubeproof.Error`; a wrong argument is a ValueError or TypeError."""
+"""The exceptions, which all derive from `kubeproof.Error`. A wrong argument raises ValueError or TypeError."""
 
 from __future__ import annotations
 
@@ -6,11 +6,14 @@ from typing import Any, Optional
 
 
 class Error(Exception):
-    """Something that kubeproof could not do; the message says what and why."""
+    """The base class of kubeproof's exceptions."""
 
 
 class Unsupported(Error):
-    """This cluster cannot do it: a store has no apiserver, a remote cluster may not be broken."""
+    """This cluster does not support the call. For example, the simulator has no kubeconfig.
+
+    pytest skips such a test if the command line chose a backend other than the simulator, and fails it otherwise.
+    """
 
 
 class UnsupportedFault(Unsupported):
@@ -23,20 +26,20 @@ class NoEffect(Error):
 
 
 class Unreachable(Error):
-    """No answer came. A write may or may not have been carried out."""
+    """The server did not answer. A write may or may not have taken effect."""
 
 
 class TimedOut(Error, TimeoutError):
-    """What was waited for did not happen in time."""
+    """A wait ended before its condition held."""
 
 
 class StoreError(Error):
-    """The store refused a call, or gave no answer.
+    """The store refused a call, or did not answer.
 
     Attributes:
-        code: gRPC's name of the reason: "NOT_FOUND", "OUT_OF_RANGE" (compacted), "UNAVAILABLE" ...
-        message: the server's words.
-        maybe_done: True when nobody knows whether a write was carried out.
+        code: the gRPC status, such as "NOT_FOUND", "OUT_OF_RANGE" (compacted) or "UNAVAILABLE".
+        message: the server's message.
+        maybe_done: True if a write may have taken effect nevertheless.
     """
 
     def __init__(self, code: str, message: str):
@@ -47,14 +50,14 @@ class StoreError(Error):
 
 
 class ApiError(Error):
-    """The apiserver refused a request.
+    """The API server refused a request.
 
     Attributes:
         code: the HTTP status, such as 409.
-        reason: one word for programs: "AlreadyExists", "Conflict", "NotFound" ...
-        message: the server's words.
-        status: the whole Status object, with causes by field.
-        maybe_done: True if a write may have been carried out nevertheless, as after any 5xx.
+        reason: the reason of the Status object, such as "AlreadyExists", "Conflict" or "NotFound".
+        message: the server's message.
+        status: the whole Status object, including the causes for each field.
+        maybe_done: True if a write may have taken effect nevertheless, as after any 5xx.
     """
 
     def __init__(self, code: int, reason: str, message: str, status: Optional[dict[str, Any]] = None):
@@ -67,7 +70,7 @@ class ApiError(Error):
 
     @staticmethod
     def of(code: int, status: dict[str, Any]) -> ApiError:
-        """The exception for a Status object: a NotFound for a 404, and so on."""
+        """Returns the exception for a Status object, such as a `NotFound` for a 404."""
         reason = status.get("reason", "")
         kind = _BY_REASON.get(reason) or _BY_CODE.get(code, ApiError)
         return kind(code, reason, status.get("message", ""), status)
@@ -78,7 +81,7 @@ class NotFound(ApiError):
 
 
 class AlreadyExists(ApiError):
-    """409: a create met an object of this name."""
+    """409: an object with this name already exists."""
 
 
 class Conflict(ApiError):
@@ -86,15 +89,15 @@ class Conflict(ApiError):
 
 
 class Invalid(ApiError):
-    """422: a field has a value that it may not have; `status` lists the causes."""
+    """422: a field has an invalid value. `status` lists the causes."""
 
 
 class Forbidden(ApiError):
-    """403: this user may not do it."""
+    """403: the user lacks the permission."""
 
 
 class Expired(ApiError):
-    """410: the resourceVersion is of a past that the server has forgotten."""
+    """410: the resourceVersion is too old."""
 
 
 _BY_REASON = {"AlreadyExists": AlreadyExists, "Conflict": Conflict, "Invalid": Invalid, "Expired": Expired}

@@ -31,6 +31,8 @@ class ExperimentResult:
     Attributes:
         outcome: "pass", "fail", or "inconclusive" if the run has shown nothing.
         message: the cause of an outcome other than "pass".
+
+    Backends: sim, process, remote
     """
 
     def __init__(self, record: dict[str, Any]):

@@ -1,4 +1,4 @@
-"""Breaking a cluster by hand. `Cluster.run` does it by a plan."""
+"""Faults that a test injects step by step. `Cluster.run` repeats them with a nemesis."""
 
 from __future__ import annotations
 
@@ -39,60 +39,93 @@ class Faults(Injector):
 
     @property
     def processes(self) -> list[str]:
-        """The names of all that can be broken."""
+        """The names of the processes that faults can hit.
+
+        Backends: sim, process
+        """
         return self._faults.processes()
 
     @property
     def leader(self) -> str:
-        """The store's leader, as its members see it; "" when none is known."""
+        """The name of the store's leader according to its members, or "" if they know none.
+
+        Backends: sim, process
+        """
         return self._cluster._answer(self._faults.leader(), "who leads")
 
     def running(self, process: str) -> bool:
-        """Whether it is neither killed nor paused."""
+        """Returns whether a process is neither killed nor paused.
+
+        Backends: sim, process
+        """
         return self._faults.running(self._known(process))
 
     def kill(self, process: Target) -> None:
-        """Kills a process, which may lose the data that it has not synced. The kubelet restarts a pod's containers."""
+        """Kills a process, which may lose the data that it has not synced. The kubelet restarts a pod's containers.
+
+        Backends: sim, process, remote
+        """
         if self._is_process(process):
             self._begin(f"kill {process}", "crash", str(process))
         else:
             self._hold("kill", process)
 
     def cut_power(self, process: str) -> None:
-        """Ends a process with its machine: what was not synced is lost or torn."""
+        """Kills a process as a power failure would: data that it has not synced is lost or torn.
+
+        Backends: sim, process
+        """
         self._begin(f"cut_power {process}", "power-cut", process)
 
     def restart(self, process: Target) -> None:
-        """Starts a killed process again, with its old data."""
+        """Starts a killed process again, with its old data.
+
+        Backends: sim, process, remote
+        """
         if self._is_process(process):
             self._end(f"restart {process}", "crash", str(process))
         else:
             self._release("kill", process)
 
     def pause(self, process: Target) -> None:
-        """Suspends a process, like SIGSTOP."""
+        """Suspends a process, like SIGSTOP.
+
+        Backends: sim, process, remote
+        """
         if self._is_process(process):
             self._begin(f"pause {process}", "pause", str(process))
         else:
             self._hold("pause", process)
 
     def resume(self, process: Target) -> None:
-        """Resumes a paused process."""
+        """Resumes a paused process.
+
+        Backends: sim, process, remote
+        """
         if self._is_process(process):
             self._end(f"resume {process}", "pause", str(process))
         else:
             self._release("pause", process)
 
     def cut(self, sender: str, receiver: str) -> None:
-        """No byte passes from one process to another, in this direction; connections stay open."""
+        """Blocks all traffic from one process to another, in this direction only. Connections stay open.
+
+        Backends: sim, process
+        """
         self._begin(f"partition {sender} {receiver}", "partition", sender, receiver)
 
     def heal(self, sender: str, receiver: str) -> None:
-        """Undoes cuts, delays and losses of one direction."""
+        """Ends the cuts, delays and packet loss from one process to another.
+
+        Backends: sim, process
+        """
         self._end(f"heal {sender} {receiver}", "partition", sender, receiver)
 
     def isolate(self, process: Target) -> None:
-        """Cuts a process off from all others, in both directions, until `heal_all`."""
+        """Cuts a process off from all others, in both directions, until `heal_all`.
+
+        Backends: sim, process, remote
+        """
         has_own_node = self._cluster.backend == "process" and str(process).startswith("kubelet-")
         if has_own_node or not self._is_process(process):
             return self._hold("partition", process)
@@ -103,38 +136,62 @@ class Faults(Injector):
         return None
 
     def delay(self, sender: str, receiver: str, seconds: float) -> None:
-        """What one process sends to another arrives so much later, in its order."""
+        """Delays all traffic from one process to another, without reordering it.
+
+        Backends: sim, process
+        """
         self._begin(f"delay {sender} {receiver} {seconds}", "delay", sender, receiver, seconds=seconds)
 
     def lose(self, sender: str, receiver: str, probability: float) -> None:
-        """Packets are lost with this probability each, and sent again."""
+        """Drops each packet from one process to another with this probability. Lost packets are retransmitted.
+
+        Backends: sim, process
+        """
         self._begin(f"lose {sender} {receiver} {probability}", "loss", sender, receiver, probability=probability)
 
     def reset_connections(self, process: str) -> None:
-        """Ends all connections that it has with others; they may connect again at once."""
+        """Resets all connections of a process. Its peers can reconnect at once.
+
+        Backends: sim, process
+        """
         self._begin(f"reset_streams {process}", "reset", process)
 
     def fail_next_sync(self, process: str) -> None:
-        """The next sync of its disk fails."""
+        """Makes the next sync of a process's disk fail.
+
+        Backends: sim, process
+        """
         self._begin(f"fail_next_sync {process}", "fail-sync", process)
 
     def stall_disk(self, process: str, seconds: float) -> None:
-        """No sync of its disk ends for so long."""
+        """Blocks all syncs of a process's disk for `seconds`.
+
+        Backends: sim, process
+        """
         self._begin(f"stall_disk {process} {seconds}", "stall-disk", process, seconds=seconds)
 
     def fill_disk(self, process: str, full: bool = True) -> None:
-        """Leaves no room on its disk, or makes room again."""
+        """Makes the disk of a process appear full. `full=False` undoes that.
+
+        Backends: sim, process
+        """
         if full:
             self._begin(f"fill_disk {process} {full}", "full-disk", process)
         else:
             self._end(f"fill_disk {process} {full}", "full-disk", process)
 
     def skew_clock(self, process: str, seconds: float) -> None:
-        """Sets the wall clock of a process forwards, or back by a negative time."""
+        """Shifts the wall clock of a process forward, or backward if `seconds` is negative.
+
+        Backends: sim, process
+        """
         self._begin(f"skew_clock {process} {seconds}", "clock-skew", process, seconds=seconds)
 
     def heal_all(self) -> None:
-        """Undoes everything and restarts what is down."""
+        """Undoes all faults, and restarts the processes that are down.
+
+        Backends: sim, process, remote
+        """
         self._held.clear()
         try:
             self._stop_all()
@@ -145,14 +202,19 @@ class Faults(Injector):
 
     @property
     def effects(self) -> dict[str, int]:
-        """How often each kind of fault really did something."""
+        """The number of times that each kind of fault has taken effect on a process.
+
+        Backends: sim, process
+        """
         return dict(self._faults.effects())
 
     @contextmanager
     def broken(self, process: Target) -> Iterator[None]:
-        """Without this process while the block runs.
+        """Kills a process, and restarts it at the end of the `with` block.
 
         >>> with cluster.faults.broken("store-1"): cluster.store.put("a", "1")
+
+        Backends: sim, process, remote
         """
         self.kill(process)
         try:
@@ -161,13 +223,20 @@ class Faults(Injector):
             self.restart(process)
 
     def draw_by(self, seed: int) -> None:
-        """What `begin` draws from now on. All that is broken is mended."""
+        """Sets the seed with which later faults choose their targets, and undoes the current faults of processes.
+
+        Backends: sim, process, remote
+        """
         self._random.seed(seed)
         self._faults.draw_by(seed)
 
     def begin(self, fault: str) -> None:
         """Injects a fault by its name in `kubeproof run --help`, such as "kill:leader" or "delay:minority:amount=50ms".
-        `end` ends a fault that lasts. If there is no such target at the moment, nothing happens."""
+
+        If the fault lasts, `end` ends it. If there is no such target at the moment, nothing happens.
+
+        Backends: sim, process
+        """
         name, lasts = _kubeproof.fault_named(fault)
         with self._naming_backends(name):
             met, why = self._cluster._answer(self._faults.begin(fault), fault)
@@ -178,7 +247,10 @@ class Faults(Injector):
         self._report(f"start-{name} {met}" if met and lasts else f"{name} {met or why}")
 
     def end(self, name: str) -> None:
-        """Ends the fault that `begin` injected under this name."""
+        """Ends the fault that `begin` injected under this name.
+
+        Backends: sim, process
+        """
         self._end_named(name)
         self._tell(f"stop-{name}")
 

@@ -1,4 +1,4 @@
-"""Recorded histories, and whether a correct object can have given them."""
+"""Recorded histories, and the checkers that decide whether a correct system could have produced them."""
 
 from __future__ import annotations
 
@@ -19,17 +19,20 @@ _SURROGATE = re.compile("[\ud800-\udfff]")
 
 
 class History:
-    """What clients did and saw, as Jepsen records it: invocations and completions on one clock.
+    """The operations of a run's clients as Jepsen records them: a sequence of invocations and completions.
 
-    Events are dictionaries: `type` "invoke", "ok", "fail" (it certainly did not happen) or "info" (nobody knows),
-    `process`, `f`, `value`, `time` in nanoseconds, and a `key` where the history is of many objects.
+    Each event is a dictionary with `type`, `process`, `f`, `value`, `time` in nanoseconds, and `key` if the history
+    covers several objects. The type is "invoke", "ok", "fail" (the operation certainly had no effect) or "info" (its
+    outcome is unknown). A history supports `len`, indexing and iteration.
 
     >>> kp.History([{"type": "invoke", "process": 0, "f": "write", "value": 1},
     ...             {"type": "ok", "process": 0, "f": "write", "value": 1}])
 
     Raises:
-        ValueError: an event is wrong; the message names its line.
-        TypeError: it holds something that JSON cannot carry: a set, bytes, a date.
+        ValueError: an event is invalid. The message names its line.
+        TypeError: an event contains a value that JSON cannot represent, such as a set, bytes or a date.
+
+    Backends: sim, process, remote
     """
 
     def __init__(self, events: Iterable[Mapping[str, Any]]):
@@ -44,8 +47,10 @@ class History:
 
     @classmethod
     def parse(cls, text: Union[str, bytes], format: str = "") -> History:
-        """From text: "jsonl", Jepsen's "edn" and "jepsen-log", "porcupine-kv" or "porcupine-etcd"; "" guesses by how it
-        begins."""
+        """Parses a history. The format is "jsonl", "edn", "jepsen-log", "porcupine-kv" or "porcupine-etcd".
+
+        By default, it is detected from the beginning of the text.
+        """
         return cls._of(_kubeproof.History(text, format))
 
     @classmethod
@@ -57,14 +62,18 @@ class History:
 
     @classmethod
     def read(cls, path: Union[str, Path], format: str = "") -> History:
-        """From a file, in any format of `parse`."""
+        """Reads a history from a file, in any format of `parse`."""
         try:
             return cls.parse(Path(path).read_bytes(), format)
         except ValueError as error:
             raise ValueError(f"{path}: {error}") from None
 
     def write(self, path: Union[str, Path], format: str = "jsonl") -> None:
-        """To a file. `ValueError` where the format cannot say all of it: "porcupine-etcd" is of one object."""
+        """Writes the history to a file.
+
+        Raises:
+            ValueError: the format cannot represent it. For example, "porcupine-etcd" has only one object.
+        """
         Path(path).write_text(self._history.text(format), encoding="utf-8", errors="surrogateescape")
 
     def __len__(self) -> int:
@@ -96,12 +105,14 @@ def to_line(event: Mapping[str, Any]) -> str:
 
 
 class Verdict:
-    """What a check says. True in a condition only when the history is certainly good.
+    """The result of a check. It is true in a condition only if the history is certainly valid.
 
     Attributes:
-        valid: True, False, or None when the budget did not suffice or the history proves nothing.
-        explanation: of a bad history, the few operations that make it bad and why.
-        details: the same for programs, by the checker's own names.
+        valid: True, False, or None if the checker gave up or the history proves nothing.
+        explanation: for an invalid history, the few operations that show the violation.
+        details: the findings as data. The keys depend on the checker.
+
+    Backends: sim, process, remote
     """
 
     def __init__(self, valid: Optional[bool], explanation: str = "", details: Optional[dict[str, Any]] = None):
@@ -126,24 +137,29 @@ class Verdict:
 
 
 class Checker:
-    """A judge of histories that can be asked again and again. Made by `linearizable`; write your own as a function."""
+    """A reusable checker, as `linearizable` returns it. Write your own as a plain function of a `History`.
+
+    Backends: sim, process, remote
+    """
 
     def __init__(self, judge_history: Callable[[History, Sequence[str]], Verdict]):
         self._judge = judge_history
 
     def __call__(self, history: History, usual: Sequence[str] = ()) -> Verdict:
-        """`usual` are the names of the checkers that the history's workload has."""
+        """Checks a history. `usual` are the names of its workload's checkers."""
         return self._judge(history, usual)
 
 
 def linearizable(model: Union[str, Model, None] = None, *, steps: Optional[int] = None, memory: int = 1024) -> Checker:
-    """Whether every object behaves as if one operation happened at a time.
+    """Returns a checker that requires each operation to take effect at one instant between its call and its return.
 
     Args:
-        model: a name of `models()`, or a `Model` of yours; None takes the one of the run's workload.
-        steps: configurations to try for one object before it is given up; None goes on as long as that brings the
-            search on, and for some seconds where it does not.
-        memory: MiB that the search for one object may hold.
+        model: a name from `models()`, or your own `Model`. The default is the model of the run's workload.
+        steps: the number of configurations to try for one object before giving up. By default, the search continues
+            while it makes progress, and for a few seconds more.
+        memory: the memory limit of the search for one object, in MiB.
+
+    Backends: sim, process, remote
     """
     refuse_uncalled(model, "model")
     if model is not None and not isinstance(model, str):
@@ -178,21 +194,23 @@ def judge(history: History, checker: Union[str, Checker, Callable[[History], Any
 
 def check(history: Union[History, str, Path, Iterable[Mapping[str, Any]]], checker: Any = None, *,
           model: Union[str, Model, None] = None, independent: bool = False) -> Verdict:
-    """Says whether a history is as it should be.
+    """Checks a history, and returns the verdict.
 
     Args:
-        history: a History, a file of one, or events.
-        checker: a name of `checkers()`, `linearizable(...)`, or a function of a History: what it asserts must hold. It
-            returns nothing, True, False or a `Verdict`.
-        model: short for `linearizable(model)`: "register", "kv", "fifo-queue" ..., or a `Model` of yours.
-        independent: each value is a tuple [KEY, VALUE], as Jepsen's histories of many objects have it.
+        history: a `History`, the path of a file, or events.
+        checker: a name from `checkers()`, `linearizable(...)`, or a function of a `History`. The function may use
+            `assert`, and returns None, True, False or a `Verdict`.
+        model: short for `linearizable(model)`. It is a name such as "register" or "fifo-queue", or your own `Model`.
+        independent: each value is a pair [KEY, VALUE], as in Jepsen's histories of several objects.
 
     Raises:
-        ValueError: an unknown name, or an operation that the checker does not have.
-        TypeError: a function returned something else, such as a list of problems.
+        ValueError: a name is unknown, or the checker does not support one of the operations.
+        TypeError: the function returned something else, such as a list of problems.
 
     >>> verdict = kp.check("history.jsonl", model="register")
     >>> assert verdict, verdict
+
+    Backends: sim, process, remote
     """
     if (checker is None) == (model is None):
         raise ValueError("expected one of checker and model")
@@ -206,12 +224,20 @@ def check(history: Union[History, str, Path, Iterable[Mapping[str, Any]]], check
 
 
 def models() -> dict[str, str]:
-    """The objects that `linearizable` knows, with their functions and values."""
+    """Returns the names of the models for `linearizable`, each with a description of its operations.
+
+    Backends: sim, process, remote
+    """
     return dict(_kubeproof.models())
 
 
 def checkers() -> dict[str, str]:
-    """The judges that `check` knows by name, with what they read. "linearizable:register" has its model in the name."""
+    """Returns the names of the checkers for `check`, each with a description.
+
+    Some names take an argument, as in "linearizable:register".
+
+    Backends: sim, process, remote
+    """
     return dict(_kubeproof.checkers())
 
 
@@ -230,5 +256,5 @@ def _ask(function: Callable[[History], Any], history: History) -> Verdict:
         return answer
     if answer is None or truth_of(answer) is not None:
         return Verdict(answer is None or truth_of(answer))
-    raise TypeError(f"{name_of(function)} returned {answer!r:.80}; a checker returns nothing, True, False or a Verdict, and "
-                    "asserts what must hold: assert not problems, problems")
+    raise TypeError(f"{name_of(function)} returned {answer!r:.80}; a checker returns nothing, True, False or a "
+                    "Verdict. To report a list of problems, write: assert not problems, problems")

@@ -35,10 +35,10 @@ _PATCHES = {
 
 
 class Kube:
-    """The Kubernetes API as one user sees it. A `Cluster` acts as the admin, and `Cluster.as_user` as anybody else.
+    """A client of the Kubernetes API for one user. A `Cluster` is one, and `Cluster.as_user` returns others.
 
-    Namespaced objects are in `namespace`, unless the call or the object names another. A refusal raises a subclass of
-    `ApiError`, such as `NotFound`, `Conflict` or `Invalid`. A request without a response raises `Unreachable`.
+    Namespaced objects are in `namespace`, unless the call or the object names another one. A refused request raises a
+    subclass of `ApiError`, such as `NotFound`. A request without a response raises `Unreachable`.
     """
 
     def __init__(self, cluster: Cluster, *, user: str = "", groups: Sequence[str] = (), token: str = "",
@@ -295,7 +295,10 @@ def _explaining_strictness() -> Iterator[None]:
 
 
 class Watch:
-    """The changes of objects, in the server's order. A watch closes at the end of its `with` block."""
+    """The changes of objects, in the server's order. It is iterable, and closes at the end of a `with` block.
+
+    Backends: sim, process, remote
+    """
 
     def __init__(self, cluster: Cluster, watch: _kubeproof.Watch, what: str):
         self._cluster = cluster
@@ -303,16 +306,12 @@ class Watch:
         self._what = what
 
     def next(self, within: float = 30) -> tuple[str, Object]:
-        """Waits for the next change, and returns it as ("ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK", object).
+        """Returns the next change ("ADDED", "MODIFIED", "DELETED" or "BOOKMARK") and its object.
 
         Raises:
             TimedOut: there was no change within `within` seconds.
             ApiError: the server ended the watch.
             Unreachable: the connection was lost.
-
-        >>> change, pod = watch.next(within=10)
-
-        Backends: sim, process, remote
         """
         if not self._cluster._wait(self._watch, within):
             raise TimedOut(f"no change of {self._what} within {within} s")

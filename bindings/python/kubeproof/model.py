@@ -1,4 +1,4 @@
-"""What an object is supposed to do, written in Python, for `kubeproof.check`."""
+"""Sequential models in Python, for the linearizability checker."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class _Unknown:
 
 
 class Operation(NamedTuple):
-    """What a client did: `f` with `input`, answered by `output`. Where no answer came, `output` equals anything."""
+    """A call of the function `f` with `input` that returned `output`. An unknown output equals every value."""
 
     f: str
     input: Any
@@ -33,10 +33,10 @@ Operation.UNKNOWN = _Unknown()  # type: ignore[attr-defined]
 
 
 class Model:
-    """An object, one operation at a time.
+    """The specification of an object that performs one operation at a time.
 
-    `step` gives the state after an operation, and asserts what must hold for it to have had its answer. States are
-    compared, so they are hashable: tuples and frozensets in place of lists and dictionaries.
+    `step` returns the state after an operation, and asserts that the operation's output is possible. States must be
+    hashable, so use tuples and frozensets instead of lists and dictionaries.
 
     >>> class Register(kp.Model):
     ...     initial, pure = 0, {"read"}
@@ -48,9 +48,11 @@ class Model:
     >>> kp.check(history, model=Register())
 
     Attributes:
-        initial: the first state.
-        pure: functions that never change a state. Naming them makes a check much faster.
-        by_key: whether each `key` of a history is an object of its own.
+        initial: the initial state.
+        pure: the functions that never change the state. Listing them makes the check much faster.
+        by_key: if True, each `key` of a history is a separate object.
+
+    Backends: sim, process, remote
     """
 
     initial: Hashable = None
@@ -58,7 +60,7 @@ class Model:
     by_key: bool = True
 
     def step(self, state: Any, op: Operation) -> Hashable:
-        """The state after `op`, when it was `state` before. Asserts what `op.output` must be."""
+        """Returns the state after `op`. Raises `AssertionError` if `op.output` is impossible in `state`."""
         raise NotImplementedError
 
 

@@ -33,7 +33,10 @@ Targets = Union[Target, Sequence[Program]]
 
 
 def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
-    """All of them at once, each at its own pace."""
+    """Combines nemeses, which then run independently. A list of nemeses has the same effect.
+
+    Backends: sim, process, remote
+    """
     flat: list[Nemesis] = []
     for nemesis in nemeses:
         if isinstance(nemesis, str):
@@ -44,9 +47,11 @@ def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
 
 
 def named(faults: str) -> Sequence[Nemesis]:
-    """All that `kubeproof run` can break, by its names and flags, the same on every back end.
+    """Returns the nemeses for a list of faults in the syntax of `kubeproof run`.
 
     >>> kp.nemesis.named("partition:majority-ring:every=3s,loss:leader:probability=0.5,move-leader,compact")
+
+    Backends: sim, process
     """
     return [_named(fault) for fault in faults.split(",") if fault]
 
@@ -125,12 +130,18 @@ class partition:  # pylint: disable=invalid-name  # reads as a module
 
 
 def members_of(cluster: Cluster) -> list[str]:
-    """The processes of the store."""
+    """Returns the process names of the store's members.
+
+    Backends: sim, process
+    """
     return [process for process in cluster.faults.processes if process.startswith("store-")]
 
 
 def leader_of(cluster: Cluster) -> str:
-    """The store's leader as its members see it now; "" when none of them answers."""
+    """Returns the name of the store's leader, or "" if no member knows one.
+
+    Backends: sim, process
+    """
     return cluster.faults.leader
 
 

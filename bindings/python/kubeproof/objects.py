@@ -12,6 +12,8 @@ class Object(dict[str, Any]):
     """An object of the API: a dictionary with its JSON fields.
 
     >>> pod["spec"]["nodeName"], pod.at("status.phase"), pod.name
+
+    Backends: sim, process, remote
     """
 
     @property
@@ -21,17 +23,17 @@ class Object(dict[str, Any]):
 
     @property
     def namespace(self) -> str:
-        """"The object's namespace, or "" if it has none."""
+        """Its `metadata.namespace`, or "" for a cluster-scoped object."""
         return self.at("metadata.namespace", "")
 
     @property
     def uid(self) -> str:
-        """The object's `metadata.uid`, which tells it apart from earlier objects of the same name."""
+        """Its `metadata.uid`, which tells it apart from an earlier object with the same name."""
         return self.at("metadata.uid", "")
 
     @property
     def ending(self) -> bool:
-        """Whether the object is terminating: it has a deletion timestamp."""
+        """Whether it is terminating, which means that it has a `metadata.deletionTimestamp`."""
         return self.at("metadata.deletionTimestamp") is not None
 
     @property
@@ -55,12 +57,7 @@ class Object(dict[str, Any]):
         return default if value is _MISSING else value
 
     def condition(self, kind: str) -> Optional[str]:
-        """Returns the status of a condition: "True", "False" or "Unknown", or None if the object does not have it.
-
-        >>> pod.condition("Ready") == "True"
-
-        Backends: sim, process, remote
-        """
+        """Returns the status of a condition: "True", "False", "Unknown", or None if the object does not have it."""
         for condition in self.at("status.conditions") or ():
             if condition.get("type") == kind:
                 return condition.get("status")
@@ -75,10 +72,12 @@ class Object(dict[str, Any]):
 
 
 class Objects(list[Object]):
-    """A list of objects, as one consistent answer of the server.
+    """A list of objects from one consistent response of the API server.
 
     Attributes:
-        resource_version: pass it to `watch(since=...)` to see every later change.
+        resource_version: the version from which a watch can continue.
+
+    Backends: sim, process, remote
     """
 
     def __init__(self, items: Any = (), resource_version: str = ""):
@@ -87,7 +86,7 @@ class Objects(list[Object]):
 
     @property
     def names(self) -> list[str]:
-        """The names of the objects, in the order of the list."""
+        """The names of the objects, in order."""
         return [item.name for item in self]
 
     def _repr_html_(self) -> str:

@@ -1,4 +1,4 @@
-"""Clusters of local processes, under a child `kubeproof up`: Python itself never forks one."""
+"""Clusters of local processes. Each is run by a child process, `kubeproof up`."""
 
 from __future__ import annotations
 
@@ -20,18 +20,16 @@ _GRACE = 20.0
 def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union[str, Path] = "",
           stock: Sequence[str] = (), real_containers: bool = False, apiservers: int = 1, containers: str = "",
           api_faults: bool = False) -> Cluster:
-    """Starts a cluster of processes on this machine: real time, real networks, ready in about a second.
-
-    Its `kubeconfig` is for kubectl, python3-kubernetes and the like.
+    """Starts a cluster of processes on this machine, with real time and real networks.
 
     Args:
-        nodes: kubelets.
-        members: of its store.
-        etcd: the program of a stock etcd for them, "etcd" say; "" is our own store.
-        kubernetes: a release of Kubernetes to run instead of the bundled one, with simulated nodes: a version such as
-            "1.34.3", or a directory of binaries. It takes about ten seconds to start.
-        stock: only these components are of that release: "apiserver", "controller-manager", "scheduler", "kubelet",
-            "proxy".
+        nodes: the number of nodes.
+        members: the number of the store's members.
+        etcd: the binary of a stock etcd, such as "etcd". The default is the bundled store.
+        kubernetes: a release of Kubernetes to run instead of the bundled one, with simulated nodes. It is a version
+            such as "1.34.3", or a directory of binaries.
+        stock: takes only these components from that release: "apiserver", "controller-manager", "scheduler",
+            "kubelet" or "proxy".
         real_containers: pods are real processes. With `kubernetes`, stock kubelets run them, which needs root.
         apiservers: the number of API servers, behind a load balancer.
         containers: "real" is the same as `real_containers`, and "simulated" runs no command. By default, the bundled
@@ -39,9 +37,11 @@ def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union
         api_faults: the components reach the API server through a proxy, so that API faults can hit them.
 
     Raises:
-        Error: a process could not be started; with its last words.
+        Error: a process did not start. The message has the end of its output.
 
     >>> with kp.start(nodes=2) as cluster: print(cluster.kubeconfig)
+
+    Backends: process
     """
     flags = [f"--nodes={nodes}", f"--members={members}", f"--apiservers={apiservers}", *_of(etcd)]
     if kubernetes:
@@ -61,10 +61,12 @@ def start(*, nodes: int = 1, members: int = 1, etcd: str = "", kubernetes: Union
 
 
 def start_store(*, members: int = 3, etcd: str = "") -> Cluster:
-    """The same with a store alone: an etcd, for your own program too (`Cluster.endpoints`).
+    """Starts only a store on this machine. Your own program can use it as an etcd, at `Cluster.endpoints`.
 
     >>> with kp.start_store(etcd="/usr/bin/etcd") as cluster:
     ...     run = cluster.run(workload="register", nemesis="kill:leader")
+
+    Backends: process
     """
     return _up("--store-only", f"--members={members}", *_of(etcd))
 

@@ -58,6 +58,8 @@ class Program:
     Attributes:
         name: identifies it in histories and messages.
         kubeconfig: the file that its KUBECONFIG names. Other clients can use it too, and then meet the same faults.
+
+    Backends: process, remote
     """
 
     def __init__(self, cluster: Cluster, command: Sequence[Union[str, Path]], name: str, env: Mapping[str, str],

@@ -1,7 +1,4 @@
-"""The pytest plugin: clusters as fixtures, chosen on the command line.
-
-    pytest --kubeproof-backend sim|process|remote [--kubeproof-target etcd] [--kubeproof-seed N] [--kubeproof-mutant NAME] [--kubeproof-report FOLDER]
-"""
+"""The pytest plugin: fixtures for clusters, the options that choose them, and the reports of behaviours."""
 
 from __future__ import annotations
 
@@ -33,31 +30,32 @@ _PROPERTY = "kubeproof"  # of a test's report: how results come from the workers
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("kubeproof")
     group.addoption("--kubeproof-backend", choices=_BACKENDS,
-                    help="what the fixture `cluster` is: simulated, local processes, or that of --kubeproof-kubeconfig; "
+                    help="the backend of the fixture `cluster`: the simulator, local processes, or your own cluster; "
                          "default: sim, or process with --kubeproof-kubernetes or --kubeproof-real-containers")
     group.addoption("--kubeproof-target", choices=("own", "etcd"), default="own",
-                    help="of the back end process: our own store, or members of the etcd on PATH")
+                    help="the store of the process backend: the bundled one, or the etcd on PATH")
     group.addoption("--kubeproof-kubernetes", metavar="VERSION|DIR", default="",
-                    help="the fixture `cluster` is this release of Kubernetes, as local processes")
+                    help="run this release of Kubernetes as local processes, instead of the bundled cluster")
     group.addoption("--kubeproof-stock", metavar="COMPONENT,...", default="",
-                    help="only these components are of that release, such as scheduler")
+                    help="take only these components from that release, such as scheduler")
     group.addoption("--kubeproof-real-containers", action="store_true",
-                    help="for the backend process: pods are real processes; stock kubelets need root")
+                    help="run pods as real processes, on the process backend; stock kubelets need root")
     group.addoption("--kubeproof-store", metavar="ADDRESS", action="append", default=[],
-                    help="instead, a store that runs there, such as a stock etcd: 127.0.0.1:2379; once for each member")
-    group.addoption("--kubeproof-kubeconfig", metavar="FILE", help="for remote; default: $KUBECONFIG, ~/.kube/config")
+                    help="test the running etcd at this address, such as 127.0.0.1:2379; repeat it for each member")
+    group.addoption("--kubeproof-kubeconfig", metavar="FILE",
+                    help="the kubeconfig of the remote backend; default: $KUBECONFIG, ~/.kube/config")
     group.addoption("--kubeproof-allow-disruptive", action="store_true",
-                    help="for remote: tests may inject faults into the cluster")
+                    help="allow tests to inject faults into the remote cluster")
     group.addoption("--kubeproof-skip-unsupported-faults", action="store_true",
                     help="skip the tests that inject a fault which the backend lacks, instead of failing them")
     group.addoption("--kubeproof-image", metavar="NAME", default="",
-                    help="for remote: `cluster.image`, which the cluster's nodes can get; see kubeproof image --help")
+                    help="the name under which remote nodes can pull `cluster.image`; see kubeproof image --help")
     group.addoption("--kubeproof-seed", type=int, metavar="N",
-                    help="of every simulated cluster; default: one drawn from each test's name")
+                    help="the seed of every test; default: derived from the test's name")
     group.addoption("--kubeproof-mutant", metavar="NAME", default=_kubeproof.mutant(),
-                    help="switch on a deliberate bug of the reference: tests that see it fail")
-    group.addoption("--kubeproof-report", metavar="FOLDER", default="",
-                    help="where results of @kubeproof.behaviour tests are written; default: runs/<time>")
+                    help="enable a deliberate bug in the bundled cluster, to check that the tests detect it")
+    group.addoption("--kubeproof-report", metavar="DIR", default="",
+                    help="the directory for the reports of @kubeproof.behaviour tests; default: runs/<time>")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -119,14 +117,14 @@ def _backend_for(wishes: dict[str, Any], chosen: str) -> str:
 
 @pytest.fixture
 def kubeproof_seed(request: pytest.FixtureRequest) -> int:
-    """Decides what is left to chance in this test; the same in every run and on every worker of pytest-xdist."""
+    """The test's seed. It is derived from the test's name, unless `--kubeproof-seed` sets it."""
     chosen = request.config.getoption("--kubeproof-seed")
     return zlib.crc32(request.node.name.encode()) if chosen is None else chosen
 
 
 @pytest.fixture
 def sim(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Cluster]:
-    """A simulated cluster of the test's own, whatever the back end is."""
+    """A new simulated cluster, regardless of the chosen backend."""
     wishes = {key: value for key, value in _wishes(request).items() if key not in ("backend", "containers")}
     with simulate(**{"seed": kubeproof_seed, **wishes}) as cluster:
         yield cluster
@@ -134,7 +132,7 @@ def sim(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Cluster
 
 @pytest.fixture
 def cluster(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Cluster]:
-    """A cluster of the back end that was chosen: the test's own, or on a remote one a namespace of its own."""
+    """A new cluster of the chosen backend. On a remote cluster, the test gets a new namespace."""
     stores = request.config.getoption("--kubeproof-store")
     wishes = _wishes(request)
     backend = _backend_for(wishes, request.config.getoption("--kubeproof-backend"))
@@ -189,7 +187,7 @@ def _own_namespace(cluster: Cluster) -> Iterator[None]:
 
 @pytest.fixture
 def chaos(cluster: Cluster) -> Iterator[Faults]:
-    """What can be broken in `cluster`; whole again after the test."""
+    """The `Faults` of `cluster`. All faults are undone after the test."""
     yield cluster.faults
     cluster.faults.heal_all()
 

@@ -1,4 +1,4 @@
-"""Clients at work on a cluster while it is being broken, and what came out."""
+"""The result of `Cluster.run`."""
 
 from __future__ import annotations
 
@@ -22,12 +22,14 @@ _MOST_FAULT_LINES = 20
 
 
 class Run:
-    """What a run has recorded.
+    """The result of `Cluster.run`.
 
     Attributes:
-        history: all operations of the clients, and the faults as operations of process -1.
-        faults: when each fault was injected, and what it was: [(5.2, "kill store-1"), ...].
-        seed: gives the same run again on a simulated cluster.
+        history: the operations of all clients. Faults appear as operations of process -1.
+        faults: the time and description of each fault, such as `[(5.2, "kill store-1")]`.
+        seed: reproduces the run in the simulator.
+
+    Backends: sim, process, remote
     """
 
     def __init__(self, history: History, seed: int, checkers: Sequence[str], about: dict[str, Any], *,
@@ -62,16 +64,15 @@ class Run:
         return verdict
 
     def explain(self) -> str:
-        """The last verdict in words, with what the run was."""
+        """Returns the explanation of the latest verdict, the counts of the outcomes, and the faults."""
         verdict = self.check() if self._verdict is None else self._verdict
         return f"{verdict}\n{self}"
 
     def save(self, folder: Union[str, Path]) -> Path:
-        """Writes the history, and the page of `kubeproof run`: latency and rate, what each client did, what was broken
-        meanwhile, and the last verdict. `kubeproof serve` shows a folder of such folders.
+        """Writes the history and a report into a directory, and returns the path of report.html.
 
-        Returns:
-            The page.
+        The report is that of `kubeproof run`. It shows the latest verdict, latency and throughput, the operations of
+        each client, and the faults. `kubeproof serve` lists a directory of such directories.
         """
         verdict = self.check() if self._verdict is None else self._verdict
         _kubeproof.write_history(str(folder), self._about, self.history._history, ", ".join(self._checkers) or "check",

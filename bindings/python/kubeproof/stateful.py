@@ -1,4 +1,4 @@
-"""Hypothesis drives a cluster: rules of a state machine act on it, and a failure shrinks to the fewest steps.
+"""State machines for Hypothesis, whose rules act on a simulated cluster. A failure shrinks to the fewest steps.
 
     from hypothesis import strategies as st
     from hypothesis.stateful import rule
@@ -20,9 +20,9 @@
 
     TestRegister = Register.TestCase
 
-With `FaultyMachine` things fail meanwhile, and a call may have no answer (`StoreError.maybe_done`).
+Every example gets a new cluster with the same seed, so the same steps always have the same result.
 
-Every example has a simulated cluster of its own with the same seed, so a step does the same each time.
+Backends: sim
 """
 
 from __future__ import annotations
@@ -37,10 +37,11 @@ from .cluster import simulate
 
 
 class ClusterMachine(RuleBasedStateMachine):
-    """A state machine with a simulated `cluster`.
+    """A state machine with a simulated cluster.
 
-    Class attributes:
-        shape: arguments of `kubeproof.simulate`. A store alone starts in a millisecond, a cluster in a few tens.
+    Attributes:
+        shape: the arguments of `kubeproof.simulate`. A class sets it.
+        cluster: the cluster of the current example.
     """
 
     shape: dict[str, Any] = {}
@@ -55,20 +56,23 @@ class ClusterMachine(RuleBasedStateMachine):
         self.cluster = simulate(**self.shape)
 
     def teardown(self) -> None:
-        """Ends the cluster, after each example."""
+        """Closes the cluster after each example."""
         self.cluster.close()
 
 
 class FaultyMachine(ClusterMachine):
-    """The same with rules that break it and make it whole. Never more than one process is away, so that a store of three
-    goes on; a call that was under way may still be lost (`StoreError.maybe_done`)."""
+    """A `ClusterMachine` with rules that inject and undo faults.
+
+    At most one process is affected at a time, so a store of three members stays available. A call can still have an
+    unknown outcome (`StoreError.maybe_done`).
+    """
 
     broken = False
 
     @precondition(lambda self: not self.broken)
     @rule(data=st.data(), how=st.sampled_from(["kill", "pause", "isolate"]))
     def break_one(self, data: Any, how: str) -> None:
-        """Kills, pauses or isolates a process, while all others are whole."""
+        """Kills, pauses or isolates one process."""
         process = data.draw(st.sampled_from(self.cluster.faults.processes), label="process")
         getattr(self.cluster.faults, how)(process)
         self.broken = True
@@ -76,7 +80,7 @@ class FaultyMachine(ClusterMachine):
     @precondition(lambda self: self.broken)
     @rule()
     def heal(self) -> None:
-        """Makes it whole again."""
+        """Undoes the fault."""
         self.cluster.faults.heal_all()
         self.broken = False
 

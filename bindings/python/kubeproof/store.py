@@ -1,7 +1,9 @@
-"""The store behind a cluster, or a stock etcd: the etcd v3 API in plain calls.
+"""Transactions and results of the etcd v3 API, for `cluster.store`. This module is available as `kubeproof.etcd`.
 
-Keys and values are text or bytes when they are written, and text when they are read. Bytes that are no UTF-8 come as
-Python's surrogate escapes: `kv.value.encode(errors="surrogateescape")` are the bytes again.
+Keys and values are written as `str` or `bytes`, and read as `str`. Bytes that are not UTF-8 become surrogate escapes,
+and `kv.value.encode(errors="surrogateescape")` restores them.
+
+Backends: sim, process, remote
 """
 
 from __future__ import annotations
@@ -23,7 +25,7 @@ _json = json.JSONEncoder().encode
 
 
 class KeyValue(NamedTuple):
-    """A key as it was at a revision. `version` counts its writes since it was created."""
+    """A key and its value at one revision. `version` counts the writes since the key was created."""
 
     key: str
     value: str
@@ -34,26 +36,26 @@ class KeyValue(NamedTuple):
 
 
 class Event(NamedTuple):
-    """A change that a watch saw: `kind` is "PUT" or "DELETE"."""
+    """A change that a watch received. `kind` is "PUT" or "DELETE"."""
 
     kind: str
     kv: KeyValue
 
 
 class Operation(NamedTuple):
-    """One of a transaction: made by `put`, `get` and `delete`."""
+    """A step of a transaction, as `put`, `get` and `delete` return it."""
 
     request: str
 
 
 class Comparison(NamedTuple):
-    """What a transaction depends on: `value("a") == "1"`, `version("a") == 0` (absent), `mod_revision("a") < 7`."""
+    """A condition of a transaction, such as `value("a") == "1"`, `version("a") == 0` or `mod_revision("a") < 7`."""
 
     request: str
 
 
 class Operand:
-    """The left side of a comparison."""
+    """The left side of a `Comparison`. It supports `==`, `!=`, `<` and `>`."""
 
     def __init__(self, key: Text, target: str):
         self._key, self._target = key, target
@@ -78,43 +80,48 @@ class Operand:
 
 
 def value(key: Text) -> Operand:
-    """The value of a key; a comparison with an absent one is false."""
+    """Refers to the value of a key. If the key does not exist, every comparison is false."""
     return Operand(key, "VALUE")
 
 
 def version(key: Text) -> Operand:
-    """How often a key was written since its creation; 0 when it is absent."""
+    """Refers to the number of writes since a key was created, which is 0 if it does not exist."""
     return Operand(key, "VERSION")
 
 
 def mod_revision(key: Text) -> Operand:
-    """The revision of a key's last write; 0 when it is absent."""
+    """Refers to the revision of a key's last write, which is 0 if it does not exist."""
     return Operand(key, "MOD")
 
 
 def create_revision(key: Text) -> Operand:
-    """The revision of a key's creation; 0 when it is absent."""
+    """Refers to the revision at which a key was created, which is 0 if it does not exist."""
     return Operand(key, "CREATE")
 
 
 def put(key: Text, value: Text, lease: int = 0) -> Operation:
-    """A write in a transaction."""
+    """Returns a write for a transaction."""
     return Operation(f'["put",{_quote(key)},{_quote(value)},{int(lease)}]')
 
 
 def get(key: Text) -> Operation:
-    """A read in a transaction."""
+    """Returns a read for a transaction."""
     return Operation(f'["get",{_quote(key)},0,0]')
 
 
 def delete(key: Text) -> Operation:
-    """A deletion in a transaction."""
+    """Returns a deletion for a transaction."""
     return Operation(f'["delete",{_quote(key)}]')
 
 
 class Result(NamedTuple):
-    """Of a transaction: whether its comparisons held, its revision, and an answer for each operation that was done:
-    a KeyValue or None for a get, the number of deleted keys for a delete, None for a put."""
+    """The result of a transaction.
+
+    Attributes:
+        succeeded: whether all comparisons held.
+        revision: the revision of the store after the transaction.
+        answers: for each operation, a `KeyValue` or None for a get, the number of keys for a delete, None for a put.
+    """
 
     succeeded: bool
     revision: int
@@ -122,10 +129,14 @@ class Result(NamedTuple):
 
 
 class Store:
-    """A client of the store. Refusals and lost answers are a `StoreError`; calls are never repeated.
+    """A client of the store, such as `cluster.store`. A call that fails raises `StoreError`, and is never retried.
+
+    On the remote backend, only a cluster from `connect_store` has a store.
 
     Attributes:
-        timeout: seconds that a call may take.
+        timeout: the timeout of each call, in seconds.
+
+    Backends: sim, process, remote
     """
 
     def __init__(self, cluster: Cluster, store: _kubeproof.Store, timeout: float = 5):
@@ -134,38 +145,38 @@ class Store:
         self.timeout = timeout
 
     def put(self, key: Text, value: Text, *, lease: int = 0) -> int:
-        """Writes a key; the revision of the write. What is neither text nor bytes is a `TypeError`."""
+        """Writes a key, and returns the revision of the write. Keys and values must be `str` or `bytes`."""
         revision: int = self._operate(put(key, value, lease).request)
         return revision
 
     def get(self, key: Text, *, revision: int = 0, serializable: bool = False) -> Optional[KeyValue]:
-        """Reads a key; None when it is absent.
+        """Reads a key, and returns None if it does not exist.
 
         Args:
-            revision: of the past; 0 is now. A compacted one is a StoreError "OUT_OF_RANGE".
-            serializable: answered by one member alone, which may be behind.
+            revision: reads an earlier revision. If it has been compacted, the `StoreError` has the code "OUT_OF_RANGE".
+            serializable: lets one member answer on its own, so the result may be stale.
         """
         found = self._operate(f'["get",{_quote(key)},{int(revision)},{int(serializable)}]')
         return KeyValue(*found[0]) if found else None
 
     def list(self, prefix: Text = "", *, revision: int = 0, serializable: bool = False) -> list[KeyValue]:
-        """All keys that start with `prefix`, in order."""
+        """Returns all keys that start with `prefix`, in order."""
         found = self._operate(f'["list",{_quote(prefix)},{int(revision)},{int(serializable)}]')
         return [KeyValue(*each) for each in found]
 
     def delete(self, key: Text) -> int:
-        """Deletes a key; how many were there (0 or 1)."""
+        """Deletes a key. Returns 1 if it existed, and 0 otherwise."""
         count: int = self._operate(delete(key).request)
         return count
 
     def delete_all(self, prefix: Text) -> int:
-        """Deletes all keys that start with `prefix`; how many they were."""
+        """Deletes all keys that start with `prefix`, and returns their number."""
         count: int = self._operate(f'["delete_all",{_quote(prefix)}]')
         return count
 
     def transaction(self, compare: Sequence[Comparison], then: Sequence[Operation] = (),
                     otherwise: Sequence[Operation] = ()) -> Result:
-        """Does `then` when all comparisons hold, else `otherwise`; in one step either way.
+        """Atomically performs `then` if all comparisons hold, and `otherwise` if they do not.
 
         >>> store.transaction([etcd.version("lock") == 0], [etcd.put("lock", "me")], [etcd.get("lock")])
         """
@@ -175,35 +186,35 @@ class Store:
         return Result(succeeded, revision, list(map(_result, answers)))
 
     def replace(self, key: Text, old: Optional[Text], new: Text) -> bool:
-        """Writes `new` if the value is `old` (None: absent); whether it was."""
+        """Writes `new` if the value is `old`, and returns whether it did. None means that the key must not exist."""
         condition = version(key) == 0 if old is None else value(key) == old
         return self.transaction([condition], [put(key, new)]).succeeded
 
     def lease(self, ttl: int) -> int:
-        """The id of a lease that ends after `ttl` seconds without `keep_alive`, and its keys with it."""
+        """Grants a lease and returns its ID. After `ttl` seconds without `keep_alive`, it expires with its keys."""
         return int(self.call("Lease/LeaseGrant", {"TTL": str(ttl)})["ID"])
 
     def revoke(self, lease: int) -> None:
-        """Ends a lease at once."""
+        """Revokes a lease, which deletes its keys."""
         self.call("Lease/LeaseRevoke", {"ID": str(lease)})
 
     def keep_alive(self, lease: int) -> int:
-        """Renews a lease; the seconds that it has from now on, 0 when it is over."""
+        """Renews a lease. Returns its new TTL in seconds, or 0 if it has expired."""
         with self.stream("Lease/LeaseKeepAlive", {"ID": str(lease)}) as stream:
             return int(stream.next(self.timeout).get("TTL", 0))
 
     def compact(self, revision: int) -> None:
-        """Forgets all that is older than `revision`."""
+        """Discards the history before `revision`."""
         self.call("KV/Compact", {"revision": str(revision), "physical": True})
 
     def watch(self, key: Text = "", *, prefix: Optional[Text] = None, since: int = 0) -> Watch:
-        """Follows a key, or all keys with a prefix, from a revision on (0: from now)."""
+        """Watches a key, or all keys with a prefix, from the revision `since`. By default, it starts now."""
         where = {"key": _encode(key)} if prefix is None else _prefix(prefix)
         stream = self.stream("Watch/Watch", {"create_request": {**where, "start_revision": str(since)}})
         return Watch(stream, f"{key!r}" if prefix is None else f"{prefix!r} and what follows")
 
     def call(self, method: str, message: Optional[dict[str, Any]] = None) -> dict[str, Any]:
-        """Any method of the etcd v3 API, in the JSON form of etcd's gateway: bytes are base64, 64-bit numbers text.
+        """Calls any method of the etcd v3 API, in the JSON of etcd's gateway: bytes are base64, 64-bit numbers strings.
 
         >>> store.call("Maintenance/Status")["leader"]
         """
@@ -222,14 +233,14 @@ class Store:
             raise
 
     def stream(self, method: str, message: dict[str, Any]) -> Stream:
-        """Any streaming method, with its first message sent."""
+        """Opens any streaming method, and sends its first message."""
         stream = Stream(self._cluster, self._store.stream(_full(method)), method)
         stream.send(message)
         return stream
 
 
 class Stream:
-    """A streaming call; messages as in `Store.call`. Ends with its `with` block."""
+    """A streaming call, with messages as in `Store.call`. It closes at the end of its `with` block."""
 
     def __init__(self, cluster: Cluster, stream: _kubeproof.Stream, method: str):
         self._cluster = cluster
@@ -241,7 +252,7 @@ class Stream:
         self._stream.send(json.dumps(message))
 
     def next(self, within: float = 30) -> dict[str, Any]:
-        """The next message. `TimedOut` when none comes within so many seconds, `StoreError` when the call has failed."""
+        """Returns the next message. Raises `TimedOut` after `within` seconds, or `StoreError` if the call failed."""
         if not self._cluster._wait(self._stream, within):
             raise TimedOut(f"{self._method}: no message within {within} s")
         message = self._stream.take()
@@ -261,7 +272,7 @@ class Stream:
 
 
 class Watch:
-    """Changes in the order of their revisions."""
+    """The changes of keys, in the order of their revisions. It is iterable, and closes at the end of a `with` block."""
 
     def __init__(self, stream: Stream, what: str):
         self._stream = stream
@@ -270,7 +281,7 @@ class Watch:
         self.created_at = _revision(stream.next())
 
     def next(self, within: float = 30) -> Event:
-        """The next change; `TimedOut` when there is none within so many seconds of the cluster's time."""
+        """Returns the next change. Raises `TimedOut` if there is none within `within` seconds."""
         while not self._events:
             message = self._stream.next(within)
             if message.get("canceled"):
@@ -281,7 +292,7 @@ class Watch:
         return self._events.pop(0)
 
     def take(self, count: int, within: float = 30) -> list[Event]:
-        """The next `count` changes."""
+        """Returns the next `count` changes."""
         return [self.next(within) for _ in range(count)]
 
     def __iter__(self) -> Iterator[Event]:

@@ -42,7 +42,10 @@ class Response(NamedTuple):
 
 
 class Traffic:
-    """The results of `Cluster.traffic`. They grow during its `with` block, and are complete after it."""
+    """The results of `Cluster.traffic`. They grow during its `with` block, and are complete after it.
+
+    Backends: sim, process, remote
+    """
 
     def __init__(self, running: streams.Traffic):
         self._running: Optional[streams.Traffic] = running

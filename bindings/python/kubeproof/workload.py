@@ -51,6 +51,8 @@ class Workload:
     Attributes:
         checker: the checker of `Run.check()`, a name of `kubeproof.checkers()` such as "linearizable:register".
         refused: exception types which, like `Refused`, mean that the operation certainly had no effect.
+
+    Backends: sim, process, remote
     """
 
     checker: str = ""

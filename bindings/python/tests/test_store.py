@@ -82,7 +82,7 @@ def test_a_store_has_no_apiserver(cluster):
 
 
 def test_a_simulated_store_has_no_address(sim):
-    with pytest.raises(kp.Unsupported, match="back end 'sim' has no address for other programs"):
+    with pytest.raises(kp.Unsupported, match="backend 'sim' has no address for other programs"):
         print(sim.endpoints)
 
 
