@@ -307,6 +307,8 @@ class Cluster(Verbs):
             name = nemesis or ""
             if not isinstance(name, str):
                 raise ValueError("a named workload needs a nemesis by name, such as nemesis='kill:leader:every=5s'")
+            if self._faults is not None:
+                self._faults._refuse_held_process_faults("a named workload")
             history, checkers, recovered, idle = _kubeproof.run(self._held, workload, name, clients, seconds,
                                                                 rate * clients, seed)
             if not recovered:

@@ -127,6 +127,7 @@ class Experiment:
         faults = cluster.faults
         if isinstance(faults, RemoteFaults):
             return ExperimentResult(_run_by_command(source, [f"--seed={seed}", *faults._flags()]))
+        faults._refuse_held_process_faults("an experiment")
         started = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
         needs_agents, api_clients = cluster._held.experiment_needs(source)
         with faults._naming_backends(""), ExitStack() as stack:

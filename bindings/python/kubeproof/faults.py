@@ -192,7 +192,6 @@ class Faults(Injector):
 
         Backends: sim, process, remote
         """
-        self._held.clear()
         try:
             self._stop_all()
         finally:
@@ -260,10 +259,21 @@ class Faults(Injector):
         if tally is not None:
             tally.note(name, "" if had_effect else "it hit nothing")
 
-    def _stop_all(self) -> None:
+    def _stop_all(self, *, of_nemeses: bool = False) -> None:
         for name in sorted(self._begun):
             self._end_named(name)
-        super()._stop_all()
+        super()._stop_all(of_nemeses=of_nemeses)
+        self._held = {key: injection for key, injection in self._held.items() if injection in self._open}
+
+    def _end_run(self) -> None:
+        """Undoes the faults of a run's nemeses. Those of an enclosing `inject` stay."""
+        try:
+            self._stop_all(of_nemeses=True)
+        finally:
+            self._recorder = None
+            self._faults.heal_all()
+        self._retired.clear()
+        self._tell("heal_all")
 
     def _is_process(self, target: Any) -> bool:
         return _is_component(target)

@@ -24,6 +24,7 @@ class Injection:
 
     name = ""
     lasts = True
+    of_processes = False  # of a simulated or local cluster
 
     def begin(self) -> str:
         """Returns the targets that were hit, or raises `NoEffect`."""

@@ -6,7 +6,7 @@ from contextlib import contextmanager, suppress
 from random import Random
 from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Optional
 
-from .errors import NoEffect, Unsupported, UnsupportedFault
+from .errors import Error, NoEffect, Unsupported, UnsupportedFault
 from .evidence import Tally
 from .fault_fields import experiment_source, fault_entry, fault_rows
 from .injection import CoreInjection, Injection
@@ -216,7 +216,7 @@ class Injector:
         if tally is not None:
             tally.has_begun = True
         self._open[injection] = "", tally  # from now on, `_stop_all` undoes it
-        if getattr(injection, "of_processes", False):
+        if injection.of_processes:
             self._retired.append(injection)
         try:
             hit = injection.begin()
@@ -244,10 +244,17 @@ class Injector:
         if injection.lasts and hit:
             self._report(f"stop-{injection.name} {hit}", not problem)
 
-    def _stop_all(self) -> None:
-        for injection in reversed(list(self._open)):
-            with suppress(NoEffect):
-                self._stop(injection)
+    def _stop_all(self, *, of_nemeses: bool = False) -> None:
+        for injection, (_, tally) in reversed(list(self._open.items())):
+            if tally is not None or not of_nemeses:
+                with suppress(NoEffect):
+                    self._stop(injection)
+
+    def _refuse_held_process_faults(self, what: str) -> None:
+        """The core ends all faults of processes at once, and would end those of an enclosing block unnoticed."""
+        for injection in self._open:
+            if injection.of_processes:
+                raise Error(f"{what} would end the fault {injection.name} that is being held; inject it there instead")
 
     def _report(self, words: str, had_effect: bool = True) -> None:
         if self._recorder is not None:

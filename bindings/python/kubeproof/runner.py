@@ -74,6 +74,7 @@ class Runner:
                    for number, loop in enumerate(loops)]
         breakers = [self._task(partial(self._break, index, nemesis)) for index, nemesis in enumerate(nemeses)]
         if nemeses:
+            cluster.faults._refuse_held_process_faults("a run with a nemesis")
             cluster.faults.draw_by(self._seed)
             cluster.faults._recorder = self._recorder.fault
         try:
@@ -120,12 +121,7 @@ class Runner:
 
     def _heal(self, nemeses: Sequence[Nemesis]) -> None:
         if nemeses:
-            faults = self._cluster.faults
-            try:
-                faults._stop_all()
-            finally:
-                faults._recorder = None
-                faults.heal_all()
+            self._cluster.faults._end_run()
 
     def _work(self, loop: ClientLoop, number: int, start: float, end: float) -> None:
         with refusing_asyncio(self._simulated):

@@ -51,6 +51,15 @@ def test_ending_one_fault_leaves_the_others(cluster):
     cluster.eventually(lambda: cluster.faults.running("scheduler-0"))
 
 
+def test_a_run_does_not_end_the_fault_of_an_enclosing_block(cluster):
+    arguments = {"workload": kp.workloads.register(), "seconds": 1, "nemesis": kp.nemesis.pause(every=0.5)}
+    with cluster.faults.inject("cordon", "node/node-1"):
+        cluster.run(**arguments)
+        assert cluster.get("node", "node-1").at("spec.unschedulable")
+    with cluster.faults.inject("kill", "scheduler"), pytest.raises(kp.Error, match="would end the fault kill"):
+        cluster.run(**arguments)
+
+
 def test_a_lost_node_becomes_not_ready(cluster):
     with cluster.faults.lose_node("node-2"):
         cluster.wait_for("node", "node-2", lambda node: node.condition("Ready") == "Unknown", within=90)

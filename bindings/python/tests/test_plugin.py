@@ -71,6 +71,24 @@ def test_wrong_options_are_usage_errors(tmp_path, option, words):
     assert code == 4 and words in output
 
 
+LACKING = """
+import pytest
+
+@pytest.mark.kubeproof(backend="process", nodes=0, members=1)
+def test_a(cluster):
+    assert cluster.backend == "process"
+    cluster.faults.skew_clock("scheduler-0", 5)
+"""
+
+
+def test_a_fault_that_the_backend_lacks_fails_the_test(tmp_path):
+    (tmp_path / "test_it.py").write_text(LACKING)
+    code, output = run(tmp_path, "--kubeproof-backend=process")
+    assert code == 1 and "Other backends that have clock-skew: --kubeproof-backend sim" in output, output
+    code, output = run(tmp_path, "--kubeproof-skip-unsupported-faults")
+    assert code == 0 and "1 skipped" in output, output
+
+
 def test_a_build_without_mutants_says_so(pytestconfig, monkeypatch):
     def refuse(name):
         raise kp.Unsupported("this build has no mutants")
