@@ -19,5 +19,11 @@ install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DES
 add_subdirectory(extension)
 
 if(KP_MUTANTS)
-  kp_test(bindings/python COMMAND kubeproof python -m pytest -q ${package})
+  kp_test(bindings/python TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})
+  # The socket passes the same tests as the extension module: those of the transport always, and all in the second tier.
+  set(of_transport session turn history concurrency)
+  list(TRANSFORM of_transport REPLACE "(.+)" "${package}/tests/test_\\1.py")
+  kp_test(bindings/python/socket COMMAND kubeproof python -m pytest -q ${of_transport})
+  kp_test(bindings/python/socket/all PEERS TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})
+  set_tests_properties(bindings/python/socket bindings/python/socket/all PROPERTIES ENVIRONMENT KUBEPROOF_TRANSPORT=socket)
 endif()
