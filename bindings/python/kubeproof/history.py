@@ -90,7 +90,7 @@ class History:
 
     def _all(self) -> list[dict[str, Any]]:
         if self._events is None:
-            self._events = [json.loads(line) for line in self._history.text("jsonl").split("\n") if line]
+            self._events = json.loads("[" + self._history.text("jsonl").strip().replace("\n", ",") + "]")
         return self._events
 
 

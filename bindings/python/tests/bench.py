@@ -14,7 +14,6 @@ from typing import Callable
 from _kubeproof.session import current
 
 import kubeproof as kp
-from kubeproof.client_loop import ClientLoop
 from kubeproof.recorder import Recorder
 
 
@@ -69,15 +68,14 @@ def main() -> None:
         cluster.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"key": "value"}})
         measure("a get of a ConfigMap", lambda: repeat(3_000, lambda: cluster.get("configmap", "a")))
     with kp.start_store(members=1) as real:
-        recorder = Recorder(lambda: real.now)
-        loop = ClientLoop(real, NoCalls(), recorder, 0)
+        recorder, op = Recorder(lambda: real.now), kp.Op("write", 1, key="x")
 
-        def record() -> int:
-            loop.work(Random(1), 1, float("inf"), real.now, float("inf"))
-            return len(recorder) // 2
+        def record() -> None:
+            recorder.invoke(0, op)
+            recorder.complete(0, op, "ok", 1)
 
-        measure("recording a user's operation", record)
-        measure("the same, with its history built",
+        measure("recording an operation", lambda: repeat(20_000, record))
+        measure("a whole run, for each operation",
                 lambda: len(real.run(workload=NoCalls(), seconds=600, rate=float("inf")).history) // 2)
 
 
