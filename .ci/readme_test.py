@@ -73,6 +73,11 @@ def run(program: str, example: Example, folder: str) -> tuple[int, str]:
     return started.returncode, output
 
 
+def without_times(text: str) -> str:
+    """Times such as 1.96 s and 998ms differ between runs and between builds, so a page's output only shows examples."""
+    return re.sub(r" *\b\d+(\.\d+ ?s|ms)\b", " TIME", text)
+
+
 def mismatch(example: Example, status: int, output: str) -> str:
     """How a result differs from what the page says; "" if it does not."""
     said = re.search(r"# exits with (\d+)$", example.command)
@@ -80,7 +85,8 @@ def mismatch(example: Example, status: int, output: str) -> str:
     if status != wanted:
         return f"exit status {status}, not {wanted}:\n{output[-3000:]}"
     for line in example.shown:
-        if not re.search("^" + ".*".join(map(re.escape, line.split("..."))) + "$", output, re.M):
+        pattern = ".*".join(map(re.escape, without_times(line).split("...")))
+        if not re.search(f"^{pattern}$", without_times(output), re.M):
             return f"does not print {line!r}:\n{output[-3000:]}"
     return ""
 
