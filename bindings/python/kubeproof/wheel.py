@@ -6,6 +6,9 @@ PROGRAM is for another processor; by default it is the one that runs this Python
 
 It needs no network and no other tool. Equal contents give equal bytes. `pip install --no-index FILE` installs it for
 any Python; a program without shared libraries works on every Linux, any other one on systems like this.
+
+Without PROGRAM, the wheel also has the extension module, if one lies beside the package. Where that module cannot be
+imported, such as in another version of Python, the package uses the socket.
 """
 
 from __future__ import annotations
@@ -23,6 +26,7 @@ import _kubeproof
 
 from .errors import Error
 
+_SITE = Path(_kubeproof.__file__).absolute().parent.parent
 _EXECUTABLE = 0o755
 _PLAIN = 0o644
 _PROCESSORS = {62: "x86_64", 183: "aarch64"}  # of ELF
@@ -50,10 +54,11 @@ def tags_of(program: bytes) -> list[str]:
     return [f"manylinux2014_{processor}", f"musllinux_1_1_{processor}"]
 
 
-def _files(info: str, program: bytes, tags: list[str]) -> Iterator[tuple[str, bytes, int]]:
-    site = Path(_kubeproof.__file__).absolute().parent.parent
+def _files(info: str, program: bytes, tags: list[str], modules: list[Path]) -> Iterator[tuple[str, bytes, int]]:
+    for module in modules:
+        yield module.name, module.read_bytes(), _EXECUTABLE
     for package in ("_kubeproof", "kubeproof"):
-        for path in sorted((site / package).iterdir()):
+        for path in sorted((_SITE / package).iterdir()):
             if path.is_file():
                 yield f"{package}/{path.name}", path.read_bytes(), _PLAIN
     data = info.replace(".dist-info", ".data")
@@ -61,7 +66,7 @@ def _files(info: str, program: bytes, tags: list[str]) -> Iterator[tuple[str, by
     for place, arguments in _TEXTS.items():
         yield f"{data}/data/{place}", subprocess.check_output([_kubeproof.find_program(), *arguments]), _PLAIN
     for file in ("METADATA", "entry_points.txt"):
-        yield f"{info}/{file}", (site / info / file).read_bytes(), _PLAIN
+        yield f"{info}/{file}", (_SITE / info / file).read_bytes(), _PLAIN
     lines = ["Wheel-Version: 1.0", "Generator: kubeproof", "Root-Is-Purelib: false",
              *(f"Tag: py3-none-{tag}" for tag in tags)]
     yield f"{info}/WHEEL", "".join(f"{line}\n" for line in lines).encode(), _PLAIN
@@ -71,6 +76,7 @@ def build(folder: Path, packed: str = "") -> Path:
     """Writes the wheel into a folder; its path. `packed` is a program for another processor."""
     program = Path(packed or _kubeproof.find_program()).read_bytes()
     tags = tags_of(program)
+    modules = [] if packed else sorted(_SITE.glob("_kubeproof_core.*.so"))
     name = f"kubeproof-{_kubeproof.version}"
     folder.mkdir(parents=True, exist_ok=True)
     target = folder / f"{name}-py3-none-{'.'.join(tags)}.whl"
@@ -82,7 +88,7 @@ def build(folder: Path, packed: str = "") -> Path:
             entry.external_attr = (0o100000 | mode) << 16
             wheel.writestr(entry, content)
 
-        for path, content, mode in _files(f"{name}.dist-info", program, tags):
+        for path, content, mode in _files(f"{name}.dist-info", program, tags, modules):
             add(path, content, mode)
             digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).rstrip(b"=").decode()
             record.append(f"{path},sha256={digest},{len(content)}")

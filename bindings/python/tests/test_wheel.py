@@ -35,6 +35,7 @@ def test_a_wheel_lists_what_it_holds(tmp_path):
         listed = [line.rsplit(",", 2) for line in files.read(f"{info}/RECORD").decode().splitlines()]
         assert [path for path, _, _ in listed] == files.namelist()
         assert {"kubeproof/py.typed", "_kubeproof/session.py", f"{info}/entry_points.txt"} <= set(files.namelist())
+        assert not [name for name in files.namelist() if name.endswith(".so")]  # it is for this system only
         for path, digest, size in listed[:-1]:
             content = files.read(path)
             found = urlsafe_b64encode(hashlib.sha256(content).digest()).rstrip(b"=").decode()
@@ -77,6 +78,23 @@ def test_an_installed_package_finds_its_program(packed, tmp_path):
     done = subprocess.run([sys.executable, "-c", script], env={**environment, "PYTHONPATH": str(site), "PATH": ""},
                           text=True, capture_output=True, check=True)
     assert done.stdout == f"{site}/kubeproof/__init__.py 2\n"
+
+
+@pytest.mark.skipif(not importlib.util.find_spec("_kubeproof_core"), reason="not run: this build has no module")
+def test_a_wheel_uses_its_module_if_that_fits_and_else_the_socket(packed, tmp_path):
+    with zipfile.ZipFile(packed) as files:
+        files.extractall(tmp_path)
+    script = ("import _kubeproof, kubeproof as kp; "
+              "print(kp.simulate(store_only=True).store.put('a', '1'), _kubeproof.current.get().transport.name)")
+
+    def output():
+        environment = {**os.environ, "PYTHONPATH": str(tmp_path), "KUBEPROOF_TRANSPORT": ""}
+        return subprocess.check_output([sys.executable, "-S", "-c", script], env=environment, text=True)
+
+    assert output() == "2 module\n"
+    [module] = tmp_path.glob("_kubeproof_core.*.so")
+    module.rename(tmp_path / "_kubeproof_core.cpython-38-x86_64-linux-gnu.so")
+    assert output() == "2 socket\n"
 
 
 def test_the_program_brings_the_package(packed, tmp_path):
