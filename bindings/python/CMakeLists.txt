@@ -17,6 +17,7 @@ install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DES
         PATTERN __pycache__ EXCLUDE)
 
 add_subdirectory(extension)
+kp_script_test(bindings/python/types tests/check_types.py ARGUMENTS)
 
 if(KP_MUTANTS)
   kp_test(bindings/python TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})

@@ -16,10 +16,10 @@ spec:
 """
 
 
-def test_a_year_of_backups():
+def test_a_year_of_backups() -> None:
     with kp.simulate(nodes=1, members=1) as cluster:
         cluster.apply(BACKUP.replace("IMAGE", cluster.image))
-        hours = Counter()
+        hours: Counter[str] = Counter()
         for _ in range(52):
             cluster.skip_time(7 * 24 * 3600)
             began = cluster.date.strftime("%Y-%m-%d")

@@ -12,7 +12,7 @@ def take(store: kp.Store, owner: str) -> bool:
 
 
 @pytest.mark.kubeproof(store_only=True, members=3)
-def test_a_silent_owner_loses_the_lock(cluster: kp.Cluster):
+def test_a_silent_owner_loses_the_lock(cluster: kp.Cluster) -> None:
     assert take(cluster.store, "ann")
     assert not take(cluster.store, "bob")
     cluster.sleep(10)  # costs nothing: the time is simulated

@@ -6,7 +6,7 @@ import kubeproof as kp
 
 
 @pytest.mark.kubeproof(store_only=True, members=5)
-def test_register_survives_kill(cluster: kp.Cluster):
+def test_register_survives_kill(cluster: kp.Cluster) -> None:
     run = cluster.run(
         clients=10, seconds=20,
         workload=kp.workloads.register(keys=5),

@@ -16,11 +16,11 @@ spec:
 """
 
 
-def pods(cluster: kp.Cluster) -> list:
+def pods(cluster: kp.Cluster) -> list[kp.Object]:
     return [pod for pod in cluster.list("pods", labels="app=web") if not pod.ending]
 
 
-def test_a_rollout_keeps_to_its_surge(cluster: kp.Cluster):
+def test_a_rollout_keeps_to_its_surge(cluster: kp.Cluster) -> None:
     web = WEB.replace("IMAGE", cluster.image)
     cluster.apply(web)
     cluster.wait_for("deployment", "web", "Available")

@@ -1,5 +1,7 @@
 """Hypothesis looks for steps after which a store has forgotten something, and shows the fewest."""
 
+from typing import Optional
+
 from hypothesis import settings, strategies as st
 from hypothesis.stateful import invariant, rule
 
@@ -9,10 +11,11 @@ from kubeproof.stateful import FaultyMachine
 
 class Register(FaultyMachine):
     shape = {"store_only": True, "members": 3}
-    last, unanswered = None, frozenset()
+    last: Optional[str] = None
+    unanswered: frozenset[str] = frozenset()
 
     @rule(value=st.integers(0, 999).map(str))
-    def write(self, value):
+    def write(self, value: str) -> None:
         try:
             self.cluster.store.put("x", value)
             self.last = value
@@ -20,7 +23,7 @@ class Register(FaultyMachine):
             self.unanswered |= {value}  # it may still come, even after later ones
 
     @invariant()
-    def a_read_sees_the_last_write(self):
+    def a_read_sees_the_last_write(self) -> None:
         found = self.cluster.eventually(lambda: [self.cluster.store.get("x")], within=20)[0]
         assert (found and found.value) in {self.last} | self.unanswered
 

@@ -22,7 +22,7 @@ docs/python.md in the repository, and docs/reference/python.md lists every call.
 
 import importlib
 import os
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import _kubeproof
 
@@ -50,13 +50,19 @@ from .workload import Op, Refused, Workload
 
 _kubeproof.set_mutant(os.environ.get("KUBEPROOF_MUTANT", ""))  # of `kubeproof --mutant NAME python ...`
 
-def __getattr__(name: str) -> Any:
-    """Imports `stateful` on first use, because only it needs Hypothesis. `__version__` starts the core."""
-    if name == "stateful":
-        return importlib.import_module(".stateful", __name__)
-    if name == "__version__":
-        return _kubeproof.version
-    raise AttributeError(f"module '{__name__}' has no attribute '{name}'")
+# Type checkers would accept every misspelled name of a module that has a __getattr__.
+if TYPE_CHECKING:
+    from . import stateful as stateful
+
+    __version__: str
+else:
+    def __getattr__(name: str) -> Any:
+        """Imports `stateful` on first use, because only it needs Hypothesis. `__version__` starts the core."""
+        if name == "stateful":
+            return importlib.import_module(".stateful", __name__)
+        if name == "__version__":
+            return _kubeproof.version
+        raise AttributeError(f"module '{__name__}' has no attribute '{name}'")
 
 
 __all__ = [

@@ -39,7 +39,7 @@ def experiment_fields(arguments: Mapping[str, Any]) -> dict[str, Any]:
 def fault_entry(cluster: Cluster, fault: str, target: Any, arguments: Mapping[str, Any],
                 count: Any = "all") -> dict[str, Any]:
     """Returns an item of `spec.faults`. `count` applies to a selection that has none of its own."""
-    entry = {"fault": fault, **experiment_fields(arguments)}
+    entry: dict[str, Any] = {"fault": fault, **experiment_fields(arguments)}
     if "peers" in entry and type(entry["peers"]) is not dict:
         peers = _selection(cluster, entry["peers"])
         entry["peers"] = {**_objects(cluster, peers), "count": peers.count or "all"}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import inspect
-from typing import Any, Hashable, NamedTuple
+from typing import AbstractSet, Any, Hashable, NamedTuple
 
 
 class _Unknown:
@@ -56,7 +56,7 @@ class Model:
     """
 
     initial: Hashable = None
-    pure: frozenset[str] = frozenset()
+    pure: AbstractSet[str] = frozenset()
     by_key: bool = True
 
     def step(self, state: Any, op: Operation) -> Hashable:

@@ -44,8 +44,9 @@ class Recorder:
     def fault(self, words: str, had_effect: bool = True) -> None:
         """Records a step of a nemesis, such as "start-kill db-0"."""
         verb, _, targets = words.partition(" ")
-        asked = {"type": "invoke", "process": -1, "f": verb, "value": targets or None}
-        done = {**asked, "type": "info", **({} if had_effect else {"value": {"bit": False, "targets": targets}})}
+        asked: dict[str, Any] = {"type": "invoke", "process": -1, "f": verb, "value": targets or None}
+        outcome: dict[str, Any] = {} if had_effect else {"value": {"bit": False, "targets": targets}}
+        done: dict[str, Any] = {**asked, "type": "info", **outcome}
         lines = to_line(asked), to_line(done)
         with self._lock:
             self._events += [(line, self._clock()) for line in lines]

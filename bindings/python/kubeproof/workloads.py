@@ -70,10 +70,16 @@ class _Set(Workload):
 
 
 def register(keys: int = 1) -> Workload:
-    """Reads, writes and compare-and-sets of so many registers in the store; they must be linearizable."""
+    """Returns a workload that reads, writes and compare-and-sets `keys` linearizable registers in the store.
+
+    Backends: sim, process, remote
+    """
     return _Register(keys)
 
 
 def set_of_keys() -> Workload:
-    """Keys are added to the store and all of them read: none that was acknowledged may be missing later."""
+    """Returns a workload that adds keys to the store and lists them. No acknowledged key may be lost.
+
+    Backends: sim, process, remote
+    """
     return _Set()
