@@ -1,4 +1,19 @@
-"""What the clients of a run do, and what must be true of it. `Cluster.run` takes one; write your own by `Workload`."""
+"""Workloads for `Cluster.run`, each with its operations and its checker.
+
+To test your own application, subclass one of these and write only `client` and the calls:
+
+| class | calls | what it finds |
+|---|---|---|
+| `Register` | `read`, `write`, optionally `cas` | stale reads and lost updates |
+| `Set` | `add`, `read` | lost writes |
+| `Counter` | `add`, `read` | additions that are lost or applied twice |
+| `Queue` | `enqueue`, `dequeue` | lost and duplicated items |
+| `Lock` | `acquire`, `release` | two holders at a time |
+| `ListAppend` | `transaction`, `append`, `read` | violations of an isolation level |
+
+`register()` and `set_of_keys()` are complete workloads for the cluster's store. For other operations, subclass
+`Workload`.
+"""
 
 from __future__ import annotations
 
@@ -6,11 +21,18 @@ import itertools
 from random import Random
 from typing import TYPE_CHECKING, Any, Iterator
 
+from .collection_workloads import Queue, Set
+from .lock_workload import Lock
 from .store import Store
+from .transaction_workload import ListAppend
+from .value_workloads import Counter, Register
 from .workload import Op as Op, Refused as Refused, Workload as Workload
 
 if TYPE_CHECKING:
     from .cluster import Cluster
+
+__all__ = ["Counter", "ListAppend", "Lock", "Op", "Queue", "Refused", "Register", "Set", "Workload", "register",
+           "set_of_keys"]
 
 
 class _Register(Workload):

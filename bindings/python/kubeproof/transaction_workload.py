@@ -1,0 +1,136 @@
+"""The workload of transactions that append to lists and read them."""
+
+from __future__ import annotations
+
+import inspect
+from abc import abstractmethod
+from random import Random
+from typing import TYPE_CHECKING, Any, Iterator
+
+from .checked_workload import _Call, _CheckedWorkload
+from .history import History, Verdict, judge
+from .workload import Op, resolve
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
+# The range of keys in use moves on by one after this many appends, which keeps the lists short.
+_APPENDS_PER_KEY = 16
+_KEYS_PER_FINAL_READ = 16
+
+
+class ListAppend(_CheckedWorkload):
+    """Transactions append unique integers to lists and read them. The history must satisfy an isolation level.
+
+    Define `client`, `transaction`, `append` and `read`. Keys are integers, and all lists must start empty.
+
+    >>> class Lists(kp.workloads.ListAppend):
+    ...     refused = (psycopg2.errors.SerializationFailure, psycopg2.errors.DeadlockDetected)
+    ...     def client(self, cluster, number):
+    ...         address = cluster.port_forward("pod/postgres-0:5432")
+    ...         return psycopg2.connect(host=address.host, port=address.port, user="postgres").cursor()
+    ...     def transaction(self, cursor):
+    ...         return cursor.connection  # commits at the end of a `with` block, or rolls back
+    ...     def append(self, cursor, key, value):
+    ...         cursor.execute("INSERT INTO lists VALUES (%s, %s) ON CONFLICT (key) "
+    ...                        "DO UPDATE SET items = lists.items || excluded.items", (key, [value]))
+    ...     def read(self, cursor, key):
+    ...         cursor.execute("SELECT items FROM lists WHERE key = %s", (key,))
+    ...         return cursor.fetchone()[0] if cursor.rowcount else []
+    >>> run = cluster.run(workload=Lists(isolation="read-committed"), clients=5, seconds=10)
+
+    The verdict's `details["anomalies"]` has examples by Adya's names, such as "G1a" (aborted read), "G-single-item"
+    (read skew) and "G2-item" (write skew). There is no verdict unless a transaction read what another one appended.
+
+    Attributes:
+        isolation: the level that the checker demands, such as "read-committed", "snapshot-isolation",
+            "repeatable-read", "serializable" or "strict-serializable". It does not configure the database. The names
+            are Adya's: the level that PostgreSQL calls repeatable read is "snapshot-isolation".
+        keys: the number of keys in use at a time. Fewer keys cause more conflicts.
+        steps: the largest number of reads and appends in a transaction.
+    """
+
+    isolation: str = "serializable"
+    keys: int = 4
+    steps: int = 4
+    _appended = 0  # roughly the latest value
+
+    def __init__(self, isolation: str = ""):
+        self.isolation = isolation or self.isolation
+        self._judge(History([]))  # reports an unknown level before the run
+
+    @abstractmethod
+    def transaction(self, client: Any, /) -> Any:
+        """Returns a context manager that begins a transaction, and commits it, or rolls it back after an exception.
+
+        It may be an asynchronous context manager; `append` and `read` are then `async def`. List the exceptions that
+        report an aborted transaction in `refused`.
+        """
+
+    @abstractmethod
+    def append(self, client: Any, key: int, value: int, /) -> Any:
+        """Appends a value to the list of a key, in the current transaction."""
+
+    @abstractmethod
+    def read(self, client: Any, key: int, /) -> Any:
+        """Returns the list of a key in the current transaction. It is empty or None if the key does not exist."""
+
+    def operations(self, random: Random, client: int) -> Iterator[Op]:
+        """Yields transactions of random reads and appends."""
+        while True:
+            yield Op("txn", [self._step(random) for _ in range(random.randint(1, self.steps))])
+
+    def invoke(self, client: Any, op: Op) -> Any:
+        """Calls `append` and `read` inside `transaction`."""
+        transaction = resolve(self.transaction(client))
+        done: list[list[Any]] = []
+        if hasattr(transaction, "__aenter__"):
+            resolve(self._perform_async(transaction, client, op.value, done))
+        else:
+            with transaction:
+                for step in op.value:
+                    done.append(self._completed(step, resolve(self._perform(client, step))))
+        if len(done) < len(op.value):
+            raise TypeError(f"the context manager of {type(self).__name__}.transaction suppressed an exception, so "
+                            "the outcome of the transaction cannot be recorded")
+        return done
+
+    def final(self, cluster: Cluster) -> Iterator[Op]:
+        """Yields transactions that read every key."""
+        keys = range(self._unique() // _APPENDS_PER_KEY + self.keys)
+        for first in keys[::_KEYS_PER_FINAL_READ]:
+            yield Op("txn", [["r", key, None] for key in keys[first:first + _KEYS_PER_FINAL_READ]])
+
+    def _step(self, random: Random) -> list[Any]:
+        key = self._appended // _APPENDS_PER_KEY + random.randrange(self.keys)
+        if random.randrange(2):
+            return ["r", key, None]
+        value = self._appended = self._unique()
+        return ["append", key, value]
+
+    def _perform(self, client: Any, step: list[Any]) -> Any:
+        f, key, value = step
+        return self.read(client, key) if f == "r" else self.append(client, key, value)
+
+    async def _perform_async(self, transaction: Any, client: Any, steps: list[Any], done: list[list[Any]]) -> None:
+        async with transaction:
+            for step in steps:
+                result = self._perform(client, step)
+                done.append(self._completed(step, await result if inspect.isawaitable(result) else result))
+
+    def _completed(self, step: list[Any], result: Any) -> list[Any]:
+        if step[0] != "r":
+            return step
+        return ["r", step[1], [] if result is None else self._as_numbers("read", result)]
+
+    def _judge(self, history: History) -> Verdict:
+        return judge(history, self.checker or "list-append:" + self.isolation.replace(" ", "-"))
+
+    def _lack(self, succeeded: list[_Call]) -> str:
+        if not any(f == "append" for call in succeeded for f, _, _ in call.result):
+            return "no transaction with an append succeeded"
+        for call in succeeded:
+            own = {value for f, _, value in call.result if f == "append"}
+            if any(f == "r" and not own.issuperset(value) for f, _, value in call.result):
+                return ""
+        return "no transaction read what another one appended"
