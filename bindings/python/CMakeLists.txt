@@ -18,6 +18,7 @@ install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DES
 
 add_subdirectory(extension)
 kp_script_test(bindings/python/types tests/check_types.py ARGUMENTS)
+kp_script_test(bindings/python/pyright tests/check_types.py PEERS ARGUMENTS ${CMAKE_BINARY_DIR}/pyright)
 
 if(KP_MUTANTS)
   kp_test(bindings/python TIMEOUT 1500 COMMAND kubeproof python -m pytest -q ${package})

@@ -1,5 +1,10 @@
-"""Checks the examples and the code of the guide with mypy --strict, which must also report some deliberate mistakes."""
+"""Checks the types of the examples and of the guide's code. The checker must also report some deliberate mistakes.
 
+    check_types.py              uses mypy --strict
+    check_types.py DIRECTORY    uses pyright, which npm installs there
+"""
+
+import json
 import os
 import shutil
 import subprocess
@@ -10,8 +15,9 @@ from pathlib import Path
 import guide
 
 PACKAGE = Path(__file__).resolve().parent.parent
+PYRIGHT = "pyright@1.1.414"
 
-# With --strict, an ignore comment that suppresses nothing is an error.
+# Both checkers are set to report an ignore comment that suppresses nothing.
 MISTAKES = """
 import kubeproof as kp
 
@@ -25,15 +31,27 @@ def test_mistakes(cluster: kp.Cluster, chaos: kp.Faults) -> None:
 """
 
 
+def pyright_command(prefix: Path) -> list[str]:
+    """Installs pyright if it is missing and npm can provide it."""
+    binary = prefix / "node_modules/.bin/pyright"
+    if not binary.exists() and shutil.which("npm"):
+        install = ["npm", "install", "--silent", "--no-audit", "--no-fund", f"--prefix={prefix}", PYRIGHT]
+        subprocess.run(["timeout", "150", *install], check=False)
+    return [str(binary), "--pythonpath", sys.executable]
+
+
 def main() -> int:
-    if not shutil.which("mypy"):
-        print("not run: mypy is missing")
+    mypy = ["mypy", "--strict", "--follow-imports=silent", "--cache-dir=/dev/null"]
+    command = pyright_command(Path(sys.argv[1]).resolve()) if sys.argv[1:] else mypy
+    if not shutil.which(command[0]):
+        print(f"not run: {command[0]} is missing")
         return 77
     with tempfile.TemporaryDirectory() as directory:
+        settings = {"extraPaths": [str(PACKAGE)], "reportUnnecessaryTypeIgnoreComment": "error"}
+        Path(directory, "pyrightconfig.json").write_text(json.dumps(settings), encoding="utf-8")
         Path(directory, "mistakes.py").write_text(MISTAKES, encoding="utf-8")
         files = [guide.write_module(Path(directory)), Path("mistakes.py"), *sorted(PACKAGE.glob("examples/*.py"))]
-        command = ["mypy", "--strict", "--follow-imports=silent", "--cache-dir=/dev/null", *map(str, files)]
-        return subprocess.run(command, cwd=directory, env={**os.environ, "MYPYPATH": str(PACKAGE)},
+        return subprocess.run([*command, *map(str, files)], cwd=directory, env={**os.environ, "MYPYPATH": str(PACKAGE)},
                               check=False).returncode
 
 
