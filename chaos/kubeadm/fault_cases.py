@@ -200,6 +200,16 @@ def check_traced_clock(cluster: Cluster) -> None:
         assert "the process is traced" in run.log.read_text()
 
 
+def check_missed_overlap(cluster: Cluster) -> None:
+    """A fault that should run during an outage of the API server can only be ordered later, which gives no verdict."""
+    stage = stage_of(cluster)
+    faults = [fault_of(stage, "apiserver", "pause") | {"for": "8s"},
+              fault_of(stage, "pod", "dns") | {"at": "3s", "for": "2s"}]
+    with running(cluster, {"faults": faults}) as run:
+        run.expect_exit(4)
+        assert re.search("during pause .* afterwards", run.log.read_text())
+
+
 INTERRUPTIONS = {"restarted-container": check_restarted_container, "killed-runner": check_killed_runner,
                  "killed-agent": check_killed_agent}
 CASES: dict[str, Case] = {
@@ -207,6 +217,7 @@ CASES: dict[str, Case] = {
     **{f"{name}/{by_ptrace}": functools.partial(check, by_ptrace)
        for name, check in INTERRUPTIONS.items() for by_ptrace in ("syscall-error", "clock-skew")},
     "traced-clock": check_traced_clock,
+    "missed-overlap": check_missed_overlap,
     "partitioned-node": check_partitioned_node,
     **{f"{target}/{name}": functools.partial(check_fault, target, name)
        for target, table in TABLES.items() for name in table},
