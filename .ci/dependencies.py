@@ -80,7 +80,7 @@ ARROWS: dict[str, list[str]] = {
     "reference/addons/ingress": COMPONENT,
     "fixtures": REFERENCE,
     "fixtures/user": ["fixtures", "reports/runs", *REFERENCE],
-    "fixtures/options": ["fixtures", "fixtures/user", "reports/runs", *REFERENCE],
+    "fixtures/options": ["fixtures", "fixtures/user", "reports", "reports/runs", *REFERENCE],
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],

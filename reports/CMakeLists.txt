@@ -6,6 +6,9 @@ kp_folder(reports/bench SPEED LIGHT)
 kp_embed(reports/bench kp::cli EmbeddedCelPeer reports/bench/cel_go/*)
 
 kp_script_test(reports/browser browser_test.py PEERS)
+if(KP_MUTANTS)
+  kp_script_test(reports/replay replay_test.py BUSY TIMEOUT 900)
+endif()
 # That it works, not how fast it is.
 kp_test(bench TIMEOUT 1500
         COMMAND kubeproof bench chaos generators custom envtest jobs nodes scheduler sim run store --quick --rounds=1)

@@ -6,6 +6,7 @@ scripts complain. 77, with the reason, when there is no Chromium.
 """
 
 import argparse
+import contextlib
 import html.parser
 import json
 import os
@@ -16,10 +17,15 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+import sample_experiment  # noqa: E402
 
 PROGRAM = ""
 BROWSER = shutil.which("chromium") or shutil.which("google-chrome")
 MS = 1_000_000
+OVERFLOW = "document.documentElement.scrollWidth - document.documentElement.clientWidth"
 
 
 def write_history(path):
@@ -51,11 +57,13 @@ class Text(html.parser.HTMLParser):
 
     def __init__(self, page):
         super().__init__()
-        self.text, self.classes, self.silent = "", {}, 0
+        self.text, self.classes, self.links, self.silent = "", {}, [], 0
         self.feed(page)
 
     def handle_starttag(self, tag, attributes):
         self.silent += tag in ("script", "style")
+        if tag == "a":
+            self.links.append(dict(attributes))
         for name in (dict(attributes).get("class") or "").split():
             self.classes[name] = self.classes.get(name, 0) + 1
 
@@ -67,29 +75,31 @@ class Text(html.parser.HTMLParser):
             self.text += data + " "
 
 
-class Pages(unittest.TestCase):
+class InBrowser(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.folder = folder.name
-        write_history(os.path.join(cls.folder, "history.jsonl"))
-        judged = subprocess.run([PROGRAM, "check", "history.jsonl", "--model", "register", "--out", "runs/one"],
-                                cwd=cls.folder, capture_output=True, text=True, timeout=60)
-        assert judged.returncode == 1, judged.stdout + judged.stderr
+
+    @classmethod
+    def kubeproof(cls, code, *words):
+        done = subprocess.run([PROGRAM, *words], cwd=cls.folder, capture_output=True, text=True, timeout=200)
+        assert done.returncode == code, done.stdout + done.stderr
 
     def open(self, address):
         """What the page shows after its scripts ran."""
         run = subprocess.run(
             [BROWSER, "--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run",
+             "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync",
              f"--user-data-dir={self.folder}/profile", "--window-size=1280,900", "--virtual-time-budget=5000",
              "--enable-logging=stderr", "--dump-dom", address], capture_output=True, text=True, timeout=100)
         self.assertEqual(re.findall(r".*CONSOLE.*", run.stderr), [])
         return Text(run.stdout)
 
-    def report(self, then=""):
+    def report(self, then="", run="one"):
         """The address of the run's page, which goes on with the script `then`."""
-        with open(f"{self.folder}/runs/one/report.html", encoding="utf-8") as file:
+        with open(f"{self.folder}/runs/{run}/report.html", encoding="utf-8") as file:
             page = file.read()
         return self.write("report.html", page.replace("</body>", f"<script>{then}</script></body>"))
 
@@ -98,9 +108,40 @@ class Pages(unittest.TestCase):
             file.write(page)
         return f"file://{self.folder}/{name}"
 
+    def in_frame(self, run, width, expression):
+        """The value of a JavaScript expression on a run's page, in a window of this width and 800 pixels of height."""
+        report = self.report(f"setTimeout(() => parent.postMessage({expression}, '*'), 500)", run)
+        # Chromium's own windows are at least 500 wide.
+        frame = self.write("frame.html", f"""<body><iframe style="width:{width}px;height:800px" src="{report}"></iframe>
+            <p id=r></p>
+            <script>addEventListener("message", (e) => {{ r.textContent = JSON.stringify(e.data); }})</script>
+            </body>""")
+        return json.loads(self.open(frame).text)
+
+    @contextlib.contextmanager
+    def serve(self):
+        read, write = os.pipe()
+        with subprocess.Popen([PROGRAM, "serve", "runs", "--address", "127.0.0.1:0", "--ready-fd", str(write)],
+                              cwd=self.folder, pass_fds=[write], stdout=subprocess.DEVNULL) as server:
+            try:
+                os.close(write)
+                with os.fdopen(read) as ready:
+                    port = json.loads(ready.readline())["port"]
+                yield f"http://127.0.0.1:{port}/"
+            finally:
+                server.terminate()
+
+
+class Pages(InBrowser):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        write_history(os.path.join(cls.folder, "history.jsonl"))
+        cls.kubeproof(1, "check", "history.jsonl", "--model", "register", "--out", "runs/one")
+
     def test_a_run_is_told_and_drawn(self):
         page = self.open(self.report())
-        self.assertIn("1 of 1 check  does not hold", page.text)
+        self.assertIn("register  failed its check", page.text)
         self.assertIn("2,000 operations in 20.0 s, 1 fault injected.", page.text)
         self.assertIn("</script><b>x", page.text)
         self.assertEqual(page.classes["plot"], 4)
@@ -109,12 +150,7 @@ class Pages(unittest.TestCase):
         self.assertEqual(page.classes["bars"], 3)
 
     def test_a_phone_need_not_scroll_sideways(self):
-        over = "document.documentElement.scrollWidth - document.documentElement.clientWidth"
-        report = self.report(f"setTimeout(() => parent.postMessage({over}, '*'), 500)")
-        # Chromium's own windows are at least 500 wide.
-        frame = self.write("frame.html", f"""<body><iframe style="width:390px;height:800px" src="{report}"></iframe><p id=r></p>
-            <script>addEventListener("message", (e) => {{ r.textContent = "over by " + e.data; }})</script></body>""")
-        self.assertIn("over by 0", self.open(frame).text)
+        self.assertEqual(self.in_frame("one", 390, OVERFLOW), 0)
 
     def test_a_check_leads_to_its_operations(self):
         page = self.open(self.report("document.querySelector('.words button').click();"))
@@ -122,18 +158,73 @@ class Pages(unittest.TestCase):
         self.assertIn("in this part of the run", page.text)
 
     def test_runs_are_served(self):
-        read, write = os.pipe()
-        with subprocess.Popen([PROGRAM, "serve", "runs", "--address", "127.0.0.1:0", "--ready-fd", str(write)],
-                              cwd=self.folder, pass_fds=[write], stdout=subprocess.DEVNULL) as server:
-            try:
-                os.close(write)
-                with os.fdopen(read) as ready:
-                    port = json.loads(ready.readline())["port"]
-                page = self.open(f"http://127.0.0.1:{port}/")
-                self.assertIn("1 of 1 check failed", page.text)
-                self.assertIn("does not hold", self.open(f"http://127.0.0.1:{port}/one/report.html").text)
-            finally:
-                server.terminate()
+        with self.serve() as address:
+            self.assertIn("1 of 1 check failed", self.open(address).text)
+            self.assertIn("register  failed its check", self.open(address + "one/report.html").text)
+
+
+class Experiments(InBrowser):
+    @classmethod
+    def setUpClass(cls):
+        """Three runs, whose directories are not named in the order of time."""
+        super().setUpClass()
+        for run, name, replicas, code in ("b", "shop", 1, 1), ("c", "<i>cart", 2, 0), ("a", "shop", 2, 0):
+            document = sample_experiment.experiment(name, replicas=replicas)
+            file = sample_experiment.write(Path(cls.folder, "e.json"), document)
+            cls.kubeproof(code, "chaos", "run", file, "--output", "runs/" + run)
+
+    def test_the_page_has_name_verdict_cause_and_timeline(self):
+        page = self.open(self.report(run="b"))
+        self.assertRegex(page.text, r"shop\s+failed .*Cause a pod is available: availableReplicas is 0")
+        self.assertNotIn("behaviour", page.text)
+        self.assertEqual((page.classes["failing"], page.classes["recovering"]), (2, 2))  # in its lane and in the legend
+        self.assertRegex(page.text, r"! a pod is available: failed for ")
+        self.assertIn("<i>cart  passed", self.open(self.report(run="c")).text)
+
+    def test_the_timeline_fills_the_width_of_the_first_screen(self):
+        box = self.in_frame("b", 1280, "document.getElementById('timeline').getBoundingClientRect().toJSON()")
+        self.assertLess(box["bottom"], 800)
+        self.assertGreater(box["width"], 1000)
+        self.assertEqual(self.in_frame("b", 390, OVERFLOW), 0)
+
+    def test_runs_are_named_and_ordered_by_time(self):
+        with self.serve() as address:
+            page = self.open(address)
+        self.assertRegex(page.text, r"shop passed .* <i>cart passed .* shop failed: a pod is available")
+        self.assertEqual([link["href"] for link in page.links if link.get("class") == "title"],
+                         [run + "/results.json?view=report" for run in "acb"])
+
+    def test_a_test_has_a_history(self):
+        with self.serve() as address:
+            page = self.open(address + "#tests")
+        self.assertRegex(page.text, r"shop experiment · sim · passed in 1 of 2 runs")
+        self.assertEqual([(link["class"], link["href"][0]) for link in page.links if "seed" in link.get("class", "")],
+                         [("seed fail", "b"), ("seed pass", "a"), ("seed pass", "c")])
+
+
+class StoredResults(InBrowser):
+    def store(self, name, text):
+        Path(self.folder, "runs", name).mkdir(parents=True)
+        Path(self.folder, "runs", name, "results.json").write_text(text, encoding="utf-8")
+        return name + "/results.json?view=report"
+
+    def test_an_experiment_of_an_earlier_release_gets_the_current_page(self):
+        report = self.store("old", (Path(__file__).parent / "experiment_0.1.0.json").read_text(encoding="utf-8"))
+        with self.serve() as address:
+            page = self.open(address + report)
+        self.assertRegex(page.text, r"one-replica\s+failed .*no such key.* means that availableReplicas was 0")
+        self.assertEqual(page.classes["failing"], 2)
+
+    def test_a_behaviour_without_story_and_seed_shows_neither(self):
+        run = json.loads((Path(__file__).parent / "experiment_0.1.0.json").read_text(encoding="utf-8"))
+        run.update(seed="0", command="kubeproof python -m pytest")
+        run["behaviours"][0].update(id="shop/orders/last", given="", when="", then="Orders last.")
+        run["results"][0].update(id="shop/orders/last", seed="0", recipe="pytest", steps=[], timeline=[])
+        report = self.store("python", json.dumps(run))
+        with self.serve() as address:
+            page = self.open(address + report)
+        self.assertRegex(page.text, r"1 of 1 behaviour\s+failed .* Claim Orders last")
+        self.assertNotRegex(page.text, r"Given|When|[Ss]eed")
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
 
 #include "reports/page.h"
 #include "reports/render.h"
+#include "reports/run_kind.h"
 
 namespace kp::reports {
 
@@ -24,8 +25,10 @@ RunRecord WithoutRepeatedDetail(RunRecord run) {
 
 std::string RenderHtml(const RunRecord& run) {
   const std::string data = RenderJson(WithoutRepeatedDetail(run));
-  return Render(
-      {.title = "kubeproof report", .styles = {"page.css"}, .scripts = {"common.js", "page.js"}, .data = data});
+  return Render({.title = "kubeproof report",
+                 .styles = {"page.css", "result.css"},
+                 .scripts = {"common.js", "result.js", IsExperiment(KindOf(run)) ? "experiment.js" : "page.js"},
+                 .data = data});
 }
 
 }  // namespace kp::reports

@@ -109,7 +109,7 @@ TEST(Summary, SaysTheVerdictTheCountsAndTheFailures) {
 
 - tool: kubeproof 0.1.0
 - server: kubeproof 0.1.0
-- back ends: process, sim
+- backends: process, sim
 - seed: 18446744073709551615
 - started: 2025-01-01T10:00:00Z, took 75s
 - command: `kubeproof conform`
@@ -169,6 +169,24 @@ TEST(Summary, NamesAnOutageOnce) {
   const std::string summary = RenderSummary(run);
   EXPECT_THAT(summary, StartsWith("# kubeproof: FAIL\n\n1 fail\n\n**The cluster is broken:** the scheduler does not"));
   EXPECT_EQ(summary.find("scheduler"), summary.rfind("scheduler"));
+}
+
+TEST(Summary, OfAnExperimentHasItsNameCauseReplayAndSteps) {
+  RunRecord run = Sample();
+  run.command = "kubeproof chaos run shop.yaml";
+  run.results = {Make("chaos/shop", "sim", 1, Outcome::kFail, "open: it is closed")};
+  run.results[0].recipe = "kubeproof chaos run shop.yaml --seed 1";
+  run.results[0].steps = {{.at = 2s, .text = "open: it is closed", .ok = false}};
+  const std::string summary = RenderSummary(run);
+  EXPECT_THAT(summary, StartsWith("# kubeproof: FAIL\n\nThe experiment **shop** failed: open: it is closed\n\n"
+                                  "- replay: `kubeproof chaos run shop.yaml --seed 1`\n"));
+  EXPECT_THAT(summary, testing::EndsWith("## Steps\n\n       2.00 s  ! open: it is closed\n"));
+}
+
+TEST(Summary, OmitsTheSeedOfTestsThatHaveNone) {
+  RunRecord run;
+  run.results = {Make("shop/orders/last", "process", 0, Outcome::kFail, "lost")};
+  EXPECT_THAT(RenderSummary(run), Not(HasSubstr("seed")));
 }
 
 TEST(FailedIds, AreThoseWithoutAGoodVerdict) {

@@ -181,7 +181,10 @@ api::Value NotesValue(const std::vector<history::Event>& events, size_t longest)
 api::Value RunData(const history::Recording& recording, const std::vector<Judgement>& judgements,
                    const PageLimits& limits) {
   Values hints;
+  // A run that is stopped at its first violation lacks its later faults and its final reads, by no mistake of the test.
+  const bool was_stopped = recording.options["stopped"].AsBool();
   for (const history::Hint& hint : history::Lint(recording)) {
+    if (was_stopped && hint.rule != "fail-for-info" && hint.rule != "broken") continue;
     hints.push_back(api::Obj({{"rule", hint.rule}, {"message", hint.message}}));
   }
   std::set<size_t> named;

@@ -1,36 +1,20 @@
 #include <algorithm>
+#include <cstdio>
 
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 #include "reports/render.h"
+#include "reports/run_kind.h"
 #include "reports/verdict.h"
 
 namespace kp::reports {
 namespace {
 
-// A cell of a Markdown table: one line, no bar of its own, no HTML.
-std::string Cell(std::string_view text) {
-  std::string out;
-  for (char c : text) {
-    switch (c) {
-      case '\n': out += ' '; break;
-      case '|': out += "\\|"; break;
-      case '<': out += "&lt;"; break;
-      default: out += c;
-    }
-  }
-  return out;
-}
-
-// In backquotes, with two of them where the text holds one.
-std::string CodeSpan(std::string_view text) {
-  const bool holds_one = text.find('`') != std::string_view::npos;
-  return (holds_one ? "`` " : "`") + std::string(text) + (holds_one ? " ``" : "`");
-}
-
 std::string Verdict(const RunRecord& run) {
   if (!run.mutant.empty())
-    return "MUTANT " + CodeSpan(run.mutant) + " was enabled: this run tests the tests, not a cluster";
-  if (!run.aborted.empty()) return "ABORTED: " + Cell(run.aborted);
+    return "MUTANT " + MarkdownCode(run.mutant) +
+           " was enabled: this run checks that the tests detect a deliberate bug";
+  if (!run.aborted.empty()) return "ABORTED: " + MarkdownText(run.aborted);
   return Passed(run) ? "PASS" : "FAIL";
 }
 
@@ -49,13 +33,20 @@ std::string AreaTable(const RunRecord& run) {
       "| area | fail | inconclusive | expected failure | pass | not applicable | skipped |\n"
       "|---|---:|---:|---:|---:|---:|---:|\n";
   for (const auto& [area, counts] : CountByArea(run)) {
-    text += "| " + Cell(area);
+    text += "| " + MarkdownText(area);
     for (Outcome outcome : kOutcomes) {
       const auto it = counts.find(outcome);
       text += " | " + (it == counts.end() ? std::string() : std::to_string(it->second));
     }
     text += " |\n";
   }
+  return text;
+}
+
+// An indented code block, which no text can end.
+std::string CodeBlock(std::string_view lines, const std::string& indent) {
+  std::string text;
+  for (std::string_view line : Split(lines, '\n')) text += (line.empty() ? "" : indent + Printable(line)) + "\n";
   return text;
 }
 
@@ -73,17 +64,16 @@ std::string FailedList(const RunRecord& run) {
     std::stable_partition(results.begin(), results.end(),
                           [](const TestResult* result) { return result->outcome == Outcome::kFail; });
     const TestResult& first = *results.front();
-    text += "- **" + key.first + "** on " + key.second + " (" + std::string(OutcomeName(first.outcome)) + ", seed " +
-            std::to_string(first.seed);
+    text += "- **" + MarkdownText(key.first) + "** on " + MarkdownText(key.second) + " (" +
+            std::string(OutcomeName(first.outcome));
+    if (first.seed != 0) text += ", seed " + std::to_string(first.seed);
     if (results.size() > 1) text += " and " + std::to_string(results.size() - 1) + " more";
     const size_t first_line = std::min(first.message.find('\n'), first.message.size());
-    text += "): " + Cell(first.message.substr(0, first_line)) + "\n";
-    if (!first.recipe.empty()) text += "  replay: " + CodeSpan(first.recipe) + "\n";
+    text += "): " + MarkdownText(first.message.substr(0, first_line)) + "\n";
+    if (!first.recipe.empty()) text += "  replay: " + MarkdownCode(first.recipe) + "\n";
     if (first_line == first.message.size()) continue;
     // The explanation is an indented code block within the list item.
-    for (std::string_view line : Split(std::string_view(first.message).substr(first_line), '\n')) {
-      text += (line.empty() ? "" : "      " + std::string(line)) + "\n";
-    }
+    text += CodeBlock(std::string_view(first.message).substr(first_line), "      ");
   }
   return text;
 }
@@ -92,23 +82,50 @@ std::string FailedList(const RunRecord& run) {
 std::string CommonCauses(const RunRecord& run) {
   std::string text;
   for (const TestResult& result : run.results) {
-    if (IsOutage(result)) text += "**The cluster is broken:** " + Cell(result.message) + "\n\n";
+    if (IsOutage(result)) text += "**The cluster is broken:** " + MarkdownText(result.message) + "\n\n";
   }
   const std::string too_many = TooManyInconclusive(run);
   return too_many.empty() ? text : text + too_many + "\n\n";
 }
 
+std::string Facts(const RunRecord& run) {
+  std::string text = "- tool: " + MarkdownText(run.tool) + "\n";
+  if (!run.server.empty()) text += "- server: " + MarkdownText(run.server) + "\n";
+  text += "- backends: " + MarkdownText(Join(run.backends, ", ")) + "\n";
+  if (run.seed != 0) text += "- seed: " + std::to_string(run.seed) + "\n";
+  text += "- started: " + FormatRfc3339(run.started) + ", took " + HumanDuration(run.duration) + "\n";
+  return run.command.empty() ? text : text + "- command: " + MarkdownCode(run.command) + "\n";
+}
+
+std::string StepLines(const TestResult& result) {
+  std::string text;
+  for (const Step& step : result.steps) {
+    char time[32];
+    std::snprintf(time, sizeof time, "%7.2f s  ", Seconds(step.at));
+    text += std::string("    ") + time + (step.ok ? "" : "! ") + Printable(step.text) + "\n";
+  }
+  return text;
+}
+
+// A run has several results only if all of its seeds have passed.
+std::string ExperimentSummary(const RunRecord& run) {
+  const TestResult& result = run.results.front();
+  std::string text = "The experiment **" + MarkdownText(NameOf(run)) + "** " + std::string(Predicate(result.outcome));
+  if (run.results.size() > 1) text += " with " + std::to_string(run.results.size()) + " seeds";
+  const size_t first_line = std::min(result.message.find('\n'), result.message.size());
+  text += (first_line == 0 ? "." : ": " + MarkdownText(result.message.substr(0, first_line))) + "\n";
+  text += CodeBlock(std::string_view(result.message).substr(first_line), "    ");
+  if (first_line < result.message.size()) text += "\n";
+  text += "- replay: " + MarkdownCode(result.recipe) + "\n" + Facts(run);
+  return text + "\n## Steps\n\n" + StepLines(result);
+}
+
 }  // namespace
 
 std::string RenderSummary(const RunRecord& run) {
-  std::string text = "# kubeproof: " + Verdict(run) + "\n\n" + CountsText(run) + "\n\n" + CommonCauses(run);
-  text += "- tool: " + Cell(run.tool) + "\n";
-  text += "- server: " + Cell(run.server) + "\n";
-  text += "- back ends: " + Cell(Join(run.backends, ", ")) + "\n";
-  text += "- seed: " + std::to_string(run.seed) + "\n";
-  text += "- started: " + FormatRfc3339(run.started) + ", took " + HumanDuration(run.duration) + "\n";
-  if (!run.command.empty()) text += "- command: " + CodeSpan(run.command) + "\n";
-  text += "\n" + AreaTable(run);
+  std::string text = "# kubeproof: " + Verdict(run) + "\n\n";
+  if (IsExperiment(KindOf(run))) return text + ExperimentSummary(run);
+  text += CountsText(run) + "\n\n" + CommonCauses(run) + Facts(run) + "\n" + AreaTable(run);
   if (const std::string failed = FailedList(run); !failed.empty()) text += "\n## Failed\n\n" + failed;
   return text;
 }

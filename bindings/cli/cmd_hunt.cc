@@ -7,6 +7,8 @@
 #include "chaos/hunt/hunt.h"
 #include "chaos/hunt/recipes.h"
 #include "chaos/hunt/workloads.h"
+#include "reports/replay_command.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {
@@ -14,6 +16,7 @@ namespace {
 void Show(const chaos::Finding& finding) {
   std::printf("%-38s %6.1f s  %-22s %s\n", finding.id.c_str(), std::chrono::duration<double>(finding.after).count(),
               finding.record.empty() ? "not a known bug" : finding.record.c_str(), finding.what.c_str());
+  if (const auto again = ReadFile(finding.folder + "/again"); again.ok()) std::printf("  again: %s", again->c_str());
   std::fflush(stdout);
 }
 
@@ -65,7 +68,9 @@ int RunHunt(int argc, char** argv) {
   options.seed = static_cast<uint64_t>(seed);
   options.recipes = !no_recipes;
   options.workloads = !no_workloads;
-  options.again = "kubeproof hunt " + target + (options.etcd.empty() ? "" : " --binary " + options.etcd);
+  options.again =
+      "kubeproof hunt " + target + (options.etcd.empty() ? "" : " --binary " + reports::ShellWord(options.etcd));
+  if (!options.mutant.empty()) options.again += " --mutant " + reports::ShellWord(options.mutant);
   const auto report = chaos::RunHunt(options, Show);
   if (!report.ok()) {
     const bool misused = report.status().code() == Code::kInvalidArgument;

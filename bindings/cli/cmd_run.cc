@@ -21,6 +21,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -61,6 +62,7 @@ struct RunFlags {
   std::string time = "20s";
   std::string output;
   std::string replay;
+  std::vector<std::string> arguments;  // the whole command line, without the program's name
   EtcdAccess store;
   StockFlags stock;
   int apiservers = 1;
@@ -163,14 +165,16 @@ void Print(const chaos::RunResult& result, const std::vector<chaos::FaultSpec>& 
   for (const history::Event& event : result.events) {
     if (event.process >= 0) ++counts[static_cast<size_t>(event.type)];
   }
+  // The outcome of a call that was still open at the end is unknown too.
   std::printf("%zu operations: %zu ok, %zu failed, %zu of unknown outcome\n", counts[0], counts[1], counts[2],
-              counts[3]);
+              counts[0] - counts[1] - counts[2]);
   for (const auto& [name, tally] : result.faults) {
-    std::printf("%s: %d times, %d with an effect\n", name.c_str(), tally.begun, tally.bit);
+    std::printf("%s: %d time%s, %d with an effect\n", name.c_str(), tally.begun, tally.begun == 1 ? "" : "s",
+                tally.bit);
   }
   for (const chaos::FaultSpec& fault : faults) {
     if (result.faults.contains(fault.name())) continue;
-    std::printf("%s: never, the run was over before; it comes every %s\n", fault.name().c_str(),
+    std::printf("%s: not injected, because the run ended first; its interval is %s\n", fault.name().c_str(),
                 FormatDuration(fault.every).c_str());
   }
   if (result.stopped) {
@@ -181,7 +185,8 @@ void Print(const chaos::RunResult& result, const std::vector<chaos::FaultSpec>& 
   if (!result.recovered) std::puts("the cluster did not recover after the last fault");
 }
 
-api::Value ResultsOf(const RunFlags& flags, const chaos::RunResult& result, const checkers::Verdict& verdict) {
+api::Value ResultsOf(const RunFlags& flags, const chaos::RunResult& result, const checkers::Verdict& verdict,
+                     const api::Value& recipe) {
   std::vector<api::Member> faults;
   for (const auto& [name, tally] : result.faults) {
     faults.push_back({api::Key(name), api::Obj({{"begun", tally.begun}, {"bit", tally.bit}})});
@@ -197,6 +202,7 @@ api::Value ResultsOf(const RunFlags& flags, const chaos::RunResult& result, cons
                    {"clients", flags.clients},
                    {"members", flags.members},
                    {"seed", flags.seed},
+                   {"recipe", recipe},
                    {"mutant", ActiveMutant()}});
 }
 
@@ -211,13 +217,15 @@ history::Recording RecordingOf(const RunFlags& flags, const chaos::RunResult& re
                                {"members", flags.members},
                                {"nemesis", flags.nemesis},
                                {"time", flags.time},
+                               {"stopped", result.stopped},
+                               {"recipe", reports::ReplayCommand(flags.arguments, static_cast<uint64_t>(flags.seed))},
                                {"mutant", ActiveMutant()}}),
           .events = result.events};
 }
 
-// The smallest run that fails alike, told and written down.
-Status ShrinkInto(const std::string& path, const RunFlags& flags, const chaos::RunOptions& options,
-                  const chaos::RunResult& result) {
+// Prints and writes the smallest run that fails in the same way. Returns false if there is none.
+Result<bool> ShrinkInto(const std::string& path, const RunFlags& flags, const chaos::RunOptions& options,
+                        const chaos::RunResult& result) {
   const chaos::Replay replay{.workload = options.workload.name,
                              .mutant = ActiveMutant(),
                              .seed = options.seed,
@@ -231,13 +239,12 @@ Status ShrinkInto(const std::string& path, const RunFlags& flags, const chaos::R
   const auto small = chaos::Shrink(replay, {.fails = fails});
   if (!small) {
     std::puts("the run could not be shrunk: its steps alone do not fail again");
-    return {};
+    return false;
   }
   std::printf("the same failure with %zu steps and %d members:\n%s", small->steps.size(), small->members,
               chaos::Transcript(small->seen).c_str());
-  const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
-  std::printf("again: kubeproof %srun --replay %s\n", mutant.c_str(), path.c_str());
-  return WriteFile(path, chaos::ToText(*small));
+  if (Status written = WriteFile(path, chaos::ToText(*small)); !written.ok()) return written;
+  return true;
 }
 
 int Replay(const std::string& path) {
@@ -285,7 +292,8 @@ Status Keep(std::string& folder, const RunFlags& flags, const history::Recording
   }
   if (verdict == nullptr) return WriteRecordedRun(folder, recording, {});
   const Status written =
-      WriteFile(folder + "/results.json", api::ToPrettyJson(ResultsOf(flags, result, *verdict)) + '\n');
+      WriteFile(folder + "/results.json",
+                api::ToPrettyJson(ResultsOf(flags, result, *verdict, recording.options["recipe"])) + '\n');
   if (!written.ok()) return written;
   return WriteRecordedRun(folder, recording, {reports::JudgementOf(flags.workload, *verdict)});
 }
@@ -300,7 +308,7 @@ int RunAndJudge(RunFlags flags, chaos::RunOptions options) {
   options.seed = static_cast<uint64_t>(flags.seed);
   const auto result = chaos::Run(**cluster, options);
   if (!result.ok()) return Complain("run", result.status().message(), kUsage);
-  const history::Recording recording =
+  history::Recording recording =
       RecordingOf(flags, *result, (*cluster)->ServerIdentity(), runtime::posix::PosixEnv({.name = "run"}).Wall());
   (*cluster).reset();
   std::string folder;
@@ -315,9 +323,18 @@ int RunAndJudge(RunFlags flags, chaos::RunOptions options) {
   Print(*verdict);
   if (written.ok()) written = Keep(folder, flags, recording, *result, &*verdict);
   if (written.ok() && valid == checkers::Valid::kFalse && flags.shrink && simulated) {
-    written = ShrinkInto(folder + "/replay.jsonl", flags, options, *result);
+    const std::string path = folder + "/replay.jsonl";
+    const Result<bool> shrunk = ShrinkInto(path, flags, options, *result);
+    written = shrunk.status();
+    if (shrunk.ok() && *shrunk) {
+      const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
+      recording.options =
+          recording.options.With("recipe", "kubeproof " + mutant + "run --replay " + reports::ShellWord(path));
+      written = Keep(folder, flags, recording, *result, &*verdict);
+    }
   }
   if (!written.ok()) return Complain("run", written.message(), kEnvironment);
+  if (code != kPass) std::printf("again: %s\n", recording.options["recipe"].str().c_str());
   std::printf("history and results: %s\n", folder.c_str());
   return code;
 }
@@ -369,6 +386,7 @@ int RunRun(int argc, char** argv) {
     return kPass;
   }
   RunFlags flags;
+  flags.arguments.assign(argv, argv + argc);
   Flags parser;
   parser.Text("workload", &flags.workload);
   parser.Text("nemesis", &flags.nemesis);

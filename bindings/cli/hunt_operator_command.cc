@@ -10,6 +10,7 @@
 #include "fixtures/faults/fault_table.h"
 #include "fixtures/user/manifests.h"
 #include "reference/base/strings.h"
+#include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -112,15 +113,17 @@ Status Read(int argc, char** argv, HuntFlags& wanted, chaos::OperatorHunt& hunt)
 
 // The command line but for the flag --plan.
 std::string Again(int argc, char** argv, const std::string& plan) {
-  std::string line = "kubeproof hunt operator --plan " + plan;
+  std::string line = "kubeproof hunt operator --plan " + reports::ShellWord(plan);
+  bool is_own = true;  // the words after "--" are the operator's
   for (int i = 1; i < argc; ++i) {
     const std::string_view word = argv[i];
-    if (word.starts_with("--plan=")) continue;
-    if (word == "--plan") {
+    is_own = is_own && word != "--";
+    if (is_own && word.starts_with("--plan=")) continue;
+    if (is_own && word == "--plan") {
       ++i;
       continue;
     }
-    line += word.find(' ') == word.npos ? " " + std::string(word) : " '" + std::string(word) + "'";
+    line += " " + reports::ShellWord(word);
   }
   return line;
 }

@@ -348,7 +348,7 @@ class OnThisMachine(unittest.TestCase):
              "expect": "self.status.phase == 'Running'"}])
         code, said = self.chaos("run", file)
         self.assertEqual(code, 0, said)
-        for effect in ("answers 418", "http-error .*hit [0-9]+ connection", "io-error .*hit [0-9]+ call",
+        for effect in ("returned HTTP 418", "http-error .*hit [0-9]+ connection", "io-error .*hit [0-9]+ call",
                        "ran 1 container out of memory"):
             self.assertRegex(said, effect)
 

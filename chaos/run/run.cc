@@ -40,6 +40,8 @@ Result<RunResult> Run(fixtures::Cluster& cluster, const RunOptions& options) {
     if (result.recovered) driver.Play(last);
   }
   result.stopped = driver.stopped();
+  // The effect of a fault is counted when it ends, and a driver that has stopped ends none.
+  if (result.stopped) injector.HealAll();
   result.faults = injector.tallies();
   result.events = driver.TakeEvents();
   return result;

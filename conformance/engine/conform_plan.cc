@@ -4,6 +4,7 @@
 
 #include "conformance/test_image.h"
 #include "reference/base/mutant.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 
@@ -22,7 +23,8 @@ Job MakeJob(const BackendHost& host, const Behaviour& behaviour, uint64_t seed) 
   job.seed = seed;
   const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
   job.recipe = "kubeproof " + mutant + "conform " + host.RecipeFlags() + " --id " + std::string(behaviour.id);
-  if (conformance::TestImage() != conformance::kBundledImage) job.recipe += " --image " + conformance::TestImage();
+  if (conformance::TestImage() != conformance::kBundledImage)
+    job.recipe += " --image " + reports::ShellWord(conformance::TestImage());
   if (host.backend() == fixtures::Backend::kSim) job.recipe += " --seed " + std::to_string(seed);
   return job;
 }

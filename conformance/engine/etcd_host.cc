@@ -3,6 +3,7 @@
 
 #include "conformance/engine/backend_host.h"
 #include "fixtures/stores/store_cluster.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 
@@ -44,7 +45,7 @@ class EtcdHost : public BackendHost {
   std::string ServerIdentity() const override { return identity_; }
   std::string ServerVersion() const override { return version_; }
   std::string RecipeFlags() const override {
-    std::string flags = "--area store --etcd " + shape_.etcd_binary;
+    std::string flags = "--area store --etcd " + reports::ShellWord(shape_.etcd_binary);
     if (shape_.members != ClusterShape().members) flags += " --members " + std::to_string(shape_.members);
     return flags + (shape_.slow ? " --slow" : "");
   }

@@ -8,6 +8,7 @@
 
 #include "conformance/runner.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 #include "reports/verdict.h"
 
 namespace kp::cli {
@@ -27,7 +28,7 @@ std::string FirstLines(std::string_view message, size_t most) {
   std::string text;
   const std::vector<std::string_view> lines = Split(message, '\n');
   for (size_t i = 0; i < std::min(lines.size(), most); ++i) {
-    text += "    " + std::string(lines[i].substr(0, kShownColumns)) + "\n";
+    text += "    " + reports::Printable(lines[i].substr(0, kShownColumns)) + "\n";
   }
   return text;
 }

@@ -18,6 +18,7 @@
 #include "reference/containers/host_features.h"
 #include "reference/containers/kernel/cgroup.h"
 #include "reference/containers/kernel/interruption.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 
@@ -190,18 +191,18 @@ class ProcessHost : public BackendHost {
   std::string RecipeFlags() const override {
     const ClusterShape usual;
     std::string flags = "--backend process";
-    for (const std::string& word : shape_.stock.Words()) flags += " " + word;
-    if (!shape_.etcd_binary.empty()) flags += " --etcd " + shape_.etcd_binary;
+    for (const std::string& word : shape_.stock.Words()) flags += " " + reports::ShellWord(word);
+    if (!shape_.etcd_binary.empty()) flags += " --etcd " + reports::ShellWord(shape_.etcd_binary);
     if (shape_.apiservers != usual.apiservers) flags += " --apiservers " + std::to_string(shape_.apiservers);
     if (shape_.faults) flags += " --faults";
-    if (!shape_.experiment.empty()) flags += " --experiment " + shape_.experiment;
+    if (!shape_.experiment.empty()) flags += " --experiment " + reports::ShellWord(shape_.experiment);
     if (shape_.slow) flags += " --slow";
     if (shape_.real_containers) flags += " --real-containers";
-    if (!shape_.cni.empty()) flags += " --cni " + shape_.cni;
+    if (!shape_.cni.empty()) flags += " --cni " + reports::ShellWord(shape_.cni);
     if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
     if (shape_.ip_family != usual.ip_family) flags += " --ip-family " + shape_.ip_family;
     if (shape_.nodes != usual.nodes) flags += " --nodes " + std::to_string(shape_.nodes);
-    if (!shape_.etcd_servers.empty()) flags += " --etcd-servers " + shape_.etcd_servers;
+    if (!shape_.etcd_servers.empty()) flags += " --etcd-servers " + reports::ShellWord(shape_.etcd_servers);
     if (shape_.release != usual.release) flags += " --emulated-version 1." + std::to_string(shape_.release);
     return flags;
   }

@@ -17,6 +17,7 @@
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reference/containers/kernel/interruption.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 namespace {
@@ -184,13 +185,15 @@ class RemoteHost : public BackendHost {
     const std::string add_ons = Join(shape_.required_add_ons, ",");
     return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
            (shape_.allow_disruptive ? " --allow-disruptive" : "") +
-           (shape_.docker_config.empty() ? "" : " --docker-config " + shape_.docker_config) + LabelFlags();
+           (shape_.docker_config.empty() ? "" : " --docker-config " + reports::ShellWord(shape_.docker_config)) +
+           LabelFlags();
   }
 
  private:
   std::string Where() const {
-    const std::string file = shape_.kubeconfig.empty() ? "--backend remote" : "--kubeconfig " + shape_.kubeconfig;
-    return file + (shape_.context.empty() ? "" : " --context " + shape_.context);
+    const std::string file =
+        shape_.kubeconfig.empty() ? "--backend remote" : "--kubeconfig " + reports::ShellWord(shape_.kubeconfig);
+    return file + (shape_.context.empty() ? "" : " --context " + reports::ShellWord(shape_.context));
   }
   std::string LabelFlags() const {
     std::string flags;

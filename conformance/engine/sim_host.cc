@@ -4,6 +4,7 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 
@@ -77,7 +78,7 @@ class SimHost : public BackendHost {
     const ClusterShape usual;
     std::string flags = "--backend sim";
     if (shape_.faults) flags += " --faults";
-    if (!shape_.experiment.empty()) flags += " --experiment " + shape_.experiment;
+    if (!shape_.experiment.empty()) flags += " --experiment " + reports::ShellWord(shape_.experiment);
     if (shape_.members != (shape_.faults ? 3 : usual.members)) flags += " --members " + std::to_string(shape_.members);
     if (shape_.tls == TlsChoice::kAlways) flags += " --tls always";
     if (shape_.tls == TlsChoice::kNever) flags += " --tls never";

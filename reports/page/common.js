@@ -43,3 +43,29 @@ function mark() {
     'stroke-linecap="round" aria-hidden="true"><path d="M12 2 21 7v10l-9 5-9-5V7z"/><path d="m8 12 3 3 5-6"/></svg>';
   return box;
 }
+
+const pageHeader = () => h("header", {class: "top"}, mark(), h("span", {class: "brand"}, "kubeproof"), theme());
+
+const section = (title, note, id) => h("div", {class: "section", id}, h("h2", {}, title), note ? h("span", {class: "muted"}, note) : null);
+
+const legend = (entries) => h("div", {class: "legend"}, entries.map(([kind, name]) => h("span", {}, h("i", {class: kind}), name)));
+
+const startedText = (started) => (started ? started.slice(0, 19).replace("T", " ") + " UTC" : "");
+
+const mutantStamp = (mutant) => (mutant ? h("div", {class: "stamp"}, "The deliberate bug (mutant) ", h("code", {}, mutant),
+  " was enabled. This run checks that the tests detect it.") : null);
+
+// A command line with a button that copies it.
+function replayBox(command) {
+  const button = h("button", {type: "button", on: {click: () => {
+    const done = () => { button.textContent = "Copied"; };
+    const byHand = () => getSelection().selectAllChildren(button.previousSibling);
+    if (navigator.clipboard) navigator.clipboard.writeText(command).then(done, byHand); else byHand();
+  }}}, "Copy");
+  return h("div", {class: "recipe"}, h("span", {class: "muted"}, "Replay"), h("code", {}, command), button);
+}
+
+const OUTCOMES = ["fail", "inconclusive", "expected-failure", "pass", "not-applicable", "skipped"];
+const SIGNS = {"pass": "✓", "fail": "✕", "inconclusive": "?", "expected-failure": "!", "not-applicable": "–", "skipped": "·"};
+const outcomeText = (outcome) => outcome.replace("-", " ");
+const outcomeSign = (outcome) => h("span", {class: "sign " + outcome, title: outcomeText(outcome)}, SIGNS[outcome]);

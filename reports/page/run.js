@@ -1,7 +1,7 @@
 // The page of one recorded run; its data are those of reports/run_data.cc.
 (() => {
   const run = JSON.parse(document.getElementById("run").textContent);
-  const head = run.head, columns = run.operations;
+  const head = run.head, options = head.options || {}, columns = run.operations;
   const text = (number) => (number < 0 ? null : run.texts[number]);
   const operations = columns.call.map((call, i) => ({
     call, lane: columns.lane[i], process: columns.process[i], f: text(columns.f[i]), outcome: columns.outcome[i],
@@ -32,24 +32,27 @@
   function verdict() {
     const checkers = run.verdicts.checkers, valid = run.verdicts.valid;
     const bad = checkers.filter((checker) => checker.valid === false).length;
-    const title = !checkers.length ? ["Nothing was checked"]
-      : valid === true ? [h("b", {}, checkers.length === 1 ? "The check" : `All ${checkers.length} checks`), checkers.length === 1 ? " holds" : " hold"]
-      : bad ? [h("b", {}, `${bad} of ${plural(checkers.length, "check")}`), bad === 1 ? " does not hold" : " do not hold"]
-      : [h("b", {}, "No verdict"), " within the budget"];
-    document.title = (bad ? "Bad" : valid === true ? "Good" : "Unknown") + ` · ${head.name || "run"} · kubeproof`;
-    const counts = [["ok", "succeeded"], ["fail", "failed"], ["info", "unknown"]].map(([name, word], i) =>
+    const name = head.name || (checkers.length === 1 ? checkers[0].checker : "The history");
+    const outcome = !checkers.length ? "was not checked" : valid === "unknown" ? "is inconclusive"
+      : checkers.length === 1 ? (valid ? "passed" : "failed") + " its check"
+      : valid ? `passed all ${checkers.length} checks` : `failed ${bad} of ${checkers.length} checks`;
+    document.title = `${name} ${outcome} · kubeproof`;
+    const counts = [["ok", "succeeded"], ["fail", "failed"], ["info", "with an unknown outcome"]].map(([name, word], i) =>
       h("span", {class: "count " + KINDS[i]}, h("b", {}, number(total(name))), " " + word));
     return h("section", {class: "verdict " + (checkers.length ? TONES.get(valid)[0] : "inconclusive")},
-      h("h1", {}, title),
+      mutantStamp(options.mutant), h("h1", {}, name + " ", h("b", {}, outcome)),
       h("p", {class: "lead"}, `${number(columns.total)} operations in ${micros(run.end)}` +
-        (run.faults.length ? `, ${plural(run.faults.length, "fault")} injected.` : ", without faults.")),
-      h("div", {class: "counts"}, counts), facts());
+        (run.faults.length ? `, ${plural(run.faults.length, "fault")} injected.` : ", without faults.") +
+        (options.stopped ? " The run was stopped at the first violation." : "")),
+      h("div", {class: "counts"}, counts), options.recipe ? replayBox(options.recipe) : null);
   }
 
   function facts() {
-    const options = Object.entries(head.options || {}).map(([name, value]) => fact(name, h("code", {}, valueText(value))));
-    return h("dl", {class: "facts"}, fact("Workload", head.name), fact("Server", head.server), fact("Back end", head.backend),
-      fact("Started", head.started && head.started.slice(0, 16).replace("T", " ") + " UTC"), fact("Seed", h("code", {}, head.seed)), options);
+    const {mutant, recipe, stopped, ...others} = options;
+    const rest = Object.entries(others).filter(([, value]) => value !== "").map(([name, value]) =>
+      fact(name[0].toUpperCase() + name.slice(1), h("code", {}, valueText(value)), valueText(value).length > 60 ? "wide" : undefined));
+    return h("dl", {class: "facts"}, fact("Server", head.server), fact("Backend", head.backend), fact("Started", startedText(head.started)),
+      fact("Seed", head.seed && String(head.seed) !== "0" ? h("code", {}, head.seed) : null), rest);
   }
 
   function checkers() {
@@ -64,7 +67,7 @@
     return [section("Checks"), h("div", {class: "list"}, run.verdicts.checkers.map((checker) => {
       const [tone, sign] = TONES.get(checker.valid);
       const details = h("details", {class: tone}, h("summary", {}, h("span", {class: "sign " + tone}, sign), h("b", {}, checker.checker),
-        h("span", {class: "muted"}, checker.valid === true ? "holds" : checker.valid === false ? "does not hold" : "unknown")),
+        h("span", {class: "muted"}, checker.valid === true ? "passed" : checker.valid === false ? "failed" : "inconclusive")),
         h("div", {class: "words"}, h("pre", {}, checker.words || "No details."),
           checker.calls.length ? h("button", {type: "button", class: "chip plain", on: {click: () => lookAt(checker.calls)}},
             `Show ${plural(checker.calls.length, "operation")} on the timeline`) : null));
@@ -73,12 +76,10 @@
     }))];
   }
 
-  const section = (title, note, id) => h("div", {class: "section", id}, h("h2", {}, title), note ? h("span", {class: "muted"}, note) : null);
   const hints = () => (run.hints.length ? h("div", {class: "hints"}, h("b", {}, "Possible mistakes in the test"),
     h("ul", {}, run.hints.map((hint) => h("li", {}, hint.message)))) : null);
 
   // --- Plots ---
-  const legend = (entries) => h("div", {class: "legend"}, entries.map(([kind, name]) => h("span", {}, h("i", {class: kind}), name)));
   const OUTCOME_LEGEND = [["ok", "succeeded"], ["failed", "failed"], ["unknown", "unknown"]];
   const height = () => (innerWidth < 600 ? 150 : 190);
 
@@ -91,7 +92,7 @@
       const {y, lines} = scale(area, high, micros, true, low);
       return {outside: lines, inside: pick.map((list, kind) => dots(area, y, list.map((p) => p[0]), list.map((p) => p[1]), KINDS[kind]))};
     });
-    return figure("Latency", points.each > 1 ? `one operation in ${points.each}` : "each operation", OUTCOME_LEGEND, box);
+    return figure("Latency", points.each > 1 ? `a sample of one in ${points.each} operations` : "each operation", OUTCOME_LEGEND, box);
   }
 
   const figure = (title, note, entries, box) => h("figure", {}, h("figcaption", {}, h("b", {}, title), h("span", {class: "muted"}, note), legend(entries)), box);
@@ -106,7 +107,7 @@
   }
 
   function quantiles(chosen) {
-    const names = [["p50", "median"], ["p95", "95 %"], ["p99", "99 %"], ["max", "longest"]];
+    const names = [["p50", "median"], ["p95", "p95"], ["p99", "p99"], ["max", "maximum"]];
     const all = run.rates.functions.flatMap((f) => [...f.p50, ...f.max]).filter((value) => value !== null);
     const high = all.reduce((a, b) => Math.max(a, b), 10) * 1.3, low = Math.max(all.reduce((a, b) => Math.min(a, b), high), 1) * .8;
     const box = timed(view, run.faults, "Quantiles of latency over time", (area) => {
@@ -131,7 +132,7 @@
       return {outside: lines, inside: names.map(([key, kind]) => line(area, y, run.rates.step, chosen()[key].map(rateOf), kind)).reverse()};
     });
     stepTip(box, (i) => names.map(([key, kind, name]) => [kind, name, perSecond(rateOf(chosen()[key][i] || 0, i) || 0) + "/s"]));
-    return [figure("Rate", "operations a second", OUTCOME_LEGEND, box), box];
+    return [figure("Rate", "operations per second", OUTCOME_LEGEND, box), box];
   }
 
   function plots() {
@@ -173,9 +174,9 @@
     view.onChange(update);
     update();
     return [section("History", columns.total > operations.length
-      ? `${number(operations.length)} of ${number(columns.total)} operations: parts of the run, and those that checkers point out` : ""),
+      ? `${number(operations.length)} of ${number(columns.total)} operations: samples of the run, and all that a check refers to` : ""),
       h("div", {class: "filters"}, search, shown),
-      h("div", {class: "history"}, h("table", {}, h("thead", {}, h("tr", {}, ["Called", "Process", "Operation", "Outcome", "Took"].map((name) => h("th", {}, name)))), body)), more];
+      h("div", {class: "history"}, h("table", {}, h("thead", {}, h("tr", {}, ["Called", "Process", "Operation", "Outcome", "Duration"].map((name) => h("th", {}, name)))), body)), more];
   }
 
   function timelineSection() {
@@ -185,13 +186,14 @@
       card.hidden = false;
       card.replaceChildren(...operationCard(operation).filter(Boolean));
     });
-    return [section("Timeline", "one row per client", "timeline"), legend([...OUTCOME_LEGEND, ...(named.size ? [["marked", "pointed out by a check"]] : [])]),
+    return [section("Timeline", "one row per client", "timeline"), legend([...OUTCOME_LEGEND, ...(named.size ? [["marked", "part of a violation"]] : [])]),
       h("figure", {class: "rows"}, box), card];
   }
 
   document.getElementById("page").replaceChildren(...[
-    h("header", {class: "top"}, mark(), h("span", {class: "brand"}, "kubeproof"), theme()),
-    verdict(), hints(), checkers(), operations.length ? tools() : null, plots(), timelineSection(), list(),
-    h("footer", {}, "Times are measured from the start of the run, by its own clock.")].flat(Infinity).filter(Boolean));
+    pageHeader(),
+    verdict(), checkers(), hints(), operations.length ? tools() : null, plots(), timelineSection(), list(),
+    section("Details"), h("div", {class: "card"}, facts()),
+    h("footer", {}, "Times are measured from the start of the run, by the cluster's clock.")].flat(Infinity).filter(Boolean));
   drawAll();
 })();

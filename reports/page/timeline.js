@@ -103,7 +103,7 @@ function timeline(run, view, operations, named, choose) {
   return box;
 }
 
-const span = (from, until) => `${micros(from)} to ${micros(until)}, ${micros(until - from)} long`;
+const span = (from, until) => `${micros(from)} to ${micros(until)} (${micros(until - from)})`;
 const valueText = (value) => (value === null || value === undefined || value === "" ? "" : typeof value === "string" ? value : JSON.stringify(value));
 // What was done, without the names of its parts: "partition store-0 store-1".
 const parts = (value) => (value !== null && typeof value === "object" ? Object.values(value).flatMap(parts) : [valueText(value)]);
@@ -121,7 +121,7 @@ const whoOf = (operation) => (typeof operation.process === "string" ? operation.
 function operationCard(operation) {
   const kind = KINDS[operation.outcome];
   return [h("b", {class: kind}, kind), " ", h("code", {}, describe(operation)),
-    h("div", {class: "muted"}, `${whoOf(operation)}, ` + (operation.until < 0 ? `from ${micros(operation.from)} on, no answer`
+    h("div", {class: "muted"}, `${whoOf(operation)}, ` + (operation.until < 0 ? `called at ${micros(operation.from)}, no response`
       : span(operation.from, operation.until))),
     operation.error ? h("div", {class: "muted"}, operation.error) : null];
 }

@@ -5,6 +5,8 @@
 
 #include "reference/base/strings.h"
 #include "reference/containers/images/tar.h"
+#include "reports/render.h"
+#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 
@@ -141,11 +143,18 @@ void RunBrowser::Handle(const transport::HttpRequest& request, const Responder& 
   if (found.empty()) return Refuse(responder, 404, "no such file");
   std::error_code error;
   if (fs::is_regular_file(found, error)) {
+    // Unlike the stored report.html, this page is that of the current release.
+    if (request.Query("view") == "report") {
+      const Result<reports::RunRecord> run = ReadRun(found.string());
+      if (!run.ok()) return Refuse(responder, 404, "this file is not the results.json of a test run");
+      return Send(env_, responder, {{"content-type", "text/html; charset=utf-8"}},
+                  {{.text = reports::RenderHtml(*run), .file = {}}});
+    }
     return Send(env_, responder, {{"content-type", std::string(ContentType(found.filename().string()))}},
                 {PieceOf(found)});
   }
   if (request.Query("download") != "tar")
-    return Refuse(responder, 404, "this is a folder; add ?download=tar to get all of it");
+    return Refuse(responder, 404, "this is a directory; add ?download=tar to download it");
   const std::string name = found.filename().string() + ".tar";
   Send(env_, responder,
        {{"content-type", "application/x-tar"}, {"content-disposition", "attachment; filename=" + Quote(name)}},

@@ -1,7 +1,10 @@
 #include "reports/runs/run_list.h"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <fstream>
+#include <map>
 
 #include "reports/run_files.h"
 #include "reports/runs/run_folder.h"
@@ -12,17 +15,19 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int kDeepest = 4;           // folders of runs may lie in folders
-constexpr size_t kMostRuns = 2'000;   // newest first; a page of more helps nobody
-constexpr size_t kMostFiles = 1'000;  // of a run
+constexpr int kDeepest = 4;                   // folders of runs may lie in folders
+constexpr size_t kMostRuns = 2'000;           // newest first; a page of more helps nobody
+constexpr size_t kMostFiles = 1'000;          // of a run
+constexpr size_t kMostRunsInHistories = 300;  // each can have thousands of tests
 constexpr std::string_view kResultsFile = "results.json";
+constexpr std::string_view kRunFiles[] = {kResultsFile, reports::kVerdictsFile, reports::kHistoryFile,
+                                          reports::kLongHistoryFile};
 
 bool IsHidden(const fs::path& path) { return path.filename().string().starts_with("."); }
 
 bool IsRun(const fs::path& folder) {
   std::error_code ignored;
-  for (std::string_view name :
-       {kResultsFile, reports::kVerdictsFile, reports::kHistoryFile, reports::kLongHistoryFile}) {
+  for (std::string_view name : kRunFiles) {
     if (fs::is_regular_file(folder / name, ignored)) return true;
   }
   return false;
@@ -40,6 +45,14 @@ void Collect(const fs::path& folder, int depth, std::vector<fs::path>& runs) {
       Collect(entry.path(), depth + 1, runs);
     }
   }
+}
+
+WallTime WrittenAt(const fs::path& run) {
+  struct stat status {};
+  for (std::string_view name : kRunFiles) {
+    if (stat((run / name).c_str(), &status) == 0) break;
+  }
+  return WallTime(std::chrono::seconds(status.st_mtim.tv_sec) + std::chrono::nanoseconds(status.st_mtim.tv_nsec));
 }
 
 std::string Beginning(const fs::path& path) {
@@ -60,18 +73,20 @@ std::string Whole(const fs::path& path) {
 Result<RunList> RunList::Open(const std::string& folder) {
   std::error_code error;
   fs::path root = fs::canonical(folder, error);
-  if (error || !fs::is_directory(root, error)) return Status(Code::kNotFound, "folder not found: " + folder);
+  if (error || !fs::is_directory(root, error)) return Status(Code::kNotFound, "directory not found: " + folder);
   return RunList(root);
 }
 
 std::vector<reports::RunEntry> RunList::Runs() const {
   std::vector<fs::path> runs;
   Collect(root_, 0, runs);
-  std::vector<reports::RunEntry> entries;
-  // Names begin with the time.
-  std::ranges::sort(runs, std::greater<>());
-  if (runs.size() > kMostRuns) runs.resize(kMostRuns);
-  for (const fs::path& run : runs) {
+  std::vector<std::pair<WallTime, fs::path>> written;
+  written.reserve(runs.size());
+  for (const fs::path& run : runs) written.emplace_back(WrittenAt(run), run);
+  std::ranges::sort(written, std::greater<>());
+  if (written.size() > kMostRuns) written.resize(kMostRuns);
+  std::multimap<WallTime, reports::RunEntry, std::greater<>> by_start;
+  for (const auto& [time, run] : written) {
     reports::RunEntry entry =
         reports::DescribeRun(Whole(run / kResultsFile), Whole(run / reports::kVerdictsFile),
                              Beginning(run / reports::kHistoryFile) + Beginning(run / reports::kLongHistoryFile));
@@ -80,8 +95,15 @@ std::vector<reports::RunEntry> RunList::Runs() const {
       std::error_code ignored;
       entry.files.push_back({.path = file.string(), .size = fs::file_size(run / file, ignored)});
     }
-    entries.push_back(std::move(entry));
+    if (by_start.size() >= kMostRunsInHistories) entry.tests.clear();
+    const Result<WallTime> started = ParseRfc3339(entry.started);
+    if (!started.ok()) entry.started = FormatRfc3339(time);
+    // Recordings have only whole seconds. Within a second, the order of writing remains.
+    by_start.emplace(std::chrono::floor<std::chrono::seconds>(started.ok() ? *started : time), std::move(entry));
   }
+  std::vector<reports::RunEntry> entries;
+  entries.reserve(by_start.size());
+  for (auto& [started, entry] : by_start) entries.push_back(std::move(entry));
   return entries;
 }
 

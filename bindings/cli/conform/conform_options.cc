@@ -9,6 +9,7 @@
 #include "fixtures/options/flags.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
+#include "reports/replay_command.h"
 
 namespace kp::cli {
 namespace {
@@ -301,7 +302,7 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
   bool members_given = false;
   for (int i = 0; i < argc; ++i) {
     const std::string_view argument = argv[i];
-    options.command += " " + std::string(argument);
+    options.command += " " + reports::ShellWord(argument);
     members_given |= argument.starts_with("--members");
     if (argument == "--help" || argument == "-h") options.help = true;
   }

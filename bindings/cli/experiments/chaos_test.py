@@ -181,7 +181,7 @@ class Chaos(ChaosCase):
         code, said = self.chaos("run", self.write("closed", steadyState=[
             {"name": "the shop is open", "http": {"url": url + "/gone"}}], **small), "--backend=sim")
         self.assertEqual(code, 2, said)
-        self.assertIn("the simulator has no programs or servers of yours", said)
+        self.assertIn("the simulator cannot run your programs or reach your servers", said)
 
     def test_is_stopped_from_another_terminal(self) -> None:
         path = self.write("endless", cluster={"members": 1, "nodes": 0}, faults=[{"fault": "pause", "for": "10m"}],
@@ -298,7 +298,7 @@ class OnSomebodysCluster(ChaosCase):
         path = self.write("limited", steadyState=steady, faults=both, limits={"nodes": 1}, contexts=["kubeproof"])
         code, said = self.chaos("run", path, self.where)
         self.assertEqual(code, 4, said)
-        self.assertIn("before anything was broken: 2 of 2 nodes are more than limits.nodes allows", said)
+        self.assertIn("before any fault was injected: 2 of 2 nodes are more than limits.nodes allows", said)
         path = self.write("system", steadyState=steady,
                           faults=[{"fault": "delete-pods", "objects": {"namespace": "kube-system"}}])
         code, said = self.chaos("run", path, self.where, "--allow-disruptive")
@@ -384,7 +384,7 @@ class OnSomebodysCluster(ChaosCase):
         uid = self.admin.call(path, {"metadata": {"name": "web"}, "spec": spec})["metadata"]["uid"]
         code, said = self.chaos("run", "node-drain", self.where, "--allow-disruptive")
         self.assertEqual(code, 4, said)
-        self.assertIn("Deployment web is there already", said)
+        self.assertIn("Deployment web already exists", said)
         kept = self.admin.call(path + "/web")
         self.assertEqual((kept["metadata"]["uid"], kept["metadata"]["generation"]), (uid, 1))
         self.assertEqual(self.left(), ["web"])

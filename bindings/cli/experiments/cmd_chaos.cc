@@ -6,6 +6,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/experiments/compare_runs.h"
 #include "bindings/cli/experiments/experiment_trial.h"
+#include "bindings/cli/experiments/object_fields.h"
 #include "bindings/cli/experiments/open_runs.h"
 #include "bindings/cli/experiments/workload_commands.h"
 #include "bindings/cli/experiments/write_objects.h"
@@ -88,9 +89,10 @@ Status ChooseBackend(const std::string& given, Ground& ground) {
 
 Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   ChaosFlags flags;
+  flags.trial.arguments = {"chaos"};
   std::vector<char*> rest;
   for (int i = 0; i < argc; ++i) {
-    flags.trial.command += (i == 0 ? "kubeproof chaos " : " ") + std::string(argv[i]);
+    flags.trial.arguments.emplace_back(argv[i]);
     const bool is_name = i > 0 && argv[i][0] != '-';
     const std::string_view before = i > 1 ? argv[i - 1] : "";
     const bool is_value = before.starts_with("-") && before.find('=') == std::string_view::npos &&
@@ -173,6 +175,9 @@ int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
     const auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
+    if (Status known = CheckObjectFields(*experiment, flags.trial.ground); !known.ok()) {
+      return Complain("chaos", name + ": " + known.message(), kUsage);
+    }
     auto made = MakeCluster(*experiment, flags.trial.ground, experiment->seed);
     if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);
     if (Status able = chaos::CheckExperiment(*experiment, *made->cluster); !able.ok()) {
@@ -234,6 +239,7 @@ int Run(const ChaosFlags& flags) {
       return Complain("chaos", allowed.message(), kUsage);
     }
     TrialOptions options = flags.trial;
+    options.source = {name, flags.targets.pods, flags.targets.nodes};
     if (options.seed == 0) options.seed = experiment->seed;
     worst = std::max(worst, TryExperiment(*experiment, options));
   }

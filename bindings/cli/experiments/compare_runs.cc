@@ -7,6 +7,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
+#include "reports/literal_text.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -31,11 +32,12 @@ std::map<std::string, Duration> FailuresIn(const reports::TestResult& result) {
 }
 
 void Show(const reports::TestResult& before, const reports::TestResult& now) {
-  std::printf("%s: %s, before: %s\n", now.id.c_str(), std::string(reports::OutcomeName(now.outcome)).c_str(),
+  std::printf("%s: %s, before: %s\n", reports::Printable(now.id).c_str(),
+              std::string(reports::OutcomeName(now.outcome)).c_str(),
               std::string(reports::OutcomeName(before.outcome)).c_str());
   const auto old_failures = FailuresIn(before);
   for (const auto& [part, time] : FailuresIn(now)) {
-    const std::string name = part == chaos::kWholeState ? "recovery" : part + " failed for";
+    const std::string name = part == chaos::kWholeState ? "recovery" : reports::Printable(part) + " failed for";
     const auto old = old_failures.find(part);
     std::printf("  %-46s %8.2f s", name.c_str(), Seconds(time));
     if (old != old_failures.end()) std::printf("   before: %8.2f s", Seconds(old->second));

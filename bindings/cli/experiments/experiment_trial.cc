@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
@@ -20,6 +21,8 @@
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
+#include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -33,10 +36,10 @@ using reports::Outcome;
 constexpr int kMostReductions = 50;
 
 void Print(const reports::Step& step) {
-  std::printf("  %7.2f s  %s%s\n", Seconds(step.at), step.ok ? "" : "! ", step.text.c_str());
+  std::printf("  %7.2f s  %s%s\n", Seconds(step.at), step.ok ? "" : "! ", reports::PrintableLines(step.text).c_str());
   if (!step.detail.empty()) {
     for (const std::string_view line : Split(step.detail, '\n'))
-      std::printf("%17s%s\n", "| ", std::string(line).c_str());
+      std::printf("%17s%s\n", "| ", reports::Printable(line).c_str());
   }
   std::fflush(stdout);
 }
@@ -56,13 +59,13 @@ reports::BehaviourNote NoteOf(const Experiment& experiment, const TrialOptions& 
           .level = "must",
           .given = experiment.about,
           .when = options.disruption ? options.disruption_name : Join(broken, ", "),
-          .then = Join(holds, ", ") + "; again within " + FormatDuration(experiment.recover_within)};
+          .then = Join(holds, ", ") + "; recovery within " + FormatDuration(experiment.recover_within)};
 }
 
-// A command line without the program's name, for one seed. Of a flag that is given twice, the last one counts.
-std::string WithSeed(const std::string& command, uint64_t seed) {
-  std::string words = command.substr(command.find(' ') + 1);
-  return words.insert(std::min(words.find(" -- "), words.size()), " --seeds 1 --seed " + std::to_string(seed));
+// A pipe, such as /dev/stdin, cannot be read again by a replay.
+bool IsStream(const std::string& path) {
+  std::error_code ignored;
+  return path == "/dev/stdin" || path.starts_with("/dev/fd/") || std::filesystem::is_fifo(path, ignored);
 }
 
 int WriteReport(const reports::RunRecord& record, const std::string& directory) {
@@ -96,7 +99,7 @@ class Trial {
                               .backends = {options_.ground.foreign() ? "remote" : options_.ground.backend},
                               .seed = seed,
                               .mutant = ActiveMutant(),
-                              .command = options_.command,
+                              .command = "kubeproof " + reports::ShellLine(options_.arguments),
                               .behaviours = {NoteOf(experiment_, options_)}};
     const Time begun = clock.Now();
     auto made = MakeCluster(experiment_, options_.ground, seed);
@@ -104,7 +107,8 @@ class Trial {
     const Status able = chaos::CheckExperiment(experiment_, *made->cluster);
     if (!able.ok()) return Complain("chaos", able.message(), kUsage);
     if (made->door && !quiet) {
-      std::printf("  programs meet its faults of the API with KUBECONFIG=%s\n", made->door->kubeconfig().c_str());
+      std::printf("  to expose a program to the API faults, run it with KUBECONFIG=%s\n",
+                  made->door->kubeconfig().c_str());
     }
     const ExperimentResult result = Play(*made, seed, quiet);
     record.server = made->cluster->ServerIdentity();
@@ -119,11 +123,13 @@ class Trial {
       for (const reports::Step& step : result.steps) Print(step);
     }
     std::printf("%s%s\n", std::string(reports::OutcomeName(result.outcome)).c_str(),
-                result.message.empty() ? "" : (": " + result.message).c_str());
-    const Status written = Keep(record, result);
+                result.message.empty() ? "" : (": " + reports::PrintableLines(result.message)).c_str());
+    const Status written = Keep(record);
     if (!written.ok()) return Complain("chaos", written.message(), kEnvironment);
     return result.outcome == Outcome::kPass ? kPass : result.outcome == Outcome::kFail ? kFailures : kAborted;
   }
+
+  std::string Again(uint64_t seed) const { return Again(options_.source, seed); }
 
  private:
   // On somebody else's cluster all is undone, whatever becomes of this process.
@@ -167,31 +173,41 @@ class Trial {
                        .message = result.message,
                        .steps = result.steps,
                        .timeline = result.timeline,
-                       .recipe = Again(experiment_.name, seed)}};
+                       .recipe = Again(seed)}};
     return record;
   }
 
-  // The report, and for a failure in the simulator the file that repeats it.
-  Status Keep(const reports::RunRecord& record, const ExperimentResult& result) const {
+  // Writes the report, and for a failure in the simulator also the reduced experiment.
+  Status Keep(reports::RunRecord record) const {
     const auto folder = MakeRunFolder(options_.output, record.started);
     if (!folder.ok()) return folder.status();
+    reports::TestResult& result = record.results.front();
+    if (IsStream(options_.source.name)) {
+      const std::string copy = *folder + "/input.yaml";
+      if (Status written = WriteFile(copy, api::ToYaml(experiment_.written)); !written.ok()) return written;
+      result.recipe = Again({.name = copy}, record.seed);
+    }
     if (Status written = WriteRun(*folder, record); !written.ok()) return written;
     if (result.outcome == Outcome::kFail && Simulated() && !options_.disruption) {
       if (Status reduced = Reduce(record.seed, *folder); !reduced.ok()) return reduced;
     }
+    if (result.outcome != Outcome::kPass && !options_.hold) std::printf("again: %s\n", result.recipe.c_str());
     std::printf("report: %s/report.html\n", folder->c_str());
     return Status::Ok();
   }
 
   bool Simulated() const { return !options_.ground.foreign() && options_.ground.backend == "sim"; }
 
-  std::string Again(const std::string& file, uint64_t seed) const {
-    const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + ActiveMutant() + " ";
-    if (options_.disruption) return "kubeproof " + mutant + WithSeed(options_.command, seed);
-    return "kubeproof " + mutant + "chaos run " + file + " " + Join(options_.ground.Flags(), " ") +
-           (options_.target.empty() ? "" : " --target " + options_.target) +
-           (options_.ground.ns.empty() ? "" : " -n " + options_.ground.ns) +
-           (options_.ground.foreign() ? " --allow-disruptive" : "") + " --seed " + std::to_string(seed);
+  std::string Again(const ExperimentSource& source, uint64_t seed) const {
+    if (options_.disruption) return reports::ReplayCommand(options_.arguments, seed);
+    std::vector<std::string> words = {"chaos", "run", source.name};
+    std::ranges::copy(options_.ground.Flags(), std::back_inserter(words));
+    for (const auto& [flag, value] : {std::pair("--pods", source.pods), std::pair("--nodes", source.nodes),
+                                      std::pair("--target", options_.target), std::pair("-n", options_.ground.ns)}) {
+      if (!value.empty()) words.insert(words.end(), {flag, value});
+    }
+    if (options_.ground.foreign()) words.emplace_back("--allow-disruptive");
+    return reports::ReplayCommand(words, seed);
   }
 
   bool Fails(const std::vector<chaos::PlannedBreak>& faults, uint64_t seed) const {
@@ -213,7 +229,8 @@ class Trial {
     if (Status written = WriteFile(file, api::ToYaml(experiment_.With(fewest, seed))); !written.ok()) return written;
     std::vector<std::string> names;
     for (const chaos::PlannedBreak& fault : fewest) names.push_back(fault.ToString());
-    std::printf("it fails with %s alone\nagain: %s\n", Join(names, " and ").c_str(), Again(file, seed).c_str());
+    std::printf("it fails with %s alone; the reduced experiment is %s\n",
+                reports::Printable(Join(names, " and ")).c_str(), reports::ShellWord(file).c_str());
     return Status::Ok();
   }
 
@@ -244,8 +261,10 @@ int TryExperiment(const Experiment& experiment, const TrialOptions& options) {
       continue;
     }
     if (is_stopped && end.code != kFailures) return kAborted;
-    if (!end.signal.empty()) std::printf("seed %s: crashed (%s)\n", std::to_string(seed).c_str(), end.signal.c_str());
-    return end.signal.empty() ? end.code : kFailures;
+    if (end.signal.empty()) return end.code;
+    std::printf("seed %s: crashed (%s)\nagain: %s\n", std::to_string(seed).c_str(), end.signal.c_str(),
+                trial.Again(seed).c_str());
+    return kFailures;
   }
   std::printf("pass: with %d seeds\n", options.seeds);
   if (options.output.empty()) return kPass;

@@ -4,6 +4,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "chaos/experiments/host/experiment_cluster.h"
 #include "chaos/experiments/runner/experiment.h"
@@ -14,13 +15,21 @@ class Disruption;
 
 namespace kp::cli {
 
+// The arguments with which `chaos run` was told the experiment.
+struct ExperimentSource {
+  std::string name;  // a file, or an experiment of the library
+  std::string pods;  // the values of --pods and --nodes
+  std::string nodes;
+};
+
 struct TrialOptions {
   Ground ground;
   uint64_t seed = 1;
   int seeds = 1;
-  std::string output;   // a folder; "": runs/TIME
-  std::string command;  // the command line, for the report
-  std::string run_id;   // in the journal of somebody else's cluster; "": one is drawn
+  std::string output;                  // a folder; "": runs/TIME
+  std::vector<std::string> arguments;  // the command line without the program's name
+  ExperimentSource source;
+  std::string run_id;  // in the journal of somebody else's cluster; "": one is drawn
   // For an experiment without faults: what takes their place, and its name for the report.
   std::function<std::unique_ptr<chaos::Disruption>(fixtures::Cluster&)> disruption;
   std::string disruption_name;

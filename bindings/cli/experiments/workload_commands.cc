@@ -12,6 +12,7 @@
 #include "chaos/experiments/audit/retarget.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -192,7 +193,7 @@ int InitExperiment(int argc, char** argv) {
   }
   if (Status written = WriteFile(file, text); !written.ok()) return Complain("chaos", written.message(), kEnvironment);
   if (const auto context = ContextOf(ground); context.ok() && !ground.foreign()) ground.context = *context;
-  const std::string words = file + " " + Join(ground.Flags(), " ");
+  const std::string words = reports::ShellWord(file) + " " + reports::ShellLine(ground.Flags());
   std::printf("wrote %s; next:\n  kubeproof chaos plan %s\n  kubeproof chaos run %s --allow-disruptive\n", file.c_str(),
               words.c_str(), words.c_str());
   return kPass;
@@ -208,7 +209,7 @@ int AuditWorkload(int argc, char** argv) {
   const auto plan = target.ok() ? audit::PlanAudit(cluster, *target, flags->options) : target.status();
   if (!plan.ok()) return Refuse(plan.status());
   if (flags->allow_disruptive && !flags->plan) {
-    return RunPlannedAudit(cluster, *flags, *plan, "kubeproof chaos " + Join({argv, argv + argc}, " "));
+    return RunPlannedAudit(cluster, *flags, *plan, "kubeproof chaos " + reports::ShellLine({argv, argv + argc}));
   }
   const std::string shown =
       flags->format == "json" ? api::ToPrettyJson(audit::PlanValue(*plan)) + "\n" : audit::PlanText(*plan);

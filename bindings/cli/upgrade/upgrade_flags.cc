@@ -174,7 +174,7 @@ Status FindStockReleases(UpgradeFlags& flags) {
 Result<UpgradeFlags> ParseUpgradeFlags(int argc, char** argv) {
   UpgradeFlags flags;
   flags.trial.ground.backend = "";
-  flags.trial.command = "kubeproof " + Join({argv, argv + argc}, " ");
+  flags.trial.arguments.assign(argv, argv + argc);
   UpgradeTexts texts;
   if (Status parsed = ParseWords(argc, argv, flags, texts); !parsed.ok()) return parsed;
   const bool foreign = flags.trial.ground.foreign();

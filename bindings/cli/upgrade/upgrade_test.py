@@ -106,7 +106,7 @@ class InTheSimulator(UpgradeCase):
         self.assertRegex(self.upgrade(1, path, "--from=1.34"),
                          r"\nfail: at step 11 of 18 \(kubelet-node-2 from 1.35 to 1.36\): old: .* is false; "
                          r"after going back, everything holds\n")
-        self.assertNotIn("back", self.upgrade(1, path, "--from=1.35", "--rollback=false"))
+        self.assertNotIn("back", self.upgrade(1, path, "--from=1.35", "--rollback=false").partition("\nagain: ")[0])
 
     def test_finds_a_manifest_that_a_release_refuses(self) -> None:
         path = self.save("db", OLD_SERVICE)
@@ -170,12 +170,12 @@ class OnProcesses(UpgradeCase):
         shop = {"name": "shop", "command": [sys.executable, "-B", "-c", OPERATOR]}
         path = self.experiment("operator", programs=[shop],
                                steadyState=[{"name": "it has started", "command": ["test", "-e", "running"]}])
-        self.assertIn("\nfail: at step 1 of 4 (apiserver-0 from 1.36 to 1.37): shop: has ended with 7; after going "
+        self.assertIn("\nfail: at step 1 of 4 (apiserver-0 from 1.36 to 1.37): shop: exited with code 7; after going "
                       "back, everything holds\n", self.upgrade(1, path, *SMALL))
 
     def a_test_fails_from_the_start(self) -> None:
         said = self.upgrade(4, self.experiment("never"), *SMALL, "--", "false")
-        self.assertIn("\ninconclusive: before anything was broken: the test exits with 1\n", said)
+        self.assertIn("\ninconclusive: before any fault was injected: the test exits with 1\n", said)
 
     def watch(self, name: str, releases: list[str], *words: str) -> tuple[int, str]:
         """The cluster starts again on its data with each next release, when the watch asks for it."""

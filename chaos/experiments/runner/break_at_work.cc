@@ -111,7 +111,7 @@ class ClientBreak : public BreakAtWork {
 
   void Begin(Duration, Completion<Result<std::string>> done) override {
     if (ground_.api == nullptr) {
-      return done(Status(Code::kUnimplemented, "no client of the API goes through the experiment"));
+      return done(Status(Code::kUnimplemented, "no API client connects through the experiment's proxy"));
     }
     if (what_.kind != FaultKind::kStaleReads) return BeginAt("", done);
     ground_.cluster.client().Raw(
@@ -121,7 +121,7 @@ class ClientBreak : public BreakAtWork {
           if (!list.ok()) return done(list.status());
           const std::string revision = (*list)["metadata"]["resourceVersion"].str();
           if (answer->status == 200 && !revision.empty()) return BeginAt(revision, done);
-          done(Status(Code::kUnavailable, "the API server answers " + std::to_string(answer->status)));
+          done(Status(Code::kUnavailable, "the API server returned HTTP " + std::to_string(answer->status)));
         }));
   }
 

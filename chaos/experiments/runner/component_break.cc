@@ -39,7 +39,7 @@ class ComponentBreak : public BreakAtWork {
       if (!reset.ok()) return done(reset.status());
       hits_ += *reset;
     }
-    if (names.empty()) return done(Status(Code::kNotFound, "there is no " + fault_.target + " now"));
+    if (names.empty()) return done(Status(Code::kNotFound, "no " + fault_.target + " is running"));
     if (!is_reset()) Shift();
     done(fault_.name() + " " + Join(names, ", "));
   }

@@ -10,7 +10,7 @@ constexpr Duration kToleratedSilence = 5s;
 
 std::string DeviationOf(const FaultCourse& course) {
   if (course.over() && !course.begun().ok())
-    return course.plan().ToString() + " did not happen: " + course.begun().message();
+    return course.plan().ToString() + " was not injected: " + course.begun().message();
   const std::string problem = course.begun().ok() ? course.problem() : "";
   return problem.empty() ? "" : course.plan().ToString() + " did not go as planned: " + problem;
 }
@@ -28,9 +28,9 @@ void NoteFailures(const Probe& probe, const SteadyState& steady, Evidence& evide
     if (++times == 1) why = failure.why;
   }
   if (times == 0) return;
-  evidence.notes.push_back(probe.name + ": failed for " + RoundedText(total) + " in all" +
+  evidence.notes.push_back(probe.name + ": failed for " + RoundedText(total) + " in total" +
                            (times > 1 ? ", in " + std::to_string(times) + " periods" : "") +
-                           (unknown > Duration(0) ? ", " + RoundedText(unknown) + " of it without an answer" : "") +
+                           (unknown > Duration(0) ? ", " + RoundedText(unknown) + " of it without a response" : "") +
                            " (" + why + ")");
 }
 
@@ -53,7 +53,7 @@ Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& cours
       any_effect = true;
       continue;
     }
-    if (deviation.empty()) evidence.notes.push_back(name + " had no effect: nothing came by that it could break");
+    if (deviation.empty()) evidence.notes.push_back(name + " had no effect: it did not hit any request or operation");
     (course->plan().optional ? evidence.idle : missed).push_back(name);
   }
   if (!any_effect) evidence.gaps.emplace_back(kNoFaultHadAnEffect);
@@ -82,7 +82,8 @@ Evidence EvidenceOfProbes(const Experiment& experiment, const SteadyState& stead
     // An experiment without faults accompanies an upgrade, which restarts the API server.
     const bool is_intended = probe.url.empty() && (experiment.DisruptsApiServer() || experiment.faults.empty());
     (is_intended || total <= std::max(tolerated, probe.may_fail_for) ? evidence.notes : evidence.gaps)
-        .push_back(probe.name + ": could not be evaluated for " + RoundedText(total) + " of the faults (" + why + ")");
+        .push_back(probe.name + ": could not be evaluated for " + RoundedText(total) + " while faults were active (" +
+                   why + ")");
   }
   return evidence;
 }

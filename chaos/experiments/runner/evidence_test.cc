@@ -102,7 +102,7 @@ TEST_F(EvidenceTest, ADrainThatABudgetBlocksShowsNothing) {
       "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web, namespace: shop}, spec: "
       "{maxUnavailable: 0, selector: {}}}");
   EXPECT_EQ(Play(available_, "{fault: drain, count: all}"), Outcome::kInconclusive);
-  EXPECT_THAT(said_, HasSubstr("a disruption budget kept shop/web-"));
+  EXPECT_THAT(said_, HasSubstr("a PodDisruptionBudget blocked the eviction of shop/web-"));
 }
 
 TEST_F(EvidenceTest, AChangeEndsEarlyWithItsObject) {
@@ -193,7 +193,7 @@ TEST_F(EvidenceTest, SaysWhyItsPodsDoNotStart) {
 TEST_F(EvidenceTest, OnlyForceEvictsAPodWithoutAnOwner) {
   AddBarePod();
   EXPECT_EQ(Play("path: /version", "{fault: drain, count: all}"), Outcome::kPass);
-  EXPECT_THAT(said_, ::testing::ContainsRegex("evicted shop/web-.*spared, for lack of an owner, shop/bare"));
+  EXPECT_THAT(said_, ::testing::ContainsRegex("evicted shop/web-.*skipped pods without an owner: shop/bare"));
   EXPECT_EQ(Play("path: /version", "{fault: taint, count: all}"), Outcome::kInconclusive);
   ASSERT_TRUE(HasBarePod());
   EXPECT_EQ(Play("path: /version", "{fault: drain, count: all, force: true}"), Outcome::kPass);

@@ -11,6 +11,7 @@
 #include "reference/api/custom_schema.h"
 #include "reference/base/strings.h"
 #include "reference/custom/structural_schema.h"
+#include "reports/literal_text.h"
 
 namespace kp::chaos {
 
@@ -20,8 +21,6 @@ using api::Value;
 
 namespace {
 
-// Of one evaluation, in the units of Kubernetes' limits: a list of some thousand objects is read in this.
-constexpr uint64_t kMostCost = 10'000'000;
 constexpr int64_t kGood = 200;
 
 Status Wrong(const std::string& field, const std::string& why) { return {Code::kInvalidArgument, field + ": " + why}; }
@@ -61,7 +60,9 @@ std::vector<std::string> WordsOf(const Value& list) {
 }
 
 Result<Probe> ParseProbe(const Value& text, const std::string& path) {
-  Probe probe{.name = text["name"].str(), .path = text["path"].str(), .may_fail_for = DurationOf(text["mayFailFor"])};
+  Probe probe{.name = reports::Printable(text["name"].str()),
+              .path = text["path"].str(),
+              .may_fail_for = DurationOf(text["mayFailFor"])};
   if (const Value& object = text["object"]; !object.is_null()) {
     probe.object = ObjectOf(object);
     probe.selector = object["selector"].str();
@@ -121,11 +122,6 @@ Status TakeNodeBreak(const Value& text, const std::string& path, const FaultInfo
   if (!plan.ok()) return Wrong(path, plan.status().message());
   fault.node = *plan;
   return Status::Ok();
-}
-
-// The name of its probe says more than a long expression.
-std::string InMessages(const std::string& expression) {
-  return expression.size() > 120 ? "its expression" : expression;
 }
 
 // The table says which of these fields the fault takes, and which it needs.
@@ -315,30 +311,6 @@ const Value& ExperimentSchema() {
   return *schema;
 }
 
-Result<Expectation> Expectation::Parse(const std::string& text) {
-  if (text.empty()) return Expectation();
-  cel::Environment environment;
-  environment.variables["self"] = cel::Type();
-  environment.variables["before"] = cel::Type();
-  auto program = cel::Program::Compile(text, environment);
-  if (!program.ok()) return program.status();
-  return Expectation{text, std::make_shared<const cel::Program>(*std::move(program))};
-}
-
-Result<bool> Expectation::Evaluate(const Value& object, const Value& before) const {
-  if (program == nullptr) return true;
-  const cel::Value holds =
-      program->Evaluate({{"self", cel::Value::FromJson(object)}, {"before", cel::Value::FromJson(before)}}, kMostCost)
-          .value;
-  if (holds.is_error()) return Status(Code::kFailedPrecondition, InMessages(text) + ": " + std::string(holds.text()));
-  return holds.IsTrue();
-}
-
-Status Expectation::Check(const Value& object, const Value& before) const {
-  const Result<bool> holds = Evaluate(object, before);
-  return !holds.ok() || *holds ? holds.status() : Status(Code::kFailedPrecondition, InMessages(text) + " is false");
-}
-
 const FaultInfo& PlannedBreak::info() const {
   if (node) return InfoOf(node->fault.kind, Scope::kNode);
   if (api) return InfoOf(api->kind, Scope::kApi);
@@ -394,8 +366,8 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
   const Result<Value> checked = Checked(value);
   if (!checked.ok()) return checked.status();
   const Value& spec = (*checked)["spec"];
-  Experiment experiment{.name = (*checked)["metadata"]["name"].str(),
-                        .about = spec["about"].str(),
+  Experiment experiment{.name = reports::Printable((*checked)["metadata"]["name"].str()),
+                        .about = reports::PrintableProse(spec["about"].str()),
                         .seed = static_cast<uint64_t>(spec["seed"].AsInt()),
                         .members = static_cast<int>(spec["cluster"]["members"].AsInt()),
                         .nodes = static_cast<int>(spec["cluster"]["nodes"].AsInt()),
@@ -417,7 +389,7 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
     }
   }
   for (const Value& program : spec["programs"].items()) {
-    experiment.programs.push_back({program["name"].str(), WordsOf(program["command"])});
+    experiment.programs.push_back({reports::Printable(program["name"].str()), WordsOf(program["command"])});
   }
   experiment.contexts = WordsOf(spec["contexts"]);
   auto safety = Safety::Parse(spec);

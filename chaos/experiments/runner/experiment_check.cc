@@ -48,7 +48,7 @@ Status CheckRunsOn(const Experiment& experiment, fixtures::Backend backend) {
 
 Status CheckIsSimulated(const Experiment& experiment) {
   const auto refuse = [](const std::string& name) {
-    return Status(Code::kUnimplemented, name + ": the simulator has no programs or servers of yours");
+    return Status(Code::kUnimplemented, name + ": the simulator cannot run your programs or reach your servers");
   };
   if (!experiment.programs.empty()) return refuse(experiment.programs.front().name);
   for (const std::vector<Probe>* probes : {&experiment.steady_state, &experiment.abort_if}) {
@@ -68,7 +68,7 @@ Status CheckReach(const Experiment& experiment, fixtures::Cluster& cluster) {
       if (!probe.object.is_null() || !probe.path.empty()) of_api = probe.name;
       if (!probe.key.empty()) of_store = probe.name;
       if (!probe.dns_name.empty() && probe.dns_server.empty() && !cluster.Has("dns")) {
-        return {Code::kUnimplemented, probe.name + ": this cluster's DNS cannot be asked from here; name a server"};
+        return {Code::kUnimplemented, probe.name + ": this cluster's DNS is not reachable from here; set dns.server"};
       }
     }
   }
@@ -108,7 +108,7 @@ Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster)
     const std::string_view needed = experiment.load->workload.on_api ? "apiserver" : "store";
     if (!cluster.Has(needed)) {
       return {Code::kUnimplemented,
-              "the workload needs the " + std::string(needed) + ", which this cluster keeps closed"};
+              "the workload needs the " + std::string(needed) + ", which is not reachable in this cluster"};
     }
   }
   return cluster.backend() == fixtures::Backend::kSim ? CheckIsSimulated(experiment) : Status::Ok();

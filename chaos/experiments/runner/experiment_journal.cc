@@ -31,7 +31,7 @@ Status CheckIsNew(fixtures::Cluster& cluster, const Value& object) {
   if (!ref.ok()) return ref.status();
   const auto found = AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
   if (!found.ok()) return found.status().code() == Code::kNotFound ? Status::Ok() : found.status();
-  return {Code::kAlreadyExists, object["kind"].str() + " " + ref->name + " is there already: give it another name in " +
+  return {Code::kAlreadyExists, object["kind"].str() + " " + ref->name + " already exists: give it another name in " +
                                     "the experiment, which deletes its objects"};
 }
 

@@ -18,7 +18,7 @@ namespace kp::chaos {
 namespace {
 
 constexpr Duration kAnswerTime = 20s;
-constexpr char kByAnnotation[] = "at its end, by an annotation that is written with the change";
+constexpr char kByAnnotation[] = "when the fault ends, from an annotation that records the change";
 
 std::string WhenOf(const PlannedBreak& fault, bool lasts) {
   std::string text = "after " + fault.at.ToString();
@@ -115,12 +115,13 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
       if (!plan.written_as.empty()) step.effect = FindFault(plan.written_as, Scope::kProcess)->summary;
       if (plan.peers) step.effect += "; the other end is " + plan.peers->ToString();
       const bool by_agents = cluster.backend() != fixtures::Backend::kSim && !WithoutAgents(plan, cluster.backend());
-      step.undone = by_agents ? info.mechanism.undone : "at its end, and with the cluster";
+      step.undone = by_agents ? info.mechanism.undone : "when the fault ends, or when the cluster is deleted";
       if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");
     } else if (fault.info().kind == FaultKind::kRestartWorkload) {
-      step.undone = "not at all: the pod template keeps the annotation kubectl.kubernetes.io/restartedAt";
+      step.undone = "never: the pod template keeps the annotation kubectl.kubernetes.io/restartedAt";
     } else if (fault.object && fault.object->of_one()) {
-      step.undone = fault.object->recreated.empty() ? kByAnnotation : "at its end: it is created again";
+      step.undone =
+          fault.object->recreated.empty() ? kByAnnotation : "when the fault ends: the object is created again";
     } else if (fault.object) {
       const bool on_nodes = fault.object->on_nodes();
       auto targets =
@@ -131,12 +132,14 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
       const auto notes = ForeseeObjectFault(*fault.object, safety, cluster);
       if (!notes.ok()) return notes.status();
       step.notes.insert(step.notes.end(), notes->begin(), notes->end());
-      step.undone = !lasts     ? "by whoever owns the pods"
-                    : on_nodes ? "at its end: the nodes take pods again"
+      step.undone = !lasts     ? "by the controller that owns the pods"
+                    : on_nodes ? "when the fault ends: the nodes become schedulable again"
                                : kByAnnotation;
     } else {
       step.targets = fault.api ? ClientTargets(*fault.api, cluster) : ProcessTargets(*fault.process, cluster);
-      step.undone = !lasts ? "nothing to undo" : fault.api ? "at its end" : "at its end, and with the cluster";
+      step.undone = !lasts      ? "nothing to undo"
+                    : fault.api ? "when the fault ends"
+                                : "when the fault ends, or when the cluster is deleted";
     }
     steps.push_back(std::move(step));
   }

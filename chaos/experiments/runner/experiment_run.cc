@@ -54,7 +54,7 @@ class Runner {
 
   ExperimentResult Play() {
     if (Status ready = Prepare(); !ready.ok()) {
-      End(Outcome::kInconclusive, "before anything was broken: " + ready.message());
+      End(Outcome::kInconclusive, "before any fault was injected: " + ready.message());
     } else {
       Say("the steady state holds");
       for (const Probe& probe : experiment_.steady_state) timeline_.Add(cluster_.env().Now(), probe.name, kHolds);
@@ -150,7 +150,7 @@ class Runner {
       auto child = fixtures::ChildProcess::Start("/usr/bin/env", words, {});
       if (!child.ok()) return {child.status().code(), program.name + ": " + child.status().message()};
       programs_[i] = *std::move(child);
-      Say(program.name + " runs");
+      Say("started " + program.name);
     }
     return Status::Ok();
   }
@@ -159,7 +159,7 @@ class Runner {
     std::vector<Breakage> ended;
     for (size_t i = 0; i < programs_.size(); ++i) {
       if (programs_[i]->Running()) continue;
-      ended.push_back({experiment_.programs[i].name, "has ended with " + std::to_string(programs_[i]->ExitCode()),
+      ended.push_back({experiment_.programs[i].name, "exited with code " + std::to_string(programs_[i]->ExitCode()),
                        cluster_.env().Now()});
     }
     return ended;
@@ -209,7 +209,7 @@ class Runner {
     steady_.Watch([this](const SteadyState::Failure& failure) { OnBroken(failure); });
     if (experiment_.safety.time) {
       limit_.Start(*experiment_.safety.time, [this] {
-        Abort("aborted: limits.time is over, which is " + FormatDuration(*experiment_.safety.time));
+        Abort("aborted: the run has reached limits.time, which is " + FormatDuration(*experiment_.safety.time));
       });
     }
     if (experiment_.load) {
@@ -332,11 +332,11 @@ class Runner {
     healed_ = healed;
     for (const auto& [probe, failure] : undecided_) OnBroken(failure);
     if (pauses_) paused_ = pauses_->total();
-    if (options_.disruption == nullptr) Say("nothing is broken any more");
-    timeline_.Add(healed, kWholeState, kFails, "from the end of the faults until all of it held");
+    if (options_.disruption == nullptr) Say("all faults have ended");
+    timeline_.Add(healed, kWholeState, kFails, "recovery: from the end of the faults until all probes passed");
     const Recovery recovery = recovery_->Await(healed);
     if (is_stopped_) {
-      Say("nobody waits for the recovery");
+      Say("the run was stopped, so the recovery is not checked");
     } else if (recovery.outcome == Outcome::kPass) {
       result_.recovery = recovery.at - healed;
       timeline_.Add(recovery.at, kWholeState, kHolds);
@@ -381,10 +381,10 @@ class Runner {
     for (const SteadyState::Failure& failure : steady_.failures()) {
       const Time due = failure.from + failure.unknown - failure.paused + failure.probe->may_fail_for;
       if (failure.paused == Duration(0) || due >= std::min(failure.may_last_until, *healed_)) continue;
-      End(Outcome::kInconclusive, paused + "cannot tell how long this failed: " + failure.probe->name);
+      End(Outcome::kInconclusive, paused + "cannot tell how long this probe failed: " + failure.probe->name);
     }
     if (pauses_ && pauses_->total() > paused_ && result_.recovery > experiment_.recover_within) {
-      End(Outcome::kInconclusive, paused + "cannot tell whether the recovery came in time");
+      End(Outcome::kInconclusive, paused + "cannot tell whether the cluster recovered in time");
     }
   }
 

@@ -99,7 +99,7 @@ TEST(ExperimentRun, HasNoVerdictWhereNothingWasBroken) {
       "  steadyState:\n  - {name: nine, object: {apiVersion: apps/v1, kind: Deployment, name: web}, expect: "
       "self.spec.replicas == 9}\n  faults:\n  - {fault: kill}\n");
   EXPECT_EQ(before.outcome, Outcome::kInconclusive);
-  EXPECT_THAT(before.message, HasSubstr("before anything was broken: nine: self.spec.replicas == 9 is false"));
+  EXPECT_THAT(before.message, HasSubstr("before any fault was injected: nine: self.spec.replicas == 9 is false"));
 }
 
 TEST(ExperimentRun, DrainsNodesAndOpensThemAgain) {
@@ -194,7 +194,7 @@ TEST(ExperimentRun, APatchThatTheServerDropsProvesNothing) {
         RunText(std::string(kTwoPods) + "  faults: [{fault: change-object, patch: " + patch +
                 ", object: {apiVersion: apps/v1, kind: Deployment, name: web}}]\n");
     EXPECT_EQ(result.outcome, Outcome::kInconclusive) << TextOf(result);
-    EXPECT_THAT(result.message, HasSubstr("the server keeps nothing of the patch"));
+    EXPECT_THAT(result.message, HasSubstr("the API server dropped all fields of the patch"));
   }
 }
 

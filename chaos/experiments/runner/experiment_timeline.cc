@@ -47,7 +47,8 @@ void ExperimentTimeline::AddLoad(const std::string& name, const std::vector<hist
   for (const auto& [number, second] : seconds) {
     std::string detail;
     if (second.failed > 0) detail = std::to_string(second.failed) + " failed";
-    if (second.unknown > 0) detail += (detail.empty() ? "" : ", ") + std::to_string(second.unknown) + " without answer";
+    if (second.unknown > 0)
+      detail += (detail.empty() ? "" : ", ") + std::to_string(second.unknown) + " with an unknown outcome";
     Add(since + std::chrono::seconds(number), "load " + name, std::to_string(second.done) + " operations", detail);
   }
 }

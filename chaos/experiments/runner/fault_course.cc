@@ -57,7 +57,7 @@ std::string FaultCourse::problem() const {
   for (const FaultCourse* other : earlier_) {
     const bool should_overlap = at_ + kNotablyLate <= other->at_ + other->lasts_;
     if (should_overlap && span_ && other->span_ && other->over() && other->span_->to < span_->from) {
-      return "it was to begin during " + other->plan_.ToString() + ", but began afterwards";
+      return "it should have started during " + other->plan_.ToString() + ", but started afterwards";
     }
   }
   return work_->problem();

@@ -174,7 +174,7 @@ Status Inquiry::Judge(const transport::HttpResponse& answer) {
   if (!good) {
     evaluates_ = probe_.expected.text.empty() && answer.status != 401 && answer.status != 403;
     return {Code::kFailedPrecondition,
-            (probe_.url.empty() ? probe_.path : probe_.url) + " answers " + std::to_string(answer.status)};
+            (probe_.url.empty() ? probe_.path : probe_.url) + " returned HTTP " + std::to_string(answer.status)};
   }
   const auto body = api::ParseJson(answer.body);
   return Meets(body.ok() ? *body : Value(answer.body));
@@ -186,7 +186,8 @@ void Inquiry::TakeObjects(const transport::HttpResponse& answer) {
     Take({Code::kFailedPrecondition, "there is no " + NameOf(probe_.object) + hint});
   };
   if (answer.status == 404) return missing("");
-  if (answer.status != 200) return Take({Code::kUnavailable, target_ + " answers " + std::to_string(answer.status)});
+  if (answer.status != 200)
+    return Take({Code::kUnavailable, target_ + " returned HTTP " + std::to_string(answer.status)});
   const auto object = api::ParseJson(answer.body);
   if (!object.ok()) return Take({Code::kUnavailable, object.status().message()});
   if (is_list() && (*object)["items"].empty()) {
@@ -237,13 +238,14 @@ Status Inquiry::JudgeWorkloads(const Value& workloads) {
 // Source: https://prometheus.io/docs/prometheus/latest/querying/api/
 Status Inquiry::JudgeMetrics(const transport::HttpResponse& answer) {
   const auto body = api::ParseJson(answer.body);
-  if (!body.ok()) return {Code::kUnavailable, "Prometheus answers " + std::to_string(answer.status)};
+  if (!body.ok()) return {Code::kUnavailable, "Prometheus returned HTTP " + std::to_string(answer.status)};
   if ((*body)["status"].AsString() != "success") {
     return {Code::kUnavailable, "Prometheus: " + (*body)["error"].str()};
   }
   const Value& data = (*body)["data"];
   if (data["resultType"].AsString() == "matrix") {
-    return {Code::kFailedPrecondition, "the query gives ranges, not values"};
+    return {Code::kFailedPrecondition,
+            "the query returns a range vector, but a probe needs an instant vector or a scalar"};
   }
   if (data["result"].empty() && !Mentions("self.size(") && !Mentions("size(self)") && !Mentions("[]")) {
     return {Code::kUnavailable, "the query returns no samples; test self.size() if that is acceptable"};
@@ -267,11 +269,11 @@ void Inquiry::AwaitEnd() {
     child_.reset();
     evaluates_ = code != 126 && code != 127;  // env exits with these if it cannot start the command
     return Take(code == 0 ? Status::Ok()
-                          : Status(Code::kFailedPrecondition, command + " exits with " + std::to_string(code)));
+                          : Status(Code::kFailedPrecondition, command + " exited with code " + std::to_string(code)));
   }
   if (Waited() > kCommandTime) {
     child_.reset();
-    return Take({Code::kFailedPrecondition, command + " does not end within " + FormatDuration(kCommandTime)});
+    return Take({Code::kFailedPrecondition, command + " did not finish within " + FormatDuration(kCommandTime)});
   }
   limit_.Start(kLook, [this] { AwaitEnd(); });
 }

@@ -52,7 +52,7 @@ TEST_F(InquiryTest, AsksServers) {
   EXPECT_TRUE(Ask(probe, "self.contains('fine')", 200, "all fine").ok());
   const Status closed = Ask(probe, "", 503, "");
   EXPECT_EQ(closed.code(), Code::kFailedPrecondition);
-  EXPECT_THAT(closed.message(), HasSubstr("/health?deep=1 answers 503"));
+  EXPECT_THAT(closed.message(), HasSubstr("/health?deep=1 returned HTTP 503"));
   Probe teapot = probe;
   teapot.status = 418;
   EXPECT_TRUE(Ask(teapot, "", 418, "").ok());

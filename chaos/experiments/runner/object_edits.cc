@@ -46,7 +46,7 @@ void Rewrite(client::KubeClient& client, const client::ObjectRef& ref, const Rew
       const bool is_dropped = written.ok() && (*written)["metadata"]["annotations"].Has(kUndoAnnotation) &&
                               WithoutBookkeeping(*written) == WithoutBookkeeping(*object);
       if (is_dropped)
-        return done(Status(Code::kFailedPrecondition, "the server keeps nothing of the patch of " + ref.name));
+        return done(Status(Code::kFailedPrecondition, "the API server dropped all fields of the patch of " + ref.name));
       if (written.ok()) return done(Status::Ok());
       if (written.error().code() == 409 && attempts > 1) return Rewrite(client, ref, change, attempts - 1, done);
       done(EditError(written.error()));

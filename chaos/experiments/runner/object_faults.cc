@@ -276,7 +276,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
       const bool is_there = std::ranges::find(nodes, pod["spec"]["nodeName"].str()) != nodes.end();
       const PodFate fate = is_there ? FateOf(pod, fault_, radius_.safety()) : PodFate::kStays;
       if (fate == PodFate::kEvicted) found.push_back(pod);
-      if (fate == PodFate::kWithoutOwner) fates_[client::KeyOf(pod)] = "spared, for lack of an owner,";
+      if (fate == PodFate::kWithoutOwner) fates_[client::KeyOf(pod)] = "skipped pods without an owner:";
     }
     return found;
   }
@@ -302,8 +302,8 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
       const PodFate fate = FateOf(pod, fault_, radius_.safety());
       if (std::ranges::find(nodes_, node) == nodes_.end() || fate == PodFate::kStays) continue;
       if (fate == PodFate::kWithoutOwner) {
-        return {Code::kFailedPrecondition,
-                "it would delete " + client::KeyOf(pod) + ", which has no owner, for good; `force: true` allows that"};
+        return {Code::kFailedPrecondition, "it would permanently delete " + client::KeyOf(pod) +
+                                               ", which has no owner; `force: true` allows that"};
       }
       if (fate == PodFate::kProtected) {
         return {Code::kFailedPrecondition, "it would evict the protected pod " + client::KeyOf(pod) + " from " + node};
@@ -373,7 +373,7 @@ class ActiveObjectFault::Work : public std::enable_shared_from_this<Work> {
       is_empty = false;
       Evict(pod, [self = shared_from_this(), key = client::KeyOf(pod)](const ApiResult<Value>& result) {
         if (!result.ok() && result.error().code() != 429) return;
-        self->fates_[key] = result.ok() ? "evicted" : "a disruption budget kept";
+        self->fates_[key] = result.ok() ? "evicted" : "a PodDisruptionBudget blocked the eviction of";
         const std::set<std::string>& meant = self->fault_.hosted_pods;
         if (result.ok() && (meant.empty() || meant.contains(key))) self->has_evicted_ = true;
       });

@@ -40,7 +40,7 @@ Status SteadyState::Await(Duration budget) {
     paused = pauses.total();
     answered = cluster_.Pump(done, std::max(left(), Duration(0)));
   }
-  if (gave_up_) return {Code::kAborted, "nobody waited for it"};
+  if (gave_up_) return {Code::kAborted, "the run was stopped"};
   if (answered) return Status::Ok();
   const auto [probe, why] = NotHolding(since).front();
   return {Code::kDeadlineExceeded, probe->name + ": " + why};

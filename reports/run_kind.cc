@@ -1,0 +1,35 @@
+#include "reports/run_kind.h"
+
+#include "reference/base/strings.h"
+
+namespace kp::reports {
+
+RunKind KindOf(const RunRecord& run) {
+  if (run.command.starts_with("kubeproof python ")) return RunKind::kPython;
+  const std::string id = run.results.empty() ? "" : run.results.front().id;
+  if (id.starts_with("audit/") && run.command.starts_with("kubeproof chaos ")) return RunKind::kAudit;
+  if (!id.starts_with("chaos/")) return RunKind::kConformance;
+  return run.command.starts_with("kubeproof upgrade") ? RunKind::kUpgrade : RunKind::kExperiment;
+}
+
+std::string NameOf(const RunRecord& run) {
+  const RunKind kind = KindOf(run);
+  if (kind == RunKind::kConformance) return "conformance";
+  if (kind == RunKind::kPython) return "Python tests";
+  const std::string& id = run.results.front().id;
+  return kind == RunKind::kAudit ? "audit of " + std::string(Split(id, '/')[1]) : id.substr(id.find('/') + 1);
+}
+
+std::string_view Predicate(Outcome outcome) {
+  switch (outcome) {
+    case Outcome::kPass: return "passed";
+    case Outcome::kFail: return "failed";
+    case Outcome::kNotApplicable: return "is not applicable";
+    case Outcome::kInconclusive: return "is inconclusive";
+    case Outcome::kExpectedFailure: return "failed as expected";
+    case Outcome::kSkipped: break;
+  }
+  return "was skipped";
+}
+
+}  // namespace kp::reports
