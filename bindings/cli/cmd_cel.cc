@@ -15,19 +15,6 @@
 namespace kp::cli {
 namespace {
 
-constexpr const char* kHelp =
-    "usage: kubeproof cel EXPRESSION [--self FILE] [--old-self FILE] [flags]\n"
-    "Evaluates an expression in CEL, the Common Expression Language, with the functions that it has in Kubernetes, "
-    "and\n"
-    "shows its value, its type, and its cost in the units of Kubernetes' limits.\n"
-    "\n"
-    "  --self FILE       an object in YAML or JSON (- for standard input), which the expression calls `self`\n"
-    "  --old-self FILE   the object before a change, which it calls `oldSelf`\n"
-    "  --device          the expression is a condition of a DeviceClass or a ResourceClaim, which may use cel.bind()\n"
-    "  -o json           print the result as JSON\n"
-    "\n"
-    "exit code: 0 it has a value, 1 it fails when it is evaluated, 2 it is no valid expression, or a usage error\n";
-
 struct CelFlags {
   std::string expression;
   std::string self;
@@ -80,33 +67,26 @@ int Evaluate(const CelFlags& flags) {
 
 int RunCel(int argc, char** argv) {
   CelFlags flags;
-  std::vector<char*> rest = {argv[0]};
-  for (int i = 1; i < argc; ++i) {
-    const std::string_view word = argv[i];
-    if (word == "--help") {
-      std::printf("%s", kHelp);
-      return kPass;
-    }
-    if (word == "-o" && i + 1 < argc) {
-      flags.output = argv[++i];
-    } else if (flags.expression.empty() && !word.starts_with("--")) {
-      flags.expression = word;
-    } else if (word.starts_with("--") && word.find('=') == std::string_view::npos && word != "--device" &&
-               i + 1 < argc) {
-      rest.push_back(argv[i]);
-      rest.push_back(argv[++i]);
-    } else {
-      rest.push_back(argv[i]);
-    }
-  }
   Flags parser;
   parser.Text("self", &flags.self);
   parser.Text("old-self", &flags.old_self);
   parser.Boolean("device", &flags.device);
+  parser.Text("o", &flags.output);
+  std::vector<char*> rest = {argv[0]};
+  for (int i = 1; i < argc; ++i) {
+    const std::string_view word = argv[i];
+    // An expression may start with a minus sign.
+    if (flags.expression.empty() && !word.starts_with("--") && word != "-o") {
+      flags.expression = word;
+      continue;
+    }
+    rest.push_back(argv[i]);
+    if (parser.TakesValue(word) && i + 1 < argc) rest.push_back(argv[++i]);
+  }
   const Status status = parser.Parse(static_cast<int>(rest.size()), rest.data());
   if (!status.ok()) return Complain("cel", status.message(), kUsage);
   if (!flags.output.empty() && flags.output != "json") return Complain("cel", "-o must be json", kUsage);
-  if (flags.expression.empty()) return Complain("cel", "usage: cel EXPRESSION [--self FILE]", kUsage);
+  if (flags.expression.empty()) return Complain("cel", "missing expression; see kubeproof help cel", kUsage);
   return Evaluate(flags);
 }
 

@@ -19,33 +19,6 @@
 namespace kp::cli {
 namespace {
 
-constexpr const char* kHelp =
-    "usage: kubeproof check HISTORY --model MODEL | --checker CHECKER [flags]\n"
-    "Checks a recorded history (a file, or - for standard input). For an invalid one it shows the few operations that\n"
-    "make it invalid, and why. The order of the lines counts, or that of their times if those go backwards; two calls\n"
-    "count as concurrent when one starts at the very time at which the other ends.\n"
-    "\n"
-    "  --model M        check linearizability against this model, see below\n"
-    "  --checker C      use another checker, see below\n"
-    "  --format F       jsonl, edn, porcupine-kv, porcupine-etcd or jepsen-log: history.txt and jepsen.log\n"
-    "                   (default: detected from the content)\n"
-    "  --steps N        configurations to explore for one object before giving up (default: as long as the search\n"
-    "                   makes progress, and some seconds without)\n"
-    "  --memory MIB     limit for the whole process, with the history (default: 1024 for the search alone)\n"
-    "  --events N       largest number of events to accept (default: 10000000, which need 6 GB)\n"
-    "  --search S       search algorithm: frontier, depth-first or both (in turns)\n"
-    "  --independent    values are tuples [KEY, VALUE], as in Jepsen's histories of many objects\n"
-    "  --convert F      print the history in another format instead; Porcupine's formats omit failed calls\n"
-    "  --html FILE      also write a page with timelines; --svg FILE: a drawing of the invalid part\n"
-    "  --out FOLDER     write the history, the verdict and a report with plots and a timeline; see kubeproof serve\n"
-    "  --lint           look for mistakes in the test instead: successful calls recorded as failed, values that no\n"
-    "                   client read, idle clients, faults without effect; exit code 1 when there are any\n"
-    "  -o json          verdicts with certificates: for a valid history, the order that explains it\n"
-    "\n"
-    "exit code: 0 valid, 1 invalid, 2 usage error or unreadable history, 4 unknown\n"
-    "\n"
-    "models:\n";
-
 constexpr int kNotGiven = -1;
 
 // Of a command that was told how much memory it may take.
@@ -78,17 +51,6 @@ struct CheckFlags {
 bool HasSearchFlags(const CheckFlags& flags) {
   const CheckFlags usual;
   return flags.steps != usual.steps || flags.search != usual.search || !flags.html.empty() || !flags.svg.empty();
-}
-
-void PrintHelp() {
-  std::fputs(kHelp, stdout);
-  for (const linearizability::ModelKind& kind : linearizability::ModelKinds()) {
-    std::printf("  %-16s %s\n", kind.name.c_str(), kind.summary.c_str());
-  }
-  std::puts("\ncheckers:");
-  for (const checkers::CheckerKind& kind : checkers::CheckerKinds()) {
-    std::printf("  %-16s %s\n", kind.name.c_str(), kind.summary.c_str());
-  }
 }
 
 Result<history::Recording> ReadAs(std::string_view text, std::string_view format_name) {
@@ -179,7 +141,7 @@ Result<checkers::Verdict> JudgeModel(const CheckFlags& flags, const std::vector<
 }
 
 Result<checkers::Verdict> Judge(const CheckFlags& flags, const std::vector<history::Event>& events) {
-  if (flags.limited) flags.limited->taker = "judging the history takes";
+  if (flags.limited) flags.limited->taker = "checking the history takes";
   if (flags.checker.empty()) return JudgeModel(flags, events);
   Result<std::unique_ptr<checkers::Checker>> checker = checkers::FindChecker(flags.checker);
   if (!checker.ok()) return checker.status();
@@ -248,22 +210,8 @@ int RunWithin(CheckFlags flags) {
 
 int RunCheck(int argc, char** argv) {
   CheckFlags flags;
-  std::vector<char*> rest = {argv[0]};
-  for (int i = 1; i < argc; ++i) {
-    std::string_view word = argv[i];
-    if (word == "--help") {
-      PrintHelp();
-      return kPass;
-    }
-    if (word == "-o" && i + 1 < argc) {
-      flags.output = argv[++i];
-    } else if (rest.size() == 1 && flags.file.empty() && (word == "-" || !word.starts_with("-"))) {
-      flags.file = word == "-" ? "/dev/stdin" : word;
-    } else {
-      rest.push_back(argv[i]);
-    }
-  }
-  Flags parser;
+  Flags parser("check");
+  parser.Text("o", &flags.output);
   parser.Text("model", &flags.model);
   parser.Text("checker", &flags.checker);
   parser.Text("html", &flags.html);
@@ -277,6 +225,16 @@ int RunCheck(int argc, char** argv) {
   parser.Integer("steps", &flags.steps);
   parser.Integer("memory", &flags.memory);
   parser.Integer("events", &flags.events);
+  std::vector<char*> rest = {argv[0]};
+  for (int i = 1; i < argc; ++i) {
+    const std::string_view word = argv[i];
+    if (flags.file.empty() && (word == "-" || !word.starts_with("-"))) {
+      flags.file = word == "-" ? "/dev/stdin" : word;
+      continue;
+    }
+    rest.push_back(argv[i]);
+    if (parser.TakesValue(word) && i + 1 < argc) rest.push_back(argv[++i]);
+  }
   Status status = parser.Parse(static_cast<int>(rest.size()), rest.data());
   if (!status.ok()) return Complain("check", status.message(), kUsage);
   constexpr std::string_view kLinearizable = "linearizable:";
@@ -287,7 +245,7 @@ int RunCheck(int argc, char** argv) {
     return Complain("check", "--steps, --search, --html and --svg work only with --model", kUsage);
   }
   if (!flags.output.empty() && flags.output != "json") return Complain("check", "-o must be json", kUsage);
-  if (flags.file.empty()) return Complain("check", "usage: check HISTORY --model MODEL or --checker CHECKER", kUsage);
+  if (flags.file.empty()) return Complain("check", "missing history file; see kubeproof help check", kUsage);
   if (!flags.lint && flags.convert.empty() && flags.model.empty() == flags.checker.empty()) {
     return Complain("check", "one of --model and --checker is required; `kubeproof check --help` lists them", kUsage);
   }

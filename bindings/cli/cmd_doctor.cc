@@ -49,7 +49,7 @@ int RunDoctor(int argc, char** argv) {
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("doctor", status.message(), kUsage);
   if (geteuid() == 0) return Examine();
   const auto ended = AsOwnRoot([](const std::string&) {
-    std::puts("In your own user namespace, in which `up` runs your clusters:\n");
+    std::puts("These results are for a user namespace, in which `kubeproof up` runs your clusters:\n");
     const int code = Examine();
     const std::string command = containers::CommandForGroups("kubeproof up");
     if (containers::FindWritableHierarchies().empty() && !command.empty()) {

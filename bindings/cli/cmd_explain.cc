@@ -5,22 +5,12 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/explain_network.h"
+#include "fixtures/options/command_table.h"
 #include "reference/client/resources.h"
 #include "reference/scheduler/explain.h"
 
 namespace kp::cli {
 namespace {
-
-constexpr const char* kHelp =
-    "usage: kubeproof explain scheduling [NAMESPACE/]POD [--kubeconfig FILE]\n"
-    "Shows for each node why the scheduler rejects it, or its score by plugin, for the current state of the cluster.\n"
-    "\n"
-    "       kubeproof explain network [NAMESPACE/]POD TARGET [--kubeconfig FILE]\n"
-    "Shows which NetworkPolicies allow or deny a connection from the pod. TARGET is [NAMESPACE/]POD:PORT,\n"
-    "svc/[NAMESPACE/]NAME:PORT or ADDRESS:PORT, with /udp or /sctp behind it if it is not TCP. Exits with 1 if it is\n"
-    "denied. For a Service, also by one of its addresses or node ports, it shows each endpoint and the node's rule.\n"
-    "\n"
-    "Without FILE it uses kubectl's cluster and namespace: those of $KUBECONFIG or ~/.kube/config.\n";
 
 int ExplainScheduling(ClusterReader& cluster, const std::string& named) {
   const size_t slash = named.find('/');
@@ -58,10 +48,6 @@ int RunExplain(int argc, char** argv) {
   std::vector<char*> rest = {argv[0]};
   for (int i = 1; i < argc; ++i) {
     std::string_view word = argv[i];
-    if (word == "--help") {
-      std::fputs(kHelp, stdout);
-      return kPass;
-    }
     // Words come before flags, so that a flag's own argument is none.
     if (rest.size() == 1 && !word.starts_with("-")) {
       words.emplace_back(word);
@@ -74,6 +60,8 @@ int RunExplain(int argc, char** argv) {
   flags.Text("kubeconfig", &kubeconfig);
   Status status = flags.Parse(static_cast<int>(rest.size()), rest.data());
   if (!status.ok()) return Complain("explain", status.message(), kUsage);
+  const std::string verb = words.empty() ? "" : words[0];
+  if (verb != "scheduling" && verb != "network") return Complain("explain", UnknownCommand("explain", verb), kUsage);
   const bool is_network = words.size() == 3 && words[0] == "network";
   if (!is_network && (words.size() != 2 || words[0] != "scheduling")) {
     return Complain("explain", "expected `scheduling POD` or `network POD TARGET`; see kubeproof explain --help",

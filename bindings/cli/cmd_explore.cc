@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "fixtures/options/command_table.h"
 #include "fixtures/options/flags.h"
 #include "properties/raft/explore.h"
 #include "properties/raft/state_set.h"
@@ -19,17 +20,6 @@ namespace {
 using properties::Exploration;
 using properties::Explorer;
 using properties::Scope;
-
-constexpr const char* kHelp =
-    "usage: kubeproof explore raft [--terms N] [--commands N] [--messages N] [--duplicates N] [--crashes N]\n"
-    "                              [--heartbeats N] [--async-disk] [--pre-vote] [--max-states N]\n"
-    "Explores every order of message deliveries, losses, elections, proposals and the chosen faults in a cluster of\n"
-    "three, and prints the shortest trace to a violated invariant. Default: 2 terms, 2 commands, 3 messages in "
-    "flight.\n"
-    "\n"
-    "       kubeproof explore trace [--seed N] [--steps N]\n"
-    "Prints one run of such a cluster, one event a line, for the TLA+ trace specification of etcd's raft (tla/ "
-    "there).\n";
 
 constexpr size_t kStatesBetweenReports = 1 << 20;
 
@@ -98,12 +88,9 @@ int PrintTrace(int argc, char** argv) {
 }  // namespace
 
 int RunExplore(int argc, char** argv) {
-  if (argc < 2 || std::string_view(argv[1]) == "--help") {
-    std::fputs(kHelp, argc < 2 ? stderr : stdout);
-    return argc < 2 ? kUsage : kPass;
-  }
-  if (std::string_view(argv[1]) == "trace") return PrintTrace(argc - 1, argv + 1);
-  if (std::string_view(argv[1]) != "raft") return Complain("explore", "usage: explore raft|trace", kUsage);
+  const std::string_view verb = argc > 1 ? argv[1] : "";
+  if (verb == "trace") return PrintTrace(argc - 1, argv + 1);
+  if (verb != "raft") return Complain("explore", UnknownCommand("explore", verb), kUsage);
   int terms = 2;
   int commands = 2;
   int messages = 3;

@@ -3,10 +3,12 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/hunt_duration.h"
 #include "bindings/cli/hunt_operator_command.h"
 #include "chaos/hunt/hunt.h"
 #include "chaos/hunt/recipes.h"
 #include "chaos/hunt/workloads.h"
+#include "fixtures/options/command_table.h"
 #include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
@@ -33,38 +35,33 @@ int List() {
 }  // namespace
 
 int RunHunt(int argc, char** argv) {
-  if (argc > 1 && std::string_view(argv[1]) == "operator") return RunHuntOperator(argc - 1, argv + 1);
+  const std::string target = argc > 1 ? argv[1] : "";
+  if (target == "operator") return RunHuntOperator(argc - 1, argv + 1);
+  if (target != "etcd" && target != "store") return Complain("hunt", UnknownCommand("hunt", target), kUsage);
   chaos::HuntOptions options;
-  int seconds = 600;
+  HuntDuration duration{.seconds = 600};
   int seed = 1;
   bool list = false;
   bool no_recipes = false;
   bool no_workloads = false;
   options.output = "runs/hunt";
-  Flags flags;
-  flags.Text("binary", &options.etcd);
-  flags.Integer("seconds", &seconds);
+  Flags flags("hunt " + target);
+  flags.Text("etcd", &options.etcd);
+  duration.AddTo(flags);
   flags.Integer("seed", &seed);
   flags.Boolean("no-recipes", &no_recipes);
   flags.Boolean("no-workloads", &no_workloads);
   flags.List("only", &options.only);
-  flags.Text("output", &options.output);
+  flags.Text("out", &options.output);
   flags.Text("mutant", &options.mutant);
   flags.Boolean("list", &list);
-  const std::string target = argc > 1 ? argv[1] : "";
-  const bool known = target == "etcd" || target == "store";
-  Status parsed = known ? flags.Parse(argc - 1, argv + 1)
-                        : Status(Code::kInvalidArgument, "expected a target: etcd, store or operator");
-  if (parsed.ok() && seconds < 1) parsed = {Code::kInvalidArgument, "--seconds must be at least 1"};
-  if (!parsed.ok()) {
-    return Complain("hunt", parsed.message() + "; usage: hunt etcd --binary PATH | hunt store [--seconds N] [--list]",
-                    kUsage);
-  }
+  if (Status parsed = flags.Parse(argc - 1, argv + 1); !parsed.ok()) return Complain("hunt", parsed.message(), kUsage);
+  const Result<Duration> time = duration.Resolve();
+  if (!time.ok()) return Complain("hunt", time.status().message(), kUsage);
   if (list) return List();
   if (target == "etcd" && options.etcd.empty()) options.etcd = "/usr/bin/etcd";
-  if (target == "store" && !options.etcd.empty())
-    return Complain("hunt", "--binary works only with `hunt etcd`", kUsage);
-  options.time = std::chrono::seconds(seconds);
+  if (target == "store" && !options.etcd.empty()) return Complain("hunt", "--etcd works only with `hunt etcd`", kUsage);
+  options.time = *time;
   options.seed = static_cast<uint64_t>(seed);
   options.recipes = !no_recipes;
   options.workloads = !no_workloads;
@@ -76,7 +73,7 @@ int RunHunt(int argc, char** argv) {
     const bool misused = report.status().code() == Code::kInvalidArgument;
     return Complain("hunt", report.status().message(), misused ? kUsage : kEnvironment);
   }
-  for (const std::string& trouble : report->troubles) std::printf("not tried: %s\n", trouble.c_str());
+  for (const std::string& trouble : report->troubles) std::printf("not run: %s\n", trouble.c_str());
   std::printf("%s: %zu finding%s from %d reproducers and %d random workloads%s%s\n", report->server.c_str(),
               report->findings.size(), report->findings.size() == 1 ? "" : "s", report->recipes, report->rounds,
               report->findings.empty() ? "" : "; histories are in ",

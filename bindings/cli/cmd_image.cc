@@ -10,6 +10,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/image_export.h"
 #include "chaos/experiments/install/agent_image.h"
+#include "fixtures/options/command_table.h"
 #include "fixtures/rootless/own_root.h"
 #include "fixtures/user/image_folder.h"
 #include "fixtures/user/user_network.h"
@@ -38,14 +39,6 @@ namespace {
 using api::Value;
 using containers::ImageStore;
 using containers::TarEntry;
-
-constexpr char kUsageText[] =
-    "usage: image pull NAME [--docker-config FILE] [--ca-file FILE] [--hosts-dir FOLDER] |\n"
-    "       image push NAME REGISTRY/NAME [--docker-config FILE] [--ca-file FILE] [--hosts-dir FOLDER] |\n"
-    "       image import FILE|FOLDER [--name NAME] | image export NAME FILE|- [--name NAME] |\n"
-    "       image list | image remove NAME... |\n"
-    "       image build NAME --add FILE[:PATH]... [--from IMAGE] [--entrypoint WORD...] [--env NAME=VALUE...]\n"
-    "       each with [--image-store FOLDER]";
 
 struct ImageFlags {
   std::string store = UserImageFolder();
@@ -182,6 +175,11 @@ Status Leave(const std::string& verb, const std::vector<std::string>& words, con
   return made.status();
 }
 
+std::string ExpectedArguments(const std::string& verb) {
+  const CommandRow* command = FindCommand("image " + verb);
+  return command == nullptr ? UnknownCommand("image", verb) : "usage: image " + verb + " " + command->usage.front();
+}
+
 int Act(const std::string& verb, const std::vector<std::string>& words, const ImageFlags& given) {
   ImageStore store(given.store);
   Status status;
@@ -220,7 +218,8 @@ int RunImage(int argc, char** argv) {
                      ((verb == "build" || verb == "pull") && words.size() == 2) ||
                      ((verb == "export" || verb == "push") && words.size() == 3) ||
                      ((verb == "import" || verb == "remove") && words.size() >= 2);
-  if (!status.ok() || !known) return Complain("image", status.ok() ? kUsageText : status.message(), kUsage);
+  if (!status.ok() || !known)
+    return Complain("image", status.ok() ? ExpectedArguments(verb) : status.message(), kUsage);
   words.erase(words.begin());
   if (verb == "push") {
     // Programs that keep passwords know the user under his own number alone.

@@ -58,9 +58,7 @@ int RunProperties(int argc, char** argv) {
   flags.Integer("seed", &seed);
   flags.Integer("seeds", &seeds);
   if (Status status = flags.Parse(argc, argv); !status.ok()) {
-    return Complain(
-        status.message() +
-        "; flags: --id ID,... (a * at the end matches every ID that starts like that), --seed FIRST, --seeds N");
+    return Complain(status.message());
   }
   if (seed < 0 || seeds < 0) return Complain("--seed and --seeds must not be negative");
   std::vector<const properties::Property*> chosen;

@@ -27,33 +27,6 @@
 namespace kp::cli {
 namespace {
 
-constexpr const char* kHelp =
-    "usage: kubeproof run [--workload NAME] [--nemesis FAULT,...] [flags]\n"
-    "Lets clients use a cluster, injects faults, records what the clients saw, and checks it.\n"
-    "\n"
-    "  --workload W     what the clients do, see below (default: register)\n"
-    "  --nemesis F,...  faults: NAME[:TARGET][:every=4s][:for=2s][:amount=D][:probability=P], see below;\n"
-    "                   swarm: a random selection that depends on the seed (default in the simulator); or none\n"
-    "  --clients N      number of clients (default: 10)\n"
-    "  --time D         duration, in the cluster's time (default: 20s)\n"
-    "  --rate N         operations a second, of all clients together (default: no limit)\n"
-    "  --backend B      sim or process (default: sim)\n"
-    "  --kubernetes VERSION|DIR  use the control plane of this release, as processes, for a workload on the API\n"
-    "  --stock COMPONENT,...     then: only these are stock: apiserver, controller-manager, scheduler\n"
-    "  --feature-gates NAME=BOOL,...  for the stock components\n"
-    "  --apiservers N   API servers behind a load balancer, as processes (default: 1)\n"
-    "  --etcd BINARY    use members of a stock etcd, as processes\n"
-    "  --etcd-endpoints URL,...  use a running store, such as a stock etcd, instead of a back end\n"
-    "  --etcd-cafile FILE, --etcd-certfile FILE, --etcd-keyfile FILE  for https URLs\n"
-    "  --members N      members of the store (default: 3)\n"
-    "  --seed N         decides everything random (default: 1)\n"
-    "  --seeds N        up to N runs with consecutive seeds; stops at the first that is not valid, and keeps it\n"
-    "  --output DIR     folder for the history and the results (default: runs/TIME)\n"
-    "  --shrink=false   do not shrink a failing simulated run; by default the result is DIR/replay.jsonl\n"
-    "  --replay FILE    repeat a run that was shrunk\n"
-    "\n"
-    "exit code: 0 valid, 1 invalid, 2 usage error, 3 problem of the environment, 4 unknown or interrupted\n";
-
 struct RunFlags {
   std::string workload = "register";
   std::string nemesis;
@@ -76,24 +49,6 @@ struct RunFlags {
 
 constexpr std::string_view kNoNemesis = "none";
 
-void PrintHelp() {
-  std::fputs(kHelp, stdout);
-  std::puts("\nworkloads:");
-  for (const workloads::Workload& workload : workloads::Workloads()) {
-    std::printf("  %-14s %s\n", workload.name.c_str(), workload.summary.c_str());
-  }
-  std::puts(
-      "\nfaults (targets: one, leader, follower, minority, majority, all, any, or the name of a process or "
-      "component):");
-  for (const fixtures::FaultInfo& fault : FaultsIn(fixtures::Scope::kProcess)) {
-    std::printf("  %-14.*s %.*s\n", static_cast<int>(fault.name.size()), fault.name.data(),
-                static_cast<int>(fault.summary.size()), fault.summary.data());
-  }
-  std::puts("  On processes, power-cut needs root, loop devices and mke2fs.");
-  const std::vector<std::string> shapes(chaos::PartitionShapes().begin(), chaos::PartitionShapes().end());
-  std::printf("\nshapes of partitions: %s\n", Join(shapes, ", ").c_str());
-}
-
 Result<chaos::RunOptions> OptionsOf(const RunFlags& flags) {
   chaos::RunOptions options;
   Result<workloads::Workload> workload = workloads::FindWorkload(flags.workload);
@@ -104,10 +59,10 @@ Result<chaos::RunOptions> OptionsOf(const RunFlags& flags) {
     if (const auto faults = chaos::ParseFaults(flags.nemesis); !faults.ok()) return faults.error();
   }
   Result<Duration> time = ParseDuration(flags.time);
-  if (!time.ok()) return Status(Code::kInvalidArgument, "--time: " + time.error().message());
+  if (!time.ok()) return Status(Code::kInvalidArgument, "--duration: " + time.error().message());
   options.time = *time;
   if (flags.clients < 1 || flags.members < 1 || flags.seeds < 1 || flags.rate < 0 || options.time <= Duration(0)) {
-    return Status(Code::kInvalidArgument, "--clients, --members, --seeds and --time must be greater than 0");
+    return Status(Code::kInvalidArgument, "--clients, --members, --seeds and --duration must be greater than 0");
   }
   options.clients = flags.clients;
   options.rate = flags.rate;
@@ -134,7 +89,7 @@ Result<std::unique_ptr<fixtures::Cluster>> MakeCluster(const RunFlags& flags, bo
   if (!processes) {
     auto cluster = std::make_unique<fixtures::SimCluster>(fixtures::SimClusterOptions{
         .seed = static_cast<uint64_t>(flags.seed), .members = flags.members, .store_only = !with_api});
-    if (!cluster->AwaitReady(kPatience)) return Status(Code::kUnavailable, "the cluster does not get ready");
+    if (!cluster->AwaitReady(kPatience)) return Status(Code::kUnavailable, "the cluster did not become ready");
     return std::unique_ptr<fixtures::Cluster>(std::move(cluster));
   }
   const Result<fixtures::StockOptions> stock = flags.stock.Resolve();
@@ -179,7 +134,7 @@ void Print(const chaos::RunResult& result, const std::vector<chaos::FaultSpec>& 
   }
   if (result.stopped) {
     std::printf(
-        "stopped after %s: the history cannot become valid again\n",
+        "stopped after %s: the history is already invalid\n",
         FormatDuration(std::chrono::round<std::chrono::milliseconds>(Duration(result.events.back().time))).c_str());
   }
   if (!result.recovered) std::puts("the cluster did not recover after the last fault");
@@ -238,7 +193,7 @@ Result<bool> ShrinkInto(const std::string& path, const RunFlags& flags, const ch
   };
   const auto small = chaos::Shrink(replay, {.fails = fails});
   if (!small) {
-    std::puts("the run could not be shrunk: its steps alone do not fail again");
+    std::puts("the run could not be shrunk: replaying its steps does not reproduce the failure");
     return false;
   }
   std::printf("the same failure with %zu steps and %d members:\n%s", small->steps.size(), small->members,
@@ -259,7 +214,7 @@ int Replay(const std::string& path) {
   if (!verdict.ok()) return Complain("run", verdict.error().message(), kAborted);
   std::fputs(chaos::Transcript(events).c_str(), stdout);
   const std::string difference = chaos::Divergence(replay->seen, events);
-  std::puts(difference.empty() ? "as it was recorded" : ("diverged: " + difference).c_str());
+  std::puts(difference.empty() ? "the replay matches the recording" : ("diverged: " + difference).c_str());
   if (ActiveMutant() != replay->mutant) {
     std::printf("it was recorded with %s\n", replay->mutant.empty() ? "no mutant" : replay->mutant.c_str());
   }
@@ -371,7 +326,7 @@ int RunSeeds(RunFlags flags, const chaos::RunOptions& options) {
     }
     code = end.code;
     if (end.signal.empty()) continue;
-    std::printf("seed %d: the run crashed (%s): the output above shows a bug in the cluster or in kubeproof\n",
+    std::printf("seed %d: the run crashed (%s): this is a bug in the cluster or in kubeproof; see the output above\n",
                 flags.seed, end.signal.c_str());
     return kFailures;
   }
@@ -381,21 +336,17 @@ int RunSeeds(RunFlags flags, const chaos::RunOptions& options) {
 }  // namespace
 
 int RunRun(int argc, char** argv) {
-  if (argc > 1 && std::string_view(argv[1]) == "--help") {
-    PrintHelp();
-    return kPass;
-  }
   RunFlags flags;
   flags.arguments.assign(argv, argv + argc);
-  Flags parser;
+  Flags parser("run");
   parser.Text("workload", &flags.workload);
   parser.Text("nemesis", &flags.nemesis);
   std::string backend;
   parser.Choice("backend", {"sim", "process"}, &backend);
   flags.stock.AddTo(parser);
   parser.Integer("apiservers", &flags.apiservers);
-  parser.Text("time", &flags.time);
-  parser.Text("output", &flags.output);
+  parser.DurationText("duration", &flags.time);
+  parser.Text("out", &flags.output);
   parser.Text("replay", &flags.replay);
   parser.Text("etcd", &flags.etcd);
   flags.store.AddTo(parser);

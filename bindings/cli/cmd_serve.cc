@@ -8,23 +8,8 @@
 
 namespace kp::cli {
 
-namespace {
-
-constexpr const char* kHelp =
-    "usage: kubeproof serve [RUNS] [--address 127.0.0.1:8080]\n"
-    "Serves the reports of the runs in the folder RUNS (default: runs) to web browsers, until Ctrl-C.\n"
-    "\n"
-    "  --address A   where to listen. Everyone who can connect can read all files in RUNS: by default only this\n"
-    "                machine can. Port 0 picks a free port.\n";
-
-}  // namespace
-
 int RunServe(int argc, char** argv) {
   std::string folder = "runs";
-  if (argc > 1 && std::string_view(argv[1]) == "--help") {
-    std::fputs(kHelp, stdout);
-    return kPass;
-  }
   if (argc > 1 && argv[1][0] != '-') {
     folder = argv[1];
     ++argv;
@@ -54,7 +39,7 @@ int RunServe(int argc, char** argv) {
   if (Status status = (*server)->Listen(address); !status.ok())
     return Complain("serve", status.message(), kEnvironment);
   const std::string bound = (*server)->Address();
-  std::printf("Runs of %s: http://%s/ (Ctrl-C ends it)\n", folder.c_str(), bound.c_str());
+  std::printf("Runs of %s: http://%s/ (press Ctrl-C to stop)\n", folder.c_str(), bound.c_str());
   std::fflush(stdout);
   Announce(process.ready_fd, static_cast<int>(ParseInt(bound.substr(bound.rfind(':') + 1)).value_or(0)));
   return env.Run();

@@ -10,6 +10,7 @@
 #include "bindings/cli/component.h"
 #include "chaos/faults/injector.h"
 #include "chaos/torture/torture_load.h"
+#include "fixtures/options/command_table.h"
 #include "fixtures/stores/store_cluster.h"
 #include "reference/base/mutant.h"
 
@@ -125,12 +126,10 @@ int RunTorture(int argc, char** argv) {
   flags.Integer("watchers", &options.watchers);
   flags.Integer("seed", &options.seed);
   flags.Boolean("verbose", &options.verbose);
-  const bool named = argc > 1 && std::string_view(argv[1]) == "store";
-  const Status parsed = named ? flags.Parse(argc - 1, argv + 1) : Status(Code::kInvalidArgument, "want: torture store");
-  if (!parsed.ok()) {
-    return Complain("torture", parsed.message() + "; usage: torture store [--cycles N] [--members N] [--seed N]",
-                    kUsage);
-  }
+  const std::string_view verb = argc > 1 ? argv[1] : "";
+  if (verb != "store") return Complain("torture", UnknownCommand("torture", verb), kUsage);
+  if (Status parsed = flags.Parse(argc - 1, argv + 1); !parsed.ok())
+    return Complain("torture", parsed.message(), kUsage);
   if (options.members < 1 || options.members > 9 || options.cycles < 1 || options.writers < 1 || options.watchers < 0) {
     return Complain("torture", "--members must be 1 to 9, --cycles and --writers greater than 0", kUsage);
   }

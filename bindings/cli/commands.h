@@ -1,4 +1,5 @@
-// The subcommands of `kubeproof`. Each is a file of its own, cmd_<name>.cc, which owns its flags.
+// The subcommands of `kubeproof`. Each is a file of its own, cmd_<name>.cc, which binds its flags.
+// Their help is in the command table, fixtures/options/commands.
 #pragma once
 
 #include <string_view>
@@ -17,12 +18,10 @@ enum ExitCode {
 
 struct Command {
   std::string_view name;
-  std::string_view help;  // one line
   // argv[0] is the subcommand's name; the result is the exit code.
   int (*run)(int argc, char** argv);
 };
 
-// In the order of --help.
 const std::vector<Command>& Commands();
 
 }  // namespace kp::cli

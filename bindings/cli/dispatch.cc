@@ -6,30 +6,14 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "bindings/cli/help/man_page.h"
-#include "bindings/cli/usage.h"
+#include "bindings/cli/help/help_text.h"
 #include "chaos/mutants.h"
+#include "fixtures/options/command_table.h"
+#include "fixtures/options/suggestion.h"
 #include "reference/base/mutant.h"
 
 namespace kp::cli {
 namespace {
-
-void PrintHelp() {
-  std::printf(
-      "usage: kubeproof [--mutant NAME] SUBCOMMAND [arguments...]\n"
-      "Tests whether a Kubernetes cluster behaves as documented, also under faults.\n\nsubcommands:\n");
-  size_t width = 0;
-  for (const Command& command : Commands()) width = std::max(width, command.name.size());
-  for (const Command& command : Commands()) {
-    std::printf("  %-*s  %s\n", static_cast<int>(width), std::string(command.name).c_str(),
-                std::string(command.help).c_str());
-  }
-  std::printf("  %-*s  %s\n\n", static_cast<int>(width), "test",
-              "run the project's own tests (in a clone, with the script ./kubeproof)");
-  std::printf(
-      "`kubeproof SUBCOMMAND --help` shows a subcommand's flags, `kubeproof help --man` prints the manual page.\n"
-      "exit codes: 0 passed, 1 failures, 2 usage error, 3 problem of the environment, 4 timed out or aborted\n");
-}
 
 // What follows "--" is another program's.
 bool AsksForHelp(int argc, char** argv) {
@@ -38,8 +22,25 @@ bool AsksForHelp(int argc, char** argv) {
 }
 
 int UsageError(const std::string& message) {
-  std::fprintf(stderr, "kubeproof: %s; see kubeproof --help\n", message.c_str());
+  std::fprintf(stderr, "kubeproof: %s\n", message.c_str());
   return kUsage;
+}
+
+// argv[0] is the name of a command, and argv[1] may name a command below it.
+int PrintHelp(int argc, char** argv) {
+  const CommandRow* nested = argc > 1 ? FindCommand(std::string(argv[0]) + " " + argv[1]) : nullptr;
+  std::fputs(HelpText(nested != nullptr ? *nested : *FindCommand(argv[0])).c_str(), stdout);
+  return kPass;
+}
+
+int NoSuchCommand(std::string_view name) {
+  if (name == "test")
+    return UsageError("this binary has no command \"test\"; in a clone of the repository, run ./kubeproof test");
+  if (!name.starts_with('-')) return UsageError(UnknownCommand("", name));
+  const std::string closest = ClosestName(name, {"--help", "--mutant", "--version"});
+  return UsageError(
+      "unknown flag " + std::string(name) +
+      (closest.empty() ? "; flags come after the command, see kubeproof --help" : "; did you mean " + closest + "?"));
 }
 
 }  // namespace
@@ -48,38 +49,27 @@ int Dispatch(int argc, char** argv) {
   if (const Program upstream = UpstreamProgram(argv[0]); upstream != nullptr) return upstream(argc, argv);
   int next = 1;
   if (next < argc && std::string_view(argv[next]) == "--mutant") {
-    if (next + 1 >= argc) return UsageError("--mutant needs a name");
+    if (next + 1 >= argc) return UsageError("--mutant needs the name of a deliberate bug");
 #ifdef KP_NO_MUTANTS
     return UsageError("this build has no mutants");
 #else
     const std::string mutant = argv[next + 1];
     const auto& mutants = chaos::BuiltinMutants();
     if (std::none_of(mutants.begin(), mutants.end(), [&](const chaos::Mutant& each) { return each.name == mutant; })) {
-      return UsageError("unknown mutant '" + mutant + "' (they are listed in chaos/mutants)");
+      return UsageError("unknown mutant '" + mutant + "'; the files in chaos/mutants list them");
     }
     SetActiveMutant(mutant);
     next += 2;
 #endif
   }
-  if (next >= argc) return UsageError("missing subcommand");
-  const std::string_view name = argv[next];
-  if (name == "--help" || name == "-h" || name == "help") {
-    if (next + 1 < argc && std::string_view(argv[next + 1]) == "--man")
-      std::fputs(ManPage().c_str(), stdout);
-    else
-      PrintHelp();
-    return kPass;
-  }
-  for (const Command& command : Commands()) {
-    if (command.name == name || (name == "--version" && command.name == "version")) {
-      const std::string usage = AsksForHelp(argc - next, argv + next) ? UsageOf(command.name) : "";
-      if (usage.empty()) return command.run(argc - next, argv + next);
-      std::printf("%s", usage.c_str());
-      return kPass;
-    }
-  }
-  if (name.starts_with('-')) return UsageError("unknown flag '" + std::string(name) + "'");
-  return UsageError("unknown subcommand '" + std::string(name) + "'");
+  if (next >= argc) return NoSuchCommand("");
+  const std::string_view word = argv[next];
+  const std::string_view name = word == "--help" || word == "-h" ? "help" : word == "--version" ? "version" : word;
+  const auto command = std::ranges::find(Commands(), name, &Command::name);
+  if (command == Commands().end()) return NoSuchCommand(name);
+  // The arguments of `python` are those of the interpreter.
+  const bool wants_help = name == word && name != "python" && AsksForHelp(argc - next, argv + next);
+  return (wants_help ? PrintHelp : command->run)(argc - next, argv + next);
 }
 
 }  // namespace kp::cli

@@ -35,12 +35,12 @@ TEST(Dispatch, SaysInOneLineWhatIsWrongWithACommandLine) {
     std::vector<std::string> arguments;
     std::string error;
   } cases[] = {
-      {{}, "kubeproof: missing subcommand; see kubeproof --help\n"},
-      {{"conquer"}, "kubeproof: unknown subcommand 'conquer'; see kubeproof --help\n"},
-      {{"--fast"}, "kubeproof: unknown flag '--fast'; see kubeproof --help\n"},
-      {{"--mutant"}, "kubeproof: --mutant needs a name; see kubeproof --help\n"},
+      {{}, "kubeproof: missing command; see kubeproof --help\n"},
+      {{"conquer"}, "kubeproof: unknown command \"conquer\"; see kubeproof --help\n"},
+      {{"--fast"}, "kubeproof: unknown flag --fast; flags come after the command, see kubeproof --help\n"},
+      {{"--mutant"}, "kubeproof: --mutant needs the name of a deliberate bug\n"},
       {{"--mutant", "some-bug", "version"},
-       "kubeproof: unknown mutant 'some-bug' (they are listed in chaos/mutants); see kubeproof --help\n"},
+       "kubeproof: unknown mutant 'some-bug'; the files in chaos/mutants list them\n"},
       {{"version", "now"}, "kubeproof version: takes no arguments, got 'now'\n"},
   };
   for (const auto& c : cases) {
@@ -63,21 +63,12 @@ TEST(Dispatch, ExplainTellsAMissingNameFromAMissingFile) {
   setenv("HOME", home.c_str(), 1);
 }
 
-TEST(Dispatch, HelpListsEverySubcommandOnStdout) {
-  const Outcome outcome = RunKubeproof({"--help"});
-  EXPECT_EQ(outcome.code, 0);
-  EXPECT_EQ(outcome.err, "");
-  for (const Command& command : Commands()) {
-    EXPECT_NE(outcome.out.find("\n  " + std::string(command.name) + " "), std::string::npos) << command.name;
-  }
-}
-
 TEST(Dispatch, EverySubcommandShowsItsFlags) {
   for (const Command& command : Commands()) {
     if (command.name == "python") continue;  // becomes the interpreter, whose flags they are
     const Outcome outcome = RunKubeproof({std::string(command.name), "--help"});
     EXPECT_EQ(outcome.code, 0) << command.name;
-    EXPECT_EQ(outcome.out.find("usage: kubeproof " + std::string(command.name)), 0u) << outcome.out;
+    EXPECT_NE(outcome.out.find("\nUsage:\n  kubeproof " + std::string(command.name)), std::string::npos) << outcome.out;
     EXPECT_EQ(outcome.err, "");
   }
 }

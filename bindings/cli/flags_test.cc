@@ -40,7 +40,8 @@ TEST(Flags, ABareBooleanLeavesTheNextFlagAlone) {
 TEST(Flags, OneDashIsForOneLetter) {
   EXPECT_EQ(ErrorOf({"scheduler", "-v", "2", "-v=3", "--no-such-flag"}),
             "kubeproof scheduler: unknown flag --no-such-flag\n");
-  EXPECT_EQ(ErrorOf({"scheduler", "-leader-elect"}), "kubeproof scheduler: unexpected argument \"-leader-elect\"\n");
+  EXPECT_EQ(ErrorOf({"scheduler", "-leader-elect"}),
+            "kubeproof scheduler: unexpected argument \"-leader-elect\"; did you mean --leader-elect?\n");
 }
 
 }  // namespace

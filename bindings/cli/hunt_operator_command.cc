@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/hunt_duration.h"
 #include "chaos/operators/hunt_operator.h"
 #include "fixtures/faults/fault_table.h"
 #include "fixtures/user/manifests.h"
@@ -25,7 +26,7 @@ constexpr char kUsualObjects[] = "config/samples";
 struct HuntFlags {
   std::string definitions;
   std::vector<std::string> objects;
-  int seconds = 120;
+  HuntDuration duration{.seconds = 120};
   int seed = 1;
   int nodes = 1;
   std::string patience = "20s";
@@ -60,11 +61,12 @@ Status ReadObjects(const HuntFlags& flags, chaos::HuntedOperator& hunted) {
     hunted.definitions.insert(hunted.definitions.end(), found->begin(), found->end());
   }
   if (!flags.definitions.empty() && hunted.definitions.empty()) {
-    return Wrong("--crds: there are no definitions in " + flags.definitions);
+    return Wrong("--crds: there are no CRDs in " + flags.definitions);
   }
   std::vector<std::string> paths = flags.objects;
   if (paths.empty() && std::filesystem::exists(kUsualObjects, error)) paths = {kUsualObjects};
-  if (paths.empty()) return Wrong("--objects is needed: files or folders with the objects that the operator works for");
+  if (paths.empty())
+    return Wrong("--objects is required: files or directories with the custom resources that the operator reconciles");
   for (const std::string& path : paths) {
     const auto objects = ObjectsBelow(path);
     if (!objects.ok()) return Wrong("--objects: " + objects.status().message());
@@ -77,26 +79,27 @@ Status ReadObjects(const HuntFlags& flags, chaos::HuntedOperator& hunted) {
 }
 
 Status Read(int argc, char** argv, HuntFlags& wanted, chaos::OperatorHunt& hunt) {
-  Flags flags;
+  Flags flags("hunt operator");
   flags.Text("crds", &wanted.definitions);
   flags.List("objects", &wanted.objects);
-  flags.Integer("seconds", &wanted.seconds);
+  wanted.duration.AddTo(flags);
   flags.Integer("seed", &wanted.seed);
   flags.Integer("nodes", &wanted.nodes);
-  flags.Text("patience", &wanted.patience);
+  flags.DurationText("patience", &wanted.patience);
   flags.List("only", &wanted.only);
   flags.Text("plan", &wanted.plan);
   flags.Text("log", &wanted.log);
   flags.Boolean("list", &wanted.list);
   if (Status parsed = flags.Parse(argc, argv); !parsed.ok() || wanted.list) return parsed;
-  if (wanted.seconds < 1) return Wrong("--seconds must be at least 1");
+  const Result<Duration> time = wanted.duration.Resolve();
+  if (!time.ok()) return time.status();
   if (wanted.nodes < 0) return Wrong("--nodes must be 0 or more");
   const Result<Duration> patience = ParseDuration(wanted.patience);
   if (!patience.ok() || *patience <= Duration(0)) return Wrong("--patience must be a duration, such as 20s");
   hunt.hunted.patience = *patience;
   for (const std::string& name : wanted.only) {
     const fixtures::FaultInfo* known = FindFault(name, fixtures::Scope::kRequest);
-    if (known == nullptr) return Wrong("--only: no fault " + Quote(name) + "; --list prints them");
+    if (known == nullptr) return Wrong("--only: unknown fault " + Quote(name) + "; --list prints them");
     hunt.only.push_back(known->kind);
   }
   if (!wanted.plan.empty()) {
@@ -106,7 +109,7 @@ Status Read(int argc, char** argv, HuntFlags& wanted, chaos::OperatorHunt& hunt)
   }
   hunt.hunted.nodes = wanted.nodes;
   hunt.hunted.log = Absolute(wanted.log);
-  hunt.time = std::chrono::seconds(wanted.seconds);
+  hunt.time = *time;
   hunt.seed = static_cast<uint64_t>(wanted.seed);
   return ReadObjects(wanted, hunt.hunted);
 }
@@ -162,7 +165,7 @@ int RunHuntOperator(int argc, char** argv) {
   if (!report.ok()) return Complain("hunt", report.status().message(), kEnvironment);
   std::printf("%zu finding%s in %d runs with faults%s\n", report->findings.size(),
               report->findings.size() == 1 ? "" : "s", report->trials,
-              report->complete ? ", each fault at each moment" : "");
+              report->complete ? "; every fault was tried at every write" : "");
   return report->findings.empty() ? kPass : kFailures;
 }
 

@@ -42,7 +42,7 @@ class HuntOperator(unittest.TestCase):
     def test_an_error_that_ends_the_work(self):
         code, said = self.hunt("gives-up", "--plan=conflict@1.1", *FINDS)
         self.assertEqual(code, 1, said)
-        self.assertIn("is refused with 409 Conflict", said)
+        self.assertIn("is rejected with 409 Conflict", said)
 
     def test_nothing_is_found_where_nothing_is_wrong(self):
         code, said = self.hunt("sound", "--seconds=45")
@@ -70,7 +70,7 @@ class HuntOperator(unittest.TestCase):
         done = subprocess.run([program, "hunt", "operator", "--", "true"], cwd=self.folder, capture_output=True,
                               text=True, check=False)
         self.assertEqual(done.returncode, 2)
-        self.assertIn("--objects is needed", done.stderr)
+        self.assertIn("--objects is required", done.stderr)
         code, said = self.hunt("sound", "--plan=crash@1")
         self.assertEqual(code, 2)
         self.assertIn("expected FAULT@STEP", said)

@@ -94,13 +94,4 @@ std::vector<std::string> Unproven(const KillMatrix& matrix) {
   return unproven;
 }
 
-std::vector<char*> WithLongOutput(int argc, char** argv) {
-  static char long_name[] = "--output";
-  std::vector<char*> arguments(argv, argv + argc);
-  for (char*& argument : arguments) {
-    if (std::string_view(argument) == "-o") argument = long_name;
-  }
-  return arguments;
-}
-
 }  // namespace kp::cli

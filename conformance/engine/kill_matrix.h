@@ -41,7 +41,4 @@ std::set<std::string> Killers(const KillMatrix& matrix);
 // Each `must` of the catalogue that has a test, and no mutant that fails it.
 std::vector<std::string> Unproven(const KillMatrix& matrix);
 
-// "-o X", as kubectl writes it, as the "--output X" of Flags.
-std::vector<char*> WithLongOutput(int argc, char** argv);
-
 }  // namespace kp::cli

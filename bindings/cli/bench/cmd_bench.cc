@@ -6,9 +6,10 @@
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 
+#include "bindings/cli/bench/benchmark_names.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "conformance/engine/kill_matrix.h"
+#include "reference/base/strings.h"
 #include "reports/bench/bench.h"
 #include "reports/bench/bench_chaos.h"
 #include "reports/bench/bench_network.h"
@@ -154,16 +155,15 @@ Status CheckPart(const std::string& part, const std::vector<const Bench*>& chose
           "--part: expected " + std::string(parts[0]) + ", " + std::string(parts[1]) + " or " + std::string(parts[2])};
 }
 
-int Usage(const std::string& message) {
-  std::string names;
-  for (const Bench& bench : kBenches) names += (names.empty() ? "" : "|") + std::string(bench.name);
-  return Complain(
-      "bench",
-      message + "; usage: bench [" + names + "]... [--rounds N] [--quick] [--peer etcd] [--part PART] [-o json]",
-      kUsage);
-}
+int Usage(const std::string& message) { return Complain("bench", message, kUsage); }
 
 }  // namespace
+
+std::vector<std::string> BenchmarkNames() {
+  std::vector<std::string> names;
+  for (const Bench& bench : kBenches) names.emplace_back(bench.name);
+  return names;
+}
 
 int RunBench(int argc, char** argv) {
   // Names come first, then flags.
@@ -171,7 +171,8 @@ int RunBench(int argc, char** argv) {
   int first = 1;
   for (; first < argc && argv[first][0] != '-'; ++first) {
     const auto* found = std::ranges::find(kBenches, std::string_view(argv[first]), &Bench::name);
-    if (found == std::end(kBenches)) return Usage(std::string("unknown benchmark '") + argv[first] + "'");
+    if (found == std::end(kBenches))
+      return Usage("unknown benchmark " + Quote(argv[first]) + "; expected some of " + Join(BenchmarkNames(), ", "));
     chosen.push_back(found);
   }
   const bool all = chosen.empty();
@@ -180,14 +181,13 @@ int RunBench(int argc, char** argv) {
   }
   BenchOptions options;
   std::string output;
-  Flags flags;
-  flags.Text("output", &output);
+  Flags flags("bench");
+  flags.Text("o", &output);
   flags.Integer("rounds", &options.rounds);
   flags.Boolean("quick", &options.quick);
   flags.Text("peer", &options.peer);
   flags.Text("part", &options.part);
-  std::vector<char*> arguments = WithLongOutput(argc - first + 1, argv + first - 1);
-  if (Status status = flags.Parse(static_cast<int>(arguments.size()), arguments.data()); !status.ok()) {
+  if (Status status = flags.Parse(argc - first + 1, argv + first - 1); !status.ok()) {
     return Usage(status.message());
   }
   if (!output.empty() && output != "json") return Usage("-o: expected json");

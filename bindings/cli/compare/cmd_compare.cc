@@ -204,10 +204,6 @@ class CompareRun {
 int RunCompare(int argc, char** argv) {
   Result<CompareOptions> options = ParseCompareOptions(argc, argv);
   if (!options.ok()) return Complain("compare", options.status().message(), kUsage);
-  if (options->help) {
-    std::fputs(std::string(CompareHelp()).c_str(), stdout);
-    return kPass;
-  }
   const auto clusters = StartReleases(*options);
   if (!clusters.ok()) return Complain("compare", clusters.status().message(), kEnvironment);
   return CompareRun(*options).Run();

@@ -13,47 +13,6 @@
 namespace kp::cli {
 namespace {
 
-constexpr std::string_view kHelp =
-    R"(usage: kubeproof compare --kubeconfig FILE --with FILE [flags]
-Sends the same random requests to two API servers and shows where their answers differ, each difference with the
-fewest requests that reproduce it. The servers may be two versions or distributions, or one cluster with and without
-a proxy in front of it. On each server it works in a temporary namespace.
-
-  --kubernetes VERSION|DIR        instead of --kubeconfig: start the control plane of this release of Kubernetes;
-                                  --with then names a second release, or a kubeconfig
-  --context, --with-context NAME  contexts of the two kubeconfigs, instead of the current ones
-  --kind KIND                     the objects to create and change, as RESOURCE or RESOURCE.GROUP (that of the manifest,
-                                  or configmaps); preferably a kind that no controller changes
-  --kind KIND=KIND                compare a kind of the first server with one of the second that has the same fields
-  --manifest FILE                 base the objects on this one
-  --seed N, --seeds N             first seed (1) and number of seeds (100); each gives one sequence of requests
-  --steps N                       requests in a sequence (12)
-  --only N,...                    send only these requests of the first sequence, counted from 0
-  --requests FILE                 send the requests in this file instead of random ones
-  --known FILE                    known differences, with their reasons
-  -o json                         machine-readable output
-
-With --fields, it changes one field at a time of a valid object of each built-in kind, and sends the results with dryRun
-as new objects, as updates and as updates of the status. It also compares what controllers make of each object.
-
-  --fields                        use this mode
-  --manifest FILE                 use the objects in this file instead of the built-in ones
-  --kind KIND,...                 only objects of these kinds, such as Deployment
-  --field PATH                    only changes of this field, such as 'spec.template.*'
-  --phases PHASE,...              only some of create, update, status and controllers
-  --allow-disruptive              also store cluster-scoped objects, which their updates need
-
-A file of requests is a list of {method, path, query, type, accept, body}. Paths are relative to the collection, and
-${version:NAME}, ${uid:NAME} and ${continue} stand for values from the answers of each server.
-A file of known differences is a list. An entry is {difference, reason}, as printed below each difference, or
-{request, at, reason} for places in the answers to a request. * matches any text.
-
-Ctrl-C ends the comparison, reports what was found and removes the namespaces. After a kill, this removes them:
-  kubectl delete namespace -l kubeproof.dev/comparison
-
-exit code: 0 no new differences, 1 new differences, 2 usage, 3 a server cannot be compared, 4 interrupted
-)";
-
 Result<std::string> Text(runtime::Disk& disk, const std::string& path) {
   return path.empty() ? Result<std::string>(std::string()) : api::PlainText(disk.ReadAll(path), path);
 }
@@ -155,26 +114,14 @@ std::string CommandWithServers(const CompareOptions& options) {
 
 }  // namespace
 
-std::string_view CompareHelp() { return kHelp; }
-
 std::string AboutFile(const std::string& file, const Status& status) {
   return status.message().find(file) != std::string::npos ? status.message() : file + ": " + status.message();
 }
 
 Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   CompareOptions options;
-  std::vector<char*> rest = {argv[0]};
-  for (int i = 1; i < argc; ++i) {
-    const std::string_view word = argv[i];
-    options.help = options.help || word == "--help";
-    if (word == "-o" && i + 1 < argc) {
-      options.output = argv[++i];
-    } else {
-      rest.push_back(argv[i]);
-    }
-  }
-  if (options.help) return options;
   Flags parser;
+  parser.Text("o", &options.output);
   parser.Text("kubeconfig", &options.kubeconfigs[0]);
   std::string release;
   parser.Text("kubernetes", &release);
@@ -193,7 +140,7 @@ Result<CompareOptions> ParseCompareOptions(int argc, char** argv) {
   parser.Integer("seed", &options.seed);
   parser.Integer("seeds", &options.seeds);
   parser.Integer("steps", &options.steps);
-  if (Status status = parser.Parse(static_cast<int>(rest.size()), rest.data()); !status.ok()) return status;
+  if (Status status = parser.Parse(argc, argv); !status.ok()) return status;
   options.starts_releases = !release.empty();
   if (options.starts_releases) {
     if (!options.kubeconfigs[0].empty() || !options.contexts[0].empty()) {

@@ -23,7 +23,6 @@ struct CompareOptions {
   int seed = 1;
   int seeds = 100;
   int steps = 12;
-  bool help = false;
   // With --kubernetes, `kubeconfigs` has releases as the user named them, and `started` the files of their clusters.
   bool starts_releases = false;
   requests::Both<std::string> started;
@@ -33,8 +32,6 @@ struct CompareOptions {
   std::vector<std::string> phases;
   bool allow_disruptive = false;
 };
-
-std::string_view CompareHelp();
 
 // kInvalidArgument says what is wrong with them.
 Result<CompareOptions> ParseCompareOptions(int argc, char** argv);

@@ -9,7 +9,6 @@
 #include "bindings/cli/envtest/apiserver_other_flags.h"
 #include "bindings/cli/envtest/serving_certificate.h"
 #include "bindings/cli/envtest/upstream_help.h"
-#include "bindings/cli/usage.h"
 #include "fixtures/user/user_network.h"
 #include "reference/apiserver/admission/plugin_names.h"
 #include "reference/apiserver/options.h"
@@ -136,7 +135,7 @@ int RunApiserver(int argc, char** argv) {
   std::string network;
   flags.Text("network-namespace", &network);
   if (argv[0] == kKubeApiserver && WantsHelp(argc, argv)) {
-    std::printf("%s", UpstreamHelp(kKubeApiserver, flags, UsageOf("apiserver")).c_str());
+    std::printf("%s", UpstreamHelp(kKubeApiserver, flags, "apiserver").c_str());
     return kPass;
   }
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("apiserver", status.message(), kUsage);

@@ -92,7 +92,7 @@ int RunControllerManager(int argc, char** argv) {
   std::string tolerance;
   flags.Text("horizontal-pod-autoscaler-tolerance", &tolerance);
   flags.List("csi-driver", &options.csi_drivers);
-  for (DurationFlag& duration : durations) flags.Text(duration.name, &duration.text);
+  for (DurationFlag& duration : durations) flags.DurationText(duration.name, &duration.text);
   AddIgnored(flags);
   constexpr const char* kName = "controller-manager";
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain(kName, status.message(), kUsage);

@@ -16,7 +16,7 @@ Status ReadMembers(runtime::Disk& disk, const std::string& kubeconfig, const std
                                                     : ReadKubeconfig(disk, member.substr(equals + 1));
     if (!client.ok()) return {Code::kInvalidArgument, "--member " + name + ": " + client.status().message()};
     if (name.empty() || !options.members.emplace(name, *client).second) {
-      return {Code::kInvalidArgument, "--member " + member + ": each member needs a name of its own"};
+      return {Code::kInvalidArgument, "--member " + member + ": each member needs a unique name"};
     }
   }
   return Status::Ok();
@@ -36,7 +36,7 @@ int RunFederation(int argc, char** argv) {
   flags.Text("kubeconfig", &kubeconfig);
   flags.Text("context", &context);
   flags.List("member", &members);
-  flags.Text("sync-period", &period);
+  flags.DurationText("sync-period", &period);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain(kCommand, status.message(), kUsage);
   if (kubeconfig.empty()) return Complain(kCommand, "--kubeconfig is required", kUsage);
   if (members.empty()) return Complain(kCommand, "--member is required: CONTEXT or NAME=FILE", kUsage);

@@ -81,9 +81,10 @@ ingress::Dialer DialerOf(runtime::Env& env, const IngressFlags& flags) {
   return [&env, flags](const std::string& address, Duration timeout,
                        Completion<Result<std::unique_ptr<runtime::Stream>>> done) {
     const containers::NetworkVisit visit(flags.network);
-    const Status able = flags.simulated_pods
-                            ? Status(Code::kUnimplemented, "the pods of this cluster are simulated, and serve nothing")
-                            : visit.status();
+    const Status able =
+        flags.simulated_pods
+            ? Status(Code::kUnimplemented, "the pods of this cluster are simulated, so they cannot serve requests")
+            : visit.status();
     if (!able.ok()) return env.Post([able, done = std::move(done)] { done(able); });
     env.network().Dial(address, timeout, std::move(done));
   };

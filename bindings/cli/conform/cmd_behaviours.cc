@@ -172,14 +172,13 @@ int RunBehaviours(int argc, char** argv) {
   std::string results;
   bool official = false;
   bool uncited = false;
-  Flags flags;
-  flags.Text("output", &output);
+  Flags flags("behaviours");
+  flags.Text("o", &output);
   flags.Boolean("official", &official);
   flags.Boolean("uncited", &uncited);
   flags.Text("results", &results);
-  std::vector<char*> arguments = WithLongOutput(argc, argv);
-  if (Status status = flags.Parse(static_cast<int>(arguments.size()), arguments.data()); !status.ok()) {
-    return complain(kUsage, status.message() + "; flags: -o json, --results FILE, --official, --uncited");
+  if (Status status = flags.Parse(argc, argv); !status.ok()) {
+    return complain(kUsage, status.message());
   }
   if (!output.empty() && output != "json") return complain(kUsage, "-o: expected json");
   if (official && uncited) return complain(kUsage, "--official and --uncited cannot be used together");

@@ -436,12 +436,8 @@ Status ChooseContainers(ClusterShape& shape, const Status& no_own_root) {
 
 int RunConform(int argc, char** argv) {
   Result<ConformOptions> parsed = ParseConformOptions(argc, argv);
-  if (!parsed.ok()) return Complain(kUsage, parsed.error().message() + "; see kubeproof conform --help");
+  if (!parsed.ok()) return Complain(kUsage, parsed.error().message());
   ConformOptions& options = *parsed;
-  if (options.help) {
-    std::printf("%s", ConformHelp().c_str());
-    return kPass;
-  }
   if (Status chosen = ChooseImage(options.shape); !chosen.ok()) return Complain(kUsage, chosen.message());
   std::vector<KeptWorld> worlds;
   if (!options.worlds.empty()) {

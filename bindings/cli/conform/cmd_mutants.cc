@@ -20,8 +20,6 @@ int Complain(ExitCode code, const std::string& message) {
 
 #ifndef KP_NO_MUTANTS
 
-constexpr const char* kUsageText = "see kubeproof mutants --help";
-
 // "x and 2 more", "-" for nothing.
 std::string Short(const std::vector<std::string>& ids) {
   if (ids.empty()) return "-";
@@ -68,8 +66,8 @@ int RunMutants(int argc, char** argv) {
   MutantRunOptions options;
   std::string output;
   std::vector<std::string> names;
-  Flags flags;
-  flags.Text("output", &output);
+  Flags flags("mutants");
+  flags.Text("o", &output);
   flags.List("name", &names);
   flags.List("id", &options.ids);
   flags.Integer("seeds", &options.seeds);
@@ -77,9 +75,8 @@ int RunMutants(int argc, char** argv) {
   flags.Boolean("full", &options.full);
   flags.Boolean("likely", &options.likely);
   flags.Boolean("crashes", &options.crashes);
-  std::vector<char*> arguments = WithLongOutput(argc, argv);
-  if (Status status = flags.Parse(static_cast<int>(arguments.size()), arguments.data()); !status.ok()) {
-    return Complain(kUsage, status.message() + "; " + kUsageText);
+  if (Status status = flags.Parse(argc, argv); !status.ok()) {
+    return Complain(kUsage, status.message());
   }
   if (!output.empty() && output != "json") return Complain(kUsage, "-o: expected json");
   if (options.seeds < 1 || options.jobs < 1) return Complain(kUsage, "--seeds and --jobs must be at least 1");

@@ -62,8 +62,8 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.List("require-add-ons", &options.shape.required_add_ons);
   flags.Boolean("allow-disruptive", &options.shape.allow_disruptive);
   flags.Integer("jobs", &options.jobs);
-  flags.Text("timeout", &texts.timeout);
-  flags.Text("job-timeout", &texts.job_timeout);
+  flags.DurationText("timeout", &texts.timeout);
+  flags.DurationText("job-timeout", &texts.job_timeout);
   flags.Text("out", &options.out);
   flags.Text("log-level", &texts.log_level);
   flags.Text("tls", &texts.tls);
@@ -103,7 +103,7 @@ Status ParseTime(std::string_view flag, const std::string& text, Duration& into)
   if (text.empty()) return Status::Ok();
   const Result<Duration> duration = ParseDuration(text);
   if (!duration.ok() || *duration <= Duration(0)) {
-    return Invalid("--" + std::string(flag) + ": expected a time such as 90s, got " + Quote(text));
+    return Invalid("--" + std::string(flag) + ": expected a duration such as 90s, got " + Quote(text));
   }
   into = *duration;
   return Status::Ok();
@@ -204,7 +204,8 @@ Status CheckForeignStore(const ConformOptions& options) {
   const bool running = options.shape.etcd.given();
   if (options.shape.stock.given()) return Status::Ok();
   if (!running && options.shape.etcd_binary.empty()) return Status::Ok();
-  if (running && !options.shape.etcd_binary.empty()) return Invalid("--etcd-endpoints and --etcd exclude each other");
+  if (running && !options.shape.etcd_binary.empty())
+    return Invalid("--etcd-endpoints and --etcd cannot be used together");
   const std::string flag = running ? "--etcd-endpoints" : "--etcd";
   if (options.selection.areas != std::vector{std::string(kStoreArea)})
     return Invalid(flag + " works only with --area store");
@@ -218,12 +219,13 @@ Status CheckUpgrade(const ConformOptions& options) {
   if (shape.upgrade_to == 0) return Status::Ok();
   const bool has_other_store = shape.etcd.given() || !shape.etcd_binary.empty() || !shape.etcd_servers.empty();
   if (options.backends[0] == Backend::kRemote || has_other_store) {
-    return Invalid("--upgrade-to is for the bundled cluster: --backend sim or process");
+    return Invalid("--upgrade-to works only on the bundled cluster; use --backend sim or process");
   }
   if (shape.faults || !shape.experiment.empty() || shape.real_containers || options.check_determinism ||
       options.transcripts) {
     return Invalid(
-        "--upgrade-to excludes --faults, --experiment, --real-containers, --check-determinism and --transcripts");
+        "--upgrade-to cannot be used with --faults, --experiment, --real-containers, --check-determinism or "
+        "--transcripts");
   }
   return shape.upgrade_to > shape.release ? Status::Ok() : Invalid("--upgrade-to needs an older --emulated-version");
 }
@@ -237,10 +239,10 @@ Status CheckStock(const ConformOptions& options) {
   }
   if (!shape.stock.given()) return Status::Ok();
   if (shape.release != kNewestRelease || shape.upgrade_to != 0 || shape.etcd.given()) {
-    return Invalid("--kubernetes excludes --emulated-version, --upgrade-to and --etcd-endpoints");
+    return Invalid("--kubernetes cannot be used with --emulated-version, --upgrade-to or --etcd-endpoints");
   }
   if (!shape.etcd_binary.empty() && !shape.etcd_servers.empty()) {
-    return Invalid("--etcd and --etcd-servers exclude each other");
+    return Invalid("--etcd and --etcd-servers cannot be used together");
   }
   const bool has_own_plugins = shape.stock.Has(fixtures::StockComponent::kKubelet) && !shape.cni.empty();
   return has_own_plugins ? Invalid("--cni works only with the bundled kubelet") : Status::Ok();
@@ -257,7 +259,7 @@ Status CheckTogether(const ConformOptions& options) {
   if (!remote && !options.shape.kubeconfig.empty()) return Invalid("--kubeconfig works only with --backend remote");
   if (!remote && !options.shape.context.empty()) return Invalid("--context works only with --backend remote");
   if (remote && options.shape.release != kNewestRelease) {
-    return Invalid("--emulated-version is for clusters of our own: --backend sim or process");
+    return Invalid("--emulated-version works only on the bundled cluster; use --backend sim or process");
   }
   if (!remote && !options.clean_up.empty()) return Invalid("--clean-up works only with --kubeconfig");
   if (options.seeds < 1) return Invalid("--seeds: expected at least 1");
@@ -275,11 +277,12 @@ Status CheckTogether(const ConformOptions& options) {
   }
   if (options.shape.faults && remote) {
     return Invalid(
-        "--faults breaks clusters of our own: --backend sim or process; on others, --allow-disruptive has the "
+        "--faults works only with --backend sim or process; on your cluster, --allow-disruptive enables the "
         "tests that cordon, taint and delete nodes");
   }
   if (!options.shape.experiment.empty() && (remote || options.shape.faults || options.shape.etcd.given())) {
-    return Invalid("--experiment breaks clusters of our own, and brings its own faults: --backend sim or process");
+    return Invalid(
+        "--experiment works only with --backend sim or process, and cannot be used with --faults or --etcd-endpoints");
   }
   if (!profile.empty() && profile != "roadmap" && profile != "upstream") {
     return Invalid("--profile: expected roadmap or upstream, got " + Quote(profile));
@@ -304,9 +307,7 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
     const std::string_view argument = argv[i];
     options.command += " " + reports::ShellWord(argument);
     members_given |= argument.starts_with("--members");
-    if (argument == "--help" || argument == "-h") options.help = true;
   }
-  if (options.help) return options;
   Flags flags;
   Define(flags, options, texts);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return status;
@@ -315,66 +316,6 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
   if (options.shape.faults && !members_given) options.shape.members = 3;
   if (Status status = CheckTogether(options); !status.ok()) return status;
   return options;
-}
-
-std::string ConformHelp() {
-  return R"(usage: kubeproof conform [flags]
-Checks the behaviours of the catalogue, in the simulator and on a cluster of local processes.
-
-where:
-  --backend sim|process|remote|both   default: both (sim and process); remote with --kubeconfig
-  --kubeconfig FILE, --context NAME   check this cluster instead; with only --backend remote, kubectl's current one
-  --image NAME                        image for the tests' pods: kubeproof/testpod, by a name that the nodes can pull
-                                      (see kubeproof image --help); a busybox is enough for most tests
-  --docker-config FILE                credentials for the image's registry, added to the namespace of each test
-  --namespace-labels KEY=VALUE,...    for the tests' namespaces, if a policy requires labels, or to disable sidecars
-                                      (istio-injection=disabled)
-  --require-add-ons NAME,...          run the tests of these add-ons even if they are not detected: ingress,
-                                      default-storage-class, load-balancer, metrics-api, network-policies
-  --members N, --nodes N              size of local clusters (default: 1 and 3; 3 members with --faults)
-  --kubernetes VERSION|DIR            check this release of Kubernetes, as local processes: a version such as 1.34.3,
-                                      which is installed with micromamba, or a directory of binaries
-  --stock COMPONENT,...               only these are stock: apiserver, controller-manager, scheduler, kubelet, proxy
-                                      (default: the first three, or all with --real-containers)
-  --feature-gates NAME=BOOL,...       for the stock components
-  --apiservers N                      API servers of a local cluster, behind a load balancer (default: 1)
-  --emulated-version 1.33             play this older release of Kubernetes, without the behaviours that it lacks
-  --ip-family dual                    all bundled clusters have IPv6, too; default: only where a behaviour needs it
-  --etcd-servers A,B                  use a running etcd as the store of the process cluster
-  --real-containers                   run its pods as processes, with namespaces if possible; default: simulated
-  --cni bridge|ptp|DIR                connect these by CNI plugins; behaviours of NetworkPolicies are not applicable
-  --etcd-endpoints URL,URL            with --area store: check this etcd v3 server; the tests write to it
-  --etcd-cafile, --etcd-certfile, --etcd-keyfile FILE                 for https URLs
-  --etcd BINARY                       with --area store: start this etcd for each test, which may inject faults;
-                                      with --kubernetes: use it as the cluster's store
-  --expected-failures FILE            known deviations (YAML: id, target, reason, link, expires; default: by version)
-which:
-  --id ID, --area AREA                by name; several are separated by commas
-  --focus PATTERN, --skip PATTERN     '*' matches any text
-  --profile roadmap|upstream          leave out behaviours of the other profile; default with --kubeconfig: upstream
-  --rerun-failed[=RUNDIR]             behaviours that failed in a run (default: runs/latest)
-  --worlds FILE                       these behaviours with these seeds ("ID SEED" on each line, as in fixtures/seeds)
-  --shard I/N                         the I-th of N parts
-  --slow                              in real time, also run tests that wait for more than 5 s
-how:
-  --seed S, --seeds N                 run simulated tests with the seeds S, S+1, ... (default: 1, one seed)
-  --faults                            inject faults of networks, disks and processes during the tests
-  --upgrade-to 1.34                   upgrade from --emulated-version and back meanwhile (see kubeproof upgrade --help)
-  --experiment FILE|NAME              inject the faults of this experiment (see kubeproof chaos --help)
-  --tls drawn|always|never            real TLS in the simulator: in a tenth of the clusters (default), all or none
-  --allow-disruptive                  on an external cluster or etcd, also run tests that change what others use
-  --clean-up[=RUN]                    remove what a killed run has left on that cluster; without RUN, what all runs have
-                                      created, including those that are still running
-  --jobs N                            tests to run in parallel (default: one per core; four in real time)
-  --timeout T, --job-timeout T        limit for the run (exit code 4), and for one test, which then fails (default: 2m;
-                                      on other clusters 10m, with --slow 15m)
-  --out DIR                           folder for the reports (default: runs/<time>; runs/latest points to it)
-  --log-level LEVEL                   component logs in the report of a failed simulated test:
-                                      debug, info, warning (default) or error
-  --list, --dry-run                   show which behaviours are selected, or which tests would run where
-  --check-determinism                 run every simulated test twice and compare the transcripts
-  --transcripts                       print the hash of each simulated test's transcript
-)";
 }
 
 }  // namespace kp::cli

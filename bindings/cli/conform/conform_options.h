@@ -29,12 +29,10 @@ struct ConformOptions {
   bool dry_run = false;
   bool check_determinism = false;
   bool transcripts = false;
-  bool help = false;
   std::string command;  // as typed, for the report
 };
 
 // kInvalidArgument: one line that says what is wrong.
 Result<ConformOptions> ParseConformOptions(int argc, char** argv);
-std::string ConformHelp();
 
 }  // namespace kp::cli

@@ -156,7 +156,7 @@ TEST(ConformOptions, SayInOneLineWhatIsWrong) {
        "--clean-up: expected the name of a run, such as kubeproof-7x2kfq, got \"\""},
       {{"--backend", "sim", "--kubeconfig", "f"}, "--kubeconfig works only with --backend remote"},
       {{"--kubeconfig", "f", "--faults", "--allow-disruptive"},
-       "--faults breaks clusters of our own: --backend sim or process; on others, --allow-disruptive has the tests "
+       "--faults works only with --backend sim or process; on your cluster, --allow-disruptive enables the tests "
        "that "
        "cordon, taint and delete nodes"},
       {{"--kubeconfig", "f", "--namespace-labels", "a"}, "--namespace-labels: expected KEY=VALUE, got \"a\""},
@@ -168,12 +168,12 @@ TEST(ConformOptions, SayInOneLineWhatIsWrong) {
       {{"--seed", "-1"}, "--seed: expected a number, got \"-1\""},
       {{"--seeds", "0"}, "--seeds: expected at least 1"},
       {{"--shard", "3/2"}, "--shard: shard '3/2' must be I/N with 1 <= I <= N"},
-      {{"--timeout", "soon"}, "--timeout: expected a time such as 90s, got \"soon\""},
+      {{"--timeout", "soon"}, "--timeout: expected a duration such as 90s, got \"soon\""},
       {{"--profile", "mine"}, "--profile: expected roadmap or upstream, got \"mine\""},
       {{"--check-determinism"}, "--check-determinism works only with --backend sim"},
       {{"--etcd-endpoints", "h:1"}, "--etcd-endpoints works only with --area store"},
       {{"--etcd", "/usr/bin/etcd"}, "--etcd works only with --area store"},
-      {{"--etcd", "e", "--etcd-endpoints", "h:1"}, "--etcd-endpoints and --etcd exclude each other"},
+      {{"--etcd", "e", "--etcd-endpoints", "h:1"}, "--etcd-endpoints and --etcd cannot be used together"},
       {{"--etcd", "e", "--area", "store", "--backend", "sim"}, "--etcd works only with --backend process"},
       {{"--etcd-endpoints", "h"}, "--etcd-endpoints: expected http(s)://host:port, got \"h\""},
       {{"--etcd-endpoints", "https://h:1,h:2"}, "--etcd-endpoints: cannot mix http and https URLs"},

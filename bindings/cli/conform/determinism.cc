@@ -55,7 +55,7 @@ std::string FirstDifference(std::string_view a, std::string_view b) {
     b.remove_prefix(std::min(b.size(), line_b.size() + 1));
     ++number;
   }
-  return "the kept entries agree: the difference is behind the first " + std::to_string(kKeptEntries);
+  return "the recorded entries match; the difference comes after the first " + std::to_string(kKeptEntries);
 }
 
 // Runs each job of `which` twice; the two transcripts of each.
@@ -99,7 +99,7 @@ int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
     const auto again = RunTwice(env, plan, options, {index}, true);
     std::printf("  %s\n", FirstDifference(again.at(index).first, again.at(index).second).c_str());
   }
-  std::printf("%zu simulated worlds run twice, %d with two different transcripts\n", plan.size(), differing);
+  std::printf("%zu simulated tests run twice, %d with two different transcripts\n", plan.size(), differing);
   return differing == 0 && !plan.jobs.empty() ? kPass : kFailures;
 }
 

@@ -71,7 +71,7 @@ int PrintFolder(const EnvtestFlags& wanted) {
   const std::string version = KubernetesVersion(wanted.release).substr(1);
   const std::string folder = wanted.folder.empty() ? AssetsFolder(data, assets, version) : Absolute(wanted.folder);
   if (const Status made = MakeAssets(folder, assets); !made.ok()) {
-    return Complain("envtest", made.message() + "; --dir can name another folder", kEnvironment);
+    return Complain("envtest", made.message() + "; use --dir to choose another directory", kEnvironment);
   }
   std::printf("%s\n", folder.c_str());
   return kPass;

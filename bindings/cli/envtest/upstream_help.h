@@ -17,8 +17,8 @@ inline constexpr std::string_view kKubectl = "kubectl";
 // --help or -h, anywhere.
 bool WantsHelp(int argc, char** argv);
 
-// A line for each flag that is accepted, in the order of their names. `help` is that of our own subcommand, where it
-// explains them.
-std::string UpstreamHelp(std::string_view program, const Flags& flags, std::string_view help);
+// A line for each flag that is accepted, in the order of their names. `command` is the row of the command table
+// that explains them.
+std::string UpstreamHelp(std::string_view program, const Flags& flags, std::string_view command);
 
 }  // namespace kp::cli

@@ -70,7 +70,7 @@ Result<InstallFlags> ParseInstallFlags(int argc, char** argv) {
   Flags parser;
   parser.Text("kubeconfig", &flags.ground.kubeconfig);
   parser.Text("context", &flags.ground.context);
-  if (verb != "status") parser.Text("timeout", &timeout);
+  if (verb != "status") parser.DurationText("timeout", &timeout);
   if (verb == "install") {
     parser.Text("image", &flags.image);
     parser.List("faults", &flags.faults);
@@ -84,7 +84,8 @@ Result<InstallFlags> ParseInstallFlags(int argc, char** argv) {
   }
   if (Status parsed = parser.Parse(argc, argv); !parsed.ok()) return parsed;
   const auto duration = ParseDuration(timeout);
-  if (!duration.ok() || *duration <= 0s) return Status(Code::kInvalidArgument, "--timeout: expected a time such as 3m");
+  if (!duration.ok() || *duration <= 0s)
+    return Status(Code::kInvalidArgument, "--timeout: expected a duration such as 3m");
   flags.timeout = *duration;
   if (Status valid = verb == "install" ? CheckImageFlags(flags) : Status::Ok(); !valid.ok()) return valid;
   if (verb != "status" && !flags.ground.foreign() && flags.archive.empty()) {
@@ -200,7 +201,7 @@ int ManageAgents(int argc, char** argv) {
   if (verb == "status") return PrintAgents(chaos::InspectAgents(*ground->cluster));
   if (Status removed = chaos::RemoveAgents(*ground->cluster, flags->timeout); !removed.ok())
     return Unavailable(removed);
-  std::puts("the agents are removed");
+  std::puts("removed the agents");
   return kPass;
 }
 
@@ -208,7 +209,7 @@ Result<std::string> AgentManifestFor(const std::string& image, const std::vector
   std::vector<fixtures::FaultKind> kinds;
   for (const std::string& name : faults) {
     const auto* known = FindFault(name, chaos::Scope::kNode);
-    if (known == nullptr) return Status(Code::kInvalidArgument, "--faults: no fault " + Quote(name));
+    if (known == nullptr) return Status(Code::kInvalidArgument, "--faults: unknown fault " + Quote(name));
     kinds.push_back(known->kind);
   }
   if (kinds.empty()) {

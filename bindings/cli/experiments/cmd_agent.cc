@@ -9,6 +9,7 @@
 #include "bindings/cli/experiments/agent_install.h"
 #include "chaos/agent/agent.h"
 #include "chaos/agent/host/packet_selection.h"
+#include "fixtures/options/command_table.h"
 #include "fixtures/user/kubeconfig_login.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -143,14 +144,14 @@ int RunAgent(int argc, char** argv) {
   if (action == "clean") return Clean(agent);
   if (action == "guard") return chaos::RunAgentGuard(agent.journal);
   if (action == "inject") return Inject(agent);
-  if (!action.empty())
-    return Complain(kName, "expected install, status, uninstall, clean or inject; see kubeproof agent --help", kUsage);
+  if (!action.empty()) return Complain(kName, UnknownCommand(kName, action), kUsage);
   if (agent.place.node.empty()) return Complain(kName, "--node is required: the name of this node", kUsage);
-  if (geteuid() != 0) return Complain(kName, "only root can break a node", kEnvironment);
+  if (geteuid() != 0) return Complain(kName, "the agent must run as root", kEnvironment);
   // Its packets, and no others, pass while those of the node are lost.
   constexpr gid_t kGroup = chaos::kSparedGroup;
   if (setresgid(kGroup, kGroup, kGroup) != 0)
-    std::fprintf(stderr, "kubeproof agent: a partition of the node ends early\n");
+    std::fprintf(stderr,
+                 "kubeproof agent: warning: cannot change the group ID, so a partition of this node will end early\n");
   return RunComponent(kName, agent.process, [&](runtime::Env& env) -> Result<std::unique_ptr<runtime::Actor>> {
     auto client = Connect(env, agent);
     if (!client.ok()) return client.status();

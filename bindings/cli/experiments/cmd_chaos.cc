@@ -17,6 +17,7 @@
 #include "chaos/experiments/runner/experiment_plan.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/fault_support.h"
+#include "fixtures/options/command_table.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -105,7 +106,8 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     }
   }
   int seed = 0;
-  Flags parser;
+  const std::string action = argv[0];
+  Flags parser("chaos " + action);
   std::string backend;
   parser.Choice("backend", {"sim", "process"}, &backend);
   flags.trial.ground.stock_flags.AddTo(parser);
@@ -118,10 +120,11 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
   parser.Integer("seed", &seed);
   parser.Integer("seeds", &flags.trial.seeds);
   parser.Text("run-id", &flags.trial.run_id);
-  parser.Text("output", &flags.trial.output);
+  parser.Text("out", &flags.trial.output);
   parser.Boolean("hold", &flags.trial.hold);
   parser.Boolean("new-seed", &flags.new_seed);
-  const std::string_view action = argv[0];
+  std::string format;
+  if (action == "coverage") parser.Choice("o", {"text", "json"}, &format);
   if (action != "clean" && action != "stop") {  // they would seem to narrow these
     parser.Text("pods", &flags.targets.pods);
     parser.Text("nodes", &flags.targets.nodes);
@@ -133,31 +136,34 @@ Result<ChaosFlags> ParseFlags(int argc, char** argv) {
     parser.Text("run-as-user", &flags.schedule.user);
     parser.Text("arch", &flags.schedule.architecture);
   }
-  for (const char* name : {"namespace", "n"})
-    parser.Text(name, action == "schedule" ? &flags.schedule.ns : &flags.trial.ground.ns);
+  parser.Text("namespace", action == "schedule" ? &flags.schedule.ns : &flags.trial.ground.ns);
   if (action == "run" || action == "plan") parser.Text("target", &flags.trial.target);
   if (Status parsed = parser.Parse(static_cast<int>(rest.size()), rest.data()); !parsed.ok()) return parsed;
   if (Status given = CheckValuesAreGiven(rest); !given.ok()) return given;
-  if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds start at 1");
-  if (flags.new_seed && seed != 0) return Status(Code::kInvalidArgument, "--seed and --new-seed exclude each other");
+  flags.json |= format == "json";
+  if (seed < 0 || flags.trial.seeds < 1) return Status(Code::kInvalidArgument, "--seed and --seeds must be at least 1");
+  if (flags.new_seed && seed != 0)
+    return Status(Code::kInvalidArgument, "--seed and --new-seed cannot be used together");
   Ground& ground = flags.trial.ground;
   if (Status chosen = ChooseBackend(backend, ground); !chosen.ok()) return chosen;
   if (!ground.etcd.empty() && (ground.backend != "process" || ground.foreign() || !flags.conform.empty())) {
     return Status(Code::kInvalidArgument,
-                  "--etcd needs --backend process, and works without --kubeconfig and --conform");
+                  "--etcd needs --backend process, and cannot be used with --kubeconfig or --conform");
   }
   if (!flags.conform.empty() && !flags.targets.empty()) {
-    return Status(Code::kInvalidArgument, "--conform works without --pods and --nodes: see `chaos convert`");
+    return Status(
+        Code::kInvalidArgument,
+        "--conform cannot be used with --pods or --nodes; convert the file first with `kubeproof chaos convert`");
   }
   flags.trial.seed = static_cast<uint64_t>(seed);
   return flags;
 }
 
 void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& steps) {
-  std::printf("%s: %s\nhas to hold:\n", experiment.name.c_str(), experiment.about.c_str());
+  std::printf("%s: %s\nsteady state:\n", experiment.name.c_str(), experiment.about.c_str());
   for (const chaos::Probe& probe : experiment.steady_state) {
     const std::string allowed =
-        probe.may_fail_for > Duration(0) ? ", but for " + FormatDuration(probe.may_fail_for) : "";
+        probe.may_fail_for > Duration(0) ? ", may fail for " + FormatDuration(probe.may_fail_for) : "";
     std::printf("  %s%s\n", probe.name.c_str(), allowed.c_str());
   }
   std::puts("faults:");
@@ -195,7 +201,7 @@ Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
   if (!flags.trial.ground.foreign()) return Status::Ok();
   if (experiment.contexts.empty() && !flags.allow_disruptive) {
     return {Code::kFailedPrecondition,
-            "this breaks things on a cluster of yours: read the plan, then add --allow-disruptive"};
+            "this experiment injects faults into your cluster; read the plan, then add --allow-disruptive"};
   }
   return CheckContext(experiment, flags.trial.ground);
 }
@@ -204,7 +210,7 @@ Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
 int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
   const TrialOptions& trial = flags.trial;
   if (trial.ground.foreign()) {
-    return Complain("chaos", "--conform works on the bundled cluster: --backend sim or process", kUsage);
+    return Complain("chaos", "--conform works only on the bundled cluster; use --backend sim or process", kUsage);
   }
   std::vector<std::string> words = {"conform", "--area=" + flags.conform, "--experiment=" + name,
                                     "--backend=" + trial.ground.backend, "--seeds=" + std::to_string(trial.seeds)};
@@ -226,7 +232,7 @@ int Run(const ChaosFlags& flags) {
     // Agents learn of the end through the API server.
     if (flags.trial.hold && (!flags.trial.ground.foreign() || experiment->load || experiment->DisruptsApiServer())) {
       return Complain(
-          "chaos", "--hold needs --kubeconfig, and works neither with a load nor with faults of the API server or etcd",
+          "chaos", "--hold needs --kubeconfig, and cannot be used with a load or with faults of the API server or etcd",
           kUsage);
     }
     if (!flags.conform.empty()) {
@@ -285,7 +291,7 @@ int ListFaults() {
     }
     std::printf(" %s\n", std::string(row.summary).c_str());
   }
-  std::printf("\n%zu of %zu work; `chaos plan` refuses the others, and these:\n", working, cells);
+  std::printf("\n%zu of %zu combinations are supported. These faults of other tools are not:\n", working, cells);
   for (const auto& [name, why] : chaos::RefusedFaults()) {
     std::printf("%-15s %s\n", std::string(name).c_str(), std::string(why).c_str());
   }
@@ -308,11 +314,7 @@ int RunChaos(int argc, char** argv) {
   static constexpr std::string_view kActions[] = {"run",     "plan",    "list",     "clean",   "stop",
                                                   "history", "compare", "coverage", "convert", "schedule"};
   if (std::ranges::find(kActions, action) == std::end(kActions)) {
-    return Complain(
-        "chaos",
-        "expected run, plan, init, audit, schedule, convert, list, clean, stop, history, compare, coverage, library, "
-        "faults or schema; see kubeproof chaos --help",
-        kUsage);
+    return Complain("chaos", UnknownCommand("chaos", action), kUsage);
   }
   auto flags = ParseFlags(argc - 1, argv + 1);
   if (!flags.ok()) return Complain("chaos", flags.status().message(), kUsage);
@@ -323,10 +325,12 @@ int RunChaos(int argc, char** argv) {
   if (action == "history") return ShowHistory(flags->trial.ground);
   if (action == "coverage") return ShowCoverage(*flags);
   if (action == "compare") {
-    if (names.empty() || names.size() > 2) return Complain("chaos", "expected one or two folders of runs", kUsage);
+    if (names.empty() || names.size() > 2)
+      return Complain("chaos", "expected the directories of one or two runs", kUsage);
     return CompareRuns(names[0], names.size() == 2 ? names[1] : "runs/latest");
   }
-  if (names.empty()) return Complain("chaos", "expected a file, or a name of `chaos library`", kUsage);
+  if (names.empty())
+    return Complain("chaos", "expected an experiment file, or a name from `kubeproof chaos library`", kUsage);
   if (action == "convert" || action == "schedule") {
     if (names.size() > 1) return Complain("chaos", "expected one file", kUsage);
     return action == "convert" ? PrintConverted(names[0], flags->targets)

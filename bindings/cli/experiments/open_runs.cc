@@ -65,8 +65,8 @@ bool AwaitStop(fixtures::Cluster& cluster, const chaos::OpenRun& run) {
 int StopOnMachine(const std::vector<std::string>& names) {
   const auto stopped = StopLocalRuns(names);
   if (!stopped.ok()) return Complain("chaos", stopped.status().message(), kEnvironment);
-  if (stopped->empty()) return Complain("chaos", "no such experiment runs on this machine", kFailures);
-  for (const std::string& name : *stopped) std::printf("%s ends\n", name.c_str());
+  if (stopped->empty()) return Complain("chaos", "no such experiment is running on this machine", kFailures);
+  for (const std::string& name : *stopped) std::printf("stopping %s\n", name.c_str());
   return kPass;
 }
 
@@ -89,13 +89,14 @@ int StopRuns(const Ground& ground, const std::vector<std::string>& names) {
       return NoCluster(asked);
     }
     if (!AwaitStop(*made->cluster, run)) {
-      return Complain("chaos", name + " does not end: its process may be gone. Undo it with `kubeproof chaos clean`",
+      return Complain("chaos",
+                      name + " did not stop; its process may be gone. Revert its faults with `kubeproof chaos clean`",
                       kEnvironment);
     }
     std::printf("%s has ended\n", name.c_str());
     ++stopped;
   }
-  return stopped > 0 ? kPass : Complain("chaos", "no such experiment runs there", kFailures);
+  return stopped > 0 ? kPass : Complain("chaos", "no such experiment is running on this cluster", kFailures);
 }
 
 int ShowHistory(const Ground& ground) {

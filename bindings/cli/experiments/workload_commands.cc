@@ -42,8 +42,7 @@ int Refuse(const Status& status) {
 Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground) {
   parser.Text("kubeconfig", &ground.kubeconfig);
   parser.Text("context", &ground.context);
-  for (const char* name : {"namespace", "n"}) parser.Text(name, &ground.ns);
-  const std::vector<Flags::Accepted> known = parser.all();
+  parser.Text("namespace", &ground.ns);
   std::vector<char*> rest = {argv[0]};
   std::vector<std::string> workloads;
   for (int i = 1; i < argc; ++i) {
@@ -53,8 +52,7 @@ Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser,
       continue;
     }
     rest.push_back(argv[i]);
-    const auto flag = std::ranges::find(known, word.substr(word.starts_with("--") ? 2 : 1), &Flags::Accepted::name);
-    if (flag != known.end() && !flag->is_switch && i + 1 < argc) rest.push_back(argv[++i]);
+    if (parser.TakesValue(word) && i + 1 < argc) rest.push_back(argv[++i]);
     // An unset variable of a script must not mean the default cluster, namespace or checks.
     if (Trim(rest.back()).empty() || word.find('=') + 1 == word.size()) return BadFlag(word + " must not be empty");
   }
@@ -73,7 +71,8 @@ struct TimeFlag {
   Status Apply() const {
     const auto time = text.empty() ? *value : ParseDuration(text);
     if (!time.ok() || *time < least || *time > most) {
-      return BadFlag("--" + name + ": expected a time from " + FormatDuration(least) + " to " + FormatDuration(most));
+      return BadFlag("--" + name + ": expected a duration from " + FormatDuration(least) + " to " +
+                     FormatDuration(most));
     }
     *value = *time;
     return Status::Ok();
@@ -86,7 +85,7 @@ class TrafficFlags {
       : options_(options), timeout_{"request-timeout", &options.timeout, 100ms, 10s} {
     parser.Text("path", &options.path);
     parser.Integer("rate", &options.rate);
-    parser.Text(timeout_.name, &timeout_.text);
+    parser.DurationText(timeout_.name, &timeout_.text);
   }
 
   Status Apply() const {
@@ -107,13 +106,13 @@ Result<AuditFlags> ParseAuditFlags(int argc, char** argv) {
   AuditFlags flags;
   audit::AuditOptions& options = flags.options;
   bool tcp = false;
-  Flags parser;
+  Flags parser("chaos audit");
   TrafficFlags traffic(parser, options.traffic);
   TimeFlag times[] = {{"latency", &options.latency, 1ms, 10s},
                       {"duration", &options.duration, 1s, 1h},
                       {"tolerate", &options.tolerated, 0s, 1h},
                       {"recover-within", &options.recover_within, 1s, 1h}};
-  for (TimeFlag& time : times) parser.Text(time.name, &time.text);
+  for (TimeFlag& time : times) parser.DurationText(time.name, &time.text);
   parser.List("checks", &options.checks);
   parser.Text("service", &options.service);
   parser.Text("port", &options.port);
@@ -121,7 +120,7 @@ Result<AuditFlags> ParseAuditFlags(int argc, char** argv) {
   parser.Text("image", &options.image);
   parser.List("dependency", &options.dependencies);
   parser.Choice("o", {"text", "json"}, &flags.format);
-  parser.Text("output", &flags.output);
+  parser.Text("out", &flags.output);
   parser.Boolean("allow-disruptive", &flags.allow_disruptive);
   parser.Boolean("plan", &flags.plan);
   const auto target = ParseWorkloadCommand(argc, argv, parser, flags.ground);
@@ -132,7 +131,7 @@ Result<AuditFlags> ParseAuditFlags(int argc, char** argv) {
   }
   if (Status valid = traffic.Apply(); !valid.ok()) return valid;
   if (const auto checks = audit::ParseChecks(options.checks); !checks.ok()) return checks.status();
-  if (tcp && options.traffic.path != "/") return BadFlag("--tcp and --path exclude each other");
+  if (tcp && options.traffic.path != "/") return BadFlag("--tcp and --path cannot be used together");
   if (tcp) options.traffic.path.clear();
   if (!flags.ground.foreign()) return BadFlag("name the cluster with --kubeconfig or --context");
   return flags;
@@ -178,8 +177,8 @@ int RunPlannedAudit(fixtures::Cluster& cluster, const AuditFlags& flags, const a
 int InitExperiment(int argc, char** argv) {
   Ground ground;
   std::string file;
-  Flags parser;
-  parser.Text("output", &file);
+  Flags parser("chaos init");
+  parser.Text("out", &file);
   const auto target = ReadTarget(ParseWorkloadCommand(argc, argv, parser, ground), ground);
   if (!target.ok()) return Refuse(target.status());
   const std::string text = audit::FirstExperiment(*target);
@@ -189,7 +188,7 @@ int InitExperiment(int argc, char** argv) {
   }
   if (file.empty()) file = target->name + "-pod-loss.yaml";
   if (std::error_code error; std::filesystem::exists(file, error)) {
-    return Complain("chaos", file + " already exists; name another file with --output", kUsage);
+    return Complain("chaos", file + " already exists; name another file with --out", kUsage);
   }
   if (Status written = WriteFile(file, text); !written.ok()) return Complain("chaos", written.message(), kEnvironment);
   if (const auto context = ContextOf(ground); context.ok() && !ground.foreign()) ground.context = *context;

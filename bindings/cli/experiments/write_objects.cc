@@ -34,10 +34,11 @@ std::vector<std::string> NeedsOf(const chaos::Experiment& experiment, const chao
   const auto is_command = [](const chaos::Probe& probe) { return !probe.command.empty(); };
   if (!experiment.programs.empty() || std::ranges::any_of(experiment.steady_state, is_command) ||
       std::ranges::any_of(experiment.abort_if, is_command)) {
-    needs.emplace_back("The image must have the programs and commands, and you must grant the rights that they need.");
+    needs.emplace_back(
+        "The image must contain the programs and commands, and you must grant the permissions that they need.");
   }
   if (std::ranges::any_of(experiment.faults, [](const chaos::PlannedBreak& fault) { return fault.node.has_value(); })) {
-    needs.emplace_back("Install the agents first. The right to give them orders is the right to break every node.");
+    needs.emplace_back("Install the agents first. Anyone who may send them requests can disrupt every node.");
   }
   if (!experiment.contexts.empty())
     needs.push_back("Apply this only with `kubectl --context " + options.context + "`.");
@@ -49,7 +50,7 @@ std::vector<std::string> NeedsOf(const chaos::Experiment& experiment, const chao
 int PrintConverted(const std::string& name, const chaos::interop::GivenTargets& given) {
   const Result<ExperimentFile> file = ReadExperimentFile(name, given);
   if (!file.ok()) return Complain("chaos", file.status().message(), kUsage);
-  if (!file->translation) return Complain("chaos", name + " has no object of Chaos Mesh or Litmus", kUsage);
+  if (!file->translation) return Complain("chaos", name + " contains no Chaos Mesh or Litmus object", kUsage);
   for (const std::string& difference : file->translation->differences) PrintComment(difference);
   std::fputs(api::ToYaml(file->translation->experiment).c_str(), stdout);
   return kPass;

@@ -1,22 +1,23 @@
-// What can follow on a command line, for the shells' completion.
+// Completion of command lines for shells.
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace kp::cli {
 
 struct Candidate {
   std::string word;
-  std::string text;  // a description, or nothing
+  std::string text;  // a description; may be empty
 };
 
-// For the last of `words`, which follow "kubeproof" and may be empty. None where a file is expected, or anything else
-// that only the user knows.
+// Completes the last of `words`, which follow "kubeproof" and may be empty. Returns no candidates where a file name is
+// expected, or anything else that only the user knows.
 std::vector<Candidate> Complete(const std::vector<std::string>& words);
 
-// The names that this program knows for a flag, or with "" for the first argument of a subcommand. "nemesis:" stands
-// for what follows a colon in the value of --nemesis.
-std::vector<Candidate> KnownValues(const std::string& subcommand, const std::string& flag);
+// Returns a list that the command table refers to by name, such as "workloads". It is empty for an unknown name.
+// "faults:" lists what can follow a colon in a value of the list "faults".
+std::vector<Candidate> KnownValues(std::string_view list);
 
 }  // namespace kp::cli

@@ -23,7 +23,13 @@ TEST(Completion, KnowsSubcommandsFlagsAndValues) {
     std::vector<std::string> words;
     std::string candidates;
   } cases[] = {
-      {{"co"}, "conform compare controller-manager completion"},
+      {{"com"}, "compare completion"},
+      {{"chaos", "au"}, "audit"},
+      {{"chaos", "run", "node-los"}, "node-loss"},
+      {{"chaos", "run", "--ou"}, "--out"},  // not its old spelling
+      {{"chaos", "audit", "--tol"}, "--tolerate"},
+      {{"chaos", "run", "--tol"}, ""},
+      {{"help", "hunt", "op"}, "operator"},
       {{"gua"}, ""},  // internal
       {{"conform", "--ar"}, "--area"},
       {{"conform", "--area", "st"}, "storage store"},

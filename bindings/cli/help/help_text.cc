@@ -1,166 +1,102 @@
 #include "bindings/cli/help/help_text.h"
 
-#include <sys/mman.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cctype>
-#include <cstdio>
+#include <span>
+#include <string_view>
+#include <utility>
 
-#include "bindings/cli/usage.h"
+#include "bindings/cli/help/help_page.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
 namespace {
 
-constexpr std::string_view kUsage = "usage: ";
-constexpr std::string_view kProgram = "kubeproof ";
-constexpr std::string_view kGap = "  ";  // between a term and its text
-constexpr std::string_view kComment = "  # ";
+constexpr size_t kLineWidth = 100;
+constexpr size_t kWidestTerm = 30;  // a longer term gets a line of its own
+constexpr size_t kOverviewColumn = 17;
 
-// Of one block, whose lines have nothing empty between them.
-class BlockParser {
- public:
-  explicit BlockParser(std::vector<HelpPart>& parts) : parts_(parts), first_(parts.size()) {}
-
-  void Add(std::string_view line) {
-    const size_t indent = line.find_first_not_of(' ');
-    const std::string_view content = line.substr(indent);
-    HelpPart* last = parts_.size() > first_ ? &parts_.back() : nullptr;
-    if (content.starts_with(kUsage) ||
-        (indent > 0 && last && last->kind == HelpKind::kUsage && content.starts_with(kProgram))) {
-      parts_.push_back({HelpKind::kUsage, "", std::string(content.substr(content.starts_with(kUsage) ? 7 : 0))});
-      return;
+// Appends `text` to `start`, and wraps it. Each line of the text begins at `column`.
+std::string Wrapped(std::string start, size_t column, std::string_view text) {
+  std::string lines;
+  std::string line = std::move(start);
+  if (text.empty()) return line + "\n";
+  if (!line.empty() && line.size() + 2 > column) lines = std::exchange(line, "") + "\n";
+  line.resize(column, ' ');
+  for (const std::string_view word : Split(text, ' ')) {
+    if (line.size() > column && line.size() + 1 + word.size() > kLineWidth) {
+      lines += std::exchange(line, std::string(column, ' ')) + "\n";
     }
-    if (indent > 0 && last && (last->kind == HelpKind::kUsage || (IsOpen(*last) && indent > indent_ + 2))) {
-      return Append(*last, content);
-    }
-    if (indent > 0) return AddEntry(indent, content);
-    if (content.ends_with(':') && content.size() < 30) {
-      parts_.push_back({HelpKind::kHeading, "", std::string(content)});
-    } else if (last && last->kind == HelpKind::kText) {
-      Append(*last, content);
-    } else {
-      parts_.push_back({HelpKind::kText, "", std::string(content)});
-    }
+    line += (line.size() > column ? " " : "") + std::string(word);
   }
-
- private:
-  static bool IsOpen(const HelpPart& part) { return part.kind == HelpKind::kEntry; }
-
-  static void Append(HelpPart& part, std::string_view content) {
-    if (!part.text.empty()) part.text += ' ';
-    part.text += Trim(content);
-  }
-
-  void AddEntry(size_t indent, std::string_view content) {
-    indent_ = indent;
-    const size_t gap = content.find(kGap);
-    const std::string_view text = gap == content.npos ? std::string_view() : Trim(content.substr(gap));
-    parts_.push_back({HelpKind::kEntry, std::string(content.substr(0, gap)), std::string(text)});
-  }
-
-  std::vector<HelpPart>& parts_;
-  size_t first_;
-  size_t indent_ = 0;  // of the last entry
-};
-
-bool IsFlagCharacter(char c) {
-  return std::islower(static_cast<unsigned char>(c)) || std::isdigit(static_cast<unsigned char>(c)) || c == '-';
+  return lines + line + "\n";
 }
 
-// What stands for a value: "FILE", "A,B", "sim|process", "unix:///PATH"; not the next word of a sentence.
-bool IsValue(std::string_view word) {
-  return !word.empty() && (std::isupper(static_cast<unsigned char>(word[0])) || word.find('|') != word.npos ||
-                           word.find("://") != word.npos);
+// The column at which the texts of the leading entries begin.
+size_t TextColumn(std::span<const HelpPart> parts) {
+  size_t widest = 0;
+  for (const HelpPart& part : parts) {
+    if (part.kind != HelpKind::kEntry) break;
+    if (part.term.size() <= kWidestTerm) widest = std::max(widest, part.term.size());
+  }
+  return widest + 4;
 }
 
-// The value behind a flag's name, where `rest` begins.
-std::string ValueAt(std::string_view rest) {
-  if (!rest.starts_with(' ') || rest.starts_with(kGap)) return "";
-  rest.remove_prefix(1);
-  const std::string_view word = rest.substr(0, rest.find_first_of(" ])"));
-  const std::string_view value = word.ends_with(',') || word.ends_with(';') ? word.substr(0, word.size() - 1) : word;
-  return IsValue(value) ? std::string(value) : "";
-}
-
-// The flags that `text` names. Several with commas between them share the value of the last.
-void FindFlags(std::string_view text, const std::string& description, std::vector<HelpFlag>& flags) {
-  size_t shared = flags.size();  // the first of those that wait for a value
-  for (size_t at = text.find("--"); at != text.npos; at = text.find("--", at)) {
-    const bool inside = at > 0 && (std::isalnum(static_cast<unsigned char>(text[at - 1])) || text[at - 1] == '-');
-    size_t end = at + 2;
-    while (end < text.size() && IsFlagCharacter(text[end])) ++end;
-    const std::string name(text.substr(at + 2, end - at - 2));
-    at = end;
-    if (inside || name.empty() || name == "help") continue;
-    const std::string_view rest = text.substr(end);
-    flags.push_back({name, ValueAt(rest), description});
-    if (rest.starts_with(", --")) continue;
-    for (; shared < flags.size(); ++shared) {
-      if (flags[shared].value.empty()) flags[shared].value = flags.back().value;
+std::string ForTerminal(std::span<const HelpPart> parts) {
+  std::string text;
+  size_t column = 0;
+  for (size_t i = 0; i < parts.size(); ++i) {
+    const HelpPart& part = parts[i];
+    if (i > 0 && part.kind != HelpKind::kEntry && parts[i - 1].kind != HelpKind::kHeading) text += "\n";
+    switch (part.kind) {
+      case HelpKind::kHeading:
+        text += part.text + ":\n";
+        column = TextColumn(parts.subspan(i + 1));
+        break;
+      case HelpKind::kText: text += Wrapped("", 0, part.text); break;
+      case HelpKind::kEntry: text += Wrapped("  " + part.term, column, part.text); break;
+      case HelpKind::kVerbatim:
+        for (const std::string_view line : Split(part.text, '\n')) {
+          text += (line.empty() ? "" : "  ") + std::string(line) + "\n";
+        }
+        break;
     }
   }
+  return text;
 }
 
 }  // namespace
 
-std::vector<HelpPart> ParseHelp(std::string_view text) {
-  std::vector<HelpPart> parts;
-  while (text.ends_with('\n')) text.remove_suffix(1);
-  while (!text.empty()) {
-    const size_t end = std::min(text.find("\n\n"), text.size());
-    const std::string_view block = text.substr(0, end);
-    text.remove_prefix(std::min(end + 2, text.size()));
-    if (block.find(kComment) != block.npos) {
-      parts.push_back({HelpKind::kExample, "", std::string(block)});
+std::string Overview() {
+  std::string text =
+      "kubeproof tests whether Kubernetes and your workloads behave as they should, also under faults.\n";
+  std::string brief;
+  for (const CommandGroup& group : CommandGroups()) {
+    if (group.brief) {
+      brief += Wrapped(group.heading + ":", kOverviewColumn, Join(group.commands, ", "));
       continue;
     }
-    BlockParser parser(parts);
-    for (const std::string_view line : Split(block, '\n')) {
-      if (!Trim(line).empty()) parser.Add(line);
+    text += "\n" + group.heading + ":\n";
+    for (const std::string& name : group.commands) {
+      text += Wrapped("  " + name, kOverviewColumn, FindCommand(name)->summary);
     }
   }
-  return parts;
+  return text + "\n" + brief +
+         "\n`kubeproof help COMMAND` shows examples and flags. `kubeproof help --all` describes every command.\n";
 }
 
-std::vector<HelpFlag> FlagsIn(const std::vector<HelpPart>& help) {
-  std::vector<HelpFlag> all;
-  for (const HelpPart& part : help) FindFlags(part.term, part.text.substr(0, part.text.find_first_of(".;")), all);
-  for (const HelpPart& part : help) FindFlags(part.text, "", all);
-  std::vector<HelpFlag> flags;
-  for (const HelpFlag& flag : all) {
-    const auto known = std::ranges::find(flags, flag.name, &HelpFlag::name);
-    if (known == flags.end())
-      flags.push_back(flag);
-    else if (known->value.empty())
-      known->value = flag.value;
+std::string AllCommands() {
+  std::vector<HelpPart> parts = {{HelpKind::kHeading, "Commands"}};
+  for (const CommandRow* command : DocumentedCommands()) {
+    parts.push_back({HelpKind::kEntry, command->summary, command->name});
   }
-  return flags;
+  for (HelpPart& part : ProgramPage()) parts.push_back(std::move(part));
+  return ForTerminal(parts);
 }
 
-std::string HelpOf(const Command& command) {
-  if (command.name == "python") return "";
-  if (std::string usage = UsageOf(command.name); !usage.empty()) return usage;
-  // It prints its help itself.
-  std::fflush(stdout);
-  const int output = dup(STDOUT_FILENO);
-  const int file = memfd_create("help", MFD_CLOEXEC);
-  if (output < 0 || file < 0) return "";
-  dup2(file, STDOUT_FILENO);
-  std::string name(command.name);
-  std::string flag = "--help";
-  char* argv[] = {name.data(), flag.data(), nullptr};
-  command.run(2, argv);
-  std::fflush(stdout);
-  dup2(output, STDOUT_FILENO);
-  close(output);
-  std::string help(static_cast<size_t>(lseek(file, 0, SEEK_END)), '\0');
-  help.resize(static_cast<size_t>(std::max<ssize_t>(pread(file, help.data(), help.size(), 0), 0)));
-  close(file);
-  return help;
+std::string HelpText(const CommandRow& command) {
+  // A list of one command would only cost the user another step.
+  const std::vector<const CommandRow*> below = CommandsBelow(command.name);
+  return ForTerminal(HelpPage(below.size() == 1 && command.flags.empty() ? *below.front() : command));
 }
-
-bool IsPublic(const Command& command) { return !command.help.starts_with("(internal)"); }
 
 }  // namespace kp::cli

@@ -1,11 +1,11 @@
 // Names that this program knows: behaviours, faults, workloads, deliberate bugs and so on.
-#include <functional>
 #include <map>
-#include <set>
 #include <string_view>
 
+#include "bindings/cli/bench/benchmark_names.h"
 #include "bindings/cli/help/completion.h"
 #include "bindings/cli/scenario.h"
+#include "chaos/experiments/runner/experiment_library.h"
 #include "chaos/faults/fault_spec.h"
 #include "chaos/faults/random_faults.h"
 #include "chaos/mutants.h"
@@ -68,7 +68,7 @@ Candidates Mutants() {
 Candidates Faults() {
   Candidates candidates = NamesOf(FaultsIn(fixtures::Scope::kProcess));
   candidates.push_back({std::string(chaos::kSwarm), "a random selection that depends on the seed"});
-  candidates.push_back({"none", ""});
+  candidates.push_back({"none", "no faults"});
   return candidates;
 }
 
@@ -84,55 +84,49 @@ Candidates ScenarioNames() {
   return candidates;
 }
 
-Candidates LogLevels() { return Words({"debug", "info", "warning", "error"}); }
-Candidates Formats() { return Words({"jsonl", "edn", "porcupine-kv", "porcupine-etcd", "jepsen-log"}); }
+Candidates Experiments() {
+  Candidates candidates;
+  for (const auto& [name, text] : chaos::Library()) candidates.push_back({std::string(name), ""});
+  return candidates;
+}
 
-using Source = std::function<Candidates()>;
+Candidates Benchmarks() {
+  Candidates candidates;
+  for (const std::string& name : BenchmarkNames()) candidates.push_back({name, ""});
+  return candidates;
+}
+
+Candidates Workloads() { return NamesOf(workloads::Workloads()); }
+Candidates Models() { return NamesOf(linearizability::ModelKinds()); }
+Candidates Checkers() { return NamesOf(checkers::CheckerKinds()); }
+Candidates Formats() { return Words({"jsonl", "edn", "porcupine-kv", "porcupine-etcd", "jepsen-log"}); }
+Candidates LogLevels() { return Words({"debug", "info", "warning", "error"}); }
+Candidates ProxyModes() { return Words({"auto", "nftables", "iptables", "ipvs", "userspace"}); }
+Candidates Shells() { return Words({"bash", "zsh", "fish"}); }
 
 }  // namespace
 
-std::vector<Candidate> KnownValues(const std::string& subcommand, const std::string& flag) {
-  static const std::map<std::pair<std::string_view, std::string_view>, Source> kSpecial = {
-      {{"", "mutant"}, Mutants},
-      {{"mutants", "name"}, Mutants},
-      {{"properties", "id"}, Properties},
-      {{"scenario", ""}, ScenarioNames},
-      {{"up", "runtime"},
-       [] {
-         return Words({"process", "simulated"});
-       }},
-      {{"kubelet", "runtime"},
-       [] {
-         return Words({"process", "simulated"});
-       }},
-      {{"check", "search"},
-       [] {
-         return Words({"frontier", "depth-first", "both"});
-       }},
-      {{"proxy", "proxy-mode"},
-       [] {
-         return Words({"auto", "nftables", "iptables", "ipvs", "userspace"});
-       }},
+std::vector<Candidate> KnownValues(std::string_view list) {
+  static const std::map<std::string_view, Candidates (*)()> kLists = {
+      {"areas", Areas},
+      {"behaviours", Behaviours},
+      {"benchmarks", Benchmarks},
+      {"checkers", Checkers},
+      {"experiments", Experiments},
+      {"faults", Faults},
+      {"faults:", FaultDetails},
+      {"formats", Formats},
+      {"log-levels", LogLevels},
+      {"models", Models},
+      {"mutants", Mutants},
+      {"properties", Properties},
+      {"proxy-modes", ProxyModes},
+      {"scenarios", ScenarioNames},
+      {"shells", Shells},
+      {"workloads", Workloads},
   };
-  static const std::map<std::string_view, Source> kUsual = {
-      {"area", Areas},
-      {"id", Behaviours},
-      {"nemesis", Faults},
-      {"nemesis:", FaultDetails},
-      {"workload", [] { return NamesOf(workloads::Workloads()); }},
-      {"model", [] { return NamesOf(linearizability::ModelKinds()); }},
-      {"checker", [] { return NamesOf(checkers::CheckerKinds()); }},
-      {"format", Formats},
-      {"convert", Formats},
-      {"log-level", LogLevels},
-      {"logging-format",
-       [] {
-         return Words({"text", "json"});
-       }},
-  };
-  if (const auto found = kSpecial.find({subcommand, flag}); found != kSpecial.end()) return found->second();
-  const auto found = kUsual.find(flag);
-  return found == kUsual.end() ? Candidates() : found->second();
+  const auto found = kLists.find(list);
+  return found == kLists.end() ? Candidates() : found->second();
 }
 
 }  // namespace kp::cli

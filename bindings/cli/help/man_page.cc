@@ -4,8 +4,7 @@
 #include <cctype>
 #include <string_view>
 
-#include "bindings/cli/commands.h"
-#include "bindings/cli/help/help_text.h"
+#include "bindings/cli/help/help_page.h"
 #include "bindings/cli/version.h"
 #include "reference/base/strings.h"
 
@@ -77,11 +76,10 @@ std::string Lines(std::string_view text) {
 
 std::string Part(const HelpPart& part) {
   switch (part.kind) {
-    case HelpKind::kUsage: return ".PP\n" + Filled(part.text, TermWord);
     case HelpKind::kText: return ".PP\n" + Paragraph(part.text);
-    case HelpKind::kHeading: return ".PP\n" + Escape(part.text) + "\n";
+    case HelpKind::kHeading: return ".PP\n\\fB" + Escape(part.text) + "\\fR\n";
     case HelpKind::kEntry: return ".TP\n" + Term(part.term) + (part.text.empty() ? "\\&\n" : Paragraph(part.text));
-    case HelpKind::kExample: return ".PP\n" + Lines(part.text);
+    case HelpKind::kVerbatim: return ".RS\n.PP\n" + Lines(part.text) + ".RE\n";
   }
   return "";
 }
@@ -92,20 +90,14 @@ std::string ManPage() {
   std::string page = ".TH KUBEPROOF 1 " + std::string(kDate) + " \"kubeproof " + std::string(Version()) + "\"\n";
   page +=
       Section("NAME") + "kubeproof \\- test whether a Kubernetes cluster behaves as documented, also\nunder faults\n";
-  page += Section("SYNOPSIS") + Term("kubeproof [--mutant NAME] SUBCOMMAND [ARGUMENT...]");
-  page += Section("SUBCOMMANDS");
-  for (const Command& command : Commands()) {
-    if (!IsPublic(command)) continue;
-    page += ".SS " + Escape(command.name) + "\n" + Escape(command.help) + "\n";
-    for (const HelpPart& part : ParseHelp(HelpOf(command))) page += Part(part);
+  page += Section("SYNOPSIS") + Term("kubeproof [--mutant NAME] COMMAND [ARGUMENT...]");
+  page += Section("DESCRIPTION");
+  for (const HelpPart& part : ProgramPage()) page += Part(part);
+  page += Section("COMMANDS");
+  for (const CommandRow* command : DocumentedCommands()) {
+    page += ".SS " + Escape(command->name) + "\n";
+    for (const HelpPart& part : HelpPage(*command)) page += Part(part);
   }
-  page += Section("EXIT STATUS");
-  constexpr std::pair<const char*, const char*> kCodes[] = {{"0", "passed"},
-                                                            {"1", "failures"},
-                                                            {"2", "usage error"},
-                                                            {"3", "problem of the environment"},
-                                                            {"4", "timed out or aborted"}};
-  for (const auto& [code, meaning] : kCodes) page += Part({HelpKind::kEntry, code, meaning});
   return page;
 }
 

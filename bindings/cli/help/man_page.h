@@ -4,7 +4,7 @@
 
 namespace kp::cli {
 
-// kubeproof(1) in the format of man(7), from the help of all subcommands.
+// kubeproof(1) in the format of man(7), from the command table.
 std::string ManPage();
 
 }  // namespace kp::cli

@@ -19,7 +19,7 @@ int RunGuard(int argc, char** argv) {
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("guard", status.message(), kUsage);
   // Only what MakeTemporaryFolder names: this deletes without asking.
   if (folder.find("/kubeproof-") == std::string::npos)
-    return Complain("guard", "--remove must name a temporary folder of kubeproof", kUsage);
+    return Complain("guard", "--remove must name a temporary directory of kubeproof", kUsage);
   setpgid(0, 0);
   char buffer[64];
   while (read(STDIN_FILENO, buffer, sizeof buffer) > 0) {

@@ -187,8 +187,8 @@ int RunStore(int argc, char** argv) {
   StoreFlags store;
   Flags flags;
   store.AddTo(flags);
-  if (as_etcd ? WantsHelp(argc, argv) : argc == 2 && std::string_view(argv[1]) == "--help") {
-    std::printf("%s", as_etcd ? UpstreamHelp(kEtcd, flags, StoreHelp()).c_str() : std::string(StoreHelp()).c_str());
+  if (as_etcd && WantsHelp(argc, argv)) {
+    std::printf("%s", UpstreamHelp(kEtcd, flags, "store").c_str());
     return kPass;
   }
   // Not among the flags: ETCD_VERSION is often set in images, and means something else there.

@@ -14,21 +14,6 @@ namespace {
 
 constexpr Duration kTimeout = 1h;
 
-constexpr const char* kHelp = R"(usage: kubeproof store restore SNAPSHOT --data-dir DIR [flags]
-Creates the data folder of a member from a snapshot of this store or of etcd. Run it for each member of the new
-cluster, with that member's name and URL; then start the members with the same flags.
-
-  --name NAME                         (default)
-  --data-dir DIR                      (NAME.etcd)
-  --wal-dir DIR                       the log (in --data-dir)
-  --initial-cluster NAME=URL,...      (NAME=--initial-advertise-peer-urls)
-  --initial-advertise-peer-urls URLS  (http://localhost:2380)
-  --initial-cluster-token TEXT        (etcd-cluster)
-  --skip-hash-check                   for a file copied from a data folder: it has no checksum
-  --bump-revision N --mark-compacted  increase the revision by N, past every one that clients may have seen, and mark
-                                      all earlier ones as compacted, so that clients start their watches again
-)";
-
 int Complain(const std::string& message, ExitCode code) {
   std::fprintf(stderr, "kubeproof store restore: %s\n", message.c_str());
   return code;
@@ -51,10 +36,7 @@ int RunStoreRestore(int argc, char** argv) {
   flags.Boolean("skip-hash-check", &skip_hash_check);
   flags.Text("bump-revision", &bump);
   flags.Boolean("mark-compacted", &mark_compacted);
-  if (argc < 2 || std::string_view(argv[1]) == "--help") {
-    std::printf("%s", kHelp);
-    return argc < 2 ? kUsage : kPass;
-  }
+  if (argc < 2) return Complain("missing snapshot file; see kubeproof help store restore", kUsage);
   options.snapshot_file = argv[1];
   // The file is where Parse expects the command's name.
   if (Status status = flags.Parse(argc - 1, argv + 1); !status.ok()) return Complain(status.message(), kUsage);

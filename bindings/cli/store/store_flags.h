@@ -79,7 +79,4 @@ struct StoreFlags {
   std::string compaction_retention_ = "0";
 };
 
-// What `kubeproof store --help` prints.
-std::string_view StoreHelp();
-
 }  // namespace kp::cli

@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "fixtures/options/command_table.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reference/store/backup/state_image.h"
@@ -173,7 +174,7 @@ int RepairTail(runtime::posix::PosixEnv& env, const FolderFlags& flags, const st
     status = synced.value_or(Status(Code::kDeadlineExceeded, "the disk does not respond"));
   }
   if (!status.ok()) return Say(status.message(), kEnvironment);
-  std::printf("done; run verify to check the folder\n");
+  std::printf("done; run `kubeproof store verify` to check the directory\n");
   return kPass;
 }
 
@@ -182,7 +183,7 @@ int RepairTail(runtime::posix::PosixEnv& env, const FolderFlags& flags, const st
 int RunStoreFolder(int argc, char** argv) {
   const std::string verb = argv[0];
   if (verb != "dump" && verb != "verify" && verb != "repair-tail") {
-    return Say("expected flags, or dump, verify or repair-tail; got " + Quote(verb), kUsage);
+    return Say(UnknownCommand("store", verb), kUsage);
   }
   FolderFlags options;
   Flags flags;

@@ -164,7 +164,7 @@ Status ParseFlags(int argc, char** argv, UpOptions& up) {
   flags.Text("kubeconfig", &up.kubeconfig);
   flags.Choice("log-level", kLogLevels, &up.cluster.log_level);
   flags.Choice("logging-format", kLogFormats, &up.cluster.log_format);
-  flags.Text("timeout", &up.timeout);
+  flags.DurationText("timeout", &up.timeout);
   flags.Text("watch-crds", &up.definitions);
   flags.Text("monitoring", &up.monitoring);
   flags.List("etcd-servers", &etcd_servers);
@@ -263,7 +263,7 @@ Status Check(const UpOptions& up) {
   }
   std::error_code error;
   if (!up.definitions.empty() && !std::filesystem::exists(up.definitions, error))
-    return wrong("--watch-crds: there is no " + up.definitions);
+    return wrong("--watch-crds: " + up.definitions + " does not exist");
   if (!up.definitions.empty() && up.store_only) return wrong("--watch-crds and --store-only cannot be used together");
   if (!up.monitoring.empty() && up.store_only) return wrong("--monitoring and --store-only cannot be used together");
   if (up.load_balancers.enabled && up.store_only)
@@ -331,7 +331,7 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::Process
 int RunCluster(const UpOptions& up, const std::string& outside, Duration budget) {
   fixtures::ProcessClusterOptions options = up.cluster;
   if (!outside.empty()) {
-    if (options.metrics) Tell("without root, only static pods can reach the ports of metrics");
+    if (options.metrics) Tell("without root, only static pods can reach the metrics ports");
     const Status prepared = OpenedCluster::Prepare(outside, options);
     if (!prepared.ok()) return Complain("up", prepared.message(), kEnvironment);
   }
@@ -359,7 +359,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   Status ready = (*cluster)->AwaitReady(budget);
   if (ready.code() == Code::kAborted) return kAborted;
   if (ready.code() == Code::kDeadlineExceeded)
-    return Complain("up", ready.message() + "; --timeout allows more time", kEnvironment);
+    return Complain("up", ready.message() + "; use --timeout to wait longer", kEnvironment);
   if (!ready.ok()) return Complain("up", ready.message(), kEnvironment);
   const auto ingress = OfferClasses(**cluster, up, reaches_nodes, opened.get());
   if (!ingress.ok()) return Complain("up", ingress.status().message(), kEnvironment);

@@ -41,10 +41,11 @@ void TellLimits(const OpenedCluster::Tell& tell) {
   const std::vector<std::string> missing = MissingLimits();
   if (missing.size() == 3) {
     const std::string command = containers::CommandForGroups("kubeproof up");
-    tell("containers have no resource limits, because this user has no control groups" +
+    tell("containers have no resource limits, because this user has no cgroups" +
          (command.empty() ? "" : "; start it with `" + command + "` to get them"));
   } else if (!missing.empty()) {
-    tell("containers have no limits for " + Join(missing, " and ") + ", because this user's control groups lack them");
+    tell("containers have no limits for " + Join(missing, " and ") +
+         ", because this user's cgroups lack those controllers");
   }
   const Status others = fixtures::CanHaveOtherUsers();
   if (!others.ok()) tell("containers can only run as root: " + others.message());

@@ -19,7 +19,7 @@ Status TracedCluster::Open(fixtures::OutsidePort wanted) {
   const int port = wanted.number;
   if (wanted.datagrams) return {Code::kUnimplemented, "UDP node ports need network namespaces"};
   const auto node = LoopbackNetwork::At(cluster_.NetworkOf(1));
-  if (!node) return {Code::kUnavailable, "the cluster's folder no longer exists"};
+  if (!node) return {Code::kUnavailable, "the cluster's directory no longer exists"};
   const std::string server = Text(node->ToMachine({node->own(), static_cast<uint16_t>(port)}));
   auto door = fixtures::Doorway::Open(cluster_.posix_env(), "", "127.0.0.1:" + std::to_string(port), server);
   if (door.ok()) doors_[port] = std::move(*door);

@@ -23,7 +23,7 @@ Status RouteToBalancer(const std::string& network) {
 Status RouteMachineToBalancer() {
   auto links = containers::Netlink::Open();
   if (!links.ok()) return links.status();
-  if (links->HasRouteTo(kPoolStart)) return {Code::kAlreadyExists, std::string("it has another use for ") + kPoolStart};
+  if (links->HasRouteTo(kPoolStart)) return {Code::kAlreadyExists, std::string("it already uses ") + kPoolStart};
   return RouteToBalancer("");
 }
 
@@ -74,7 +74,7 @@ Status UpLoadBalancers::Start(fixtures::ProcessCluster& cluster, const fixtures:
   for (int node = 1; node <= options.nodes && status.ok(); ++node) status = ConnectNode(cluster, node, bgp);
   if (!status.ok()) return status;
   const Status routed =
-      machine_reaches_nodes ? RouteMachineToBalancer() : Status(Code::kUnavailable, "it does not reach the nodes");
+      machine_reaches_nodes ? RouteMachineToBalancer() : Status(Code::kUnavailable, "it cannot reach the nodes");
   if (!routed.ok()) tell("pods reach load balancers, but this machine does not: " + routed.message());
   return cluster.AddComponent("load-balancer-0", cluster.AddOnIdentity(),
                               {"load-balancer", "--addresses=" + pool, "--network-namespace=" + cluster.WireNetwork()});

@@ -52,7 +52,7 @@ Result<Experiment> ExperimentFor(const UpgradeFlags& flags) {
   const Result<Experiment> read = NamedOrDefault(flags);
   if (!read.ok()) return read.status();
   if (read->store_only) return Status(Code::kInvalidArgument, read->name + " has only a store, which is not upgraded");
-  if (!read->faults.empty()) std::printf("the upgrade takes the place of the faults of %s\n", read->name.c_str());
+  if (!read->faults.empty()) std::printf("the upgrade replaces the faults of %s\n", read->name.c_str());
   Value source = read->source.Without({"spec", "faults"});
   if (flags.nodes > 0) source = source.With({"spec", "cluster", "nodes"}, flags.nodes);
   if (!flags.manifests.empty()) {
@@ -89,7 +89,7 @@ int ShowSteps(const Experiment& experiment, const UpgradeFlags& flags) {
     const bool drains = step.kind == chaos::ComponentKind::kKubelet && flags.upgrade.step.drain;
     std::printf("step %d: %s%s\n", ++number, step.ToString().c_str(), drains ? ", on a drained node" : "");
   }
-  if (flags.upgrade.rollback) std::puts("then back, in the opposite order");
+  if (flags.upgrade.rollback) std::puts("then roll back, in reverse order");
   return kPass;
 }
 

@@ -38,23 +38,22 @@ void DefineUpgradeFlags(Flags& parser, UpgradeFlags& flags, UpgradeTexts& texts)
   parser.Integer("nodes", &flags.nodes);
   parser.Integer("apiservers", &flags.trial.ground.apiservers);
   parser.Boolean("drain", &flags.upgrade.step.drain);
-  parser.Text("drain-timeout", &texts.drain_timeout);
-  parser.Text("pause", &texts.pause);
-  parser.Text("timeout", &texts.timeout);
+  parser.DurationText("drain-timeout", &texts.drain_timeout);
+  parser.DurationText("pause", &texts.pause);
+  parser.DurationText("timeout", &texts.timeout);
   parser.Boolean("rollback", &flags.upgrade.rollback);
   parser.Boolean("during", &flags.upgrade.test_during);
   parser.Text("conform", &flags.conform);
   parser.Boolean("plan", &flags.plan);
   parser.Integer("seed", &texts.seed);
   parser.Integer("seeds", &flags.trial.seeds);
-  parser.Text("output", &flags.trial.output);
+  parser.Text("out", &flags.trial.output);
 }
 
 // Takes the experiment and the test command out of the words, and parses the rest.
 Status ParseWords(int argc, char** argv, UpgradeFlags& flags, UpgradeTexts& texts) {
-  Flags parser;
+  Flags parser("upgrade");
   DefineUpgradeFlags(parser, flags, texts);
-  const std::vector<Flags::Accepted> known = parser.all();
   std::vector<char*> rest = {argv[0]};
   for (int i = 1; i < argc; ++i) {
     std::string_view word = argv[i];
@@ -71,8 +70,7 @@ Status ParseWords(int argc, char** argv, UpgradeFlags& flags, UpgradeTexts& text
     rest.push_back(argv[i]);
     ConsumePrefix(word, "--");
     texts.given.emplace(word.substr(0, word.find('=')));
-    const auto flag = std::ranges::find(known, word, &Flags::Accepted::name);
-    if (flag != known.end() && !flag->is_switch && i + 1 < argc) rest.push_back(argv[++i]);
+    if (parser.TakesValue(argv[i]) && i + 1 < argc) rest.push_back(argv[++i]);
   }
   return parser.Parse(static_cast<int>(rest.size()), rest.data());
 }
@@ -81,7 +79,7 @@ Status TakeTime(const std::string& flag, const std::string& text, Duration& time
   if (text.empty()) return Status::Ok();
   const Result<Duration> parsed = ParseDuration(text);
   if (!parsed.ok() || *parsed < Duration(0))
-    return WrongFlags("--" + flag + ": expected a time like 30s, got " + Quote(text));
+    return WrongFlags("--" + flag + ": expected a duration such as 30s, got " + Quote(text));
   time = *parsed;
   return Status::Ok();
 }
@@ -92,7 +90,7 @@ Status TakeReleases(const UpgradeTexts& texts, chaos::BundledUpgradeOptions& upg
   const Result<int> from = texts.from.empty() ? Result<int>(*to - 1) : ReleaseOf("from", texts.from);
   if (!from.ok()) return from.status();
   if (*from < kOldestRelease)
-    return WrongFlags("--to: no release before " + chaos::ReleaseName(*to) + " can be played");
+    return WrongFlags("--to: no release before " + chaos::ReleaseName(*to) + " can be emulated");
   if (*from >= *to) return WrongFlags("--from must be older than --to, which is " + chaos::ReleaseName(*to));
   upgrade.from = *from;
   upgrade.to = *to;
@@ -117,7 +115,7 @@ Status CheckNoneOf(const UpgradeTexts& texts, std::initializer_list<const char*>
 
 Status CheckUpgradeFlags(const UpgradeFlags& flags, const UpgradeTexts& texts) {
   const bool has_test = !flags.upgrade.test.words.empty();
-  if (texts.seed < 0 || flags.trial.seeds < 1) return WrongFlags("--seed and --seeds start at 1");
+  if (texts.seed < 0 || flags.trial.seeds < 1) return WrongFlags("--seed and --seeds must be at least 1");
   if (texts.given.contains("nodes") && (flags.nodes < 1 || flags.nodes > kMostUpgradedNodes)) {
     return WrongFlags("--nodes: expected 1 to " + std::to_string(kMostUpgradedNodes));
   }
@@ -129,7 +127,7 @@ Status CheckUpgradeFlags(const UpgradeFlags& flags, const UpgradeTexts& texts) {
     return CheckNoneOf(
         texts,
         {"from", "backend", "nodes", "apiservers", "drain", "drain-timeout", "during", "conform", "plan", "seeds"},
-        "on a cluster of yours, which is only watched");
+        "with --kubeconfig, because your cluster is only watched");
   }
   if (texts.given.contains("timeout")) return WrongFlags("--timeout works only with --kubeconfig");
   if (flags.conform.empty()) return Status::Ok();

@@ -139,10 +139,10 @@ class InTheSimulator(UpgradeCase):
     def test_refuses_flags_that_make_no_sense(self) -> None:
         for words, message in [
                 (["--from=1.37"], "--from must be older than --to"), (["--to=1.30"], "no release before 1.30"),
-                (["--from", "banana"], "--from: "), (["--pause=5"], "--pause: expected a time like 30s"),
+                (["--from", "banana"], "--from: "), (["--pause=5"], "--pause: 5 has no unit; write 5s"),
                 (["--during"], "needs a test command"), (["--backend=sim", "--", "true"], "cannot reach the simulator"),
                 (["go", "test"], "a test command comes after --"), (["--manifests=nowhere"], "nowhere"),
-                (["--kubeconfig=none", "--from=1.35"], "--from has no effect on a cluster of yours"),
+                (["--kubeconfig=none", "--from=1.35"], "--from has no effect with --kubeconfig"),
                 (["--conform=apps", "--rollback=false"], "--rollback has no effect with --conform")]:
             with self.subTest(words):
                 self.assertIn(message, self.upgrade(2, *words))

@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "chaos/experiments/runner/experiment_library.h"
+#include "fixtures/options/suggestion.h"
 #include "reference/base/strings.h"
 #include "reports/runs/run_folder.h"
 
@@ -17,7 +18,9 @@ Result<ExperimentFile> ParseExperimentFile(std::string_view text, const GivenTar
   const auto translation = chaos::interop::Translate(text, given);
   if (!translation.ok()) return translation.status();
   if (!*translation && !given.empty()) {
-    return Status(Code::kInvalidArgument, "an Experiment names its own targets: --pods and --nodes are for Litmus");
+    return Status(Code::kInvalidArgument,
+                  "--pods and --nodes are for Litmus files; to point a library experiment at your workload, use "
+                  "--target KIND/NAME");
   }
   Result<Experiment> experiment =
       *translation ? Experiment::FromValue((*translation)->experiment) : Experiment::Parse(text);
@@ -35,8 +38,11 @@ Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTa
   if (!std::filesystem::exists(name, error) || std::filesystem::is_directory(name, error)) {
     const std::string_view text = chaos::LibraryText(name);
     if (!text.empty()) return ParseExperimentFile(text, given);
-    return Status(Code::kNotFound,
-                  "no file " + Quote(name) + ", and no experiment of the library: see `chaos library`");
+    std::vector<std::string> names;
+    for (const auto& experiment : chaos::Library()) names.emplace_back(experiment.first);
+    const std::string suggestion = DidYouMean(name, names);
+    return Status(Code::kNotFound, "no file " + Quote(name) + ", and no experiment of the library has this name" +
+                                       (suggestion.empty() ? "; see `kubeproof chaos library`" : suggestion));
   }
   const Result<std::string> text = ReadText(name);
   if (!text.ok()) return text.status();

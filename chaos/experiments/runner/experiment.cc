@@ -7,6 +7,7 @@
 #include "chaos/experiments/runner/default_namespace.h"
 #include "chaos/experiments/runner/fault_support.h"
 #include "fixtures/clients/dns_client.h"
+#include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/custom_schema.h"
 #include "reference/base/strings.h"
@@ -31,14 +32,32 @@ Value ObjectOf(const Value& text) {
                    {"metadata", api::Obj({{"name", text["name"]}, {"namespace", text["namespace"]}})}});
 }
 
-// The schema's format also allows days, weeks and negative values.
-Status CheckDurations(const Value& spec) {
+// The objects that have durations, each with the prefix of its fields' paths.
+std::vector<std::pair<std::string, Value>> TimedParts(const Value& spec) {
   std::vector<std::pair<std::string, Value>> parts = {{"spec.", spec}, {"spec.limits.", spec["limits"]}};
   for (const std::string list : {"steadyState", "faults"}) {
-    for (size_t i = 0; i < spec[list].size(); ++i)
+    for (size_t i = 0; i < spec[list].items().size(); ++i)
       parts.emplace_back("spec." + list + "[" + std::to_string(i) + "].", spec[list][i]);
   }
-  for (const auto& [path, part] : parts) {
+  return parts;
+}
+
+// The schema would only report that a bare number has the wrong type.
+Status CheckUnits(const Value& spec) {
+  for (const auto& [path, part] : TimedParts(spec)) {
+    for (const std::string field :
+         {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount", "at", "for"}) {
+      const std::string number = part[field].is_number() ? api::ToJson(part[field]) : part[field].str();
+      if (!part[field].is_number() && ParseInt(number).value_or(0) == 0) continue;
+      return Wrong(path + field, number + " has no unit; write " + number + "s for seconds");
+    }
+  }
+  return Status::Ok();
+}
+
+// The schema's format also allows days, weeks and negative values.
+Status CheckDurations(const Value& spec) {
+  for (const auto& [path, part] : TimedParts(spec)) {
     for (const std::string field : {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount"}) {
       const Result<Duration> time = ParseDuration(part[field].AsString("0s"));
       if (!time.ok()) return Wrong(path + field, time.status().message());
@@ -296,6 +315,7 @@ Result<Value> Checked(const Value& value) {
   (void)schema->Pruned(value, report);
   const std::vector<std::string> unknown = report.StrictErrors();
   if (!unknown.empty()) return Status(Code::kInvalidArgument, Join(unknown, "; "));
+  if (Status good = CheckUnits(value["spec"]); !good.ok()) return good;
   const Value filled = schema->WithDefaults(value);
   std::vector<std::string> wrong;
   for (const api::FieldCause& cause : schema->Check(filled)) wrong.push_back(cause.field + ": " + cause.message);

@@ -1,0 +1,127 @@
+// The command table agrees with the code of the commands.
+#include "fixtures/options/command_table.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "bindings/cli/help/completion.h"
+#include "bindings/cli/help/help_page.h"
+#include "bindings/cli/subcommand.h"
+#include "fixtures/options/flags.h"
+#include "reference/base/strings.h"
+
+namespace kp::cli {
+namespace {
+
+struct BoundFlags {
+  std::string command;  // the name that the parser was given
+  std::map<std::string, Flags::Accepted> flags;
+};
+
+// Starts the command with a flag that ends it as soon as it parses its command line.
+BoundFlags FlagsBoundBy(const CommandRow& command) {
+  BoundFlags bound;
+  Flags::ObserveParsers([&bound](const Flags& flags) {
+    bound.command = flags.command();
+    for (const Flags::Accepted& flag : flags.all()) bound.flags.emplace(flag.name, flag);
+  });
+  std::vector<std::string> words;
+  for (const std::string_view word : Split(command.name, ' ')) words.emplace_back(word);
+  if (command.name == "store restore") words.emplace_back("snapshot.db");
+  words.emplace_back("--no-such-flag");
+  testing::internal::CaptureStdout();
+  testing::internal::CaptureStderr();
+  RunSubcommand(words);
+  testing::internal::GetCapturedStdout();
+  testing::internal::GetCapturedStderr();
+  Flags::ObserveParsers(nullptr);
+  return bound;
+}
+
+TEST(CommandTable, HasExactlyTheFlagsThatCommandsBind) {
+  for (const CommandRow& command : CommandTable()) {
+    if (command.name == "python" || command.name == "child") continue;  // they execute another program
+#ifdef KP_NO_MUTANTS
+    if (command.name == "mutants") continue;
+#endif
+    SCOPED_TRACE("kubeproof " + command.name + " in fixtures/options/commands");
+    const BoundFlags bound = FlagsBoundBy(command);
+    for (const auto& [name, flag] : bound.flags) {
+      EXPECT_TRUE(!flag.has_effect || command.FindFlag(name) != nullptr) << "--" << name << " has no row";
+    }
+    bool needs_name = !command.hints.empty();
+    for (const FlagRow& row : command.flags) {
+      if (row.passed_on) continue;
+      needs_name |= !row.old_names.empty() || !row.letter.empty();
+      const auto flag = bound.flags.find(row.name);
+      if (flag == bound.flags.end()) {
+        ADD_FAILURE() << row.syntax << " is never bound";
+        continue;
+      }
+      EXPECT_TRUE(flag->second.has_effect) << row.syntax << " is ignored";
+      EXPECT_EQ(flag->second.is_switch, row.value.empty()) << row.syntax;
+    }
+    EXPECT_TRUE(!needs_name || bound.command == command.name) << "its Flags must be given the command's name";
+  }
+}
+
+TEST(CommandTable, HasExactlyTheCommandsOfTheProgram) {
+  std::multiset<std::string> in_table;
+  for (const CommandRow& command : CommandTable()) {
+    if (command.name == LastWordOf(command)) in_table.insert(command.name);
+  }
+  std::multiset<std::string> in_program;
+  for (const Command& command : Commands()) in_program.emplace(command.name);
+  EXPECT_EQ(in_table, in_program);
+}
+
+TEST(CommandTable, DocumentsEveryCommandButInternalOnes) {
+  const std::vector<const CommandRow*> documented = DocumentedCommands();
+  for (const CommandRow& command : CommandTable()) {
+    EXPECT_EQ(std::ranges::count(documented, &command), command.internal ? 0 : 1) << command.name;
+    EXPECT_TRUE(command.internal || !command.examples.empty()) << command.name << " has no examples";
+  }
+}
+
+TEST(CommandTable, RefersOnlyToListsThatExist) {
+  for (const CommandRow& command : CommandTable()) {
+    std::set<std::string> lists = {command.arguments};
+    for (const FlagRow& flag : command.flags) lists.insert(flag.values);
+    for (const ValueList& list : command.lists) lists.insert(list.values);
+    lists.erase("");
+    lists.erase("mutants");  // empty in a build without them
+    for (const std::string& list : lists) EXPECT_FALSE(KnownValues(list).empty()) << command.name << ": " << list;
+  }
+}
+
+// `call` is the text after "kubeproof ".
+void ExpectCurrentFlags(std::string_view call) {
+  const std::vector<std::string_view> words = Split(call.substr(0, call.find_first_of("|)")), ' ');
+  const CommandRow* nested =
+      words.size() > 1 ? FindCommand(std::string(words[0]) + " " + std::string(words[1])) : nullptr;
+  const CommandRow* command = nested != nullptr ? nested : FindCommand(words[0]);
+  ASSERT_NE(command, nullptr) << call;
+  for (std::string_view word : words) {
+    if (word == "--" || command->name == "python") break;
+    if (!ConsumePrefix(word, "--")) continue;
+    const std::string_view name = word.substr(0, word.find('='));
+    const FlagRow* flag = command->FindFlag(name);
+    EXPECT_TRUE(flag != nullptr && flag->name == name && !flag->hidden) << "--" << name << " in " << call;
+  }
+}
+
+TEST(CommandTable, HasExamplesWithCurrentFlags) {
+  constexpr std::string_view kProgram = "kubeproof ";
+  for (const CommandRow& command : CommandTable()) {
+    for (const std::string_view line : Split(command.examples, '\n')) {
+      const size_t at = line.find(kProgram);
+      if (at != line.npos && !line.starts_with('#')) ExpectCurrentFlags(line.substr(at + kProgram.size()));
+    }
+  }
+}
+
+}  // namespace
+}  // namespace kp::cli

@@ -1,0 +1,114 @@
+#include "bindings/cli/help/help_page.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "bindings/cli/help/completion.h"
+#include "reference/base/strings.h"
+
+namespace kp::cli {
+namespace {
+
+using Parts = std::vector<HelpPart>;
+
+// Empty lines separate blocks. An indented block is shown as it is, and any other is a paragraph.
+void AddProse(std::string_view text, Parts& parts) {
+  bool starts_block = true;
+  for (std::string_view line : Split(text, '\n')) {
+    const bool is_indented = ConsumePrefix(line, "  ");
+    if (starts_block && !line.empty()) {
+      parts.push_back({is_indented ? HelpKind::kVerbatim : HelpKind::kText, std::string(line)});
+    } else if (!line.empty()) {
+      parts.back().text += (parts.back().kind == HelpKind::kVerbatim ? "\n" : " ") + std::string(line);
+    }
+    starts_block = line.empty();
+  }
+}
+
+void AddUsage(const CommandRow& command, Parts& parts) {
+  std::vector<std::string> lines;
+  for (const std::string& arguments : command.usage) lines.push_back("kubeproof " + command.name + " " + arguments);
+  if (lines.empty()) lines.push_back("kubeproof " + command.name + (command.flags.empty() ? "" : " [flags]"));
+  parts.push_back({HelpKind::kHeading, "Usage"});
+  parts.push_back({HelpKind::kVerbatim, Join(lines, "\n")});
+}
+
+void AddFlagEntries(const CommandRow& command, Parts& parts) {
+  std::string heading;
+  for (const FlagRow& flag : command.flags) {
+    if (flag.hidden) continue;
+    if (flag.heading != heading) parts.push_back({HelpKind::kHeading, flag.heading});
+    heading = flag.heading;
+    parts.push_back({HelpKind::kEntry, flag.text, flag.syntax});
+  }
+}
+
+void AddOldSpellings(const CommandRow& command, Parts& parts) {
+  std::vector<std::string> spellings;
+  for (const FlagRow& flag : command.flags) {
+    const FlagRow* current = flag.replaced_by.empty() ? &flag : command.FindFlag(flag.replaced_by);
+    if (current == nullptr || current->hidden) continue;
+    if (current != &flag) spellings.push_back(flag.syntax + " for " + current->syntax);
+    for (const std::string& old : flag.old_names)
+      spellings.push_back(WithDashes(old) + " for " + WithDashes(flag.name));
+  }
+  if (!spellings.empty())
+    parts.push_back({HelpKind::kText, "Older spellings still work: " + Join(spellings, ", ") + "."});
+}
+
+}  // namespace
+
+std::vector<HelpPart> HelpPage(const CommandRow& command) {
+  Parts parts = {{HelpKind::kText, command.summary + "."}};
+  if (!command.examples.empty()) {
+    parts.push_back({HelpKind::kHeading, "Examples"});
+    parts.push_back({HelpKind::kVerbatim, std::string(Trim(command.examples))});
+  }
+  AddUsage(command, parts);
+  AddProse(command.description, parts);
+  const std::vector<const CommandRow*> below = CommandsBelow(command.name);
+  if (!below.empty()) parts.push_back({HelpKind::kHeading, "Commands"});
+  for (const CommandRow* each : below) parts.push_back({HelpKind::kEntry, each->summary, each->name});
+  AddFlagEntries(command, parts);
+  AddOldSpellings(command, parts);
+  for (const ValueList& list : command.lists) {
+    parts.push_back({HelpKind::kHeading, list.heading});
+    for (const Candidate& value : KnownValues(list.values)) parts.push_back({HelpKind::kEntry, value.text, value.word});
+  }
+  AddProse(command.notes, parts);
+  return parts;
+}
+
+std::vector<HelpPart> ProgramPage() {
+  return {
+      {HelpKind::kHeading, "Global flags"},
+      {HelpKind::kEntry, "Show the examples and flags of a command.", "-h, --help"},
+      {HelpKind::kEntry, "Enable a deliberate bug, to see whether a test detects it. Write it before the command.",
+       "--mutant NAME"},
+      {HelpKind::kText,
+       "Write a value as --flag VALUE or --flag=VALUE. Turn a switch off with --flag=false. A DURATION needs a unit, "
+       "as "
+       "in 500ms, 30s, 5m or 1h30m."},
+      {HelpKind::kHeading, "Exit codes"},
+      {HelpKind::kEntry, "Everything passed.", "0"},
+      {HelpKind::kEntry, "A check failed.", "1"},
+      {HelpKind::kEntry, "The command line or an input file is wrong.", "2"},
+      {HelpKind::kEntry, "The environment has a problem, such as an unreachable cluster or a missing program.", "3"},
+      {HelpKind::kEntry, "There is no verdict: the run timed out, was interrupted or was inconclusive.", "4"},
+  };
+}
+
+std::vector<const CommandRow*> DocumentedCommands() {
+  std::vector<const CommandRow*> commands;
+  for (const CommandGroup& group : CommandGroups()) {
+    for (const std::string& name : group.commands) {
+      const CommandRow* top = FindCommand(name.substr(0, name.find(' ')));
+      if (std::ranges::count(commands, top) > 0) continue;
+      commands.push_back(top);
+      for (const CommandRow* below : CommandsBelow(top->name)) commands.push_back(below);
+    }
+  }
+  return commands;
+}
+
+}  // namespace kp::cli

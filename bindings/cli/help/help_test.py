@@ -1,0 +1,138 @@
+#!/usr/bin/python3
+"""Help, suggestions, old spellings of flags, and the generated reference: help_test.py --kubeproof PROGRAM."""
+
+import argparse
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+REFERENCE = Path(__file__).resolve().parents[3] / "docs/reference"
+REGENERATE = "./kubeproof help --markdown all --out docs/reference"
+EXPERIMENT = """
+apiVersion: chaos.kubeproof/v1
+kind: Experiment
+metadata: {name: units}
+spec:
+  steadyState: [{name: ready, path: /readyz}]
+  faults: [{fault: kill, for: %s}]
+  recoverWithin: %s
+"""
+
+
+class Case(unittest.TestCase):
+    program = ""
+
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.directory = Path(directory.name)
+
+    def kubeproof(self, line, code=0):
+        """Standard output, or standard error if the command is expected to fail."""
+        environment = {**os.environ, "KUBECONFIG": str(self.directory / "no-kubeconfig")}
+        ended = subprocess.run([self.program, *line.split()], cwd=self.directory, env=environment, capture_output=True,
+                               text=True, timeout=240, check=False)
+        self.assertEqual(ended.returncode, code, f"kubeproof {line}\n{ended.stdout}{ended.stderr}")
+        return ended.stderr if code else ended.stdout
+
+
+class Help(Case):
+    def test_the_overview_fits_one_screen_and_hides_internal_commands(self):
+        overview = self.kubeproof("--help")
+        self.assertLessEqual(len(overview.splitlines()), 40)
+        self.assertLessEqual(max(map(len, overview.splitlines())), 100)
+        for name in ("conform", "run", "chaos run", "chaos audit", "torture store", "hunt store", "hunt operator"):
+            self.assertRegex(overview, rf"(?m)^  {name}  +\w")
+        self.assertNotRegex(overview, r"(?m)^  test |\b(guard|child|enclosure|relay|stock-node|python-core)\b")
+        self.assertEqual(self.kubeproof("help"), overview)
+
+    def test_the_help_of_every_command_starts_with_examples(self):
+        listed = self.kubeproof("help --all").split("\n\n")[0]
+        names = re.findall(r"(?m)^  (\S+(?: \S+)?)  ", listed)
+        self.assertIn("chaos run", names)
+        for name in names:
+            with self.subTest(name):
+                text = self.kubeproof(f"help {name}")
+                self.assertEqual(text.splitlines()[2], "Examples:")
+                if name != "python":  # the interpreter gets its flags
+                    self.assertEqual(self.kubeproof(f"{name} --help"), text)
+
+    def test_the_manual_page_has_nested_commands_and_their_flags(self):
+        page = self.kubeproof("help --man")
+        self.assertIn("\n.SS chaos audit\n", page)
+        self.assertIn(r"\fB\-\-tolerate\fR DURATION", page)
+
+    def test_the_reference_is_up_to_date(self):
+        self.kubeproof("help --markdown all --out .")
+        for name in ("commands.md", "faults.md", "experiment-keys.md"):
+            is_current = (REFERENCE / name).read_bytes() == (self.directory / name).read_bytes()
+            self.assertTrue(is_current, f"docs/reference/{name} is out of date; run: {REGENERATE}")
+
+
+class Mistakes(Case):
+    def test_an_error_says_what_to_write_instead(self):
+        for line, advice in [
+                ("confrom", 'unknown command "confrom"; did you mean "conform"?'),
+                ("audit", 'did you mean "chaos audit"?'),
+                ("chaos rnu", 'did you mean "run"?'),
+                ("help chaos rnu", 'did you mean "run"?'),
+                ("image pul x", 'did you mean "pull"?'),
+                ("hunt", "missing command; expected one of operator, store, etcd"),
+                ("test", "run ./kubeproof test"),
+                ("conform --kubeconfg x", "unknown flag --kubeconfg; did you mean --kubeconfig?"),
+                ("conform --output x", "did you mean --out?"),
+                ("run --outptu x", "did you mean --out?"),
+                ("run --kubeconfig x", "use `kubeproof chaos run`"),
+                ("chaos run -f x.yaml", "unknown flag -f; name the file without a flag"),
+                ("chaos run node-los", 'did you mean "node-loss"?'),
+                ("run --duration 30", "--duration: 30 has no unit; write 30s"),
+                ("chaos run pod-loss --backend simulator", "expected one of sim, process")]:
+            with self.subTest(line):
+                self.assertIn(advice, self.kubeproof(line, 2))
+
+    def test_a_duration_without_a_unit_in_an_experiment(self):
+        for durations, advice in [(("1s", "30"), "spec.recoverWithin: 30 has no unit; write 30s"),
+                                  (('"5"', "30s"), "spec.faults[0].for: 5 has no unit; write 5s")]:
+            (self.directory / "units.yaml").write_text(EXPERIMENT % durations)
+            self.assertIn(advice, self.kubeproof("chaos plan units.yaml", 2))
+
+
+class Spellings(Case):
+    def test_out_and_output_name_the_directory(self):
+        commands = ["run --duration 1s --nemesis none", "chaos run pod-loss", "upgrade --nodes 2"]
+        for number, command in enumerate(commands):
+            for flag in ("out", "output"):
+                with self.subTest(command=command, flag=flag):
+                    self.kubeproof(f"{command} --{flag} {flag}{number}")
+                    self.assertTrue((self.directory / f"{flag}{number}/report.html").is_file())
+
+    def test_old_and_current_spellings_have_the_same_result(self):
+        for command, current, old, code in [
+                ("run --nemesis none --out r", "--duration 1s", "--time 1s", 0),
+                ("hunt etcd", "--etcd ./no-etcd --duration 1s --out h", "--binary ./no-etcd --seconds 1 --output h", 3),
+                ("hunt store --list", "--duration 1s --out h", "--seconds 1 --output h", 0),
+                ("hunt operator --list", "--duration 1s", "--seconds 1", 0),
+                ("chaos init deployment/web", "--out x --namespace a", "--output x -n a", 3),
+                ("chaos audit deployment/web --kubeconfig none", "--out x --namespace a", "--output x -n a", 3),
+                ("bench cel", "-o yaml", "--output yaml", 2),
+                ("mutants", "-o yaml", "--output yaml", 2)]:
+            with self.subTest(command):
+                self.assertEqual(self.kubeproof(f"{command} {old}", code), self.kubeproof(f"{command} {current}", code))
+
+    def test_json_has_one_spelling_and_keeps_its_old_ones(self):
+        for command, old in [("chaos coverage", "--json"), ("behaviours --official", "--output json")]:
+            self.assertEqual(json.loads(self.kubeproof(f"{command} -o json")),
+                             json.loads(self.kubeproof(f"{command} {old}")))
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--kubeproof", required=True)
+    known, rest = parser.parse_known_args()
+    Case.program = os.path.abspath(known.kubeproof)
+    unittest.main(argv=[sys.argv[0], *rest])
