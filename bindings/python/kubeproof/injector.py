@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from random import Random
 from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Optional
 
@@ -88,8 +88,13 @@ class Injector:
         Backends: sim, process, remote
         """
         name = node.removeprefix("node/")
-        stops = self._cluster.backend == "sim" or self._cluster._containers == "simulated"
-        with self.inject("kill", f"kubelet-{name}") if stops else self.inject("partition", f"node/{name}"):
+        simulated = self._cluster.backend == "sim" or self._cluster._containers == "simulated"
+        with ExitStack() as held:
+            if not simulated:
+                held.enter_context(self.inject("partition", f"node/{name}"))
+            # A local kubelet reaches the API server through loopback, which a partition does not cut.
+            if simulated or self._cluster.backend == "process":
+                held.enter_context(self.inject("kill", f"kubelet-{name}"))
             yield
 
     @contextmanager
