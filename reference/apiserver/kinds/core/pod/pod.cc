@@ -103,9 +103,9 @@ Value FullTolerations(const Value& own) {
 }
 
 Value WithTolerations(const Value& spec) {
-  static thread_local const Value usual = FullTolerations(Value());
+  static thread_local const Value kUsual = FullTolerations(Value());
   const Value& own = spec["tolerations"];
-  const Value tolerations = own.empty() ? usual : FullTolerations(own);
+  const Value tolerations = own.empty() ? kUsual : FullTolerations(own);
   return tolerations.empty() ? spec : spec.With("tolerations", tolerations);
 }
 
@@ -137,8 +137,8 @@ Value TokenSources() {
 }
 
 Value TokenVolume(const std::string& name) {
-  static thread_local const Value sources = TokenSources();
-  return api::Obj({{"name", name}, {"projected", sources}});
+  static thread_local const Value kSources = TokenSources();
+  return api::Obj({{"name", name}, {"projected", kSources}});
 }
 
 Value WithTokenMounted(const HookContext& context, const Value& spec) {
