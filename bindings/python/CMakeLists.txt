@@ -18,6 +18,8 @@ install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DES
 
 add_subdirectory(extension)
 kp_script_test(bindings/python/types tests/check_types.py ARGUMENTS)
+kp_script_test(bindings/python/applications tests/run_applications.py BUSY PEERS TIMEOUT 2400
+               ARGUMENTS ${KP_PROGRAM} ${CMAKE_BINARY_DIR}/applications)
 kp_script_test(bindings/python/pyright tests/check_types.py PEERS ARGUMENTS ${CMAKE_BINARY_DIR}/pyright)
 
 if(KP_MUTANTS)
