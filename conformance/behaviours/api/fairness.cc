@@ -85,13 +85,15 @@ BEHAVIOUR("api/fairness/refuses-what-is-too-much") {
       constexpr int kRequests = 20;
       const auto refused = std::make_shared<int>(0);
       const auto served = std::make_shared<int>(0);
+      const auto ended = std::make_shared<int>(0);
       for (int i = 0; i < kRequests; ++i) {
-        (*client)->Raw("GET", path, "", "application/json", "", [refused, served](const auto& answer) {
-          const bool is_refused = answer.ok() && answer->status == 429 && !answer->headers.Get("retry-after").empty();
-          ++*(is_refused ? refused : served);
+        (*client)->Raw("GET", path, "", "application/json", "", [refused, served, ended](const auto& answer) {
+          ++*ended;
+          if (answer.ok() && answer->status == 200) ++*served;
+          if (answer.ok() && answer->status == 429 && !answer->headers.Get("retry-after").empty()) ++*refused;
         });
       }
-      t.cluster().Pump([&] { return *refused + *served == kRequests; }, 30s);
+      t.cluster().Pump([&] { return *ended == kRequests; }, 30s);
       return *refused > 0 && *served > 0;
     });
   });

@@ -335,6 +335,8 @@ BEHAVIOUR("store/auth/watching-needs-reading") {
   world.api.Put("c", "1");
   t.Eventually("the permitted watch delivers events",
                [&] { return watches.EventsOf(id).size() == 1 || watches.end(); });
+  watches.MindFaults();
+  t.ExpectEq(watches.EventsOf(id).size(), size_t{1}, "events of the permitted watch");
 }
 
 BEHAVIOUR("store/auth/watching-needs-a-user") {

@@ -280,6 +280,8 @@ BEHAVIOUR("store/leader/who-needs-one-is-served-while-there-is-one") {
   const int64_t id = watches.Open(WatchAllOf(api));
   api.Put("a", "2");
   t.Eventually("the watch delivers the put", [&] { return watches.EventsOf(id).size() == 1 || watches.end(); });
+  watches.MindFaults();
+  t.ExpectEq(watches.EventsOf(id).size(), size_t{1}, "events of the watch");
 }
 
 BEHAVIOUR("store/leader/who-needs-one-is-refused-without") {
