@@ -17,6 +17,10 @@ install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DES
         PATTERN __pycache__ EXCLUDE)
 
 add_subdirectory(extension)
+if(SKBUILD)
+  include(wheel.cmake)
+endif()
+kp_script_test(bindings/python/pip tests/pip_install.py BUSY PEERS TIMEOUT 5400 ARGUMENTS ${KP_PROGRAM})
 kp_script_test(bindings/python/types tests/check_types.py ARGUMENTS)
 kp_script_test(bindings/python/applications tests/run_applications.py BUSY PEERS TIMEOUT 2400
                ARGUMENTS ${KP_PROGRAM} ${CMAKE_BINARY_DIR}/applications)

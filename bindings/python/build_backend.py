@@ -1,13 +1,14 @@
-"""What pip calls to install a clone of this repository (PEP 517): builds the program, which packs itself.
+"""The build backend for `pip install` (PEP 517).
 
-    pip install /a/clone                    uses what is already built there
-    pip install git+file:///a/clone         builds everything, in the time of a first build
+    pip install git+file:///a/clone    scikit-build-core builds everything, with the extension module for pip's Python
+    pip install /a/clone               the same, unless the clone has been built: then its program packs itself
 
-KUBEPROOF_PROGRAM names a program that is already built. KUBEPROOF_PRESET chooses another one of CMakePresets.json.
+KUBEPROOF_PROGRAM names a program that is already built. KUBEPROOF_PRESET chooses another preset of CMakePresets.json.
 """
 
 from __future__ import annotations
 
+import importlib
 import os
 import re
 import shutil
@@ -18,6 +19,16 @@ from pathlib import Path
 from typing import Any, Optional
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+
+
+def _builds_from_scratch() -> bool:
+    chosen = os.environ.get("KUBEPROOF_PROGRAM") or os.environ.get("KUBEPROOF_PRESET")
+    return not chosen and not (ROOT / "build/release/build.ninja").exists()
+
+
+def get_requires_for_build_wheel(config_settings: Optional[dict[str, Any]] = None) -> list[str]:
+    """Packing a program needs no other package, and so no network."""
+    return ["scikit-build-core>=0.11,<2"] if _builds_from_scratch() else []
 
 
 def _described() -> tuple[str, str]:
@@ -41,6 +52,10 @@ def prepare_metadata_for_build_wheel(metadata_directory: str, config_settings: O
 def build_wheel(wheel_directory: str, config_settings: Optional[dict[str, Any]] = None,
                 metadata_directory: Optional[str] = None) -> str:
     """The name of a wheel in that folder."""
+    if _builds_from_scratch():
+        if subprocess.run([ROOT / ".ci/install", "need", "want"], check=False).returncode != 0:
+            sys.exit("the packages that the build needs could not be installed")
+        return str(importlib.import_module("scikit_build_core.build").build_wheel(wheel_directory, config_settings))
     program = os.environ.get("KUBEPROOF_PROGRAM") or str(ROOT / "kubeproof")
     # The program's Python is that of the distribution; the wheel is for any.
     environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTHON")}
