@@ -75,6 +75,8 @@ class Cluster(Held):
 
     def run_until(self, awaited: Awaited, seconds: float) -> bool:
         """Lets time pass until something is ready; False if it was not within so many seconds."""
+        if awaited.outcomes:  # of a wait that was interrupted
+            return True
         if self.backend != "sim":
             return self._wait_for_notification(awaited, seconds)
         outcome, self._now = self._ask("cluster.run_until", awaited.number, seconds_of(seconds), runs=True)
@@ -84,8 +86,6 @@ class Cluster(Held):
 
     def _wait_for_notification(self, awaited: Awaited, seconds: float) -> bool:
         """A real cluster runs by itself, so other threads can use it meanwhile."""
-        if awaited.outcomes:  # of a wait that was interrupted
-            return True
         arrived = threading.Lock()
         arrived.acquire()
 

@@ -6,8 +6,10 @@ import threading
 from collections import Counter
 from typing import Any, Iterable, Iterator, Optional
 
-# A function that is called less often can have only unknown outcomes by chance.
+# A function that is called less often can go without a success by chance.
 _ENOUGH_CALLS = 10
+# Failure is an ordinary result of these functions.
+_MAY_ALWAYS_FAIL = ("cas",)
 
 
 class Tally:
@@ -21,6 +23,7 @@ class Tally:
         self._reasons: dict[str, str] = {}
         self.count = 0
         self.has_begun = False  # a fault, which is counted when it ends
+        self.came_late = False  # no operation followed its first fault
 
     @classmethod
     def current(cls) -> Optional[Tally]:
@@ -45,6 +48,8 @@ class Tally:
         """Returns the reasons why this nemesis has shown nothing."""
         if not self.count:
             return [f"the nemesis {self._nemesis} injected no fault before the run ended"]
+        if self.came_late:
+            return [f"the nemesis {self._nemesis} injected its first fault after the last operation"]
         return [f"the fault {fault} never took effect ({reason})" for fault, reason in self._reasons.items()
                 if fault not in self._effective]
 
@@ -60,13 +65,18 @@ def history_gaps(events: Iterable[dict[str, Any]], clients: int, backend: str) -
         outcomes[event["f"], event["type"]] += 1
         in_progress += 1 if event["type"] == "invoke" else -1
         overlapped = overlapped or in_progress > 1
-        if event["type"] == "info":
+        if event["type"] in ("info", "fail"):
             errors[event["f"]] = event.get("error", "")
     if not any(kind == "ok" for _, kind in outcomes):
         yield "no operation succeeded"
     for function, error in errors.items():
-        if outcomes[function, "info"] == outcomes[function, "invoke"] >= _ENOUGH_CALLS:
+        calls = outcomes[function, "invoke"]
+        if calls < _ENOUGH_CALLS or outcomes[function, "ok"]:
+            continue
+        if outcomes[function, "info"] == calls:
             yield f"the outcome of every {function} is unknown ({error})"
+        elif function not in _MAY_ALWAYS_FAIL:
+            yield f"none of the {calls} calls of {function} succeeded" + f" ({error})" * bool(error)
     if clients > 1 and not overlapped:
         advice = ("the simulator runs one client at a time, except while it waits in a call of kubeproof; use the "
                   "process backend for other libraries" if backend == "sim" else "raise `rate` or `seconds`")

@@ -46,7 +46,7 @@ def fault_entry(cluster: Cluster, fault: str, target: Any, arguments: Mapping[st
     if target is None:
         return entry
     if isinstance(target, Program):
-        return {**entry, "target": target.name}
+        return {**entry, "target": target._client_name}
     if _is_component(target):
         return {**entry, "target": target}
     if any(row["name"] == fault and row["one_object"] for row in fault_rows()):

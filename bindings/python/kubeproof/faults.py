@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, Iterator, Optional
 
 import _kubeproof
 
-from .errors import UnsupportedFault
+from .errors import NoEffect, UnsupportedFault
 from .evidence import Tally
 from .injection import Injection
 from .injector import Injector
@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 # These stop a process, which is an effect whatever else is counted.
 _STOPPING = ("kill", "crash", "power-cut", "vanish")
+# The seconds after which a fault of `kill`, `pause` or `isolate` ends by itself. Simulated time is cheap.
+_LIMIT, _SIMULATED_LIMIT = 600, 365 * 86400
 
 
 class Faults(Injector):
@@ -190,14 +192,24 @@ class Faults(Injector):
     def heal_all(self) -> None:
         """Undoes all faults, and restarts the processes that are down.
 
+        Raises:
+            NoEffect: a fault of a pod, node or program had no effect, or had ended at its limit of ten minutes of real
+                time. All faults are undone nevertheless.
+
         Backends: sim, process, remote
         """
+        problems = self._heal_all()
+        if problems:
+            raise problems[0]
+
+    def _heal_all(self) -> list[NoEffect]:
         try:
-            self._stop_all()
+            problems = self._stop_all()
         finally:
             self._faults.heal_all()
         self._retired.clear()
         self._tell("heal_all")
+        return problems
 
     @property
     def effects(self) -> dict[str, int]:
@@ -236,11 +248,12 @@ class Faults(Injector):
 
         Backends: sim, process
         """
+        self._refuse_after_run()
         name, lasts = _kubeproof.fault_named(fault)
         with self._naming_backends(name):
             met, why = self._cluster._answer(self._faults.begin(fault), fault)
         if met and lasts:
-            self._begun[name] = Tally.current()
+            self._begun[name] = self._announce()
         if not met or not lasts or name in _STOPPING:
             self._count(name, "" if met else why)
         self._report(f"start-{name} {met}" if met and lasts else f"{name} {met or why}")
@@ -259,11 +272,13 @@ class Faults(Injector):
         if tally is not None:
             tally.note(name, "" if had_effect else "it hit nothing")
 
-    def _stop_all(self, *, of_nemeses: bool = False) -> None:
+    def _stop_all(self, *, of_nemeses: bool = False) -> list[NoEffect]:
         for name in sorted(self._begun):
             self._end_named(name)
-        super()._stop_all(of_nemeses=of_nemeses)
-        self._held = {key: injection for key, injection in self._held.items() if injection in self._open}
+        try:
+            return super()._stop_all(of_nemeses=of_nemeses)
+        finally:
+            self._held = {key: injection for key, injection in self._held.items() if injection in self._open}
 
     def _end_run(self) -> None:
         """Undoes the faults of a run's nemeses. Those of an enclosing `inject` stay."""
@@ -283,7 +298,8 @@ class Faults(Injector):
         if fault == "kill" and not _is_component(target):  # a pod can be killed again without `restart`
             self._release(fault, target)
         if key not in self._held:
-            injection = self._prepare(fault, target, {})
+            limit = _SIMULATED_LIMIT if self._cluster.backend == "sim" else _LIMIT
+            injection = self._prepare(fault, target, {}, limit=limit)
             self._start(injection)
             self._held[key] = injection
 
@@ -295,6 +311,7 @@ class Faults(Injector):
     def _begin(self, words: str, kind: str, process: str, peer: str = "", *, seconds: float = 0,
                probability: float = 0) -> None:
         """A fault by its name in `kubeproof run --help`; `words` are for the listener."""
+        self._refuse_after_run()
         with self._naming_backends(kind):
             self._faults.start(kind, self._known(process), peer and self._known(peer), seconds, probability)
         self._count(kind)

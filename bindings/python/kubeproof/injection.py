@@ -88,6 +88,7 @@ class RunnerInjection(Injection):
         self._checked = checked  # the plan was accepted earlier, so a refusal concerns this moment only
         self._runner: Optional[subprocess.Popen[str]] = None
         self._output = ""
+        self._was_held = False
 
     def begin(self) -> str:
         """Returns when the runner holds the fault."""
@@ -99,6 +100,7 @@ class RunnerInjection(Injection):
         for line in self._runner.stdout or ():
             self._output += line
             if line.endswith("holding the faults\n"):
+                self._was_held = True
                 return step.partition(f"{self.name} ")[2].rsplit(" for ", 1)[0].strip()
             step = line
         self.end()
@@ -112,5 +114,6 @@ class RunnerInjection(Injection):
         self._output += runner.communicate("\n")[0]
         self._scratch.cleanup()
         if runner.returncode != 0:
-            kind = NoEffect if runner.returncode == _NO_VERDICT or self._checked else Error
+            refused_for_now = self._checked and not self._was_held
+            kind = NoEffect if runner.returncode == _NO_VERDICT or refused_for_now else Error
             raise kind(self._output.partition("\nreport: ")[0].strip())

@@ -14,6 +14,7 @@ from .program import Program
 from .program_faults import PROGRAM_FAULTS
 from .targets import Target, _selection
 from .turn import Ended
+from .worker import Worker
 
 if TYPE_CHECKING:
     from .cluster import Cluster
@@ -106,6 +107,7 @@ class Injector:
         Backends: sim, process, remote
         """
         name = "-".join(name.split())
+        self._announce()
         self._report(f"start-{name} {detail}")
         try:
             yield
@@ -125,6 +127,7 @@ class Injector:
     def _prepare(self, fault: str, target: Any, fields: Mapping[str, Any], *, limit: float = 600, count: Any = "all",
                  checked: bool = False) -> Injection:
         """`checked` says that `_check` has accepted such a fault before."""
+        target = self._resolved(target)
         if isinstance(target, Program) and fault in PROGRAM_FAULTS:
             if fields:
                 raise TypeError(f"{fault} of a program takes no {', '.join(fields)}")
@@ -136,8 +139,13 @@ class Injector:
 
     def _check(self, fault: str, target: Any, fields: Mapping[str, Any], count: Any = "all") -> None:
         """Raises what `inject` would raise before it changes anything."""
+        target = self._resolved(target)
         if not (isinstance(target, Program) and fault in PROGRAM_FAULTS):
             self._check_plan(*self._describe(fault, target, fields, 600, count))
+
+    def _resolved(self, target: Any) -> Any:
+        """Returns the program that has this name, or else the target itself."""
+        return next((program for program in self._cluster._programs if program.name == target), target)
 
     def _describe(self, fault: str, target: Any, fields: Mapping[str, Any], limit: float,
                   count: Any) -> tuple[dict[str, Any], dict[str, Any]]:
@@ -147,6 +155,9 @@ class Injector:
         spec = {"namespace": cluster.namespace, "settle": "0s", "faults": [entry],
                 "steadyState": [{"name": "the cluster answers", **probe, "mayFailFor": entry["for"]}]}
         if fault == "delete-object" and "object" in entry:
+            if cluster.backend == "remote":  # its runner would create the object first, and delete it at the end
+                raise UnsupportedFault("on your own cluster, delete-object only deletes the objects of an experiment; "
+                                       "use kp.Experiment, or cluster.delete inside cluster.faults.record")
             spec["objects"] = [self._recreatable(entry["object"])]
         experiment = experiment_source(f"python-{fault}", spec)
         described: dict[str, Any] = cluster._held.describe_injection(experiment)
@@ -217,9 +228,8 @@ class Injector:
         self._stop(injection)
 
     def _start(self, injection: Injection) -> None:
-        tally = Tally.current()
-        if tally is not None:
-            tally.has_begun = True
+        self._refuse_after_run()
+        tally = self._announce()
         self._open[injection] = "", tally  # from now on, `_stop_all` undoes it
         if injection.of_processes:
             self._retired.append(injection)
@@ -249,11 +259,28 @@ class Injector:
         if injection.lasts and hit:
             self._report(f"stop-{injection.name} {hit}", not problem)
 
-    def _stop_all(self, *, of_nemeses: bool = False) -> None:
-        for injection, (_, tally) in reversed(list(self._open.items())):
-            if tally is not None or not of_nemeses:
-                with suppress(NoEffect):
-                    self._stop(injection)
+    def _stop_all(self, *, of_nemeses: bool = False) -> list[NoEffect]:
+        """Undoes every fault, even if another cannot be undone. Returns the errors of those that had no effect."""
+        problems: list[NoEffect] = []
+
+        def stop(injection: Injection) -> None:
+            try:
+                self._stop(injection)
+            except NoEffect as problem:
+                problems.append(problem)
+
+        with ExitStack() as stops:
+            for injection, (_, tally) in list(self._open.items()):
+                if tally is not None or not of_nemeses:
+                    stops.callback(stop, injection)
+        return problems
+
+    @staticmethod
+    def _refuse_after_run() -> None:
+        """A nemesis that was blocked until after its run must not inject faults that nobody would undo."""
+        worker = Worker.current()
+        if worker is not None:
+            worker.sleep(0)
 
     def _refuse_held_process_faults(self, what: str) -> None:
         """The core ends all faults of processes at once, and would end those of an enclosing block unnoticed."""
@@ -266,6 +293,14 @@ class Injector:
             self._recorder(words.strip(), had_effect)
         if self.listener is not None:
             self.listener(words.strip())
+
+    @staticmethod
+    def _announce() -> Optional[Tally]:
+        """Notes that the nemesis of this thread has begun a fault, and returns its tally."""
+        tally = Tally.current()
+        if tally is not None:
+            tally.has_begun = True
+        return tally
 
     @staticmethod
     def _count(fault: str, problem: str = "") -> None:

@@ -68,9 +68,10 @@ class Lock(_CheckedWorkload):
         if op.f == "release":
             resolve(self.release(client, op.value))
             return op.value
+        refusals: tuple[type[BaseException], ...] = (Refused, *self.refused)
         try:
             return self._as_truth("acquire", resolve(self.acquire(client, op.value)))
-        except (Refused, *self.refused):
+        except refusals:
             return False
 
     def _judge(self, history: History) -> Verdict:

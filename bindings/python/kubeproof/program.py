@@ -66,7 +66,9 @@ class Program:
                  cwd: Union[str, Path, None]):
         self.name = name
         self._cluster = cluster
-        self._proxy = ApiProxy(cluster, name)
+        # API faults also match the beginning of a name, and user agents, so the bare name could hit other clients.
+        self._client_name = f"program({name})"
+        self._proxy = ApiProxy(cluster, self._client_name)
         self.kubeconfig = self._proxy.kubeconfig
         self._log = self.kubeconfig.with_name("log")
         self._command, self._cwd = list(command), cwd
@@ -101,7 +103,7 @@ class Program:
         """Kills it and its child processes."""
         with self._lock:
             if self._guard is not None:
-                self._guard.communicate()
+                self._guard.communicate(b"\n")  # a forked child of the test may hold the pipe open
                 self._guard = None
             self._process.wait()
 

@@ -165,7 +165,7 @@ def cluster(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Clu
             remote._seed = kubeproof_seed
             yield remote
             if disruptive:
-                remote.faults.heal_all()  # their journals are in the namespace
+                remote.faults._heal_all()  # their journals are in the namespace
 
 
 def _etcd(config: pytest.Config) -> str:
@@ -189,7 +189,7 @@ def _own_namespace(cluster: Cluster) -> Iterator[None]:
 def chaos(cluster: Cluster) -> Iterator[Faults]:
     """The `Faults` of `cluster`. All faults are undone after the test."""
     yield cluster.faults
-    cluster.faults.heal_all()
+    cluster.faults._heal_all()
 
 
 # ---- results ----

@@ -49,8 +49,9 @@ class Run:
               require_evidence: bool = True) -> Verdict:
         """Checks the history with the workload's own checker, or with one that `kubeproof.check` takes.
 
-        A valid history has no verdict (`valid` is None) if no operation succeeded, if the operations of several clients
-        never overlapped, or if one of the faults never took effect. `require_evidence=False` turns that off.
+        A valid history has no verdict (`valid` is None) if one kind of operation never succeeded, if the operations of
+        several clients never overlapped, or if one of the faults never took effect or came after the last operation.
+        `require_evidence=False` turns that off.
 
         >>> assert run.check(kp.linearizable()), run.explain()
         """

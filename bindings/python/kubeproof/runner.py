@@ -127,13 +127,17 @@ class Runner:
         with refusing_asyncio(self._simulated):
             loop.work(Random(f"{self._seed}/client/{number}"), self._clients, self._rate, start, end)
         self._finished.append(number)
-        if len(self._finished) == self._clients and not self._needs_more_faults():
-            self._over.set()
+        if len(self._finished) == self._clients:
+            self._after_last_operation()
 
-    def _needs_more_faults(self) -> bool:
-        """After the clients have run out of operations, only the final ones could show the effect of a fault."""
-        has_final = type(self._workload).final is not Workload.final
-        return any(has_final or not tally.has_begun for tally in self._tallies)
+    def _after_last_operation(self) -> None:
+        """From now on, only the final operations could show the effect of a fault."""
+        if type(self._workload).final is not Workload.final and self._tallies:
+            return
+        for tally in self._tallies:
+            tally.came_late = not tally.has_begun
+        if not any(tally.came_late for tally in self._tallies):
+            self._over.set()
 
     def _break(self, index: int, nemesis: Nemesis) -> None:
         cluster, tally = self._cluster, self._tallies[index]

@@ -15,6 +15,7 @@ from pathlib import Path
 import guide
 
 PACKAGE = Path(__file__).resolve().parent.parent
+EXAMPLES = sorted([*PACKAGE.glob("examples/*.py"), *PACKAGE.glob("examples/applications/*.py")])
 PYRIGHT = "pyright@1.1.414"
 
 # Both checkers are set to report an ignore comment that suppresses nothing.
@@ -50,7 +51,7 @@ def main() -> int:
         settings = {"extraPaths": [str(PACKAGE)], "reportUnnecessaryTypeIgnoreComment": "error"}
         Path(directory, "pyrightconfig.json").write_text(json.dumps(settings), encoding="utf-8")
         Path(directory, "mistakes.py").write_text(MISTAKES, encoding="utf-8")
-        files = [guide.write_module(Path(directory)), Path("mistakes.py"), *sorted(PACKAGE.glob("examples/*.py"))]
+        files = [guide.write_module(Path(directory)), Path("mistakes.py"), *EXAMPLES]
         return subprocess.run([*command, *map(str, files)], cwd=directory, env={**os.environ, "MYPYPATH": str(PACKAGE)},
                               check=False).returncode
 

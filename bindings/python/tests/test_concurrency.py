@@ -170,3 +170,19 @@ def test_any_thread_can_use_a_real_cluster_while_another_waits(real):
         real.store.put("wanted", "it")
         waiter.join()
     assert seen == ["it"] and len(real.store.list("key-")) == 20
+
+
+def test_a_nemesis_that_outlives_its_run_injects_nothing(real, monkeypatch):
+    monkeypatch.setattr(kp.runner, "_PATIENCE", 0.1)
+    run_is_over, nemesis_is_over = threading.Event(), threading.Event()
+
+    def blocked(cluster, random):
+        run_is_over.wait(60)
+        try:
+            cluster.faults.pause("store-0")
+        finally:
+            nemesis_is_over.set()
+
+    real.run(workload=kp.workloads.register(), seconds=0.1, nemesis=blocked)
+    run_is_over.set()
+    assert nemesis_is_over.wait(60) and real.faults.running("store-0")

@@ -45,6 +45,38 @@ def test_operations_that_never_succeed_get_no_verdict(cluster, error, words):
 
 
 @store_only
+@pytest.mark.parametrize("refused, valid", [("write", None), ("cas", True)])
+def test_each_kind_of_operation_must_succeed(cluster, refused, valid):
+    class ReadOnly(InMemory):
+        def operations(self, random, client):
+            return itertools.cycle([kp.Op("read"), kp.Op(refused, [1, 2])])
+
+        def invoke(self, store, op):
+            if op.f == refused:
+                raise kp.Refused
+
+    run = cluster.run(workload=ReadOnly(), seconds=5, clients=1)
+    assert run.check().valid is valid
+    assert ("calls of write succeeded" in run.explain()) is (valid is None)
+
+
+@store_only
+def test_faults_after_the_last_operation_get_no_verdict(cluster):
+    class Short(InMemory):
+        def operations(self, random, client):
+            return [kp.Op("write", 1)]
+
+    class Reading(Short):
+        def final(self, cluster):
+            return [kp.Op("write", 2)]
+
+    arguments = {"seconds": 10, "clients": 1, "rate": 1000, "nemesis": kp.nemesis.kill(every=3)}
+    run = cluster.run(workload=Short(), **arguments)
+    assert run.check().valid is None and "after the last operation" in run.explain()
+    assert cluster.run(workload=Reading(), **arguments).check()
+
+
+@store_only
 @pytest.mark.parametrize("workload, nemesis, words", [
     (kp.workloads.register(), kp.nemesis.kill(every=100), "the nemesis kill injected no fault"),
     ("register", "kill:leader:every=100s", "the fault kill never took effect"),

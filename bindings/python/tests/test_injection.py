@@ -76,6 +76,51 @@ def test_a_fault_that_shows_nothing_is_an_error(cluster):
     assert not cluster.get("node", "node-1").at("spec.unschedulable")
 
 
+def test_heal_all_reports_a_fault_without_effect_after_undoing_the_others(cluster):
+    with cluster.faults.inject("cordon", "node/node-2"), cluster.faults.inject("drain", "node/node-1"):
+        with pytest.raises(kp.NoEffect, match="drain had no effect"):
+            cluster.faults.heal_all()
+        assert not [node for node in cluster.list("nodes") if node.at("spec.unschedulable")]
+
+
+def test_a_fault_that_cannot_be_undone_does_not_leave_the_others(cluster):
+    class Stuck(kp.injection.Injection):
+        def begin(self):
+            return "something"
+
+        def end(self):
+            raise kp.Error("stuck")
+
+    with cluster.faults.inject("cordon", "node/node-1"):
+        cluster.faults._start(Stuck())
+        with pytest.raises(kp.Error, match="stuck"):
+            cluster.faults.heal_all()
+        assert not cluster.get("node", "node-1").at("spec.unschedulable")
+
+
+@pytest.mark.kubeproof(nodes=1, members=1)
+def test_a_paused_pod_stays_paused_in_the_simulator(cluster):
+    pod = deploy(cluster)[0]
+    cluster.faults.pause(pod)
+    cluster.sleep(700)
+    assert len(ready(cluster)) == 2
+    cluster.faults.resume(pod)
+
+
+def test_a_run_may_end_while_several_nemeses_undo_their_faults(sim):
+    def cordoning(node):
+        def nemesis(cluster, random):
+            end = cluster.now + 1
+            with cluster.faults.inject("cordon", node):
+                cluster.sleep(end - cluster.now - 0.0001)
+            cluster.sleep(1)
+        return nemesis
+
+    run = sim.run(workload=kp.workloads.register(), seconds=1, nemesis=list(map(cordoning, sim.list("nodes"))))
+    assert sum(what.startswith("stop-cordon") for _, what in run.faults) == 3
+    assert run.check(), run.explain()
+
+
 @pytest.mark.parametrize("fault, target, fields, error, words", [
     ("io-load", kp.pods(), {"folder": "/"}, kp.UnsupportedFault, "--kubeproof-backend process"),
     ("conflict", "scheduler", {}, kp.UnsupportedFault, "api_faults=True"),
@@ -92,7 +137,8 @@ def test_a_wrong_fault_is_refused(cluster, fault, target, fields, error, words):
 FIELDS = {"memory": {"size": "1Mi"}, "bandwidth": {"size": "1Ki"}, "stall-disk": {"size": "1Ki"},
           "wrong-dns": {"answer": "192.0.2.1"}, "syscall-error": {"calls": ["connect"]},
           "syscall-delay": {"calls": ["connect"]}, "http-rewrite": {"port": 80, "body": "x"},
-          **dict.fromkeys(["full-disk", "read-only-disk", "io-load", "torn-write", "corrupt-read"], {"folder": "/data"}),
+          **dict.fromkeys(["full-disk", "read-only-disk", "io-load", "torn-write", "corrupt-read"],
+                          {"folder": "/data"}),
           **dict.fromkeys(["http-abort", "http-delay", "http-error", "slow-close"], {"port": 80}),
           **dict.fromkeys(["cut-stream", "slice-stream"], {"port": 80, "size": 1}),
           "change-object": {"patch": {"spec": {"paused": True}}},

@@ -113,3 +113,12 @@ def test_programs_end_with_their_cluster(shared, sim):
     assert not program.kubeconfig.exists()
     with pytest.raises(kp.Unsupported, match='backend="process"'):
         sim.program(["true"])
+
+
+def test_a_fault_does_not_hit_a_program_with_a_longer_name(api):
+    hit, other = (api.program([sys.executable, "-c", COPIER], name=name) for name in ("copier", "copier-standby"))
+    with api.faults.inject("server-error", "copier", probability=1):
+        api.eventually(lambda: "HTTP Error" in hit.logs())
+        ask_for_a_copy(api)
+        api.eventually(lambda: copies(api) == 1)
+    assert "HTTP Error" not in other.logs()

@@ -32,6 +32,14 @@ def test_a_fault_without_evidence_is_an_error(remote):
         remote.faults.pause("kubelet-node-1")
 
 
+def test_delete_object_is_refused_before_anything_is_deleted(remote):
+    remote.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "kept"}})
+    with pytest.raises(kp.UnsupportedFault, match="kp.Experiment"):
+        with remote.faults.inject("delete-object", "configmap/kept"):
+            pytest.fail("the block must not run")
+    assert remote.get("configmap", "kept")
+
+
 def test_a_nemesis_works_through_the_runner(remote):
     class Looking(kp.Workload):
         def client(self, cluster, number):
