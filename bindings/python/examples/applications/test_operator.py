@@ -23,7 +23,7 @@ def test_one_configmap_for_each_note(cluster: kp.Cluster, naming: str, fault: st
     with cluster.faults.inject(fault, operator, resource="configmaps", probability=1):
         cluster.apply(NOTES / "note.yaml")
         cluster.eventually(lambda: "ApiException" in operator.logs(), within=60)
-    cluster.eventually(lambda: cluster.get("note", "first").at("status.create_configmap.phase") == "Done")
+    cluster.eventually(lambda: str(cluster.get("note", "first").at("status.create_configmap.phase")) == "Done")
     operator.wait_converged(within=30)
     configmaps = cluster.list("configmaps", labels="note=first").names
     assert len(configmaps) > 1 if duplicates else configmaps == ["note-first"]

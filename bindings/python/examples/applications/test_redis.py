@@ -25,7 +25,7 @@ class Members(kp.workloads.Set):
     def setup(self, cluster: kp.Cluster) -> None:
         primary, replica = self.client(cluster, 0)
         replica.replicaof(cluster.get("pod", "redis-0").at("status.podIP"), 6379)
-        cluster.eventually(lambda: primary.pipeline(transaction=False).incr("writes").wait(1, 500).execute()[1] == 1)
+        cluster.eventually(lambda: int(primary.pipeline(transaction=False).incr("writes").wait(1, 500).execute()[1]))
 
     def add(self, servers: list[Any], element: int) -> None:
         self.call(servers, "SADD", "members", element)
