@@ -119,7 +119,7 @@ class Install(ChaosCase):
                                (["--image=A B"], "--image: invalid reference"),
                                (["--image=team/kubeproof"], "names no registry"),
                                (["--image=a", "--load=true"], "name the cluster"),
-                               (["--image=a", "--load=true", "--faults=flood"], 'no fault "flood"'),
+                               (["--image=a", "--load=true", "--faults=flood"], 'unknown fault "flood"'),
                                (["--image=a", "--load=true", "--build=false"], "cannot be used with"),
                                (["--image=a", "--timeout=0"], "--timeout: ")):
             self.assertIn(message, self.expect(2, "agent", "install", *flags))
