@@ -24,7 +24,7 @@ void PrintRow(const std::string& name, const std::string& enables, const Status&
 std::string Verdict(bool real) {
   if (real) return "runs real containers here.";
   if (!containers::CanTraceContainers().ok()) return "simulates containers here.";
-  return "runs containers by tracing their programs here: they have no " + std::string(containers::kLacksOfTraced) +
+  return "runs containers here by tracing their processes, so they have no " + std::string(containers::kLacksOfTraced) +
          ".";
 }
 

@@ -85,7 +85,8 @@ class Torture {
                           .target = kTargets[random_.Below(std::size(kTargets))]};
     std::optional<Result<ResolvedFault>> begun;
     injector.Begin(fault, [&](const Result<ResolvedFault>& resolved) { begun = resolved; });
-    if (!env.RunUntil([&] { return begun.has_value(); }, 10s).ok()) return {Code::kDeadlineExceeded, "no fault began"};
+    if (!env.RunUntil([&] { return begun.has_value(); }, 10s).ok())
+      return {Code::kDeadlineExceeded, "no fault was injected"};
     if (!begun->ok()) return begun->status();
     if (flags_.verbose) {
       std::string name = fault.name();
@@ -104,7 +105,7 @@ class Torture {
                 flags_.cycles, flags_.members, faults["kill"].begun, faults["pause"].begun, faults["power-cut"].begun);
     std::printf(
         "%lld writes acknowledged and all found, %lld of unknown outcome, %lld events seen by %d watchers, "
-        "none lost, doubled or out of order\n",
+        "none lost, duplicated or out of order\n",
         static_cast<long long>(load.acknowledged()), static_cast<long long>(load.unknown()),
         static_cast<long long>(load.events()), flags_.watchers);
   }

@@ -69,7 +69,7 @@ void Agent::OnOrder(const Value& old, const Value& now) {
   if (fault.status().code() == Code::kNotFound) {
     injectors_->End(name);
     if (known != accepted_.end() && !known->second.has_begun) {
-      report_.faults[name] = {FaultState::kFailed, "the order was withdrawn before the fault began"};
+      report_.faults[name] = {FaultState::kFailed, "the request was withdrawn before the fault began"};
     }
     accepted_.erase(name);
   } else if (known != accepted_.end()) {

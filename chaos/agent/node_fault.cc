@@ -58,7 +58,7 @@ Result<std::string_view> NeededType(std::string_view name, const Value& field) {
 
 // A field that was left out means all that there is. One that is wrong must not mean the same.
 Status CheckTypes(const Value& value) {
-  if (!value.is_object()) return {Code::kInvalidArgument, "a fault is an object"};
+  if (!value.is_object()) return {Code::kInvalidArgument, "a fault must be an object"};
   for (const auto& [key, field] : value.members()) {
     const auto needed = NeededType(key.text(), field);
     if (!needed.ok()) return needed.status();
@@ -89,7 +89,7 @@ Status CheckRanges(const Fault& fault, const FaultInfo& info) {
 Status CheckWords(const Fault& named, const FaultInfo& info) {
   const auto any_address = [](const std::string&) { return std::vector<std::string>{"0.0.0.0"}; };
   const Fault fault = *WithHostsResolved(named, any_address);
-  if (!fault.folder.empty() && !fault.folder.starts_with('/')) return Wrong(info, "needs a folder that begins with /");
+  if (!fault.folder.empty() && !fault.folder.starts_with('/')) return Wrong(info, "needs an absolute path in `folder`");
   if (!fault.direction.empty() && fault.direction != "in" && fault.direction != "out") {
     return Wrong(info, "needs the direction in or out");
   }
@@ -100,13 +100,14 @@ Status CheckWords(const Fault& named, const FaultInfo& info) {
   }
   for (const auto& [name, text] : fault.headers) {
     if (name.empty() || (name + text).find_first_of("\r\n") != std::string::npos) {
-      return Wrong(info, "needs headers with a name, in one line each");
+      return Wrong(info, "needs headers that each have a name and contain no line break");
     }
   }
   if (fault.kind == FaultKind::kHttpRewrite && fault.status == 0 && fault.headers.empty() && fault.body.empty()) {
     return Wrong(info, "needs a status, headers or a body");
   }
-  if (!fault.error.empty() && ErrorNumber(fault.error) == 0) return Wrong(info, "knows no error " + Quote(fault.error));
+  if (!fault.error.empty() && ErrorNumber(fault.error) == 0)
+    return Wrong(info, "does not support the error " + Quote(fault.error));
   const bool of_files = IsAmong("folder", info.fields);
   for (const std::string& call : fault.calls) {
     if (of_files && FileCalls(call).empty()) return Wrong(info, "needs calls among open, read, write and sync");
@@ -122,8 +123,8 @@ Status CheckVictim(const Fault& fault, const FaultInfo& info) {
   if (victim != kPodsOf && !fault.follows.empty()) return Wrong(info, "needs containers to follow");
   const unsigned victims = info.mechanism.victims;
   if ((victims & victim) != 0) return Status::Ok();
-  if (victim == kComponentOf) return Wrong(info, "hits no component of a node");
-  if (victim == kPodsOf) return Wrong(info, "hits no pods");
+  if (victim == kComponentOf) return Wrong(info, "cannot target a node component");
+  if (victim == kPodsOf) return Wrong(info, "cannot target pods");
   return Wrong(info, (victims & kComponentOf) != 0 ? "needs pods, or a component of the node" : "needs pods");
 }
 

@@ -31,22 +31,22 @@ TEST(Fault, IsRefusedWithTheReason) {
   const std::vector<std::string> pod = {"a1"};
   const std::vector<std::pair<Fault, std::string>> wrong = {
       {{.kind = FaultKind::kKill}, "kill needs pods, or a component of the node"},
-      {{.kind = FaultKind::kCpu, .component = "kubelet"}, "cpu hits no component of a node"},
+      {{.kind = FaultKind::kCpu, .component = "kubelet"}, "cpu cannot target a node component"},
       {{.kind = FaultKind::kMemory, .containers = pod}, "memory needs a size"},
       {{.kind = FaultKind::kPause, .containers = pod, .port = 80}, "pause has no port"},
       {{.kind = FaultKind::kFullDisk, .containers = pod, .folder = "data"},
-       "full-disk needs a folder that begins with /"},
+       "full-disk needs an absolute path in `folder`"},
       {{.kind = FaultKind::kPartition, .containers = pod, .port = 65616}, "partition needs a port between 1 and 65535"},
       {{.kind = FaultKind::kFullDisk, .containers = pod, .folder = "/data", .size = -1},
        "full-disk needs a size that is not negative"},
       {{.kind = FaultKind::kClockSkew, .containers = pod}, "clock-skew needs an amount"},
       {{.kind = FaultKind::kSyscallError, .containers = pod, .calls = {"conect"}},
-       "syscall-error knows no system call \"conect\""},
+       "syscall-error does not support the system call \"conect\""},
       {{.kind = FaultKind::kSyscallError, .containers = pod, .calls = {"exit_group"}},
        "syscall-error cannot hit exit_group, which never fails"},
       {{.kind = FaultKind::kIoError, .containers = pod, .calls = {"connect"}},
        "io-error needs calls among open, read, write and sync"},
-      {{.kind = FaultKind::kIoError, .containers = pod, .error = "EOI"}, "io-error knows no error \"EOI\""},
+      {{.kind = FaultKind::kIoError, .containers = pod, .error = "EOI"}, "io-error does not support the error \"EOI\""},
       {{.kind = FaultKind::kHttpError, .port = 80}, "http-error needs pods"},
       {{.kind = FaultKind::kHttpRewrite, .containers = pod, .port = 80},
        "http-rewrite needs a status, headers or a body"},
@@ -65,7 +65,7 @@ TEST(Fault, WithAWrongFieldHitsNothing) {
       {R"({"fault":"cpu","containers":[7]})", "containers must be a list of IDs"},
       {R"({"fault":"partition","peer":null})", "peer must be a string"},
       {R"({"fault":"partition","ports":5432})", "no field \"ports\""},
-      {R"(["partition"])", "a fault is an object"},
+      {R"(["partition"])", "a fault must be an object"},
   };
   for (const auto& [text, message] : wrong)
     EXPECT_EQ(ToNodeFault(*api::ParseJson(text)).status().message(), message) << text;

@@ -237,7 +237,7 @@ class Trial:
                                      "data": {NODE: text}})
             wait_until(lambda at=name: self.reports().get(at, {}).get("state") not in (None, "beginning"), 30)
         said = self.reports()["second"]
-        assert said == {"state": "failed", "text": "the fault first limits the disks of the container already"}, said
+        assert said == {"state": "failed", "text": "the fault first already limits the container's disk I/O"}, said
         for name in ("first", "second"):
             self.admin.call(f"{ORDERS}/{name}", method="DELETE")
         assert wait_until(lambda: self.victim.look() == self.before, 30), "a limit is left"

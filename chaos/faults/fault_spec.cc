@@ -32,7 +32,7 @@ Status TakeOption(FaultSpec& spec, std::string_view name, std::string_view value
   }
   if (*duration <= Duration(0)) return {Code::kInvalidArgument, std::string(name) + " must be greater than 0"};
   if (name != "every" && name != "for") {
-    return {Code::kInvalidArgument, "no option " + Quote(name) + "; there are every, for, amount, probability"};
+    return {Code::kInvalidArgument, "unknown option " + Quote(name) + "; expected every, for, amount or probability"};
   }
   (name == "every" ? spec.every : spec.lasts) = *duration;
   return {};
@@ -45,7 +45,7 @@ Result<FaultSpec> ParseFault(std::string_view text) {
     std::string names;
     for (const FaultInfo& each : FaultsIn(Scope::kProcess))
       names += (names.empty() ? "" : ", ") + std::string(each.name);
-    return Status(Code::kInvalidArgument, "no fault " + Quote(parts[0]) + "; there are " + names);
+    return Status(Code::kInvalidArgument, "unknown fault " + Quote(parts[0]) + "; expected one of " + names);
   }
   FaultSpec spec{.kind = known->kind, .target = std::string(known->target)};
   spec.amount = known->amount;
@@ -73,8 +73,8 @@ Status CheckTarget(const FaultSpec& spec, const std::vector<std::string>& proces
   }
   const std::vector<std::string_view>& words = shaped ? PartitionShapes() : Targets();
   const std::vector<std::string> known(words.begin(), words.end());
-  return Wrong(spec.name(), "no target " + Quote(spec.target) + "; there are " + Join(known, ", ") +
-                                ", and the names of processes and components");
+  return Wrong(spec.name(), "unknown target " + Quote(spec.target) + "; expected one of " + Join(known, ", ") +
+                                ", or the name of a process or component");
 }
 
 }  // namespace

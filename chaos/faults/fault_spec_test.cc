@@ -18,8 +18,9 @@ TEST(FaultSpec, SaysWhatIsWrong) {
   EXPECT_EQ(ParseFaults("kill:one:leader").status().message(),
             "fault \"kill:one:leader\": \"leader\" is not an option; the target must come first");
   EXPECT_EQ(ParseFaults("kill:one:often=1s").status().message(),
-            "fault \"kill:one:often=1s\": no option \"often\"; there are every, for, amount, probability");
-  EXPECT_TRUE(ParseFaults("maim").status().message().starts_with("no fault \"maim\"; there are kill, power-cut"));
+            "fault \"kill:one:often=1s\": unknown option \"often\"; expected every, for, amount or probability");
+  EXPECT_TRUE(
+      ParseFaults("maim").status().message().starts_with("unknown fault \"maim\"; expected one of kill, power-cut"));
 }
 
 TEST(FaultSpec, TakesOldNamesAndPrintsTheNew) {

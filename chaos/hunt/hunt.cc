@@ -21,7 +21,7 @@ class Hunt {
     for (const std::string& name : options_.only) {
       if (std::ranges::find(Recipes(), name, &Recipe::id) == Recipes().end() &&
           std::ranges::find(Workloads(), name, &Workload::name) == Workloads().end()) {
-        return Status(Code::kInvalidArgument, "--only: no recipe or workload '" + name + "'; --list names them");
+        return Status(Code::kInvalidArgument, "--only: no recipe or workload '" + name + "'; --list prints them");
       }
     }
     const Time started = env_.Now();

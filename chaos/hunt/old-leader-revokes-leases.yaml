@@ -3,7 +3,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: old-leader-revokes-leases}
 spec:
-  about: A leader that wakes up from a pause revokes no lease that was renewed at its successor.
+  about: A leader that resumes after a pause must not revoke a lease that was renewed through the new leader.
   cluster: {storeOnly: true}
   load: {workload: held-lease, clients: 9, rate: 100}
   steadyState:

@@ -59,7 +59,7 @@ Result<std::string> NestedTransactionReads(Session& session) {
   etcdserverpb::TxnResponse reply;
   const Status status = session.Call(0, "KV/Txn", request, &reply, *bob);
   if (!status.ok() || reply.DebugString().find("treasure") == std::string::npos) return std::string();
-  return std::string("a user read another's key by a transaction inside a transaction");
+  return std::string("a user read another user's key through a nested transaction");
 }
 
 Result<std::string> PreviousValueReads(Session& session) {
@@ -108,13 +108,13 @@ Result<std::string> StrangersCompact(Session& session) {
   const auto bob = GuardStore(session, etcdserverpb::Permission::READWRITE);
   if (!bob.ok()) return bob.status();
   if (!Compact(session, 0, 3).ok()) return std::string();
-  return std::string("a client without a login compacted the history");
+  return std::string("an unauthenticated client compacted the history");
 }
 
 }  // namespace
 
 std::vector<Recipe> AccessRecipes() {
-  const char* rule = "a user sees and changes what was granted, and no more";
+  const char* rule = "a user can read and write only what its roles allow";
   return {
       {"nested-transaction-reads-anything", "GHSA-rfx7-8w68-q57q", rule, 1, {}, NestedTransactionReads},
       {"previous-value-without-read-permission", "GHSA-x35m-3gp4-4fh5", rule, 1, {}, PreviousValueReads},

@@ -139,11 +139,11 @@ std::vector<Recipe> DataRecipes() {
        TransactionDiverges},
       {"old-leader-revokes-leases",
        "etcd-io/etcd#15247",
-       "a key lives as long as its lease was last renewed for",
+       "a key exists until the TTL of its lease's last renewal expires",
        3,
        {},
        OldLeaderRevokes},
-      {"sort-target-ends-server", "etcd-io/etcd#13554", "no request ends a server", 1, {}, SortTargetEndsServer},
+      {"sort-target-ends-server", "etcd-io/etcd#13554", "no request crashes a server", 1, {}, SortTargetEndsServer},
   };
 }
 

@@ -66,7 +66,7 @@ Result<int> Leader(Session& session) {
     }
     session.Sleep(100ms);
   }
-  return Status(Code::kUnavailable, "no member reports to be the leader");
+  return Status(Code::kUnavailable, "no member reports that it is the leader");
 }
 
 Result<int64_t> Flood(Session& session, int member, int count, size_t value_size) {

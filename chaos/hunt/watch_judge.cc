@@ -115,10 +115,11 @@ class Judge {
             "etcd-io/etcd#18089", member, watch, *event);
       } else if (odd_members_.contains(member)) {
         Add("event-lost-beside-odd-watch",
-            "never received " + Text(*event) + ", while somebody watched from revision -1 there", "etcd-io/etcd#20693",
-            member, watch, *event);
+            "never received " + Text(*event) + ", while another client watched from revision -1 on that member",
+            "etcd-io/etcd#20693", member, watch, *event);
       } else {
-        Add("event-lost", "never received " + Text(*event) + ", though it had later ones", "", member, watch, *event);
+        Add("event-lost", "never received " + Text(*event) + ", although it received later events", "", member, watch,
+            *event);
       }
     }
   }

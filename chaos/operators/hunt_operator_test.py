@@ -37,7 +37,7 @@ class HuntOperator(unittest.TestCase):
     def test_a_deletion_that_was_not_seen(self):
         code, said = self.hunt("forgets", "--only=missed-events", *FINDS)
         self.assertEqual(code, 1, said)
-        self.assertIn("configmaps default/hello-note is there, and should not be", said)
+        self.assertIn("configmaps default/hello-note exists, but should not", said)
 
     def test_an_error_that_ends_the_work(self):
         code, said = self.hunt("gives-up", "--plan=conflict@1.1", *FINDS)

@@ -119,8 +119,8 @@ std::vector<std::string> Differences(const State& expected, const State& found, 
     const std::vector<Fields>& is = there == found.end() ? kNone : there->second;
     if (should.size() != is.size()) {
       lines.push_back(key + (is.empty()       ? " is missing"
-                             : should.empty() ? " is there, and should not be"
-                                              : " is there " + std::to_string(is.size()) + " times, not " +
+                             : should.empty() ? " exists, but should not"
+                                              : " exists " + std::to_string(is.size()) + " times, not " +
                                                     std::to_string(should.size())));
       continue;
     }

@@ -30,7 +30,7 @@ TEST(State, NamesWhatIsDifferent) {
       StateOf({R"({"metadata": {"name": "a"}, "spec": {"n": 1}})", R"({"metadata": {"name": "b"}})"});
   const State found = StateOf({R"({"metadata": {"name": "a"}, "spec": {"n": 2}})", R"({"metadata": {"name": "c"}})"});
   EXPECT_EQ(Differences(expected, found, {}),
-            (Lines{"things a: spec.n is 2, not 1", "things b is missing", "things c is there, and should not be"}));
+            (Lines{"things a: spec.n is 2, not 1", "things b is missing", "things c exists, but should not"}));
   EXPECT_EQ(Differences(expected, found, DifferingFields(expected, found)).size(), 2U);
   EXPECT_TRUE(Differences(expected, expected, {}).empty());
 }
@@ -39,7 +39,7 @@ TEST(State, CountsObjectsWithGeneratedNames) {
   const std::string one = R"({"metadata": {"name": "a-x2k4f", "generateName": "a-"}})";
   const std::string other = R"({"metadata": {"name": "a-9bz7w", "generateName": "a-"}})";
   EXPECT_EQ(StateOf({one}), StateOf({other}));
-  EXPECT_EQ(Differences(StateOf({one}), StateOf({one, other}), {}), (Lines{"things a-* is there 2 times, not 1"}));
+  EXPECT_EQ(Differences(StateOf({one}), StateOf({one, other}), {}), (Lines{"things a-* exists 2 times, not 1"}));
 }
 
 TEST(Plan, IsWrittenAsItIsRead) {

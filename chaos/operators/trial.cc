@@ -79,7 +79,7 @@ class Operator {
     const bool was_killed = std::exchange(killed_, false);
     deaths_ += was_killed ? 0 : 1;
     if (deaths_ >= kMostDeaths) {
-      return {Code::kUnavailable, "the operator ends by itself with exit code " + std::to_string(code) +
+      return {Code::kUnavailable, "the operator keeps exiting with code " + std::to_string(code) +
                                       (hunted_.log.empty() ? "" : "; see " + hunted_.log)};
     }
     cluster_.Pump([] { return false; }, kBetweenLives);
@@ -188,7 +188,7 @@ Status Trial::AwaitDefaultObjects() {
     if (!spaces.empty() && std::ranges::all_of(spaces.items(), is_complete)) return Status::Ok();
     cluster_->Pump([] { return false; }, kBetweenLives);
   }
-  return {Code::kDeadlineExceeded, "the cluster's controllers have not begun"};
+  return {Code::kDeadlineExceeded, "the cluster's controllers have not started"};
 }
 
 // A kind that cannot be copied in this way has none.
@@ -272,7 +272,7 @@ Status Trial::Await(int step) {
                                     "; its kubeconfig is in $KUBECONFIG and replaces {} in its command"};
   }
   if (!api_->last_new_path()) problems.emplace_back("it has sent no request since it was started");
-  if (problems.empty()) problems = {"it does not come to rest" + LatestActivity()};
+  if (problems.empty()) problems = {"it never converges" + LatestActivity()};
   Fail(step, std::move(problems));
   return Status::Ok();
 }
@@ -280,7 +280,7 @@ Status Trial::Await(int step) {
 std::string Trial::LatestActivity() const {
   const std::vector<ApiWrite>& writes = api_->writes();
   if (api_->last_new_path() > api_->last_write() + kStartOfRest) return ": it keeps reading new paths";
-  return writes.empty() ? "" : ": " + writes.back().method + " " + writes.back().path + ", again and again";
+  return writes.empty() ? "" : ": " + writes.back().method + " " + writes.back().path + ", repeatedly";
 }
 
 Status Trial::NoteWhatWasMade() {
@@ -303,9 +303,9 @@ Status Trial::LookAtBystanders(int step) {
     const std::string name = object["kind"].str() + " " + object["metadata"]["name"].str();
     const Value now = world_->Get(object);
     if (now.is_null()) {
-      Fail(step, {name + " is gone, which belonged to another owner"});
+      Fail(step, {name + " was deleted, although it belonged to another owner"});
     } else if (WithoutRunData(now) != before) {
-      Fail(step, {name + " has been changed, which belongs to another owner"});
+      Fail(step, {name + " was changed, although it belongs to another owner"});
     }
   }
   return Status::Ok();

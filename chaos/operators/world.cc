@@ -90,7 +90,8 @@ Result<World::Kind> World::KindOf(const Value& object) {
     }
     cluster_.Pump([] { return false; }, 20ms);
   }
-  return Status(Code::kNotFound, "no kind " + kind + " in " + version + ": --crds names a folder with its definition");
+  return Status(Code::kNotFound,
+                "no kind " + kind + " in " + version + ": use --crds to name a directory that contains its CRD");
 }
 
 Result<client::ObjectRef> World::RefTo(const Value& object) {

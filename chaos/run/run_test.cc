@@ -166,10 +166,10 @@ TEST(Run, WhatAClusterCannotDoIsRefusedBeforehand) {
   };
   EXPECT_EQ(of("kube-register", "").message(),
             "workload kube-register needs apiserver, which this cluster does not offer");
-  EXPECT_EQ(
-      of("register", "kill:apiserver").message(),
-      "fault \"kill\": no target \"apiserver\"; there are one, leader, follower, minority, majority, all, any, and the "
-      "names of processes and components");
+  EXPECT_EQ(of("register", "kill:apiserver").message(),
+            "fault \"kill\": unknown target \"apiserver\"; expected one of one, leader, follower, minority, majority, "
+            "all, any, or the "
+            "name of a process or component");
 }
 
 }  // namespace

@@ -61,7 +61,7 @@ Result<Replay> ParseReplay(std::string_view text) {
   const size_t end = std::min(text.find('\n'), text.size());
   const auto world = api::ParseJson(text.substr(0, end));
   if (!world.ok() || !(*world)["workload"].is_string()) {
-    return Status(Code::kInvalidArgument, "line 1: expected the world of a run: {\"workload\": ..., \"seed\": ...}");
+    return Status(Code::kInvalidArgument, "line 1: expected the settings of a run: {\"workload\": ..., \"seed\": ...}");
   }
   Replay replay{.workload = (*world)["workload"].str(),
                 .mutant = (*world)["mutant"].str(),

@@ -76,7 +76,7 @@ TEST(Replay, IsRepeatedToTheByteAndSaysWhereTheCodeNoLongerFits) {
 
 TEST(Replay, NamesTheLineThatCannotBeRead) {
   EXPECT_EQ(ParseReplay("x").status().message(),
-            "line 1: expected the world of a run: {\"workload\": ..., \"seed\": ...}");
+            "line 1: expected the settings of a run: {\"workload\": ..., \"seed\": ...}");
   const auto replay = ParseReplay("{\"workload\": \"register\"}\n{\"f\": \"read\", \"type\": \"maybe\"}\n");
   EXPECT_EQ(replay.status().message(), "line 2: type must be invoke, ok, fail, info or note, not \"maybe\"");
 }

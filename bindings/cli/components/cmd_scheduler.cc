@@ -16,7 +16,7 @@ Status TakeConfiguration(const std::string& path, std::string& kubeconfig, sched
   auto configuration = ReadSchedulerConfig(path);
   if (!configuration.ok()) return {Code::kInvalidArgument, "--config: " + configuration.status().message()};
   if (!configuration->without_effect.empty()) {
-    std::fprintf(stderr, "kubeproof scheduler: %s: without effect: %s\n", path.c_str(),
+    std::fprintf(stderr, "kubeproof scheduler: %s: these settings have no effect: %s\n", path.c_str(),
                  Join(configuration->without_effect, ", ").c_str());
   }
   if (!configuration->kubeconfig.empty()) kubeconfig = configuration->kubeconfig;

@@ -96,7 +96,7 @@ Status ChooseImage(const ClusterShape& shape) {
   if (shape.docker_config.empty()) return Status::Ok();
   const auto login = DockerLoginFor(*image, shape.docker_config);
   if (!login.ok()) return login.status();
-  if (login->empty()) return {Code::kInvalidArgument, shape.docker_config + " has no login for " + image->host};
+  if (login->empty()) return {Code::kInvalidArgument, shape.docker_config + " has no credentials for " + image->host};
   conformance::UseTestImageLogin(*login);
   return Status::Ok();
 }

@@ -151,7 +151,7 @@ class Chaos(ChaosCase):
         self.assertIn('own.yaml: unknown field "spec.fault"', said)
         code, said = self.chaos("run", "nothing")
         self.assertEqual(code, 2)
-        self.assertIn('no file "nothing", and no experiment of the library', said)
+        self.assertIn('no file "nothing", and no library experiment', said)
         self.assertEqual(self.chaos("run")[0], 2)
         for field, value in ("recoverWithin", "1d"), ("settle", "-1s"):
             code, said = self.chaos("plan", self.write("a", steadyState=[{"name": "a", "path": "/"}], **{field: value}))
@@ -294,7 +294,7 @@ class OnSomebodysCluster(ChaosCase):
         self.assertIn("2 of 2 nodes are more than limits.nodes allows, which is 1", said)
         code, said = self.chaos("run", path, self.where, "--allow-disruptive")
         self.assertEqual(code, 2, said)
-        self.assertIn('limited may run in staging alone, and this is the context "kubeproof"', said)
+        self.assertIn('limited may run only in the context staging, but the selected context is "kubeproof"', said)
         path = self.write("limited", steadyState=steady, faults=both, limits={"nodes": 1}, contexts=["kubeproof"])
         code, said = self.chaos("run", path, self.where)
         self.assertEqual(code, 4, said)
@@ -360,7 +360,7 @@ class OnSomebodysCluster(ChaosCase):
         for name, refusal in ("pod-loss", "delete pods in default"), ("node-drain", "patch nodes"):
             code, said = self.chaos("plan", name, "--kubeconfig=team")
             self.assertEqual(code, 2, said)
-            self.assertIn("you have no permission to " + refusal, said)
+            self.assertIn("you do not have permission to " + refusal, said)
         self.passes("pod-loss", "--kubeconfig=team", "--namespace=shop", "--allow-disruptive")
         self.assertEqual(self.admin.call(shop + "/pods")["items"], [])
         self.assertIn("pod-loss  pass  system:serviceaccount:shop:team", self.chaos("history", "--kubeconfig=team")[1])

@@ -231,9 +231,9 @@ int Run(const ChaosFlags& flags) {
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
     // Agents learn of the end through the API server.
     if (flags.trial.hold && (!flags.trial.ground.foreign() || experiment->load || experiment->DisruptsApiServer())) {
-      return Complain(
-          "chaos", "--hold needs --kubeconfig, and cannot be used with a load or with faults of the API server or etcd",
-          kUsage);
+      return Complain("chaos",
+                      "--hold needs --kubeconfig, and cannot be used with a load or with API server or etcd faults",
+                      kUsage);
     }
     if (!flags.conform.empty()) {
       worst = std::max(worst, RunConformUnder(name, flags));
@@ -291,7 +291,8 @@ int ListFaults() {
     }
     std::printf(" %s\n", std::string(row.summary).c_str());
   }
-  std::printf("\n%zu of %zu combinations are supported. These faults of other tools are not:\n", working, cells);
+  std::printf("\n%zu of %zu combinations are supported. These faults from other tools are not supported:\n", working,
+              cells);
   for (const auto& [name, why] : chaos::RefusedFaults()) {
     std::printf("%-15s %s\n", std::string(name).c_str(), std::string(why).c_str());
   }

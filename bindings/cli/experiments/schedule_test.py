@@ -161,8 +161,8 @@ class Schedules(ChaosCase):
                 (["pod-loss", "--cron=@daily"], "--image must name"),
                 (["pod-loss", *flags, "--run-as-user=0"], "--run-as-user: "),
                 (["clients-of-a-broken-api", *flags], "spec.load: "),
-                ([self.write("a", **own, contexts=["staging"]), *flags], "may run in staging alone"),
-                ([self.write("b", **own, objects=[namespace]), *flags], "would need rights in all namespaces"),
+                ([self.write("a", **own, contexts=["staging"]), *flags], "may run only in the context staging"),
+                ([self.write("b", **own, objects=[namespace]), *flags], "would need permissions in all namespaces"),
                 ([self.write("c", **{**own, "steadyState": unknown}), *flags], "add --kubeconfig")]:
             with self.subTest(words):
                 code, said = self.chaos("schedule", *words)

@@ -42,7 +42,7 @@ std::vector<std::pair<std::string, std::string>> InstalledFiles() {
 
 // In many containers of CI services, the home of an ordinary user is not there.
 Status CannotWrite(const fs::path& folder, const std::error_code& error) {
-  const std::string advice = geteuid() == 0 ? "" : "; the variable XDG_DATA_HOME can name another folder";
+  const std::string advice = geteuid() == 0 ? "" : "; set XDG_DATA_HOME to use another directory";
   return Status(Code::kPermissionDenied, "cannot write " + folder.string() + ": " + error.message() + advice);
 }
 

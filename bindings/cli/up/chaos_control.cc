@@ -21,7 +21,7 @@ fixtures::ControlExtension ChaosControl::Extension() {
 api::Value ChaosControl::AnswerAboutAgents() {
   if (!agents_wanted_) {
     Status able = CanRunAgents();
-    if (able.ok() && !has_real_nodes_) able = {Code::kUnimplemented, "faults of pods and nodes need real containers"};
+    if (able.ok() && !has_real_nodes_) able = {Code::kUnimplemented, "pod and node faults need real containers"};
     if (!able.ok()) return fixtures::ToAnswer({Code::kUnimplemented, able.message()});
     agents_wanted_ = true;
     // StartAgents runs the event loop, which must not happen while a connection is being read.

@@ -115,7 +115,7 @@ void AddUpgrade(UpgradeFlags& flags) {
     const chaos::WatchedUpgradeOptions options{upgrade.to, upgrade.rollback, upgrade.pause, flags.timeout,
                                                upgrade.test};
     flags.trial.disruption = [options](fixtures::Cluster& cluster) { return MakeWatchedUpgrade(cluster, options); };
-    flags.trial.disruption_name = "somebody upgrades the cluster";
+    flags.trial.disruption_name = "the cluster is upgraded externally";
     return;
   }
   flags.trial.disruption = [upgrade](fixtures::Cluster& cluster) { return MakeBundledUpgrade(cluster, upgrade); };

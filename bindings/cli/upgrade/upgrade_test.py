@@ -91,7 +91,7 @@ class InTheSimulator(UpgradeCase):
 
     def test_goes_there_and_back_under_load(self) -> None:
         said = self.upgrade(0, "--output=out")
-        self.assertIn("\npass: 1.36 to 1.37 in 6 steps, and back\n", said)
+        self.assertIn("\npass: 1.36 to 1.37 in 6 steps, and rolled back\n", said)
         self.assertRegex(said, r"kube-register, \d+ operations: valid: true")
         with open(self.folder + "/out/results.json", encoding="utf-8") as results:
             timeline = json.load(results)["results"][0]["timeline"]
@@ -105,14 +105,14 @@ class InTheSimulator(UpgradeCase):
         path = self.experiment("own", steadyState=[probe])
         self.assertRegex(self.upgrade(1, path, "--from=1.34"),
                          r"\nfail: at step 11 of 18 \(kubelet-node-2 from 1.35 to 1.36\): old: .* is false; "
-                         r"after going back, everything holds\n")
+                         r"after the rollback, all checks pass\n")
         self.assertNotIn("back", self.upgrade(1, path, "--from=1.35", "--rollback=false").partition("\nagain: ")[0])
 
     def test_finds_a_manifest_that_a_release_refuses(self) -> None:
         path = self.save("db", OLD_SERVICE)
         self.assertRegex(self.upgrade(1, "--from=1.35", "--manifests", path),
                          r"\nfail: at step 1 of 12 \(apiserver-0 from 1.35 to 1.36\): Service db: would be refused: "
-                         r".*externalIPs.*; after going back, everything holds\n")
+                         r".*externalIPs.*; after the rollback, all checks pass\n")
         self.upgrade(0, "--to=1.35", "--manifests", path, "--rollback=false")
 
     def test_finds_what_a_drain_breaks_and_what_blocks_it(self) -> None:
@@ -123,8 +123,8 @@ class InTheSimulator(UpgradeCase):
         self.upgrade(0, self.experiment("two", objects=[deployment(2), budget], steadyState=[AVAILABLE]))
         strict = self.experiment("strict", objects=[deployment(1), budget], steadyState=[AVAILABLE])
         self.assertRegex(self.upgrade(1, strict, "--drain-timeout=5s"),
-                         r"its node is not drained: after 5s, default/web-\S+ may not be evicted; after going back, "
-                         r"everything holds\n")
+                         r"its node is not drained: after 5s, default/web-\S+ cannot be evicted; after the rollback, "
+                         r"all checks pass\n")
 
     def test_checks_behaviours_at_each_step(self) -> None:
         words = ["conform", "--backend=sim", "--id=apps/replicaset/adopts-matching-orphan", "--nodes=1",
@@ -159,8 +159,8 @@ class OnProcesses(UpgradeCase):
     def going_back_breaks_a_test(self) -> None:
         said = self.upgrade(1, self.experiment("back"), "--to=1.36", *SMALL, "--", sys.executable, "-B", "-c",
                             NEEDS_NEW_NAMES)
-        self.assertIn("\nfail: the upgrade works, but going back does not: at step 1 back (apiserver-0 from 1.36 to "
-                      "1.35): the test: exits with 1; after going back, this still fails: the test\n", said)
+        self.assertIn("\nfail: the upgrade works, but the rollback does not: at step 1 back (apiserver-0 from 1.36 to "
+                      "1.35): the test: exits with 1; after the rollback, this still fails: the test\n", said)
         self.assertIn("| urllib.error.HTTPError: HTTP Error 422", said)
         with open(self.folder + "/steps", encoding="utf-8") as file:
             steps = file.read().splitlines()
@@ -170,8 +170,8 @@ class OnProcesses(UpgradeCase):
         shop = {"name": "shop", "command": [sys.executable, "-B", "-c", OPERATOR]}
         path = self.experiment("operator", programs=[shop],
                                steadyState=[{"name": "it has started", "command": ["test", "-e", "running"]}])
-        self.assertIn("\nfail: at step 1 of 4 (apiserver-0 from 1.36 to 1.37): shop: exited with code 7; after going "
-                      "back, everything holds\n", self.upgrade(1, path, *SMALL))
+        self.assertIn("\nfail: at step 1 of 4 (apiserver-0 from 1.36 to 1.37): shop: exited with code 7; after the "
+                      "rollback, all checks pass\n", self.upgrade(1, path, *SMALL))
 
     def a_test_fails_from_the_start(self) -> None:
         said = self.upgrade(4, self.experiment("never"), *SMALL, "--", "false")
@@ -190,7 +190,7 @@ class OnProcesses(UpgradeCase):
                                   stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as watch:
                 for line in watch.stdout or []:
                     said += line
-                    if releases and line.endswith((": begin the upgrade\n", ": go back\n")):
+                    if releases and line.endswith((": begin the upgrade\n", ": begin the rollback\n")):
                         cluster.end()
                         cluster = start()
         finally:
@@ -201,7 +201,7 @@ class OnProcesses(UpgradeCase):
         code, said = self.watch("good", ["1.36", "1.37", "1.36"], "--rollback", "--timeout=2m")
         self.assertEqual(code, 0, said)
         self.assertIn("kubelet-node-1 from v1.36.0 to v1.37.0\n", said)
-        self.assertIn("\npass: 1.36 to 1.37, and back\n", said)
+        self.assertIn("\npass: 1.36 to 1.37, and rolled back\n", said)
 
     def watches_in_vain(self) -> None:
         code, said = self.watch("idle", ["1.36"], "--timeout=200ms")

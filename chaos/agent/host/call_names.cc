@@ -15,7 +15,8 @@ Result<int64_t> CallNumber(const std::string& name) {
   }
   // libseccomp has negative numbers for calls of other processors.
   const int number = seccomp_syscall_resolve_name(name.c_str());
-  if (number == __NR_SCMP_ERROR) return Status(Code::kInvalidArgument, "knows no system call " + Quote(name));
+  if (number == __NR_SCMP_ERROR)
+    return Status(Code::kInvalidArgument, "does not support the system call " + Quote(name));
   return int64_t{number};
 }
 

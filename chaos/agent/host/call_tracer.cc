@@ -56,7 +56,7 @@ Status CallTracer::Attach(const std::vector<int>& processes, Children children) 
         if (ptrace(PTRACE_SEIZE, thread, nullptr, options) == 0) {
           ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);
         } else if (errno != ESRCH && StatOf(thread).state != 'Z' && !IsTracedByUs(thread)) {
-          return {Code::kFailedPrecondition, "a process is traced already, or may not be traced"};
+          return {Code::kFailedPrecondition, "a process is already being traced, or tracing it is not permitted"};
         }
       }
     }

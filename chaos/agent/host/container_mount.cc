@@ -52,7 +52,7 @@ Status SetMountAccess(int pid, const std::string& folder, Access access) {
   while (waitpid(child, &ended, 0) < 0 && errno == EINTR) continue;
   const int error = WIFEXITED(ended) ? WEXITSTATUS(ended) : EIO;
   if (error == 0) return Status::Ok();
-  if (error == EINVAL) return {Code::kNotFound, folder + " is no mount point of the container"};
+  if (error == EINVAL) return {Code::kNotFound, folder + " is not a mount point in the container"};
   if (error == EBUSY)
     return {Code::kFailedPrecondition,
             "files in " + folder + " are open for writing; use io-error with `error: EROFS` instead"};

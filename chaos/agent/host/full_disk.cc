@@ -26,7 +26,7 @@ constexpr int64_t kLargestPart = int64_t{1} << 30;
 
 Result<Fd> OpenUnnamed(const Fd& folder, const std::string& path) {
   Fd file(openat(folder.get(), ".", O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600));
-  if (file || errno != EOPNOTSUPP) return file ? Result<Fd>(std::move(file)) : SystemError("make a file in " + path);
+  if (file || errno != EOPNOTSUPP) return file ? Result<Fd>(std::move(file)) : SystemError("create a file in " + path);
   // Older overlay file systems have none. An empty file is all that can be left.
   const std::string name = ".kubeproof-full-disk-" + std::to_string(getpid());
   file = Fd(openat(folder.get(), name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
@@ -55,7 +55,7 @@ Result<FullDisk> FullDisk::Fill(int pid, const std::string& path, int64_t bytes)
   if (!file.ok()) return file.status();
   FullDisk disk(std::move(*file), bytes);
   disk.Refill();
-  if (disk.taken_ == 0) return Status(Code::kUnavailable, "no room in " + path + " can be taken");
+  if (disk.taken_ == 0) return Status(Code::kUnavailable, "no space in " + path + " can be allocated");
   return disk;
 }
 

@@ -56,7 +56,7 @@ Result<HelperProcess> HelperProcess::Start(const std::string& network, const Wor
   if (memory == MAP_FAILED) return SystemError("map memory");
   std::shared_ptr<HelperLink> link(new (memory) HelperLink, [](HelperLink* own) { munmap(own, sizeof(HelperLink)); });
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) return SystemError("make a pipe");
+  if (pipe2(ends, O_CLOEXEC) != 0) return SystemError("create a pipe");
   const Fd from(ends[0]);
   Fd to(ends[1]);
   const pid_t parent = getpid();
@@ -68,7 +68,7 @@ Result<HelperProcess> HelperProcess::Start(const std::string& network, const Wor
   char said[512];
   ssize_t size = 0;
   while ((size = read(from.get(), said, sizeof said)) < 0 && errno == EINTR) continue;
-  if (size <= 0) return Status(Code::kUnavailable, "a process ended before it began");
+  if (size <= 0) return Status(Code::kUnavailable, "a helper process exited during startup");
   if (said[0] != 0) return Status(static_cast<Code>(said[0]), std::string(said + 1, said + size));
   return helper;
 }
@@ -82,7 +82,7 @@ HelperProcess::~HelperProcess() {
 
 Status HelperProcess::Check() const {
   if (StatOf(pid_).state != 'Z') return Status::Ok();
-  return {Code::kAborted, "the process that did it was killed"};
+  return {Code::kAborted, "the helper process was killed"};
 }
 
 Duration SinceBoot() {

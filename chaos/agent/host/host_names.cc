@@ -24,7 +24,7 @@ Result<std::vector<std::string>> AddressesOfHost(const std::string& name) {
   const addrinfo hints{.ai_socktype = SOCK_STREAM};
   addrinfo* list = nullptr;
   const int error = getaddrinfo(name.c_str(), nullptr, &hints, &list);
-  if (error != 0) return Status(Code::kNotFound, "the node finds no address of " + name + ": " + gai_strerror(error));
+  if (error != 0) return Status(Code::kNotFound, "the node cannot resolve " + name + ": " + gai_strerror(error));
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> found(list, freeaddrinfo);
   std::set<std::string> addresses;
   for (const addrinfo* each = list; each != nullptr; each = each->ai_next) {

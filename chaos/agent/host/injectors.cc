@@ -57,7 +57,7 @@ Result<std::unique_ptr<Injectors>> Injectors::Open(const InjectorsOptions& optio
   Fd lock(open((options.journal + "/lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!lock) return SystemError("open " + options.journal + "/lock");
   if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0)
-    return Status(Code::kAlreadyExists, "another agent has " + options.journal);
+    return Status(Code::kAlreadyExists, "another agent has locked " + options.journal);
   (void)Clean(options.journal, Running::kSpare);
   const std::string folder = options.journal + "/" + std::to_string(getpid());
   return std::unique_ptr<Injectors>(new Injectors(options, std::move(lock), folder));
@@ -77,11 +77,11 @@ void Injectors::EndGuard() {
 
 Result<Injectors::Child> Injectors::Start(const std::vector<std::string>& words) const {
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) return SystemError("make a pipe");
+  if (pipe2(ends, O_CLOEXEC) != 0) return SystemError("create a pipe");
   const Fd input(ends[0]);
   fcntl(ends[1], F_SETFL, O_NONBLOCK);
   Child child{.input = Fd(ends[1]), .output = Fd(memfd_create("report", MFD_CLOEXEC))};
-  if (!child.output) return SystemError("make a file in memory");
+  if (!child.output) return SystemError("create a file in memory");
   const Result<int> pid = containers::Spawn(options_.program, words, {input.get(), child.output.get(), STDERR_FILENO});
   if (!pid.ok()) return pid.status();
   child.pid = *pid;
@@ -132,7 +132,7 @@ const std::map<std::string, FaultReport>& Injectors::Look() {
     if (!has_ended && child->second.input) (void)!write(child->second.input.get(), "", 1);  // a sign of life
     report = ReadReport(child->second.output);
     if (has_ended && !report.is_over()) {
-      report = report.BrokenOff("the process that did it was killed", SinceBoot());
+      report = report.BrokenOff("the process that injected the fault was killed", SinceBoot());
       was_killed = true;
     }
     child = has_ended ? running_.erase(child) : std::next(child);

@@ -28,14 +28,14 @@ Status Join(int pid, int beside) {
     has_joined = true;
   }
   if (has_joined) return Status::Ok();
-  return {Code::kFailedPrecondition, "the control groups of the container cannot be seen from here"};
+  return {Code::kFailedPrecondition, "the container's cgroups are not visible to the agent"};
 }
 
 // The work begins when the worker is in its groups, and never without this process.
 template <typename Work>
 Result<int> StartWorker(int beside, const Work& work) {
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) return containers::SystemError("make a pipe");
+  if (pipe2(ends, O_CLOEXEC) != 0) return containers::SystemError("create a pipe");
   const containers::Fd from(ends[0]);
   containers::Fd to(ends[1]);
   const pid_t parent = getpid();
@@ -55,7 +55,7 @@ Result<int> StartWorker(int beside, const Work& work) {
   if (joined.ok() && write(to.get(), "", 1) == 1) return child;
   to.Reset();
   while (waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
-  return joined.ok() ? Status(Code::kUnavailable, "a process ended before it began") : joined;
+  return joined.ok() ? Status(Code::kUnavailable, "a helper process exited during startup") : joined;
 }
 
 [[noreturn]] void KeepBusy() {

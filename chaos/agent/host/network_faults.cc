@@ -30,9 +30,10 @@ Direction DirectionOf(const Fault& fault) {
 
 Status CheckProxyBeside(const MeshProxy& mesh, const PacketFault& packets) {
   if (mesh.user == 0) {
-    return {Code::kFailedPrecondition,
-            "the pod's service mesh proxy runs as root, so its connections cannot be told from the application's; "
-            "use a packet fault or the mesh's own fault injection"};
+    return {
+        Code::kFailedPrecondition,
+        "the pod's service mesh proxy runs as root, so its connections cannot be distinguished from the application's; "
+        "use a packet fault or the mesh's own fault injection"};
   }
   if (packets.direction == Direction::kOut || packets.peer.empty()) return Status::Ok();
   return {Code::kFailedPrecondition,
@@ -74,7 +75,9 @@ Result<std::string> IptablesFor(const std::string& network, const HostPlace& pla
   return PacketRules::Make(network, name + "-probe", nothing).ok() ? std::string() : FindIptables(network);
 }
 
-Status NeedsNfTables() { return {Code::kUnimplemented, "connections are redirected by nf_tables of Linux 5.12"}; }
+Status NeedsNfTables() {
+  return {Code::kUnimplemented, "redirecting connections needs nf_tables from Linux 5.12 or later"};
+}
 
 class HitNetworks : public HostFault {
  public:
@@ -150,7 +153,7 @@ Result<std::vector<int>> OneOfEachNetwork(const Fault& fault, const HostPlace& p
   for (const int pid : FirstOfEach(fault.containers)) {
     if (seen.insert(NetworkInode(NetworkOf(pid))).second) found.push_back(pid);
   }
-  if (found.empty()) return Status(Code::kFailedPrecondition, "the pod has no network but that of its node");
+  if (found.empty()) return Status(Code::kFailedPrecondition, "the pod uses the host network");
   return found;
 }
 

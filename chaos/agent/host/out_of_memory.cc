@@ -32,7 +32,7 @@ Result<MemoryFiles> MemoryFilesOf(int pid, const std::vector<std::string>& conta
     if (access(files.limit.c_str(), F_OK) != 0) continue;
     if (IsOfContainers(folder, containers)) return files;
   }
-  return Status(Code::kFailedPrecondition, "the container has no control group of its own for memory");
+  return Status(Code::kFailedPrecondition, "the container has no memory cgroup of its own");
 }
 
 // 0 when the group is gone.

@@ -87,7 +87,7 @@ class PacketQueue {
       error = BindQueue(socket_, ++queue_, fault_.kind);
     }
     if (error == EINVAL || error == EOPNOTSUPP)
-      return {Code::kUnimplemented, "the node's kernel hands no packets to processes (nfnetlink_queue)"};
+      return {Code::kUnimplemented, "the node's kernel cannot queue packets to user space (nfnetlink_queue)"};
     if (error != 0) return SystemError("take packets", error);
     if (fault_.kind != FaultKind::kDuplicate) return Status::Ok();
     raw_v6_ = OpenRaw(AF_INET6);

@@ -153,7 +153,7 @@ Status WriteAgainAndAgain(int pid, const std::string& folder, HelperLink& link) 
   const auto opened = OpenFolderOf(pid, folder);
   if (!opened.ok()) return opened.status();
   const containers::Fd file(openat(opened->get(), ".", O_TMPFILE | O_WRONLY | O_DSYNC, 0600));
-  if (!file) return containers::SystemError("make a file in " + folder);
+  if (!file) return containers::SystemError("create a file in " + folder);
   struct statvfs disk {};
   if (fstatvfs(file.get(), &disk) != 0) return containers::SystemError("measure " + folder);
   const int64_t room = std::min(16 * kKib * kKib, static_cast<int64_t>(disk.f_bavail * disk.f_frsize) / 8);
@@ -272,12 +272,12 @@ Result<std::unique_ptr<HostFault>> ForbidWrites(const Fault& fault, UndoRecord& 
   Status last;
   for (const int pid : pids) {
     if (HasMountsOf(pid, ProcessOfNode()) || HasMountsOf(pid, getpid())) {
-      last = Status(Code::kFailedPrecondition, "the container has no mounts but those of its node");
+      last = Status(Code::kFailedPrecondition, "the container shares the mounts of its node");
       continue;
     }
     const auto access = MountAccess(pid, fault.folder);
     if (!access.ok() || *access == Access::kReadOnly) {
-      last = access.ok() ? Status(Code::kFailedPrecondition, fault.folder + " is read-only already") : access.status();
+      last = access.ok() ? Status(Code::kFailedPrecondition, fault.folder + " is already read-only") : access.status();
       continue;
     }
     if (Status noted = record.Add(RestoreMount(pid, fault.folder)); !noted.ok()) return noted;

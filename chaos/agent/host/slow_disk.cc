@@ -80,12 +80,12 @@ std::vector<Fd> LockGroups(int pid) {
 
 Status LimitDisks(int pid, const std::vector<std::string>& containers, int64_t bytes_a_second, UndoRecord& record) {
   const std::vector<Limit> limits = LimitsOf(pid, containers, bytes_a_second);
-  if (limits.empty()) return {Code::kUnimplemented, "no control group of the container limits its disks"};
+  if (limits.empty()) return {Code::kUnimplemented, "the container has no cgroup that can limit disk I/O"};
   const std::vector<Fd> locks = LockGroups(pid);
   for (const Limit& limit : limits) {
     const std::string other = record.OtherFaultOn(limit.file, limit.disk);
     if (!other.empty())
-      return {Code::kAlreadyExists, "the fault " + other + " limits the disks of the container already"};
+      return {Code::kAlreadyExists, "the fault " + other + " already limits the container's disk I/O"};
     const std::string before = SettingOf(limit.file, limit.disk);
     const std::string restored = limit.disk + " " + (before.empty() ? limit.none : before);
     if (Status noted = record.Add(RestoreSetting(limit.file, restored)); !noted.ok()) return noted;

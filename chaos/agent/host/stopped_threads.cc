@@ -26,7 +26,8 @@ Status StoppedThreads::Stop(const std::vector<int>& processes) {
         if (threads_.contains(thread)) continue;
         if (ptrace(PTRACE_SEIZE, thread, nullptr, nullptr) != 0) {
           if (errno == ESRCH || StatOf(thread).state == 'Z') continue;
-          if (errno == EPERM) return {Code::kFailedPrecondition, "a process is traced already, or may not be traced"};
+          if (errno == EPERM)
+            return {Code::kFailedPrecondition, "a process is already being traced, or tracing it is not permitted"};
           return containers::SystemError("stop a thread");
         }
         ptrace(PTRACE_INTERRUPT, thread, nullptr, nullptr);

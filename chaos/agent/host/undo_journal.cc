@@ -157,7 +157,7 @@ Result<UndoRecord> UndoRecord::Open(const std::string& folder, const std::string
     if (!file && errno == ENOENT) continue;  // the last one to leave has removed the folder
     if (!file) return SystemError("make " + path);
     if (flock(file.get(), LOCK_EX | LOCK_NB) != 0)
-      return Status(Code::kAlreadyExists, "the fault " + name + " is on already");
+      return Status(Code::kAlreadyExists, "the fault " + name + " is already active");
     // Somebody may have undone and removed it between these calls.
     struct stat opened {};
     if (fstat(file.get(), &opened) != 0 || opened.st_nlink == 0) continue;

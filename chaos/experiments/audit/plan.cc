@@ -121,7 +121,8 @@ Result<PlannedCheck> PlanCheck(fixtures::Cluster& cluster, Check check, const Au
   if (check == Check::kSlowDependency)
     planned.notes.push_back("dependencies: " + Join(plan.subject.dependencies, ", "));
   if (check == Check::kEviction && plan.weaknesses.contains(Weakness::kNoDisruptionBudget)) {
-    planned.notes.emplace_back("no budget keeps a pod, so expect a full outage until the new pods are ready");
+    planned.notes.emplace_back(
+        "no PodDisruptionBudget protects any pod, so expect a full outage until the new pods are ready");
   }
   return planned;
 }

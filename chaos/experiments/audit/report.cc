@@ -37,7 +37,7 @@ std::string MessageOf(const Finding& finding, const std::string& separator) {
   std::string text = finding.message;
   for (const Weakness cause : finding.causes) text += separator + Explained(cause);
   if (finding.outcome == reports::Outcome::kFail && finding.causes.empty()) {
-    text += separator + "No setting that the audit knows explains this.";
+    text += separator + "None of the settings that the audit checks explains this.";
   }
   return text;
 }

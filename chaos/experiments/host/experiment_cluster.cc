@@ -29,7 +29,7 @@ Status Simulate(const chaos::Experiment& experiment, const Ground& wanted, uint6
   options.dns = experiment.NeedsDns();
   if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/false);
   auto cluster = std::make_unique<fixtures::SimCluster>(options);
-  if (!cluster->AwaitReady(kPatience)) return {Code::kUnavailable, "the simulated cluster does not get ready"};
+  if (!cluster->AwaitReady(kPatience)) return {Code::kUnavailable, "the simulated cluster did not become ready"};
   ground.cluster = std::move(cluster);
   return Status::Ok();
 }
@@ -156,8 +156,8 @@ Status CheckContext(const chaos::Experiment& experiment, const Ground& ground) {
   const auto context = ContextOf(ground);
   if (!context.ok()) return context.status();
   if (std::ranges::find(named, *context) != named.end()) return Status::Ok();
-  return {Code::kFailedPrecondition, experiment.name + " may run in " + Join(named, " and ") +
-                                         " alone, and this is the context " + Quote(*context)};
+  return {Code::kFailedPrecondition, experiment.name + " may run only in the context " + Join(named, " and ") +
+                                         ", but the selected context is " + Quote(*context)};
 }
 
 Result<GroundCluster> ReachCluster(const Ground& ground) {

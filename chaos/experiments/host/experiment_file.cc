@@ -41,7 +41,7 @@ Result<ExperimentFile> ReadExperimentFile(const std::string& name, const GivenTa
     std::vector<std::string> names;
     for (const auto& experiment : chaos::Library()) names.emplace_back(experiment.first);
     const std::string suggestion = DidYouMean(name, names);
-    return Status(Code::kNotFound, "no file " + Quote(name) + ", and no experiment of the library has this name" +
+    return Status(Code::kNotFound, "no file " + Quote(name) + ", and no library experiment has this name" +
                                        (suggestion.empty() ? "; see `kubeproof chaos library`" : suggestion));
   }
   const Result<std::string> text = ReadText(name);

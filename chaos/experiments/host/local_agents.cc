@@ -15,10 +15,10 @@ constexpr Duration kToReport = 30s;
 }  // namespace
 
 Status CanRunAgents() {
-  if (geteuid() != 0) return {Code::kPermissionDenied, "faults of real pods and nodes need root"};
+  if (geteuid() != 0) return {Code::kPermissionDenied, "injecting faults into real pods and nodes needs root"};
   const Status able = containers::CanRunContainers();
   return able.ok() ? able
-                   : Status(able.code(), "faults of pods need real containers, and this host lacks " + able.message());
+                   : Status(able.code(), "pod faults need real containers, and this host lacks " + able.message());
 }
 
 Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
@@ -40,7 +40,7 @@ Result<LocalAgents> StartAgents(fixtures::ProcessCluster& cluster) {
   }
   const Time deadline = cluster.env().Now() + kToReport;
   while (world.At(client::PathOf(chaos::AgentRef("")))["items"].size() < agents.size()) {
-    if (cluster.env().Now() > deadline) return Status(Code::kDeadlineExceeded, "the agents of the nodes do not report");
+    if (cluster.env().Now() > deadline) return Status(Code::kDeadlineExceeded, "the node agents are not reporting");
     cluster.Pump([] { return false; }, 20ms);
   }
   return agents;

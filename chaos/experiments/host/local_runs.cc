@@ -40,7 +40,7 @@ Result<std::string> RegisterFolder() {
   const bool trusted = made && lstat(folder.c_str(), &found) == 0 && S_ISDIR(found.st_mode) &&
                        found.st_uid == getuid() && (found.st_mode & (S_IWGRP | S_IWOTH)) == 0;
   if (trusted) return folder;
-  return Status(Code::kPermissionDenied, folder + " is no folder that only you can write");
+  return Status(Code::kPermissionDenied, folder + " must be a directory that you own and that only you can write to");
 }
 
 struct flock Whole(short type) {

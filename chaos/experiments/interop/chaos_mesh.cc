@@ -82,12 +82,12 @@ class Workflow {
       schedule.Skip();
       return schedule["schedule"].Refuse("in a workflow, expected @every and a time from 1s up to the deadline");
     }
-    schedule.WithoutEffect({"historyLimit", "startingDeadlineSeconds"}, "there are no objects for the single faults");
+    schedule.WithoutEffect({"historyLimit", "startingDeadlineSeconds"}, "no objects are created for individual faults");
     const bool may_overlap = schedule["concurrencyPolicy"].Text("Forbid") == "Allow";
     const Field spec = schedule[SpecKeyOf(schedule["type"].Required())];
     Duration busy_until{};
     for (Duration next = *every; next < deadline; next += *every) {
-      if (draft_.is_full()) return schedule["schedule"].Refuse("makes too many faults");
+      if (draft_.is_full()) return schedule["schedule"].Refuse("produces too many faults");
       if (!may_overlap && next < busy_until) continue;
       busy_until = next + ReadMeshFault(schedule["type"], spec, {ns_, at + next}, draft_);
       if (busy_until > deadline) spec["duration"].Differs("the last fault lasts beyond the deadline");
@@ -116,7 +116,8 @@ void ReadChaosMesh(const Field& object, const std::string& ns, Draft& draft) {
   const Field spec = object["spec"];
   if (object["kind"].Text() != "Schedule") return ReadSpec(object["kind"], spec, ns, draft);
   const std::string schedule = spec["schedule"].Required();
-  if (!draft.schedule.empty() && draft.schedule != schedule) spec["schedule"].Refuse("a file has one schedule");
+  if (!draft.schedule.empty() && draft.schedule != schedule)
+    spec["schedule"].Refuse("a file can have only one schedule");
   draft.schedule = schedule;
   spec["schedule"].Differs("`chaos run` runs the fault once, and `chaos schedule` makes a CronJob with this schedule");
   if (spec["concurrencyPolicy"].Text("Forbid") != "Forbid") spec["concurrencyPolicy"].Differs("runs never overlap");

@@ -63,7 +63,7 @@ Targets MeshTargets(const Field& spec, const std::string& ns) {
   const Field pods = selector["pods"];
   if (pods.given()) {
     selector.WithoutEffect({"namespaces", "labelSelectors", "expressionSelectors"}, "the pods are named");
-    if (pods.Keys().size() > 1) pods.Refuse("a fault hits pods of one namespace");
+    if (pods.Keys().size() > 1) pods.Refuse("a fault can target pods in only one namespace");
     for (const std::string& key : pods.Keys()) {
       targets.ns = key;
       for (const Field& name : pods[key].Items()) targets.names.push_back(name.Required());
@@ -72,7 +72,7 @@ Targets MeshTargets(const Field& spec, const std::string& ns) {
     return targets;
   }
   const std::vector<Field> namespaces = selector["namespaces"].Items();
-  if (namespaces.size() > 1) selector["namespaces"].Refuse("a fault hits pods of one namespace");
+  if (namespaces.size() > 1) selector["namespaces"].Refuse("a fault can target pods in only one namespace");
   if (!namespaces.empty()) targets.ns = namespaces.front().Required();
   std::vector<std::string> parts;
   const Field labels = selector["labelSelectors"];
@@ -83,7 +83,7 @@ Targets MeshTargets(const Field& spec, const std::string& ns) {
 }
 
 void RefuseAction(const Field& spec) {
-  if (spec["action"].given()) spec["action"].Refuse("no fault here does " + Quote(spec["action"].Text()));
+  if (spec["action"].given()) spec["action"].Refuse("no fault corresponds to " + Quote(spec["action"].Text()));
 }
 
 MeshFaults PodChaos(const Field& spec) {
@@ -92,7 +92,7 @@ MeshFaults PodChaos(const Field& spec) {
     const int64_t grace = spec["gracePeriod"].Integer(0, 0, 86'400);
     return {{Obj({{"fault", "delete-pods"}, {"gracePeriod", std::to_string(grace) + "s"}})}, true};
   }
-  spec.WithoutEffect({"gracePeriod"}, "only pod-kill has one");
+  spec.WithoutEffect({"gracePeriod"}, "only pod-kill takes this field");
   if (action == "container-kill") {
     if (!spec["containerNames"].given()) spec["containerNames"].Refuse("is required");
     return {{Obj({{"fault", "kill"}})}, true, true};
@@ -102,7 +102,7 @@ MeshFaults PodChaos(const Field& spec) {
 }
 
 void NoteCorrelation(const Field& spec) {
-  if (spec["correlation"].Text("0") != "0") spec["correlation"].Differs("each packet is drawn on its own");
+  if (spec["correlation"].Text("0") != "0") spec["correlation"].Differs("each packet is chosen independently");
 }
 
 // Of loss, duplicate, corrupt and reorder, whose percentage has the name of its parent.
@@ -149,7 +149,8 @@ MeshFaults NetworkChaos(const Field& spec) {
   const std::string direction = spec["direction"].Text("to");
   const bool is_partition = spec["action"].Text() == "partition";
   if (direction != "to" && !(is_partition && (direction == "from" || direction == "both"))) {
-    spec["direction"].Refuse(is_partition ? "expected to, from or both" : "only a partition has another one than to");
+    spec["direction"].Refuse(is_partition ? "expected to, from or both"
+                                          : "only a partition supports a direction other than to");
   }
   MeshFaults all;
   for (Value fault : PacketFaults(spec)) {
@@ -193,13 +194,13 @@ MeshFaults StressChaos(const Field& spec) {
     if (stress.cpu_workers * stress.cpu_load % 100 != 0) cpu["load"].Differs("it is rounded up to whole CPUs");
   }
   const Field own_options = spec["stressngStressors"];
-  if (own_options.given() && spec["stressors"].given()) own_options.Refuse("use either it or stressors");
+  if (own_options.given() && spec["stressors"].given()) own_options.Refuse("use either this field or stressors");
   if (own_options.given()) stress.Read(own_options, {own_options});
   all.faults = stress.Faults();
   all.longest = stress.timeout;
   if (const Field memory = spec["stressors"]["memory"]; memory.given()) {
     if (memory["workers"].Integer(1, 1, kMostWorkers) > 1) memory["workers"].Differs("one process takes all of it");
-    memory["options"].RefuseIfGiven("give the size alone");
+    memory["options"].RefuseIfGiven("specify only the size");
     memory["oomScoreAdj"].RefuseUnless("0", "the process that takes the memory gets no score of its own");
     all.faults.push_back(Obj({{"fault", "memory"}, {"size", MeshSize(memory["size"])}}));
   }
@@ -237,7 +238,7 @@ std::string IoFolder(const Field& spec) {
   if (path.ends_with("/**/*")) path.resize(path.size() - std::strlen("/**/*"));
   const bool is_pattern = path.find_first_of("*?[") != std::string::npos;
   if (is_pattern || (path != volume && path == spec["path"].Text())) {
-    spec["path"].Refuse("faults hit whole folders: expected FOLDER/**/*");
+    spec["path"].Refuse("faults affect whole directories: expected DIRECTORY/**/*");
   }
   return path;
 }
@@ -325,14 +326,15 @@ Duration ReadMeshFault(const Field& kind, const Field& spec, const MeshPlace& pl
   Targets targets = MeshTargets(spec, place.ns);
   const std::vector<Field> containers = spec["containerNames"].Items();
   if (read.hits_container) targets.container = containers.empty() ? kFirstContainer : containers.front().Required();
-  if (read.hits_container && containers.size() > 1) spec["containerNames"].Refuse("a fault hits one container");
+  if (read.hits_container && containers.size() > 1)
+    spec["containerNames"].Refuse("a fault can target only one container");
   if (!read.hits_container) spec["containerNames"].RefuseIfGiven("this fault hits whole pods");
   std::optional<Duration> lasts = place.deadline;
   if (read.is_over_at_once || lasts) {
-    spec.WithoutEffect({"duration"}, lasts ? "the deadline counts" : "this fault is over at once");
+    spec.WithoutEffect({"duration"}, lasts ? "the deadline takes precedence" : "this fault is instantaneous");
   } else {
     lasts = spec["duration"].Time();
-    if (!lasts) spec["duration"].Refuse("is required: every fault here ends by itself");
+    if (!lasts) spec["duration"].Refuse("is required: every fault must end automatically");
   }
   const std::optional<Duration> moment = read.hits_container ? std::optional(kOneKill) : std::nullopt;
   const bool ends_early = lasts && read.longest && *read.longest < *lasts;

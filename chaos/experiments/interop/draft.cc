@@ -106,7 +106,7 @@ Value WithPeer(const Value& fault, const Field& field, std::string_view peer) {
   } else if (IsHostName(peer)) {
     field.Differs("each node looks names up once, when the fault begins");
   } else if (api::AddressBytes(peer.substr(0, peer.find('/'))).empty()) {
-    field.Refuse(Quote(peer) + " is no address, range of addresses or full name of a host");
+    field.Refuse(Quote(peer) + " is not an IP address, a CIDR range or a fully qualified host name");
   }
   return narrowed.With("peer", peer);
 }

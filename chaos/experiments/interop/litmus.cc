@@ -13,7 +13,7 @@ using api::Value;
 
 namespace {
 
-constexpr char kNoRunner[] = "there are no pods of a runner";
+constexpr char kNoRunner[] = "there are no runner pods";
 constexpr char kAnyOwner[] = "pods are selected by their labels, whatever owns them";
 
 // Litmus splits the text at commas, and takes the pods that match any part. A text without "=" has names of workloads.
@@ -90,16 +90,17 @@ std::string ReachedUrl(const Field& field) {
   const std::string url = field.Required();
   const std::string path = ProxyPathOf(url);
   if (field.given() && !url.starts_with("http://") && !url.starts_with("https://")) field.Refuse("expected a URL");
-  field.Differs(path.empty() ? "it is asked from where kubeproof runs" : "it is asked through the API server");
+  field.Differs(path.empty() ? "the request is sent from where kubeproof runs"
+                             : "the request is sent through the API server");
   return path.empty() ? url : path;
 }
 
 Value HttpProbe(const Field& inputs) {
   inputs["insecureSkipVerify"].RefuseUnless("false", "certificates are always verified");
-  inputs.WithoutEffect({"responseTimeout"}, "an answer may take 3s");
+  inputs.WithoutEffect({"responseTimeout"}, "the timeout is 3s");
   if (inputs["method"]["post"].given()) {
     inputs.Skip();
-    inputs["method"]["post"].Refuse("probes only ask with GET");
+    inputs["method"]["post"].Refuse("probes send only GET requests");
     return {};
   }
   const Field get = inputs["method"]["get"];
@@ -129,7 +130,7 @@ Value PromProbe(const Field& inputs) {
 
 Value K8sProbe(const Field& inputs) {
   const std::string operation = Lower(inputs["operation"].Required());
-  if (operation != "present" && operation != "absent") inputs["operation"].Refuse("probes change nothing");
+  if (operation != "present" && operation != "absent") inputs["operation"].Refuse("probes are read-only");
   inputs["resourceNames"].RefuseIfGiven("use fieldSelector: metadata.name=NAME");
   const std::string group = inputs["group"].Text();
   const std::string ns = inputs["namespace"].Text();
@@ -160,10 +161,10 @@ void ReadProbe(const Field& text, Draft& draft) {
                                                   : "expected httpProbe, promProbe or k8sProbe");
   }
   Value probe = type == "httpProbe" ? HttpProbe(inputs) : type == "promProbe" ? PromProbe(inputs) : K8sProbe(inputs);
-  text["data"].RefuseIfGiven("probes change nothing");
+  text["data"].RefuseIfGiven("probes are read-only");
   const Field properties = text["runProperties"];
   properties.WithoutEffect({"probeTimeout", "probePollingInterval", "initialDelay", "initialDelaySeconds", "verbosity"},
-                           "probes are asked from the start, every 50ms, and an answer may take 3s");
+                           "probes are polled from the start, every 50ms, and the timeout is 3s");
   properties.WithoutEffect({"stopOnFailure"}, "a probe that fails always ends the faults");
   const Duration patience = PatienceOf(properties);
   const std::string mode = Lower(text["mode"].Required());
@@ -191,11 +192,11 @@ void ReadLitmus(const Field& object, const std::string& ns, Draft& draft) {
   if (object["kind"].Text() != "ChaosEngine") {
     spec.Skip();
     object["description"].Skip();
-    return object["kind"].Refuse("of Litmus, only a ChaosEngine is read");
+    return object["kind"].Refuse("ChaosEngine is the only supported Litmus kind");
   }
   spec["engineState"].RefuseUnless("active", "the engine is not active");
   spec["annotationCheck"].RefuseUnless("false", "pods are selected by namespace, labels and names only");
-  spec.WithoutEffect({"chaosServiceAccount"}, "the faults have the rights of the kubeconfig");
+  spec.WithoutEffect({"chaosServiceAccount"}, "faults are injected with the permissions of the kubeconfig");
   spec.WithoutEffect({"components", "jobCleanUpPolicy", "terminationGracePeriodSeconds", "monitoring"}, kNoRunner);
   spec.WithoutEffect({"defaultHealthCheck"}, "the steady state is always checked");
   LitmusPlace place{ns, ApplicationOf(spec, ns)};
@@ -216,12 +217,13 @@ void ReadLitmus(const Field& object, const std::string& ns, Draft& draft) {
                               "experimentImagePullSecrets", "nodeSelector", "resources", "tolerations"},
                              kNoRunner);
     const Field checks = components["statusCheckTimeouts"];
-    checks.WithoutEffect({"delay"}, "probes are asked every 50ms");
+    checks.WithoutEffect({"delay"}, "probes are polled every 50ms");
     if (checks["timeout"].given()) draft.recover_within = std::chrono::seconds(checks["timeout"].Integer(1, 1, 86'400));
     place.at += ReadLitmusFault(experiment["name"], components["env"].Variables(), place, draft);
     const Field probes = experiment["spec"]["probe"];
     for (const Field& probe : probes.Items()) ReadProbe(probe, draft);
-    if (probes.given() && experiments.size() > 1) probes.Refuse("would hold for all experiments: give each a file");
+    if (probes.given() && experiments.size() > 1)
+      probes.Refuse("would apply to all experiments: put each in its own file");
   }
 }
 

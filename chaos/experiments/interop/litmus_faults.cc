@@ -37,7 +37,7 @@ std::vector<std::string> PartsOf(const Field& list) {
 }
 
 Faults PodDelete(const Field& env) {
-  env["RANDOMNESS"].RefuseUnless("false", "the interval is not drawn");
+  env["RANDOMNESS"].RefuseUnless("false", "the interval cannot be randomized");
   env["POD_TERMINATION_ORDER"].RefuseUnless("random", "pods are deleted at the same time");
   env["INTER_POD_KILL_INTERVAL_SECONDS"].RefuseUnless("0", "pods are deleted at the same time");
   const Value fault = Obj({{"fault", "delete-pods"}});
@@ -89,10 +89,11 @@ Faults NodeMemoryHog(const Field& env) {
 }
 
 Faults DiskFill(const Field& env) {
-  env.WithoutEffect({"DATA_BLOCK_SIZE"}, "the room is taken at once");
+  env.WithoutEffect({"DATA_BLOCK_SIZE"}, "the space is allocated all at once");
   const Value fault = Obj({{"fault", "full-disk"}, {"folder", "/"}});
   const Field mebibytes = env["EPHEMERAL_STORAGE_MEBIBYTES"];
-  constexpr char kUnseen[] = "so much more is taken, by a file without a name, for which no pod is evicted";
+  constexpr char kUnseen[] =
+      "this much additional space is allocated to an unlinked file, which does not cause an eviction";
   if (mebibytes.Text("0") == "0") {
     env["FILL_PERCENTAGE"].Differs(kUnseen);
     return {fault.With("size", std::to_string(env["FILL_PERCENTAGE"].Integer(80, 1, 100)) + "%")};
@@ -118,7 +119,7 @@ Faults NodeIoStress(const Field& env) {
 // One for each peer and each port that is named: Litmus hits a packet that has any of them.
 Faults OfPackets(const Field& env, const Value& fault) {
   env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
-  if (env["CORRELATION"].Text("0") != "0") env["CORRELATION"].Differs("each packet is drawn on its own");
+  if (env["CORRELATION"].Text("0") != "0") env["CORRELATION"].Differs("each packet is chosen independently");
   Faults faults;
   const auto add = [&](const Field& field, const Value& narrowed) {
     if (std::ranges::find(faults, narrowed) != faults.end()) return;
@@ -131,7 +132,7 @@ Faults OfPackets(const Field& env, const Value& fault) {
   for (const char* key : {"SOURCE_PORTS", "DESTINATION_PORTS"}) {
     for (const std::string& text : PartsOf(env[key])) {
       const int64_t port = ParseInt(text).value_or(0);
-      if (port < 1 || port > 65535) env[key].Refuse("expected ports that are hit; none can be spared");
+      if (port < 1 || port > 65535) env[key].Refuse("expected the ports to target; ports cannot be excluded");
       env[key].Differs("the port may be at either end of a connection");
       add(env[key], fault.With("port", port));
     }
@@ -213,7 +214,7 @@ Faults DnsSpoof(const Field& env) {
 Value OfRequests(const Field& env, const char* name) {
   env["NETWORK_INTERFACE"].RefuseUnless("eth0", "faults hit all network devices of a pod");
   env.WithoutEffect({"PROXY_PORT"}, "the proxy takes a free port");
-  env.WithoutEffect({"CHAOS_INTERVAL"}, "the fault comes once");
+  env.WithoutEffect({"CHAOS_INTERVAL"}, "the fault is injected once");
   return Obj({{"fault", name},
               {"port", env["TARGET_SERVICE_PORT"].Integer(80, 1, 65535)},
               {"probability", env["TOXICITY"].Share(1)}});
@@ -238,12 +239,12 @@ Value WithBody(const Field& env, const Value& fault) {
 Faults HttpModifyBody(const Field& env) { return {WithBody(env, OfRequests(env, "http-rewrite"))}; }
 
 Faults HttpStatusCode(const Field& env) {
-  if (!env["STATUS_CODE"].given()) env["STATUS_CODE"].Differs("it is 500, and not drawn");
+  if (!env["STATUS_CODE"].given()) env["STATUS_CODE"].Differs("it is 500, not a random code");
   const Value fault = OfRequests(env, "http-rewrite").With("status", env["STATUS_CODE"].Integer(500, 200, 599));
   const bool changes_body = env["MODIFY_RESPONSE_BODY"].Boolean(true);
   if (changes_body && env["RESPONSE_BODY"].given()) return {WithBody(env, fault)};
-  if (changes_body) env["MODIFY_RESPONSE_BODY"].Differs("without RESPONSE_BODY, the body stays");
-  env.WithoutEffect({"RESPONSE_BODY", "CONTENT_TYPE", "CONTENT_ENCODING"}, "the body stays");
+  if (changes_body) env["MODIFY_RESPONSE_BODY"].Differs("without RESPONSE_BODY, the body is unchanged");
+  env.WithoutEffect({"RESPONSE_BODY", "CONTENT_TYPE", "CONTENT_ENCODING"}, "the body is unchanged");
   return {fault};
 }
 
@@ -363,7 +364,7 @@ Targets LitmusPods(const Field& env, Hits hits, const LitmusPlace& place) {
     return pods;
   }
   const std::string container = env["TARGET_CONTAINER"].Text(kFirstContainer);
-  if (Listed(container).size() > 1) env["TARGET_CONTAINER"].Refuse("a fault hits one container, or all");
+  if (Listed(container).size() > 1) env["TARGET_CONTAINER"].Refuse("a fault can target one container or all of them");
   pods.container = container == "all" ? "" : container;
   return pods;
 }
@@ -406,7 +407,7 @@ Duration ReadLitmusFault(const Field& name, const Field& env, const LitmusPlace&
       draft.is_repeating = true;
     }
     draft.is_repeating = false;
-    if (draft.is_full()) env["CHAOS_INTERVAL"].Refuse("makes too many faults");
+    if (draft.is_full()) env["CHAOS_INTERVAL"].Refuse("produces too many faults");
   }
   draft.ExpectReady(targets);
   env.RefuseRest();

@@ -50,10 +50,10 @@ Reading ReadObject(const Value& object, Draft& draft) {
   Reading reading;
   const Field root(reading, object, "");
   if (GroupOf(object) != kMeshGroup && GroupOf(object) != kLitmusGroup) {
-    root["kind"].Refuse("workflows of Argo are not read: take the ChaosEngine out of it");
+    root["kind"].Refuse("Argo workflows are not supported: extract the ChaosEngine from this one");
     return reading;
   }
-  root["apiVersion"].RefuseUnless(std::string(GroupOf(object)) + "/v1alpha1", "only v1alpha1 is read");
+  root["apiVersion"].RefuseUnless(std::string(GroupOf(object)) + "/v1alpha1", "only v1alpha1 is supported");
   const Field metadata = root["metadata"];
   if (NameOf(object).empty()) metadata["name"].Refuse("is required");
   metadata["annotations"]["experiment.chaos-mesh.org/pause"].RefuseUnless("false", "the experiment is paused");

@@ -138,7 +138,8 @@ class AgentBreak : public BreakAtWork {
   }
 
   void OnWritten(const ApiResult<Value>& written) {
-    if (!written.ok() && written.error().code() == 404) return GiveUp("its order was deleted, or could not be stored");
+    if (!written.ok() && written.error().code() == 404)
+      return GiveUp("its request to the agents was deleted, or could not be stored");
     if (!written.ok() || stage_ == Stage::kOn) return;
     waited_ += kRenewOrder;
     Duration timeout = kAgentTimeout;

@@ -51,7 +51,8 @@ Status CheckAbility(const NodeBreakPlan& plan, const std::string& node, const Ag
   if (lack != agent.lacks.end()) return Unable(lack->first + " on " + node + ": " + lack->second);
   if (plan.fault.component.empty() || !agent.lacks_kubelet) return Status::Ok();
   return Unable("no kubelet process runs on " + node +
-                "; where it is part of another program, as in k3s, neither it nor the runtime can be hit alone");
+                "; if the kubelet is embedded in another binary, as in k3s, neither it nor the runtime can be targeted "
+                "separately");
 }
 
 Status CheckCandidate(const NodeBreakPlan& plan, const Candidate& candidate, const AgentReport& agent) {

@@ -122,13 +122,14 @@ Status NoSuchFault(const std::string& path, std::string_view name) {
   }
   std::vector<std::string> names;
   for (const SupportRow& row : SupportTable()) names.emplace_back(row.fault);
-  return Wrong(path + ".fault", "no fault " + Quote(name) + "; there are " + Join(names, ", "));
+  return Wrong(path + ".fault", "unknown fault " + Quote(name) + "; expected one of " + Join(names, ", "));
 }
 
 // A field that a fault has no use for must not seem to limit it.
 Status Without(const Value& text, const std::string& path, std::initializer_list<const char*> fields) {
   for (const char* field : fields) {
-    if (!text[field].is_null()) return Wrong(path + "." + field, text["fault"].str() + " has none here");
+    if (!text[field].is_null())
+      return Wrong(path + "." + field, text["fault"].str() + " does not take this field here");
   }
   return Status::Ok();
 }
@@ -148,7 +149,8 @@ Status CheckFields(const Value& text, const std::string& path, const FaultInfo& 
                    std::initializer_list<const char*> fields) {
   const std::string name(info.name);
   for (const char* field : fields) {
-    if (!text[field].is_null() && !info.Takes(field)) return Wrong(path + "." + field, name + " has none");
+    if (!text[field].is_null() && !info.Takes(field))
+      return Wrong(path + "." + field, name + " does not take this field");
   }
   for (const std::string_view field : info.required) {
     if (text[field].is_null()) return Wrong(path + "." + std::string(field), name + " needs one");
@@ -158,7 +160,8 @@ Status CheckFields(const Value& text, const std::string& path, const FaultInfo& 
 
 Status TakeApiBreak(const Value& text, const std::string& path, const FaultInfo& info, PlannedBreak& fault) {
   const std::string name(info.name);
-  if (!text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use target and resource");
+  if (!text["objects"].is_null())
+    return Wrong(path + ".objects", name + " does not take this field: use target and resource");
   fault.api = Fault{.kind = info.kind,
                     .process = std::string(text["target"].AsString("all")),
                     .probability = text["probability"].AsDouble(),
@@ -171,7 +174,7 @@ Status TakeApiBreak(const Value& text, const std::string& path, const FaultInfo&
 Status TakeProcessBreak(const Value& text, const std::string& path, const fixtures::FaultInfo& info,
                         PlannedBreak& fault) {
   if (!text["objects"].is_null())
-    return Wrong(path + ".objects", std::string(info.name) + " breaks processes: use target");
+    return Wrong(path + ".objects", std::string(info.name) + " applies to processes: use target");
   FaultSpec spec{.kind = info.kind, .target = text["target"].str()};
   if (spec.target.empty()) spec.target = info.target;
   spec.amount = DurationOf(text["amount"], info.amount);
@@ -208,7 +211,8 @@ Status TakeObjectFault(const Value& text, const std::string& path, const FaultIn
   }
   if (Status good = CheckFields(text, path, info, {"object", "patch", "effect", "force"}); !good.ok()) return good;
   const bool of_one = info.Has(fixtures::kOnOneObject);
-  if (of_one && !text["objects"].is_null()) return Wrong(path + ".objects", name + " has none: use object");
+  if (of_one && !text["objects"].is_null())
+    return Wrong(path + ".objects", name + " does not take this field: use object");
   if (!info.Has(fixtures::kOnNodes) && text["objects"]["kind"].AsString() == "Node") {
     return Wrong(path + ".objects.kind", name + " hits pods, and cannot select them by their nodes");
   }
@@ -237,7 +241,7 @@ Status TakeObjectFault(const Value& text, const std::string& path, const FaultIn
   if (info.kind != FaultKind::kDeleteObject) return Status::Ok();
   taken.recreated = OwnObjects(taken.object, own);
   if (!taken.recreated.empty()) return Status::Ok();
-  return Wrong(path + ".object", "only one of spec.objects can be deleted and created again; see change-object");
+  return Wrong(path + ".object", "only an object from spec.objects can be deleted and recreated; see change-object");
 }
 
 // `own` are the objects of the experiment.
@@ -250,7 +254,7 @@ Status TakeKind(const Value& text, const std::string& path, const Value& own, Pl
   const bool is_of_api = of_api != nullptr;
   const bool is_of_objects = of_objects != nullptr;
   if (!is_of_api && !is_of_objects && of_processes == nullptr && of_nodes == nullptr) return NoSuchFault(path, name);
-  if (!is_of_api && !text["resource"].is_null()) return Wrong(path + ".resource", "only faults of the API have one");
+  if (!is_of_api && !text["resource"].is_null()) return Wrong(path + ".resource", "only API faults take this field");
   if (Status good = Without(text, path, {"object", "effect"}); !is_of_objects && !good.ok()) return good;
   // Many names are those of faults of processes as well.
   if (of_nodes != nullptr && (!text["objects"].is_null() || of_processes == nullptr)) {
@@ -273,7 +277,7 @@ Result<PlannedBreak> ParseBreak(const Value& spec, size_t index) {
   if (fault.name.empty()) fault.name = std::to_string(index + 1);
   fault.draw = text["draw"].AsString(fault.name);
   if (text.Has("gracePeriod") && text["fault"].AsString() != "delete-pods") {
-    return Wrong(path + ".gracePeriod", "only delete-pods has one");
+    return Wrong(path + ".gracePeriod", "only delete-pods takes this field");
   }
   if (Status taken = TakeKind(text, path, spec["objects"], fault); !taken.ok()) return taken;
   fault.optional = text["optional"].AsBool();

@@ -37,11 +37,11 @@ TEST(Experiment, SaysWhatIsWrongAndWhere) {
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: kill, targt: leader}")), "unknown field \"spec.faults[0].targt\"");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{target: leader}")), "spec.faults[0].fault: Required value");
   EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: kil}")),
-              HasSubstr("spec.faults[0].fault: no fault \"kil\"; there are kill,"));
+              HasSubstr("spec.faults[0].fault: unknown fault \"kil\"; expected one of kill,"));
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: kill, at: soon}")),
             "spec.faults[0].at: expected a time like 2s, or 1s-3s, not \"soon\"");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: delete-pods, count: 0}")),
-            "spec.faults[0].count: expected a number, a share like 50%, or all");
+            "spec.faults[0].count: expected a number, a percentage such as 50%, or all");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: drain, target: leader}")),
             "spec.faults[0].target: drain has no target: use objects and count");
   EXPECT_THAT(ErrorOf(Spec("{name: a}", "{fault: kill}")),
@@ -51,9 +51,9 @@ TEST(Experiment, SaysWhatIsWrongAndWhere) {
   EXPECT_THAT(ErrorOf(Spec("{name: a, command: [a], expect: self}", "{fault: kill}")),
               HasSubstr("expect needs something that answers"));
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: stale-reads, probability: 0.5}")),
-            "spec.faults[0].probability: stale-reads has none");
+            "spec.faults[0].probability: stale-reads does not take this field");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: kill, resource: pods}")),
-            "spec.faults[0].resource: only faults of the API have one");
+            "spec.faults[0].resource: only API faults take this field");
   EXPECT_THAT(ErrorOf("apiVersion: v1\nkind: Pod\nmetadata: {name: a}\n"), HasSubstr("spec"));
   EXPECT_EQ(ErrorOf("- a\n- b\n"), "expected one experiment in the file");
 }
@@ -67,13 +67,13 @@ TEST(Experiment, RefusesWhatNoBackEndHasByName) {
 
 TEST(Experiment, RefusesFieldsThatWouldLimitNothing) {
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: partition, direction: in}")),
-            "spec.faults[0].direction: partition has none here");
+            "spec.faults[0].direction: partition does not take this field here");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: tampered-read, resource: pods}")),
             "spec.faults[0].patch: tampered-read needs one");
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: change-object, patch: {a: b}}")),
             "spec.faults[0].object: change-object needs one");
   EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: delete-object, object: {apiVersion: v1, kind: Namespace, name: shop}}")),
-              HasSubstr("only one of spec.objects can be deleted"));
+              HasSubstr("only an object from spec.objects can be deleted"));
   EXPECT_THAT(ErrorOf(Spec(kProbe, "{fault: kill, when: {entry: 4, kind: Pod}}")), HasSubstr("needs either entry, or"));
   EXPECT_EQ(ErrorOf(Spec(kProbe, "{fault: clock-skew, objects: {}, amount: -1h}")), "");
 }

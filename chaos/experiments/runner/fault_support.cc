@@ -56,13 +56,14 @@ std::vector<SupportRow> SupportTable() {
 
 const std::vector<RefusedFault>& RefusedFaults() {
   static const std::vector<RefusedFault> kAll = {
-      {"jvm", "faults of Java methods need an agent in the JVM; syscall-error, pause and memory work on any program"},
-      {"gpu", "faults of GPUs need their vendor's tools"},
-      {"kernel", "faults of kernel functions hit the whole node, and need a kernel built for them; see syscall-error"},
-      {"block-device", "faults of the block layer need a kernel module; see io-error, io-delay and stall-disk"},
-      {"cloud", "faults of cloud services need the provider's own tool; see partition with a peer"},
+      {"jvm", "faults in Java methods need an agent in the JVM; syscall-error, pause and memory work on any program"},
+      {"gpu", "GPU faults need their vendor's tools"},
+      {"kernel",
+       "faults in kernel functions affect the whole node, and need a kernel built for them; see syscall-error"},
+      {"block-device", "block layer faults need a kernel module; see io-error, io-delay and stall-disk"},
+      {"cloud", "cloud service faults need the provider's own tool; see partition with a peer"},
       {"failpoint", "failpoints need a program that was built with them; see syscall-error with after"},
-      {"syn-flood", "a flood hits the network that others use as well; run a load generator among the programs"},
+      {"syn-flood", "a flood also affects other users of the network; add a load generator to spec.programs"},
   };
   return kAll;
 }

@@ -22,11 +22,11 @@ class IdleFieldSearch {
     FindInSelection("peers", text_["peers"]["kind"].AsString() == "Node");
     FindContainer();
     for (const char* field : {"component", "peer", "port", "folder", "size"}) {
-      if (!fault_.node && text_.Has(field)) Add(field, "only faults of agents have one");
+      if (!fault_.node && text_.Has(field)) Add(field, "only faults that agents inject take this field");
     }
     if (text_.Has("count") && !text_.Has("objects") && !TargetsReplicas(text_) &&
         (!fault_.object || fault_.object->of_one())) {
-      Add("count", "only faults that choose among objects have one");
+      Add("count", "only faults that select from several objects take this field");
     }
     if (fault_.process) FindOfProcesses(InfoOf(fault_.process->kind, Scope::kProcess));
     return std::move(found_);
@@ -57,10 +57,10 @@ class IdleFieldSearch {
   void FindInSelection(const std::string& field, bool of_nodes) {
     const Value& selection = text_[field];
     if (selection.Has("selector") && IsBlank(selection["selector"])) {
-      Add(field + ".selector", "is empty, and selects all: leave it out if that is meant");
+      Add(field + ".selector", "is empty, and selects everything: omit it if that is intended");
     }
     if (!of_nodes) return;
-    if (selection.Has("namespace")) Add(field + ".namespace", "nodes have none");
+    if (selection.Has("namespace")) Add(field + ".namespace", "nodes are not namespaced");
     if (selection["kind"].AsString() == "Pod") Add(field + ".kind", name_ + " hits nodes");
   }
 

@@ -23,9 +23,9 @@ bool IsReplicated(std::string_view target) {
 Result<int64_t> PercentOf(const Value& size, const FaultInfo& info) {
   if (!size.AsString().ends_with('%')) return int64_t{0};
   const auto share = Share::Parse(size);
-  if (!share.ok()) return Status(Code::kInvalidArgument, "size: expected a share from 1% to 100%");
+  if (!share.ok()) return Status(Code::kInvalidArgument, "size: expected a percentage from 1% to 100%");
   if (info.kind == FaultKind::kMemory || info.kind == FaultKind::kFullDisk) return share->count;
-  return Status(Code::kInvalidArgument, "size: only that of memory and full-disk can be a share");
+  return Status(Code::kInvalidArgument, "size: only memory and full-disk accept a percentage");
 }
 
 }  // namespace
@@ -66,7 +66,7 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const FaultInfo& info) {
   }
   if (!plan.on_nodes) tried.containers = {"any"};
   if (!plan.on_nodes && !plan.fault.component.empty())
-    return Status(Code::kInvalidArgument, "component: is one of a node: add kind: Node to objects");
+    return Status(Code::kInvalidArgument, "component: applies only to nodes; add kind: Node to objects");
   if (Status good = CheckNodeFault(tried); !good.ok()) return good;
   return plan;
 }

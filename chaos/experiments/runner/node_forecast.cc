@@ -92,7 +92,7 @@ std::vector<std::string> NotesOnOrders(const NodeBreakPlan& plan, const std::vec
   }
   if (is_unattended) {
     notes.emplace_back(
-        "while the API is unavailable, no fault can be ordered or stopped; this one then ends on the node after its "
+        "while the API is unavailable, no fault can be started or stopped; this one then ends on the node after its "
         "duration");
   }
   if (plan.of_control_plane && plan.share.Of(candidates.size()) > 1) {

@@ -59,7 +59,7 @@ Status CheckPermission(fixtures::Cluster& cluster, const std::string& verb, cons
     cluster.client().Create({reviews, "", "", ""}, question, {}, std::move(done));
   });
   if (!review.ok() || (*review)["status"]["allowed"].AsBool()) return Status::Ok();
-  return {Code::kPermissionDenied, "you have no permission to " + verb + " " + ref.resource.plural +
+  return {Code::kPermissionDenied, "you do not have permission to " + verb + " " + ref.resource.plural +
                                        (ref.subresource.empty() ? "" : "/" + ref.subresource) +
                                        (ref.ns.empty() ? "" : " in " + ref.ns)};
 }
@@ -93,7 +93,7 @@ std::string ForeseeOnNode(const std::string& node, const Value& pods, const Obje
     const PodFate fate = FateOf(pod, fault, safety);
     const bool has_data =
         std::ranges::any_of(pod["spec"]["volumes"].items(), [](const Value& volume) { return volume.Has("emptyDir"); });
-    const char* loss = pod["metadata"]["ownerReferences"].empty() ? " (for good)"
+    const char* loss = pod["metadata"]["ownerReferences"].empty() ? " (permanently)"
                        : has_data                                 ? " (with its emptyDir)"
                                                                   : "";
     names[fate].push_back(client::KeyOf(pod) + (fate == PodFate::kEvicted ? loss : ""));
@@ -101,7 +101,7 @@ std::string ForeseeOnNode(const std::string& node, const Value& pods, const Obje
   std::string line =
       "on " + node + ", evicts " +
       (names.contains(PodFate::kEvicted) ? Join(names[PodFate::kEvicted], ", ") : "none of the current pods");
-  const std::string but = fault.kind == FaultKind::kDrain ? "; spares " : "; is refused because of ";
+  const std::string but = fault.kind == FaultKind::kDrain ? "; skips " : "; is refused because of ";
   if (names.contains(PodFate::kProtected)) line += but + Join(names[PodFate::kProtected], ", ") + " (protected)";
   if (names.contains(PodFate::kWithoutOwner)) line += but + Join(names[PodFate::kWithoutOwner], ", ") + " (no owner)";
   return line;

@@ -86,7 +86,7 @@ std::string OrderProgress::ProblemOn(const std::string& name, const Node& node) 
   const bool is_early = lasted + kTolerance < node.lasts && node.origin + *report.ended + kTolerance < withdrawn_;
   if (!has_failed && !is_early) return "";
   return "ended after " + RoundedText(lasted) + ": on " + name + ", " +
-         (has_failed ? report.text : "the agent saw no renewal of its order");
+         (has_failed ? report.text : "the agent saw no renewal of the fault request");
 }
 
 }  // namespace kp::chaos

@@ -32,7 +32,7 @@ TEST_F(OrderProgressTest, AnEarlyEndIsAProblemEvenIfItIsReportedAfterTheWithdraw
   Receive({}, 0s, 0s);
   progress_.OnWithdrawn(start_ + 20s);
   Receive({FaultState::kOver, "hit 1 packet", kUptime, kUptime + 10s}, 30s, 30s);
-  EXPECT_EQ(progress_.problem(), "ended after 10s: on a, the agent saw no renewal of its order");
+  EXPECT_EQ(progress_.problem(), "ended after 10s: on a, the agent saw no renewal of the fault request");
 }
 
 TEST_F(OrderProgressTest, AnEndOnRequestIsNoProblem) {

@@ -51,7 +51,7 @@ TEST(PeerChoice, NobodyIsNotEverybody) {
 TEST(PeerChoice, IsRefusedWhereItWouldLimitNothing) {
   const auto error = [](const std::string& fault) { return WithPeers(fault).status().message(); };
   EXPECT_EQ(error("fault: pause, objects: {}, peers: {}"), "spec.faults[0]: pause has no peer");
-  EXPECT_EQ(error("fault: partition, peers: {}"), "spec.faults[0].peers: partition has none here");
+  EXPECT_EQ(error("fault: partition, peers: {}"), "spec.faults[0].peers: partition does not take this field here");
   EXPECT_EQ(error("fault: loss, objects: {}, peer: 10.0.0.1, peers: {}"), "spec.faults[0]: use either peer or peers");
   EXPECT_THAT(error("fault: loss, objects: {}, peers: {selector: 'a in'}"), testing::HasSubstr("peers.selector: "));
   EXPECT_THAT(error("fault: loss, objects: {}, peer: '10.0.0.1,'"), testing::HasSubstr("an address is missing"));

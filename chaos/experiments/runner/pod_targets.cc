@@ -131,7 +131,7 @@ Status CheckConfinedToPod(const NodeBreakPlan& plan, const Value& pod) {
   if (!HitsNetwork(plan.fault.kind) || !pod["spec"]["hostNetwork"].AsBool()) return Status::Ok();
   if (plan.of_control_plane && !ServingPorts(pod).empty()) return Status::Ok();
   return {Code::kFailedPrecondition,
-          name + " uses hostNetwork, so its packets cannot be told from those of its node; " +
+          name + " uses hostNetwork, so its packets cannot be distinguished from those of its node; " +
               (plan.of_control_plane ? "use pause or kill" : "select the node with `kind: Node`, and give a `port`")};
 }
 

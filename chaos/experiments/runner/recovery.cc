@@ -107,7 +107,7 @@ Recovery RecoveryWatch::Await(Time healed) {
     const Status holds = steady_.Await(std::max(deadline() - cluster_.env().Now(), Duration(0)));
     const std::optional<Time> since = steady_.holds_since();
     if (!since) return {OutcomeOfMissedDeadline(steady_), late + holds.message()};
-    if (*since > deadline()) return {Outcome::kFail, late + "the steady state returned only after that"};
+    if (*since > deadline()) return {Outcome::kFail, late + "the steady state returned only after the deadline"};
     const size_t failures = steady_.failures().size();
     const auto is_over = [&] { return steady_.gave_up() || steady_.failures().size() > failures; };
     const std::string missing = AwaitSources(healed);

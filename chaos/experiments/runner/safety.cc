@@ -29,7 +29,7 @@ Result<Share> Share::Parse(const api::Value& text) {
   if (percent) number.remove_suffix(1);
   const auto count = ParseInt(number);
   if (!count || *count < 1 || (percent && *count > 100)) {
-    return Status(Code::kInvalidArgument, "expected a number, a share like 50%, or all");
+    return Status(Code::kInvalidArgument, "expected a number, a percentage such as 50%, or all");
   }
   return Share{*count, percent};
 }

@@ -279,7 +279,7 @@ TEST_F(SimulatedBreakTest, TheClockOfAKubeletJumpsBackAndForth) {
 
 TEST_F(SimulatedBreakTest, AShareOfNoLimitIsNotEverything) {
   StartPod("web", kWeb);
-  EXPECT_EQ(Begin("memory, size: 80%").message(), "size is a share of memory, and web has no limit of it");
+  EXPECT_EQ(Begin("memory, size: 80%").message(), "size is a percentage of memory, and web has no limit of it");
 }
 
 TEST_F(SimulatedBreakTest, RefusesWhatItCannotDo) {

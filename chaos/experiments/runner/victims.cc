@@ -23,7 +23,7 @@ Result<int64_t> SizeFor(const NodeBreakPlan& plan, const Value& object) {
     whole = std::min(whole, api::Quantity::OrZero(container["resources"]["limits"][resource]).Value());
   }
   if (whole >= 100 && whole < INT64_MAX) return whole / 100 * plan.size_percent;
-  return Status(Code::kFailedPrecondition, "size is a share of " + resource + ", and " +
+  return Status(Code::kFailedPrecondition, "size is a percentage of " + resource + ", and " +
                                                object["metadata"]["name"].str() + " has no " +
                                                (plan.on_nodes ? "capacity" : "limit") + " of it");
 }

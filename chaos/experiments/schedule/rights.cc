@@ -80,10 +80,13 @@ class RightsBuilder {
   Status AllowOwn(const Value& object) {
     const std::string name = object["kind"].str() + " " + object["metadata"]["name"].str();
     if (object["kind"].AsString() == "Namespace") {
-      return NotOnSchedule(name + " would need rights in all namespaces: create it once, and take it out of objects");
+      return NotOnSchedule(
+          name + " would need permissions in all namespaces: create it in advance, and remove it from spec.objects");
     }
     if (object["apiVersion"].AsString().starts_with("rbac.authorization.k8s.io/")) {
-      return NotOnSchedule(name + " would need the right to grant rights: create it once, and take it out of objects");
+      return NotOnSchedule(
+          name +
+          " would need permission to grant RBAC permissions: create it in advance, and remove it from spec.objects");
     }
     return AllowOn(object, {"get", "create", "patch", "delete"});
   }
@@ -118,7 +121,8 @@ class RightsBuilder {
   Status AllowFault(const PlannedBreak& fault) {
     if (fault.process) return NotOnSchedule(fault.ToString() + " works only on the bundled cluster's own processes");
     if (fault.trigger) {
-      if (fault.trigger->object.is_null()) return NotOnSchedule(fault.ToString() + " waits for the bundled store");
+      if (fault.trigger->object.is_null())
+        return NotOnSchedule(fault.ToString() + " waits for an event in the bundled store");
       if (Status allowed = AllowOn(fault.trigger->object, {"get", "watch"}); !allowed.ok()) return allowed;
     }
     if (!fault.hosting.is_null()) AllowListingPods(fault.hosting);
@@ -161,7 +165,7 @@ class RightsBuilder {
 }  // namespace
 
 Result<Rights> RightsFor(const Experiment& experiment, const std::string& run, const FindResource& find) {
-  if (experiment.load) return NotOnSchedule("spec.load: a run would find the objects that the run before has written");
+  if (experiment.load) return NotOnSchedule("spec.load: each run would find the objects that the previous run wrote");
   return RightsBuilder(experiment, find).Build(run);
 }
 

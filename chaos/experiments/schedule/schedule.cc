@@ -51,8 +51,8 @@ volumeMounts:
 
 Status CheckSchedule(const Experiment& experiment, const CronJobOptions& options) {
   const auto wrong = [](const std::string& why) { return Status(Code::kInvalidArgument, why); };
-  if (options.image.empty()) return wrong("--image must name an image that has the program kubeproof");
-  if (options.cron.empty()) return wrong("--cron must say when, such as \"0 10 * * mon-fri\"");
+  if (options.image.empty()) return wrong("--image must name an image that contains the kubeproof binary");
+  if (options.cron.empty()) return wrong("--cron must be a schedule, such as \"0 10 * * mon-fri\"");
   if (const auto parsed = api::CronSchedule::Parse(options.cron); !parsed.ok()) {
     return wrong("the schedule " + Quote(options.cron) + ": " + parsed.status().message());
   }
@@ -61,14 +61,14 @@ Status CheckSchedule(const Experiment& experiment, const CronJobOptions& options
                  " lower-case letters, digits and '-'");
   }
   if (!options.ns.empty() && !api::CheckDns1123Label(options.ns).empty()) {
-    return wrong("--namespace: " + Quote(options.ns) + " is no valid name");
+    return wrong("--namespace: " + Quote(options.ns) + " is not a valid name");
   }
   const int64_t user = ParseInt(options.user).value_or(0);
   if (options.user != "auto" && (user < 1 || user > INT32_MAX))
     return wrong("--run-as-user: expected auto, or a UID above 0");
   const std::vector<std::string>& named = experiment.contexts;
   if (named.empty() || std::ranges::find(named, options.context) != named.end()) return Status::Ok();
-  return wrong(experiment.name + " may run in " + Join(named, " and ") + " alone: name the one with --context");
+  return wrong(experiment.name + " may run only in the context " + Join(named, " and ") + "; select it with --context");
 }
 
 // Its faults spare the pod that runs them.

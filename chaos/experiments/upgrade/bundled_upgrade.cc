@@ -121,19 +121,20 @@ class BundledUpgrade : public Disruption {
 
   std::string AfterGoingBack() const {
     if (!is_over_ || !turned_) return "";
-    if (stuck_) return "; going back is stuck " + When(stuck_->since);
-    if (still_broken_.empty()) return "; after going back, everything holds";
-    return "; after going back, this still fails: " + still_broken_.front().what;
+    if (stuck_) return "; the rollback is stuck " + When(stuck_->since);
+    if (still_broken_.empty()) return "; after the rollback, all checks pass";
+    return "; after the rollback, this still fails: " + still_broken_.front().what;
   }
 
   Verdict Judge() const {
     if (findings_->all().empty()) {
       if (!is_over_) return {reports::Outcome::kInconclusive, "the upgrade was not finished"};
       return {reports::Outcome::kPass, ReleaseName(options_.from) + " to " + ReleaseName(options_.to) + " in " +
-                                           std::to_string(steps_.size()) + " steps" + (turned_ ? ", and back" : "")};
+                                           std::to_string(steps_.size()) + " steps" +
+                                           (turned_ ? ", and rolled back" : "")};
     }
     const bool on_way_back = turned_ && findings_->all().front().since > *turned_;
-    return {reports::Outcome::kFail, (on_way_back ? "the upgrade works, but going back does not: " : "") +
+    return {reports::Outcome::kFail, (on_way_back ? "the upgrade works, but the rollback does not: " : "") +
                                          findings_->Summary([this](Time time) { return When(time); }) +
                                          AfterGoingBack()};
   }

@@ -71,7 +71,7 @@ void ComponentVersions::OnNode(const Value& old, const Value& node) {
                           api::NodeView(node).IsReady(), is_cordoned});
   if (old.is_null()) return Report(name + " joins");
   if (old["spec"]["unschedulable"].AsBool() == is_cordoned) return;
-  Report(name + (is_cordoned ? " is cordoned" : " takes pods again"));
+  Report(name + (is_cordoned ? " is cordoned" : " is uncordoned"));
 }
 
 void ComponentVersions::OnPod(const Value& pod) {

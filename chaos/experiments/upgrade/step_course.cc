@@ -28,7 +28,7 @@ std::string PodsToLeave(const Value& pods) {
     if (StaysOnNode(pod) || phase == "Succeeded" || phase == "Failed") continue;
     const Value& metadata = pod["metadata"];
     names.push_back(metadata["namespace"].str() + "/" + metadata["name"].str() +
-                    (metadata["deletionTimestamp"].is_null() ? " may not be evicted" : " is still terminating"));
+                    (metadata["deletionTimestamp"].is_null() ? " cannot be evicted" : " is still terminating"));
   }
   return Join(names, ", ");
 }
@@ -83,7 +83,9 @@ void StepCourse::Start() {
 
 // Where there are several, any of them may answer.
 void StepCourse::AwaitApiserver() {
-  const auto is_down = [this](const Value&) { return cluster_.faults()->Running(step_.process) ? "" : "it has ended"; };
+  const auto is_down = [this](const Value&) {
+    return cluster_.faults()->Running(step_.process) ? "" : "its process has exited";
+  };
   Await("/readyz", is_down, kToComeBack, [this](const Status& status) { Finish(status); });
 }
 

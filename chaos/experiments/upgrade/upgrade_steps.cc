@@ -41,11 +41,11 @@ std::vector<UpgradeStep> UpgradeSteps(const std::vector<std::string>& processes,
 }
 
 std::string UnsupportedSkew(ComponentKind kind, int release, int apiserver) {
-  const std::string both = ReleaseName(release) + " beside an API server of " + ReleaseName(apiserver);
+  const std::string both = ReleaseName(release) + " with an API server at " + ReleaseName(apiserver);
   if (release > apiserver && kind != ComponentKind::kApiserver) return both + ": it must not be newer";
   const int most = kind != ComponentKind::kKubelet ? 1 : release < kFirstWithWideSkew ? 2 : 3;
   if (release >= apiserver - most && release <= apiserver + most) return "";
-  return both + ": they may be " + (most == 1 ? "one release" : std::to_string(most) + " releases") + " apart";
+  return both + ": they may be at most " + (most == 1 ? "one release" : std::to_string(most) + " releases") + " apart";
 }
 
 }  // namespace kp::chaos

@@ -81,7 +81,7 @@ class WatchedUpgrade : public Disruption {
     if (!Missing().empty()) return;
     if (!reached_) {
       reached_ = ApiserverRelease();
-      if (options_.rollback) run_->say({.text = "everything is at " + ReleaseName(*reached_) + ": go back"});
+      if (options_.rollback) run_->say({.text = "everything is at " + ReleaseName(*reached_) + ": begin the rollback"});
       if (options_.rollback) return;
     }
     is_over_ = is_complete_ = true;
@@ -137,8 +137,8 @@ class WatchedUpgrade : public Disruption {
     std::vector<Breakage> broken = still_broken_;
     std::ranges::copy(run_->ended_programs(), std::back_inserter(broken));
     for (const auto& [probe, why] : run_->steady.NotHolding(changes_.rbegin()->first)) broken.push_back({probe->name});
-    return broken.empty() ? "; after going back, everything holds"
-                          : "; after going back, this still fails: " + broken.front().what;
+    return broken.empty() ? "; after the rollback, all checks pass"
+                          : "; after the rollback, this still fails: " + broken.front().what;
   }
 
   Verdict Judge() const {
@@ -147,7 +147,7 @@ class WatchedUpgrade : public Disruption {
     }
     if (is_complete_) {
       return {reports::Outcome::kPass,
-              ReleaseName(oldest_) + " to " + ReleaseName(*reached_) + (options_.rollback ? ", and back" : "")};
+              ReleaseName(oldest_) + " to " + ReleaseName(*reached_) + (options_.rollback ? ", and rolled back" : "")};
     }
     const std::vector<std::string> missing = Missing();
     return {reports::Outcome::kInconclusive, "not finished within " + FormatDuration(options_.timeout) +
