@@ -36,7 +36,7 @@ std::string NameOf(const Value& object) { return object.At({"metadata", "name"})
 // The answer to a repeated write may be due to an earlier try that was carried out: one that removes the last
 // finalizer takes the object away.
 std::string AfterLostAnswer(const ApiStatus& error) {
-  return "no response to a write, which may have been carried out; its repetition got " + error.ToString();
+  return "no response to a write, which may have been applied; the retry returned " + error.ToString();
 }
 
 template <typename Result>

@@ -41,7 +41,7 @@ TEST(CheckCommand, JudgesTuplesOfManyObjects) {
   EXPECT_EQ(independent.code, 0) << independent.text;
   const Said converted = CheckText(kTuples, {"--independent", "--convert", "porcupine-etcd"});
   EXPECT_EQ(converted.code, 2);
-  EXPECT_NE(converted.text.find("line 3: porcupine-etcd has one object"), std::string::npos) << converted.text;
+  EXPECT_NE(converted.text.find("line 3: porcupine-etcd supports only one key"), std::string::npos) << converted.text;
 }
 
 TEST(CheckCommand, FlagsOfTheSearchAreForEveryWayToAskForIt) {

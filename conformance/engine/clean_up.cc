@@ -43,7 +43,7 @@ class Sweeper {
   Status Discover() {
     std::vector<std::string> paths = {"/api/v1"};
     const std::vector<Value> groups = Get({"/apis"}, kPlain);
-    if (groups[0].is_null()) return {Code::kUnavailable, "the API server does not list its kinds"};
+    if (groups[0].is_null()) return {Code::kUnavailable, "cannot discover the API server's resource types"};
     for (const Value& group : groups[0]["groups"].items()) {
       paths.push_back("/apis/" + group.At({"preferredVersion", "groupVersion"}).str());
     }
@@ -82,7 +82,7 @@ class Sweeper {
         if (mark.empty() || found == mark) things.push_back({{kinds_[i], "", name, ""}, item});
       }
     }
-    if (!has_namespaces) return Status(Code::kUnavailable, "the namespaces there cannot be listed");
+    if (!has_namespaces) return Status(Code::kUnavailable, "cannot list the cluster's namespaces");
     return things;
   }
 

@@ -26,7 +26,7 @@ Answer Await(fixtures::Cluster& cluster, const std::function<void(client::Object
   auto answer = std::make_shared<std::optional<Answer>>();
   call([answer](Answer result) { *answer = std::move(result); });
   if (cluster.Pump([&] { return answer->has_value(); }, kPatience)) return **answer;
-  return client::Unreachable(Status(Code::kDeadlineExceeded, "no answer within " + FormatDuration(kPatience)));
+  return client::Unreachable(Status(Code::kDeadlineExceeded, "no response within " + FormatDuration(kPatience)));
 }
 
 // Asks for something that is computed and not kept.
@@ -74,8 +74,9 @@ Status CheckRights(fixtures::Cluster& cluster, const ClusterSurvey& survey) {
                                           survey.user + ", which may not " + verb + " namespaces"};
     }
     const std::string who = survey.user.empty() ? "the kubeconfig's user" : "user " + Quote(survey.user);
-    return {Code::kPermissionDenied, who + " may not " + verb + " namespaces at " + survey.server +
-                                         ", which every test does; cluster-admin may do all that tests do"};
+    return {Code::kPermissionDenied,
+            who + " may not " + verb + " namespaces at " + survey.server +
+                ", which every test requires; the cluster-admin role has all required permissions"};
   }
   return Status::Ok();
 }
@@ -107,7 +108,7 @@ bool HasTwoServiceRanges(fixtures::Cluster& cluster) {
 void CheckIdentities(fixtures::Cluster& cluster, ClusterSurvey& survey) {
   const auto stranger = cluster.ClientAs({.bearer_token = "kubeproof-nobody"});
   if (stranger.ok() && Read(cluster, **stranger, "/version").first == 200) {
-    survey.no_credentials = "something in front of the API server gives every request its own credentials";
+    survey.no_credentials = "a proxy in front of the API server adds its own credentials to every request";
   }
   const auto other = cluster.ClientAs({.user = "kubeproof-nobody"});
   const auto [status, body] =
@@ -135,10 +136,10 @@ Result<ClusterSurvey> SurveyCluster(fixtures::Cluster& cluster) {
 std::string ClusterSurvey::ToText() const {
   std::string text = "cluster: " + server + (platform.empty() ? "" : " (" + platform + ")") +
                      (user.empty() ? "" : ", as user " + user) + "\nnodes: ";
-  if (nodes < 0) return text + "not for this user to see";
+  if (nodes < 0) return text + "this user cannot list them";
   std::vector<std::string> kinds;
   for (const auto& [kind, count] : architectures) kinds.push_back(std::to_string(count) + " " + kind);
-  text += std::to_string(open_nodes) + " of " + std::to_string(nodes) + " are ready and take pods";
+  text += std::to_string(open_nodes) + " of " + std::to_string(nodes) + " are ready and schedulable";
   return text + (kinds.empty() ? "" : " (" + Join(kinds, ", ") + ")");
 }
 

@@ -4,11 +4,11 @@ namespace kp::cli {
 
 std::optional<std::string> LackOfContainers(std::string_view behaviour, const ContainerKind& kind) {
   if (kind.traced && behaviour == "pods/kernel/settings-are-the-pods-own")
-    return "containers run without namespaces here, and have no settings of the kernel for each pod";
+    return "containers run without namespaces here, and have no per-pod sysctls";
   if ((kind.traced || !kind.grouped) && behaviour == "pods/limits/memory-ends-a-container")
-    return "containers run without control groups here, and so without limits";
+    return "containers run without cgroups here, so resource limits are not enforced";
   if (!kind.traced && !kind.grouped && behaviour == "pods/sharing/processes-of-the-node")
-    return "containers run without control groups here, and so cannot share the node's processes";
+    return "containers run without cgroups here, so they cannot share the node's PID namespace";
   return std::nullopt;
 }
 

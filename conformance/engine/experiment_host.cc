@@ -36,7 +36,7 @@ reports::TestResult RunUnderExperiment(const chaos::Experiment& experiment, fixt
   reports::TestResult result = conformance::RunJob(job, cluster, disturbance);
   if (result.outcome == Outcome::kPass && rounds.effects() == 0) {
     result.outcome = Outcome::kInconclusive;
-    result.message = "no fault had an effect while it was tested";
+    result.message = "no fault had an effect during the test";
   }
   return result;
 }

@@ -40,9 +40,8 @@ std::string FaultTally::Table() const {
     padded.resize(std::max<size_t>(name.size(), 22), ' ');
     return "  " + padded + cells + "\n";
   };
-  std::string text =
-      "faults injected in " + std::to_string(tests_) + " tests, and what share of the tests they are in:\n";
-  text += line("", "        injected       that bit");
+  std::string text = "faults injected in " + std::to_string(tests_) + " tests (count, and percentage of tests):\n";
+  text += line("", "        injected    took effect");
   for (const auto& [kind, tally] : injected_) text += line(kind, Cell(injected_, kind) + Cell(bit_, kind));
   text += "their effects:\n";
   for (const auto& [effect, tally] : effects_) text += line(effect, Cell(effects_, effect));

@@ -27,7 +27,7 @@ EndedJob ResultOfEnd(const conformance::Job& job, JobEnd end) {
       ended.result.duration = end.duration;
       return ended;
     }
-    end.reason = "its result was cut off";
+    end.reason = "its result was truncated";
   }
   ended.crashed = true;
   ended.result = conformance::ResultOf(job);

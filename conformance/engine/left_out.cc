@@ -12,17 +12,17 @@ namespace {
 
 // A flag that would change it, or what the need means to somebody who does not know the catalogue.
 std::string Explained(const std::string& reason) {
-  if (reason == "needs fast-time") return "wait for long: --slow";
-  if (reason == "needs disruption") return "change nodes or settings that others use: --allow-disruptive";
-  if (reason.starts_with("does not run on ")) return "test what only a cluster of our own can show";
+  if (reason == "needs fast-time") return "take a long time: add --slow";
+  if (reason == "needs disruption") return "change nodes or shared settings: add --allow-disruptive";
+  if (reason.starts_with("does not run on ")) return "need a cluster that kubeproof starts itself";
   return reason;
 }
 
 constexpr char kWaysToTheImage[] = R"(
-to test what runs pods, too, bring the test image to the nodes:
+to include the tests that run pods, make the test image available to the nodes:
   kubeproof image push kubeproof/testpod REGISTRY/testpod, then --image REGISTRY/testpod (--docker-config FILE for a login)
   kubeproof image export kubeproof/testpod testpod.tar, then on each node: ctr -n k8s.io images import testpod.tar
-or name a busybox that they can get, for most of these tests: --image busybox)";
+or use a busybox image that the nodes can pull, which is enough for most of these tests: --image busybox)";
 
 }  // namespace
 

@@ -228,7 +228,7 @@ void MutantRun::TakeComparison(const PlannedJob& planned, const EndedJob& ended)
   const JobKey key = {planned.job.behaviour.name(), planned.job.seed, planned.host};
   const bool sound = sound_[key] = ended.result.outcome == Outcome::kPass || StopsAsItShould(planned, ended);
   const std::vector<Suspicion> waiting = std::exchange(suspicions_[key], {});
-  if (!sound) return progress_.Say("left out, for it fails without a mutant: " + planned.job.recipe);
+  if (!sound) return progress_.Say("left out because it also fails without a mutant: " + planned.job.recipe);
   for (const Suspicion& suspicion : waiting) Note(suspicion);
 }
 

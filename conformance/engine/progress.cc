@@ -34,7 +34,7 @@ std::string Progress::Line(Time now) const {
   std::string line = "[" + std::to_string(ended) + "/" + std::to_string(expected) + "] ";
   if (failed_ > 0) line += std::to_string(failed_) + " failed, ";
   line += RoughTime(now - start_);
-  if (ended < expected) line += known ? ", about " + RoughTime(left) + " to go" : ", time to go not known yet";
+  if (ended < expected) line += known ? ", about " + RoughTime(left) + " to go" : ", remaining time not known yet";
   return line;
 }
 

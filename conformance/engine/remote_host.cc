@@ -59,8 +59,8 @@ class RemoteHost : public BackendHost {
     options_.no_credentials = survey->no_credentials;
     dual_stack_ = survey->dual_stack;
     options_.nodes = survey->nodes < 0 ? 1 : survey->open_nodes;  // a test that finds none says so
-    introduction_ = survey->ToText() + "\nall that tests make there has " + mark_ +
-                    " in its name; after a run that was killed, remove it by: " + CleanUpCommand();
+    introduction_ = survey->ToText() + "\neverything that the tests create has " + mark_ +
+                    " in its name; if the run is killed, clean up with: " + CleanUpCommand();
     return Status::Ok();
   }
 
@@ -84,8 +84,8 @@ class RemoteHost : public BackendHost {
       is_broken_ = conformance::IsTimeout(end.message) && guest_->FindOutage();
       // Who may make no pods is told so when a test wants one.
       if (context.HasNamespace()) return Status::Ok();
-      return {Code::kPermissionDenied, "no test can make its namespace: " + end.message +
-                                           "; where a policy requires labels, set them with --namespace-labels"};
+      return {Code::kPermissionDenied, "cannot create a test namespace: " + end.message +
+                                           "; if a policy requires labels, set them with --namespace-labels"};
     }
     return Status::Ok();
   }
@@ -94,13 +94,13 @@ class RemoteHost : public BackendHost {
     std::vector<std::string> remarks;
     if (!admission_.empty()) {
       remarks.push_back("admission on this cluster changes pods: " + Join(admission_, ", ") +
-                        "\n  a test with pods that fails has no verdict; labels may keep it away: --namespace-labels");
+                        "\n  a failing test that uses pods gets no verdict; --namespace-labels may exempt the tests");
     }
     if (image_ && !image_->selector.is_null()) {
       remarks.push_back("the tests' pods run on " + std::to_string(image_->nodes) + " nodes of " +
                         image_->selector["kubernetes.io/os"].str() + "/" +
                         image_->selector["kubernetes.io/arch"].str() + "; " + conformance::TestImage() +
-                        " is not for others: " + image_->others);
+                        " does not run on the other nodes: " + image_->others);
     }
     return Join(remarks, "\n");
   }
@@ -134,7 +134,7 @@ class RemoteHost : public BackendHost {
     if (!image_->trouble.empty()) return std::string(kNoImage) + conformance::TestImage() + ": " + image_->trouble;
     const int64_t needed = Needed(entry, "nodes");
     if (image_->selector.is_null() || needed <= image_->nodes) return std::nullopt;
-    return "needs " + std::to_string(needed) + " nodes of a platform that the test image is for";
+    return "needs " + std::to_string(needed) + " nodes of a platform that the test image supports";
   }
 
   // An error is the job's to tell: it asks again.
@@ -206,7 +206,7 @@ class RemoteHost : public BackendHost {
     return "kubeproof conform " + Where() + " --clean-up" + (mark_.empty() ? "" : "=" + mark_);
   }
   Status Left(const std::string& why) const {
-    return {Code::kUnavailable, why + "; to remove what the tests have made: " + CleanUpCommand()};
+    return {Code::kUnavailable, why + "; to delete the objects that the tests created, run: " + CleanUpCommand()};
   }
 
   Status ReadKubeconfig() {

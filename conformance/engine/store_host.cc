@@ -31,8 +31,8 @@ class StoreHost : public BackendHost {
   }
   std::string Introduction() const override {
     if (MayDisturb()) return "";
-    return identity_ + " holds " + others_data_ + " of others: what would disturb them is left out, unless " +
-           "--allow-disruptive is given";
+    return identity_ + " holds " + others_data_ +
+           " of other clients: tests that could disrupt them are left out unless " + "--allow-disruptive is given";
   }
   Capabilities Offers(const Entry&) const override {
     Capabilities offers = {{"store", 1}, {"members", static_cast<int64_t>(options_.endpoints.size())}};

@@ -224,7 +224,7 @@ class HealthCheck {
                            has_no_accounts ? Blocks::kAll : Blocks::kSome});
       } else if (component == "scheduler") {
         outages.push_back(
-            {component, "the scheduler does not work: it did not look at a new pod" + within, Blocks::kPods});
+            {component, "the scheduler does not work: it did not process a new pod" + within, Blocks::kPods});
       } else if (component == "nodes") {
         outages.push_back({component, "these nodes are not ready: " + list + "; repair or cordon them", of_nodes});
       } else {

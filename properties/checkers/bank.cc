@@ -43,7 +43,7 @@ Result<Verdict> Check(const std::vector<Operation>& operations, std::optional<in
       return Who(operation) + " read " + api::ToJson(operation.output) + " (event " +
              std::to_string(operation.completion) + "): " +
              (sum != *total ? "the total is " + std::to_string(sum) + ", not " + std::to_string(*total)
-                            : "a balance is below 0");
+                            : "a balance is negative");
     });
   }
   Verdict verdict{!errors.empty() ? Valid::kFalse : reads > 0 ? Valid::kTrue : Valid::kUnknown};

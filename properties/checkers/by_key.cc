@@ -64,9 +64,9 @@ class KeyChecker final : public Checker {
     }
     all.details = api::Obj({{"objects", api::Value::Array(std::move(details))}});
     const auto count = std::ranges::count(texts, all.valid, &std::pair<Valid, std::string>::first);
-    const char* what = all.valid == Valid::kFalse ? "bad" : "unknown";
+    const char* what = all.valid == Valid::kFalse ? "invalid" : "unknown";
     const std::string size = std::to_string(objects.size());
-    all.explanation = all.valid == Valid::kTrue ? "all " + size + " keys are good\n"
+    all.explanation = all.valid == Valid::kTrue ? "all " + size + " keys are valid\n"
                                                 : std::to_string(count) + " of " + size + " keys are " + what + "\n";
     if (all.valid == Valid::kTrue) return all;
     size_t shown = 0;

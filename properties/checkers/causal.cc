@@ -19,7 +19,7 @@ void JudgeRead(const CausalOrder& order, uint32_t read, Findings& errors) {
     if (!newer || reported) return;
     reported = true;
     errors.Add([&] {
-      return Describe(access) + " could know of " + Describe(order.accesses()[write]) +
+      return Describe(access) + " is causally after " + Describe(order.accesses()[write]) +
              (access.source == Access::kInitial ? ""
                                                 : ", which came after " + Describe(order.accesses()[access.source]));
     });
@@ -39,7 +39,7 @@ Result<Verdict> Check(const std::vector<Event>& events) {
   Verdict verdict{!errors.empty() ? Valid::kFalse : count > 0 ? Valid::kTrue : Valid::kUnknown};
   verdict.details = api::Obj({{"operations", count}, {"errors", errors.ToValue()}});
   verdict.explanation = std::string(errors.empty() ? "causal" : "not causal") + " (" + std::to_string(count) +
-                        " operations)\n" + errors.ToText("reads of the known past");
+                        " operations)\n" + errors.ToText("reads that violate causality");
   return verdict;
 }
 

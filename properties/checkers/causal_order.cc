@@ -46,7 +46,8 @@ Status CausalOrder::TakeAll(const std::vector<Operation>& operations) {
   for (const Operation& operation : operations) {
     if (operation.function != "write" || operation.outcome == EventType::kFail) continue;
     if (operation.input.is_null()) {
-      return {Code::kInvalidArgument, Where(operation) + ": null is written, which registers have at first"};
+      return {Code::kInvalidArgument,
+              Where(operation) + ": cannot write null, which is the initial value of a register"};
     }
     if (written.Of(name(operation, operation.input)) != writers.size()) {
       return {Code::kInvalidArgument,

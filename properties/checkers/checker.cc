@@ -140,7 +140,7 @@ Result<std::unique_ptr<Checker>> FindChecker(std::string_view name) {
     }
     names += (names.empty() ? "" : ", ") + kind.name;
   }
-  return Status(Code::kInvalidArgument, "no checker \"" + std::string(name) + "\"; there are " + names);
+  return Status(Code::kInvalidArgument, "unknown checker \"" + std::string(name) + "\"; expected one of: " + names);
 }
 
 Result<std::unique_ptr<Checker>> FindCheckers(const std::vector<std::string>& names) {

@@ -22,8 +22,9 @@ TEST(Checkers, AreFoundByName) {
 }
 
 TEST(Checkers, UnknownNamesAreListed) {
-  EXPECT_TRUE(FindChecker("linear").status().message().starts_with("no checker \"linear\"; there are linearizable"));
-  EXPECT_TRUE(FindChecker("linearizable:shelf").status().message().starts_with("no model \"shelf\""));
+  EXPECT_TRUE(FindChecker("linear").status().message().starts_with(
+      "unknown checker \"linear\"; expected one of: linearizable"));
+  EXPECT_TRUE(FindChecker("linearizable:shelf").status().message().starts_with("unknown model \"shelf\""));
 }
 
 TEST(Checkers, TheGravestVerdictCounts) {
@@ -59,7 +60,7 @@ TEST(Checkers, DoNotPraiseARunInWhichNothingSucceeded) {
 TEST(Checkers, RefuseWhatIsNoHistory) {
   std::vector<Event> events = {{EventType::kOk, 1, "read", {}, {}, 0, 7}};
   EXPECT_EQ((*FindChecker("linearizable:register"))->Check(events).status().message(),
-            "line 7: process 1 completes what it did not call");
+            "line 7: process 1 completes a call that it did not invoke");
 }
 
 }  // namespace

@@ -75,7 +75,7 @@ Result<Verdict> Check(const std::vector<Operation>& operations) {
     if (least <= value && value <= most) continue;
     errors.Add([&] {
       return Who(operation) + " read " + std::to_string(value) + " (event " + std::to_string(operation.completion) +
-             "), but it was between " + std::to_string(least) + " and " + std::to_string(most);
+             "), but the counter was between " + std::to_string(least) + " and " + std::to_string(most);
     });
   }
   Verdict verdict{!errors.empty() ? Valid::kFalse : reads > 0 ? Valid::kTrue : Valid::kUnknown};

@@ -55,7 +55,7 @@ TEST(TotalQueue, GivesNothingBeforeItWasPutIn) {
   early.Do(0, "dequeue", "null", "1").Do(0, "enqueue", "1", "1").Do(0, "drain", "null", "[]");
   const Verdict verdict = early.Judge("total-queue");
   EXPECT_EQ(verdict.valid, Valid::kFalse);
-  EXPECT_NE(verdict.explanation.find("before it was put in"), std::string::npos) << verdict.explanation;
+  EXPECT_NE(verdict.explanation.find("before it was enqueued"), std::string::npos) << verdict.explanation;
 }
 
 TEST(TotalQueue, MayGiveAnItemTwiceUnlessOnceIsAskedFor) {
@@ -78,11 +78,11 @@ TEST(Counter, ReadsLieWithinWhatMayHaveBeenAdded) {
 TEST(Checkers, JudgeEachKeyAlone) {
   Recorder counters;
   counters.Do(0, "add", "1", "null", "a").Do(0, "add", "5", "null", "b").Do(1, "read", "null", "1", "a");
-  EXPECT_EQ(Recorder(counters).Do(1, "read", "null", "5", "b").Judge("counter").explanation, "all 2 keys are good\n");
+  EXPECT_EQ(Recorder(counters).Do(1, "read", "null", "5", "b").Judge("counter").explanation, "all 2 keys are valid\n");
   const Verdict bad = Recorder(counters).Do(1, "read", "null", "6", "b").Judge("counter");
   EXPECT_EQ(bad.valid, Valid::kFalse);
   EXPECT_EQ(bad.details["objects"][1]["errors"]["count"], api::Value(1));
-  EXPECT_TRUE(bad.explanation.starts_with("1 of 2 keys are bad\nkey \"b\":\n")) << bad.explanation;
+  EXPECT_TRUE(bad.explanation.starts_with("1 of 2 keys are invalid\nkey \"b\":\n")) << bad.explanation;
   Recorder sets;
   sets.Do(0, "add", "1", "1", "a").Do(0, "add", "1", "1", "b").Do(1, "read", "null", "[1]", "a");
   EXPECT_EQ(Recorder(sets).Do(1, "read", "null", "[1]", "b").Judge("set-full").valid, Valid::kTrue);
@@ -101,7 +101,7 @@ TEST(Checkers, RefuseResultsThatTheyCannotRead) {
   const std::vector<Event> null = {{EventType::kInvoke, 0, "write", {}, {}}, {EventType::kOk, 0, "write", {}, {}}};
   for (const char* checker : {"sequential", "causal"}) {
     EXPECT_EQ((*FindChecker(checker))->Check(null).status().message(),
-              "event 0: null is written, which registers have at first");
+              "event 0: cannot write null, which is the initial value of a register");
   }
 }
 
@@ -190,7 +190,8 @@ TEST(Causal, NobodyReadsWhatHeKnowsToBeOverwritten) {
             Valid::kTrue);
   Verdict verdict = Recorder(known).Do(1, "read", "null", "3", "y").Do(1, "read", "null", "1", "x").Judge("causal");
   EXPECT_EQ(verdict.valid, Valid::kFalse);
-  EXPECT_NE(verdict.explanation.find("could know of process 0's write 2"), std::string::npos) << verdict.explanation;
+  EXPECT_NE(verdict.explanation.find("is causally after process 0's write 2"), std::string::npos)
+      << verdict.explanation;
 }
 
 // Whoever takes each operation as soon as it can be taken gets stuck here.

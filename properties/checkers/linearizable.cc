@@ -60,7 +60,7 @@ Verdict NothingToJudge(const linearizability::Report& report, const linearizabil
                     {"verdict", linearizability::AnswerName(Answer::kUnknown)},
                     {"reason", reason},
                     {"objects", api::Value::Array({})}}),
-          "unknown: " + reason + ", so that it proves nothing\n"};
+          "unknown: " + reason + ", so there is nothing to check\n"};
 }
 
 class LinearizableChecker final : public Checker {

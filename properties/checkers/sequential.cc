@@ -186,11 +186,10 @@ Verdict Judge(const CausalOrder& order) {
   }
   if (taken.empty()) {
     verdict.valid = Valid::kUnknown;
-    verdict.explanation =
-        "unknown whether sequential: no contradiction among operations that are near to each other, " +
-        ("and no order of all was found" + size) +
-        "  a history of up to a hundred operations always has a verdict, and one of any length has one "
-        "by --model register, which goes by the clock as well\n";
+    verdict.explanation = "unknown whether sequential: nearby operations do not contradict each other, " +
+                          ("but no total order was found" + size) +
+                          "  a history of up to 100 operations always gets a verdict; for a longer one, use "
+                          "--model register, which also checks real-time order\n";
     return verdict;
   }
   verdict.details = verdict.details.With("order", calls(taken));

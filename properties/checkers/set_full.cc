@@ -108,8 +108,8 @@ class SetFull {
     const bool back = element.last_present && (!missed || element.last_absent->call < element.last_present->completion);
     if (missed && !back) {
       lost_.Add([&] {
-        return api::ToJson(ids_[id]) + " was known from event " + std::to_string(element.known) +
-               " on, and is not in the read of event " + At(*element.last_absent);
+        return api::ToJson(ids_[id]) + " was known to exist at event " + std::to_string(element.known) +
+               ", but is missing from the read of event " + At(*element.last_absent);
       });
     } else if (!element.last_present) {
       ++never_read_;
@@ -118,8 +118,8 @@ class SetFull {
       if (!missed) return;
       worst_stale_ = std::max(worst_stale_, element.last_absent->called_at - element.known_at);
       stale_.Add([&] {
-        return api::ToJson(ids_[id]) + " was known from event " + std::to_string(element.known) +
-               " on, and was not in the read of event " + At(*element.last_absent) + ", but later";
+        return api::ToJson(ids_[id]) + " was known to exist at event " + std::to_string(element.known) +
+               ", but was missing from the read of event " + At(*element.last_absent) + " and appeared later";
       });
     }
   }

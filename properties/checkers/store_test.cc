@@ -25,7 +25,8 @@ TEST(Revisions, ReadsAreWhatTheirRevisionSays) {
   // y is missing, and nothing can have deleted it.
   Verdict verdict = Written().Do(2, "range", kAll, x3).Judge("revisions");
   EXPECT_EQ(verdict.valid, Valid::kFalse);
-  EXPECT_NE(verdict.explanation.find("lacks it, but at revision 4 \"y\" was written at revision 4"), std::string::npos)
+  EXPECT_NE(verdict.explanation.find("did not return the key, but at revision 4 \"y\" was written at revision 4"),
+            std::string::npos)
       << verdict.explanation;
 }
 
@@ -58,7 +59,8 @@ TEST(Revisions, AWriteTakesPlaceOnce) {
   const char* again = R"({"revision": 5, "kvs": [{"key": "x", "value": "b", "create": 2, "mod": 5, "version": 3}]})";
   Verdict verdict = Written().Do(2, "range", R"({"key": "x"})", again).Judge("revisions");
   EXPECT_EQ(verdict.valid, Valid::kFalse);
-  EXPECT_NE(verdict.explanation.find(R"("x" was set to "b" 2 times, but asked to be so once)"), std::string::npos)
+  EXPECT_NE(verdict.explanation.find(R"("x" was set to "b" 2 times, but that write was requested once)"),
+            std::string::npos)
       << verdict.explanation;
   // Somebody else may have done it, if nobody knows what became of his write.
   Recorder twice = Written().Crash(3, "put", R"({"key": "x", "value": "b"})");

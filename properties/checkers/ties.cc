@@ -13,7 +13,7 @@ std::string Touching(const std::vector<Event>& events) {
   const auto touch = history::FindTouch(events);
   CHECK(touch) << "ties without events of one time";
   const auto& [answer, call] = *touch;
-  return "events of different clients have the same time (first an answer, " + Where(events[answer], answer) +
+  return "events of different clients have the same timestamp (first a response, " + Where(events[answer], answer) +
          ", and a call, " + Where(events[call], call) + ")";
 }
 
@@ -39,17 +39,17 @@ Result<Verdict> JudgeWithTies(const std::vector<Event>& events, const JudgeFn& j
   const std::string touching = Touching(events);
   any->details = any->details.With("touching", touching);
   if (any->valid == Valid::kTrue && ties == Ties::kByTime) {
-    any->explanation += "  it is so because calls that touch in time count as concurrent: " + touching + "\n";
+    any->explanation += "  this verdict treats calls that meet at the same timestamp as concurrent: " + touching + "\n";
     return any;
   }
   const bool bad = standing->valid == Valid::kFalse;
-  std::string text = "unknown: " + touching + ", so that their order is not known\n";
-  if (bad) text += "  in the order of their lines the history is bad:\n" + Indented(standing->explanation);
-  text += any->valid == Valid::kTrue ? "  if such calls were concurrent, it is good\n"
+  std::string text = "unknown: " + touching + ", so their order is not known\n";
+  if (bad) text += "  in line order, the history is invalid:\n" + Indented(standing->explanation);
+  text += any->valid == Valid::kTrue ? "  if such calls were concurrent, the history is valid\n"
                                      : "  if such calls were concurrent:\n" + Indented(any->explanation);
   if (ties == Ties::kByLine) {
     text +=
-        "  finer times settle it; where the lines are in the order of the events, leave the times out or number "
+        "  record more precise timestamps; or, if the lines are in event order, omit the timestamps or number "
         "the events with \"index\"\n";
   }
   any->valid = Valid::kUnknown;

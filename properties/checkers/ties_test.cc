@@ -38,7 +38,7 @@ TEST(Ties, SayWhenTheyMattered) {
                              Line("invoke", 1, "read", 5) + Line("ok", 1, "read, :value 2", 6);
   const Verdict verdict = JudgeText("linearizable:counter", first + second);
   EXPECT_EQ(verdict.valid, Valid::kTrue) << verdict.explanation;
-  EXPECT_NE(verdict.explanation.find("calls that touch in time count as concurrent"), std::string::npos)
+  EXPECT_NE(verdict.explanation.find("calls that meet at the same timestamp as concurrent"), std::string::npos)
       << verdict.explanation;
   EXPECT_TRUE(verdict.details.Has("touching"));
 }

@@ -57,16 +57,17 @@ class Tally {
       dequeued += item.dequeued;
       if (item.dequeued < item.drained) {
         lacking += item.drained - item.dequeued;
-        missing.Add(words(item.drained == 1 ? "was acknowledged and never came out"
+        missing.Add(words(item.drained == 1 ? "was acknowledged but never dequeued"
                                             : "was acknowledged " + std::to_string(item.drained) +
-                                                  " times and came out " + std::to_string(item.dequeued) + " times"));
+                                                  " times but dequeued " + std::to_string(item.dequeued) + " times"));
       } else if (item.dequeued < item.acknowledged) {
         left += item.acknowledged - item.dequeued;
       }
       if (item.attempts == 0) unexpected.Add(words("was dequeued, but never enqueued"));
-      if (item.attempts > 0 && item.came_out < item.called) unexpected.Add(words("came out before it was put in"));
+      if (item.attempts > 0 && item.came_out < item.called)
+        unexpected.Add(words("was dequeued before it was enqueued"));
       if (item.attempts > 0 && item.dequeued > item.attempts)
-        duplicated.Add(words("came out more often than it went in"));
+        duplicated.Add(words("was dequeued more often than it was enqueued"));
       if (item.dequeued > item.acknowledged) recovered += std::min(item.dequeued, item.attempts) - item.acknowledged;
     }
     const bool lost = crashed_drains_ == 0 && lacking > crashed_dequeues_;
@@ -83,12 +84,12 @@ class Tally {
                                 {"unexpected", unexpected.ToValue()},
                                 {"duplicated", duplicated.ToValue()}});
     verdict.explanation = std::to_string(acknowledged) + " items acknowledged, " + std::to_string(dequeued) +
-                          " came out\n" +
+                          " dequeued\n" +
                           missing.ToText(lost ? "lost" : "lost, or taken by a call of unknown outcome") +
                           unexpected.ToText("unexpected") + duplicated.ToText("duplicated");
     if (left > 0) {
-      verdict.explanation +=
-          "  unknown whether " + std::to_string(left) + " more are lost: no drain was called after they went in\n";
+      verdict.explanation += "  unknown whether " + std::to_string(left) +
+                             " more are lost: no drain was called after they were enqueued\n";
     }
     return verdict;
   }

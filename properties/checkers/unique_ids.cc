@@ -35,7 +35,7 @@ Result<Verdict> Check(const std::vector<Operation>& operations) {
   verdict.details =
       api::Obj({{"attempts", attempts}, {"acknowledged", acknowledged}, {"duplicated", duplicated.ToValue()}});
   verdict.explanation = std::to_string(acknowledged) + " ids, " + std::to_string(duplicated.count()) +
-                        " of them given before\n" + duplicated.ToText("duplicated");
+                        " of them duplicates\n" + duplicated.ToText("duplicated");
   return verdict;
 }
 

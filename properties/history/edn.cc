@@ -47,7 +47,7 @@ class Reader {
     if (first == '(') return List(')', depth);
     if (first == '{') return Map(depth);
     if (first == '#') return Tagged(depth);
-    if (first == ']' || first == ')' || first == '}') return Bad(std::string("has a lone ") + first);
+    if (first == ']' || first == ')' || first == '}') return Bad(std::string("has an unmatched ") + first);
     if (first == '\\') return Character();
     return Token();
   }
@@ -182,7 +182,7 @@ class Reader {
     const bool whole = at == digits.data() + digits.size();
     if (whole && error == std::errc()) return api::Value(integer);
     if (whole && error == std::errc::result_out_of_range) {
-      return Bad("has a number of more than 64 bits with its sign: write it as text");
+      return Bad("has a number that does not fit in a signed 64-bit integer: write it as a string");
     }
     double real = 0;
     auto [until, wrong] = std::from_chars(digits.data(), digits.data() + digits.size(), real);

@@ -78,9 +78,9 @@ Status EventReader::Take(api::Value map, size_t line) {
   if (!map["f"].is_string()) return AtLine(line, "an event needs a function \"f\"");
   const api::Value process_value = WithWholeNumbers(map["process"]);
   const std::optional<int64_t> process = ProcessOf(process_value);
-  if (!process) return AtLine(line, "an event needs a \"process\": its client's number, from 0, or name");
+  if (!process) return AtLine(line, "an event needs a \"process\": the client's name or number (0 or greater)");
   if (HasRounded(map["value"]) || HasRounded(map["key"])) {
-    return AtLine(line, "a number has more than 64 bits with its sign: write it as text");
+    return AtLine(line, "a number does not fit in a signed 64-bit integer: write it as a string");
   }
   Event event{.type = *type, .function = map["f"].str(), .key = map["key"], .value = map["value"], .line = line};
   event.process = *process;

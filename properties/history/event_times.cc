@@ -121,16 +121,17 @@ Status EventTimes::Order(std::vector<Event>& events) const {
     return Status::Ok();
   }
   if (timed_ < events.size()) {
-    return AtLine(back->line,
-                  "its time is before that of an earlier line, and not every event has one to sort by: put the lines "
-                  "into their order, or leave the times out");
+    return AtLine(
+        back->line,
+        "its time is before that of an earlier line, and the events cannot be sorted because some have no time: "
+        "put the lines in order, or remove the times");
   }
   std::map<int64_t, int64_t> latest;  // by client
   for (const Event& event : events) {
     if (event.process < 0) continue;
     int64_t& last = latest.try_emplace(event.process, event.time).first->second;
     if (event.time < last) {
-      return AtLine(event.line, "the time of " + Who(event) + " goes back: sort its events, or remove the times");
+      return AtLine(event.line, "the time of " + Who(event) + " goes backwards: sort its events, or remove the times");
     }
     last = event.time;
   }

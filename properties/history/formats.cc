@@ -62,7 +62,7 @@ Status CheckEncoding(std::string_view text) {
   const size_t wrong = api::FirstInvalidUtf8(text);
   if (wrong == std::string_view::npos) return Status::Ok();
   const size_t line = 1 + static_cast<size_t>(std::ranges::count(text.substr(0, wrong), '\n'));
-  return AtLine(line, "it is not in UTF-8: save it so, or as UTF-16 with a byte order mark");
+  return AtLine(line, "invalid UTF-8: save the file as UTF-8, or as UTF-16 with a byte order mark");
 }
 
 // What Python's json and pandas write for a missing number.
@@ -225,7 +225,7 @@ Result<Format> ParseFormat(std::string_view name) {
     if (named.name == name) return named.format;
     names += (names.empty() ? "" : ", ") + std::string(named.name);
   }
-  return Status(Code::kInvalidArgument, "no format \"" + std::string(name) + "\"; there are " + names);
+  return Status(Code::kInvalidArgument, "unknown format \"" + std::string(name) + "\"; expected one of: " + names);
 }
 
 Format GuessFormat(std::string_view bytes) {
@@ -273,8 +273,8 @@ Status CheckWritable(const std::vector<Event>& events, Format format) {
     if (!first) first = &events[i];
     if (events[i].key == first->key) continue;
     return {Code::kInvalidArgument, Where(events[i], i) + ": " + std::string(FormatName(format)) +
-                                        " has one object, and here are " + api::ToJson(first->key) + " and " +
-                                        api::ToJson(events[i].key)};
+                                        " supports only one key, but the history has " + api::ToJson(first->key) +
+                                        " and " + api::ToJson(events[i].key)};
   }
   return Status::Ok();
 }

@@ -103,7 +103,7 @@ TEST(Formats, AnEventNeedsItsProcess) {
     EXPECT_EQ(ReadHistory("{\"type\":\"invoke\",\"f\":\"read\"" + std::string(process) + "}\n", Format::kJsonl)
                   .status()
                   .message(),
-              "line 1: an event needs a \"process\": its client's number, from 0, or name");
+              "line 1: an event needs a \"process\": the client's name or number (0 or greater)");
   }
 }
 
@@ -112,11 +112,11 @@ TEST(Formats, SayWhatIsNoHistory) {
   EXPECT_EQ(error("\x1f\x8b\x08"), "it is compressed; unpack it first");
   EXPECT_EQ(error("JEPSEN\x01"), "it is Jepsen's test.jepsen; use the history.edn next to it");
   EXPECT_EQ(error("[{\"type\": \"ok\", \"process\": 0, \"f\": \"read\"},\n"),
-            "line 1: the array that begins here lacks its end");
+            "line 1: the array that begins here is not closed");
   EXPECT_EQ(error("{\"type\": \"ok\", \"process\": 0, \"f\": \"read\", \"value\": NaN}\n"),
             "line 1: NaN is not JSON: write null where there is no value");
   EXPECT_EQ(error("{\"type\": \"ok\",\n\"process\": \"Andr\xe9\", \"f\": \"read\"}"),
-            "line 2: it is not in UTF-8: save it so, or as UTF-16 with a byte order mark");
+            "line 2: invalid UTF-8: save the file as UTF-8, or as UTF-16 with a byte order mark");
 }
 
 std::string Utf16(std::string_view text, bool little_endian) {
@@ -131,7 +131,7 @@ TEST(Formats, AreInUtf8) {
     std::vector<Event> events = Sample();
     events[0].value = events[2].value = "\xe9";
     EXPECT_EQ(ReadHistory(WriteHistory(events, format), format).status().message(),
-              "line 1: it is not in UTF-8: save it so, or as UTF-16 with a byte order mark");
+              "line 1: invalid UTF-8: save the file as UTF-8, or as UTF-16 with a byte order mark");
   }
 }
 
@@ -235,7 +235,7 @@ TEST(Times, SortWhatIsNotInTheirOrder) {
 
 TEST(Times, RefuseWhatNobodyCanSort) {
   const std::string first = Read("invoke", 0, "10") + Read("ok", 0, "20");
-  EXPECT_TRUE(OrderOf(first + Read("invoke", 0, "15")).starts_with("line 3: the time of process 0 goes back"));
+  EXPECT_TRUE(OrderOf(first + Read("invoke", 0, "15")).starts_with("line 3: the time of process 0 goes backwards"));
   EXPECT_TRUE(OrderOf(first + Read("invoke", 1, "") + Read("ok", 1, "15"))
                   .starts_with("line 4: its time is before that of an earlier line"));
   EXPECT_EQ(OrderOf(first + Read("invoke", 1, "")), "123");
@@ -273,8 +273,8 @@ TEST(Formats, RefuseNumbersThatWouldLoseDigits) {
   };
   for (Format format : {Format::kEdn, Format::kJsonl}) {
     EXPECT_EQ(read("9223372036854775807", format), "");
-    EXPECT_NE(read("9223372036854775808", format).find("more than 64 bits"), std::string::npos);
-    EXPECT_NE(read("-18446744073709551615", format).find("more than 64 bits"), std::string::npos);
+    EXPECT_NE(read("9223372036854775808", format).find("signed 64-bit integer"), std::string::npos);
+    EXPECT_NE(read("-18446744073709551615", format).find("signed 64-bit integer"), std::string::npos);
   }
 }
 
@@ -284,7 +284,7 @@ TEST(Formats, PorcupinesEtcdHasOneObject) {
   events[1].key = events[3].key = "b";
   EXPECT_TRUE(CheckWritable(events, Format::kEdn).ok());
   EXPECT_EQ(CheckWritable(events, Format::kPorcupineEtcd).message(),
-            "event 1: porcupine-etcd has one object, and here are null and \"b\"");
+            "event 1: porcupine-etcd supports only one key, but the history has null and \"b\"");
 }
 
 TEST(Edn, ReadsWhatJepsenWrites) {
@@ -344,20 +344,21 @@ TEST(Edn, RefusesWhatIsNotClosed) {
 TEST(Pair, RefusesCallsThatOverlapOnOneProcess) {
   std::vector<Event> events = {{EventType::kInvoke, 3, "read", {}, {}, 0, 1},
                                {EventType::kInvoke, 3, "read", {}, {}, 0, 2}};
-  EXPECT_EQ(Pair(events).status().message(), "line 2: process 3 calls while its last call is open");
+  EXPECT_EQ(Pair(events).status().message(), "line 2: process 3 starts a call before its previous call has completed");
 }
 
 TEST(Pair, RefusesTheReturnOfAnotherKey) {
   std::vector<Event> events = {{EventType::kInvoke, 3, "read", "a", {}, 0, 1},
                                {EventType::kOk, 3, "read", "b", {}, 0, 2}};
-  EXPECT_EQ(Pair(events).status().message(), "line 2: process 3 completes a call of \"b\", but called one of \"a\"");
+  EXPECT_EQ(Pair(events).status().message(),
+            "line 2: process 3 completes a call on key \"b\", but invoked it on key \"a\"");
   events[1].key = {};
   EXPECT_TRUE(Pair(events).ok());
 }
 
 TEST(Pair, RefusesReturnsWithoutCalls) {
   EXPECT_EQ(Pair({{EventType::kOk, 1, "read", {}, {}, 0, 4}}).status().message(),
-            "line 4: process 1 completes what it did not call");
+            "line 4: process 1 completes a call that it did not invoke");
 }
 
 // Its last write may still happen, so what comes after it has no place in the client's order.

@@ -41,7 +41,7 @@ Result<std::optional<JsonParts::Part>> JsonParts::Next() {
     SkipBlanks();
   }
   if (text_.empty()) {
-    if (opened_on_ > 0) return AtLine(opened_on_, "the array that begins here lacks its end");
+    if (opened_on_ > 0) return AtLine(opened_on_, "the array that begins here is not closed");
     return std::optional<Part>();
   }
   const Part part{text_.substr(0, std::max<size_t>(LengthOfValue(), 1)), line_};

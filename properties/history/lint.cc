@@ -62,8 +62,9 @@ void FindReadFailures(const Operations& operations, Hints& hints) {
     if (count++ == 0) first = &operation;
   }
   if (first == nullptr) return;
-  hints.push_back({"fail-for-info", Counted(count, "call") + " recorded as failed, and what it wrote was read: first " +
-                                        Describe(*first) + ". An unknown outcome is info."});
+  hints.push_back({"fail-for-info", Counted(count, "call") +
+                                        " recorded as failed, but the written value was read: first " +
+                                        Describe(*first) + ". Record an unknown outcome as info."});
 }
 
 // The error as our clients write it, "CODE: text", says what it says to them.
@@ -77,7 +78,8 @@ void FindOpenFailures(const std::vector<Event>& events, Hints& hints) {
     if (open && count++ == 0) first = &event;
   }
   if (first == nullptr) return;
-  hints.push_back({"fail-for-info", Counted(count, "call") + " recorded as failed by an error that leaves it open: " +
+  hints.push_back({"fail-for-info", Counted(count, "call") +
+                                        " recorded as failed, but the error leaves the outcome unknown: " +
                                         first->function + " of " + Who(*first) + ": " + first->error});
 }
 
@@ -164,7 +166,7 @@ void FindToothless(const Recording& recording, Hints& hints) {
   const std::vector<Fault> faults = Faults(recording.events);
   const std::string nemesis = recording.options["nemesis"].str();
   if (faults.empty() && !nemesis.empty()) {
-    hints.push_back({"toothless", "the run was over before --nemesis " + nemesis + " broke anything"});
+    hints.push_back({"toothless", "the run ended before --nemesis " + nemesis + " injected a fault"});
   }
   if (faults.empty() || std::ranges::any_of(faults, &Fault::bitten)) return;
   const std::string& error = faults.back().error;

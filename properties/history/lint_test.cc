@@ -41,8 +41,8 @@ TEST(Lint, AFailedWriteThatWasReadIsNoFailure) {
   Add(recording, "read", {}, EventType::kOk, 2);
   ASSERT_EQ(Rules(recording), "fail-for-info");
   EXPECT_EQ(Lint(recording)[0].message,
-            "1 call recorded as failed, and what it wrote was read: first write 2 of process 0, called at 2.000 s. An "
-            "unknown outcome is info.");
+            "1 call recorded as failed, but the written value was read: first write 2 of process 0, called at 2.000 s. "
+            "Record an unknown outcome as info.");
 }
 
 TEST(Lint, ATimeoutIsNoFailure) {

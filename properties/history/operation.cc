@@ -37,7 +37,7 @@ struct Client {
 };
 
 Status Call(const Event& event, size_t index, size_t place, Client& client, std::vector<Operation>& operations) {
-  if (client.open != kNever) return Refused(event, index, "calls while its last call is open");
+  if (client.open != kNever) return Refused(event, index, "starts a call before its previous call has completed");
   client.open = operations.size();
   operations.push_back({.process = event.process,
                         .function = event.function,
@@ -53,7 +53,7 @@ Status Call(const Event& event, size_t index, size_t place, Client& client, std:
 }
 
 Status Complete(const Event& event, size_t index, size_t place, Client& client, std::vector<Operation>& operations) {
-  if (client.open == kNever) return Refused(event, index, "completes what it did not call");
+  if (client.open == kNever) return Refused(event, index, "completes a call that it did not invoke");
   Operation& operation = operations[client.open];
   if (operation.function != event.function) {
     return Refused(event, index, "completes " + event.function + ", but called " + operation.function);
@@ -62,7 +62,7 @@ Status Complete(const Event& event, size_t index, size_t place, Client& client, 
   if (!event.key.is_null() && event.key != operation.key) {
     return Refused(
         event, index,
-        "completes a call of " + api::ToJson(event.key) + ", but called one of " + api::ToJson(operation.key));
+        "completes a call on key " + api::ToJson(event.key) + ", but invoked it on key " + api::ToJson(operation.key));
   }
   client.open = kNever;
   operation.outcome = event.type;

@@ -253,7 +253,7 @@ Status JudgeAll(std::vector<ObjectVerdict>& objects, const ModelKind& kind, cons
   std::ranges::stable_sort(hard, {}, [](const ObjectVerdict* object) { return object->operations.size(); });
   for (ObjectVerdict* object : hard) {
     if (bad) {
-      object->reason += "; no more was spent on it, since another object is bad";
+      object->reason += "; the search was not continued because another object is not linearizable";
       continue;
     }
     if (Status status = Judge(*object, kind, options).Take(); !status.ok()) return status;

@@ -79,9 +79,11 @@ TEST(Core, NamesTheCauseAndNoOther) {
       {"register",
        {Call("write", api::Arr({0, 1})), Call("write", 2), Call("read", {}, api::Arr({0, 1}))},
        "stale read"},
-      {"register", {Call("read", {}, 5), Call("write", 5)}, "value before its time: "},
-      {"register", {failed, Call("read", {}, 5)}, "unexplained value: read 5 by process 0, and what would explain it"},
-      {"register", {Call("write", 1), Call("cas", api::Arr({1, 2}), false)}, "refused without reason: "},
+      {"register", {Call("read", {}, 5), Call("write", 5)}, "value from the future: "},
+      {"register",
+       {failed, Call("read", {}, 5)},
+       "unexplained value: read 5 by process 0, and the operation that would explain it"},
+      {"register", {Call("write", 1), Call("cas", api::Arr({1, 2}), false)}, "unexplained rejection: "},
       {"register", {Call("write", 1), Call("cas", api::Arr({2, 3}), false)}, "it is not bad"},
       {"register",
        {Call("read", {}, 0), Call("write", 1)},
@@ -105,15 +107,15 @@ TEST(Core, NamesTheCauseAndNoOther) {
       {"multi-register:{\"x\":3}",
        {Call("txn", {}, api::Arr({api::Arr({"r", "x", 3}), api::Arr({"r", "y", nullptr})}))},
        "it is not bad"},
-      {"fifo-queue", {Call("dequeue", {}, 5), Call("enqueue", 5)}, "item before its time: "},
-      {"set", {Call("read", {}, api::Arr({5})), Call("add", 5)}, "element before its time: "},
+      {"fifo-queue", {Call("dequeue", {}, 5), Call("enqueue", 5)}, "item from the future: "},
+      {"set", {Call("read", {}, api::Arr({5})), Call("add", 5)}, "element from the future: "},
       {"set", {Call("add", 5), Call("read", {}, api::Arr({}))}, "lost element: "},
       {"set", {Call("add", 5), Call("remove", 5), Call("read", {}, api::Arr({5}))}, "removed element: "},
       {"set", {Call("add", 5), Call("remove", 5), Call("contains", 5, true)}, "removed element: "},
       {"set",
        {Call("add", 5), Call("remove", 5), Call("read", {}, api::Arr({})), Call("read", {}, api::Arr({5}))},
        "removed element: "},
-      {"set", {Call("add", 5), Call("read", {}, api::Arr({5, 5}))}, "element twice: "},
+      {"set", {Call("add", 5), Call("read", {}, api::Arr({5, 5}))}, "duplicate element: "},
       {"semaphore:1", {Call("acquire", 1, 1), Call("acquire", 1, 1)}, "too many permits: "},
       {"semaphore:1", {Call("acquire", 1), Call("acquire", 1, false), Call("release", 1)}, "it is not bad"},
       {"mutex", {Call("acquire", {}), Call("acquire", {}, false), Call("release", {})}, "it is not bad"},
@@ -122,7 +124,7 @@ TEST(Core, NamesTheCauseAndNoOther) {
         Call("dequeue", {}, api::Arr({9, "b"}))},
        "it is not bad"},
       {"mutex", {Call("acquire", {}, 1), Call("acquire", {}, 1)}, "held twice: "},
-      {"fenced-mutex", {Call("acquire", 1, 7), Call("release", 1), Call("acquire", 2, 7)}, "token went back: "},
+      {"fenced-mutex", {Call("acquire", 1, 7), Call("release", 1), Call("acquire", 2, 7)}, "token did not increase: "},
   };
   for (const auto& [model, operations, why] : cases) {
     const std::string found = WhyIsBad(model, operations);
@@ -208,7 +210,8 @@ TEST(Check, IsDecidedByABadObjectBeforeTheHardOnes) {
   const Report report = *Check(operations, *FindModel("stack"), {.method = Method::kDepthFirst});
   EXPECT_EQ(report.answer, Answer::kIllegal);
   EXPECT_EQ(report.objects[0].answer, Answer::kUnknown);
-  EXPECT_TRUE(report.objects[0].reason.ends_with("since another object is bad")) << report.objects[0].reason;
+  EXPECT_TRUE(report.objects[0].reason.ends_with("because another object is not linearizable"))
+      << report.objects[0].reason;
   EXPECT_LT(report.objects[0].steps, 200'000U);
   EXPECT_EQ(report.objects[1].answer, Answer::kIllegal);
 }
@@ -239,7 +242,7 @@ TEST(Core, IsLeftAsItIsWhenTheSearchTakesLong) {
   const Report report = *Check(operations, kind);
   ASSERT_TRUE(report.objects[0].core);
   EXPECT_TRUE(report.objects[0].core->unfinished);
-  EXPECT_NE(Explain(report, kind).find("fewer of them may be enough"), std::string::npos);
+  EXPECT_NE(Explain(report, kind).find("this set may not be minimal"), std::string::npos);
 }
 
 // In a set of many each member is judged alone.
@@ -303,8 +306,9 @@ TEST(Explain, SaysOfWhatWasGivenUpWhatIsCertain) {
   const ModelKind kind = *FindModel("stack");
   const Report report = *Check(operations, kind, {.budget = {.steps = 1000}, .method = Method::kDepthFirst});
   const std::string text = Explain(report, kind);
-  EXPECT_NE(text.find("nothing is wrong before the return of pop \"none of them\""), std::string::npos) << text;
-  EXPECT_NE(text.find("(0 others were open then)"), std::string::npos) << text;
+  EXPECT_NE(text.find("the history is linearizable before the return of pop \"none of them\""), std::string::npos)
+      << text;
+  EXPECT_NE(text.find("(0 others were in progress then)"), std::string::npos) << text;
 }
 
 TEST(Explain, IsSilentAboutOrdersThatWereNotFound) {

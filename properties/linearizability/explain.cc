@@ -76,11 +76,12 @@ std::string ExplainDoubt(const ObjectVerdict& object, const ModelKind& kind, Mod
     }
   }
   const bool repeats = kind.guess != nullptr && HasRepeatedValues(object);
-  return "  nothing is wrong before the return of " + Shortly(last, model) + " by " + Who(last) + " (event " +
-         std::to_string(last.completion) + ")\n  more steps or memory may settle the rest; so may fewer calls at " +
-         "a time on one object (" + std::to_string(open) + " others were open then), and fewer of unknown outcome (" +
+  return "  the history is linearizable before the return of " + Shortly(last, model) + " by " + Who(last) +
+         " (event " + std::to_string(last.completion) +
+         ")\n  to get a verdict, allow more steps or memory, or record fewer concurrent " + "calls per object (" +
+         std::to_string(open) + " others were in progress then) and fewer with an unknown outcome (" +
          std::to_string(unknown) + " before it)\n" +
-         (repeats ? "  values that are used once each need no such search: here some are used again\n" : "");
+         (repeats ? "  this history repeats some values; with unique values, no such search is needed\n" : "");
 }
 
 std::string ExplainCore(const ObjectVerdict& object, Model& model) {
@@ -92,21 +93,22 @@ std::string ExplainCore(const ObjectVerdict& object, Model& model) {
     if (!each.any_time_after) marks.push_back(operation.completion);
   }
   std::sort(marks.begin(), marks.end());
-  std::string text = "  " + core.why + "\n  these operations alone are not linearizable, in time from left to right:\n";
+  std::string text =
+      "  " + core.why + "\n  these operations alone are not linearizable (time runs from left to right):\n";
   for (const CoreOperation& each : core.operations) {
     const Operation& operation = object.operations[each.operation];
     text += "    " + Bar(operation, each, marks) + "  " + Who(operation) + ": " + Shortly(operation, model) + "\n";
   }
   if (!core.optional.empty()) {
     bool one = core.optional.size() == 1;
-    text += "    (also if " + (one ? "one other write" : std::to_string(core.optional.size()) + " other writes") +
-            " took place at any time, or never)\n";
+    text += "    (even if " + (one ? "one other write" : std::to_string(core.optional.size()) + " other writes") +
+            " took effect at any time, or never)\n";
   }
   for (size_t index : core.open) {
-    text += "    (also if " + Describe(object.operations[index], model) + " of " + Who(object.operations[index]) +
-            " took place after its call, or never)\n";
+    text += "    (even if " + Describe(object.operations[index], model) + " of " + Who(object.operations[index]) +
+            " took effect after its call, or never)\n";
   }
-  if (core.unfinished) text += "    (fewer of them may be enough: the search for the fewest was ended)\n";
+  if (core.unfinished) text += "    (this set may not be minimal: the search for a smaller one was stopped)\n";
   for (const CoreOperation& each : core.operations) {
     if (!each.explained_without_it.empty()) text += Without(object, each, model);
   }
@@ -129,7 +131,7 @@ std::string Explain(const ObjectVerdict& object, const ModelKind& kind) {
   std::unique_ptr<Model> model = kind.make();
   if (object.answer == Answer::kUnknown) return text + "  " + object.reason + "\n" + ExplainDoubt(object, kind, *model);
   const Operation& bad = object.operations[object.first_bad];
-  text += "  nothing explains the history up to the return of " + Shortly(bad, *model) + " by " + Who(bad) +
+  text += "  no valid order exists for the history up to the return of " + Shortly(bad, *model) + " by " + Who(bad) +
           " (event " + std::to_string(bad.completion) + ")\n";
   if (object.core) text += ExplainCore(object, *model);
   return text;

@@ -65,7 +65,7 @@ class Competitor {
 std::string Ended(const Budget& budget, uint64_t steps, bool too_big) {
   if (too_big) return "memory budget of " + std::to_string(budget.bytes >> 20) + " MiB used up";
   if (steps == budget.steps) return "budget of " + std::to_string(budget.steps) + " steps used up";
-  return "given up after " + std::to_string(steps) + " steps, the second half of which brought nothing";
+  return "gave up after " + std::to_string(steps) + " steps, the second half of which made no progress";
 }
 
 Verdict Stopped(const Verdict& frontier, const Verdict& depth, const std::string& why) {

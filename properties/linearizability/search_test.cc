@@ -267,7 +267,7 @@ TEST(Search, IsGivenUpWhenItComesNoFurther) {
   const Problem problem = *Reduce(*model, operations);
   const Verdict verdict = Search(problem, *model, {.patience = 50'000});
   EXPECT_EQ(verdict.answer, Answer::kUnknown);
-  EXPECT_TRUE(verdict.reason.starts_with("given up after")) << verdict.reason;
+  EXPECT_TRUE(verdict.reason.starts_with("gave up after")) << verdict.reason;
   EXPECT_LT(verdict.steps, 500'000U);
 }
 

@@ -44,7 +44,7 @@ class Patterns {
     if (function == "dequeue" || function == "pop") return WhyTaken(operation);
     if (function == "contains") return WhyMember(operation);
     if (IsRefused(operation)) {
-      return "refused without reason: " + Name(operation) + ", but no other value can have been there";
+      return "unexplained rejection: " + Name(operation) + ", but the register cannot have held another value";
     }
     if (function == "cas") return WhyCas(operation);
     if (function == "acquire") return WhyAcquired(operation);
@@ -98,12 +98,13 @@ class Patterns {
       } else if (each.call < seen.completion) {
         return "";
       } else {
-        return noun + " before its time: " + Name(seen) + ", and " + Name(each) + " was called only later";
+        return noun + " from the future: " + Name(seen) + ", and " + Name(each) + " was called only later";
       }
     }
     const bool may_be_first = !failed && noun == "value" && model_->Name() == "register";
-    return "unexplained " + noun + ": " + Name(seen) + ", and " + (failed ? "what would explain it failed" : nobody) +
-           (may_be_first ? " (if it was there before the test, the model is register:" + api::ToJson(value) + ")" : "");
+    return "unexplained " + noun + ": " + Name(seen) + ", and " +
+           (failed ? "the operation that would explain it failed" : nobody) +
+           (may_be_first ? " (if it is the initial value, use the model register:" + api::ToJson(value) + ")" : "");
   }
   const Operation* WhoPut(const Value& value) const {
     for (const Operation* each : all_) {
@@ -136,7 +137,7 @@ class Patterns {
       const bool may_be_unknown = read.output.is_null() && model_->Name() == "register";
       return (reads ? "value seen and then unseen: " + Name(read) + ", after another value had been read"
                     : "stale read: " + Name(read) + ", but another value had been written before it was called") +
-             (may_be_unknown ? " (if null says that the result is unknown, the model is knossos-register)" : "");
+             (may_be_unknown ? " (if null means that the result is unknown, use the model knossos-register)" : "");
     }
     return "";
   }
@@ -147,7 +148,7 @@ class Patterns {
     for (const Operation* other : fixed_) {
       if (other->function != "append" || other->completion > get.call || !other->input.is_string()) continue;
       if (get.output.AsString().find(other->input.AsString()) != std::string_view::npos) continue;
-      return "lost text: " + Name(get) + ", but " + Name(*other) + " was before it";
+      return "lost text: " + Name(get) + ", but " + Name(*other) + " completed before it";
     }
     return "";
   }
@@ -172,14 +173,15 @@ class Patterns {
     if (taken.output.is_null()) {
       for (const Operation* other : fixed_) {
         if (Puts(*other) && other->completion < taken.call) {
-          return "lost item: " + Name(taken) + ", but " + Name(*other) + " was before it, and had not been taken";
+          return "lost item: " + Name(taken) + ", but " + Name(*other) +
+                 " completed before it, and that item had not been removed";
         }
       }
       return "";
     }
     const Operation* source = WhoPut(taken.output);
-    if (!source) return Sourceless(taken, taken.output, "item", "that item was never put in", PutsThat);
-    if (source->call > taken.completion) return "item before its time: " + Name(taken) + ", before " + Name(*source);
+    if (!source) return Sourceless(taken, taken.output, "item", "that item was never added", PutsThat);
+    if (source->call > taken.completion) return "item from the future: " + Name(taken) + ", before " + Name(*source);
     const auto puts_it = [&](const Operation& each) { return PutsThat(each, taken.output); };
     if (std::ranges::count_if(operations_, puts_it) > 1) return "";  // nobody knows which of them it was
     if (const Operation* other = WhoElseTook(taken)) {
@@ -187,7 +189,8 @@ class Patterns {
     }
     for (const Operation* other : fixed_) {
       if (!Puts(*other) || other == source) continue;
-      return "wrong order: " + Name(taken) + ", though " + Name(*other) + " should have come out before it";
+      return "wrong order: " + Name(taken) + ", though " + Name(*other) +
+             " added an item that should have been returned first";
     }
     return "";
   }
@@ -206,7 +209,7 @@ class Patterns {
       const bool again = std::any_of(all_.begin(), all_.end(), [&](const Operation* each) {
         return PutsThat(*each, element) && each->completion > other->call;
       });
-      if (!again) return "removed element: " + Name(seen) + ", but " + Name(*other) + " was before it";
+      if (!again) return "removed element: " + Name(seen) + ", but " + Name(*other) + " completed before it";
     }
     return "";
   }
@@ -216,7 +219,7 @@ class Patterns {
     });
     const Operation* added = WhoPut(element);
     if (removed || !added || added->completion > seen.call) return "";
-    return "lost element: " + Name(seen) + ", but " + Name(*added) + " was before it";
+    return "lost element: " + Name(seen) + ", but " + Name(*added) + " completed before it";
   }
 
   // Of sets and lists that are read as a whole.
@@ -225,13 +228,13 @@ class Patterns {
     for (const Value& item : read.output.items()) {
       const size_t before = seen.size();
       if (model_->Name() == "set" && seen.Of(item) < before) {
-        return "element twice: " + Name(read) + " has " + api::ToJson(item) + " twice";
+        return "duplicate element: " + Name(read) + " has " + api::ToJson(item) + " twice";
       }
     }
     for (const Value& item : read.output.items()) {
       const std::string why =
           WhoPut(item) ? WhyBack(read, item)
-                       : Sourceless(read, item, "element", "nobody put " + api::ToJson(item) + " in", PutsThat);
+                       : Sourceless(read, item, "element", "no operation added " + api::ToJson(item), PutsThat);
       if (!why.empty()) return why;
     }
     for (const Operation* other : fixed_) {
@@ -246,11 +249,12 @@ class Patterns {
 
   // Of locks.
   std::string WhyAcquired(const Operation& acquire) const {
-    if (model_->Name() == "semaphore") return "too many permits: " + Name(acquire) + ", and not so many were free";
+    if (model_->Name() == "semaphore")
+      return "too many permits: " + Name(acquire) + ", but fewer permits were available";
     for (const Operation* other : all_) {
       if (model_->Name() != "fenced-mutex" || other == &acquire || other->function != "acquire") continue;
       if (other->completion > acquire.completion || acquire.output.AsInt() > other->output.AsInt()) continue;
-      return "token went back: " + Name(acquire) + ", after " + Name(*other);
+      return "token did not increase: " + Name(acquire) + ", after " + Name(*other);
     }
     for (const Operation* other : fixed_) {
       if (other == &acquire || other->function != "acquire" || other->completion > acquire.completion) continue;

@@ -76,7 +76,7 @@ Status Player::Begin() {
   if (const std::string why = Unanswered(answers); !why.empty()) return Status(Code::kUnavailable, why);
   for (size_t side : {0, 1}) {
     if (made_[side] || answers[side].status == 404) continue;
-    return Status(Code::kUnavailable, servers_.Name(side) + ": cannot make a namespace: " + Refusal(answers[side]));
+    return Status(Code::kUnavailable, servers_.Name(side) + ": cannot create a namespace: " + Refusal(answers[side]));
   }
   const Run run(subjects_);
   servers_.Ask(run.Calls({.method = "POST", .content_type = "application/json", .body = Probe()}));

@@ -305,7 +305,7 @@ Result<Workload> FindWorkload(std::string_view name) {
     if (workload.name == name) return workload;
     names.push_back(workload.name);
   }
-  return Status(Code::kInvalidArgument, "no workload " + Quote(name) + "; there are " + Join(names, ", "));
+  return Status(Code::kInvalidArgument, "unknown workload " + Quote(name) + "; expected one of: " + Join(names, ", "));
 }
 
 }  // namespace kp::workloads

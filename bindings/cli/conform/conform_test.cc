@@ -96,7 +96,7 @@ TEST(LeftOut, CountsBehavioursByReason) {
                      without("a/b/d", "came with Kubernetes 1.34"), without("a/b/e", "came with Kubernetes 1.34")}),
             "left out: 3 behaviours\n"
             "     2  came with Kubernetes 1.34\n"
-            "     1  wait for long: --slow");
+            "     1  take a long time: add --slow");
 }
 
 TEST(CleanUp, KnowsRunsByTheirMark) {
@@ -262,7 +262,7 @@ TEST(JobResults, AJobWithoutResultFailedWithItsLastWords) {
   EXPECT_EQ(ended.result.outcome, Outcome::kFail);
   EXPECT_EQ(ended.result.message, "crashed: SIGSEGV\nouch");
   EXPECT_EQ(ended.result.seed, 4u);
-  EXPECT_THAT(ResultOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = "{"}).result.message, HasSubstr("cut off"));
+  EXPECT_THAT(ResultOfEnd(kJob, {.kind = JobEnd::Kind::kDone, .output = "{"}).result.message, HasSubstr("truncated"));
 }
 
 TEST(Progress, ReckonsEachGroupByItself) {
@@ -270,7 +270,7 @@ TEST(Progress, ReckonsEachGroupByItself) {
   Progress progress(false, start);
   progress.Expect("sim", 4, 2);
   progress.Expect("process", 2, 5);
-  EXPECT_EQ(progress.Line(start + 1s), "[0/6] 1s, time to go not known yet");
+  EXPECT_EQ(progress.Line(start + 1s), "[0/6] 1s, remaining time not known yet");
   testing::internal::CaptureStderr();
   progress.Ended("sim", 1s, false, start + 1s);
   progress.Ended("process", 10s, true, start + 2s);

@@ -158,7 +158,7 @@ class Servers(Conform):
         code, out, error = self.look(config(self.serve(version="v1.29.3-eks-1234", path="/clusters/a").url))
         self.assertEqual(0, code, error)
         self.assertRegex(error, r"cluster: v1\.29\.3-eks-1234 at 127\S+ \(linux/arm64\), as user jane\n"
-                                r"nodes: 1 of 2 are ready and take pods \(1 linux/arm64\)\n")
+                                r"nodes: 1 of 2 are ready and schedulable \(1 linux/arm64\)\n")
         self.assertIn("would run       remote", out)
 
     def test_what_the_release_or_its_makers_do_not_promise_is_left_out(self):
@@ -270,7 +270,8 @@ class Stranger(Conform):
         kubeconfig = self.file("config", self.kubeconfig("token: " + self.token("blind")))
         code, out, error = self.conform("--kubeconfig", kubeconfig, "--clean-up")
         self.assertEqual((3, ""), (code, out), error)
-        self.assertIn("the namespaces there cannot be listed; to remove what the tests have made: ", error)
+        self.assertIn("cannot list the cluster's namespaces; to delete the objects that the tests created, run: ",
+                      error)
 
     def test_rights_that_single_tests_need_are_no_failures(self):
         account = {"kind": "ServiceAccount", "name": "builder", "namespace": "default"}
@@ -350,7 +351,7 @@ class Stranger(Conform):
         kubeconfig = self.file("config", self.stand_before(judge))
         code, out, error = self.conform("--kubeconfig", kubeconfig, "--id", BEHAVIOUR)
         self.assertEqual((3, ""), (code, out), error)
-        self.assertIn("denied the request: want label team; where a policy requires labels, set them with "
+        self.assertIn("denied the request: want label team; if a policy requires labels, set them with "
                       "--namespace-labels", error)
         ids = [BEHAVIOUR, "pods/defaults/of-containers", "apps/replicaset/replaces-a-deleted-pod"]
         results, _ = self.outcomes(kubeconfig, ids, "--namespace-labels=team=a")
@@ -431,7 +432,7 @@ class Stranger(Conform):
         with self.start() as process:
             process.kill()
             out = process.communicate()[0]
-        command = re.search(r"remove it by: kubeproof (conform .*--clean-up=\S+)", out).group(1)
+        command = re.search(r"clean up with: kubeproof (conform .*--clean-up=\S+)", out).group(1)
         # Two more with the run's mark: its last deletions may still be on their way.
         held, finalized = (command.rsplit("=", 1)[1] + name for name in ("-held", "-finalized"))
         for name in (held, finalized):

@@ -122,7 +122,7 @@ api::Value RunFor(Session& session, const HeldCluster& held, double seconds) {
 api::Value SkipTime(Session&, const HeldCluster& held, double seconds) {
   auto* simulated = dynamic_cast<fixtures::SimCluster*>(&held->cluster());
   if (simulated == nullptr) Raise({Code::kUnimplemented, "only a simulated cluster can skip time"});
-  if (seconds < 0) Raise({Code::kInvalidArgument, "a time below 0"});
+  if (seconds < 0) Raise({Code::kInvalidArgument, "the duration must not be negative"});
   constexpr Duration kLongest = 9 * 365 * 24h;
   if (seconds > Seconds(runtime::sim::kEpoch + kLongest - simulated->world().TrueWall())) {
     Raise({Code::kInvalidArgument, "at most 9 years can be skipped: the cluster's certificates expire after 10"});
@@ -197,7 +197,7 @@ Duration FromSeconds(double seconds) {
 }
 
 bool Pump(Session& session, const Held& held, const std::function<bool()>& done, Duration budget) {
-  if (budget < Duration::zero()) Raise({Code::kInvalidArgument, "a time below 0"});
+  if (budget < Duration::zero()) Raise({Code::kInvalidArgument, "the duration must not be negative"});
   fixtures::Cluster& cluster = held.cluster();
   // Between two slices, Ctrl-C takes effect. A simulated second costs a few milliseconds.
   const Duration slice = cluster.backend() == fixtures::Backend::kSim ? 1s : 100ms;

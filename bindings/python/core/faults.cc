@@ -54,7 +54,7 @@ api::Value MakeFaults(Session& session, int64_t number, const HeldCluster& held)
   faults->port = held->cluster().faults();
   if (faults->port == nullptr)
     Raise({Code::kUnimplemented,
-           "nothing may be broken in this cluster; a remote one needs --kubeproof-allow-disruptive"});
+           "fault injection is not allowed in this cluster; a remote cluster needs --kubeproof-allow-disruptive"});
   session.Keep(number, std::move(faults));
   return nullptr;
 }

@@ -49,7 +49,8 @@ class Watch : public Awaited, public client::KubeWatchHandler {
 
 api::Value MakeKube(Session& session, int64_t number, const HeldCluster& held, const std::string& user,
                     const std::vector<std::string>& groups, const std::string& token, bool anonymous) {
-  if (!held->cluster().Has("apiserver")) Raise({Code::kUnimplemented, "this cluster is a store without an apiserver"});
+  if (!held->cluster().Has("apiserver"))
+    Raise({Code::kUnimplemented, "this cluster has only a store and no API server"});
   auto kube = std::make_shared<Kube>();
   kube->held = held;
   const fixtures::Identity identity{.user = user, .groups = groups, .bearer_token = token, .anonymous = anonymous};

@@ -24,7 +24,7 @@ void ReadArgument(const Session&, const api::Value& value, int64_t& result) {
 
 void ReadArgument(const Session& session, const api::Value& value, int& result) {
   const auto number = ArgumentOf<int64_t>(session, value);
-  if (!std::in_range<int>(number)) Refuse("an integer of 32 bits", value);
+  if (!std::in_range<int>(number)) Refuse("a 32-bit integer", value);
   result = static_cast<int>(number);
 }
 

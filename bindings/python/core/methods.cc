@@ -25,7 +25,7 @@ api::Value SetMutant(Session&, const std::string& name) {
   const auto& mutants = chaos::BuiltinMutants();
   const bool known = std::ranges::any_of(mutants, [&](const chaos::Mutant& mutant) { return mutant.name == name; });
   if (!name.empty() && !known) {
-    Raise({Code::kInvalidArgument, "no mutant '" + name + "'; chaos/mutants has them"});
+    Raise({Code::kInvalidArgument, "unknown mutant '" + name + "'; mutants are defined in chaos/mutants"});
   }
   SetActiveMutant(name);
 #endif

@@ -72,7 +72,7 @@ api::Value Session::Handle(const api::Value& request, Caller& caller) {
 api::Value Session::Do(std::string_view method, api::View<api::Value> arguments) {
   const auto found = methods_.find(method);
   if (found == methods_.end()) {
-    throw Failure{"Error", {"the program kubeproof and this Python package are of different versions"}};
+    throw Failure{"Error", {"the kubeproof binary and this Python package have different versions"}};
   }
   return found->second(*this, arguments);
 }

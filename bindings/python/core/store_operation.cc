@@ -85,7 +85,7 @@ void ReadOperation(const Session& session, const api::Value& list, RequestOp& op
     for (const api::Value& each : parts.At(2).items()) ReadOperation(session, each, *transaction.add_success());
     for (const api::Value& each : parts.At(3).items()) ReadOperation(session, each, *transaction.add_failure());
   } else {
-    throw Failure{"TypeError", {"not an operation of a store"}};
+    throw Failure{"TypeError", {"not a store operation"}};
   }
 }
 
@@ -132,7 +132,7 @@ StoreRequest RequestOf(const Session& session, const api::Value& operation) {
 Result<api::Value> ResultOf(std::string_view method, const std::string& reply) {
   ResponseOp response;
   if (!PartOf(response, method).ParseFromString(reply))
-    return Status(Code::kInternal, "a malformed reply of the store");
+    return Status(Code::kInternal, "the store sent a malformed response");
   return ResultOf(response);
 }
 

@@ -52,7 +52,7 @@ def test_tuples_are_of_many_objects_when_they_are_said_to_be():
 
 def test_a_format_that_cannot_say_all_refuses(tmp_path):
     history = kp.History([{**event, "key": key} for key in "xy" for event in call(0, "write", 1)])
-    with pytest.raises(ValueError, match='porcupine-etcd has one object, and here are "x" and "y"'):
+    with pytest.raises(ValueError, match='porcupine-etcd supports only one key, but the history has "x" and "y"'):
         history.write(tmp_path / "history", "porcupine-etcd")
 
 

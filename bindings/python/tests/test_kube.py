@@ -140,6 +140,6 @@ def test_skipped_time_passes_on_the_calendar_alone():
         assert cluster.create(config_map("late")).at("metadata.creationTimestamp").startswith("2026-01-02")
         cluster.always(lambda: cluster.list("pods").names == pods and cluster.get("node", "node-1").condition("Ready")
                        == "True", during=60)
-        for seconds, message in ((-1, "below 0"), (8 * 366 * 24 * 3600, "at most 9 years")):
+        for seconds, message in ((-1, "must not be negative"), (8 * 366 * 24 * 3600, "at most 9 years")):
             with pytest.raises(ValueError, match=message):
                 cluster.skip_time(seconds)

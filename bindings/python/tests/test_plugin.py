@@ -62,7 +62,7 @@ def test_a_mutant_is_named_in_the_report(tmp_path):
 
 
 @pytest.mark.parametrize("option, words", [
-    ("--kubeproof-mutant=none", "no mutant 'none'"),
+    ("--kubeproof-mutant=none", "unknown mutant 'none'"),
     ("--kubeproof-backend=none", "invalid choice: 'none'"),
     ("--kubeproof-target=etcd", "needs --kubeproof-backend process"),
 ])

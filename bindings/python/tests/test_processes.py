@@ -59,7 +59,7 @@ def test_tests_run_on_every_back_end(tmp_path):
         (tmp_path / "test_it.py").write_text(REMOTE)
         code, output = pytest_with("--kubeproof-backend=remote", f"--kubeproof-kubeconfig={cluster.kubeconfig}", "-rs",
                                    "--kubeproof-image=registry.example.com/testpod", str(tmp_path))
-        assert code == 0 and "1 passed, 1 skipped" in output and "nothing may be broken" in output, output
+        assert code == 0 and "1 passed, 1 skipped" in output and "injection is not allowed" in output, output
 
 
 @pytest.mark.parametrize("mutant, file, name", [

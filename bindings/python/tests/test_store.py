@@ -77,7 +77,7 @@ def test_a_watch_gives_each_change_once(cluster):
 
 
 def test_a_store_has_no_apiserver(cluster):
-    with pytest.raises(kp.Unsupported, match="without an apiserver"):
+    with pytest.raises(kp.Unsupported, match="no API server"):
         cluster.list("pods")
 
 

@@ -190,8 +190,8 @@ def test_a_correct_implementation_passes(cluster, kind, bug):
     (Register, "reads 0", "read 0"),
     (Register, "cas is not atomic", "not linearizable"),
     (Register, "cas always declines", "refused cas"),
-    (Counter, "add is not atomic", "but it was between"),
-    (Counter, "adds twice", "but it was between"),
+    (Counter, "add is not atomic", "but the counter was between"),
+    (Counter, "adds twice", "but the counter was between"),
     (Counter, "reads 0", "read 0"),
     (Set, "loses writes", "lost ("),
     (Set, "reads nothing", "lost ("),
@@ -292,7 +292,7 @@ def test_transactions_are_held_to_the_chosen_level(cluster, validates, satisfied
 
 
 def test_an_unknown_isolation_level_is_refused_before_the_run():
-    with pytest.raises(ValueError, match='no consistency level "serialisable"'):
+    with pytest.raises(ValueError, match='unknown consistency level "serialisable"'):
         Lists("serialisable", [])
 
 

@@ -28,14 +28,13 @@ Result<Verdict> CheckConcurrency(const std::vector<Event>& events) {
     if (made == wanted || !next || next->revision >= made) continue;
     lost.Add([&] {
       return Who(operation) + " updated version " + std::to_string(wanted) + " of " + operation.key.str() + " to " +
-             std::to_string(made) + " (event " + std::to_string(operation.completion) +
-             "), though there had been version " + std::to_string(next->revision) + " since (event " +
-             std::to_string(next->event) + ")";
+             std::to_string(made) + " (event " + std::to_string(operation.completion) + "), although version " +
+             std::to_string(next->revision) + " had already replaced it (event " + std::to_string(next->event) + ")";
     });
   }
   Verdict verdict{!lost.empty() ? Valid::kFalse : updates > 0 ? Valid::kTrue : Valid::kUnknown};
   verdict.details = api::Obj({{"updates", updates}, {"lost", lost.ToValue()}});
-  verdict.explanation = std::to_string(updates) + " updates of a version\n" + lost.ToText("lost updates");
+  verdict.explanation = std::to_string(updates) + " conditional updates\n" + lost.ToText("lost updates");
   return verdict;
 }
 

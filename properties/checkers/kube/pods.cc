@@ -60,14 +60,15 @@ Result<Verdict> CheckIdentity(const std::vector<Event>& events) {
       if (other == uid) continue;
       doubled.Add([&, since = since] {
         return event.key.str() + " was started on " + event.value["node"].str() +
-               " while another one of that name ran on " + since->value["node"].str();
+               " while another pod with the same name was running on " + since->value["node"].str();
       });
     }
     same_name[uid] = &event;
   }
   Verdict verdict{!doubled.empty() ? Valid::kFalse : runs > 0 ? Valid::kTrue : Valid::kUnknown};
   verdict.details = api::Obj({{"runs", runs}, {"doubled", doubled.ToValue()}});
-  verdict.explanation = std::to_string(runs) + " runs of pods\n" + doubled.ToText("two at a time");
+  verdict.explanation =
+      std::to_string(runs) + " pod runs\n" + doubled.ToText("pods with the same name running at once");
   return verdict;
 }
 

@@ -108,8 +108,8 @@ class Quotas {
       const int64_t most = Quantity::OrZero(hard).MilliValue();
       if (hard.is_null() || used <= most) continue;
       exceeded_.Add([&] {
-        return *turn.key + " was created at version " + std::to_string(turn.version) + " and made " + limited + " " +
-               Quantity::FromMilli(used).ToString() + " of " + quota + "'s " + hard.str();
+        return *turn.key + " was created at version " + std::to_string(turn.version) + " and raised " + limited +
+               " to " + Quantity::FromMilli(used).ToString() + ", above " + quota + "'s limit of " + hard.str();
       });
     }
   }

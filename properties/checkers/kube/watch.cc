@@ -41,7 +41,7 @@ class Watches {
                                 {"broken", api::Value::Object(std::move(details))}});
     verdict.explanation = std::to_string(lists_) + " lists, " + std::to_string(watches_) + " watches, " +
                           std::to_string(events_) + " events\n" + text +
-                          contradictions.ToText("what different clients saw differs");
+                          contradictions.ToText("conflicting observations");
     return verdict;
   }
 
@@ -68,7 +68,7 @@ class Watches {
       found.insert(key);
       const Change* truth = log_.At(key, at);
       if (truth && truth->revision == VersionOf(item) && !truth->deleted) continue;
-      Broken("list", list, key, VersionOf(item), "is not what was there at the list's version");
+      Broken("list", list, key, VersionOf(item), "does not match the state at the list's resourceVersion");
     }
     const store::KeyRange range = store::Prefix(collection + "/");
     for (auto key = log_.keys().lower_bound(range.start); key != log_.keys().end() && range.Has(key->first); ++key) {
@@ -99,10 +99,10 @@ class Watches {
       const int64_t version = VersionOf(event["object"]);
       const bool initial = start == 0 && type == "ADDED";  // the state at the beginning comes in any order
       const std::string key = type == "BOOKMARK" ? collection : KeyOf(collection, event["object"]);
-      if (version < last && !initial) Broken("order", watch, key, version, "came after a newer version");
+      if (version < last && !initial) Broken("order", watch, key, version, "was delivered after a newer version");
       if (type != "BOOKMARK") {
         ++events_;
-        if (!seen.emplace(version, key).second) Broken("unique", watch, key, version, "came twice");
+        if (!seen.emplace(version, key).second) Broken("unique", watch, key, version, "was delivered twice");
       }
       last = std::max(last, version);
     }
@@ -116,7 +116,7 @@ class Watches {
       for (auto change = key->second.upper_bound(start); change != key->second.end() && change->first <= last;
            ++change) {
         if (!seen.contains({change->first, key->first}))
-          Broken("complete", watch, key->first, change->first, "never came");
+          Broken("complete", watch, key->first, change->first, "was never delivered");
       }
     }
   }

@@ -45,7 +45,7 @@ class Leases {
     Verdict verdict{bad ? Valid::kFalse : leases_.empty() ? Valid::kUnknown : Valid::kTrue};
     verdict.details =
         api::Obj({{"leases", leases_.size()}, {"early", early_.ToValue()}, {"afterRevoke", after_revoke_.ToValue()}});
-    verdict.explanation = std::to_string(leases_.size()) + " leases" + (bad ? ", some of them broken\n" : "\n") +
+    verdict.explanation = std::to_string(leases_.size()) + " leases" + (bad ? ", some with violations\n" : "\n") +
                           early_.ToText("expired early") + after_revoke_.ToText("alive after they were revoked");
     return verdict;
   }
@@ -123,7 +123,7 @@ class Leases {
       early_.Add([&] {
         return api::ToJson(key) + " was missing for " + Name(seen_by) + " " +
                std::to_string((renewal.until - seen_at) / 1'000'000) + " ms before lease " +
-               std::to_string(change->lease) + " could end";
+               std::to_string(change->lease) + " could expire";
       });
       return;
     }

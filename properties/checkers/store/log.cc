@@ -54,8 +54,8 @@ void Log::Claim(int64_t revision, size_t event) {
   auto [at, is_new] = claimed_.emplace(revision, event);
   if (is_new) return;
   contradictions_.Add([&, at = at] {
-    return "two writes were answered with revision " + std::to_string(revision) + ": " + EventText(at->second) +
-           " and " + EventText(event);
+    return "two writes returned revision " + std::to_string(revision) + ": " + EventText(at->second) + " and " +
+           EventText(event);
   });
 }
 
@@ -90,8 +90,9 @@ void Log::CheckAsked(const std::string& key, const std::map<int64_t, Change>& ch
     contradictions_.Add([&, &value = value, &times = times] {
       const std::string wanted = asked->second == 1 ? "once" : std::to_string(asked->second) + " times";
       return api::ToJson(key) + " was set to " + value + " " + std::to_string(times.size()) +
-             " times, but asked to be so " + wanted + ": at revisions " + std::to_string(times.front()->revision) +
-             " and " + std::to_string(times.back()->revision) + " (" + EventText(times.back()->event) + ")";
+             " times, but that write was requested " + wanted + ": at revisions " +
+             std::to_string(times.front()->revision) + " and " + std::to_string(times.back()->revision) + " (" +
+             EventText(times.back()->event) + ")";
     });
   }
 }

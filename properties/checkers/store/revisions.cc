@@ -52,9 +52,9 @@ class Revisions {
                                 {"backwards", backwards_.ToValue()},
                                 {"reads", reads_.ToValue()},
                                 {"branches", branches_.ToValue()}});
-    verdict.explanation = std::to_string(known_.size()) + " answers" + (bad ? ", some of them wrong\n" : "\n") +
-                          contradictions.ToText("answers that contradict each other") +
-                          backwards_.ToText("revisions that go back") + reads_.ToText("wrong reads") +
+    verdict.explanation = std::to_string(known_.size()) + " responses" + (bad ? ", some of them wrong\n" : "\n") +
+                          contradictions.ToText("responses that contradict each other") +
+                          backwards_.ToText("revisions that go backwards") + reads_.ToText("wrong reads") +
                           branches_.ToText("wrong branches");
     return verdict;
   }
@@ -77,8 +77,8 @@ class Revisions {
       const int64_t least = revision(*highest) + ChangedSomething(*operation);
       if (revision(*operation) >= least) continue;
       backwards_.Add([&] {
-        return Name(*operation) + " was answered with " + Revision(revision(*operation)) + ", after " + Name(*highest) +
-               " had been with " + Revision(revision(*highest));
+        return Name(*operation) + " returned " + Revision(revision(*operation)) + ", after " + Name(*highest) +
+               " had returned " + Revision(revision(*highest));
       });
     }
   }
@@ -98,7 +98,7 @@ class Revisions {
         truth = log_.At(pair.key, at - 1);
       }
       if (truth && truth->revision == pair.change.revision && !truth->deleted) continue;
-      Wrong(operation, pair.key, at, truth, "has it as of " + Revision(pair.change.revision));
+      Wrong(operation, pair.key, at, truth, "returned the key as of " + Revision(pair.change.revision));
     }
     const bool partial = response["more"].AsBool() || request["limit"].AsInt() > 0;
     if (partial) return;
@@ -107,14 +107,14 @@ class Revisions {
       if (found.contains(key->first)) continue;
       const Change* truth = log_.At(key->first, at);
       if (!truth || truth->deleted || (writes && truth->revision == answered)) continue;
-      if (log_.Complete(truth->revision, at)) Wrong(operation, key->first, at, truth, "lacks it");
+      if (log_.Complete(truth->revision, at)) Wrong(operation, key->first, at, truth, "did not return the key");
     }
   }
 
   void Wrong(const Operation& operation, const std::string& key, int64_t at, const Change* truth,
              const std::string& what) {
     reads_.Add([&] {
-      std::string known = !truth ? "is not there" : truth->deleted ? "was deleted at " : "was written at ";
+      std::string known = !truth ? "did not exist" : truth->deleted ? "was deleted at " : "was written at ";
       return Name(operation) + " " + what + ", but at " + Revision(at) + " " + api::ToJson(key) + " " + known +
              (truth ? Revision(truth->revision) : "");
     });
@@ -171,7 +171,9 @@ class Revisions {
     }
     if (!all || *all == txn.output["succeeded"].AsBool()) return;
     branches_.Add([&] {
-      return Name(txn) + (*all ? " failed, though what it asked for held at " : " succeeded, though not all held at ") +
+      return Name(txn) +
+             (*all ? " failed, although all its comparisons were true at "
+                   : " succeeded, although a comparison was false at ") +
              Revision(at);
     });
   }

@@ -17,15 +17,15 @@ namespace {
 using api::Value;
 
 constexpr const char* kPromises[][2] = {
-    {"filter", "only what was asked for"},
+    {"filter", "only requested events are delivered"},
     {"ordered", "by revision"},
-    {"unique", "no event twice"},
-    {"atomic", "all of a revision in one response"},
-    {"bookmarkable", "nothing older than a progress notice after it"},
-    {"resumable", "from the first event of the revision that was asked for"},
+    {"unique", "no event is delivered twice"},
+    {"atomic", "all events of a revision are in one response"},
+    {"bookmarkable", "no older event follows a progress notification"},
+    {"resumable", "a watch starts at the first event of the requested revision"},
     {"reliable", "without gaps"},
-    {"isCreate", "creations are known from updates"},
-    {"prevKV", "with the value before"},
+    {"isCreate", "creations are distinguished from updates"},
+    {"prevKV", "events include the previous value"},
 };
 
 // One watch, event by event.
@@ -48,7 +48,8 @@ class Stream {
         ++count;
         const Pair pair = PairOf(event["kv"], watch_.completion);
         const int64_t revision = pair.change.revision;
-        if (revision == before && before > 0) Broken("atomic", pair.key, revision, "came in a second response");
+        if (revision == before && before > 0)
+          Broken("atomic", pair.key, revision, "was delivered in a second response");
         Take(event, pair);
       }
       if (response["events"].size() == 0) Notice(response);
@@ -69,16 +70,17 @@ class Stream {
     const int64_t revision = pair.change.revision;
     const bool deleted = event["type"].AsString() == "delete";
     if (!range_.Has(pair.key) || (deleted ? no_deletes_ : no_puts_)) {
-      Broken("filter", pair.key, revision, "was not asked for");
+      Broken("filter", pair.key, revision, "was not requested");
     }
     const WatchOrder::Broken order = order_.TakeEvent(revision, pair.key);
     if (order.out_of_order)
-      Broken("ordered", pair.key, revision, "came after revision " + std::to_string(order_.last()));
-    if (order.repeated) Broken("unique", pair.key, revision, "came twice");
+      Broken("ordered", pair.key, revision, "was delivered after revision " + std::to_string(order_.last()));
+    if (order.repeated) Broken("unique", pair.key, revision, "was delivered twice");
     if (order.after_notice) {
-      Broken("bookmarkable", pair.key, revision, "came after the notice of " + std::to_string(order_.noticed()));
+      Broken("bookmarkable", pair.key, revision,
+             "was delivered after the progress notification for revision " + std::to_string(order_.noticed()));
     }
-    if (order.before_start) Broken("resumable", pair.key, revision, "is older than what was asked for");
+    if (order.before_start) Broken("resumable", pair.key, revision, "is older than the requested revision");
     if (first_ == 0) first_ = revision;
     const Change* before = log_.At(pair.key, revision - 1);
     const bool certain = log_.Complete(before ? before->revision : 1, revision - 1);
@@ -91,7 +93,8 @@ class Stream {
     const bool is_new = !before || before->deleted;
     if (is_new == (pair.change.create == pair.change.revision)) return;
     Broken("isCreate", pair.key, pair.change.revision,
-           is_new ? "is called an update and is new" : "is called new and is not");
+           is_new ? "is reported as an update, but the key is new"
+                  : "is reported as a creation, but the key already existed");
   }
 
   void CheckPrevious(const Value& event, const Pair& pair, const Change* before, bool certain) {
@@ -99,10 +102,10 @@ class Stream {
     const bool was_there = before && !before->deleted;
     if (previous.is_null()) {
       if (was_there && certain && !compacted_)
-        Broken("prevKV", pair.key, pair.change.revision, "lacks the value before");
+        Broken("prevKV", pair.key, pair.change.revision, "has no previous value");
     } else if (!was_there || before->revision != previous["mod"].AsInt()) {
       Broken("prevKV", pair.key, pair.change.revision,
-             "has the value of revision " + std::to_string(previous["mod"].AsInt()) + " as the one before");
+             "has the value of revision " + std::to_string(previous["mod"].AsInt()) + " as its previous value");
     }
   }
 
@@ -110,7 +113,8 @@ class Stream {
     if (response["created"].AsBool() || response["canceled"].AsBool()) return;
     const int64_t revision = response["revision"].AsInt();
     if (revision < Heard()) {
-      Broken("bookmarkable", range_.start, revision, "is noticed after " + std::to_string(Heard()));
+      Broken("bookmarkable", range_.start, revision,
+             "was reported as progress after revision " + std::to_string(Heard()));
     }
     order_.TakeNotice(revision);
   }
@@ -128,7 +132,7 @@ class Stream {
         if (order_.Saw(change->first, key->first)) continue;
         const bool at_the_start = start_ > 0 && (first_ == 0 || change->first < first_);
         Broken(at_the_start ? "resumable" : "reliable", key->first, change->first,
-               "never came (event " + std::to_string(change->second.event) + " tells of it)");
+               "was never delivered (event " + std::to_string(change->second.event) + " shows the change)");
       }
     }
   }
@@ -173,8 +177,8 @@ Result<Verdict> Check(const std::vector<Event>& events) {
   Verdict verdict{bad ? Valid::kFalse : count > 0 ? Valid::kTrue : Valid::kUnknown};
   verdict.details =
       api::Obj({{"watches", watches}, {"events", count}, {"broken", api::Value::Object(std::move(details))}});
-  verdict.explanation = std::to_string(watches) + " watches heard " + std::to_string(count) + " events\n" + text +
-                        contradictions.ToText("what different clients saw differs");
+  verdict.explanation = std::to_string(watches) + " watches received " + std::to_string(count) + " events\n" + text +
+                        contradictions.ToText("conflicting observations");
   return verdict;
 }
 

@@ -16,8 +16,9 @@ namespace {
 // How the order of two versions is known, when neither is read or overwritten by the other's transaction.
 std::string How(const Edge& edge) {
   if (!(edge.needs & (kProcess | kRealtime))) return "";
-  return std::string(edge.needs & kRealtime ? ", by the clock" : ", by the order of a client's calls") +
-         (edge.needs & (kWr | kSkew) ? " and what was read" : "");
+  return std::string(edge.needs & kRealtime ? ", according to real-time order"
+                                            : ", according to the order of a client's calls") +
+         (edge.needs & (kWr | kSkew) ? " and the values read" : "");
 }
 
 std::string Because(const Transactions& history, const Link& link, const std::string& from, const std::string& to) {
@@ -26,7 +27,7 @@ std::string Because(const Transactions& history, const Link& link, const std::st
   const std::string value = edge.value ? api::ToJson(*edge.value) : "";
   const std::string how = How(edge);
   switch (edge.kind) {
-    case kWw: return to + " wrote " + value + " to " + key + " after what " + from + " had written" + how;
+    case kWw: return to + " wrote " + value + " to " + key + " after " + from + "'s write" + how;
     case kWr: return to + " read " + value + " of " + key + ", which " + from + " had written";
     case kRw:
       return from + " read " + key + " without " + value + ", which " + to + " wrote" +
@@ -82,9 +83,9 @@ std::string Explain(const Transactions& history, const std::vector<uint32_t>& co
   for (size_t i = 0; i < contradiction.size(); ++i) {
     text += "T" + std::to_string(i + 1) + " = " + Describe(history, contradiction[i]) + "\n";
   }
-  return text + "whichever of their writes to a key came first, one of these read what it cannot have read" +
-         (after == After::kTheClock    ? ", by the clock"
-          : after == After::kItsClient ? ", by the order of a client's calls"
+  return text + "whichever of their writes to a key came first, one of these transactions read an impossible value" +
+         (after == After::kTheClock    ? ", according to real-time order"
+          : after == After::kItsClient ? ", according to the order of a client's calls"
                                        : "") +
          ": a contradiction\n";
 }
@@ -150,9 +151,8 @@ Verdict Judge(const Transactions& history, const Anomalies& anomalies, const Cyc
   if (!names.empty()) verdict.explanation += "  ruled out: " + Joined(boundary.weakest) + " and all stronger levels\n";
   if (verdict.valid == Valid::kUnknown) {
     verdict.explanation +=
-        "  so many transactions depend on each other in a circle that the search for one with a single overwritten "
-        "read "
-        "was ended; a part of the history, by keys or by time, can have a verdict\n";
+        "  too many transactions are in dependency cycles, so the search for a cycle with a single anti-dependency "
+        "was stopped; to get a verdict, check a subset of the keys or a shorter period\n";
   }
   return verdict;
 }

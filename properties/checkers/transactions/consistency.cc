@@ -158,7 +158,8 @@ Result<std::string> ParseLevel(std::string_view name) {
     if (relation.name == name) return std::string(name);
     names += ", " + std::string(relation.name);
   }
-  return Status(Code::kInvalidArgument, "no consistency level \"" + std::string(name) + "\"; there are " + names);
+  return Status(Code::kInvalidArgument,
+                "unknown consistency level \"" + std::string(name) + "\"; expected one of: " + names);
 }
 
 bool Implies(std::string_view stronger, std::string_view weaker) {

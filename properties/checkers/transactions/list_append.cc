@@ -158,8 +158,8 @@ class ListAppend {
       failed = write.transaction;
     } else if (failed != Element::kNobody) {
       anomalies_.Add("dirty-update", [&] {
-        return Text(write.transaction) + " appended to " + Name(write.key) + " after what " + Text(failed) +
-               " had appended, which failed";
+        return Text(write.transaction) + " appended to " + Name(write.key) + " after an append by " + Text(failed) +
+               ", which failed";
       });
       failed = Element::kNobody;
     }
@@ -282,7 +282,7 @@ class ListAppend {
       if (!write || Happened(write)) continue;
       anomalies_.Add("G1a", [&] {
         return Text(read.transaction) + " read " + api::ToJson(*write->value) + " in " + Name(read.key) + ", which " +
-               Text(write->transaction) + " had appended, and that failed";
+               Text(write->transaction) + " had appended before it failed";
       });
       return;
     }

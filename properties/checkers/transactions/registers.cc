@@ -127,7 +127,7 @@ class Registers {
     const bool failed = At(write.transaction).outcome == EventType::kFail;
     anomalies_.Add(failed ? "G1a" : "G1b", [&] {
       return Text(index) + " read " + Name(micro.key) + " as " + api::ToJson(*micro.value) + ", which " +
-             Text(write.transaction) + (failed ? " had written, and that failed" : " had overwritten itself");
+             Text(write.transaction) + (failed ? " had written before it failed" : " had overwritten itself");
     });
     return false;
   }
@@ -278,7 +278,7 @@ Result<Analysis> AnalyseRegisters(const Transactions& history) {
       if (micro.act != Act::kWrite || !micro.value->is_null()) continue;
       return Status(Code::kInvalidArgument, "event " + std::to_string(transaction.call) + ": null is written to " +
                                                 api::ToJson(history.keys[micro.key]) +
-                                                ", which has it at first; values must be written once");
+                                                ", but null is the initial value; written values must be unique");
     }
   }
   Result<Written> written = Written::Of(history);

@@ -37,7 +37,7 @@ class Flattener {
  private:
   Status Call(const history::Event& event, size_t index, uint32_t& open) {
     const std::string process = Who(event);
-    if (open != kIdle) return Bad(event, index, process + " calls while its last call is open");
+    if (open != kIdle) return Bad(event, index, process + " starts a call before its previous call has completed");
     open = static_cast<uint32_t>(flat_.all.size());
     flat_.all.push_back({.first = static_cast<uint32_t>(flat_.micros.size()),
                          .count = static_cast<uint32_t>(event.value.size()),
@@ -48,7 +48,7 @@ class Flattener {
       const std::string_view name = micro[0].AsString();
       if (micro.size() != 3 || (name != "r" && name != write_)) {
         return Bad(event, index,
-                   "[\"r\", KEY, null] or [\"" + write_ + "\", KEY, VALUE] is wanted, not " + api::ToJson(micro));
+                   "expected [\"r\", KEY, null] or [\"" + write_ + "\", KEY, VALUE], not " + api::ToJson(micro));
       }
       const bool write = name == write_;
       flat_.micros.push_back({flat_.keys.Of(micro[1]), write ? Act::kWrite : Act::kRead, write ? &micro[2] : nullptr});
@@ -57,7 +57,7 @@ class Flattener {
   }
 
   Status Complete(const history::Event& event, size_t index, uint32_t& open) {
-    if (open == kIdle) return Bad(event, index, Who(event) + " completes what it did not call");
+    if (open == kIdle) return Bad(event, index, Who(event) + " completes a call that it did not invoke");
     Transaction& transaction = flat_.all[open];
     open = kIdle;
     transaction.outcome = event.type;
@@ -69,7 +69,7 @@ class Flattener {
     if (event.type == EventType::kFail) return Status::Ok();
     if (event.value.size() != transaction.count) {
       return Bad(event, index,
-                 "a transaction of " + std::to_string(transaction.count) + " steps answers " +
+                 "a transaction of " + std::to_string(transaction.count) + " steps has a result of length " +
                      std::to_string(event.value.size()));
     }
     for (uint32_t i = 0; i < transaction.count; ++i) {

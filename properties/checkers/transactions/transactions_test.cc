@@ -126,7 +126,7 @@ TEST(ListAppend, ReadsOfWhatFailedAreAborted) {
 TEST(ListAppend, RefusesValuesThatAreWrittenTwice) {
   std::vector<Event> events = Concurrent({Arr({A("x", 1)}), Arr({A("x", 1)})});
   EXPECT_EQ((*FindChecker("list-append"))->Check(events).status().message(),
-            "event 1: 1 is written to \"x\" a second time; values must be written once");
+            "event 1: 1 is written to \"x\" a second time; written values must be unique");
 }
 
 TEST(RwRegister, NamesTheAnomaliesOfTextbooks) {
@@ -196,7 +196,7 @@ TEST(RwRegister, FindsItBesideAReadOfAllKeys) {
 TEST(RwRegister, NullIsNotWritten) {
   const std::vector<Event> events = Sequential({Arr({W("x", 1)}), Arr({Arr({"w", "x", nullptr})}), Arr({R("x", {})})});
   EXPECT_EQ((*FindChecker("rw-register"))->Check(events).status().message(),
-            "event 2: null is written to \"x\", which has it at first; values must be written once");
+            "event 2: null is written to \"x\", but null is the initial value; written values must be unique");
 }
 
 TEST(RwRegister, ACrashedTransactionIsNotDoneInPart) {
@@ -212,7 +212,8 @@ TEST(RwRegister, AStaleReadOnlyBreaksTheStrictLevels) {
   Verdict verdict = Judge("rw-register", events);
   EXPECT_EQ(Anomalies(verdict), "G-single-item-realtime") << verdict.explanation;
   EXPECT_EQ(api::ToJson(verdict.details["not"]), R"(["strong-snapshot-isolation"])");
-  EXPECT_NE(verdict.explanation.find(R"(T1 read "x" without 2, which T2 wrote later, by the clock)"), std::string::npos)
+  EXPECT_NE(verdict.explanation.find(R"(T1 read "x" without 2, which T2 wrote later, according to real-time order)"),
+            std::string::npos)
       << verdict.explanation;
   EXPECT_EQ(Judge("rw-register:strong-snapshot-isolation", events).valid, Valid::kFalse);
   EXPECT_EQ(Judge("rw-register:strong-read-committed", events).valid, Valid::kTrue);
@@ -278,10 +279,11 @@ TEST(ListAppend, SnapshotsAllowWriteSkewAndNoMore) {
 }
 
 TEST(Levels, UnknownOnesAreListed) {
-  EXPECT_TRUE(FindChecker("list-append:good")
-                  .status()
-                  .message()
-                  .starts_with("no consistency level \"good\"; there are read-uncommitted, strict-serializable"))
+  EXPECT_TRUE(
+      FindChecker("list-append:good")
+          .status()
+          .message()
+          .starts_with("unknown consistency level \"good\"; expected one of: read-uncommitted, strict-serializable"))
       << FindChecker("list-append:good").status().message();
 }
 

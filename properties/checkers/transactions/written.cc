@@ -22,7 +22,7 @@ Result<Written> Written::Of(const Transactions& history) {
         return Status(Code::kInvalidArgument, "event " + std::to_string(history.all[i].call) + ": " +
                                                   api::ToJson(*micro.value) + " is written to " +
                                                   api::ToJson(history.keys[micro.key]) +
-                                                  " a second time; values must be written once");
+                                                  " a second time; written values must be unique");
       }
       for (size_t earlier = first; earlier < written.writes_.size(); ++earlier) {
         if (written.writes_[earlier].key == micro.key) written.writes_[earlier].last = false;

@@ -17,7 +17,7 @@ Result<ModelKind> FindSemaphore(std::string_view argument) {
   uint32_t permits = 0;
   auto [end, error] = std::from_chars(argument.data(), argument.data() + argument.size(), permits);
   if (error != std::errc() || end != argument.data() + argument.size() || permits == 0) {
-    return Status(Code::kInvalidArgument, "a semaphore needs its permits: semaphore:3");
+    return Status(Code::kInvalidArgument, "a semaphore needs the number of permits, for example semaphore:3");
   }
   return ModelKind{"semaphore:" + std::to_string(permits), "", true, [permits] { return MakeSemaphore(permits); }};
 }
@@ -86,7 +86,7 @@ Result<ModelKind> FindModel(std::string_view name) {
     if (kind.name == name) return kind;
     names += (names.empty() ? "" : ", ") + kind.name;
   }
-  return Status(Code::kInvalidArgument, "no model \"" + std::string(name) + "\"; there are " + names);
+  return Status(Code::kInvalidArgument, "unknown model \"" + std::string(name) + "\"; expected one of: " + names);
 }
 
 }  // namespace kp::linearizability

@@ -123,7 +123,7 @@ class Sweep {
     for (size_t side : {0, 1}) {
       made_namespace_[side] = Succeeded(answers[side]);
       if (made_namespace_[side] || !result_.broken.empty()) continue;
-      result_.broken = servers_.Name(side) + ": cannot make a namespace: " + Refusal(answers[side]);
+      result_.broken = servers_.Name(side) + ": cannot create a namespace: " + Refusal(answers[side]);
     }
     // Pods need it. Its controller may be slow or absent, or may have been first.
     const Value account = api::Obj({{"metadata", api::Obj({{"name", "default"}})}});
