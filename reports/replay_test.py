@@ -108,7 +108,7 @@ class Replay(InDirectory):
         self.assert_replays("upgrade", write(self.directory / (ODD + " -- x"), document), "--seeds=2")
 
     def test_run(self):
-        for shrink, expected in ("--shrink=true", "as it was recorded"), ("--shrink=false", "stopped after"):
+        for shrink, expected in ("--shrink=true", "matches the recording"), ("--shrink=false", "stopped after"):
             output = self.kubeproof(1, "--mutant", "store-txn-ignores-compares", "run", "--workload", "cas-register",
                                     "--time", "5s", "--rate", "100", shrink, "--output", OUT)
             command = self.command_in(output)

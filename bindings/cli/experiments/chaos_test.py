@@ -197,7 +197,7 @@ class Chaos(ChaosCase):
         self.addCleanup(run.kill)
         self.assertTrue(wait_until(lambda: "pause store-0" in said(), 60), said())
         self.assertEqual(self.chaos("stop", "another")[0], 1)
-        self.assertEqual(self.chaos("stop", "endless"), (0, "endless ends\n"))
+        self.assertEqual(self.chaos("stop", "endless"), (0, "stopping endless\n"))
         self.assertEqual(run.wait(60), 4, said())
         self.assertIn("inconclusive: stopped by a signal", said())
 

@@ -65,7 +65,7 @@ class Cluster(Held):
             self._now = self._ask("cluster.run_for", seconds_of(seconds), runs=True)
             return
         if seconds_of(seconds) < 0:
-            raise ValueError("a time below 0")
+            raise ValueError("the duration must not be negative")
         self._session.flush()
         time.sleep(min(seconds, 1e9))
 

@@ -143,7 +143,7 @@ class Federation(unittest.TestCase):
 
     def test_a_member_is_a_context_or_a_file(self) -> None:
         for member, complaint in (("nowhere", "--member nowhere: "), ("a=/nonexistent", "--member a: "),
-                                  ("kubeproof,kubeproof", "a name of its own")):
+                                  ("kubeproof,kubeproof", "needs a unique name")):
             done = subprocess.run([program, "federation", "--kubeconfig", self.east.kubeconfig, "--member", member],
                                   text=True, capture_output=True, check=False, timeout=60)
             self.assertEqual(done.returncode, 2)

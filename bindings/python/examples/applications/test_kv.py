@@ -1,4 +1,4 @@
-"""A Jepsen test of your own application: kv/server.py is linearizable, unless it takes no lock."""
+"""A Jepsen test of your own application: kv/server.py is linearizable, unless its lock is broken."""
 from pathlib import Path
 
 import pytest

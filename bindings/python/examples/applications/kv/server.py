@@ -1,7 +1,7 @@
 """One value over HTTP. The pod kv-0 keeps it in a file, and the other pods forward their requests there.
 
 GET returns the value, PUT sets it, and POST with [OLD, NEW] is a compare-and-set that returns true or false.
-With RACY=True, requests take no lock, so two compare-and-sets can replace the same value.
+With RACY=True, the lock lets all requests in at once, so two compare-and-sets can replace the same value.
 """
 
 import contextlib
@@ -15,7 +15,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 FILE = Path("/data/value")
-LOCK = contextlib.nullcontext() if os.environ.get("RACY") == "True" else threading.Lock()
+LOCK = threading.Semaphore(1000 if os.environ.get("RACY") == "True" else 1)
 
 
 def load() -> object:

@@ -3,6 +3,8 @@
 With NAMING=generateName it has a common bug: its handler is not idempotent, so a retry creates a second ConfigMap.
 """
 
+# mypy: allow-untyped-decorators
+
 import os
 from typing import Any
 
