@@ -27,6 +27,7 @@ class ClientLoop:
         self._connected = False
         self._client: Any = None
         self.connection_error = ""
+        self.has_connected = False
 
     def work(self, random: Random, clients: int, rate: float, start: float, end: float) -> None:
         """Performs the workload's operations until the time `end`."""
@@ -81,7 +82,7 @@ class ClientLoop:
         if not self._connected:
             try:
                 self._client = resolve(self._workload.client(self._cluster, self._number))
-                self._connected = True
+                self._connected = self.has_connected = True
             except Exception as error:
                 if not isinstance(error, _OWN_ERRORS) and not self._is_foreign(error):
                     raise

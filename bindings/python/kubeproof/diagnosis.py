@@ -34,7 +34,9 @@ def diagnose(cluster: Cluster, namespace: Optional[str] = None) -> str:
         pods = sorted(list_briefly(cluster, "pods", namespace), key=_is_healthy)
         lines += _table(cluster, pods)
         lines += _logs(cluster, pods)
-        lines += _warnings(cluster, list_briefly(cluster, "events", namespace, fieldSelector="type=Warning"))
+        events = list_briefly(cluster, "events", namespace, fieldSelector="type=Warning")
+        started = {pod.at("metadata.uid") for pod in pods if pod.at("status.podIP")}
+        lines += _warnings(cluster, [event for event in events if not _is_outdated(event, started)])
     except Error as error:
         lines.append(f"The pods and Events could not be read: {error}")
     return "\n".join(map(_printable, lines))
@@ -141,6 +143,12 @@ def _tail(cluster: Cluster, pod: Object, container: str, previous: bool) -> str:
         return str(cluster._request("GET", path, None, query, within=_PATIENCE)).rstrip()
     except (ApiError, TimeoutError):  # its node may be down
         return ""
+
+
+def _is_outdated(event: Object, started: set[str]) -> bool:
+    """A pod that has an address has overcome its problems with scheduling and with its sandbox."""
+    is_about_start = event.get("reason") in ("FailedScheduling", "FailedCreatePodSandBox")
+    return is_about_start and event.at("involvedObject.uid") in started
 
 
 def _warnings(cluster: Cluster, events: list[Object]) -> Iterator[str]:

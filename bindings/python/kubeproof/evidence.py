@@ -77,7 +77,7 @@ def history_gaps(events: Iterable[dict[str, Any]], clients: int, backend: str) -
             yield f"the outcome of every {function} is unknown ({error})"
         elif function not in _MAY_ALWAYS_FAIL:
             yield f"none of the {calls} calls of {function} succeeded" + f" ({error})" * bool(error)
-    if clients > 1 and not overlapped:
+    if clients > 1 and outcomes and not overlapped:
         advice = ("the simulator runs one client at a time, except while it waits in a call of kubeproof; use the "
                   "process backend for other libraries" if backend == "sim" else "raise `rate` or `seconds`")
         yield f"the operations of the {clients} clients never overlapped, so no race could show ({advice})"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import functools
 import re
 from typing import TYPE_CHECKING, Any, Mapping
@@ -58,6 +59,16 @@ def fault_entry(cluster: Cluster, fault: str, target: Any, arguments: Mapping[st
     elif selection.part:
         objects["container"] = selection.part
     return {"count": count if selection.count is None else selection.count, **entry, "objects": objects}
+
+
+def in_python_terms(message: str, fault: str, target: Any) -> str:
+    """Rewrites the core's complaint about an experiment for a user who has written a call, not a file."""
+    if message.startswith("spec.faults[0].fault: ") and fault not in (names := [row["name"] for row in fault_rows()]):
+        close = difflib.get_close_matches(fault, names, n=1)
+        return f'unknown fault "{fault}"; ' + (f'did you mean "{close[0]}"?' if close else "faults.kinds() lists them")
+    if message.startswith("spec.faults[0].target: ") and _is_component(target) and "objects" in message:
+        return f'{fault} hits pods or nodes, and "{target}" names a component; write "node/{target}" or "pod/{target}"'
+    return message.replace("spec.faults[0].", "")
 
 
 def experiment_source(name: str, spec: Mapping[str, Any]) -> dict[str, Any]:

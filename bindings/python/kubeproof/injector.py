@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Optional
 
 from .errors import Error, NoEffect, Unsupported, UnsupportedFault
 from .evidence import Tally
-from .fault_fields import experiment_source, fault_entry, fault_rows
+from .fault_fields import experiment_source, fault_entry, fault_rows, in_python_terms
 from .injection import CoreInjection, Injection
 from .program import Program
 from .program_faults import PROGRAM_FAULTS
@@ -160,7 +160,10 @@ class Injector:
                                        "use kp.Experiment, or cluster.delete inside cluster.faults.record")
             spec["objects"] = [self._recreatable(entry["object"])]
         experiment = experiment_source(f"python-{fault}", spec)
-        described: dict[str, Any] = cluster._held.describe_injection(experiment)
+        try:
+            described: dict[str, Any] = cluster._held.describe_injection(experiment)
+        except ValueError as error:
+            raise ValueError(in_python_terms(str(error), fault, target)) from None
         if not described["lasts"] and "lasting" not in fields:
             del entry["for"]
         if isinstance(target, Program) and not described["of_api"]:

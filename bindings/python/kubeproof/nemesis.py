@@ -11,7 +11,8 @@
 cluster's clock. All faults are undone when the run ends.
 
 A target is anything that `faults.inject` takes; of several pods, nodes or programs, one is drawn each time. The store's
-members are also "one", "leader", "follower", "minority", "majority" and "all", and "any" is any process.
+members are also "one", "leader", "follower", "minority", "majority" and "all", and "any" is any process. Without a
+target, a nemesis hits the store, not your application.
 """
 
 from __future__ import annotations
@@ -30,6 +31,13 @@ if TYPE_CHECKING:
 
 Nemesis = Callable[["Cluster", Random], None]
 Targets = Union[Target, Sequence[Program]]
+
+
+class _Default(str):
+    """A target in the cluster's store that the test has not named itself."""
+
+
+_ONE, _LEADER = _Default("one"), _Default("leader")
 
 
 def mix(*nemeses: Union[str, Nemesis, Sequence[Nemesis]]) -> Sequence[Nemesis]:
@@ -67,7 +75,7 @@ def fault(name: str, target: Optional[Targets] = None, *, every: float = 5, last
     return RecurringFault(name, target, fields, every, lasting)
 
 
-def kill(target: Targets = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
+def kill(target: Targets = _ONE, *, every: float = 5, lasting: float = 1) -> Nemesis:
     """Kills a process and restarts it. The containers of a pod are restarted by their kubelet, with its back-off.
 
     Backends: sim, process, remote
@@ -83,7 +91,7 @@ def cut_power(target: str = "one", *, every: float = 5, lasting: float = 1) -> N
     return _lasting("power-cut", target, every, lasting)
 
 
-def pause(target: Targets = "one", *, every: float = 5, lasting: float = 1) -> Nemesis:
+def pause(target: Targets = _ONE, *, every: float = 5, lasting: float = 1) -> Nemesis:
     """Suspends a process, and resumes it.
 
     Backends: sim, process, remote
@@ -91,7 +99,7 @@ def pause(target: Targets = "one", *, every: float = 5, lasting: float = 1) -> N
     return _lasting("pause", target, every, lasting)
 
 
-def skew_clock(target: Targets = "one", *, by: float = 60, every: float = 5, lasting: float = 1) -> Nemesis:
+def skew_clock(target: Targets = _ONE, *, by: float = 60, every: float = 5, lasting: float = 1) -> Nemesis:
     """Shifts a wall clock by `by` seconds, and restores it. For the cluster's own processes, the sign is drawn.
 
     Backends: sim, process, remote
@@ -111,18 +119,18 @@ class partition:  # pylint: disable=invalid-name  # reads as a module
     def majority_ring(target: Optional[Target] = None, *, every: float = 5, lasting: float = 2) -> Nemesis:
         """Every member reaches a majority, and no two reach the same one. It needs at least four pods or nodes."""
         if target is None:
-            return _lasting("partition", "majority-ring", every, lasting)
+            return _lasting("partition", _Default("majority-ring"), every, lasting)
         return RecurringPartition("majority-ring", target, every, lasting)
 
     @staticmethod
     def halves(target: Optional[Target] = None, *, every: float = 5, lasting: float = 2) -> Nemesis:
         """Separates a random minority from the majority."""
         if target is None:
-            return _lasting("partition", "random-halves", every, lasting)
+            return _lasting("partition", _Default("random-halves"), every, lasting)
         return RecurringPartition("halves", target, every, lasting)
 
     @staticmethod
-    def isolate(target: Targets = "leader", *, every: float = 5, lasting: float = 2) -> Nemesis:
+    def isolate(target: Targets = _LEADER, *, every: float = 5, lasting: float = 2) -> Nemesis:
         """Separates one member from the others, a single pod from everything, or a program from the API server."""
         if _is_component(target):
             return _lasting("partition", target, every, lasting)
@@ -162,6 +170,7 @@ def _lasting(name: str, target: Any, every: float, lasting: float, amount: Optio
         (recurring if by_agents else of_processes)(cluster, random)
 
     nemesis.__name__ = name
+    setattr(nemesis, "has_default_target", isinstance(target, _Default))
     return nemesis
 
 

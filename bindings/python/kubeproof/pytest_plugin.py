@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import os
 import re
 import shlex
@@ -126,6 +127,9 @@ def kubeproof_seed(request: pytest.FixtureRequest) -> int:
 def sim(request: pytest.FixtureRequest, kubeproof_seed: int) -> Iterator[Cluster]:
     """A new simulated cluster, regardless of the chosen backend."""
     wishes = {key: value for key, value in _wishes(request).items() if key not in ("backend", "containers")}
+    known = [*inspect.signature(simulate).parameters, "backend", "containers"]
+    for key in wishes.keys() - known:
+        raise TypeError(f"the marker kubeproof has no argument {key}; it takes {', '.join(known)}")
     with simulate(**{"seed": kubeproof_seed, **wishes}) as cluster:
         yield cluster
 

@@ -60,6 +60,15 @@ def test_each_kind_of_operation_must_succeed(cluster, refused, valid):
     assert ("calls of write succeeded" in run.explain()) is (valid is None)
 
 
+def test_a_client_that_never_connected_is_the_reason_for_no_verdict(cluster):
+    class Lost(InMemory):
+        def client(self, cluster, number):
+            return cluster.get("pod", "missing")
+
+    verdict = cluster.run(workload=Lost(), seconds=1).check()
+    assert verdict.valid is None and "could not connect" in str(verdict) and "overlapped" not in str(verdict)
+
+
 @store_only
 def test_faults_after_the_last_operation_get_no_verdict(cluster):
     class Short(InMemory):

@@ -124,9 +124,11 @@ def test_a_run_may_end_while_several_nemeses_undo_their_faults(sim):
 @pytest.mark.parametrize("fault, target, fields, error, words", [
     ("io-load", kp.pods(), {"folder": "/"}, kp.UnsupportedFault, "--kubeproof-backend process"),
     ("conflict", "scheduler", {}, kp.UnsupportedFault, "api_faults=True"),
-    ("earthquake", None, {}, ValueError, "no fault"),
+    ("earthquake", None, {}, ValueError, "unknown fault"),
+    ("delete-pod", kp.pods(), {}, ValueError, 'did you mean "delete-pods"'),
+    ("drain", "node-1", {}, ValueError, 'write "node/node-1"'),
     ("delete-pods", kp.pods(container="web"), {}, ValueError, "container"),
-    ("delay", kp.pods(), {"amuont": 1}, ValueError, "amuont"),
+    ("delay", kp.pods(), {"amuont": 1}, ValueError, 'unknown field "amuont"'),
     ("kill", [], {}, ValueError, "must not be empty"),
 ])
 def test_a_wrong_fault_is_refused(cluster, fault, target, fields, error, words):
@@ -215,3 +217,13 @@ def test_agents_hit_real_pods(cluster):
     assert reaches(first, second)
     cluster.faults.kill(third)
     cluster.eventually(lambda: restarts(cluster) == [0, 0, 1])
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="not run: real containers need root")
+@pytest.mark.kubeproof(containers="real", nodes=1, members=3)
+def test_a_nemesis_without_a_target_shows_nothing_about_pods(cluster):
+    deploy(cluster)
+    cluster.url("deployment/web:80")
+    for nemesis, valid in (kp.nemesis.pause(every=1), None), (kp.nemesis.pause("one", every=1), True):
+        run = cluster.run(workload=kp.workloads.register(), seconds=4, rate=50, nemesis=nemesis)
+        assert run.check().valid is valid and ("has no target" in run.explain()) is (valid is None), run.explain()
