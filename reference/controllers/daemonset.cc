@@ -14,6 +14,7 @@
 #include "reference/controllers/daemonset/sync.h"
 #include "reference/controllers/framework/ownership.h"
 #include "reference/controllers/framework/revisions.h"
+#include "reference/controllers/framework/template_hash.h"
 
 namespace kp::controllers {
 namespace {
@@ -62,7 +63,7 @@ class DaemonSetController : public Controller {
     sync.Run(failed_);
     std::set<std::string, std::less<>> used;
     for (const PodView& pod : pods) {
-      used.insert(std::string(set.Name()) + "-" + std::string(pod.Label(kRevisionHash)));
+      used.insert(NameWithHash(set.Name(), pod.Label(kRevisionHash)));
     }
     CleanUpRevisions(set, *revisions, used, plan);
     const size_t writes = plan.writes.size();

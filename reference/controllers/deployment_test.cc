@@ -34,6 +34,14 @@ TEST(Deployment, OneThatHasAllItsPodsIsLeftAlone) {
   }
 }
 
+TEST(Deployment, TheNameOfANewSetIsValidHoweverLongItsOwnIs) {
+  const std::string hash = TemplateHash(Template("new"), 0);
+  for (const auto& [name, kept] : {std::pair(std::string(253, 'n'), 242), {std::string(241, 'n') + ".long", 241}}) {
+    const Plan plan = Reconcile(kNoSets, Deployment().With({"metadata", "name"}, name));
+    EXPECT_EQ(plan.writes.at(0).body["metadata"]["name"].str(), name.substr(0, kept) + "-" + hash);
+  }
+}
+
 TEST(Deployment, ANewSetIsMadeOfItsTemplateAndAnnotations) {
   const Value annotations = Obj({{"note", "n"},
                                  {"kubectl.kubernetes.io/last-applied-configuration", "x"},

@@ -282,6 +282,16 @@ TEST_F(StatefulSetTest, ForgetsOldTemplates) {
   EXPECT_THAT(Steps(), ElementsAre("delete controllerrevisions db-two")) << "one may stay, and another one is in use";
 }
 
+TEST_F(StatefulSetTest, KeepsAllTemplatesWithANegativeLimit) {
+  PutPods(3, "four");
+  Revise("two", 2);
+  Revise("three", 3);
+  Revise("four", 4);
+  Change({"spec", "template"}, Template("four"));
+  Change({"spec", "revisionHistoryLimit"}, -1);
+  EXPECT_THAT(Steps(), ElementsAre());
+}
+
 TEST_F(StatefulSetTest, TakesOnlyPodsWithItsNames) {
   const auto orphan = [](const std::string& name) {
     return Obj({{"metadata", Obj({{"name", name}, {"namespace", "n"}, {"labels", Labels()}})}});

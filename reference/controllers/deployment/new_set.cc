@@ -54,7 +54,7 @@ Value NewReplicaSet(const DeploymentView& deployment, const ReplicaSetList& sets
   const Value labels = api::MetadataView(pod_template).Labels().With(kTemplateHash, hash);
   const Value set = Obj({{"apiVersion", "apps/v1"},
                          {"kind", "ReplicaSet"},
-                         {"metadata", Obj({{"name", std::string(deployment.Name()) + "-" + hash},
+                         {"metadata", Obj({{"name", NameWithHash(deployment.Name(), hash)},
                                            {"namespace", deployment.Namespace()},
                                            {"labels", labels},
                                            {"ownerReferences", api::Arr({owner})}})},

@@ -20,7 +20,7 @@ namespace {
 void CreateRevision(const ClusterView& view, const client::Resource& owners, const RevisedWorkloadView& owner,
                     std::string_view hash_label, const Value& data, int64_t number, Plan& plan) {
   const std::string hash = TemplateHash(owner.Template(), owner.CollisionCount());
-  const std::string name = std::string(owner.Name()) + "-" + hash;
+  const std::string name = NameWithHash(owner.Name(), hash);
   if (!view.Get(kControllerRevisions, owner.Namespace(), name).is_null()) {
     // Another template has this hash: hash again with the next collision count.
     const Value status = owner.WorkloadStatus().With("collisionCount", owner.CollisionCount() + 1);
@@ -69,6 +69,7 @@ std::optional<RevisionList> SyncRevisions(const ClusterView& view, const client:
 
 void CleanUpRevisions(const RevisedWorkloadView& owner, const RevisionList& revisions,
                       const std::set<std::string, std::less<>>& used, Plan& plan) {
+  if (owner.RevisionHistoryLimit() < 0) return;  // a StatefulSet may have that, and then keeps all revisions
   RevisionList old(revisions.begin(), std::prev(revisions.end()));
   std::erase_if(old, [&](const ControllerRevisionView& revision) { return used.contains(revision.Name()); });
   const int64_t surplus = static_cast<int64_t>(old.size()) - owner.RevisionHistoryLimit();
