@@ -1,6 +1,7 @@
 #include "conformance/selection.h"
 
 #include <algorithm>
+#include <set>
 
 #include "reference/base/strings.h"
 
@@ -32,8 +33,11 @@ Status CheckNames(const Catalogue& catalogue, const Selection& selection) {
     return Status(Code::kInvalidArgument, "unknown behaviour '" + id + "'");
   }
   for (const std::string& area : selection.areas) {
-    const bool exists = std::ranges::any_of(catalogue.entries, [&](const auto& e) { return e.second.area() == area; });
-    if (!exists) return Status(Code::kInvalidArgument, "unknown area '" + area + "'");
+    std::set<std::string> areas;
+    for (const auto& [id, entry] : catalogue.entries) areas.emplace(entry.area());
+    if (areas.contains(area)) continue;
+    const std::string known = Join(std::vector<std::string>(areas.begin(), areas.end()), ", ");
+    return Status(Code::kInvalidArgument, "unknown area '" + area + "'; expected one of " + known);
   }
   return Status::Ok();
 }

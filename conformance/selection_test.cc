@@ -58,7 +58,7 @@ TEST(Selection, ShardsAreDisjointAndTogetherTheWhole) {
 }
 
 TEST(Selection, RefusesWhatWouldRunNothing) {
-  EXPECT_THAT(Ids({.areas = {"aps"}}), ElementsAre("unknown area 'aps'"));
+  EXPECT_THAT(Ids({.areas = {"aps"}}), ElementsAre(testing::StartsWith("unknown area 'aps'; expected one of a")));
   EXPECT_THAT(Ids({.ids = {"apps/a/b"}}), ElementsAre("unknown behaviour 'apps/a/b'"));
   EXPECT_THAT(Ids({.ids = {"apps/gone/fact"}}), ElementsAre("behaviour 'apps/gone/fact' is retired: merged"));
   EXPECT_THAT(Ids({.ids = {"apps/gone/fact", "store/txn/atomic"}}), ElementsAre("store/txn/atomic"));

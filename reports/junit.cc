@@ -103,7 +103,17 @@ std::string Totals(const RunRecord& run) {
 
 }  // namespace
 
-std::string RenderJunit(const RunRecord& run) {
+std::string RenderJunit(const RunRecord& recorded) {
+  // Otherwise, a CI system that reads only this file would show the unfinished tests as skipped, and the run as passed.
+  RunRecord run = recorded;
+  if (!run.aborted.empty()) {
+    TestResult& end = run.results.emplace_back();
+    end.id = "run/completes";
+    end.backend = run.backends.empty() ? "" : run.backends.front();
+    end.seed = run.seed;
+    end.outcome = Outcome::kInconclusive;
+    end.message = "the run was aborted: " + run.aborted;
+  }
   std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
   xml += "<testsuites name=\"kubeproof\" " + Totals(run) + ">\n";
   std::map<std::string, RunRecord> suites;

@@ -95,6 +95,13 @@ TEST(Junit, HasASuiteABackEndWithItsTotals) {
   EXPECT_THAT(xml, HasSubstr("2.000 s  FAILED: owner is set"));
 }
 
+TEST(Junit, ShowsAnAbortedRunAsAnError) {
+  RunRecord run = Sample();
+  run.aborted = "timed out after 3s";
+  EXPECT_THAT(RenderJunit(run), HasSubstr("tests=\"5\" failures=\"1\" errors=\"2\""));
+  EXPECT_THAT(RenderJunit(run), HasSubstr("message=\"the run was aborted: timed out after 3s\""));
+}
+
 TEST(Junit, WritesNothingThatXmlForbids) {
   RunRecord run = Sample();
   run.results[3].message = std::string("a\0b\x1b[31m \xc3\xa4 \xc3 \"&]]>", 19);

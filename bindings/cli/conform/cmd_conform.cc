@@ -55,6 +55,11 @@ Result<std::vector<const Entry*>> SelectEntries(ConformOptions& options) {
     if (failed.empty()) return Status(Code::kInvalidArgument, "no behaviour failed in " + options.rerun_from);
     options.selection.rerun = failed;
   }
+  for (const std::string& pattern : options.selection.skip) {
+    const auto matches = [&pattern](const auto& entry) { return conformance::MatchesAnywhere(pattern, entry.first); };
+    if (std::ranges::any_of(conformance::BuiltinCatalogue().entries, matches)) continue;
+    std::fprintf(stderr, "kubeproof conform: warning: --skip %s matches no behaviour\n", pattern.c_str());
+  }
   return conformance::Select(conformance::BuiltinCatalogue(), options.selection);
 }
 
