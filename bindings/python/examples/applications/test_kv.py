@@ -23,8 +23,8 @@ def test_kv_is_linearizable(cluster: kp.Cluster, kv_image: Path, racy: bool) -> 
     cluster.apply(Path(__file__).parent / "kv")
     cluster.rollout("statefulset/kv")
     pods = kp.pods("app=kv")
-    run = cluster.run(workload=Kv(), clients=6, seconds=15, rate=20,
-                      nemesis=[kp.nemesis.kill(pods, every=5), kp.nemesis.partition.halves(pods, every=7)])
+    run = cluster.run(workload=Kv(), clients=6, seconds=25, rate=20,
+                      nemesis=[kp.nemesis.kill(pods, every=9), kp.nemesis.partition.halves(pods, every=3)])
     assert run.check().valid is (not racy), run.explain()
     replaced = [e["value"][0] for e in run.history if (e["type"], e["f"]) == ("ok", "cas") and e["value"]]
     assert (len(set(replaced)) < len(replaced)) is racy  # a lost update: two compare-and-sets replaced one value
