@@ -7,6 +7,9 @@ kp_folder(chaos/faults SPEED LIGHT)
 kp_folder(chaos/run SPEED LIGHT)
 kp_folder(chaos/shrink SPEED LIGHT)
 kp_folder(chaos/hunt SPEED LIGHT)
+kp_folder(chaos/kubernetes SPEED COLD)
+kp_embed(chaos/kubernetes kp::hunt EmbeddedHuntScenarios chaos/kubernetes/scenarios.yaml)
+kp_embed(chaos/kubernetes kp::hunt EmbeddedKnownFindings chaos/kubernetes/known/*.yaml)
 kp_folder(chaos/torture SPEED LIGHT)
 kp_folder(chaos/api SPEED COLD)
 kp_folder(chaos/operators SPEED COLD)
@@ -19,9 +22,10 @@ kp_embed(chaos/experiments/runner kp::chaos EmbeddedExperiments chaos/experiment
 kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/runner/schema.yaml)
 
 kp_test(chaos/mutants COMMAND ${KP_PYTHON} -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/mutants -p *_test.py)
+kp_script_test(hunt/kubernetes kubernetes/hunt_test.py TIMEOUT 900)
 kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900)  # it mostly waits
 if(KP_MUTANTS)
-  kp_script_test(experiments/library experiments/library_test.py)
+  kp_script_test(experiments/library experiments/library_test.py TIMEOUT 1200)  # 100 s of CPU time, beside three others
 endif()
 kp_script_test(agent agent/agent_test.py BUSY)
 kp_script_test(agent/undo agent/undo_test.py BUSY)

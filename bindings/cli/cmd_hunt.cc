@@ -4,6 +4,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/hunt_duration.h"
+#include "bindings/cli/hunt_kubernetes_command.h"
 #include "bindings/cli/hunt_operator_command.h"
 #include "chaos/hunt/hunt.h"
 #include "chaos/hunt/recipes.h"
@@ -36,6 +37,7 @@ int List() {
 
 int RunHunt(int argc, char** argv) {
   const std::string target = argc > 1 ? argv[1] : "";
+  if (target == "kubernetes") return RunHuntKubernetes(argc - 1, argv + 1);
   if (target == "operator") return RunHuntOperator(argc - 1, argv + 1);
   if (target != "etcd" && target != "store") return Complain("hunt", UnknownCommand("hunt", target), kUsage);
   chaos::HuntOptions options;

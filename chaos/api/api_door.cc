@@ -90,6 +90,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
       dropped_ = true;
       return Refuse(*call_.responder, 504, "Timeout", "request did not complete within the allotted timeout");
     }
+    is_invalid_ = status == 422 && call_.own.on_invalid;
     reads_json_ =
         status == 200 && call_.request.method == "GET" && headers.Get("content-type").starts_with("application/json");
     collects_ = !call_.watches && Tampering() != nullptr;
@@ -100,6 +101,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
   // Objects are changed whole. The events of a watch are lines.
   void OnData(std::string_view bytes) override {
+    if (is_invalid_) refusal_ += bytes;
     BrokenApi::Entry* tampering = call_.watches ? Tampering() : nullptr;
     if (!collects_ && tampering == nullptr && partial_.empty()) return Pass(bytes);
     partial_ += bytes;
@@ -127,6 +129,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
   // A watch that ends with events in its hands is resumed before them.
   void OnEnd(const Status& status) override {
+    if (is_invalid_ && status.ok()) call_.own.on_invalid(refusal_);
     if (collects_ && status.ok()) Pass(Tamper(Tampering(), std::move(partial_)));
     if (!dropped_ && status.ok()) call_.responder->End();
     Leave();
@@ -147,6 +150,8 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
   bool reads_json_ = false;
   bool collects_ = false;  // the whole answer, to change it
   std::string partial_;
+  bool is_invalid_ = false;
+  std::string refusal_;
   Alive alive_;
 };
 

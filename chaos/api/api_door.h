@@ -21,6 +21,8 @@ struct Interception {
   std::map<FaultKind, BrokenApi::Entry> faults;
   // Is given the status of the API server's response. If it returns false, the client gets no response.
   std::function<bool(int status)> on_response;
+  // Is given the whole body of a response with the status 422.
+  std::function<void(std::string_view body)> on_invalid = nullptr;
 };
 
 struct ApiDoorOptions {

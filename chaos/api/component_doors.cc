@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "chaos/api/api_door.h"
-
 namespace kp::chaos {
 namespace {
 
@@ -16,15 +14,18 @@ struct Passage {
 
 }  // namespace
 
-fixtures::WayToApi ThroughDoors(std::shared_ptr<BrokenApi> broken, bool guarded) {
-  return [broken = std::move(broken), guarded](runtime::Env& env, const std::string& process,
-                                               client::KubeClientOptions& client) -> Result<std::shared_ptr<void>> {
+fixtures::WayToApi ThroughDoors(std::shared_ptr<BrokenApi> broken, bool guarded, ComponentIntercept intercept) {
+  return [broken = std::move(broken), guarded, intercept = std::move(intercept)](
+             runtime::Env& env, const std::string& process,
+             client::KubeClientOptions& client) -> Result<std::shared_ptr<void>> {
     auto passage = std::make_shared<Passage>();
     passage->broken = broken;
     auto api = client::KubeClient::Create(env, client);
     if (!api.ok()) return api.status();
     passage->api = std::move(*api);
-    auto door = ApiDoor::Open(env, *broken, *passage->api, {.name = process, .guarded = guarded});
+    ApiDoorOptions options{.name = process, .guarded = guarded};
+    if (intercept) options.intercept = std::bind_front(intercept, process);
+    auto door = ApiDoor::Open(env, *broken, *passage->api, options);
     if (!door.ok()) return door.status();
     passage->door = std::move(*door);
     client = passage->door->Way();

@@ -3,12 +3,15 @@
 
 #include <memory>
 
-#include "chaos/api/broken_api.h"
+#include "chaos/api/api_door.h"
 #include "fixtures/cluster/way_to_api.h"
 
 namespace kp::chaos {
 
-// `guarded` as ApiDoorOptions has it.
-fixtures::WayToApi ThroughDoors(std::shared_ptr<BrokenApi> broken, bool guarded);
+using ComponentIntercept = std::function<Interception(const std::string& process, const transport::HttpRequest&)>;
+
+// `guarded` and `intercept` as ApiDoorOptions has them.
+fixtures::WayToApi ThroughDoors(std::shared_ptr<BrokenApi> broken, bool guarded,
+                                ComponentIntercept intercept = nullptr);
 
 }  // namespace kp::chaos

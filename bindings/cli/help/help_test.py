@@ -82,7 +82,7 @@ class Mistakes(Case):
                 ("chaos rnu", 'did you mean "run"?'),
                 ("help chaos rnu", 'did you mean "run"?'),
                 ("image pul x", 'did you mean "pull"?'),
-                ("hunt", "missing command; expected one of operator, store, etcd"),
+                ("hunt", "missing command; expected one of kubernetes, operator, store, etcd"),
                 ("test", "run ./kubeproof test"),
                 ("conform --kubeconfg x", "unknown flag --kubeconfg; did you mean --kubeconfig?"),
                 ("conform --output x", "did you mean --out?"),

@@ -1,0 +1,230 @@
+// tidy: allow-file clock, because the duration of a hunt is real time, also in the simulator
+#include "bindings/cli/hunt_kubernetes_command.h"
+
+#include <algorithm>
+#include <cctype>
+#include <chrono>
+#include <cstdio>
+#include <filesystem>
+
+#include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
+#include "chaos/kubernetes/generator.h"
+#include "chaos/kubernetes/search.h"
+#include "chaos/kubernetes/triage.h"
+#include "fixtures/network/network_namespace.h"
+#include "fixtures/options/flags.h"
+#include "fixtures/options/stock_release.h"
+#include "reference/base/mutant.h"
+#include "reference/base/strings.h"
+#include "reference/containers/kernel/interruption.h"
+#include "reports/replay_command.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::cli {
+namespace {
+
+constexpr char kHuntKubernetes[] = "hunt kubernetes";
+constexpr Duration kProgressPeriod = 30s;
+
+struct SearchFlags {
+  std::vector<std::string> releases;
+  std::string backend;
+  std::string etcd;
+  std::string duration = "10m";
+  int rounds = 0;
+  int seed = 1;
+  std::vector<std::string> focus;
+  bool no_faults = false;
+  bool skip_known = false;
+  std::string replay;
+  bool list = false;
+  std::string out = "runs/hunt-kubernetes";
+};
+
+Status ReadSearchFlags(int argc, char** argv, SearchFlags& wanted) {
+  Flags flags(kHuntKubernetes);
+  flags.List("kubernetes", &wanted.releases);
+  flags.Choice("backend", {"sim", "process"}, &wanted.backend);
+  flags.Text("etcd", &wanted.etcd);
+  flags.DurationText("duration", &wanted.duration);
+  flags.Integer("rounds", &wanted.rounds);
+  flags.Integer("seed", &wanted.seed);
+  flags.List("focus", &wanted.focus);
+  flags.Boolean("no-faults", &wanted.no_faults);
+  flags.Boolean("skip-known", &wanted.skip_known);
+  flags.Text("replay", &wanted.replay);
+  flags.Boolean("list", &wanted.list);
+  flags.Text("out", &wanted.out);
+  if (Status parsed = flags.Parse(argc, argv); !parsed.ok()) return parsed;
+  const auto wrong = [](const std::string& message) { return Status(Code::kInvalidArgument, message); };
+  // An empty value comes from a variable that is not set, and must not select the simulator.
+  const bool names_release =
+      std::any_of(argv, argv + argc, [](std::string_view word) { return word.starts_with("--kubernetes"); });
+  if (names_release && (wanted.releases.empty() || std::ranges::count(wanted.releases, "") > 0)) {
+    return wrong("--kubernetes: expected a version such as 1.34.3, or a directory");
+  }
+  const bool needs_processes = !wanted.releases.empty() || !wanted.etcd.empty();
+  if (wanted.backend.empty()) wanted.backend = needs_processes ? "process" : "sim";
+  if (wanted.backend == "sim" && needs_processes) return wrong("--kubernetes and --etcd need --backend process");
+  if (wanted.releases.size() > 1 && wanted.replay.empty()) return wrong("only --replay takes several releases");
+  const Result<Duration> duration = ParseDuration(wanted.duration);
+  if (!duration.ok() || *duration < 1s) return wrong("--duration: expected at least 1s, such as 90s or 10m");
+  if (wanted.rounds < 0) return wrong("--rounds must not be negative");
+  const std::vector<std::string> names = hunt::ScenarioNames();
+  for (const std::string& name : wanted.focus) {
+    if (std::ranges::count(names, name) > 0) continue;
+    return wrong("--focus: unknown scenario " + Quote(name) + "; expected one of " + Join(names, ", "));
+  }
+  return Status::Ok();
+}
+
+// Installs the releases, and then takes away the network, so that no generated address leads anywhere.
+Result<std::vector<hunt::ArenaOptions>> PrepareArenas(const SearchFlags& wanted) {
+  const hunt::ArenaOptions bundled{
+      .simulated = wanted.backend == "sim", .etcd = wanted.etcd, .seed = static_cast<uint64_t>(wanted.seed)};
+  std::vector<hunt::ArenaOptions> arenas;
+  for (const std::string& name : wanted.releases) {
+    const auto release = FindStockRelease(name, fixtures::StockControlPlane());
+    if (!release.ok()) return Status(release.status().code(), "--kubernetes: " + release.status().message());
+    arenas.emplace_back(bundled).stock = {.release = *release, .components = fixtures::StockControlPlane()};
+  }
+  if (arenas.empty()) arenas.push_back(bundled);
+  if (!bundled.simulated) {
+    const auto isolated = fixtures::MakeNetworkNamespace(0);
+    if (!isolated.ok()) {
+      std::fprintf(stderr, "kubeproof: the cluster shares this host's network: %s\n",
+                   isolated.status().message().c_str());
+    }
+  }
+  containers::DeferInterruptions();
+  return arenas;
+}
+
+int ExitCodeOf(const Status& status) {
+  return Complain(kHuntKubernetes, status.message(), status.code() == Code::kAborted ? kAborted : kEnvironment);
+}
+
+int ListKnown() {
+  std::printf("Scenarios: %s\n\nKnown findings:\n", Join(hunt::ScenarioNames(), ", ").c_str());
+  for (const hunt::Finding& known : hunt::KnownFindings()) {
+    std::printf("  %-44s %s\n", known.name.c_str(),
+                known.upstream.empty() ? "no upstream report is known" : known.upstream.c_str());
+  }
+  return kPass;
+}
+
+Result<hunt::Finding> LoadFinding(const std::string& name) {
+  std::error_code error;
+  const auto known = std::ranges::find(hunt::KnownFindings(), name, &hunt::Finding::name);
+  if (known != hunt::KnownFindings().end() && !std::filesystem::exists(name, error)) return *known;
+  const std::string path = std::filesystem::is_directory(name, error) ? name + "/finding.yaml" : name;
+  const Result<std::string> text = ReadText(path);
+  if (!text.ok()) return Status(Code::kNotFound, text.status().message() + "; --list prints the known findings");
+  const Result<hunt::Finding> finding = hunt::ParseFinding(*text);
+  return finding.ok() ? finding : Status(Code::kInvalidArgument, path + ": " + finding.status().message());
+}
+
+int ReplayFinding(const SearchFlags& wanted) {
+  const Result<hunt::Finding> finding = LoadFinding(wanted.replay);
+  if (!finding.ok()) return Complain(kHuntKubernetes, "--replay: " + finding.status().message(), kUsage);
+  const auto arenas = PrepareArenas(wanted);
+  if (!arenas.ok()) return ExitCodeOf(arenas.status());
+  bool reproduced = false;
+  bool undecided = false;
+  for (const hunt::ArenaOptions& arena : *arenas) {
+    hunt::Rounds rounds(arena);
+    const auto again = hunt::Reproduce(rounds, finding->trial, finding->symptom.signature);
+    if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return ExitCodeOf(again.status());
+    const std::string verdict = !again.ok() ? "no verdict: " + again.status().message()
+                                : *again    ? "reproduced: " + (*again)->symptom.sentence
+                                            : "not reproduced";
+    std::printf("%s: %s\n", arena.stock.any() ? arena.stock.release.version.c_str() : rounds.server().c_str(),
+                verdict.c_str());
+    std::fflush(stdout);
+    reproduced |= again.ok() && *again;
+    undecided |= !again.ok();
+  }
+  return reproduced ? kFailures : undecided ? kAborted : kPass;
+}
+
+// "refused-put-jobs-status" for "refused/PUT jobs/status".
+std::string DirectoryNameOf(const std::string& signature) {
+  std::string name;
+  for (const char c : Lower(signature)) {
+    const bool is_plain = std::isalnum(static_cast<unsigned char>(c)) != 0;
+    if (is_plain || !name.ends_with('-')) name += is_plain ? c : '-';
+  }
+  return name.substr(0, name.find_last_not_of('-') + 1);
+}
+
+Status ReportFinding(const SearchFlags& wanted, const hunt::Finding& finding, Duration after) {
+  const std::string first = wanted.out + "/" + DirectoryNameOf(finding.symptom.signature);
+  std::string directory = first;
+  std::error_code error;
+  for (int number = 2; std::filesystem::exists(directory, error); ++number)
+    directory = first + "-" + std::to_string(number);
+  std::string again = "kubeproof ";
+  if (!ActiveMutant().empty()) again += "--mutant " + reports::ShellWord(ActiveMutant()) + " ";
+  again += std::string(kHuntKubernetes) + " --replay " + reports::ShellWord(directory);
+  again += wanted.releases.empty() ? " --backend " + wanted.backend
+                                   : " --kubernetes " + reports::ShellWord(wanted.releases[0]);
+  if (!wanted.etcd.empty()) again += " --etcd " + reports::ShellWord(wanted.etcd);
+  const hunt::Finding* known = hunt::MatchKnown(finding);
+  const std::string record =
+      known == nullptr ? "not in the track record" : "resembles " + known->name + " " + known->upstream;
+  std::printf("found after %s: %s\n  %s\n  %s\n  again: %s\n", HumanDuration(after).c_str(),
+              finding.symptom.signature.c_str(), finding.symptom.sentence.c_str(), record.c_str(), again.c_str());
+  std::fflush(stdout);
+  return hunt::WriteFinding(directory, finding, again);
+}
+
+std::string SummaryOf(const hunt::Progress& progress) {
+  return std::to_string(progress.findings) + (progress.findings == 1 ? " finding in " : " findings in ") +
+         std::to_string(progress.trials) + " trials; " + std::to_string(progress.faults) + " of " +
+         std::to_string(progress.rounds) + " rounds had an effective fault, " + std::to_string(progress.states) +
+         " states were reached, and " + std::to_string(progress.unconfirmed) + " suspicions were not confirmed";
+}
+
+int SearchForBugs(const SearchFlags& wanted) {
+  std::error_code error;
+  std::filesystem::create_directories(wanted.out, error);
+  if (error) return Complain(kHuntKubernetes, "--out: cannot create " + wanted.out + ": " + error.message(), kUsage);
+  const auto arenas = PrepareArenas(wanted);
+  if (!arenas.ok()) return ExitCodeOf(arenas.status());
+  hunt::SearchOptions options{arenas->front(), wanted.focus, !wanted.no_faults};
+  for (const hunt::Finding& known : hunt::KnownFindings()) {
+    if (wanted.skip_known) options.ignored.insert(known.symptom.signature);
+  }
+  const auto elapsed = [start = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - start; };
+  Duration next_line = kProgressPeriod;
+  const auto goes_on = [&, limit = *ParseDuration(wanted.duration)](const hunt::Progress& progress) {
+    if (elapsed() >= next_line) {
+      std::fprintf(stderr, "%s: %s\n", HumanDuration(elapsed()).c_str(), SummaryOf(progress).c_str());
+      next_line = elapsed() + kProgressPeriod;
+    }
+    return wanted.rounds > 0 ? progress.rounds < wanted.rounds : progress.trials == 0 || elapsed() < limit;
+  };
+  const auto on_suspicion = [&](const hunt::Symptom& symptom) {
+    std::fprintf(stderr, "%s: examining %s\n", HumanDuration(elapsed()).c_str(), symptom.signature.c_str());
+  };
+  hunt::Progress progress;
+  const Status status = hunt::Search(
+      options, {goes_on, on_suspicion, [&](const auto& finding) { return ReportFinding(wanted, finding, elapsed()); }},
+      progress);
+  if (progress.trials > 0) std::printf("%s: %s\n", progress.server.c_str(), SummaryOf(progress).c_str());
+  if (!status.ok()) return ExitCodeOf(status);
+  return progress.findings > 0 ? kFailures : kPass;
+}
+
+}  // namespace
+
+int RunHuntKubernetes(int argc, char** argv) {
+  SearchFlags wanted;
+  if (Status read = ReadSearchFlags(argc, argv, wanted); !read.ok())
+    return Complain(kHuntKubernetes, read.message(), kUsage);
+  if (wanted.list) return ListKnown();
+  return wanted.replay.empty() ? SearchForBugs(wanted) : ReplayFinding(wanted);
+}
+
+}  // namespace kp::cli

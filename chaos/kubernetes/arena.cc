@@ -1,0 +1,239 @@
+#include "chaos/kubernetes/arena.h"
+
+#include "chaos/api/component_doors.h"
+#include "chaos/api/relayed_request.h"
+#include "fixtures/processes/process_cluster.h"
+#include "fixtures/simulated/sim_cluster.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/codecs/protobuf_codec.h"
+#include "reference/base/mutant.h"
+#include "reference/base/strings.h"
+#include "reference/client/resources.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::Obj;
+using api::Value;
+
+// Leftovers slow the control plane down, and a /16 has 256 pod CIDRs.
+constexpr int kMostNamespaces = 600;
+constexpr Duration kLongestSettling = 4s;
+constexpr size_t kLogBytes = 64 << 10;
+
+const std::vector<client::Resource>& WatchedResources() {
+  using namespace client;  // NOLINT(google-build-using-namespace): the list of resources
+  static const std::vector<Resource> kResources = {
+      kCronJobs, kDeployments,    kStatefulSets, kDaemonSets, kJobs, kReplicaSets,        kReplicationControllers,
+      kServices, kEndpointSlices, kEndpoints,    kConfigMaps, kPods, kControllerRevisions};
+  return kResources;
+}
+
+Value ParseStatus(std::string_view body) {
+  const Result<Value> status =
+      api::HasProtobufMagic(body) ? api::DecodeProtobuf(api::BuiltinRegistry(), body) : api::ParseJson(body);
+  return status.ok() ? *status : Value();
+}
+
+// Returns where a Go program begins to say why it has crashed, or npos.
+size_t FindPanic(const std::string& log) { return std::min(log.find("\npanic: "), log.find("\nfatal error: ")); }
+
+}  // namespace
+
+class Arena::KindWatch final : public client::KubeWatchHandler {
+ public:
+  KindWatch(Arena& arena, const client::Resource& resource)
+      : arena_(arena), watch_(arena.cluster().client().Watch({resource}, {.allow_bookmarks = false}, this)) {}
+
+ private:
+  void OnEvent(client::EventType type, Value object) override {
+    if (type != client::EventType::kError) arena_.OnObject(object, type == client::EventType::kDeleted);
+  }
+  void OnEnd(const api::ApiStatus& status) override {
+    arena_.trouble_ = "a watch of the hunt ended: " + status.ToString();
+  }
+
+  Arena& arena_;
+  std::unique_ptr<client::KubeWatch> watch_;
+};
+
+Arena::~Arena() = default;
+
+Result<std::unique_ptr<Arena>> Arena::Start(const ArenaOptions& options) {
+  std::unique_ptr<Arena> arena(new Arena());
+  if (Status started = arena->StartCluster(options); !started.ok()) return started;
+  arena->calls_ = std::make_unique<Calls>(arena->cluster());
+  if (Status discovered = arena->calls_->Discover(); !discovered.ok()) return discovered;
+  arena->kubelets_ = std::make_unique<PlayedKubelets>(arena->cluster().env(), *arena->calls_);
+  for (const client::Resource& resource : WatchedResources()) {
+    arena->watches_.push_back(std::make_unique<KindWatch>(*arena, resource));
+  }
+  return arena;
+}
+
+Status Arena::StartCluster(const ArenaOptions& options) {
+  const fixtures::WayToApi way =
+      chaos::ThroughDoors(broken_, /*guarded=*/!options.simulated,
+                          [this](const auto& process, const auto& request) { return Intercept(process, request); });
+  if (options.simulated) {
+    auto simulated = std::make_unique<fixtures::SimCluster>(
+        fixtures::SimClusterOptions{.seed = options.seed, .nodes = 0, .way_to_api = way});
+    const bool ready = simulated->AwaitReady();
+    cluster_ = std::move(simulated);
+    return ready ? Status::Ok() : Status(Code::kUnavailable, "the simulated cluster did not become ready");
+  }
+  auto started = fixtures::ProcessCluster::Start({.program = "/proc/self/exe",
+                                                  .nodes = 0,
+                                                  .mutant = ActiveMutant(),
+                                                  .breakable_store = !options.etcd.empty(),
+                                                  .etcd = options.etcd,
+                                                  .on_end = std::bind_front(&Arena::OnExit, this),
+                                                  .way_to_api = way,
+                                                  .stock = options.stock});
+  if (!started.ok()) return started.status();
+  fixtures::ProcessCluster& processes = **started;
+  directory_ = processes.folder();
+  cluster_ = std::move(*started);
+  return processes.AwaitReady(fixtures::kStockStartTimeout);
+}
+
+std::string Arena::OpenNamespace(int64_t node_capacity) {
+  const std::string ns = "hunt-" + std::to_string(++namespaces_);
+  observations_[ns] = {};
+  const auto named = [](const char* kind, const std::string& name) {
+    return Obj({{"apiVersion", "v1"}, {"kind", kind}, {"metadata", Obj({{"name", name}})}});
+  };
+  calls_->Send({"POST", "/api/v1/namespaces", named("Namespace", ns)}, [=, this](const Response& response) {
+    if (!response.ok()) trouble_ = "a namespace could not be created: " + response.body["message"].str();
+    calls_->Send({"POST", "/api/v1/namespaces/" + ns + "/serviceaccounts", named("ServiceAccount", "default")});
+  });
+  kubelets_->AddNode(ns, node_capacity);
+  return ns;
+}
+
+void Arena::CloseNamespace(const std::string& ns) {
+  const Value options = Obj({{"gracePeriodSeconds", 0}, {"propagationPolicy", "Background"}});
+  for (const auto& [uid, object] : observations_.at(ns).objects) {
+    const std::string name = object["metadata"]["name"].str();
+    if (name == "kube-root-ca.crt") continue;
+    const std::string path = *calls_->CollectionOf(object, ns) + "/" + name;
+    calls_->Send({"DELETE", path, options});
+  }
+  observations_.erase(ns);
+  kubelets_->RemoveNode(ns);
+}
+
+void Arena::Settle(Duration quiet) {
+  runtime::Env& env = cluster_->env();
+  calls_->Finish();
+  last_change_ = env.Now();
+  const Time deadline = env.Now() + quiet + kLongestSettling;
+  while (!IsBroken() && env.Now() < std::min(last_change_ + quiet, deadline)) {
+    cluster_->Pump([this] { return ordered_crash_ == Crash::kDue; }, last_change_ + quiet - env.Now());
+    if (ordered_crash_ != Crash::kDue) continue;
+    ordered_crash_ = Crash::kDone;
+    (void)cluster_->faults()->Kill(fault_.component + "-0");
+  }
+  calls_->Finish();
+}
+
+void Arena::BeginFault(const Conditions& conditions) {
+  fault_ = conditions;
+  if (fault_.fault == "crash") {
+    ordered_crash_ = Crash::kArmed;
+    return;
+  }
+  const std::string revision = calls_->Ask({"GET", "/api/v1/nodes?limit=1"}).body["metadata"]["resourceVersion"].str();
+  const fixtures::FaultKind kind = FindFault(fault_.fault, fixtures::Scope::kApi)->kind;
+  // If every write failed, the exponential backoff of a controller would outlast the hunt's patience.
+  const bool fails_writes = kind == fixtures::FaultKind::kConflict || kind == fixtures::FaultKind::kLostAnswer;
+  api_fault_ = broken_->Begin(
+      {.kind = kind, .process = fault_.component, .probability = fails_writes ? 0.5 : 0, .resource = fault_.resource},
+      revision);
+}
+
+bool Arena::EndFault() {
+  if (fault_.fault != "crash") return broken_->End(api_fault_) > 0;
+  if (std::exchange(ordered_crash_, Crash::kNone) != Crash::kDone) return false;
+  // Otherwise, the new process would wait until the Lease of the old one expires.
+  const std::string lease = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-" + fault_.component;
+  calls_->Ask({"DELETE", lease});
+  (void)cluster_->faults()->Restart(fault_.component + "-0");
+  const Time deadline = cluster_->env().Now() + fixtures::kStockStartTimeout;
+  while (!IsBroken() && !calls_->Ask({"GET", lease}).ok()) {
+    if (cluster_->env().Now() > deadline) trouble_ = "the " + fault_.component + " did not come back after its crash";
+    Settle(200ms);
+  }
+  Settle(2s);
+  return true;
+}
+
+chaos::Interception Arena::Intercept(const std::string& process, const transport::HttpRequest& request) {
+  const std::vector<std::string_view> words = Split(request.path, '/');
+  const auto place = std::ranges::find(words, "namespaces");
+  if (!chaos::IsWrite(request) || words.end() - place < 3) return {};
+  const std::string ns(place[1]);
+  const std::string resource(place[2]);
+  const std::string key = request.method + " " + request.path;
+  const std::string what =
+      request.method + " " + resource + (words.end() - place > 4 ? "/" + std::string(place[4]) : "");
+  const auto on_response = [=, this, is_creation = request.method == "POST"](int status) {
+    const auto seen = observations_.find(ns);
+    if (seen == observations_.end()) return true;
+    const bool is_own_object = resource == "serviceaccounts" || resource == "configmaps";  // of every namespace
+    if (status >= 400 && status < 500 && is_creation && !is_own_object) seen->second.blocked = true;
+    if (status >= 300) return true;
+    seen->second.refusals.erase(key);
+    if (ordered_crash_ != Crash::kArmed || process != fault_.component + "-0" || resource != fault_.resource)
+      return true;
+    ordered_crash_ = Crash::kDue;
+    return false;
+  };
+  const auto on_invalid = [=, this](std::string_view body) {
+    const auto seen = observations_.find(ns);
+    if (seen == observations_.end()) return;
+    Refusal& refusal = seen->second.refusals[key];
+    refusal = {what, ParseStatus(body), refusal.count + 1};
+  };
+  return {.on_response = on_response, .on_invalid = on_invalid};
+}
+
+void Arena::OnObject(const Value& object, bool deleted) {
+  const auto seen = observations_.find(object["metadata"]["namespace"].str());
+  if (seen == observations_.end()) return;
+  last_change_ = cluster_->env().Now();
+  seen->second.Apply(last_change_, object, deleted);
+  if (!deleted && object["kind"].AsString() == "Pod") kubelets_->OnPod(object);
+}
+
+void Arena::OnExit(const std::string& process, const std::string& how) {
+  if (IsBroken()) return;
+  const Result<std::string> read = cluster_->env().disk().ReadAll(directory_ + "/" + process + ".log");
+  const std::string log = read.ok() ? *read : "";
+  const size_t panic = FindPanic(log);
+  if (panic == std::string::npos && how.find("Aborted") == std::string::npos && how.find("Segm") == std::string::npos) {
+    trouble_ = process + " ended " + how;  // it has lost its Lease on a busy machine, or the kernel has killed it
+    return;
+  }
+  const std::string why =
+      panic == std::string::npos ? how : log.substr(panic + 1, log.find('\n', panic + 1) - panic - 1);
+  crash_ = {"alive/" + process.substr(0, process.rfind('-')) + " " + Gist(why), process + " crashed: " + why};
+}
+
+bool Arena::IsWornOut() const { return namespaces_ > kMostNamespaces; }
+
+std::map<std::string, std::string> Arena::Logs() const {
+  std::map<std::string, std::string> logs;
+  for (const std::string name : {"apiserver-0.log", "controller-manager-0.log", "scheduler-0.log"}) {
+    if (directory_.empty()) break;
+    const Result<std::string> log = cluster_->env().disk().ReadAll(directory_ + "/" + name);
+    if (!log.ok()) continue;
+    const size_t panic = FindPanic(*log);
+    const size_t end = panic == std::string::npos ? log->size() : std::min(panic + kLogBytes / 4, log->size());
+    const size_t length = std::min(end, kLogBytes);
+    logs[name] = log->substr(end - length, length);
+  }
+  return logs;
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,84 @@
+// The cluster of a hunt, with the watches, the played kubelets and the API proxies through which it is observed.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "chaos/api/api_door.h"
+#include "chaos/kubernetes/calls.h"
+#include "chaos/kubernetes/observation.h"
+#include "chaos/kubernetes/played_kubelets.h"
+#include "chaos/kubernetes/symptom.h"
+#include "chaos/kubernetes/trial.h"
+#include "fixtures/stock/stock_options.h"
+
+namespace kp::hunt {
+
+struct ArenaOptions {
+  bool simulated = true;
+  fixtures::StockOptions stock = {};
+  std::string etcd = {};  // a binary; "" for the bundled store
+  uint64_t seed = 1;
+};
+
+class Arena {
+ public:
+  static Result<std::unique_ptr<Arena>> Start(const ArenaOptions& options);
+  ~Arena();
+
+  fixtures::Cluster& cluster() { return *cluster_; }
+  Calls& calls() { return *calls_; }
+  PlayedKubelets& kubelets() { return *kubelets_; }
+
+  // Starts to create a namespace, with its ServiceAccount and its node, and returns its name.
+  std::string OpenNamespace(int64_t node_capacity);
+  const Observation& seen(const std::string& ns) const { return observations_.at(ns); }
+  // Starts to delete its objects and its node. The namespace stays, because deleting it costs more than a trial.
+  void CloseNamespace(const std::string& ns);
+
+  // Waits until no request is in flight and no object has changed for `quiet`, but not much longer if objects keep
+  // changing.
+  void Settle(Duration quiet);
+
+  void BeginFault(const Conditions& conditions);
+  // Returns whether the fault had an effect.
+  bool EndFault();
+
+  // A component has exited by itself.
+  const std::optional<Symptom>& crash() const { return crash_; }
+  // The reason why nothing can be judged here any more, or "".
+  const std::string& trouble() const { return trouble_; }
+  bool IsBroken() const { return crash_ || !trouble_.empty(); }
+  bool IsWornOut() const;
+  // The relevant end of each component's log, by file name.
+  std::map<std::string, std::string> Logs() const;
+
+ private:
+  class KindWatch;
+
+  Arena() = default;
+  Status StartCluster(const ArenaOptions& options);
+  chaos::Interception Intercept(const std::string& process, const transport::HttpRequest& request);
+  void OnObject(const api::Value& object, bool deleted);
+  void OnExit(const std::string& process, const std::string& how);
+
+  std::shared_ptr<chaos::BrokenApi> broken_ = std::make_shared<chaos::BrokenApi>();
+  std::map<std::string, Observation> observations_;  // by namespace
+  int namespaces_ = 0;
+  Time last_change_{};
+  Conditions fault_ = {};
+  uint64_t api_fault_ = 0;
+  enum class Crash : unsigned char { kNone, kArmed, kDue, kDone } ordered_crash_ = Crash::kNone;
+  std::optional<Symptom> crash_;
+  std::string trouble_;
+  std::string directory_;  // of a cluster of processes
+  // The cluster calls back into the members above, and those below use it.
+  std::unique_ptr<fixtures::Cluster> cluster_;
+  std::unique_ptr<Calls> calls_;
+  std::unique_ptr<PlayedKubelets> kubelets_;
+  std::vector<std::unique_ptr<KindWatch>> watches_;
+};
+
+}  // namespace kp::hunt

@@ -1,0 +1,111 @@
+#include "chaos/kubernetes/calls.h"
+
+#include "reference/api/codecs/json.h"
+#include "reference/api/schema.h"
+#include "reference/base/strings.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::Value;
+
+constexpr size_t kMostInFlight = 32;
+// Each request has a shorter timeout of its own.
+constexpr Duration kLongestWait = 10min;
+
+std::string PrefixOf(const std::string& api_version) {
+  return (api_version.find('/') == std::string::npos ? "/api/" : "/apis/") + api_version;
+}
+
+}  // namespace
+
+void Calls::Send(Request request, std::function<void(const Response&)> done) {
+  waiting_.push_back({std::move(request), std::move(done)});
+  SendWaiting();
+}
+
+void Calls::SendWaiting() {
+  for (; next_ < waiting_.size() && in_flight_ < kMostInFlight; ++in_flight_) {
+    const Waiting call = std::move(waiting_[next_++]);
+    const Request& request = call.request;
+    const auto receive = [this, done = call.done](const api::ApiResult<transport::HttpResponse>& result) {
+      Response response;
+      if (result.ok()) {
+        const Result<Value> body = api::ParseJson(result->body);
+        response = {result->status, body.ok() ? *body : Value(), std::string(result->headers.Get("warning"))};
+      }
+      --in_flight_;
+      if (done) done(response);
+      SendWaiting();
+    };
+    const bool has_body = !request.body.is_null();
+    cluster_.client().Raw(request.method, request.target, has_body ? request.content_type : "", "application/json",
+                          has_body ? api::ToJson(request.body) : "", alive_.Wrap(receive));
+  }
+  if (next_ < waiting_.size()) return;
+  waiting_.clear();
+  next_ = 0;
+}
+
+void Calls::Finish() {
+  if (cluster_.Pump([this] { return idle(); }, kLongestWait)) return;
+  alive_.Reset();  // the callbacks refer to variables of the caller
+  waiting_.clear();
+  next_ = in_flight_ = 0;
+}
+
+Response Calls::Ask(Request request) {
+  Response response;
+  Send(std::move(request), [&response](const Response& given) { response = given; });
+  Finish();
+  return response;
+}
+
+Status Calls::Discover() {
+  const Response groups = Ask({"GET", "/apis"});
+  if (!groups.ok()) return {Code::kUnavailable, "the API server does not list its groups"};
+  std::vector<std::string> versions = {"v1"};
+  for (const Value& group : groups.body["groups"].items()) {
+    for (const Value& version : group["versions"].items()) versions.push_back(version["groupVersion"].str());
+  }
+  for (const std::string& version : versions) {
+    Send({"GET", PrefixOf(version)}, [this, version](const Response& list) {
+      const api::GroupVersion parsed = api::GroupVersion::Parse(version);
+      for (const Value& resource : list.body["resources"].items()) {
+        if (resource["name"].AsString().find('/') != std::string_view::npos) continue;
+        resources_[{version, resource["kind"].str()}] = {parsed.group, parsed.version, resource["name"].str(),
+                                                         resource["namespaced"].AsBool()};
+      }
+    });
+  }
+  Finish();
+  return Status::Ok();
+}
+
+std::optional<std::string> Calls::CollectionOf(const Value& object, const std::string& ns) const {
+  const api::GroupVersionKind kind = api::GroupVersionKind::Of(object);
+  if (kind.group.ends_with(".test")) return client::PathOf({{kind.group, kind.version, Lower(kind.kind) + "s"}, ns});
+  const auto found = resources_.find({object["apiVersion"].str(), kind.kind});
+  if (found == resources_.end()) return std::nullopt;
+  return client::PathOf({found->second, found->second.namespaced ? ns : ""});
+}
+
+std::vector<std::string> Calls::VersionsOf(const Value& object) const {
+  const api::GroupVersionKind kind = api::GroupVersionKind::Of(object);
+  std::vector<std::string> versions;
+  for (const auto& [key, resource] : resources_) {
+    if (resource.group == kind.group && key.second == kind.kind) versions.push_back(key.first);
+  }
+  if (versions.empty()) versions.push_back(object["apiVersion"].str());
+  return versions;
+}
+
+const Value& Calls::Document(const std::string& api_version) {
+  if (!documents_.contains(api_version)) {
+    const Response response = Ask({"GET", "/openapi/v3" + PrefixOf(api_version)});
+    documents_[api_version] = response.ok() ? response.body : Value();
+  }
+  return documents_[api_version];
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,31 @@
+// The changes of single fields that the hunt makes to an object, derived from the server's OpenAPI document.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "chaos/kubernetes/calls.h"
+#include "reference/base/random.h"
+
+namespace kp::hunt {
+
+// Both are JSON merge patches.
+struct Edit {
+  api::Value patch;
+  api::Value inverse = {};
+};
+
+struct Edits {
+  // By field. Those outside of lists and pod templates are `near`.
+  std::map<std::string, std::vector<Edit>> near;
+  std::map<std::string, std::vector<Edit>> far;
+};
+
+// Returns the edits that the API server accepts in a dry run in the namespace `ns`: all near ones, and a sample of the
+// far ones.
+Edits ValidEdits(Calls& calls, const api::Value& manifest, const std::string& ns, Random& random);
+// Returns all edits, most of which are invalid.
+Edits AllEdits(Calls& calls, const api::Value& manifest);
+
+}  // namespace kp::hunt

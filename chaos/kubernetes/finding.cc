@@ -1,0 +1,143 @@
+// tidy: allow-file file, because findings are written outside of any cluster
+#include "chaos/kubernetes/finding.h"
+
+#include <filesystem>
+
+#include "reference/api/codecs/json.h"
+#include "reference/api/codecs/yaml.h"
+#include "reference/base/check.h"
+#include "reference/base/strings.h"
+#include "reports/replay_command.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::hunt {
+
+std::vector<std::pair<std::string_view, std::string_view>> EmbeddedKnownFindings();
+
+namespace {
+
+using api::Value;
+
+std::string ManifestFile(size_t index) { return "object-" + std::to_string(index) + ".yaml"; }
+
+std::string AsCommand(const Step& step) {
+  const std::string file = " -f " + ManifestFile(step.target);
+  const std::string body = api::ToJson(step.body);
+  const std::string pod = " \"$(pod " + std::to_string(step.target) + ")\"";
+  const std::string patch = " --type merge --patch " + reports::ShellWord(body);
+  const std::string policy = step.body["propagationPolicy"].str();
+  switch (step.verb) {
+    case Verb::kWait: return ":";
+    case Verb::kCreate: return "k create" + file;
+    case Verb::kPatch: return "k patch" + file + patch;
+    case Verb::kDelete:
+      if (step.body.size() != 1 || policy.empty()) return "# DELETE " + ManifestFile(step.target) + " with " + body;
+      return "k delete" + file + " --wait=false --cascade=" + Lower(policy);
+    case Verb::kWriteBack: return "k get" + file + " -o json | k replace --dry-run=server -f -  # in each version";
+    case Verb::kList: return "# List the kind of " + ManifestFile(step.target) + " with `kubectl get --raw`.";
+    case Verb::kReportPod: return "# The kubelet reports" + pod + " as " + step.body.str() + ".";
+    case Verb::kPatchPod: return "k patch" + pod + patch;
+    case Verb::kDeletePod: return "k delete" + pod + " --wait=false" + (step.body.empty() ? "" : " --force");
+    case Verb::kEvictPod: return "# Evict" + pod + ".";
+    case Verb::kPatchNode: return "kubectl patch node \"$NODE\"" + patch;
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string AsScript(const Trial& trial) {
+  const std::string ns(kOwnNamespace);
+  const Conditions& conditions = trial.conditions;
+  std::string script = "# Use a cluster that you can lose. NODE names an idle node.";
+  if (trial.node_capacity != Trial().node_capacity) {
+    script += " It must have room for exactly " + std::to_string(trial.node_capacity) + " more pods.";
+  }
+  script += "\nkubectl create namespace " + ns + "\nkubectl label node \"$NODE\" hunt=" + ns +
+            "\nk() { kubectl --namespace " + ns + " \"$@\" && sleep 2; }\n";
+  const auto acts_on_pod = [](const Step& step) {
+    return step.verb >= Verb::kReportPod && step.verb <= Verb::kEvictPod;
+  };
+  if (std::ranges::any_of(trial.steps, acts_on_pod)) {
+    script +=
+        "pod() { k get pods --sort-by=.metadata.creationTimestamp -o name | "
+        "awk -v n=\"$1\" '{p[NR - 1] = $0} END {print p[n % NR]}'; }\n";
+  }
+  if (api::ToJson(ToValue(trial)).find(kUidOf) != std::string::npos) {
+    script += "# Replace " + std::string(kUidOf) + "N in the manifests with the UID of object-N.\n";
+  }
+  for (size_t i = 0; i < trial.steps.size(); ++i) {
+    const bool has_fault = !conditions.fault.empty();
+    if (has_fault && i == conditions.from) {
+      script += "# Inject " + conditions.fault + " for the " + conditions.resource + " of the " + conditions.component +
+                ".\n";
+    }
+    if (trial.steps[i].verb != Verb::kWait) script += AsCommand(trial.steps[i]) + "\n";
+    if (has_fault && i == conditions.until) script += "# End the fault.\n";
+  }
+  return script;
+}
+
+Status WriteFinding(const std::string& directory, const Finding& finding, const std::string& replay_command) {
+  std::error_code error;
+  std::filesystem::create_directories(directory, error);
+  std::map<std::string, std::string> files = finding.logs;
+  files["timeline.txt"] = finding.timeline;
+  files["finding.yaml"] = api::ToYaml(api::Obj({{"signature", finding.symptom.signature},
+                                                {"sentence", finding.symptom.sentence},
+                                                {"trial", ToValue(finding.trial)}}));
+  for (size_t i = 0; i < finding.trial.objects.size(); ++i) {
+    files[ManifestFile(i)] = api::ToYaml(finding.trial.objects[i].Edited());
+  }
+  files["report.md"] =
+      "# " + finding.symptom.signature + "\n\nObserved on " + finding.server + ":\n\n    " + finding.symptom.sentence +
+      "\n\nThe promise: " + std::string(PromiseOf(finding.symptom.signature)) + "\n\n## Reproduce it\n\n    " +
+      replay_command + "\n\nOr with kubectl, in this directory:\n\n```sh\n" + AsScript(finding.trial) +
+      "```\n\ntimeline.txt lists every change of an object.\n";
+  for (const auto& [name, text] : files) {
+    if (Status written = cli::WriteFile((std::filesystem::path(directory) / name).string(), text); !written.ok())
+      return written;
+  }
+  return Status::Ok();
+}
+
+Result<Finding> ParseFinding(std::string_view yaml) {
+  const Result<std::vector<Value>> documents = api::ParseYamlDocuments(yaml);
+  if (!documents.ok()) return documents.status();
+  if (documents->size() != 1) return Status(Code::kInvalidArgument, "expected one YAML document with a finding");
+  const Value& value = documents->front();
+  if (PromiseOf(value["signature"].AsString()).empty()) {
+    return Status(Code::kInvalidArgument, "signature: expected that of a finding, such as \"converges/Job pods\"");
+  }
+  const Result<Trial> trial = ParseTrial(value["trial"]);
+  if (!trial.ok()) return trial.status();
+  return Finding{.symptom = {value["signature"].str(), value["sentence"].str()},
+                 .trial = *trial,
+                 .upstream = value["upstream"].str()};
+}
+
+const std::vector<Finding>& KnownFindings() {
+  static thread_local const std::vector<Finding> kKnown = [] {
+    std::vector<Finding> known;
+    for (const auto& [file, text] : EmbeddedKnownFindings()) {
+      const Result<Finding> finding = ParseFinding(text);
+      CHECK(finding.ok()) << file << ": " << finding.status().message();
+      known.push_back(*finding);
+      known.back().name = std::filesystem::path(file).stem().string();
+    }
+    return known;
+  }();
+  return kKnown;
+}
+
+const Finding* MatchKnown(const Finding& finding) {
+  for (const Finding& known : KnownFindings()) {
+    if (known.symptom.signature == finding.symptom.signature &&
+        known.trial.conditions.fault.empty() == finding.trial.conditions.fault.empty()) {
+      return &known;
+    }
+  }
+  return nullptr;
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,38 @@
+// A confirmed symptom with the trial that shows it, as a directory of files and as an entry of the track record.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "chaos/kubernetes/symptom.h"
+#include "chaos/kubernetes/trial.h"
+
+namespace kp::hunt {
+
+struct Finding {
+  Symptom symptom;
+  Trial trial;
+  std::string server = {};
+  std::string timeline = {};
+  std::map<std::string, std::string> logs = {};  // by file name
+  Symptoms companions = {};                      // all symptoms that the trial has shown
+  // Only an entry of the track record has these.
+  std::string name = {};
+  std::string upstream = {};  // the address of its report; "" if none was found
+};
+
+// Writes finding.yaml, which `--replay` reads, report.md, the manifests, the timeline and the logs.
+Status WriteFinding(const std::string& directory, const Finding& finding, const std::string& replay_command);
+// Returns kInvalidArgument with the part that is wrong.
+Result<Finding> ParseFinding(std::string_view yaml);
+
+// The steps as a shell script for kubectl. What kubectl cannot do is a comment.
+std::string AsScript(const Trial& trial);
+
+// The track record: chaos/kubernetes/known.
+const std::vector<Finding>& KnownFindings();
+// Returns the entry with the same signature, which needs a fault only if this one does, or null.
+const Finding* MatchKnown(const Finding& finding);
+
+}  // namespace kp::hunt

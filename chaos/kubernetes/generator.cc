@@ -1,0 +1,235 @@
+#include "chaos/kubernetes/generator.h"
+
+#include <algorithm>
+
+#include "properties/requests/fields/samples.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/codecs/yaml.h"
+#include "reference/base/strings.h"
+
+namespace kp::hunt {
+
+std::vector<std::pair<std::string_view, std::string_view>> EmbeddedHuntScenarios();
+
+namespace {
+
+using api::Arr;
+using api::Obj;
+using api::Value;
+
+constexpr size_t kStepsPerTrial = 10;
+constexpr size_t kMostEdits = 5;
+constexpr size_t kLargestCorpus = 2000;
+constexpr char kSamples[] = "samples";
+
+Value Scenarios() {
+  static thread_local const Value kScenarios = (*api::ParseYaml(EmbeddedHuntScenarios()[0].second))["scenarios"];
+  return kScenarios;
+}
+
+Value SpecPatch(std::string_view field, const Value& value) { return Value().With({"spec", field}, value); }
+
+// The everyday changes of an object, which deserve more weight than its other fields.
+std::vector<Edit> LifecycleEdits(const Value& manifest, int64_t number) {
+  const Value& spec = manifest["spec"];
+  const std::string_view kind = manifest["kind"].AsString();
+  std::vector<Edit> edits;
+  for (const char* field : {"replicas", "parallelism"}) {
+    if (spec.Has(field)) edits.push_back({SpecPatch(field, number), SpecPatch(field, spec[field])});
+  }
+  if (kind.ends_with("Job")) edits.push_back({SpecPatch("suspend", true), SpecPatch("suspend", false)});
+  if (kind == "Deployment") edits.push_back({SpecPatch("paused", true), SpecPatch("paused", false)});
+  if (spec.Has("template") && kind != "Job") {
+    const auto with_version = [](const Value& version) {
+      return Value().With({"spec", "template", "metadata", "annotations", "example.test/version"}, version);
+    };
+    edits.push_back({with_version(std::to_string(number)), with_version(nullptr)});
+  }
+  return edits;
+}
+
+}  // namespace
+
+std::vector<std::string> ScenarioNames() {
+  std::vector<std::string> names;
+  for (const api::Member& scenario : Scenarios().members()) names.emplace_back(scenario.key.text());
+  names.emplace_back(kSamples);
+  return names;
+}
+
+Generator::Generator(uint64_t seed, std::vector<std::string> focus)
+    : random_(seed), focus_(focus.empty() ? ScenarioNames() : std::move(focus)) {}
+
+std::vector<Trial> Generator::DrawRound(Arena& arena, size_t count, bool with_faults) {
+  std::vector<Trial> trials;
+  while (trials.size() < count) {
+    trials.push_back(!corpus_.empty() && random_.Chance(0.3) ? Vary(Pick(corpus_)) : DrawTrial(arena));
+  }
+  Conditions conditions = with_faults && random_.Chance(0.5) ? DrawConditions(trials) : Conditions{};
+  if (random_.Chance(0.4)) conditions.pause = 1200ms;  // timestamps have whole seconds
+  for (Trial& trial : trials) trial.conditions = conditions;
+  return trials;
+}
+
+Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
+  // The resources that this round's controllers read or write.
+  std::vector<std::string> resources = {"pods", "pods"};
+  for (const Subject& subject : Pick(trials).objects) {
+    const std::string kind = subject.manifest["kind"].str();
+    if (kind == "Service") resources.insert(resources.end(), {"endpoints", "endpointslices"});
+    if (kind == "Deployment") resources.emplace_back("replicasets");
+    if (kind == "CronJob") resources.emplace_back("jobs");
+    resources.push_back(Lower(kind) + "s");
+  }
+  Conditions conditions{.fault = Pick<std::string>({"stale-reads", "stale-reads", "stale-reads", "stale-reads",
+                                                    "missed-events", "lost-answer", "conflict", "crash"})};
+  conditions.resource = Pick(resources);
+  conditions.component = conditions.resource == "pods" && random_.Chance(0.25) ? "scheduler" : "controller-manager";
+  conditions.from = random_.Below(kStepsPerTrial - 2);
+  conditions.until = std::min(conditions.from + 1 + random_.Below(5), kStepsPerTrial - 1);
+  return conditions;
+}
+
+Trial Generator::DrawTrial(Arena& arena) {
+  const std::string& name = Pick(focus_);
+  if (name == kSamples) return DrawFromSamples(arena);
+  const Value scenario = Scenarios()[name];
+  Trial trial;
+  trial.node_capacity = scenario["nodeCapacity"].AsInt(trial.node_capacity);
+  std::vector<Step> undo;
+  std::vector<Step> late;
+  for (const Value& manifest : scenario["objects"].items()) {
+    const size_t index = trial.objects.size();
+    if (const std::string key = api::ToJson(manifest); !edits_.contains(key)) {
+      const std::string ns = arena.OpenNamespace(0);
+      arena.calls().Finish();
+      edits_[key] = ValidEdits(arena.calls(), manifest, ns, random_);
+      arena.CloseNamespace(ns);
+    }
+    Subject& subject = trial.objects.emplace_back(Subject{manifest});
+    for (size_t left = random_.Below(index == 0 ? kMostEdits : 2); left > 0; --left) {
+      const std::optional<Edit> edit = DrawEdit(manifest);
+      if (!edit) continue;
+      subject.edits.push_back(edit->patch);
+      if (!edit->patch["metadata"].Has("name")) undo.push_back({Verb::kPatch, index, edit->inverse});
+    }
+    (index == 0 || random_.Chance(0.7) ? trial.steps : late).push_back({Verb::kCreate, index});
+  }
+  while (trial.steps.size() + late.size() < kStepsPerTrial) trial.steps.push_back(DrawStep(trial, undo));
+  for (const Step& step : late) {
+    trial.steps.insert(trial.steps.begin() + 1 + static_cast<ptrdiff_t>(random_.Below(trial.steps.size())), step);
+  }
+  return trial;
+}
+
+Trial Generator::DrawFromSamples(Arena& arena) {
+  static thread_local const std::vector<Value> kAll = requests::BuiltinSamples();
+  Trial trial;
+  while (trial.steps.size() < kStepsPerTrial) {
+    const Value manifest = Replaced(Pick(kAll), requests::kNamespacePlaceholder, kOwnNamespace).Without("status");
+    const std::string key = api::ToJson(manifest);
+    if (!edits_.contains(key)) edits_[key] = AllEdits(arena.calls(), manifest);
+    const size_t index = trial.objects.size();
+    Subject& subject = trial.objects.emplace_back(Subject{manifest});
+    const std::optional<Edit> edit = DrawEdit(manifest);
+    if (edit && random_.Chance(0.7)) subject.edits.push_back(edit->patch);
+    const bool is_namespaced = arena.calls().CollectionOf(manifest, "x") != arena.calls().CollectionOf(manifest, "y");
+    trial.steps.insert(trial.steps.end(),
+                       {{Verb::kCreate, index}, {is_namespaced ? Verb::kWriteBack : Verb::kList, index}});
+  }
+  return trial;
+}
+
+Trial Generator::Vary(Trial trial) {
+  std::vector<Step> undo;
+  for (size_t left = 1 + random_.Below(3); left > 0; --left) {
+    Subject& subject = trial.objects[random_.Below(trial.objects.size())];
+    const std::optional<Edit> edit = random_.Chance(0.4) ? DrawEdit(subject.manifest) : std::nullopt;
+    if (edit && subject.edits.size() < kMostEdits) {
+      subject.edits.push_back(edit->patch);
+    } else {
+      trial.steps[1 + random_.Below(trial.steps.size() - 1)] = DrawStep(trial, undo);
+    }
+  }
+  for (Subject& subject : trial.objects) {
+    std::erase_if(subject.edits, [this](const Value& patch) { return avoided_.contains(api::ToJson(patch)); });
+  }
+  for (Step& step : trial.steps) {
+    if (step.verb == Verb::kPatch && avoided_.contains(api::ToJson(step.body))) step = {};
+  }
+  return trial;
+}
+
+Step Generator::DrawStep(const Trial& trial, std::vector<Step>& undo) {
+  const size_t object = random_.Below(trial.objects.size());
+  const size_t pod = random_.Below(3);
+  const uint64_t draw = random_.Below(100);
+  if (draw < 15 && !undo.empty()) {
+    const Step step = undo.back();
+    undo.pop_back();
+    return step;
+  }
+  if (draw < 40) return DrawPatch(trial, undo);
+  if (draw < 60) {
+    const std::string state = Pick<std::string>({"Unready", "Unready", "Succeeded", "Succeeded", "Failed"});
+    if (state == "Unready") undo.push_back({Verb::kReportPod, pod, "Ready"});
+    return {Verb::kReportPod, pod, state};
+  }
+  if (draw < 72) {
+    undo.push_back({Verb::kCreate, object});
+    return DrawDeletion(object);
+  }
+  if (draw < 78) return {Verb::kCreate, object};
+  if (draw < 85) return {Verb::kDeletePod, pod, random_.Chance(0.3) ? Obj({{"gracePeriodSeconds", 0}}) : Value()};
+  if (draw < 88) return {Verb::kEvictPod, pod};
+  if (draw < 92) {
+    undo.push_back({Verb::kPatchPod, pod, Value().With({"metadata", "labels", "app"}, "web")});
+    return {Verb::kPatchPod, pod, Value().With({"metadata", "labels", "app"}, "other")};
+  }
+  if (draw < 96) return {Verb::kWriteBack, object};
+  const Value taint = Obj({{"key", "example.test/taint"}, {"effect", Pick<std::string>({"NoSchedule", "NoExecute"})}});
+  undo.push_back({Verb::kPatchNode, 0, SpecPatch("taints", nullptr)});
+  return {Verb::kPatchNode, 0, SpecPatch("taints", Arr({taint}))};
+}
+
+Step Generator::DrawPatch(const Trial& trial, std::vector<Step>& undo) {
+  const size_t target = random_.Chance(0.5) ? 0 : random_.Below(trial.objects.size());
+  const Value& manifest = trial.objects[target].manifest;
+  const std::vector<Edit> usual = LifecycleEdits(manifest, random_.Between(0, 4));
+  const std::optional<Edit> edit = !usual.empty() && random_.Chance(0.6) ? Pick(usual) : DrawEdit(manifest);
+  if (!edit || edit->patch["metadata"].Has("name")) return {};
+  undo.push_back({Verb::kPatch, target, edit->inverse});
+  return {Verb::kPatch, target, edit->patch};
+}
+
+Step Generator::DrawDeletion(size_t target) {
+  const Value options = Obj({{"propagationPolicy", Pick<std::string>({"Background", "Foreground", "Orphan"})}});
+  if (random_.Chance(0.95)) return {Verb::kDelete, target, options};
+  const std::string field = Pick<std::string>({"gracePeriodSeconds", "preconditions", "dryRun"});
+  return {Verb::kDelete, target, options.With(field, Pick<Value>({"text", -1, true}))};
+}
+
+std::optional<Edit> Generator::DrawEdit(const Value& manifest) {
+  const Edits& edits = edits_.at(api::ToJson(manifest));
+  const auto& fields = edits.far.empty() || random_.Chance(0.8) ? edits.near : edits.far;
+  if (fields.empty()) return std::nullopt;
+  const Edit& edit = Pick(std::next(fields.begin(), static_cast<ptrdiff_t>(random_.Below(fields.size())))->second);
+  return avoided_.contains(api::ToJson(edit.patch)) ? std::nullopt : std::optional(edit);
+}
+
+void Generator::Learn(const Trial& trial, const Observation& seen) {
+  const size_t before = states_.size();
+  states_.merge(seen.States());
+  if (states_.size() > before && corpus_.size() < kLargestCorpus) corpus_.push_back(trial);
+}
+
+void Generator::Avoid(const Trial& trial) {
+  for (const Subject& subject : trial.objects) {
+    for (const Value& patch : subject.edits) avoided_.insert(api::ToJson(patch));
+  }
+  for (const Step& step : trial.steps) {
+    if (step.verb == Verb::kPatch) avoided_.insert(api::ToJson(step.body));
+  }
+}
+
+}  // namespace kp::hunt

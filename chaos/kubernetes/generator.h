@@ -1,0 +1,53 @@
+// Draws trials: the objects of a scenario with a few edits, and random steps. It keeps the trials that have reached new
+// states, and varies them.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/edits.h"
+
+namespace kp::hunt {
+
+// The names that --focus takes: those of scenarios.yaml, and "samples" for one object of each kind.
+std::vector<std::string> ScenarioNames();
+
+class Generator {
+ public:
+  // An empty `focus` selects all scenarios.
+  Generator(uint64_t seed, std::vector<std::string> focus);
+
+  // The trials share their conditions.
+  std::vector<Trial> DrawRound(Arena& arena, size_t count, bool with_faults);
+  void Learn(const Trial& trial, const Observation& seen);
+  // Never makes the edits of this trial again, because they crash a component.
+  void Avoid(const Trial& trial);
+  size_t states() const { return states_.size(); }
+
+ private:
+  Trial DrawTrial(Arena& arena);
+  Trial DrawFromSamples(Arena& arena);
+  Trial Vary(Trial trial);
+  Conditions DrawConditions(const std::vector<Trial>& trials);
+  // `undo` collects the steps that take earlier changes back.
+  Step DrawStep(const Trial& trial, std::vector<Step>& undo);
+  Step DrawPatch(const Trial& trial, std::vector<Step>& undo);
+  Step DrawDeletion(size_t target);
+  std::optional<Edit> DrawEdit(const api::Value& manifest);
+  template <typename T>
+  const T& Pick(const std::vector<T>& choices) {
+    return choices[random_.Below(choices.size())];
+  }
+
+  Random random_;
+  std::vector<std::string> focus_;
+  std::map<std::string, Edits> edits_;  // by the manifest's JSON
+  std::set<std::string> avoided_;       // the JSON of patches
+  std::set<std::string> states_;
+  std::vector<Trial> corpus_;
+};
+
+}  // namespace kp::hunt

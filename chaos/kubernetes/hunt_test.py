@@ -1,0 +1,73 @@
+#!/usr/bin/python3
+"""`kubeproof hunt kubernetes` finds a real bug of Kubernetes, raises no false alarm, and refuses bad input."""
+
+import argparse
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+KNOWN = Path(__file__).parent / "known"
+program = ""
+
+
+class Hunt(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory(prefix="kp-hunt-")
+        self.addCleanup(scratch.cleanup)
+        self.directory = Path(scratch.name)
+
+    def hunt(self, code, *arguments):
+        done = subprocess.run([program, "hunt", "kubernetes", *arguments], cwd=self.directory, text=True, check=False,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        if done.returncode == 3 and "micromamba" in done.stdout:
+            self.skipTest("not run: " + done.stdout)
+        self.assertEqual(done.returncode, code, done.stdout)
+        return done.stdout
+
+    def test_finds_a_known_bug_of_kubernetes_which_the_bundled_one_lacks(self):
+        output = self.hunt(1, "--kubernetes=1.34.3", "--focus=autoscaler", "--rounds=1", "--no-faults")
+        again = re.search(r"resembles autoscaler-cannot-be-written-back-in-v1 .*\n  again: (.*)", output)
+        self.assertTrue(again, output)
+        words = shlex.split(again[1])[3:]
+        self.assertIn("v1.34.3: reproduced: ", self.hunt(1, *words))
+        self.assertIn("k create -f object-0.yaml", (self.directory / words[1] / "report.md").read_text())
+        self.assertIn("not reproduced", self.hunt(0, *words[:2]))
+
+    def test_a_seed_repeats_a_hunt_of_the_simulator_that_finds_nothing_new(self):
+        summaries = [self.hunt(0, "--rounds=3", "--skip-known").splitlines()[-1] for _ in range(2)]
+        self.assertRegex(summaries[0], "0 findings in 96 trials; [1-3] of 3 rounds had an effective fault")
+        self.assertEqual(*summaries)
+
+    def test_the_bugs_that_it_found_in_the_bundled_controllers_stay_fixed(self):
+        for name in "statefulset-negative-history-limit", "daemonset-with-the-longest-name":
+            self.assertIn("not reproduced", self.hunt(0, "--replay", name))
+
+    def test_lists_every_known_finding(self):
+        listed = re.findall(r"^  (\S+)", self.hunt(0, "--list"), re.MULTILINE)
+        self.assertEqual(listed, sorted(path.stem for path in KNOWN.glob("*.yaml")))
+
+    def test_refuses_bad_input(self):
+        text = (KNOWN / "daemonset-with-the-longest-name.yaml").read_text()
+        for old, new, words in (("verb: create", "verb: make", "verb: expected one of"),
+                                ("target: 0", "target: 7", "target: expected the index"),
+                                ("steps:", "stpes:", 'unknown key "stpes"'),
+                                ("signature: refused", "signature: odd", "signature: expected")):
+            (self.directory / "wrong.yaml").write_text(text.replace(old, new))
+            self.assertIn(words, self.hunt(2, "--replay=wrong.yaml"))
+        for arguments, words in ((["--focus=jbo"], "expected one of"), (["--replay=missing"], "--list"),
+                                 (["--kubernetes="], "expected a version"), (["--kubernetes=1.30,1.32"], "--replay"),
+                                 (["--kubernetes=1.34.3", "--backend=sim"], "--backend process")):
+            self.assertIn(words, self.hunt(2, *arguments))
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--kubeproof", required=True)
+    options, rest = parser.parse_known_args()
+    program = os.path.abspath(options.kubeproof)
+    unittest.main(argv=[sys.argv[0], *rest])

@@ -1,0 +1,77 @@
+#include "chaos/kubernetes/observation.h"
+
+#include "reference/api/codecs/json.h"
+#include "reference/api/patch/merge_patch.h"
+#include "reference/api/views/conditions.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::Value;
+
+Value WithoutBookkeeping(const Value& object) {
+  return object.Without({"metadata", "managedFields"}).Without({"metadata", "resourceVersion"});
+}
+
+}  // namespace
+
+void Observation::Apply(Time at, const Value& object, bool deleted) {
+  const std::string uid = object["metadata"]["uid"].str();
+  changes.push_back({at, deleted ? object : objects[uid], deleted ? Value() : object});
+  if (deleted) {
+    objects.erase(uid);
+  } else {
+    objects[uid] = object;
+  }
+}
+
+std::vector<Value> Observation::OfKind(std::string_view kind) const {
+  std::vector<Value> found;
+  for (const Change& change : changes) {
+    if (!change.before.is_null() || change.after["kind"].AsString() != kind) continue;
+    const auto current = objects.find(change.after["metadata"]["uid"].str());
+    if (current != objects.end()) found.push_back(current->second);
+  }
+  return found;
+}
+
+std::set<std::string> Observation::States() const {
+  std::set<std::string> states;
+  for (const Change& change : changes) {
+    const Value& object = change.after;
+    std::string state = object["kind"].str() + (object["metadata"].Has("deletionTimestamp") ? " deleting" : "");
+    for (const api::Member& field : object["status"].members()) {
+      if (field.value != Value(0)) state += " " + std::string(field.key.text());
+    }
+    for (const Value& condition : api::ConditionsOf(object)) {
+      state += " " + condition["type"].str() + "=" + condition["status"].str() + "/" + condition["reason"].str();
+    }
+    states.insert(std::move(state));
+  }
+  return states;
+}
+
+std::string Observation::Timeline() const {
+  std::string text;
+  for (const Change& change : changes) {
+    text += std::to_string(Millis(change.at - changes.front().at)) + " ms  ";
+    if (change.after.is_null()) {
+      text += Named(change.before) + " deleted\n";
+    } else if (change.before.is_null()) {
+      text += Named(change.after) + " created\n";
+    } else {
+      const Value patch = api::DiffMergePatch(WithoutBookkeeping(change.before), WithoutBookkeeping(change.after));
+      text += Named(change.after) + " changed: " + api::ToJson(patch) + "\n";
+    }
+  }
+  return text;
+}
+
+std::string Named(const Value& object) {
+  constexpr size_t kLongest = 40;
+  const std::string name = object["metadata"]["name"].str();
+  const std::string rest = name.size() > kLongest ? "... (" + std::to_string(name.size()) + " characters)" : "";
+  return object["kind"].str() + " " + name.substr(0, rest.empty() ? kLongest : kLongest / 4) + rest;
+}
+
+}  // namespace kp::hunt

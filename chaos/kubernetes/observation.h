@@ -1,0 +1,47 @@
+// Everything that the hunt has seen in the namespace of one trial. The oracles read nothing else.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reference/api/value.h"
+#include "reference/base/time.h"
+
+namespace kp::hunt {
+
+struct Change {
+  Time at;
+  api::Value before;  // null for a creation
+  api::Value after;   // null for a deletion
+};
+
+// A write of a component that the API server has refused as invalid, and has not accepted since.
+struct Refusal {
+  std::string request;  // "PUT jobs/status"
+  api::Value status = {};
+  int count = 0;
+};
+
+struct Observation {
+  std::map<std::string, api::Value> objects;  // by UID
+  std::vector<Change> changes;
+  std::map<std::string, Refusal> refusals;  // by method and path
+  // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
+  bool blocked = false;
+
+  void Apply(Time at, const api::Value& object, bool deleted);
+  // In the order of their creation.
+  std::vector<api::Value> OfKind(std::string_view kind) const;
+  // The states that objects have been in: their kinds, with the conditions and the fields of their status.
+  std::set<std::string> States() const;
+  // One line for each change.
+  std::string Timeline() const;
+};
+
+// "Job batch"; long names are cut.
+std::string Named(const api::Value& object);
+
+}  // namespace kp::hunt

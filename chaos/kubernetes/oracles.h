@@ -1,0 +1,19 @@
+// The oracles that judge a namespace. They state what Kubernetes promises in general, and know no particular bug.
+#pragma once
+
+#include "chaos/kubernetes/observation.h"
+#include "chaos/kubernetes/symptom.h"
+
+namespace kp::hunt {
+
+// The work that controllers have not done yet. Such a symptom counts only if it persists.
+Symptoms UnfinishedWork(const Observation& seen);
+
+// Changes that must never happen.
+Symptoms ForbiddenChanges(const Observation& seen);
+
+// Writes that the API server has refused at least `times` times in a row. A pod is left out if its template is at
+// fault, because the API server does not claim to validate templates as strictly as pods.
+Symptoms RepeatedRefusals(const Observation& seen, int times);
+
+}  // namespace kp::hunt

@@ -1,0 +1,121 @@
+#include "chaos/kubernetes/played_kubelets.h"
+
+#include "reference/api/views/pod.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::Arr;
+using api::Obj;
+using api::Value;
+
+constexpr Duration kHeartbeatPeriod = 10s;
+constexpr char kNodeLeases[] = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
+
+Value ContainerStatus(const Value& container, bool runs, bool ready, int exit_code, const std::string& now) {
+  const Value ended = Obj({{"exitCode", exit_code}, {"startedAt", now}, {"finishedAt", now}});
+  return Obj({{"name", container["name"]},
+              {"image", container["image"]},
+              {"imageID", ""},
+              {"ready", ready},
+              {"started", runs},
+              {"restartCount", 0},
+              {"state", runs ? Obj({{"running", Obj({{"startedAt", now}})}}) : Obj({{"terminated", ended}})}});
+}
+
+Value StatusIn(std::string_view state, const api::PodView& pod, const std::string& now) {
+  const bool ready = state == "Ready";
+  const bool runs = ready || state == "Unready";
+  Value status = Obj({{"phase", runs ? std::string_view("Running") : state}});
+  for (const Value& container : pod.Containers()) {
+    const Value entry = ContainerStatus(container, runs, ready, state == "Failed" ? 1 : 0, now);
+    status = status.With("containerStatuses", status["containerStatuses"].Append(entry));
+  }
+  for (const Value& container : pod.InitContainers()) {
+    const Value entry = ContainerStatus(container, runs && container.Has("restartPolicy"), ready, 0, now);
+    status = status.With("initContainerStatuses", status["initContainerStatuses"].Append(entry));
+  }
+  const auto condition = [&now](const char* type, bool holds) {
+    return Obj({{"type", type}, {"status", holds ? "True" : "False"}, {"lastTransitionTime", now}});
+  };
+  return status.With("conditions", Arr({condition("ContainersReady", ready), condition("Ready", ready)}));
+}
+
+}  // namespace
+
+void PlayedKubelets::AddNode(const std::string& name, int64_t capacity) {
+  nodes_.insert(name);
+  const std::string now = FormatRfc3339(env_.Wall());
+  const Value resources = Obj({{"cpu", "4"}, {"memory", "8Gi"}, {"pods", std::to_string(capacity)}});
+  const Value ready = Obj({{"type", "Ready"}, {"status", "True"}, {"lastHeartbeatTime", now}});
+  const Value labels = Value::EmptyObject().With("hunt", name).With("kubernetes.io/hostname", name);
+  const Value status = Obj({{"capacity", resources}, {"allocatable", resources}, {"conditions", Arr({ready})}});
+  const Value node = Obj({{"apiVersion", "v1"},
+                          {"kind", "Node"},
+                          {"metadata", Obj({{"name", name}, {"labels", labels}})},
+                          {"status", status}});
+  // A new node is tainted as not ready, until the controller manager has looked at it.
+  calls_.Send({"POST", "/api/v1/nodes", node}, [this, name](const Response&) {
+    calls_.Send({"PATCH", "/api/v1/nodes/" + name, Obj({{"spec", Obj({{"taints", nullptr}})}}), kMergePatch});
+  });
+}
+
+void PlayedKubelets::RemoveNode(const std::string& name) {
+  nodes_.erase(name);
+  calls_.Send({"DELETE", "/api/v1/nodes/" + name});
+}
+
+void PlayedKubelets::Beat() {
+  for (const std::string& node : nodes_) {
+    const Value spec = Obj({{"holderIdentity", node}, {"renewTime", FormatRfc3339Micro(env_.Wall())}});
+    const Value lease = Obj({{"apiVersion", "coordination.k8s.io/v1"},
+                             {"kind", "Lease"},
+                             {"metadata", Obj({{"name", node}})},
+                             {"spec", spec}});
+    calls_.Send({"PATCH", kNodeLeases + node + "?fieldManager=hunt", lease, "application/apply-patch+yaml"});
+  }
+  heartbeat_.Start(kHeartbeatPeriod, [this] { Beat(); });
+}
+
+void PlayedKubelets::OnPod(const Value& object) {
+  const api::PodView pod(object);
+  const std::string uid(pod.Uid());
+  if (!nodes_.contains(std::string(pod.NodeName()))) return;
+  if (!pod.IsBeingDeleted()) {
+    if (started_.insert(uid).second) WriteStatus(object, "Ready");
+    return;
+  }
+  // Each write waits until the one before it has been seen, or it could overtake that one.
+  const bool is_starting = started_.contains(uid) && pod.Phase() == "Pending";
+  if (!pod.HasEnded() && !is_starting && ended_.insert(uid).second) WriteStatus(object, "Failed");
+  if (!pod.HasEnded() || !deleted_.insert(uid).second) return;
+  calls_.Send({"DELETE", PathOfPod(object), Obj({{"gracePeriodSeconds", 0}, {"preconditions", Obj({{"uid", uid}})}})});
+}
+
+void PlayedKubelets::Report(const Value& object, std::string_view state) {
+  const api::PodView pod(object);
+  const std::string uid(pod.Uid());
+  if (pod.Phase() != "Running" || pod.IsBeingDeleted() || ended_.contains(uid)) return;
+  if (state == "Succeeded" && pod.RestartPolicy() == "Always") return;
+  if (state == "Succeeded" || state == "Failed") ended_.insert(uid);
+  WriteStatus(object, state);
+}
+
+void PlayedKubelets::WriteStatus(const Value& object, std::string_view state) {
+  const api::PodView pod(object);
+  const std::string now = FormatRfc3339(env_.Wall());
+  Value status = StatusIn(state, pod, now);
+  if (pod.PodIp().empty()) {
+    const int number = addresses_++;
+    const std::string address = "10.245." + std::to_string(number / 250 % 250) + "." + std::to_string(number % 250 + 1);
+    status = status.With("podIP", address).With("podIPs", Arr({Obj({{"ip", address}})})).With("startTime", now);
+  }
+  const Value patch = Obj({{"metadata", Obj({{"uid", pod.Uid()}})}, {"status", status}});
+  calls_.Send({"PATCH", PathOfPod(object) + "/status", patch, "application/strategic-merge-patch+json"});
+}
+
+std::string PathOfPod(const Value& pod) {
+  return "/api/v1/namespaces/" + pod["metadata"]["namespace"].str() + "/pods/" + pod["metadata"]["name"].str();
+}
+
+}  // namespace kp::hunt

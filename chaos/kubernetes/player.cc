@@ -1,0 +1,228 @@
+#include "chaos/kubernetes/player.h"
+
+#include "chaos/kubernetes/oracles.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/patch/merge_patch.h"
+#include "reference/api/views/pod.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::MetadataView;
+using api::Obj;
+using api::Value;
+
+constexpr int kRepeatedRefusals = 3;
+constexpr char kDefinition[] = "CustomResourceDefinition";
+
+// "spec.replicas" for the patch {"spec": {"replicas": 1}}.
+std::string FirstFieldOf(const Value& patch) {
+  if (patch.members().empty()) return "";
+  const std::string rest = FirstFieldOf(patch.members()[0].value);
+  return std::string(patch.members()[0].key.text()) + (rest.empty() ? "" : "." + rest);
+}
+
+}  // namespace
+
+Player::Player(Arena& arena, const Trial& trial)
+    : arena_(arena), trial_(trial), ns_(arena.OpenNamespace(trial.node_capacity)) {}
+
+Value Player::Resolved(const Value& value) const {
+  Value resolved = Replaced(value, kOwnNamespace, ns_);
+  for (const auto& [index, object] : created_) {
+    resolved = Replaced(resolved, std::string(kUidOf) + std::to_string(index), MetadataView(object).Uid());
+  }
+  return resolved;
+}
+
+void Player::Send(const Request& request, const std::function<void(const Response&)>& done) {
+  arena_.calls().Send(request, [this, method = request.method, done](const Response& response) {
+    const std::string message = response.body["message"].str();
+    // An eviction gets a 500 by design if several disruption budgets select the pod. 503 and 504 mean overload.
+    if (response.status == 500 && message.find("PodDisruptionBudget") == std::string::npos) {
+      const std::string gist = Gist(message);
+      symptoms_.push_back({"status-code/" + method + " " + gist.substr(0, gist.find(':')),
+                           "A " + method + " got the status 500: " + message});
+    }
+    if (done) done(response);
+  });
+}
+
+void Player::Perform(size_t index) {
+  if (index >= trial_.steps.size()) return;
+  const Step& step = trial_.steps[index];
+  if (step.verb == Verb::kWait) return;
+  if (step.verb == Verb::kPatchNode) return Send({"PATCH", "/api/v1/nodes/" + ns_, step.body, kMergePatch});
+  step.NamesObject() ? ActOnObject(step) : ActOnPod(step);
+}
+
+void Player::ActOnObject(const Step& step) {
+  const Value object = Resolved(trial_.objects[step.target].Edited());
+  const std::optional<std::string> collection = arena_.calls().CollectionOf(object, ns_);
+  if (!collection) return;
+  if (step.verb == Verb::kCreate) return Create(step.target, object, *collection);
+  if (step.verb == Verb::kList) {
+    return Send({"GET", *collection}, [this, kind = object["kind"].str()](const Response& list) {
+      if (!list.ok() || list.body["items"].is_array()) return;
+      symptoms_.push_back({"response/list of " + kind, "A list of the kind " + kind + " has no field items."});
+    });
+  }
+  const auto created = created_.find(step.target);
+  if (created == created_.end()) return;
+  if (step.verb == Verb::kWriteBack) return WriteBack(object);
+  const std::string uid(MetadataView(created->second).Uid());
+  const std::string path = *collection + "/" + object["metadata"]["name"].str();
+  if (step.verb == Verb::kPatch) {
+    if (step.body["metadata"].Has("finalizers")) ReleaseDependents(uid);  // it may replace the finalizer `orphan`
+    return Send({"PATCH", path, Resolved(step.body), kMergePatch});
+  }
+  protected_.erase(uid);
+  if (step.body["propagationPolicy"].AsString() != "Orphan") ReleaseDependents(uid);
+  Send({"DELETE", path, step.body});
+}
+
+void Player::ActOnPod(const Step& step) {
+  const std::vector<Value> pods = seen().OfKind("Pod");
+  if (pods.empty()) return;
+  const Value& pod = pods[step.target % pods.size()];
+  if (step.verb == Verb::kReportPod) return arena_.kubelets().Report(pod, step.body.AsString());
+  if (step.verb == Verb::kPatchPod) return Send({"PATCH", PathOfPod(pod), step.body, kMergePatch});
+  if (step.verb == Verb::kDeletePod) return Send({"DELETE", PathOfPod(pod), step.body});
+  const Value metadata = Obj({{"name", pod["metadata"]["name"]}});
+  Send({"POST", PathOfPod(pod) + "/eviction",
+        Obj({{"apiVersion", "policy/v1"}, {"kind", "Eviction"}, {"metadata", metadata}})});
+}
+
+void Player::Create(size_t index, const Value& object, const std::string& collection) {
+  const std::string kind = object["kind"].str();
+  const std::string path = collection + "/" + object["metadata"]["name"].str();
+  // Other cluster-scoped objects, such as webhooks, would affect all trials.
+  const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition;
+  Send({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
+    // The CRD of a custom resource may have been edited.
+    const bool is_plain = trial_.objects[index].edits.empty() && collection.find(".test/") == std::string::npos;
+    if (is_plain && !response.warning.empty() && response.warning.find("deprecated") == std::string::npos) {
+      symptoms_.push_back({"response/warning for " + kind, Named(object) + " caused the warning " + response.warning});
+    }
+    if (response.ok() && is_real) {
+      paths_.insert(path);
+      OnCreated(index, response.body);
+    }
+    if (response.status != 403 && response.status != 405 && response.status != 422) return;
+    const Request apply{"PATCH", path + "?dryRun=All&fieldManager=hunt", object, "application/apply-patch+yaml"};
+    Send(apply, [=, this](const Response& applied) {
+      if (applied.status != 201) return;
+      // The state of the cluster may have changed, and a dry run does not check everything.
+      Send({"POST", collection + "?dryRun=All", object}, [=, this](const Response& again) {
+        if (again.status != response.status) return;
+        const std::string field = again.body["details"]["causes"][0]["field"].str();
+        symptoms_.push_back(
+            {"verbs/apply " + std::to_string(again.status) + " " + kind + " " + Gist(field),
+             "Server-side apply creates " + Named(object) + ", which a POST refuses: " + again.body["message"].str()});
+      });
+    });
+  });
+}
+
+void Player::OnCreated(size_t index, const Value& object) {
+  created_[index] = object;
+  const MetadataView view(object);
+  const std::vector<api::OwnerReference> owners = view.OwnerReferences();
+  const bool has_lost_owner = std::ranges::any_of(owners, [this](const api::OwnerReference& owner) {
+    return !protected_.contains(owner.uid) || MetadataView(protected_.at(owner.uid)).Name() != owner.name;
+  });
+  // Controllers may delete pods, finished Jobs and endpoints.
+  const bool may_go = view.Kind() == "Pod" || view.Kind() == "Job" || view.Kind().starts_with("Endpoint") ||
+                      view.Kind() == "ReplicaSet" || view.Kind() == "ControllerRevision";
+  if (!has_lost_owner && !may_go) protected_[std::string(view.Uid())] = object;
+}
+
+void Player::ReleaseDependents(const std::string& owner) {
+  std::vector<std::string> dependents;
+  for (const auto& [uid, object] : protected_) {
+    for (const api::OwnerReference& reference : MetadataView(object).OwnerReferences()) {
+      if (reference.uid == owner) dependents.push_back(uid);
+    }
+  }
+  for (const std::string& uid : dependents) {
+    if (protected_.erase(uid) > 0) ReleaseDependents(uid);
+  }
+}
+
+void Player::WriteBack(const Value& object) {
+  for (const std::string& version : arena_.calls().VersionsOf(object)) {
+    const std::string path =
+        *arena_.calls().CollectionOf(object.With("apiVersion", version), ns_) + "/" + object["metadata"]["name"].str();
+    const std::string what = object["kind"].str() + " in " + version.substr(version.find('/') + 1);
+    Send({"GET", path}, [=, this](const Response& read) {
+      if (!read.ok()) return;
+      Send({"PUT", path + "?dryRun=All", read.body}, [=, this](const Response& written) {
+        const std::string prefix = Named(object) + " was read in " + version + " and written back. ";
+        if (written.status == 422 || written.status == 400) {
+          const std::string field = written.body["details"]["causes"][0]["field"].str();
+          symptoms_.push_back({"round-trip/" + what + " refused " + Gist(field),
+                               prefix + "That was refused: " + written.body["message"].str()});
+        }
+        const Value patch = api::DiffMergePatch(read.body.Without({"metadata", "managedFields"}),
+                                                written.body.Without({"metadata", "managedFields"}));
+        if (written.status != 200 || patch.empty()) return;
+        symptoms_.push_back({"round-trip/" + what + " changed " + FirstFieldOf(patch),
+                             prefix + "That changed it: " + api::ToJson(patch)});
+      });
+    });
+  }
+}
+
+Value Player::PendingPod() const {
+  for (const Value& object : seen().OfKind("Pod")) {
+    const api::PodView pod(object);
+    const bool is_rejected = pod.Condition("PodScheduled")["reason"].AsString() == "Unschedulable";
+    if (is_rejected && pod.NodeName().empty() && !pod.IsBeingDeleted() && pod.ControllerUid().empty()) return object;
+  }
+  return {};
+}
+
+void Player::CopyPendingPod() {
+  const Value pod = PendingPod();
+  if (pod.is_null()) return;
+  copied_ = pod["metadata"]["uid"].str();
+  const Value metadata = Obj({{"name", "copy"}, {"labels", pod["metadata"]["labels"]}});
+  Send({"POST", "/api/v1/namespaces/" + ns_ + "/pods", pod.With("metadata", metadata).Without("status")},
+       [this](const Response& response) { copy_ = response.body["metadata"]["uid"].str(); });
+}
+
+Symptoms Player::Certain() const {
+  Symptoms symptoms = symptoms_;
+  std::ranges::copy(ForbiddenChanges(seen()), std::back_inserter(symptoms));
+  std::ranges::copy(RepeatedRefusals(seen(), kRepeatedRefusals), std::back_inserter(symptoms));
+  for (const Change& change : seen().changes) {
+    const bool is_deleted = change.after.is_null() || MetadataView(change.after).IsBeingDeleted();
+    if (!is_deleted || !protected_.contains(change.before["metadata"]["uid"].str())) continue;
+    symptoms.push_back({"bystander/" + change.before["kind"].str(),
+                        Named(change.before) + " was deleted, although no request asked for that."});
+  }
+  return symptoms;
+}
+
+Symptoms Player::Unfinished() const {
+  Symptoms symptoms = UnfinishedWork(seen());
+  const auto& objects = seen().objects;
+  if (objects.contains(copied_) && objects.contains(copy_) && objects.at(copy_)["spec"].Has("nodeName") &&
+      !objects.at(copied_)["spec"].Has("nodeName")) {
+    symptoms.push_back({"converges/Pod pending",
+                        Named(objects.at(copied_)) + " stays pending, although a new copy of it gets a node."});
+  }
+  return symptoms;
+}
+
+void Player::Close() {
+  const Value release = Obj({{"metadata", Obj({{"finalizers", nullptr}})}});
+  for (const std::string& path : paths_) {
+    // The finalizer of a CRD removes its custom resources.
+    if (!path.starts_with("/apis/apiextensions")) arena_.calls().Send({"PATCH", path, release, kMergePatch});
+    arena_.calls().Send({"DELETE", path, Obj({{"propagationPolicy", "Background"}})});
+  }
+  arena_.CloseNamespace(ns_);
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,51 @@
+// Performs the steps of one trial, and judges the responses to its own requests.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "chaos/kubernetes/arena.h"
+
+namespace kp::hunt {
+
+class Player {
+ public:
+  Player(Arena& arena, const Trial& trial);
+
+  // These only send requests.
+  void Perform(size_t step);
+  // Creates a copy of a pod that the scheduler has rejected. If the copy gets a node, the pod was overlooked.
+  void CopyPendingPod();
+  void Close();
+
+  bool HasPendingPod() const { return !PendingPod().is_null(); }
+  const Observation& seen() const { return arena_.seen(ns_); }
+  // The symptoms that no later event can take back.
+  Symptoms Certain() const;
+  // The symptoms that count if they persist.
+  Symptoms Unfinished() const;
+
+ private:
+  api::Value Resolved(const api::Value& value) const;
+  api::Value PendingPod() const;
+  // Also checks the status code.
+  void Send(const Request& request, const std::function<void(const Response&)>& done = nullptr);
+  void ActOnObject(const Step& step);
+  void ActOnPod(const Step& step);
+  void Create(size_t index, const api::Value& object, const std::string& collection);
+  void OnCreated(size_t index, const api::Value& object);
+  void WriteBack(const api::Value& object);
+  void ReleaseDependents(const std::string& owner);
+
+  Arena& arena_;
+  const Trial& trial_;
+  const std::string ns_;
+  std::map<size_t, api::Value> created_;         // by the index of the object
+  std::set<std::string> paths_;                  // of all objects that were created
+  std::map<std::string, api::Value> protected_;  // by UID: nobody has asked for their deletion, or for their owner's
+  std::string copied_, copy_;                    // UIDs of pods
+  Symptoms symptoms_;
+};
+
+}  // namespace kp::hunt

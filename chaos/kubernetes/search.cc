@@ -1,0 +1,108 @@
+#include "chaos/kubernetes/search.h"
+
+#include "chaos/kubernetes/generator.h"
+#include "chaos/kubernetes/triage.h"
+
+namespace kp::hunt {
+namespace {
+
+constexpr size_t kTrialsPerRound = 32;
+constexpr Duration kSearchPatience = 6s;
+// A signature that never shows again is mostly impatience, and must not use up the time.
+constexpr int kMostAttempts = 3;
+
+class Searcher {
+ public:
+  Searcher(const SearchOptions& options, const SearchEvents& events, Progress& progress)
+      : options_(options),
+        events_(events),
+        progress_(progress),
+        rounds_(options.arena),
+        generator_(options.arena.seed, options.focus),
+        found_(options.ignored) {}
+
+  Status Run() {
+    Status status;
+    while (status.ok() && events_.goes_on(progress_)) status = PlayRound();
+    return status;
+  }
+
+ private:
+  bool IsWanted(const std::string& signature) {
+    return !found_.contains(signature) && attempts_[signature] < kMostAttempts;
+  }
+
+  Status PlayRound() {
+    const Result<Arena*> arena = rounds_.arena();
+    if (!arena.ok()) return arena.status();
+    progress_.server = rounds_.server();
+    const std::vector<Trial> trials = generator_.DrawRound(**arena, kTrialsPerRound, options_.with_faults);
+    const auto result = rounds_.Play(trials, {kSearchPatience, [this](const auto& each) { return IsWanted(each); }});
+    if (!result.ok()) return result.status();
+    for (size_t i = 0; i < trials.size() && !result->crashed; ++i)
+      generator_.Learn(trials[i], result->outcomes[i].seen);
+    progress_.trials += static_cast<int>(trials.size());
+    progress_.faults += result->fault_had_effect ? 1 : 0;
+    progress_.states = generator_.states();
+    const Status status =
+        result->crashed ? ExamineCrash(trials, result->outcomes[0].symptoms[0]) : Examine(trials, *result);
+    ++progress_.rounds;
+    return status;
+  }
+
+  Status Examine(const std::vector<Trial>& trials, const RoundResult& result) {
+    for (size_t i = 0; i < trials.size(); ++i) {
+      for (const Symptom& symptom : result.outcomes[i].symptoms) {
+        if (!IsWanted(symptom.signature)) continue;
+        events_.on_suspicion(symptom);
+        if (Status status = Confirm(trials[i], symptom.signature); !status.ok()) return status;
+        break;  // the other symptoms of this trial mostly have the same cause
+      }
+    }
+    return Status::Ok();
+  }
+
+  Status ExamineCrash(const std::vector<Trial>& trials, const Symptom& crash) {
+    if (!IsWanted(crash.signature)) return Status::Ok();
+    events_.on_suspicion(crash);
+    const Result<Trial> suspect = FindCrashingTrial(rounds_, trials, crash.signature);
+    return suspect.ok() ? Confirm(*suspect, crash.signature) : suspect.status();
+  }
+
+  Status Confirm(const Trial& trial, const std::string& signature) {
+    ++attempts_[signature];
+    const auto confirmed = Reproduce(rounds_, trial, signature);
+    if (!confirmed.ok() && confirmed.status().code() != Code::kFailedPrecondition) return confirmed.status();
+    if (!confirmed.ok() || !*confirmed) {
+      ++progress_.unconfirmed;
+      return Status::Ok();
+    }
+    found_.insert(signature);
+    ++progress_.findings;
+    // The track record already has a small trial for a known finding. A crash must be shrunk to be avoided.
+    const bool is_known = MatchKnown(**confirmed) != nullptr && !signature.starts_with("alive/");
+    const Result<Finding> shrunk = is_known ? **confirmed : Shrink(rounds_, **confirmed);
+    // What else a minimal trial shows has the same cause.
+    for (const Symptom& other : shrunk.ok() && !is_known ? shrunk->companions : Symptoms())
+      found_.insert(other.signature);
+    if (shrunk.ok() && signature.starts_with("alive/")) generator_.Avoid(shrunk->trial);
+    const Status reported = events_.on_finding(shrunk.ok() ? *shrunk : **confirmed);
+    return shrunk.ok() ? reported : shrunk.status();
+  }
+
+  const SearchOptions& options_;
+  const SearchEvents& events_;
+  Progress& progress_;
+  Rounds rounds_;
+  Generator generator_;
+  std::set<std::string> found_;
+  std::map<std::string, int> attempts_;
+};
+
+}  // namespace
+
+Status Search(const SearchOptions& options, const SearchEvents& events, Progress& progress) {
+  return Searcher(options, events, progress).Run();
+}
+
+}  // namespace kp::hunt

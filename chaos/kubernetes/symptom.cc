@@ -1,0 +1,48 @@
+#include "chaos/kubernetes/symptom.h"
+
+#include <algorithm>
+#include <cctype>
+#include <map>
+
+#include "reference/base/strings.h"
+
+namespace kp::hunt {
+
+std::string_view PromiseOf(std::string_view signature) {
+  static const std::map<std::string_view, std::string_view> kPromises = {
+      {"alive", "No object that the API server has accepted makes a component exit."},
+      {"converges", "When the changes and faults end, controllers bring the cluster to the desired state."},
+      {"refused", "The API server accepts what a built-in controller derives from a valid object."},
+      {"bystander", "An object is deleted only on request, or together with its owner."},
+      {"final", "Final states stay final, and fixed fields keep their values."},
+      {"round-trip", "An object that was read in any version can be written back, and that changes nothing."},
+      {"verbs", "The same rules apply to an object, whichever verb creates it."},
+      {"status-code", "A client's mistake gets a 4xx response. Without a fault, there is no 5xx."},
+      {"response", "Lists have the field items, and plain objects cause no warnings other than deprecations."}};
+  const auto found = kPromises.find(signature.substr(0, signature.find('/')));
+  return found == kPromises.end() ? "" : found->second;
+}
+
+std::string Gist(std::string_view message) {
+  constexpr size_t kLength = 60;
+  std::string gist;
+  char closing = 0;
+  for (const char c : message) {
+    if (closing != 0) {
+      if (c == closing) closing = 0;
+    } else if (c == '"' || c == '[' || c == '(') {
+      closing = c == '[' ? ']' : c == '(' ? ')' : c;
+    } else if (std::isdigit(static_cast<unsigned char>(c)) == 0 && (c != ' ' || !gist.ends_with(' '))) {
+      gist += c;
+    }
+    if (gist.size() == kLength || c == '\n') break;
+  }
+  return std::string(Trim(gist));
+}
+
+const Symptom* FindSymptom(const Symptoms& symptoms, std::string_view signature) {
+  const auto found = std::ranges::find(symptoms, signature, &Symptom::signature);
+  return found == symptoms.end() ? nullptr : &*found;
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,26 @@
+// A broken promise that an oracle has observed.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace kp::hunt {
+
+struct Symptom {
+  // "ORACLE/WHAT", without the names and numbers of one trial. Symptoms with one signature count as one finding.
+  std::string signature;
+  std::string sentence;
+};
+using Symptoms = std::vector<Symptom>;
+
+// The promise that the oracle of this signature checks.
+std::string_view PromiseOf(std::string_view signature);
+
+// The beginning of a message, without its quoted texts, bracketed parts and numbers.
+std::string Gist(std::string_view message);
+
+// Null if there is none.
+const Symptom* FindSymptom(const Symptoms& symptoms, std::string_view signature);
+
+}  // namespace kp::hunt

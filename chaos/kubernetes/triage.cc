@@ -1,0 +1,189 @@
+#include "chaos/kubernetes/triage.h"
+
+#include <algorithm>
+
+namespace kp::hunt {
+namespace {
+
+constexpr size_t kCopies = 3;
+// Longer than the first two backoffs of a Job, and than the period of the garbage collector's discovery.
+constexpr Duration kLongPatience = 35s;
+constexpr Duration kShrinkingPatience = 5s;
+constexpr int kMostShrinkingRounds = 8;
+constexpr int kMostCrashes = 8;  // each needs a new cluster
+
+// A step, or an edit of an object.
+struct Part {
+  std::optional<size_t> object;
+  size_t index = 0;
+};
+
+std::vector<Part> PartsOf(const Trial& trial) {
+  std::vector<Part> parts;
+  for (size_t step = 0; step < trial.steps.size(); ++step) {
+    if (trial.steps[step].verb != Verb::kWait) parts.push_back({std::nullopt, step});
+  }
+  for (size_t object = 0; object < trial.objects.size(); ++object) {
+    for (size_t edit = 0; edit < trial.objects[object].edits.size(); ++edit) parts.push_back({object, edit});
+  }
+  return parts;
+}
+
+// Steps keep their places, so that variants can share a round and its fault.
+Trial WithoutParts(Trial trial, const std::vector<Part>& parts) {
+  for (auto part = parts.rbegin(); part != parts.rend(); ++part) {
+    if (part->object) {
+      std::vector<api::Value>& edits = trial.objects[*part->object].edits;
+      edits.erase(edits.begin() + static_cast<ptrdiff_t>(part->index));
+    } else {
+      trial.steps[part->index] = {};
+    }
+  }
+  return trial;
+}
+
+// Leaves out the steps that only wait, and the objects that no step names.
+Trial Compacted(const Trial& trial) {
+  Trial compact{.conditions = trial.conditions, .node_capacity = trial.node_capacity};
+  compact.conditions.from = compact.conditions.until = 0;
+  std::map<size_t, size_t> places;
+  for (size_t i = 0; i < trial.steps.size(); ++i) {
+    Step step = trial.steps[i];
+    const bool has_fault = !trial.conditions.fault.empty();
+    if (has_fault && i == trial.conditions.from) compact.conditions.from = compact.steps.size();
+    if (has_fault && i == trial.conditions.until) compact.conditions.until = compact.steps.size();
+    if (step.verb == Verb::kWait && !(has_fault && i == trial.conditions.until)) continue;
+    if (step.NamesObject()) {
+      const auto [place, is_new] = places.emplace(step.target, compact.objects.size());
+      if (is_new) compact.objects.push_back(trial.objects[step.target]);
+      step.target = place->second;
+    }
+    compact.steps.push_back(step);
+  }
+  for (Subject& subject : compact.objects) {
+    for (const auto& [before, after] : places) {
+      subject.manifest = Replaced(subject.manifest, std::string(kUidOf) + std::to_string(before) + "\"",
+                                  "new-uid-" + std::to_string(after) + "\"");
+    }
+    subject.manifest = Replaced(subject.manifest, "new-uid-", kUidOf);
+  }
+  return compact;
+}
+
+class Shrinker {
+ public:
+  Shrinker(Rounds& rounds, const Finding& finding)
+      : rounds_(rounds), signature_(finding.symptom.signature), trial_(finding.trial) {}
+
+  Result<Trial> Run() {
+    if (!trial_.conditions.fault.empty()) {
+      Trial calm = trial_;
+      calm.conditions = {.fault = "", .pause = trial_.conditions.pause};
+      if (Shows({calm})[0]) trial_ = calm;
+    }
+    if (!signature_.starts_with("alive/") && trial_.conditions.pause > Conditions().pause) {
+      Trial quick = trial_;
+      quick.conditions.pause = Conditions().pause;
+      if (Shows({quick})[0]) trial_ = quick;
+    }
+    signature_.starts_with("alive/") ? ShrinkInTurn() : ShrinkSideBySide();
+    return status_.ok() ? Result<Trial>(trial_) : status_;
+  }
+
+ private:
+  std::vector<bool> Shows(const std::vector<Trial>& trials) {
+    std::vector<bool> shows(trials.size());
+    if (!status_.ok() || trials.empty()) return shows;
+    const auto result =
+        rounds_.Play(trials, {kShrinkingPatience, [this](const auto& each) { return each == signature_; }});
+    status_ = result.status();
+    for (size_t i = 0; i < trials.size() && result.ok(); ++i) {
+      shows[i] = FindSymptom(result->outcomes[i].symptoms, signature_) != nullptr;
+    }
+    return shows;
+  }
+
+  // One round finds the parts that can go alone, and the next one finds how many of them can go together.
+  void ShrinkSideBySide() {
+    for (int round = 0; round < kMostShrinkingRounds; round += 2) {
+      const std::vector<Part> parts = PartsOf(trial_);
+      std::vector<Trial> variants;
+      variants.reserve(parts.size());
+      for (const Part& part : parts) variants.push_back(WithoutParts(trial_, {part}));
+      const std::vector<bool> alone = Shows(variants);
+      std::vector<Part> spare;
+      variants.clear();
+      for (size_t i = 0; i < parts.size(); ++i) {
+        if (!alone[i]) continue;
+        spare.push_back(parts[i]);
+        variants.push_back(WithoutParts(trial_, spare));
+      }
+      const std::vector<bool> together = Shows(variants);
+      const auto best = std::find(together.rbegin(), together.rend(), true);
+      if (best == together.rend()) return;
+      trial_ = variants[static_cast<size_t>(together.rend() - best) - 1];
+      if (best == together.rbegin()) return;
+    }
+  }
+
+  // A crash cannot be attributed to one variant among several. All steps but creations go first, at once.
+  void ShrinkInTurn() {
+    std::vector<Part> others = PartsOf(trial_);
+    std::erase_if(others,
+                  [this](const Part& part) { return part.object || trial_.steps[part.index].verb == Verb::kCreate; });
+    if (const Trial variant = WithoutParts(trial_, others); Shows({variant})[0]) trial_ = variant;
+    int crashes = 0;
+    for (size_t left = PartsOf(trial_).size(); left > 0 && crashes < kMostCrashes; --left) {
+      const Trial variant = WithoutParts(trial_, {PartsOf(trial_)[left - 1]});
+      if (!Shows({variant})[0]) continue;
+      trial_ = variant;
+      ++crashes;
+    }
+  }
+
+  Rounds& rounds_;
+  const std::string signature_;
+  Trial trial_;
+  Status status_;
+};
+
+}  // namespace
+
+Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature) {
+  const auto result = rounds.Play(std::vector<Trial>(kCopies, trial),
+                                  {kLongPatience, [&signature](const std::string& each) { return each == signature; }});
+  if (!result.ok()) return result.status();
+  for (const Outcome& outcome : result->outcomes) {
+    const Symptom* symptom = FindSymptom(outcome.symptoms, signature);
+    if (symptom == nullptr) continue;
+    return std::optional(
+        Finding{*symptom, trial, rounds.server(), outcome.seen.Timeline(), rounds.Logs(), outcome.symptoms});
+  }
+  if (result->crashed) return Status(Code::kFailedPrecondition, result->outcomes[0].symptoms[0].sentence);
+  if (!trial.conditions.fault.empty() && !result->fault_had_effect) {
+    return Status(Code::kFailedPrecondition, "the fault " + trial.conditions.fault + " had no effect");
+  }
+  return std::optional<Finding>();
+}
+
+Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const std::string& signature) {
+  while (trials.size() > 1) {
+    const auto middle = trials.begin() + static_cast<ptrdiff_t>(trials.size() / 2);
+    const auto result = rounds.Play({trials.begin(), middle}, {kShrinkingPatience, [](const auto&) { return false; }});
+    if (!result.ok()) return result.status();
+    const bool is_in_first_half = FindSymptom(result->outcomes[0].symptoms, signature) != nullptr;
+    trials.erase(is_in_first_half ? middle : trials.begin(), is_in_first_half ? trials.end() : middle);
+  }
+  return trials.front();
+}
+
+Result<Finding> Shrink(Rounds& rounds, const Finding& finding) {
+  const Result<Trial> shrunk = Shrinker(rounds, finding).Run();
+  if (!shrunk.ok()) return shrunk.status();
+  // Shrinking was less patient, so its result must be confirmed.
+  const auto again = Reproduce(rounds, Compacted(*shrunk), finding.symptom.signature);
+  if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
+  return again.ok() && *again ? **again : finding;
+}
+
+}  // namespace kp::hunt

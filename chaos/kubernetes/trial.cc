@@ -1,0 +1,142 @@
+#include "chaos/kubernetes/trial.h"
+
+#include <algorithm>
+
+#include "fixtures/faults/fault_table.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/patch/merge_patch.h"
+#include "reference/base/strings.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::Value;
+
+// In the order of Verb.
+const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",    "write-back", "list",
+                                             "report-pod", "patch-pod", "delete-pod", "evict-pod", "patch-node"};
+const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed"};
+
+Status Malformed(const std::string& message) { return {Code::kInvalidArgument, message}; }
+
+Status CheckKeys(const Value& value, const std::string& path, const std::vector<std::string>& known) {
+  if (!value.is_object()) return Malformed(path + ": expected a mapping with the keys " + Join(known, ", "));
+  for (const api::Member& member : value.members()) {
+    if (std::ranges::find(known, member.key.text()) != known.end()) continue;
+    return Malformed(path + ": unknown key " + Quote(member.key.text()) + "; expected " + Join(known, ", "));
+  }
+  return Status::Ok();
+}
+
+bool IsIndex(const Value& value) { return value.is_null() || (value.is_int() && value.AsInt() >= 0); }
+
+Result<Step> ParseStep(const Value& value, const std::string& path, size_t objects) {
+  if (Status keys = CheckKeys(value, path, {"verb", "target", "body"}); !keys.ok()) return keys;
+  const auto name = std::ranges::find(kVerbNames, value["verb"].AsString());
+  if (name == kVerbNames.end()) return Malformed(path + ".verb: expected one of " + Join(kVerbNames, ", "));
+  const Step step{static_cast<Verb>(name - kVerbNames.begin()), static_cast<size_t>(value["target"].AsInt()),
+                  value["body"]};
+  if (!IsIndex(value["target"]) || (step.NamesObject() && step.target >= objects)) {
+    return Malformed(path + ".target: expected the index of an object or a pod, counted from 0");
+  }
+  if (step.verb == Verb::kReportPod && std::ranges::find(kPodReports, step.body.AsString()) == kPodReports.end()) {
+    return Malformed(path + ".body: expected one of " + Join(kPodReports, ", "));
+  }
+  return step;
+}
+
+Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
+  const Status keys = CheckKeys(value, "trial.fault", {"name", "component", "resource", "from", "until"});
+  if (!keys.ok()) return keys;
+  conditions.fault = value["name"].str();
+  conditions.component = value["component"].str();
+  conditions.resource = value["resource"].str();
+  conditions.from = static_cast<size_t>(value["from"].AsInt());
+  conditions.until = static_cast<size_t>(value["until"].AsInt());
+  if (conditions.fault != "crash" && FindFault(conditions.fault, fixtures::Scope::kApi) == nullptr) {
+    return Malformed("trial.fault.name: expected crash or a fault of the API, such as stale-reads");
+  }
+  if (conditions.component != "controller-manager" && conditions.component != "scheduler") {
+    return Malformed("trial.fault.component: expected controller-manager or scheduler");
+  }
+  if (!IsIndex(value["from"]) || !IsIndex(value["until"]) || conditions.from > conditions.until ||
+      conditions.until >= steps) {
+    return Malformed("trial.fault: from and until must be indexes of steps, in this order");
+  }
+  return Status::Ok();
+}
+
+}  // namespace
+
+Value Subject::Edited() const {
+  Value edited = manifest;
+  for (const Value& edit : edits) edited = api::ApplyMergePatch(edited, edit);
+  return edited;
+}
+
+Value ToValue(const Trial& trial) {
+  Value objects = Value::EmptyArray();
+  for (const Subject& subject : trial.objects) {
+    const Value entry = api::Obj({{"manifest", subject.manifest}});
+    objects = objects.Append(subject.edits.empty() ? entry : entry.With("edits", Value::Array(subject.edits)));
+  }
+  Value steps = Value::EmptyArray();
+  for (const Step& step : trial.steps) {
+    Value entry = api::Obj({{"verb", kVerbNames[static_cast<size_t>(step.verb)]}});
+    if (step.verb != Verb::kWait && step.verb != Verb::kPatchNode) entry = entry.With("target", step.target);
+    steps = steps.Append(step.body.is_null() ? entry : entry.With("body", step.body));
+  }
+  const Conditions& conditions = trial.conditions;
+  const Value value = api::Obj({{"objects", objects},
+                                {"steps", steps},
+                                {"pause", FormatDuration(conditions.pause)},
+                                {"nodeCapacity", trial.node_capacity}});
+  if (conditions.fault.empty()) return value;
+  return value.With("fault", api::Obj({{"name", conditions.fault},
+                                       {"component", conditions.component},
+                                       {"resource", conditions.resource},
+                                       {"from", conditions.from},
+                                       {"until", conditions.until}}));
+}
+
+Result<Trial> ParseTrial(const Value& value) {
+  const Status keys = CheckKeys(value, "trial", {"objects", "steps", "pause", "nodeCapacity", "fault"});
+  if (!keys.ok()) return keys;
+  Trial trial;
+  for (const Value& entry : value["objects"].items()) {
+    const std::string path = "trial.objects[" + std::to_string(trial.objects.size()) + "]";
+    if (Status own = CheckKeys(entry, path, {"manifest", "edits"}); !own.ok()) return own;
+    const Value& manifest = entry["manifest"];
+    if (manifest["apiVersion"].empty() || manifest["kind"].empty() || manifest["metadata"]["name"].empty()) {
+      return Malformed(path + ".manifest: apiVersion, kind and metadata.name are required");
+    }
+    if (entry.Has("edits") && !entry["edits"].is_array()) return Malformed(path + ".edits: expected a list");
+    const api::View<Value> edits = entry["edits"].items();
+    trial.objects.push_back({manifest, std::vector<Value>(edits.begin(), edits.end())});
+  }
+  for (const Value& entry : value["steps"].items()) {
+    const auto step = ParseStep(entry, "trial.steps[" + std::to_string(trial.steps.size()) + "]", trial.objects.size());
+    if (!step.ok()) return step.status();
+    trial.steps.push_back(*step);
+  }
+  if (trial.steps.empty()) return Malformed("trial.steps: expected a list of at least one step");
+  if (value.Has("pause")) {
+    const Result<Duration> pause = ParseDuration(value["pause"].AsString());
+    if (!pause.ok() || *pause < 0s || *pause > 1min) return Malformed("trial.pause: expected a duration of at most 1m");
+    trial.conditions.pause = *pause;
+  }
+  if (!IsIndex(value["nodeCapacity"])) return Malformed("trial.nodeCapacity: expected a number of pods");
+  trial.node_capacity = value["nodeCapacity"].AsInt(trial.node_capacity);
+  const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();
+  return fault.ok() ? Result<Trial>(trial) : fault;
+}
+
+Value Replaced(const Value& value, std::string_view from, std::string_view to) {
+  std::string text = api::ToJson(value);
+  size_t place = text.find(from);
+  if (place == std::string::npos) return value;
+  for (; place != std::string::npos; place = text.find(from, place + to.size())) text.replace(place, from.size(), to);
+  return *api::ParseJson(text);
+}
+
+}  // namespace kp::hunt

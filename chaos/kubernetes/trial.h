@@ -1,0 +1,74 @@
+// A trial of `kubeproof hunt kubernetes`: a few objects, the steps that act on them, and at most one fault. Each trial
+// runs in a namespace of its own, with a node of its own.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "reference/api/value.h"
+#include "reference/base/status.h"
+#include "reference/base/time.h"
+
+namespace kp::hunt {
+
+// In any text of a trial, this stands for the name of its namespace, which is also the name of its node.
+inline constexpr std::string_view kOwnNamespace = "hunt-namespace";
+// Followed by an index, this stands for the UID of one of the trial's objects.
+inline constexpr std::string_view kUidOf = "uid-of-";
+// No controller removes this finalizer.
+inline constexpr std::string_view kHold = "example.test/hold";
+
+struct Subject {
+  api::Value manifest;
+  std::vector<api::Value> edits = {};  // JSON merge patches
+
+  api::Value Edited() const;
+};
+
+enum class Verb : unsigned char {
+  kWait,
+  kCreate,
+  kPatch,      // the body is a JSON merge patch
+  kDelete,     // the body is a DeleteOptions
+  kWriteBack,  // reads the object in each version, and writes it back as a dry run
+  kList,       // lists the object's kind
+  kReportPod,  // as its kubelet; the body is "Ready", "Unready", "Succeeded" or "Failed"
+  kPatchPod,
+  kDeletePod,
+  kEvictPod,
+  kPatchNode,
+};
+
+struct Step {
+  Verb verb = Verb::kWait;
+  size_t target = 0;  // the index of an object, or of a pod in the order of creation, modulo the number of pods
+  api::Value body = {};
+
+  bool NamesObject() const { return verb >= Verb::kCreate && verb <= Verb::kList; }
+};
+
+// Trials can share a round only if these are equal, because a fault hits all namespaces.
+struct Conditions {
+  std::string fault;  // a fault of the API, "crash", or "" for none
+  std::string component = {};
+  std::string resource = {};
+  size_t from = 0;         // the fault begins before this step
+  size_t until = 0;        // and ends after this one
+  Duration pause = 150ms;  // the next step begins when nothing has changed for so long
+};
+
+struct Trial {
+  std::vector<Subject> objects;
+  std::vector<Step> steps = {};
+  Conditions conditions = {};
+  int64_t node_capacity = 30;  // in pods
+};
+
+api::Value ToValue(const Trial& trial);
+// Returns kInvalidArgument with the part that is wrong.
+Result<Trial> ParseTrial(const api::Value& value);
+
+api::Value Replaced(const api::Value& value, std::string_view from, std::string_view to);
+
+}  // namespace kp::hunt

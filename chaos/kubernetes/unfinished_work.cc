@@ -1,0 +1,227 @@
+#include <algorithm>
+
+#include "chaos/kubernetes/oracles.h"
+#include "chaos/kubernetes/trial.h"
+#include "reference/api/selectors/selector.h"
+#include "reference/api/views/pod.h"
+#include "reference/base/strings.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::MetadataView;
+using api::PodView;
+using api::Value;
+
+bool IsActivePod(const PodView& pod) { return !pod.HasEnded() && !pod.IsBeingDeleted(); }
+
+// Returns 0 if the pod has no port of that name.
+int64_t TargetPortOf(const Value& service_port, const PodView& pod) {
+  const Value& target = service_port["targetPort"];
+  if (!target.is_string()) return target.AsInt();
+  std::vector<Value> containers(pod.Containers().begin(), pod.Containers().end());
+  for (const Value& init : pod.InitContainers()) {
+    if (init["restartPolicy"].AsString() == "Always") containers.push_back(init);
+  }
+  for (const Value& container : containers) {
+    for (const Value& port : container["ports"].items()) {
+      if (port["name"] == target && port["protocol"] == service_port["protocol"]) return port["containerPort"].AsInt();
+    }
+  }
+  return 0;
+}
+
+void AddBackends(std::set<std::string>& backends, const Value& address, const Value& ports) {
+  for (const Value& port : ports.items()) backends.insert(address.str() + ":" + std::to_string(port["port"].AsInt()));
+}
+
+class WorkCheck {
+ public:
+  explicit WorkCheck(const Observation& seen) : seen_(seen), pods_(seen.OfKind("Pod")) {
+    unhindered_ = !seen.blocked && std::ranges::all_of(pods_, [](const Value& object) {
+      const PodView pod(object);
+      return !pod.IsBeingDeleted() && (pod.HasEnded() || pod.IsReady());
+    });
+    held_ = std::ranges::any_of(seen.objects,
+                                [](const auto& entry) { return MetadataView(entry.second).HasFinalizer(kHold); });
+    lost_pods_ = std::ranges::any_of(seen.changes, [](const Change& change) {
+      return change.before["kind"].AsString() == "Pod" &&
+             (change.after.is_null() || PodView(change.after).Phase() == "Failed");
+    });
+  }
+
+  Symptoms Run() {
+    for (const auto& [uid, object] : seen_.objects) {
+      object_ = object;
+      const MetadataView view(object);
+      const std::string_view kind = view.Kind();
+      Collected(view);
+      if (view.IsBeingDeleted()) continue;
+      if (kind == "ReplicaSet" || kind == "ReplicationController") ReplicaSet();
+      if (kind == "Deployment") Deployment();
+      if (kind == "StatefulSet") StatefulSet();
+      if (kind == "DaemonSet") DaemonSet();
+      if (kind == "Job" && !object["spec"].Has("managedBy")) Job();
+      if (kind == "Service") Service();
+    }
+    return std::move(symptoms_);
+  }
+
+ private:
+  const Value& spec() const { return object_["spec"]; }
+  const Value& status() const { return object_["status"]; }
+  bool CanProgress() const { return unhindered_ && spec()["minReadySeconds"].AsInt() == 0; }
+
+  void Report(const std::string& what, const std::string& sentence) {
+    symptoms_.push_back({"converges/" + object_["kind"].str() + " " + what, Named(object_) + " " + sentence + "."});
+  }
+
+  void ExpectCount(const std::string& what, int64_t actual, int64_t expected) {
+    if (actual == expected) return;
+    Report(what, "stays at " + std::to_string(actual) + " " + what + " instead of " + std::to_string(expected));
+  }
+
+  void ExpectStatus(const char* field, int64_t expected) {
+    ExpectCount(std::string("status.") + field, status()[field].AsInt(), expected);
+  }
+
+  // Returns false if the controller may be unable to report.
+  bool IsObserved() {
+    if (seen_.blocked) return false;
+    const int64_t generation = MetadataView(object_).Generation();
+    ExpectStatus("observedGeneration", generation);
+    return status()["observedGeneration"].AsInt() == generation;
+  }
+
+  int64_t ActivePods(bool only_ready = false) const {
+    return std::ranges::count_if(pods_, [&](const Value& object) {
+      const PodView pod(object);
+      return pod.IsControlledBy(MetadataView(object_).Uid()) && IsActivePod(pod) && (!only_ready || pod.IsReady());
+    });
+  }
+
+  void Collected(const MetadataView& view) {
+    const std::vector<api::OwnerReference> owners = view.OwnerReferences();
+    const auto exists = [this](const api::OwnerReference& owner) { return seen_.objects.contains(owner.uid); };
+    if (!view.IsBeingDeleted() && !owners.empty() && std::ranges::none_of(owners, exists)) {
+      symptoms_.push_back({"converges/garbage", Named(object_) + " is not deleted, although its owner is gone."});
+    }
+    if (view.IsBeingDeleted() && !held_ && !view.Finalizers().empty()) {
+      Report("finalizer", "is never deleted, because it keeps the finalizers " + Join(view.Finalizers(), ", "));
+    }
+  }
+
+  void ReplicaSet() {
+    if (!IsObserved()) return;
+    ExpectCount("pods", ActivePods(), spec()["replicas"].AsInt());
+    ExpectStatus("replicas", ActivePods());
+    ExpectStatus("readyReplicas", ActivePods(/*only_ready=*/true));
+  }
+
+  void Deployment() {
+    if (!IsObserved() || !CanProgress() || spec()["paused"].AsBool()) return;
+    for (const char* field : {"replicas", "updatedReplicas", "availableReplicas"}) {
+      ExpectStatus(field, spec()["replicas"].AsInt());
+    }
+  }
+
+  void StatefulSet() {
+    if (!IsObserved() || !CanProgress()) return;
+    ExpectCount("pods", ActivePods(), spec()["replicas"].AsInt());
+    ExpectStatus("readyReplicas", ActivePods());
+    const Value& strategy = spec()["updateStrategy"];
+    if (strategy["rollingUpdate"].empty() || strategy["rollingUpdate"]["partition"].AsInt() != 0) return;
+    ExpectStatus("updatedReplicas", ActivePods());
+  }
+
+  void DaemonSet() {
+    if (!IsObserved() || !CanProgress() || lost_pods_) return;  // failed pods are replaced after a backoff
+    const int64_t desired = status()["desiredNumberScheduled"].AsInt();
+    ExpectStatus("numberReady", desired);
+    if (spec()["updateStrategy"]["type"].AsString() == "RollingUpdate") ExpectStatus("updatedNumberScheduled", desired);
+  }
+
+  void Job() {
+    const int64_t active = ActivePods();
+    if (api::HasCondition(object_, "Complete", "True") || api::HasCondition(object_, "Failed", "True")) {
+      return ExpectCount("active pods after its end", active, 0);
+    }
+    if (seen_.blocked) return;
+    const bool suspended = spec()["suspend"].AsBool();
+    ExpectStatus("active", active);
+    if (suspended) ExpectCount("active pods while suspended", active, 0);
+    if (suspended != api::HasCondition(object_, "Suspended", "True")) {
+      return Report("condition Suspended",
+                    suspended ? "is never reported as suspended" : "is still reported as suspended");
+    }
+    if (!unhindered_ || active > 0) return;
+    if (spec().Has("completions") && status()["succeeded"].AsInt() >= spec()["completions"].AsInt()) {
+      Report("condition Complete", "has all of its completions, but never completes");
+    } else if (!suspended && !lost_pods_ && spec()["parallelism"].AsInt() > 0) {
+      Report("pods", "is neither finished nor suspended, but runs no pod");
+    }
+  }
+
+  void Service() {
+    if (spec()["selector"].empty() || spec()["type"].AsString() == "ExternalName" || held_ ||
+        spec()["publishNotReadyAddresses"].AsBool()) {
+      return;
+    }
+    const api::Selector selector = api::Selector::FromLabels(spec()["selector"]);
+    std::set<std::string> expected;
+    for (const Value& object : pods_) {
+      const PodView pod(object);
+      if (!selector.Matches(pod.Labels()) || !IsActivePod(pod) || !pod.IsReady()) continue;
+      for (const Value& port : spec()["ports"].items()) {
+        const int64_t number = TargetPortOf(port, pod);
+        if (number != 0) expected.insert(std::string(pod.PodIp()) + ":" + std::to_string(number));
+      }
+    }
+    const bool slices_agree = ExpectBackends("EndpointSlices", SliceBackends(), expected);
+    if (slices_agree) ExpectBackends("Endpoints", EndpointsBackends(), expected);
+  }
+
+  std::set<std::string> SliceBackends() const {
+    std::set<std::string> backends;
+    for (const Value& slice : seen_.OfKind("EndpointSlice")) {
+      if (!MetadataView(slice).IsControlledBy(MetadataView(object_).Uid())) continue;
+      for (const Value& endpoint : slice["endpoints"].items()) {
+        if (endpoint["conditions"]["ready"].AsBool()) AddBackends(backends, endpoint["addresses"][0], slice["ports"]);
+      }
+    }
+    return backends;
+  }
+
+  std::set<std::string> EndpointsBackends() const {
+    std::set<std::string> backends;
+    for (const Value& endpoints : seen_.OfKind("Endpoints")) {
+      if (MetadataView(endpoints).Name() != MetadataView(object_).Name()) continue;
+      for (const Value& subset : endpoints["subsets"].items()) {
+        for (const Value& address : subset["addresses"].items()) AddBackends(backends, address["ip"], subset["ports"]);
+      }
+    }
+    return backends;
+  }
+
+  bool ExpectBackends(const std::string& where, const std::set<std::string>& actual,
+                      const std::set<std::string>& expected) {
+    if (actual == expected) return true;
+    Report(where, "has the ready backends [" + Join({actual.begin(), actual.end()}, ", ") + "] in its " + where +
+                      ", but its ready pods are [" + Join({expected.begin(), expected.end()}, ", ") + "]");
+    return false;
+  }
+
+  const Observation& seen_;
+  const std::vector<Value> pods_;
+  bool unhindered_ = false;  // no pod waits for anything, so rollouts can go on
+  bool held_ = false;
+  bool lost_pods_ = false;
+  Value object_;
+  Symptoms symptoms_;
+};
+
+}  // namespace
+
+Symptoms UnfinishedWork(const Observation& seen) { return WorkCheck(seen).Run(); }
+
+}  // namespace kp::hunt
