@@ -31,12 +31,13 @@ std::vector<Part> PartsOf(const Trial& trial) {
 
 // Steps keep their places, so that variants can share a round and its fault.
 Trial WithoutParts(Trial trial, const std::vector<Part>& parts) {
-  for (auto part = parts.rbegin(); part != parts.rend(); ++part) {
-    if (part->object) {
-      std::vector<api::Value>& edits = trial.objects[*part->object].edits;
-      edits.erase(edits.begin() + static_cast<ptrdiff_t>(part->index));
+  for (size_t i = parts.size(); i-- > 0;) {  // from the back, because erasing an edit moves those after it
+    const Part& part = parts[i];
+    if (part.object) {
+      std::vector<api::Value>& edits = trial.objects[*part.object].edits;
+      edits.erase(edits.begin() + static_cast<ptrdiff_t>(part.index));
     } else {
-      trial.steps[part->index] = {};
+      trial.steps[part.index] = {};
     }
   }
   return trial;

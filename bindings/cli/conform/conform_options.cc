@@ -308,7 +308,7 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
     options.command += " " + reports::ShellWord(argument);
     members_given |= argument.starts_with("--members");
   }
-  Flags flags;
+  Flags flags("conform");
   Define(flags, options, texts);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return status;
   if (Status status = MakeSense(texts, options); !status.ok()) return status;

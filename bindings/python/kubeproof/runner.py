@@ -61,8 +61,8 @@ class Runner:
             close_event_loop()
         gaps = [gap for tally in self._tallies for gap in tally.gaps()]
         gaps += [f"the final {function} never succeeded" for function in dict.fromkeys(failed)]
-        gaps += [f"the nemesis {name_of(nemesis)} has no target, so it hit the cluster's store, while the test connects "
-                 "to pods (pass kp.pods(...), or \"one\" if you mean the store)"
+        gaps += [f"the nemesis {name_of(nemesis)} has no target, so it hit the cluster's store, while the test "
+                 "connects to pods (pass kp.pods(...), or \"one\" if you mean the store)"
                  for nemesis in nemeses if getattr(nemesis, "has_default_target", False) and cluster._listeners]
         gaps += [f"a client could not connect ({loop.connection_error})" for loop in loops
                  if loop.connection_error and not loop.has_connected][:1]

@@ -164,7 +164,7 @@ def test_faults_have_the_names_that_kubeproof_run_gives_them(cluster):
                       nemesis="kill:leader:every=3s:for=1s,delay:one:every=2s,compact:every=2s")
     assert run.check(), run.explain()
     assert {what.split()[0] for _, what in run.faults} == {"start-kill", "stop-kill", "start-delay", "stop-delay", "compact"}
-    with pytest.raises(ValueError, match="there are"):
+    with pytest.raises(ValueError, match="expected one of kill"):
         kp.nemesis.named("earthquake")
 
 

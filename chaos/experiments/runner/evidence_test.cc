@@ -204,7 +204,7 @@ TEST_F(EvidenceTest, ThePlanListsWhatADrainEvicts) {
   AddBarePod();
   const auto notes = PlanExperiment(Parse(available_, "{fault: drain}"), cluster_)->at(0).notes;
   EXPECT_THAT(notes, ::testing::Contains(HasSubstr("evicts shop/web-")));
-  EXPECT_THAT(notes.at(0), HasSubstr("spares shop/bare (no owner)"));
+  EXPECT_THAT(notes.at(0), HasSubstr("skips shop/bare (no owner)"));
 }
 
 TEST_F(EvidenceTest, ThePlanRefusesATargetThatDoesNotExist) {
