@@ -29,4 +29,5 @@ spec:
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
   faults:
-  - {fault: power-cut, target: all, at: 2s, for: 3s}
+  # The disks stop syncing for `amount` before the cut. It must be long enough for a write to arrive.
+  - {fault: power-cut, target: all, at: 2s, for: 3s, amount: 400ms}
