@@ -43,7 +43,7 @@ int VisitOpenRuns(const Ground& ground, bool undo, const std::string& run_id = "
     if (undo) {
       const Status undone = chaos::Undo(*made->cluster, run);
       if (!undone.ok()) return Complain("chaos", run.experiment.name + ": " + undone.message(), kEnvironment);
-      const Status recorded = chaos::RecordInterruption(*made->cluster, run.number, run.ns);
+      const Status recorded = chaos::RecordOutcome(*made->cluster, run.number, "interrupted", run.ns);
       if (!recorded.ok()) std::fprintf(stderr, "the history cannot be updated: %s\n", recorded.message().c_str());
     }
     std::printf("%s, begun %s%s\n", run.experiment.name.c_str(), run.started.c_str(), undo ? ": undone" : "");

@@ -144,6 +144,8 @@ class Audit(ChaosCase):
         code, said = self.chaos(*audit)
         self.assertEqual(code, 1, said)
         self.assertRegex(said, r"pod-loss +fail: outage of .*\n +one-replica: ")
+        history = self.chaos("history", "-n", "shop", "--kubeconfig", cluster.kubeconfig)[1]
+        self.assertRegex(history, r"audit-web-pod-loss +fail")
         self.assertEqual(left(), [])
 
         code, said = self.chaos(*audit, "--path=/status/500")

@@ -4,6 +4,7 @@
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/install/cluster_reads.h"
+#include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
 
 namespace kp::chaos::audit {
@@ -37,6 +38,7 @@ class CheckRun {
     const cli::UndoGuard guard(GuardFlags(id_));
     const auto journal = OpenJournal(cluster_, *owner, id_);
     if (!journal.ok()) return journal.status();
+    journal_namespace_ = journal->ns;
     stop_.ReadJournal(JournalOf(id_, journal->ns));
     Result<Observation> observed = Observe();
     stop_.ReadJournal({});
@@ -44,6 +46,15 @@ class CheckRun {
     if (removed.ok()) removed = AwaitRemoval(cluster_, pod_.ref(), 45s);
     if (!removed.ok()) say_("left behind: " + removed.message() + "; see `kubeproof chaos clean -n " + target.ns + "`");
     return observed;
+  }
+
+  // The probes of the experiment do not see the traffic, so their verdict must not stand for that of the check.
+  void Conclude(const Finding& finding) {
+    const std::string outcome(OutcomeName(finding.outcome));
+    say_(outcome + ": " + finding.message);
+    if (journal_namespace_.empty()) return;
+    const Status recorded = RecordOutcome(cluster_, id_ + "-fault", outcome, journal_namespace_);
+    if (!recorded.ok()) say_("the verdict cannot be recorded: " + recorded.message());
   }
 
  private:
@@ -74,7 +85,8 @@ class CheckRun {
                           .by = cli::UserAndMachine(),
                           .stopped = [this] { return stopped_by_; },
                           .run_id = id_ + "-fault",
-                          .on_step = [this](const reports::Step& step) { say_(step.text); }});
+                          .on_step = [this](const reports::Step& step) { say_(step.text); },
+                          .is_judged_later = true});
   }
 
   fixtures::Cluster& cluster_;
@@ -83,6 +95,7 @@ class CheckRun {
   const PlannedCheck& check_;
   const std::function<void(const std::string&)> say_;
   const std::string id_;
+  std::string journal_namespace_;
   std::string stopped_by_;
   TrafficPod pod_;
   StopListener stop_;
@@ -102,11 +115,12 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
       continue;
     }
     const Time start = cluster.env().Now();
-    const auto observed =
-        CheckRun(cluster, ground, plan, check, [&](const std::string& text) { on_step(check.check, text); }).Run();
+    CheckRun run(cluster, ground, plan, check, [&](const std::string& text) { on_step(check.check, text); });
+    const auto observed = run.Run();
     findings.push_back(observed.ok() ? Judge(check.check, *observed, plan.weaknesses, plan.options.tolerated)
                                      : Finding{check.check, Outcome::kInconclusive, observed.status().message()});
     findings.back().duration = cluster.env().Now() - start;
+    run.Conclude(findings.back());
     if (!observed.ok() || !observed->run.recovery || !observed->traffic.ok()) {
       ended = "not run, because the audit ended at " + NameOf(check.check);
     }

@@ -76,14 +76,14 @@ std::pair<std::string, Value> FaultOf(const PlannedCheck& check, const AuditPlan
   const std::vector<std::string>& peers = plan.subject.dependencies;
   switch (check.check) {
     case Check::kSlowDependency:
-      return {"delays the packets of all pods to their dependencies by " + latency + " for " + duration,
+      return {"delays the workload's packets to its dependencies by " + latency + " for " + duration,
               all.With("fault", "delay")
                   .With("peer", Join(peers, ","))
                   .With("direction", "out")
                   .With("amount", latency)
                   .With("for", duration)};
     case Check::kDnsOutage:
-      return {"drops the DNS queries of all pods for " + duration, all.With("fault", "dns").With("for", duration)};
+      return {"drops the workload's DNS queries for " + duration, all.With("fault", "dns").With("for", duration)};
     case Check::kNodeLoss:
       return {"cuts " + check.node + " and all its pods off the network for " + FormatDuration(kNodeLossTime),
               node.With("fault", "partition").With("for", FormatDuration(kNodeLossTime))};

@@ -79,12 +79,13 @@ Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster, const 
   return entries;
 }
 
-Status RecordInterruption(fixtures::Cluster& cluster, const std::string& number, const std::string& ns) {
+Status RecordOutcome(fixtures::Cluster& cluster, const std::string& number, std::string_view outcome,
+                     const std::string& ns) {
   auto entries = ReadHistory(cluster, ns);
   if (!entries.ok()) return entries.status();
   for (HistoryEntry& entry : *entries) {
     if (entry.number != number || !entry.outcome.empty()) continue;
-    entry.outcome = "interrupted";
+    entry.outcome = outcome;
     if (Status recorded = Record(cluster, entry, ns); !recorded.ok()) return recorded;
   }
   return Status::Ok();

@@ -25,8 +25,9 @@ Status Record(fixtures::Cluster& cluster, const HistoryEntry& entry, const std::
 // In the order in which they started.
 Result<std::vector<HistoryEntry>> ReadHistory(fixtures::Cluster& cluster, const std::string& ns);
 
-// Gives the outcome "interrupted" to a run whose process did not record one.
-Status RecordInterruption(fixtures::Cluster& cluster, const std::string& number, const std::string& ns);
+// Gives an outcome to a run that has none yet.
+Status RecordOutcome(fixtures::Cluster& cluster, const std::string& number, std::string_view outcome,
+                     const std::string& ns);
 
 // The ConfigMap that has the history.
 client::ObjectRef HistoryRef(const std::string& ns);

@@ -402,7 +402,7 @@ class Runner {
     programs_.clear();
     if (run_.number.empty()) return;
     stop_.ReadJournal({});
-    Remember(std::string(reports::OutcomeName(result_.outcome)));
+    if (!options_.is_judged_later) Remember(std::string(reports::OutcomeName(result_.outcome)));
     if (const Status undone = Undo(cluster_, run_); !undone.ok()) {
       return Say("left behind: " + undone.message() + "; undo it with `kubeproof chaos clean -n " + run_.ns + "`",
                  false);

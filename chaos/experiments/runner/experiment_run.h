@@ -33,6 +33,8 @@ struct ExperimentOptions {
   std::function<void(const reports::Step&)> on_step;
   // If set, the faults are held until it returns true. They must not end before.
   std::function<bool()> is_released = nullptr;
+  // The caller has more evidence than the probes, and gives the history its verdict with RecordOutcome.
+  bool is_judged_later = false;
 };
 
 struct ExperimentResult {
