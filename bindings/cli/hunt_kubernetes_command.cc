@@ -9,7 +9,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "chaos/kubernetes/generator.h"
+#include "chaos/kubernetes/scenario.h"
 #include "chaos/kubernetes/search.h"
 #include "chaos/kubernetes/triage.h"
 #include "fixtures/network/network_namespace.h"
@@ -200,7 +200,8 @@ int SearchForBugs(const SearchFlags& wanted) {
   Duration next_line = kProgressPeriod;
   const auto goes_on = [&, limit = *ParseDuration(wanted.duration)](const hunt::Progress& progress) {
     if (elapsed() >= next_line) {
-      std::fprintf(stderr, "%s: %s\n", HumanDuration(elapsed()).c_str(), SummaryOf(progress).c_str());
+      std::fprintf(stderr, "%s: %s; the sweep has %zu trials left\n", HumanDuration(elapsed()).c_str(),
+                   SummaryOf(progress).c_str(), progress.planned);
       next_line = elapsed() + kProgressPeriod;
     }
     return wanted.rounds > 0 ? progress.rounds < wanted.rounds : progress.trials == 0 || elapsed() < limit;

@@ -111,6 +111,10 @@ std::string Arena::OpenNamespace(int64_t node_capacity) {
   return ns;
 }
 
+void Arena::MarkStep() {
+  for (auto& [ns, seen] : observations_) seen.changes_before_step.push_back(seen.changes.size());
+}
+
 void Arena::CloseNamespace(const std::string& ns) {
   const Value options = Obj({{"gracePeriodSeconds", 0}, {"propagationPolicy", "Background"}});
   for (const auto& [uid, object] : observations_.at(ns).objects) {

@@ -35,6 +35,8 @@ class Arena {
   // Starts to create a namespace, with its ServiceAccount and its node, and returns its name.
   std::string OpenNamespace(int64_t node_capacity);
   const Observation& seen(const std::string& ns) const { return observations_.at(ns); }
+  // Notes in each observation that the next step begins.
+  void MarkStep();
   // Starts to delete its objects and its node. The namespace stays, because deleting it costs more than a trial.
   void CloseNamespace(const std::string& ns);
 

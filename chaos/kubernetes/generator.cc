@@ -4,13 +4,8 @@
 
 #include "properties/requests/fields/samples.h"
 #include "reference/api/codecs/json.h"
-#include "reference/api/codecs/yaml.h"
-#include "reference/base/strings.h"
 
 namespace kp::hunt {
-
-std::vector<std::pair<std::string_view, std::string_view>> EmbeddedHuntScenarios();
-
 namespace {
 
 using api::Arr;
@@ -20,45 +15,8 @@ using api::Value;
 constexpr size_t kStepsPerTrial = 10;
 constexpr size_t kMostEdits = 5;
 constexpr size_t kLargestCorpus = 2000;
-constexpr char kSamples[] = "samples";
-
-Value Scenarios() {
-  static thread_local const Value kScenarios = (*api::ParseYaml(EmbeddedHuntScenarios()[0].second))["scenarios"];
-  return kScenarios;
-}
-
-Value SpecPatch(std::string_view field, const Value& value) { return Value().With({"spec", field}, value); }
-
-// The everyday changes of an object, which deserve more weight than its other fields.
-std::vector<Edit> LifecycleEdits(const Value& manifest, int64_t number) {
-  const Value& spec = manifest["spec"];
-  const std::string_view kind = manifest["kind"].AsString();
-  std::vector<Edit> edits;
-  for (const char* field : {"replicas", "parallelism"}) {
-    if (spec.Has(field)) edits.push_back({SpecPatch(field, number), SpecPatch(field, spec[field])});
-  }
-  if (kind.ends_with("Job")) edits.push_back({SpecPatch("suspend", true), SpecPatch("suspend", false)});
-  if (kind == "Deployment") edits.push_back({SpecPatch("paused", true), SpecPatch("paused", false)});
-  if (spec.Has("template") && kind != "Job") {
-    const auto with_version = [](const Value& version) {
-      return Value().With({"spec", "template", "metadata", "annotations", "example.test/version"}, version);
-    };
-    edits.push_back({with_version(std::to_string(number)), with_version(nullptr)});
-  }
-  return edits;
-}
 
 }  // namespace
-
-std::vector<std::string> ScenarioNames() {
-  std::vector<std::string> names;
-  for (const api::Member& scenario : Scenarios().members()) names.emplace_back(scenario.key.text());
-  names.emplace_back(kSamples);
-  return names;
-}
-
-Generator::Generator(uint64_t seed, std::vector<std::string> focus)
-    : random_(seed), focus_(focus.empty() ? ScenarioNames() : std::move(focus)) {}
 
 std::vector<Trial> Generator::DrawRound(Arena& arena, size_t count, bool with_faults) {
   std::vector<Trial> trials;
@@ -79,7 +37,7 @@ Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
     if (kind == "Service") resources.insert(resources.end(), {"endpoints", "endpointslices"});
     if (kind == "Deployment") resources.emplace_back("replicasets");
     if (kind == "CronJob") resources.emplace_back("jobs");
-    resources.push_back(Lower(kind) + "s");
+    resources.push_back(ResourceOfKind(kind));
   }
   Conditions conditions{.fault = Pick<std::string>({"stale-reads", "stale-reads", "stale-reads", "stale-reads",
                                                     "missed-events", "lost-answer", "conflict", "crash"})};
@@ -90,23 +48,27 @@ Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
   return conditions;
 }
 
+const Edits& Generator::EditsOf(Arena& arena, const Value& manifest) {
+  const std::string key = api::ToJson(manifest);
+  if (!edits_.contains(key)) {
+    const std::string ns = arena.OpenNamespace(0);
+    arena.calls().Finish();
+    edits_[key] = ValidEdits(arena.calls(), manifest, ns, random_);
+    arena.CloseNamespace(ns);
+  }
+  return edits_.at(key);
+}
+
 Trial Generator::DrawTrial(Arena& arena) {
   const std::string& name = Pick(focus_);
   if (name == kSamples) return DrawFromSamples(arena);
-  const Value scenario = Scenarios()[name];
-  Trial trial;
-  trial.node_capacity = scenario["nodeCapacity"].AsInt(trial.node_capacity);
+  Trial trial = TrialOfScenario(name);
   std::vector<Step> undo;
   std::vector<Step> late;
-  for (const Value& manifest : scenario["objects"].items()) {
-    const size_t index = trial.objects.size();
-    if (const std::string key = api::ToJson(manifest); !edits_.contains(key)) {
-      const std::string ns = arena.OpenNamespace(0);
-      arena.calls().Finish();
-      edits_[key] = ValidEdits(arena.calls(), manifest, ns, random_);
-      arena.CloseNamespace(ns);
-    }
-    Subject& subject = trial.objects.emplace_back(Subject{manifest});
+  for (size_t index = 0; index < trial.objects.size(); ++index) {
+    Subject& subject = trial.objects[index];
+    const Value& manifest = subject.manifest;
+    EditsOf(arena, manifest);
     for (size_t left = random_.Below(index == 0 ? kMostEdits : 2); left > 0; --left) {
       const std::optional<Edit> edit = DrawEdit(manifest);
       if (!edit) continue;
@@ -151,6 +113,10 @@ Trial Generator::Vary(Trial trial) {
       trial.steps[1 + random_.Below(trial.steps.size() - 1)] = DrawStep(trial, undo);
     }
   }
+  return Harmless(std::move(trial));
+}
+
+Trial Generator::Harmless(Trial trial) const {
   for (Subject& subject : trial.objects) {
     std::erase_if(subject.edits, [this](const Value& patch) { return avoided_.contains(api::ToJson(patch)); });
   }
@@ -210,7 +176,7 @@ Step Generator::DrawDeletion(size_t target) {
 }
 
 std::optional<Edit> Generator::DrawEdit(const Value& manifest) {
-  const Edits& edits = edits_.at(api::ToJson(manifest));
+  const Edits& edits = edits_[api::ToJson(manifest)];
   const auto& fields = edits.far.empty() || random_.Chance(0.8) ? edits.near : edits.far;
   if (fields.empty()) return std::nullopt;
   const Edit& edit = Pick(std::next(fields.begin(), static_cast<ptrdiff_t>(random_.Below(fields.size())))->second);
@@ -220,7 +186,9 @@ std::optional<Edit> Generator::DrawEdit(const Value& manifest) {
 void Generator::Learn(const Trial& trial, const Observation& seen) {
   const size_t before = states_.size();
   states_.merge(seen.States());
-  if (states_.size() > before && corpus_.size() < kLargestCorpus) corpus_.push_back(trial);
+  if (states_.size() == before || corpus_.size() >= kLargestCorpus) return;
+  corpus_.push_back(trial);
+  corpus_.back().steps.resize(kStepsPerTrial);  // those of the sweep are shorter
 }
 
 void Generator::Avoid(const Trial& trial) {

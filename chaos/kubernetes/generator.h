@@ -8,23 +8,23 @@
 #include <vector>
 
 #include "chaos/kubernetes/arena.h"
-#include "chaos/kubernetes/edits.h"
+#include "chaos/kubernetes/scenario.h"
 
 namespace kp::hunt {
 
-// The names that --focus takes: those of scenarios.yaml, and "samples" for one object of each kind.
-std::vector<std::string> ScenarioNames();
-
 class Generator {
  public:
-  // An empty `focus` selects all scenarios.
-  Generator(uint64_t seed, std::vector<std::string> focus);
+  Generator(uint64_t seed, std::vector<std::string> scenarios) : random_(seed), focus_(std::move(scenarios)) {}
 
   // The trials share their conditions.
   std::vector<Trial> DrawRound(Arena& arena, size_t count, bool with_faults);
   void Learn(const Trial& trial, const Observation& seen);
   // Never makes the edits of this trial again, because they crash a component.
   void Avoid(const Trial& trial);
+  // Returns the trial without the edits that are avoided.
+  Trial Harmless(Trial trial) const;
+  // The valid edits of an object. The first call asks the API server.
+  const Edits& EditsOf(Arena& arena, const api::Value& manifest);
   size_t states() const { return states_.size(); }
 
  private:

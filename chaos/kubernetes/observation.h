@@ -28,6 +28,7 @@ struct Refusal {
 struct Observation {
   std::map<std::string, api::Value> objects;  // by UID
   std::vector<Change> changes;
+  std::vector<size_t> changes_before_step;
   std::map<std::string, Refusal> refusals;  // by method and path
   // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
   bool blocked = false;

@@ -52,6 +52,7 @@ class Round {
     bool had_effect = false;
     for (size_t step = 0; step < steps && GoesOn(); ++step) {
       if (has_fault && step == conditions.from) arena_.BeginFault(conditions);
+      arena_.MarkStep();
       for (Player& player : players_) player.Perform(step);
       const bool only_waits = std::ranges::all_of(trials_, [step](const Trial& trial) {
         return step >= trial.steps.size() || trial.steps[step].verb == Verb::kWait;

@@ -1,12 +1,15 @@
 #include "chaos/kubernetes/search.h"
 
 #include "chaos/kubernetes/generator.h"
+#include "chaos/kubernetes/sweep.h"
 #include "chaos/kubernetes/triage.h"
 
 namespace kp::hunt {
 namespace {
 
 constexpr size_t kTrialsPerRound = 32;
+// Until the sweep has ended, only one round in so many is random.
+constexpr int kRandomEvery = 4;
 constexpr Duration kSearchPatience = 6s;
 // A signature that never shows again is mostly impatience, and must not use up the time.
 constexpr int kMostAttempts = 3;
@@ -18,7 +21,9 @@ class Searcher {
         events_(events),
         progress_(progress),
         rounds_(options.arena),
-        generator_(options.arena.seed, options.focus),
+        scenarios_(options.focus.empty() ? ScenarioNames() : options.focus),
+        generator_(options.arena.seed, scenarios_),
+        sweep_(options.arena.seed, options.with_faults),
         found_(options.ignored) {}
 
   Status Run() {
@@ -32,15 +37,33 @@ class Searcher {
     return !found_.contains(signature) && attempts_[signature] < kMostAttempts;
   }
 
+  // Returns no trials if the round is to be random.
+  std::vector<Trial> SweepRound(Arena& arena) {
+    if (progress_.rounds % kRandomEvery == 0) return {};
+    for (const std::string& name : scenarios_) {
+      if (progress_.rounds > 1 || name == kSamples) continue;
+      const Trial plain = TrialOfScenario(name);
+      sweep_.Plan(plain, generator_.EditsOf(arena, plain.objects[0].manifest));
+    }
+    std::vector<Trial> trials = sweep_.NextRound(kTrialsPerRound);
+    for (Trial& trial : trials) trial = generator_.Harmless(trial);
+    return trials;
+  }
+
   Status PlayRound() {
     const Result<Arena*> arena = rounds_.arena();
     if (!arena.ok()) return arena.status();
     progress_.server = rounds_.server();
-    const std::vector<Trial> trials = generator_.DrawRound(**arena, kTrialsPerRound, options_.with_faults);
+    std::vector<Trial> trials = SweepRound(**arena);
+    const bool is_sweep = !trials.empty();
+    if (!is_sweep) trials = generator_.DrawRound(**arena, kTrialsPerRound, options_.with_faults);
     const auto result = rounds_.Play(trials, {kSearchPatience, [this](const auto& each) { return IsWanted(each); }});
     if (!result.ok()) return result.status();
-    for (size_t i = 0; i < trials.size() && !result->crashed; ++i)
+    for (size_t i = 0; i < trials.size() && !result->crashed; ++i) {
       generator_.Learn(trials[i], result->outcomes[i].seen);
+      if (is_sweep && result->outcomes[i].symptoms.empty()) sweep_.Learn(trials[i], result->outcomes[i].seen);
+    }
+    progress_.planned = sweep_.size();
     progress_.trials += static_cast<int>(trials.size());
     progress_.faults += result->fault_had_effect ? 1 : 0;
     progress_.states = generator_.states();
@@ -94,7 +117,9 @@ class Searcher {
   const SearchEvents& events_;
   Progress& progress_;
   Rounds rounds_;
+  const std::vector<std::string> scenarios_;
   Generator generator_;
+  Sweep sweep_;
   std::set<std::string> found_;
   std::map<std::string, int> attempts_;
 };

@@ -23,6 +23,7 @@ struct Progress {
   int rounds = 0;
   int trials = 0;
   int faults = 0;  // rounds whose fault had an effect
+  size_t planned = 0;  // trials that the sweep has not played yet
   size_t states = 0;
   int findings = 0;
   int unconfirmed = 0;  // symptoms that did not show again

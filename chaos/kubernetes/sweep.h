@@ -1,0 +1,42 @@
+// The systematic half of the search. It lists short trials that random steps seldom hit: each everyday event of a
+// scenario, and pairs of settings. An event that went well is played again, once for each resource that it changed,
+// while the watches of that resource lag.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "chaos/kubernetes/observation.h"
+#include "chaos/kubernetes/scenario.h"
+
+namespace kp::hunt {
+
+class Sweep {
+ public:
+  Sweep(uint64_t seed, bool with_faults) : random_(seed), with_faults_(with_faults) {}
+
+  // `edits` are those of the scenario's first object.
+  void Plan(const Trial& scenario, const Edits& edits);
+  // Returns at most `count` trials that share their conditions, or none at the end.
+  std::vector<Trial> NextRound(size_t count);
+  // Takes a trial of NextRound that showed no symptom.
+  void Learn(const Trial& trial, const Observation& seen);
+  size_t size() const;
+
+ private:
+  void PlanEvents(const Trial& scenario);
+  void PlanPairs(const Trial& scenario, const Edits& edits);
+  std::vector<Trial>& NextQueue();
+
+  Random random_;
+  const bool with_faults_;
+  std::vector<Trial> events_;
+  std::vector<Trial> pairs_;
+  std::map<std::string, std::vector<Trial>> lagging_;  // by resource
+  std::set<std::string> courses_;                      // events and what followed from them
+  size_t rounds_ = 0;
+};
+
+}  // namespace kp::hunt
