@@ -101,8 +101,9 @@ def single_stateful_pod(cluster: Cluster) -> None:
     with cluster.namespace("audit") as namespace:
         cluster.apply(namespace, {**Workload(replicas=1).objects()[0], "kind": "StatefulSet"})
         cluster.kubectl("rollout", "status", "statefulset/web", "-n", namespace, "--timeout=180s")
-        cluster.kubeproof("chaos", "init", "statefulset/web", "-n", namespace)
-        for words in ["web-pod-loss.yaml"], ["pod-loss", "--target=statefulset/web"]:
+        first = f"{namespace}.yaml"
+        cluster.kubeproof("chaos", "init", "statefulset/web", "-n", namespace, "--output", first)
+        for words in [first], ["pod-loss", "--target=statefulset/web"]:
             done = cluster.kubeproof("chaos", "run", *words, "-n", namespace, "--allow-disruptive")
             assert done.returncode == 1 and "fail: a pod is available" in done.stdout, done.stdout
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 import ast
 import functools
 import inspect
+import json
 import re
 import sys
 import textwrap
@@ -135,6 +136,9 @@ def _call(name: str, function: Any) -> str:
     node = _definition(function)
     arguments = re.sub(r"^(self|cls)\b(, )?", "", ast.unparse(node.args))
     arguments = re.sub(r"(\w+: [^=:]+)=", r"\1 = ", arguments).replace("'", '"')
+    # A reader cannot look up a private constant, so its value is shown.
+    constants = vars(sys.modules[function.__module__])
+    arguments = re.sub(r"(?<= = )_[A-Z_]+\b", lambda found: json.dumps(constants[found[0]]), arguments)
     result = ast.unparse(node.returns).replace("builtins.", "") if node.returns else ""
     if any(ast.unparse(each) == "contextmanager" for each in node.decorator_list):
         result = result.replace("Iterator", "ContextManager")
