@@ -26,5 +26,3 @@ def test_kv_is_linearizable(cluster: kp.Cluster, kv_image: Path, racy: bool) -> 
     run = cluster.run(workload=Kv(), clients=6, seconds=25, rate=20,
                       nemesis=[kp.nemesis.kill(pods, every=9), kp.nemesis.partition.halves(pods, every=3)])
     assert run.check().valid is (not racy), run.explain()
-    replaced = [e["value"][0] for e in run.history if (e["type"], e["f"]) == ("ok", "cas") and e["value"]]
-    assert (len(set(replaced)) < len(replaced)) is racy  # a lost update: two compare-and-sets replaced one value

@@ -1,7 +1,7 @@
 """One value over HTTP. The pod kv-0 keeps it in a file, and the other pods forward their requests there.
 
 GET returns the value, PUT sets it, and POST with [OLD, NEW] is a compare-and-set that returns true or false.
-With RACY=True, the lock lets all requests in at once, so two compare-and-sets can replace the same value.
+With RACY=True, the lock lets all requests in at once, so a compare-and-set can overwrite a concurrent update.
 """
 
 import contextlib
