@@ -16,10 +16,13 @@ Status Bad(const std::string& what) { return {Code::kInvalidArgument, "kubeconfi
 
 // The entry of a named list: clusters[].cluster, users[].user, contexts[].context.
 Result<Value> Find(const Value& config, std::string_view list, std::string_view entry, std::string_view name) {
+  std::vector<std::string> others;
   for (const Value& item : config[list].items()) {
     if (item["name"].AsString() == name) return item[entry];
+    others.push_back(Quote(item["name"].AsString()));
   }
-  return Bad("no " + std::string(entry) + " named " + Quote(name));
+  const std::string hint = entry == "context" && !others.empty() ? "; it has " + Join(others, ", ") : "";
+  return Bad("no " + std::string(entry) + " named " + Quote(name) + hint);
 }
 
 // `KEY-data` in base64, or the file that `KEY` names; "" when neither is given.
