@@ -1,6 +1,8 @@
 // tidy: allow-file clock, because the duration of a hunt is real time, also in the simulator
 #include "bindings/cli/hunt_kubernetes_command.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <cctype>
 #include <chrono>
@@ -25,6 +27,7 @@ namespace kp::cli {
 namespace {
 
 constexpr char kHuntKubernetes[] = "hunt kubernetes";
+constexpr char kSystemEtcd[] = "/usr/bin/etcd";
 constexpr Duration kProgressPeriod = 30s;
 
 struct SearchFlags {
@@ -37,6 +40,7 @@ struct SearchFlags {
   std::vector<std::string> focus;
   bool no_faults = false;
   bool skip_known = false;
+  bool resume = false;
   std::string replay;
   bool list = false;
   std::string out = "runs/hunt-kubernetes";
@@ -53,6 +57,7 @@ Status ReadSearchFlags(int argc, char** argv, SearchFlags& wanted) {
   flags.List("focus", &wanted.focus);
   flags.Boolean("no-faults", &wanted.no_faults);
   flags.Boolean("skip-known", &wanted.skip_known);
+  flags.Boolean("resume", &wanted.resume);
   flags.Text("replay", &wanted.replay);
   flags.Boolean("list", &wanted.list);
   flags.Text("out", &wanted.out);
@@ -68,6 +73,7 @@ Status ReadSearchFlags(int argc, char** argv, SearchFlags& wanted) {
   if (wanted.backend.empty()) wanted.backend = needs_processes ? "process" : "sim";
   if (wanted.backend == "sim" && needs_processes) return wrong("--kubernetes and --etcd need --backend process");
   if (wanted.releases.size() > 1 && wanted.replay.empty()) return wrong("only --replay takes several releases");
+  if (wanted.resume && !wanted.replay.empty()) return wrong("--resume cannot be used with --replay");
   const Result<Duration> duration = ParseDuration(wanted.duration);
   if (!duration.ok() || *duration < 1s) return wrong("--duration: expected at least 1s, such as 90s or 10m");
   if (wanted.rounds < 0) return wrong("--rounds must not be negative");
@@ -158,7 +164,19 @@ std::string DirectoryNameOf(const std::string& signature) {
   return name.substr(0, name.find_last_not_of('-') + 1);
 }
 
-Status ReportFinding(const SearchFlags& wanted, const hunt::Finding& finding, Duration after) {
+// A bug of the bundled store must not be taken for one of Kubernetes.
+std::string ConfirmationOnEtcd(hunt::ArenaOptions arena, const hunt::Finding& finding) {
+  std::error_code error;
+  if (!std::filesystem::exists(kSystemEtcd, error)) return "not tried on etcd; replay it with --etcd BINARY";
+  arena.etcd = kSystemEtcd;
+  hunt::Rounds rounds(arena);
+  const auto again = hunt::Reproduce(rounds, finding.trial, finding.symptom.signature);
+  if (!again.ok()) return "no verdict on " + arena.etcd + ": " + again.status().message();
+  return (*again ? "confirmed on " : "NOT reproduced on ") + arena.etcd;
+}
+
+Status ReportFinding(const SearchFlags& wanted, const hunt::ArenaOptions& arena, const hunt::Finding& finding,
+                     Duration after) {
   const std::string first = wanted.out + "/" + DirectoryNameOf(finding.symptom.signature);
   std::string directory = first;
   std::error_code error;
@@ -176,7 +194,40 @@ Status ReportFinding(const SearchFlags& wanted, const hunt::Finding& finding, Du
   std::printf("found after %s: %s\n  %s\n  %s\n  again: %s\n", HumanDuration(after).c_str(),
               finding.symptom.signature.c_str(), finding.symptom.sentence.c_str(), record.c_str(), again.c_str());
   std::fflush(stdout);
-  return hunt::WriteFinding(directory, finding, again);
+  const Status written = hunt::WriteFinding(directory, finding, again);
+  if (known == nullptr && arena.stock.any() && arena.etcd.empty()) {
+    std::printf("  %s\n", ConfirmationOnEtcd(arena, finding).c_str());
+    std::fflush(stdout);
+  }
+  return written;
+}
+
+std::string CheckpointPath(const SearchFlags& wanted) { return wanted.out + "/checkpoint.json"; }
+
+std::string SettingsOf(const SearchFlags& wanted) {
+  return (wanted.releases.empty() ? "--backend " + wanted.backend : "--kubernetes " + wanted.releases[0]) +
+         (wanted.focus.empty() ? "" : " --focus " + Join(wanted.focus, ",")) + (wanted.no_faults ? " --no-faults" : "");
+}
+
+Result<hunt::Checkpoint> LoadCheckpoint(const SearchFlags& wanted) {
+  const std::string path = CheckpointPath(wanted);
+  const Result<std::string> text = ReadText(path);
+  if (!text.ok()) return text.status();
+  Result<hunt::Checkpoint> checkpoint = hunt::ParseCheckpoint(*text);
+  if (!checkpoint.ok()) return Status(Code::kInvalidArgument, path + ": " + checkpoint.status().message());
+  if (checkpoint->settings == SettingsOf(wanted)) return checkpoint;
+  return Status(Code::kInvalidArgument, path + " is from a hunt with " + Quote(checkpoint->settings));
+}
+
+Status SaveCheckpoint(const SearchFlags& wanted, hunt::Checkpoint checkpoint) {
+  checkpoint.settings = SettingsOf(wanted);
+  const std::string path = CheckpointPath(wanted);
+  // Hunts that run side by side may share the directory.
+  const std::string draft = path + "." + std::to_string(getpid());
+  if (Status written = WriteFile(draft, hunt::ToJson(checkpoint)); !written.ok()) return written;
+  std::error_code error;
+  std::filesystem::rename(draft, path, error);
+  return error ? Status(Code::kUnavailable, "cannot write " + path + ": " + error.message()) : Status::Ok();
 }
 
 std::string SummaryOf(const hunt::Progress& progress) {
@@ -187,16 +238,18 @@ std::string SummaryOf(const hunt::Progress& progress) {
 }
 
 int SearchForBugs(const SearchFlags& wanted) {
+  const Result<hunt::Checkpoint> start = wanted.resume ? LoadCheckpoint(wanted) : hunt::Checkpoint();
+  if (!start.ok()) return Complain(kHuntKubernetes, "--resume: " + start.status().message(), kUsage);
   std::error_code error;
   std::filesystem::create_directories(wanted.out, error);
   if (error) return Complain(kHuntKubernetes, "--out: cannot create " + wanted.out + ": " + error.message(), kUsage);
   const auto arenas = PrepareArenas(wanted);
   if (!arenas.ok()) return ExitCodeOf(arenas.status());
-  hunt::SearchOptions options{arenas->front(), wanted.focus, !wanted.no_faults};
+  hunt::SearchOptions options{arenas->front(), wanted.focus, !wanted.no_faults, {}, *start};
   for (const hunt::Finding& known : hunt::KnownFindings()) {
     if (wanted.skip_known) options.ignored.insert(known.symptom.signature);
   }
-  const auto elapsed = [start = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - start; };
+  const auto elapsed = [begin = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - begin; };
   Duration next_line = kProgressPeriod;
   const auto goes_on = [&, limit = *ParseDuration(wanted.duration)](const hunt::Progress& progress) {
     if (elapsed() >= next_line) {
@@ -204,15 +257,16 @@ int SearchForBugs(const SearchFlags& wanted) {
                    SummaryOf(progress).c_str(), progress.planned);
       next_line = elapsed() + kProgressPeriod;
     }
-    return wanted.rounds > 0 ? progress.rounds < wanted.rounds : progress.trials == 0 || elapsed() < limit;
+    const int rounds = progress.rounds - start->progress.rounds;
+    return wanted.rounds > 0 ? rounds < wanted.rounds : rounds == 0 || elapsed() < limit;
   };
   const auto on_suspicion = [&](const hunt::Symptom& symptom) {
     std::fprintf(stderr, "%s: examining %s\n", HumanDuration(elapsed()).c_str(), symptom.signature.c_str());
   };
   hunt::Progress progress;
-  const Status status = hunt::Search(
-      options, {goes_on, on_suspicion, [&](const auto& finding) { return ReportFinding(wanted, finding, elapsed()); }},
-      progress);
+  const auto on_finding = [&](const auto& finding) { return ReportFinding(wanted, options.arena, finding, elapsed()); };
+  const Status status =
+      hunt::Search(options, {goes_on, on_suspicion, on_finding, std::bind_front(SaveCheckpoint, wanted)}, progress);
   if (progress.trials > 0) std::printf("%s: %s\n", progress.server.c_str(), SummaryOf(progress).c_str());
   if (!status.ok()) return ExitCodeOf(status);
   return progress.findings > 0 ? kFailures : kPass;

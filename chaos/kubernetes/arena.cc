@@ -42,8 +42,10 @@ size_t FindPanic(const std::string& log) { return std::min(log.find("\npanic: ")
 
 class Arena::KindWatch final : public client::KubeWatchHandler {
  public:
+  // On an old etcd, kube-apiserver ends a watch without a version when its cache cannot prove that it is current.
   KindWatch(Arena& arena, const client::Resource& resource)
-      : arena_(arena), watch_(arena.cluster().client().Watch({resource}, {.allow_bookmarks = false}, this)) {}
+      : arena_(arena),
+        watch_(arena.cluster().client().Watch({resource}, {.resource_version = "0", .allow_bookmarks = false}, this)) {}
 
  private:
   void OnEvent(client::EventType type, Value object) override {

@@ -176,7 +176,9 @@ Step Generator::DrawDeletion(size_t target) {
 }
 
 std::optional<Edit> Generator::DrawEdit(const Value& manifest) {
-  const Edits& edits = edits_[api::ToJson(manifest)];
+  const auto known = edits_.find(api::ToJson(manifest));
+  if (known == edits_.end()) return std::nullopt;  // the object of a checkpoint, whose scenario has not come up yet
+  const Edits& edits = known->second;
   const auto& fields = edits.far.empty() || random_.Chance(0.8) ? edits.near : edits.far;
   if (fields.empty()) return std::nullopt;
   const Edit& edit = Pick(std::next(fields.begin(), static_cast<ptrdiff_t>(random_.Below(fields.size())))->second);
@@ -189,6 +191,19 @@ void Generator::Learn(const Trial& trial, const Observation& seen) {
   if (states_.size() == before || corpus_.size() >= kLargestCorpus) return;
   corpus_.push_back(trial);
   corpus_.back().steps.resize(kStepsPerTrial);  // those of the sweep are shorter
+}
+
+void Generator::Save(Checkpoint& checkpoint) const {
+  checkpoint.avoided = avoided_;
+  checkpoint.states = states_;
+  checkpoint.corpus = corpus_;
+}
+
+void Generator::Load(const Checkpoint& checkpoint) {
+  avoided_ = checkpoint.avoided;
+  states_ = checkpoint.states;
+  corpus_ = checkpoint.corpus;
+  for (Trial& trial : corpus_) trial.steps.resize(kStepsPerTrial);
 }
 
 void Generator::Avoid(const Trial& trial) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/checkpoint.h"
 #include "chaos/kubernetes/scenario.h"
 
 namespace kp::hunt {
@@ -26,6 +27,8 @@ class Generator {
   // The valid edits of an object. The first call asks the API server.
   const Edits& EditsOf(Arena& arena, const api::Value& manifest);
   size_t states() const { return states_.size(); }
+  void Save(Checkpoint& checkpoint) const;
+  void Load(const Checkpoint& checkpoint);
 
  private:
   Trial DrawTrial(Arena& arena);

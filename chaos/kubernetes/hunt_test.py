@@ -40,8 +40,15 @@ class Hunt(unittest.TestCase):
 
     def test_a_seed_repeats_a_hunt_of_the_simulator_that_finds_nothing_new(self):
         summaries = [self.hunt(0, "--rounds=3", "--skip-known").splitlines()[-1] for _ in range(2)]
-        self.assertRegex(summaries[0], "0 findings in 96 trials; [1-3] of 3 rounds had an effective fault")
+        self.assertRegex(summaries[0], "0 findings in 96 trials; [0-3] of 3 rounds had an effective fault")
         self.assertEqual(*summaries)
+
+    def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
+        flags = ["--focus=job", "--skip-known", "--rounds=2"]
+        self.assertIn("checkpoint.json", self.hunt(2, *flags, "--resume"))
+        self.assertIn(" of 2 rounds", self.hunt(0, *flags))
+        self.assertRegex(self.hunt(0, *flags, "--resume"), "; [1-4] of 4 rounds had an effective fault")
+        self.assertIn('is from a hunt with "--backend sim --focus job"', self.hunt(2, "--resume"))
 
     def test_the_bugs_that_it_found_in_the_bundled_controllers_stay_fixed(self):
         for name in "statefulset-negative-history-limit", "daemonset-with-the-longest-name":

@@ -22,9 +22,15 @@ class Searcher {
         progress_(progress),
         rounds_(options.arena),
         scenarios_(options.focus.empty() ? ScenarioNames() : options.focus),
-        generator_(options.arena.seed, scenarios_),
+        generator_(options.arena.seed + (static_cast<uint64_t>(options.start.progress.rounds) << 32U), scenarios_),
         sweep_(options.arena.seed, options.with_faults),
-        found_(options.ignored) {}
+        found_(options.start.found) {
+    progress_ = options.start.progress;
+    generator_.Load(options.start);
+    sweep_.Load(options.start);
+    progress_.planned = sweep_.size();
+    progress_.states = generator_.states();
+  }
 
   Status Run() {
     Status status;
@@ -34,7 +40,7 @@ class Searcher {
 
  private:
   bool IsWanted(const std::string& signature) {
-    return !found_.contains(signature) && attempts_[signature] < kMostAttempts;
+    return !found_.contains(signature) && !options_.ignored.contains(signature) && attempts_[signature] < kMostAttempts;
   }
 
   // Returns no trials if the round is to be random.
@@ -70,7 +76,19 @@ class Searcher {
     const Status status =
         result->crashed ? ExamineCrash(trials, result->outcomes[0].symptoms[0]) : Examine(trials, *result);
     ++progress_.rounds;
-    return status;
+    if (!status.ok()) return status;
+    // After an interruption, the last checkpoint still has this round's trials.
+    saved_ = {};
+    saved_.progress = progress_;
+    sweep_.Save(saved_);
+    return Save();
+  }
+
+  Status Save() {
+    saved_.progress.findings = progress_.findings;
+    saved_.found = found_;
+    generator_.Save(saved_);
+    return events_.on_checkpoint(saved_);
   }
 
   Status Examine(const std::vector<Trial>& trials, const RoundResult& result) {
@@ -110,7 +128,8 @@ class Searcher {
       found_.insert(other.signature);
     if (shrunk.ok() && signature.starts_with("alive/")) generator_.Avoid(shrunk->trial);
     const Status reported = events_.on_finding(shrunk.ok() ? *shrunk : **confirmed);
-    return shrunk.ok() ? reported : shrunk.status();
+    const Status saved = reported.ok() ? Save() : reported;
+    return shrunk.ok() ? saved : shrunk.status();
   }
 
   const SearchOptions& options_;
@@ -121,6 +140,7 @@ class Searcher {
   Generator generator_;
   Sweep sweep_;
   std::set<std::string> found_;
+  Checkpoint saved_ = options_.start;
   std::map<std::string, int> attempts_;
 };
 

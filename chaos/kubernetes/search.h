@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/checkpoint.h"
 #include "chaos/kubernetes/finding.h"
 
 namespace kp::hunt {
@@ -16,17 +17,7 @@ struct SearchOptions {
   std::vector<std::string> focus = {};
   bool with_faults = true;
   std::set<std::string> ignored = {};  // signatures
-};
-
-struct Progress {
-  std::string server;
-  int rounds = 0;
-  int trials = 0;
-  int faults = 0;  // rounds whose fault had an effect
-  size_t planned = 0;  // trials that the sweep has not played yet
-  size_t states = 0;
-  int findings = 0;
-  int unconfirmed = 0;  // symptoms that did not show again
+  Checkpoint start = {};               // of an earlier search with the same settings
 };
 
 struct SearchEvents {
@@ -34,6 +25,8 @@ struct SearchEvents {
   std::function<bool(const Progress&)> goes_on;
   std::function<void(const Symptom&)> on_suspicion;
   std::function<Status(const Finding&)> on_finding;
+  // Is called after each round and each finding. The checkpoint lacks its settings.
+  std::function<Status(Checkpoint)> on_checkpoint;
 };
 
 // Returns kAborted after Ctrl-C, and kUnavailable if no cluster works. `progress` is valid in every case.

@@ -127,8 +127,8 @@ void Sweep::Learn(const Trial& trial, const Observation& seen) {
   }
 }
 
-// Events come first, because the trials with faults follow from them. Then comes the resource with the fewest trials, so
-// that a short hunt reaches many resources.
+// Events come first, because the trials with faults follow from them. Then comes the resource with the fewest trials,
+// so that a short hunt reaches many resources.
 std::vector<Trial>& Sweep::NextQueue() {
   const bool prefers_pairs = ++rounds_ % 3 == 0 && !pairs_.empty();
   if (prefers_pairs || (events_.empty() && lagging_.empty())) return pairs_;
@@ -144,6 +144,20 @@ std::vector<Trial> Sweep::NextRound(size_t count) {
   queue.erase(rest, queue.end());
   std::erase_if(lagging_, [](const auto& entry) { return entry.second.empty(); });
   return trials;
+}
+
+void Sweep::Save(Checkpoint& checkpoint) const {
+  checkpoint.courses = courses_;
+  checkpoint.events = events_;
+  checkpoint.pairs = pairs_;
+  for (const auto& [resource, trials] : lagging_) std::ranges::copy(trials, std::back_inserter(checkpoint.lagging));
+}
+
+void Sweep::Load(const Checkpoint& checkpoint) {
+  courses_ = checkpoint.courses;
+  events_ = checkpoint.events;
+  pairs_ = checkpoint.pairs;
+  for (const Trial& trial : checkpoint.lagging) lagging_[trial.conditions.resource].push_back(trial);
 }
 
 size_t Sweep::size() const {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "chaos/kubernetes/checkpoint.h"
 #include "chaos/kubernetes/observation.h"
 #include "chaos/kubernetes/scenario.h"
 
@@ -24,6 +25,8 @@ class Sweep {
   // Takes a trial of NextRound that showed no symptom.
   void Learn(const Trial& trial, const Observation& seen);
   size_t size() const;
+  void Save(Checkpoint& checkpoint) const;
+  void Load(const Checkpoint& checkpoint);
 
  private:
   void PlanEvents(const Trial& scenario);

@@ -1,0 +1,43 @@
+// What a search must remember in order to go on later.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "chaos/kubernetes/trial.h"
+
+namespace kp::hunt {
+
+struct Progress {
+  std::string server;
+  int rounds = 0;
+  int trials = 0;
+  int faults = 0;      // rounds whose fault had an effect
+  size_t planned = 0;  // trials that the sweep has not played yet
+  size_t states = 0;
+  int findings = 0;
+  int unconfirmed = 0;  // symptoms that did not show again
+};
+
+struct Checkpoint {
+  std::string settings;  // the server and the flags that decide which trials there are
+  Progress progress;
+  std::set<std::string> found;  // signatures
+  // Of the generator.
+  std::set<std::string> avoided;
+  std::set<std::string> states;
+  std::vector<Trial> corpus;
+  // Of the sweep.
+  std::set<std::string> courses;
+  std::vector<Trial> events;
+  std::vector<Trial> pairs;
+  std::vector<Trial> lagging;
+};
+
+std::string ToJson(const Checkpoint& checkpoint);
+// Returns kInvalidArgument with the part that is wrong.
+Result<Checkpoint> ParseCheckpoint(std::string_view json);
+
+}  // namespace kp::hunt

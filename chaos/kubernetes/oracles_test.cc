@@ -1,0 +1,86 @@
+#include "chaos/kubernetes/oracles.h"
+
+#include <gtest/gtest.h>
+
+#include "reference/api/codecs/yaml.h"
+
+namespace kp::hunt {
+namespace {
+
+using Signatures = std::vector<std::string>;
+
+// Applies the objects in turn, with increasing resource versions. An object's name is also its UID.
+Observation Seen(const std::vector<std::string>& objects) {
+  Observation seen;
+  for (const std::string& text : objects) {
+    const api::Value object = *api::ParseYaml(text);
+    seen.Apply({},
+               object.With({"metadata", "uid"}, object["metadata"]["name"])
+                   .With({"metadata", "resourceVersion"}, std::to_string(seen.changes.size() + 1)),
+               false);
+  }
+  return seen;
+}
+
+Signatures SignaturesOf(const Symptoms& symptoms) {
+  Signatures signatures;
+  for (const Symptom& symptom : symptoms) signatures.push_back(symptom.signature);
+  return signatures;
+}
+
+std::string OwnedPod(const std::string& status) {
+  return "{kind: Pod, metadata: {name: pod, labels: {app: web}, ownerReferences: [{uid: owner, controller: true}]}, "
+         "status: " +
+         status + "}";
+}
+
+constexpr char kReadyStatus[] = "{phase: Running, podIP: 10.0.0.1, conditions: [{type: Ready, status: 'True'}]}";
+
+TEST(Oracles, AReplicaSetNeedsItsPodsUnlessTheirCreationWasRefused) {
+  const std::string set = "{kind: ReplicaSet, metadata: {name: owner}, status: {replicas: 1, readyReplicas: 1}, spec: ";
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({set + "{replicas: 1}}", OwnedPod(kReadyStatus)}))), Signatures());
+  Observation seen = Seen({set + "{replicas: 2}}", OwnedPod(kReadyStatus)});
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/ReplicaSet pods"});
+  seen.blocked = true;
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
+}
+
+TEST(Oracles, ADependentWithoutItsOwnerIsGarbage) {
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({OwnedPod("{}")}))), Signatures{"converges/garbage"});
+}
+
+TEST(Oracles, EndpointsMustListTheReadyPods) {
+  std::vector<std::string> objects = {
+      "{kind: Service, metadata: {name: owner}, spec: {selector: {app: web}, ports: [{targetPort: 80}]}}",
+      OwnedPod(kReadyStatus)};
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen(objects))), Signatures{"converges/Service EndpointSlices"});
+  objects.emplace_back(
+      "{kind: EndpointSlice, metadata: {name: slice, ownerReferences: [{uid: owner, controller: true}]},"
+      " ports: [{port: 80}], endpoints: [{addresses: [10.0.0.1], conditions: {ready: true}}]}");
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen(objects))), Signatures{"converges/Service Endpoints"});
+}
+
+TEST(Oracles, AFinishedPodStaysFinished) {
+  const std::string running = OwnedPod("{phase: Running}");
+  const std::string failed = OwnedPod("{phase: Failed}");
+  EXPECT_EQ(SignaturesOf(ForbiddenChanges(Seen({running, failed}))), Signatures());
+  EXPECT_EQ(SignaturesOf(ForbiddenChanges(Seen({failed, running}))), Signatures{"final/Pod status.phase"});
+}
+
+TEST(Oracles, AFinishedJobGetsNoPod) {
+  const std::string job = "{kind: Job, metadata: {name: owner}}";
+  const std::string done =
+      "{kind: Job, metadata: {name: owner}, status: {conditions: [{type: Complete, status: 'True'}]}}";
+  EXPECT_EQ(SignaturesOf(ForbiddenChanges(Seen({job, OwnedPod("{}"), done}))), Signatures());
+  EXPECT_EQ(SignaturesOf(ForbiddenChanges(Seen({job, done, OwnedPod("{}")}))), Signatures{"final/Job pods"});
+}
+
+TEST(Oracles, ARefusalCountsWhenItIsRepeated) {
+  Observation seen;
+  seen.refusals["key"] = {"PUT jobs/status", *api::ParseYaml("{details: {causes: [{field: status.ready}]}}"), 2};
+  EXPECT_EQ(SignaturesOf(RepeatedRefusals(seen, 3)), Signatures());
+  EXPECT_EQ(SignaturesOf(RepeatedRefusals(seen, 2)), Signatures{"refused/PUT jobs/status status.ready"});
+}
+
+}  // namespace
+}  // namespace kp::hunt
