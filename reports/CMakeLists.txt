@@ -11,4 +11,4 @@ if(KP_MUTANTS)
 endif()
 # That it works, not how fast it is.
 kp_test(bench TIMEOUT 1500
-        COMMAND kubeproof bench chaos generators custom envtest jobs nodes scheduler sim run store --quick --rounds=1)
+        COMMAND kubeproof bench api chaos generators custom envtest jobs nodes scheduler sim run store --quick --rounds=1)

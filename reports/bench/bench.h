@@ -16,6 +16,10 @@ struct BenchOptions {
   std::string peer;
   // One part of the store's ("single", "cluster", "watch") or of the scheduler's ("basic", "affinity", "preemption").
   std::string part;
+  // For the API benchmark: the binaries of its peer, and the number of pods if it is not the default.
+  std::string apiserver;
+  std::string etcd;
+  int pods = 0;
 };
 
 enum class Target : unsigned char { kNone, kAtLeast, kBelow };
@@ -55,6 +59,7 @@ Result<Measures> BenchRun(const BenchOptions& options);
 Result<Measures> BenchStore(const BenchOptions& options);
 Result<Measures> BenchGenerators(const BenchOptions& options);
 Result<Measures> BenchCheck(const BenchOptions& options);
+Result<Measures> BenchApi(const BenchOptions& options);
 Result<Measures> BenchCustom(const BenchOptions& options);
 Result<Measures> BenchEnvtest(const BenchOptions& options);
 Result<Measures> BenchCel(const BenchOptions& options);

@@ -9,10 +9,13 @@
 #include "bindings/cli/bench/benchmark_names.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "fixtures/options/stock_release.h"
 #include "reference/base/strings.h"
+#include "reference/containers/kernel/files.h"
 #include "reports/bench/bench.h"
 #include "reports/bench/bench_chaos.h"
 #include "reports/bench/bench_network.h"
+#include "reports/bench/regressions.h"
 
 namespace kp::cli {
 
@@ -65,6 +68,7 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"run", BenchRun},
                               {"store", BenchStore, 7},
                               {"check", BenchCheck, 5},
+                              {"api", BenchApi, 5},
                               {"custom", BenchCustom},
                               {"envtest", BenchEnvtest},
                               {"cel", BenchCel},
@@ -155,6 +159,49 @@ Status CheckPart(const std::string& part, const std::vector<const Bench*>& chose
           "--part: expected " + std::string(parts[0]) + ", " + std::string(parts[1]) + " or " + std::string(parts[2])};
 }
 
+// Collects the rows that got worse than those of --compare.
+class Comparison {
+ public:
+  Status Load(const std::string& path) {
+    const Result<std::string> text = containers::ReadFile(path);
+    const Result<Baseline> baseline = text.ok() ? Baseline::Parse(*text) : text.status();
+    if (baseline.ok()) baseline_ = *baseline;
+    return baseline.status();
+  }
+
+  void Add(const char* bench, const Measure& measure, nlohmann::ordered_json& row) {
+    ++rows_;
+    if (!baseline_.CanCompare(bench, measure)) return;
+    ++compared_;
+    const std::optional<Regression> worse = baseline_.Compare(bench, measure);
+    row["worse"] = worse.has_value();
+    if (!worse) return;
+    lines_.push_back("worse: " + std::string(bench) + ", " + measure.what + ": from " + Figure(worse->before) + " to " +
+                     Figure(worse->after) + " " + measure.unit);
+  }
+
+  void Print() const {
+    for (const std::string& line : lines_) std::printf("%s\n", line.c_str());
+    std::printf("%zu of %d compared rows got worse.\n", lines_.size(), compared_);
+    if (rows_ == compared_) return;
+    std::printf("Rows that were not compared: %d. A row needs a unique name and three rounds in both runs.\n",
+                rows_ - compared_);
+  }
+
+ private:
+  Baseline baseline_;
+  int rows_ = 0;
+  int compared_ = 0;
+  std::vector<std::string> lines_;
+};
+
+Status FindPeerApiserver(const std::string& kubernetes, BenchOptions& options) {
+  constexpr auto kApiserver = fixtures::StockComponent::kApiserver;
+  const Result<fixtures::StockRelease> release = FindStockRelease(kubernetes, {kApiserver});
+  if (release.ok()) options.apiserver = release->PathOf(kApiserver);
+  return release.status();
+}
+
 int Usage(const std::string& message) { return Complain("bench", message, kUsage); }
 
 }  // namespace
@@ -176,24 +223,39 @@ int RunBench(int argc, char** argv) {
     chosen.push_back(found);
   }
   const bool all = chosen.empty();
-  if (all) {
-    for (const Bench& bench : kBenches) chosen.push_back(&bench);
-  }
   BenchOptions options;
   std::string output;
+  std::string kubernetes;
+  std::string baseline;
   Flags flags("bench");
   flags.Text("o", &output);
   flags.Integer("rounds", &options.rounds);
   flags.Boolean("quick", &options.quick);
   flags.Text("peer", &options.peer);
   flags.Text("part", &options.part);
+  flags.Text("kubernetes", &kubernetes);
+  flags.Text("etcd", &options.etcd);
+  flags.Integer("pods", &options.pods);
+  flags.Text("compare", &baseline);
   if (Status status = flags.Parse(argc - first + 1, argv + first - 1); !status.ok()) {
     return Usage(status.message());
   }
   if (!output.empty() && output != "json") return Usage("-o: expected json");
   if (options.rounds < 0 || options.rounds > 100) return Usage("--rounds: expected 1 to 100");
   if (!options.peer.empty() && options.peer != "etcd") return Usage("--peer: expected etcd");
+  if (options.pods < 0 || options.pods > 200'000) return Usage("--pods: expected 1 to 200000");
+  if (!options.etcd.empty() && kubernetes.empty()) return Usage("--etcd needs --kubernetes; for the store, use --peer");
+  for (const Bench& bench : kBenches) {
+    if (all && (kubernetes.empty() || bench.run == BenchApi)) chosen.push_back(&bench);
+  }
   if (Status status = CheckPart(options.part, chosen); !status.ok()) return Usage(status.message());
+  Comparison comparison;
+  if (Status status = baseline.empty() ? Status::Ok() : comparison.Load(baseline); !status.ok()) {
+    return Usage("--compare: " + status.message());
+  }
+  if (Status status = kubernetes.empty() ? Status::Ok() : FindPeerApiserver(kubernetes, options); !status.ok()) {
+    return Complain("bench", "--kubernetes: " + status.message(), kEnvironment);
+  }
   nlohmann::ordered_json rows = nlohmann::ordered_json::array();
   const double load = LoadAverage();
   if (output.empty()) PrintHeading();
@@ -208,8 +270,11 @@ int RunBench(int argc, char** argv) {
       return code;
     }
     if (output.empty()) PrintRows(bench->name, *measures);
-    for (const Measure& measure : *measures) rows.push_back(ToJson(bench->name, measure));
+    for (const Measure& measure : *measures) {
+      comparison.Add(bench->name, measure, rows.emplace_back(ToJson(bench->name, measure)));
+    }
   }
+  if (output.empty() && !baseline.empty()) comparison.Print();
   if (output == "json") {
     const nlohmann::ordered_json all = {{"optimised", kOptimised}, {"loadAverage", load}, {"measures", rows}};
     std::printf("%s\n", all.dump(2).c_str());

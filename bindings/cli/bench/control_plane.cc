@@ -5,7 +5,10 @@
 
 #include "bindings/cli/envtest/assets_folder.h"
 #include "bindings/cli/envtest/upstream_help.h"
+#include "fixtures/processes/process_cluster.h"
+#include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
+#include "reference/wire/certificates.h"
 
 namespace kp::cli {
 
@@ -17,17 +20,18 @@ constexpr Duration kPatience = 20s;
 
 }  // namespace
 
-Result<std::unique_ptr<ControlPlane>> ControlPlane::Make(bool syncs) {
+Result<std::unique_ptr<ControlPlane>> ControlPlane::Make(bool syncs, const Programs& programs) {
   Result<std::string> folder = fixtures::MakeTemporaryFolder("kubeproof-bench-");
   if (!folder.ok()) return folder.status();
-  std::unique_ptr<ControlPlane> made(new ControlPlane(std::move(*folder), syncs));
+  std::unique_ptr<ControlPlane> made(new ControlPlane(std::move(*folder), syncs, programs));
   if (Status prepared = made->Prepare(); !prepared.ok()) return prepared;
   return made;
 }
 
-ControlPlane::ControlPlane(std::string folder, bool syncs)
+ControlPlane::ControlPlane(std::string folder, bool syncs, Programs programs)
     : folder_(std::move(folder)),
       syncs_(syncs),
+      programs_(std::move(programs)),
       env_({.name = "bench"}),
       credentials_(fixtures::Credentials::Real(env_.Wall(), {"127.0.0.1"})) {}
 
@@ -41,9 +45,12 @@ Status ControlPlane::Prepare() {
   const Assets assets = {.program = std::filesystem::read_symlink("/proc/self/exe")};
   if (Status made = MakeAssets(folder_, assets); !made.ok()) return made;
   const wire::Credential& server = credentials_.server();
+  const Result<std::string> public_key = wire::PublicKeyOf(credentials_.service_account_key());
+  if (!public_key.ok()) return public_key.status();
   for (const auto& [name, text] : {std::pair("apiserver.crt", server.certificate_pem),
                                    {"apiserver.key", server.key_pem},
                                    {"client-ca.crt", credentials_.ca_pem()},
+                                   {"service-account.pub", *public_key},
                                    {"service-account.key", credentials_.service_account_key()}}) {
     if (Status written = containers::WriteFile(Path(name), text); !written.ok()) return written;
   }
@@ -70,7 +77,8 @@ Status ControlPlane::StartStore() {
   std::vector<std::string> flags = {"--listen-peer-urls=http://" + Address(1), "--data-dir=" + Path("data"),
                                     "--advertise-client-urls=" + url, "--listen-client-urls=" + url};
   if (!syncs_) flags.emplace_back("--unsafe-no-fsync=true");
-  auto store = ChildProcess::Start(Path(kEtcd), flags, {.output_file = Path("etcd.log")});
+  auto store = ChildProcess::Start(programs_.etcd.empty() ? Path(kEtcd) : programs_.etcd, flags,
+                                   {.output_file = Path("etcd.log")});
   if (!store.ok()) return store.status();
   store_ = std::move(*store);
   return Await({.servers = {Address(0)}, .http2 = false}, "/health");
@@ -86,19 +94,23 @@ Status ControlPlane::StartServer() {
                                           "--etcd-servers=http://" + Address(0),
                                           "--secure-port=" + std::to_string(ports_[2].number),
                                           "--service-account-issuer=https://" + Address(2) + "/",
-                                          "--service-account-key-file=" + Path("service-account.key"),
+                                          "--service-account-key-file=" + Path("service-account.pub"),
                                           "--service-account-signing-key-file=" + Path("service-account.key"),
                                           "--service-cluster-ip-range=10.0.0.0/24"};
-  auto server = ChildProcess::Start(Path(kKubeApiserver), flags, {.output_file = Path("kube-apiserver.log")});
+  auto server = ChildProcess::Start(programs_.apiserver.empty() ? Path(kKubeApiserver) : programs_.apiserver, flags,
+                                    {.output_file = Path("kube-apiserver.log")});
   if (!server.ok()) return server.status();
   server_ = std::move(*server);
-  return Await(ForAdmin(), "/api/v1/namespaces");
+  // kube-apiserver serves lists before it has created its first namespaces.
+  const Status ready = programs_.apiserver.empty() ? Status::Ok() : Await(ForAdmin(), "/readyz");
+  return ready.ok() ? Await(ForAdmin(), "/api/v1/namespaces") : ready;
 }
 
 // Asks again and again until the answer is good.
 Status ControlPlane::Await(const client::KubeClientOptions& options, const std::string& path) {
-  const Time deadline = env_.Now() + kPatience;
-  while (env_.Now() < deadline) {
+  const bool is_stock = !programs_.apiserver.empty();
+  const Time deadline = env_.Now() + (is_stock ? fixtures::kStockStartTimeout : kPatience);
+  while (env_.Now() < deadline && store_->Running() && (server_ == nullptr || server_->Running())) {
     auto client = client::KubeClient::Create(env_, options);
     if (!client.ok()) return client.status();
     const auto status = std::make_shared<std::optional<int>>();
@@ -106,9 +118,13 @@ Status ControlPlane::Await(const client::KubeClientOptions& options, const std::
                    [status](const auto& answer) { *status = answer.ok() ? answer->status : 0; });
     (void)env_.RunUntil([&] { return status->has_value(); }, 1s);
     if (*status == 200) return Status::Ok();
-    env_.RunFor(1ms);
+    env_.RunFor(is_stock ? 100ms : 1ms);
   }
-  return {Code::kDeadlineExceeded, "no good answer from " + options.servers[0] + path};
+  const Result<std::string> log =
+      containers::ReadFile(Path(store_->Running() && server_ != nullptr ? "kube-apiserver.log" : "etcd.log"));
+  const std::string last_line = log.ok() ? std::string(Split(Trim(*log), '\n').back()) : "";
+  return {Code::kDeadlineExceeded,
+          options.servers[0] + path + " did not become ready; the last line of its log: " + last_line};
 }
 
 }  // namespace kp::cli

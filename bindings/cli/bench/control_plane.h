@@ -17,9 +17,15 @@ namespace kp::cli {
 
 class ControlPlane {
  public:
+  // Stock binaries; "" stands for the bundled program.
+  struct Programs {
+    std::string etcd;
+    std::string apiserver;
+  };
+
   // What a framework prepares: a folder, certificates and ports. Without `syncs`, the store leaves its writes to the
   // kernel, as test frameworks want it.
-  static Result<std::unique_ptr<ControlPlane>> Make(bool syncs);
+  static Result<std::unique_ptr<ControlPlane>> Make(bool syncs, const Programs& programs = {});
   ~ControlPlane();
 
   // Starts both, one after the other, until a client has a list.
@@ -31,7 +37,7 @@ class ControlPlane {
   int server_pid() const { return server_->pid(); }
 
  private:
-  ControlPlane(std::string folder, bool syncs);
+  ControlPlane(std::string folder, bool syncs, Programs programs);
   Status Prepare();
   Status StartStore();
   Status StartServer();
@@ -41,6 +47,7 @@ class ControlPlane {
 
   const std::string folder_;
   const bool syncs_;
+  const Programs programs_;
   runtime::posix::PosixEnv env_;
   const fixtures::Credentials credentials_;
   std::array<fixtures::HeldPort, 3> ports_;  // the store's two, the API server's

@@ -1,0 +1,34 @@
+// `kubeproof bench --compare`: finds the rows that got worse by more than their noise.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "reports/bench/bench.h"
+
+namespace kp::cli {
+
+struct Regression {
+  double before = 0;  // medians
+  double after = 0;
+};
+
+class Baseline {
+ public:
+  // Reads the output of `kubeproof bench -o json`.
+  static Result<Baseline> Parse(std::string_view json);
+
+  // Both runs need the row, with at least three rounds each, because the spread of the rounds is the noise.
+  bool CanCompare(const std::string& bench, const Measure& measure) const;
+  // A row got worse if even its best round is worse than the worst earlier one, and its median by more than 5%.
+  std::optional<Regression> Compare(const std::string& bench, const Measure& measure) const;
+
+ private:
+  std::map<std::pair<std::string, std::string>, std::vector<double>> rounds_;  // by benchmark and row
+};
+
+}  // namespace kp::cli
