@@ -291,7 +291,7 @@
   breaks: a list of metadata holds whole objects
   by: [api/representation/metadata-only]
   in: reference/apiserver/rest/encode.cc
-  replace: item = api::PartialObjectMetadata(item, form.table_version);
+  replace: 'for (Value& item : items) item = api::PartialObjectMetadata(item, form.table_version);'
 - name: apiserver-no-initial-bookmark
   breaks: no bookmark ends the initial events of a watch
   by: [api/watch/bookmark-ends-the-initial-events]
@@ -1117,7 +1117,7 @@
   breaks: a watch of one namespace tells of all
   by: [api/watch/of-one-namespace-or-of-all]
   in: reference/apiserver/storage/watch_stream.cc
-  replace: if (!selection.ns.empty() && !event.key.starts_with(selection.KeyPrefix())) return;
+  replace: if (!event.key.starts_with(key_prefix_)) return;
 - name: apiserver-patches-are-never-strict
   breaks: a strict patch may have unknown fields
   by: [api/write/strict-validation-is-for-changes-too]

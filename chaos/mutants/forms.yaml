@@ -2,7 +2,7 @@
   breaks: each item of a list has apiVersion and kind
   by: [api/forms/items-of-lists-leave-the-kind-to-the-list]
   in: reference/apiserver/rest/encode.cc
-  function: std::string ListJson
+  function: std::string ListItem(
   replace: "kind.list ? api::TypeMeta::kLeftOut : api::TypeMeta::kWritten"
   with: "api::TypeMeta::kWritten"
 - name: forms-empty-fields-are-left-out

@@ -345,6 +345,7 @@ Status ServerImpl::Init() {
                              .tokens = std::move(issuer),
                              .random = env_.random().Fork("apiserver/objects"),
                              .lister = Lister(env_, storage_),
+                             .encoded_items = EncodedItems(env_),
                              .watches = {},
                              .last_watch = 0,
                              .alive = {}});

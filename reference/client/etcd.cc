@@ -75,6 +75,13 @@ class Client final : public EtcdClient {
     Call("KV/Compact", request, [done = std::move(done)](const Result<std::string>& reply) { done(reply.status()); });
   }
 
+  void Version(Completion<Result<std::string>> done) override {
+    Call("Maintenance/Status", etcdserverpb::StatusRequest(),
+         Decoded<etcdserverpb::StatusResponse>(std::move(done), [](const etcdserverpb::StatusResponse& reply) {
+           return Result<std::string>(reply.version());
+         }));
+  }
+
   transport::GrpcChannel& channel() override { return *channel_; }
 
  private:

@@ -123,6 +123,8 @@ class EtcdClient {
   virtual std::unique_ptr<EtcdWatch> Watch(const EtcdWatchOptions& options, EtcdWatchHandler* handler) = 0;
   virtual void LeaseGrant(int64_t ttl_seconds, Completion<Result<int64_t>> done) = 0;  // the lease's id
   virtual void Compact(int64_t revision, Completion<Status> done) = 0;
+  // Of the member that serves the calls, such as "3.5.13".
+  virtual void Version(Completion<Result<std::string>> done) = 0;
   // For what is not above: any method of the API by its full name, messages as bytes.
   virtual transport::GrpcChannel& channel() = 0;
 };

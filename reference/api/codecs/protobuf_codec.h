@@ -7,6 +7,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "reference/api/schema.h"
 #include "reference/api/value.h"
@@ -33,6 +34,8 @@ std::string EncodeProtobuf(const Kind& kind, const Value& object);
 std::string EncodeProtobufMessage(const Message& message, const Value& value);
 // `list` has metadata and items.
 std::string EncodeProtobufList(const Kind& kind, const Value& list);
+// The same from items that EncodeProtobufMessage has encoded.
+std::string EncodeProtobufList(const Kind& kind, const Value& metadata, const std::vector<std::string_view>& items);
 
 // meta/v1 WatchEvent, which has no envelope of its own, around an object in one.
 std::string EncodeProtobufEvent(std::string_view type, std::string_view object);

@@ -16,7 +16,7 @@ enum WireType { kVarint = 0, kFixed64 = 1, kLength = 2 };
 // Writes from the end to the front: so the length of a message is known where it is needed.
 class Writer {
  public:
-  Writer() : buffer_(1024, '\0'), start_(buffer_.size()) {}
+  explicit Writer(size_t capacity = 1024) : buffer_(capacity, '\0'), start_(buffer_.size()) {}
 
   size_t size() const { return buffer_.size() - start_; }
 
@@ -46,7 +46,7 @@ class Writer {
     start_ -= bytes.size();
     std::copy(bytes.begin(), bytes.end(), buffer_.begin() + static_cast<std::ptrdiff_t>(start_));
   }
-  std::string Take() { return std::move(buffer_).substr(start_); }
+  std::string Take() { return std::move(buffer_.erase(0, start_)); }
 
  private:
   void Varint(uint64_t value) {
@@ -150,12 +150,12 @@ void WriteFields(Writer& writer, const Message& message, const Value& value) {
 }
 
 // runtime.Unknown {typeMeta {apiVersion, kind}, raw, contentEncoding, contentType} behind the magic bytes.
-std::string Enveloped(std::string_view api_version, std::string_view kind, const Message& message, const Value& value) {
-  Writer writer;
+template <typename WriteRaw>
+std::string Enveloped(Writer writer, std::string_view api_version, std::string_view kind, const WriteRaw& write_raw) {
   writer.Bytes(4, "");
   writer.Bytes(3, "");
   size_t before = writer.size();
-  WriteFields(writer, message, value);
+  write_raw(writer);
   writer.Enclose(2, before);
   before = writer.size();
   writer.Bytes(2, kind);
@@ -174,11 +174,28 @@ std::string EncodeProtobufMessage(const Message& message, const Value& value) {
 }
 
 std::string EncodeProtobuf(const Kind& kind, const Value& object) {
-  return Enveloped(kind.api_version(), kind.gvk.kind, *kind.message, object);
+  return Enveloped(Writer(), kind.api_version(), kind.gvk.kind,
+                   [&](Writer& writer) { WriteFields(writer, *kind.message, object); });
 }
 
 std::string EncodeProtobufList(const Kind& kind, const Value& list) {
-  return Enveloped(kind.api_version(), kind.ListKind(), *kind.list, list);
+  return Enveloped(Writer(), kind.api_version(), kind.ListKind(),
+                   [&](Writer& writer) { WriteFields(writer, *kind.list, list); });
+}
+
+std::string EncodeProtobufList(const Kind& kind, const Value& metadata, const std::vector<std::string_view>& items) {
+  size_t size = 1024;  // for all but the items
+  for (const std::string_view item : items) size += item.size() + 5;
+  return Enveloped(Writer(size), kind.api_version(), kind.ListKind(), [&](Writer& writer) {
+    const std::vector<const Field*>& fields = kind.list->by_number();
+    for (size_t field = fields.size(); field-- > 0;) {
+      if (fields[field]->name != "items") {
+        WriteField(writer, *fields[field], metadata);
+        continue;
+      }
+      for (size_t i = items.size(); i-- > 0;) writer.Bytes(fields[field]->number, items[i]);
+    }
+  });
 }
 
 std::string EncodeProtobufEvent(std::string_view type, std::string_view object) {

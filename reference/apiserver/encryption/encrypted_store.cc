@@ -64,6 +64,7 @@ class EncryptedStore : public client::EtcdClient {
     store_->LeaseGrant(ttl_seconds, std::move(done));
   }
   void Compact(int64_t revision, Completion<Status> done) override { store_->Compact(revision, std::move(done)); }
+  void Version(Completion<Result<std::string>> done) override { store_->Version(std::move(done)); }
   transport::GrpcChannel& channel() override { return store_->channel(); }
 
  private:

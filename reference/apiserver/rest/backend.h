@@ -14,6 +14,7 @@
 #include "reference/apiserver/auth/rbac_policy.h"
 #include "reference/apiserver/kinds/hooks.h"
 #include "reference/apiserver/rest/call.h"
+#include "reference/apiserver/rest/encoded_items.h"
 #include "reference/apiserver/storage/lister.h"
 #include "reference/apiserver/storage/storage.h"
 #include "reference/apiserver/storage/watch_stream.h"
@@ -42,6 +43,7 @@ struct Backend {
   TokenIssuer tokens;
   Random random;
   Lister lister;
+  EncodedItems encoded_items;
   std::map<uint64_t, std::unique_ptr<WatchStream>> watches;  // those that are open
   uint64_t last_watch = 0;
   Alive alive;  // for all that a handler waits for

@@ -132,7 +132,7 @@ void Call::AnswerObject(int code, const api::Kind& object_kind, const Value& obj
   AnswerValue(code, Shaped(object_kind, form, object, now));
 }
 
-void Call::AnswerList(const ListPage& page, WallTime now) {
+void Call::AnswerList(const ListPage& page, WallTime now, EncodedItems* encoded) {
   const api::ApiStatus misnamed = MisnamedMetadata(form, *kind, true);
   if (!misnamed.ok()) return Answer(misnamed);
   if (audit != nullptr && audit->has_response()) {
@@ -140,7 +140,7 @@ void Call::AnswerList(const ListPage& page, WallTime now) {
     recorded.syntax = Syntax::kJson;
     audit->SetResponse(*api::ParseJson(EncodeList(*kind, recorded, page, now)));
   }
-  AnswerBytes(200, StandardHeaders(form.ContentType()), EncodeList(*kind, form, page, now));
+  AnswerBytes(200, StandardHeaders(form.ContentType()), EncodeList(*kind, form, page, now, encoded));
 }
 
 void Call::Answer(const api::ApiStatus& status) {

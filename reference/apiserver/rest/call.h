@@ -13,6 +13,7 @@
 #include "reference/api/schema.h"
 #include "reference/api/value.h"
 #include "reference/apiserver/auth/user.h"
+#include "reference/apiserver/rest/encoded_items.h"
 #include "reference/apiserver/rest/media.h"
 #include "reference/apiserver/rest/request_info.h"
 #include "reference/apiserver/storage/lister.h"
@@ -56,7 +57,7 @@ class Call {
 
   // `kind` is that of the object.
   void AnswerObject(int code, const api::Kind& object_kind, const api::Value& object, WallTime now);
-  void AnswerList(const ListPage& page, WallTime now);
+  void AnswerList(const ListPage& page, WallTime now, EncodedItems* encoded = nullptr);
   // Any document as JSON (or YAML).
   void AnswerValue(int code, const api::Value& value);
   void Answer(const api::ApiStatus& status);

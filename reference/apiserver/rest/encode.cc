@@ -1,5 +1,7 @@
 #include "reference/apiserver/rest/encode.h"
 
+#include <deque>
+
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/api/codecs/typed_json.h"
@@ -37,14 +39,47 @@ std::string InSyntax(const MediaForm& form, std::string json) {
   return std::move(json += '\n');
 }
 
-// Items of kinds that Go has types for leave apiVersion and kind to the list.
-std::string ListJson(const api::Kind& kind, const Value& meta, const std::vector<Value>& items) {
-  const api::TypeMeta type_meta = kind.list ? api::TypeMeta::kLeftOut : api::TypeMeta::kWritten;
-  std::string json = "{\"apiVersion\":\"" + kind.api_version() + "\",\"items\":[";
+std::string ListItem(const api::Kind& kind, Syntax syntax, const Value& stored) {
+  const Value item = api::FromStoredForm(kind, stored);
+  if (syntax == Syntax::kProtobuf) return api::EncodeProtobufMessage(*kind.message, item);
+  std::string json;
+  // Items of kinds that Go has types for leave apiVersion and kind to the list.
+  api::AppendTypedJson(json, *kind.message, item, kind.list ? api::TypeMeta::kLeftOut : api::TypeMeta::kWritten);
+  return json;
+}
+
+// The bytes of each item of a list. They lie in `table` or in this object.
+class ListItems {
+ public:
+  ListItems(const api::Kind& kind, Syntax syntax, const ListPage& page, EncodedItems::Table* table) {
+    views_.reserve(page.items.size());
+    for (const Value& stored : page.items) {
+      const std::string* bytes = table == nullptr ? nullptr : table->Find(stored);
+      if (bytes == nullptr) {
+        std::string item = ListItem(kind, syntax, stored);
+        if (table != nullptr) bytes = table->Keep(stored, item);
+        if (bytes == nullptr) bytes = &own_.emplace_back(std::move(item));
+      }
+      views_.emplace_back(*bytes);
+    }
+  }
+  const std::vector<std::string_view>& views() const { return views_; }
+
+ private:
+  std::deque<std::string> own_;
+  std::vector<std::string_view> views_;
+};
+
+std::string ListJson(const api::Kind& kind, const Value& meta, const std::vector<std::string_view>& items) {
+  size_t size = 1024;  // for all but the items
+  for (const std::string_view item : items) size += item.size() + 1;
+  std::string json;
+  json.reserve(size);
+  json += "{\"apiVersion\":\"" + kind.api_version() + "\",\"items\":[";
   bool first = true;
-  for (const Value& item : items) {
+  for (const std::string_view item : items) {
     if (!std::exchange(first, false)) json += ',';
-    api::AppendTypedJson(json, *kind.message, item, type_meta);
+    json += item;
   }
   json += "],\"kind\":\"" + api::ListKindOf(kind) + "\",\"metadata\":";
   const bool lacks_token = api::CustomMessageOf(kind) != nullptr && !meta.Has("continue");
@@ -99,25 +134,25 @@ Value Shaped(const api::Kind& kind, const MediaForm& form, const Value& stored, 
   return object;
 }
 
-std::string EncodeList(const api::Kind& kind, const MediaForm& form, const ListPage& page, WallTime now) {
+std::string EncodeList(const api::Kind& kind, const MediaForm& form, const ListPage& page, WallTime now,
+                       EncodedItems* encoded) {
   const Value meta = ListMeta(page);
+  if (form.shape == Shape::kObject) {
+    const ListItems items(kind, form.syntax, page, encoded == nullptr ? nullptr : encoded->ForList(kind, form.syntax));
+    if (form.syntax == Syntax::kProtobuf) return api::EncodeProtobufList(kind, meta, items.views());
+    return InSyntax(form, ListJson(kind, meta, items.views()));
+  }
   std::vector<Value> items = page.items;
   for (Value& item : items) item = api::FromStoredForm(kind, item);
   if (form.shape == Shape::kTable) {
     return Print(form, api::RenderTable(kind, items, meta, TableOptionsOf(form, now, true)));
   }
-  if (form.shape == Shape::kMetadata) {
-    for (Value& item : items) item = api::PartialObjectMetadata(item, form.table_version);
-    return Print(form, api::Obj({{"apiVersion", "meta.k8s.io/" + form.table_version},
-                                 {"kind", "PartialObjectMetadataList"},
-                                 {"metadata", meta},
-                                 // Upstream's list begins as nil.
-                                 {"items", items.empty() ? Value() : Value::Array(std::move(items))}}));
-  }
-  if (form.syntax == Syntax::kProtobuf) {
-    return api::EncodeProtobufList(kind, api::Obj({{"metadata", meta}, {"items", Value::Array(std::move(items))}}));
-  }
-  return InSyntax(form, ListJson(kind, meta, items));
+  for (Value& item : items) item = api::PartialObjectMetadata(item, form.table_version);
+  return Print(form, api::Obj({{"apiVersion", "meta.k8s.io/" + form.table_version},
+                               {"kind", "PartialObjectMetadataList"},
+                               {"metadata", meta},
+                               // Upstream's list begins as nil.
+                               {"items", items.empty() ? Value() : Value::Array(std::move(items))}}));
 }
 
 std::string EncodeEvent(Syntax syntax, std::string_view type, const Value& object) {

@@ -64,7 +64,7 @@ void ListResource(Backend& backend, const SharedCall& call) {
                                  if (!page.ok()) return call->Answer(page.error());
                                  if (ApiStatus status = CheckStoredVersions(*call->kind, *page); !status.ok())
                                    return call->Answer(status);
-                                 call->AnswerList(*page, backend.env.Wall());
+                                 call->AnswerList(*page, backend.env.Wall(), &backend.encoded_items);
                                }));
 }
 

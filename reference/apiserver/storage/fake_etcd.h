@@ -25,6 +25,9 @@ class FakeEtcd : public client::EtcdClient {
   int64_t compacted = 0;
   int writes = 0;  // transactions that changed something
   int ranges = 0;
+  size_t values_read = 0;
+  int progress_requests = 0;
+  std::string version = "3.4.23";
   // Answers every call with this instead of carrying it out.
   std::optional<Status> failure;
 
@@ -73,7 +76,12 @@ class FakeEtcd : public client::EtcdClient {
         result.kvs.push_back(kv);
       }
     }
+    values_read += result.kvs.size();
     env_.Post([done, result = std::move(result)] { done(result); });
+  }
+
+  void Version(Completion<Result<std::string>> done) override {
+    env_.Post([done, text = version] { done(text); });
   }
 
   void Write(const client::EtcdGuardedWrite& request, Completion<Result<client::EtcdWriteResult>> done) override {
@@ -134,13 +142,16 @@ class FakeEtcd : public client::EtcdClient {
   struct FakeWatch : client::EtcdWatch {
     ~FakeWatch() override { all->erase(this); }
     void RequestProgress() override {
-      if (sent < owner->revision) handler->OnEvents(sent = owner->revision, {});
+      ++owner->progress_requests;
+      owes_progress = true;
+      owner->env_.Post(owner->alive_.Wrap([store = owner] { store->Deliver(); }));
     }
     FakeEtcd* owner = nullptr;
     std::shared_ptr<std::set<FakeWatch*>> all;  // a watch may outlast its store
     client::EtcdWatchOptions options;
     client::EtcdWatchHandler* handler = nullptr;
     int64_t sent = 0;
+    bool owes_progress = false;
   };
 
   int64_t RevisionOf(const std::string& key) const { return Find(key) ? Find(key)->mod_revision : 0; }
@@ -208,6 +219,9 @@ class FakeEtcd : public client::EtcdClient {
       }
       watch->sent = std::max(watch->sent, revision);
       if (!events.empty()) watch->handler->OnEvents(events.back().kv.mod_revision, events);
+      if (watches_->contains(watch) && std::exchange(watch->owes_progress, false)) {
+        watch->handler->OnEvents(watch->sent, {});
+      }
     }
   }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "reference/apiserver/custom/conversion.h"
+#include "reference/apiserver/storage/cache_scan.h"
 #include "reference/apiserver/storage/stored_object.h"
 
 namespace kp::apiserver {
@@ -19,6 +20,10 @@ constexpr int64_t kMinimalRead = 500;
 // Keys read at a time for a list without a limit. All requests share the connection to the store, and would wait
 // behind one response with all pods of a large cluster.
 constexpr int64_t kPieceOfWhole = 2000;
+
+// To read fewer objects than this costs less than to ask the store for the progress of the cache.
+constexpr size_t kFewObjects = 16;
+constexpr size_t kMostRemainders = 1000;
 
 constexpr Duration kVersionPatience = 3s;
 constexpr Duration kVersionPoll = 100ms;
@@ -37,10 +42,13 @@ struct Lister::Work {
   ListOptions options;
   Completion<ApiResult<ListPage>> done;
   std::string prefix;
-  std::string key;            // where the next read starts
-  std::string end;            // "": the key alone
-  int64_t read_revision = 0;  // 0: the current one
-  bool of_one_state = false;  // of one object at an exact version, which no cache of Kubernetes' has
+  std::string key;              // where the next read starts
+  std::string end;              // "": the key alone
+  int64_t read_revision = 0;    // 0: the current one
+  bool of_one_state = false;    // of one object at an exact version, which no cache of Kubernetes' has
+  bool tries_cache = false;     // the next read only asks for the revision
+  int64_t asked_revision = 0;   // read_revision before that read
+  int64_t cached_revision = 0;  // of the cache, before that read
   ListPage page;
 };
 
@@ -67,14 +75,14 @@ bool Lister::IsCached(const Selection& selection, const ListOptions& options) co
 }
 
 bool Lister::FromCache(const Selection& selection, const ListOptions& options, ListPage& page) const {
-  const WatchCache& cache = storage_.Cache(*selection.kind);
+  WatchCache& cache = storage_.Cache(*selection.kind);
   if (!IsCached(selection, options)) return false;
-  const std::string prefix = selection.KeyPrefix();
-  for (auto it = cache.objects().lower_bound(prefix); it != cache.objects().end(); ++it) {
-    if (!it->first.starts_with(prefix)) break;
-    if (selection.Matches(it->second.object)) page.items.push_back(it->second.object);
-  }
   page.revision = cache.revision();
+  if (const std::string one = selection.OneKey(); one.empty()) {
+    page.items = Scan(cache, selection, {.revision = page.revision}).items;
+  } else if (const CacheEntry* entry = cache.Find(one); entry != nullptr && selection.Matches(entry->object)) {
+    page.items = {entry->object};
+  }
   return true;
 }
 
@@ -120,13 +128,53 @@ void Lister::List(const Selection& selection, const ListOptions& asked, Completi
     work->read_revision = std::max<int64_t>(0, options.from->revision);
   }
   if (options.freshness == Freshness::kExact) work->read_revision = options.revision;
+  const WatchCache& cache = storage_.Cache(*selection.kind);
+  work->tries_cache = one.empty() && cache.objects().size() >= kFewObjects && ConversionOf(*selection.kind) == nullptr;
+  work->asked_revision = work->read_revision;
+  work->cached_revision = cache.revision();
   ReadMore(work);
+}
+
+void Lister::AwaitCache(const std::shared_ptr<Work>& work) {
+  WatchCache& cache = storage_.Cache(*work->selection.kind);
+  cache.AwaitRevision(work->page.revision, alive_.Wrap([this, work, &cache] {
+    if (cache.CanShow(work->page.revision)) return PageFromCache(*work);
+    work->page.revision = 0;
+    work->read_revision = work->asked_revision;
+    ReadMore(work);
+  }));
+}
+
+void Lister::PageFromCache(Work& work) {
+  WatchCache& cache = storage_.Cache(*work.selection.kind);
+  const Selection& selection = work.selection;
+  ListPage& page = work.page;
+  const auto place = [&](const std::string& start) {
+    return std::to_string(page.revision) + work.prefix + selection.ns + " " + start;
+  };
+  const std::string start = work.key.substr(work.prefix.size());
+  const bool is_counted = work.options.limit > 0 && !selection.narrowed();
+  std::optional<int64_t> total;  // from the start on
+  if (const auto known = remainders_.extract(place(start))) total = known.mapped();
+  if (start == selection.KeyPrefix() && page.revision == cache.revision()) total = cache.index().Count(start);
+  ScannedObjects scanned = Scan(cache, selection, {page.revision, start, work.options.limit, is_counted && !total});
+  page.items = std::move(scanned.items);
+  if (!scanned.next.empty()) page.continue_token = ContinueToken{page.revision, scanned.next}.Encode();
+  if (!scanned.next.empty() && is_counted) {
+    page.remaining = total ? *total - work.options.limit : scanned.remaining;
+    if (remainders_.size() >= kMostRemainders) remainders_.clear();
+    remainders_[place(scanned.next)] = *page.remaining;
+  }
+  work.done(std::move(page));
 }
 
 void Lister::ReadMore(const std::shared_ptr<Work>& work) {
   client::EtcdRange range{.key = work->key, .range_end = work->end};
   range.revision = work->read_revision;
-  if (work->options.limit > 0) {
+  if (work->tries_cache) {
+    range.key = work->prefix;  // no object has this key
+    range.range_end.clear();
+  } else if (work->options.limit > 0) {
     range.limit = work->selection.narrowed() ? std::max(work->options.limit, kMinimalRead) : work->options.limit;
   } else if (!work->end.empty()) {
     range.limit = kPieceOfWhole;
@@ -160,6 +208,10 @@ void Lister::OnRead(const std::shared_ptr<Work>& work, const client::EtcdRangeRe
   if (page.revision == 0) page.revision = work->read_revision ? work->read_revision : read.revision;
   // All pages show one state of the store.
   work->read_revision = page.revision;
+  if (std::exchange(work->tries_cache, false)) {
+    // A store that is behind the cache was restored from a backup.
+    return read.revision < work->cached_revision ? ReadMore(work) : AwaitCache(work);
+  }
   const WatchCache& cache = storage_.Cache(*work->selection.kind);
   if (Conversion* conversion = ConversionOf(*work->selection.kind)) {
     std::vector<Value> objects;

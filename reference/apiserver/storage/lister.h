@@ -1,7 +1,10 @@
-// Carries out a list: from the cache where the options allow it, else by quorum reads, page by page.
+// Carries out a list. If the client accepts an old state, the watch cache answers at once. Otherwise, one quorum read
+// gets or checks the revision, and the cache shows the objects as they were at that revision. If it cannot, or if there
+// are only a few objects, they are read from the store.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -39,11 +42,15 @@ class Lister {
   std::vector<api::Value> Cached(const Selection& selection, const ListOptions& options) const;
   bool IsCached(const Selection& selection, const ListOptions& options) const;
   bool FromCache(const Selection& selection, const ListOptions& options, ListPage& page) const;
+  void AwaitCache(const std::shared_ptr<Work>& work);
+  void PageFromCache(Work& work);
   void ReadMore(const std::shared_ptr<Work>& work);
   void OnRead(const std::shared_ptr<Work>& work, const client::EtcdRangeResult& read);
 
   runtime::Env& env_;
   Storage& storage_;
+  // How many objects follow a recent continue token, so that each page need not count them.
+  std::map<std::string, int64_t> remainders_;
   Alive alive_;
 };
 

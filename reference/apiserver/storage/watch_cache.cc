@@ -24,12 +24,15 @@ void WatchCache::WhenReady(runtime::Task done) {
   }
 }
 
-WatchCache::Entry* WatchCache::FindEntry(std::string_view key) const {
+CacheEntries::value_type* WatchCache::FindPlace(std::string_view key) const {
   const auto it = entries_.find(key);
   return it == entries_.end() ? nullptr : it->second;
 }
 
-const WatchCache::Entry* WatchCache::Find(std::string_view key) const { return FindEntry(key); }
+const WatchCache::Entry* WatchCache::Find(std::string_view key) const {
+  const CacheEntries::value_type* place = FindPlace(key);
+  return place == nullptr ? nullptr : &place->second;
+}
 
 Result<Value> WatchCache::Decode(const client::EtcdKeyValue& kv) const {
   const Entry* entry = Find(std::string_view(kv.key).substr(options_.prefix.size()));
@@ -64,6 +67,17 @@ std::optional<std::vector<SharedEvent>> WatchCache::ChangesAfter(int64_t revisio
   return std::vector<SharedEvent>(first, history_.end());
 }
 
+bool WatchCache::CanShow(int64_t revision) const {
+  const bool has_all_changes = CanResume(revision) && (revision >= listed_ || !recalling());
+  return has_all_changes && revision <= revision_ && unreadable_.empty() && revision >= last_unreadable_;
+}
+
+void WatchCache::ForEachChangeAfter(int64_t revision, const std::function<void(const CacheEvent&)>& visit) const {
+  const auto is_later = [revision](const SharedEvent& event) { return event->revision > revision; };
+  auto event = std::find_if_not(history_.rbegin(), history_.rend(), is_later).base();
+  for (; event != history_.end(); ++event) visit(**event);
+}
+
 void WatchCache::Subscribe(CacheWatcher* watcher) { watchers_.push_back(watcher); }
 
 void WatchCache::Unsubscribe(CacheWatcher* watcher) {
@@ -89,18 +103,21 @@ void WatchCache::List() {
 
 void WatchCache::OnListed(const client::EtcdRangeResult& listed) {
   next_retry_ = options_.retry;
-  std::map<std::string, Entry, std::less<>> objects;
+  CacheEntries objects;
+  unreadable_.clear();
   for (const client::EtcdKeyValue& kv : listed.kvs) {
     Result<Value> object = Decode(kv);
     if (!object.ok()) {
       env_.Log(runtime::Severity::kError, "apiserver", object.status().ToString());
+      unreadable_.insert(kv.key.substr(options_.prefix.size()));
       continue;
     }
     objects.emplace(kv.key.substr(options_.prefix.size()), Entry{kv.mod_revision, std::move(*object)});
   }
   objects_ = std::move(objects);
   entries_.clear();
-  for (auto& [key, entry] : objects_) entries_.emplace(key, &entry);
+  for (CacheEntries::value_type& place : objects_) entries_.emplace(place.first, &place);
+  index_.OnReplaced();
   expected_.clear();
   history_.clear();
   revision_ = listed_ = listed.revision;
@@ -109,6 +126,7 @@ void WatchCache::OnListed(const client::EtcdRangeResult& listed) {
   std::vector<CacheWatcher*> ended = std::exchange(watchers_, {});
   for (const auto& observer : observers_) observer(nullptr);
   OpenWatch();
+  progress_.OnRevision(revision_);
   for (CacheWatcher* watcher : ended) watcher->OnLost();
   for (runtime::Task& task : std::exchange(waiting_, {})) task();
 }
@@ -120,6 +138,7 @@ void WatchCache::OpenWatch() {
                          .prev_kv = recalling(),  // later on the previous state is in objects_
                          .progress_notify = true},
                         this);
+  progress_.OnWatch(watch_.get());
 }
 
 void WatchCache::RetryLater(void (WatchCache::*step)()) {
@@ -131,6 +150,7 @@ void WatchCache::OnEnd(const Status& reason, int64_t compact_revision) {
   env_.Log(runtime::Severity::kInfo, "apiserver", "store watch of " + options_.prefix + " ended: " + reason.ToString());
   // Not destroyed here: this call comes from inside it.
   env_.Post([ended = std::shared_ptr<client::EtcdWatch>(std::move(watch_))] {});
+  progress_.OnWatch(nullptr);
   const bool compacted = reason.code() == Code::kOutOfRange;
   if (compacted && recalling() && compact_revision > 0 && compact_revision <= listed_) {
     Forget(compact_revision);
@@ -150,6 +170,7 @@ void WatchCache::OnEvents(int64_t revision, const std::vector<client::EtcdEvent>
   // With events the header may be ahead of what was sent: only a notice without events speaks of all.
   told_ = std::max(told_, events.empty() ? revision : events.back().kv.mod_revision);
   revision_ = std::max(revision_, told_);
+  progress_.OnRevision(revision_);
   if (!recalled || recalling() || !watch_) return;
   // From here on nobody needs the previous values. Not destroyed here: this call comes from inside it.
   env_.Post([ended = std::shared_ptr<client::EtcdWatch>(std::move(watch_))] {});
@@ -161,27 +182,34 @@ void WatchCache::Apply(const client::EtcdEvent& change) {
   auto event = std::make_shared<CacheEvent>();
   event->revision = change.kv.mod_revision;
   event->key = key;
-  Entry* const known = FindEntry(key);
+  if (!unreadable_.empty() && unreadable_.erase(key) > 0) last_unreadable_ = event->revision;
+  CacheEntries::value_type* place = FindPlace(key);
+  Entry* const known = place == nullptr ? nullptr : &place->second;
   if (change.is_delete) {
     if (known == nullptr) return;
     event->type = ChangeType::kDeleted;
     event->previous = known->object;
     event->object = WithResourceVersion(known->object, event->revision);
+    index_.BeforeErasing(*place);
     entries_.erase(key);
     objects_.erase(key);
     for (const auto& observer : observers_) observer(event.get());
     return Publish(std::move(event));
   }
   Result<Value> object = Arrived(key, change.kv);
-  if (!object.ok()) return env_.Log(runtime::Severity::kError, "apiserver", object.status().ToString());
+  if (!object.ok()) {
+    unreadable_.insert(key);
+    return env_.Log(runtime::Severity::kError, "apiserver", object.status().ToString());
+  }
   event->object = std::move(*object);
   event->type = known == nullptr ? ChangeType::kAdded : ChangeType::kModified;
   if (known != nullptr) {
     event->previous = std::exchange(*known, {event->revision, event->object}).object;
   } else {
-    const auto added = objects_.emplace(key, Entry{event->revision, event->object}).first;
-    entries_.emplace(added->first, &added->second);
+    place = &*objects_.emplace(key, Entry{event->revision, event->object}).first;
+    entries_.emplace(place->first, place);
   }
+  index_.OnStored(*place, event->previous);
   for (const auto& observer : observers_) observer(event.get());
   Publish(std::move(event));
 }
@@ -198,7 +226,10 @@ void WatchCache::Recall(const client::EtcdEvent& change) {
   if (object.ok()) event->previous = *object;
   if (object.ok())
     object = change.is_delete ? WithResourceVersion(event->previous, event->revision) : Decode(change.kv);
-  if (!object.ok()) return env_.Log(runtime::Severity::kError, "apiserver", object.status().ToString());
+  if (!object.ok()) {
+    last_unreadable_ = std::max(last_unreadable_, event->revision);
+    return env_.Log(runtime::Severity::kError, "apiserver", object.status().ToString());
+  }
   event->object = std::move(*object);
   Publish(std::move(event));
 }
@@ -210,6 +241,9 @@ void WatchCache::Forget(int64_t revision) {
 }
 
 void WatchCache::Publish(std::shared_ptr<CacheEvent> event) {
+  // Few watchers are this far behind, and the bytes take more memory than the objects.
+  constexpr size_t kEncodedEvents = 1000;
+  if (history_.size() >= kEncodedEvents) history_[history_.size() - kEncodedEvents]->encoded.clear();
   history_.push_back(event);
   while (history_.size() > options_.history) {
     oldest_ = history_.front()->revision;

@@ -22,6 +22,8 @@
 #include <vector>
 
 #include "reference/api/value.h"
+#include "reference/apiserver/storage/cache_index.h"
+#include "reference/apiserver/storage/cache_progress.h"
 #include "reference/base/completion.h"
 #include "reference/base/text_hash.h"
 #include "reference/client/etcd.h"
@@ -75,12 +77,15 @@ class WatchCache : public client::EtcdWatchHandler {
   // Watchers have been told every change up to here.
   int64_t told() const { return told_; }
 
-  struct Entry {
-    int64_t revision = 0;
-    api::Value object;
-  };
-  // By key below the prefix, in the store's order.
-  const std::map<std::string, Entry, std::less<>>& objects() const { return objects_; }
+  using Entry = CacheEntry;
+  const CacheEntries& objects() const { return objects_; }
+  CacheIndex& index() { return index_; }
+  // Calls `done` once the cache has reached the revision, or has failed to do so quickly; perhaps from inside this
+  // call.
+  void AwaitRevision(int64_t revision, runtime::Task done) { progress_.Await(revision, std::move(done)); }
+  // Whether objects(), with the changes after `revision` undone, are all objects that the store had then.
+  bool CanShow(int64_t revision) const;
+  void ForEachChangeAfter(int64_t revision, const std::function<void(const CacheEvent&)>& visit) const;
   // Null when absent. `key` is below the prefix.
   const Entry* Find(std::string_view key) const;
   // The object of `kv`: the cached one when it is the same version, else decoded.
@@ -114,7 +119,7 @@ class WatchCache : public client::EtcdWatchHandler {
   void OnListed(const client::EtcdRangeResult& listed);
   void OpenWatch();
   void RetryLater(void (WatchCache::*step)());
-  Entry* FindEntry(std::string_view key) const;
+  CacheEntries::value_type* FindPlace(std::string_view key) const;
   void Apply(const client::EtcdEvent& event);
   Result<api::Value> Arrived(const std::string& key, const client::EtcdKeyValue& kv);
   // A change from before the list: it is in objects_ already.
@@ -132,9 +137,12 @@ class WatchCache : public client::EtcdWatchHandler {
   int64_t listed_ = 0;  // the revision of the list
   int64_t told_ = 0;    // the store watch has told all up to here
   int64_t oldest_ = 0;  // every change after it, up to told_, is in history_
-  std::map<std::string, Entry, std::less<>> objects_;
+  CacheEntries objects_;
+  CacheIndex index_{objects_};
+  std::set<std::string> unreadable_;  // keys whose values could not be decoded
+  int64_t last_unreadable_ = 0;       // the last revision at which one of those changed
   // Those in it by their keys: each write looks some up, and there may be a hundred thousand.
-  std::unordered_map<std::string_view, Entry*> entries_;
+  std::unordered_map<std::string_view, CacheEntries::value_type*> entries_;
   struct Expected {
     std::string text;
     api::Value object;
@@ -146,6 +154,7 @@ class WatchCache : public client::EtcdWatchHandler {
   std::vector<std::function<void(const CacheEvent*)>> observers_;
   std::vector<runtime::Task> waiting_;
   std::unique_ptr<client::EtcdWatch> watch_;
+  CacheProgress progress_{env_, store_};
   runtime::Timer retry_timer_;
   Duration next_retry_;
   Alive alive_;

@@ -38,6 +38,9 @@ WatchStream::WatchStream(runtime::Env& env, WatchCache& cache, WatchRequest requ
 WatchStream::~WatchStream() { cache_.Unsubscribe(this); }
 
 void WatchStream::Start() {
+  key_prefix_ = request_.selection.KeyPrefix();
+  // Two kinds may share the cache.
+  encoding_key_ = request_.form.Key() + request_.selection.kind->api_version();
   responder_->OnClosed(alive_.Wrap([this] { End(); }));
   transport::Headers headers{{"content-type", request_.form.WatchContentType()},
                              {"cache-control", "no-cache, private"}};
@@ -137,7 +140,7 @@ void WatchStream::OnChange(const SharedEvent& event) {
 void WatchStream::SendChange(const CacheEvent& event) {
   cursor_ = event.revision;
   const Selection& selection = request_.selection;
-  if (!selection.ns.empty() && !event.key.starts_with(selection.KeyPrefix())) return;
+  if (!event.key.starts_with(key_prefix_)) return;
   const bool before = event.type != ChangeType::kAdded && selection.Matches(event.previous);
   const bool now = event.type != ChangeType::kDeleted && selection.Matches(event.object);
   if (now) return SendShared(event, before ? "MODIFIED" : "ADDED", event.object);
@@ -148,10 +151,7 @@ void WatchStream::SendChange(const CacheEvent& event) {
 }
 
 void WatchStream::SendShared(const CacheEvent& event, std::string_view type, const Value& object) {
-  // Two kinds may share the cache.
-  const std::string key =
-      request_.form.Key() + type[0] + (columns_sent_ ? "" : "c") + request_.selection.kind->api_version();
-  transport::SharedBytes& bytes = event.encoded[key];
+  transport::SharedBytes& bytes = event.encoded[encoding_key_ + type[0] + (columns_sent_ ? "" : "c")];
   if (!bytes) {
     const Value shaped = Shaped(*request_.selection.kind, request_.form, object, env_.Wall(), !columns_sent_);
     bytes = Framed(type, shaped);

@@ -63,6 +63,8 @@ class WatchStream : public CacheWatcher {
   WatchRequest request_;
   std::shared_ptr<transport::HttpResponder> responder_;
   runtime::Task on_end_;
+  std::string key_prefix_;    // of the objects in its namespace
+  std::string encoding_key_;  // equal for streams that encode an event alike
   size_t initial_sent_ = 0;
   bool live_ = false;      // follows OnChange; else Pump is due
   bool learning_ = false;  // a webhook converts what is to be told next
