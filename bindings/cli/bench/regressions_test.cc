@@ -1,3 +1,4 @@
+// The rules of `kubeproof bench --compare`.
 #include "reports/bench/regressions.h"
 
 #include <gtest/gtest.h>
