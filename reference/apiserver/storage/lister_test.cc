@@ -61,9 +61,11 @@ TEST_F(ListerTest, ManyObjectsAreReadInParts) {
   EXPECT_EQ(t_.store->ranges, before + 2);
 }
 
+// The cache does not see the added objects, so lists are read from the store.
 class LongListTest : public ListerTest {
  protected:
   LongListTest() {
+    t_.store->HoldWatches(true);
     for (int i = 0; i < 2000; ++i) {
       t_.store->Set("/registry/configmaps/default/b" + std::to_string(1000 + i), R"({"metadata":{"name":"x"}})");
     }
