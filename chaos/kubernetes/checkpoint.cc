@@ -30,7 +30,7 @@ Status WrongPart(const std::string& key, const std::string& why) { return {Code:
 }  // namespace
 
 std::string ToJson(const Checkpoint& checkpoint) {
-  Value value = api::Obj({{"version", kCheckpointVersion}, {"settings", checkpoint.settings}});
+  Value value = api::Obj({{"version", kCheckpointVersion}, {"options", checkpoint.settings}});
   for (const auto& [key, counter] : kCounters) value = value.With(key, checkpoint.progress.*counter);
   for (const auto& [key, texts] : kTextSets) {
     value = value.With(key, Value::Array({(checkpoint.*texts).begin(), (checkpoint.*texts).end()}));
@@ -48,7 +48,7 @@ Result<Checkpoint> ParseCheckpoint(std::string_view json) {
   if (!value.ok()) return value.status();
   if ((*value)["version"] != Value(kCheckpointVersion)) return WrongPart("version", "expected 1");
   Checkpoint checkpoint;
-  checkpoint.settings = (*value)["settings"].str();
+  checkpoint.settings = (*value)["options"].str();
   for (const auto& [key, counter] : kCounters) {
     const int64_t count = (*value)[key].AsInt(-1);
     if (count < 0 || count > std::numeric_limits<int>::max() / 2) return WrongPart(key, "expected a count");
