@@ -11,103 +11,23 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/hunt_kubernetes_flags.h"
 #include "chaos/kubernetes/scenario.h"
 #include "chaos/kubernetes/search.h"
 #include "chaos/kubernetes/triage.h"
-#include "fixtures/network/network_namespace.h"
-#include "fixtures/options/flags.h"
-#include "fixtures/options/stock_release.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
-#include "reference/containers/kernel/interruption.h"
 #include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {
 
-constexpr char kHuntKubernetes[] = "hunt kubernetes";
 constexpr char kSystemEtcd[] = "/usr/bin/etcd";
 constexpr Duration kProgressPeriod = 30s;
 
-struct SearchFlags {
-  std::vector<std::string> releases;
-  std::string backend;
-  std::string etcd;
-  std::string duration = "10m";
-  int rounds = 0;
-  int seed = 1;
-  std::vector<std::string> focus;
-  bool no_faults = false;
-  bool skip_known = false;
-  bool resume = false;
-  std::string replay;
-  bool list = false;
-  std::string out = "runs/hunt-kubernetes";
-};
-
-Status ReadSearchFlags(int argc, char** argv, SearchFlags& wanted) {
-  Flags flags(kHuntKubernetes);
-  flags.List("kubernetes", &wanted.releases);
-  flags.Choice("backend", {"sim", "process"}, &wanted.backend);
-  flags.Text("etcd", &wanted.etcd);
-  flags.DurationText("duration", &wanted.duration);
-  flags.Integer("rounds", &wanted.rounds);
-  flags.Integer("seed", &wanted.seed);
-  flags.List("focus", &wanted.focus);
-  flags.Boolean("no-faults", &wanted.no_faults);
-  flags.Boolean("skip-known", &wanted.skip_known);
-  flags.Boolean("resume", &wanted.resume);
-  flags.Text("replay", &wanted.replay);
-  flags.Boolean("list", &wanted.list);
-  flags.Text("out", &wanted.out);
-  if (Status parsed = flags.Parse(argc, argv); !parsed.ok()) return parsed;
-  const auto wrong = [](const std::string& message) { return Status(Code::kInvalidArgument, message); };
-  // An empty value comes from a variable that is not set, and must not select the simulator.
-  const bool names_release =
-      std::any_of(argv, argv + argc, [](std::string_view word) { return word.starts_with("--kubernetes"); });
-  if (names_release && (wanted.releases.empty() || std::ranges::count(wanted.releases, "") > 0)) {
-    return wrong("--kubernetes: expected a version such as 1.34.3, or a directory");
-  }
-  const bool needs_processes = !wanted.releases.empty() || !wanted.etcd.empty();
-  if (wanted.backend.empty()) wanted.backend = needs_processes ? "process" : "sim";
-  if (wanted.backend == "sim" && needs_processes) return wrong("--kubernetes and --etcd need --backend process");
-  if (wanted.releases.size() > 1 && wanted.replay.empty()) return wrong("only --replay takes several releases");
-  if (wanted.resume && !wanted.replay.empty()) return wrong("--resume cannot be used with --replay");
-  const Result<Duration> duration = ParseDuration(wanted.duration);
-  if (!duration.ok() || *duration < 1s) return wrong("--duration: expected at least 1s, such as 90s or 10m");
-  if (wanted.rounds < 0) return wrong("--rounds must not be negative");
-  const std::vector<std::string> names = hunt::ScenarioNames();
-  for (const std::string& name : wanted.focus) {
-    if (std::ranges::count(names, name) > 0) continue;
-    return wrong("--focus: unknown scenario " + Quote(name) + "; expected one of " + Join(names, ", "));
-  }
-  return Status::Ok();
-}
-
-// Installs the releases, and then takes away the network, so that no generated address leads anywhere.
-Result<std::vector<hunt::ArenaOptions>> PrepareArenas(const SearchFlags& wanted) {
-  const hunt::ArenaOptions bundled{
-      .simulated = wanted.backend == "sim", .etcd = wanted.etcd, .seed = static_cast<uint64_t>(wanted.seed)};
-  std::vector<hunt::ArenaOptions> arenas;
-  for (const std::string& name : wanted.releases) {
-    const auto release = FindStockRelease(name, fixtures::StockControlPlane());
-    if (!release.ok()) return Status(release.status().code(), "--kubernetes: " + release.status().message());
-    arenas.emplace_back(bundled).stock = {.release = *release, .components = fixtures::StockControlPlane()};
-  }
-  if (arenas.empty()) arenas.push_back(bundled);
-  if (!bundled.simulated) {
-    const auto isolated = fixtures::MakeNetworkNamespace(0);
-    if (!isolated.ok()) {
-      std::fprintf(stderr, "kubeproof: the cluster shares this host's network: %s\n",
-                   isolated.status().message().c_str());
-    }
-  }
-  containers::DeferInterruptions();
-  return arenas;
-}
-
 int ExitCodeOf(const Status& status) {
+  if (status.code() == Code::kInvalidArgument) return Complain(kHuntKubernetes, status.message(), kUsage);
   return Complain(kHuntKubernetes, status.message(), status.code() == Code::kAborted ? kAborted : kEnvironment);
 }
 
@@ -131,25 +51,39 @@ Result<hunt::Finding> LoadFinding(const std::string& name) {
   return finding.ok() ? finding : Status(Code::kInvalidArgument, path + ": " + finding.status().message());
 }
 
-int ReplayFinding(const SearchFlags& wanted) {
-  const Result<hunt::Finding> finding = LoadFinding(wanted.replay);
-  if (!finding.ok()) return Complain(kHuntKubernetes, "--replay: " + finding.status().message(), kUsage);
+Result<std::vector<hunt::Finding>> LoadFindings(const std::string& name) {
+  std::error_code error;
+  if (name == "known" && !std::filesystem::exists(name, error)) return hunt::KnownFindings();
+  Result<hunt::Finding> finding = LoadFinding(name);
+  if (!finding.ok()) return finding.status();
+  return std::vector{*finding};
+}
+
+int ReplayFindings(const SearchFlags& wanted) {
+  const Result<std::vector<hunt::Finding>> findings = LoadFindings(wanted.replay);
+  if (!findings.ok()) return Complain(kHuntKubernetes, "--replay: " + findings.status().message(), kUsage);
+  const Duration patience = wanted.patience.empty() ? hunt::kLongPatience : *ParseDuration(wanted.patience);
   const auto arenas = PrepareArenas(wanted);
   if (!arenas.ok()) return ExitCodeOf(arenas.status());
   bool reproduced = false;
   bool undecided = false;
-  for (const hunt::ArenaOptions& arena : *arenas) {
-    hunt::Rounds rounds(arena);
-    const auto again = hunt::Reproduce(rounds, finding->trial, finding->symptom.signature);
-    if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return ExitCodeOf(again.status());
-    const std::string verdict = !again.ok() ? "no verdict: " + again.status().message()
-                                : *again    ? "reproduced: " + (*again)->symptom.sentence
-                                            : "not reproduced";
-    std::printf("%s: %s\n", arena.stock.any() ? arena.stock.release.version.c_str() : rounds.server().c_str(),
-                verdict.c_str());
-    std::fflush(stdout);
-    reproduced |= again.ok() && *again;
-    undecided |= !again.ok();
+  for (const hunt::ArenaOptions& arena : arenas->tested) {
+    hunt::Rounds rounds(arena, arenas->peer);
+    for (const hunt::Finding& finding : *findings) {
+      const auto again = hunt::Reproduce(rounds, finding.trial, finding.symptom.signature, patience);
+      if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return ExitCodeOf(again.status());
+      const std::string verdict = !again.ok() ? "no verdict: " + again.status().message()
+                                  : *again    ? "reproduced: " + (*again)->symptom.sentence
+                                              : "not reproduced";
+      const std::string server = arena.stock.any()         ? arena.stock.release.version
+                                 : rounds.server().empty() ? "kubeproof"
+                                                           : rounds.server();
+      std::printf("%s%s: %s\n", findings->size() > 1 ? (finding.name + " on ").c_str() : "", server.c_str(),
+                  verdict.c_str());
+      std::fflush(stdout);
+      reproduced |= again.ok() && *again;
+      undecided |= !again.ok();
+    }
   }
   return reproduced ? kFailures : undecided ? kAborted : kPass;
 }
@@ -185,8 +119,7 @@ Status ReportFinding(const SearchFlags& wanted, const hunt::ArenaOptions& arena,
   std::string again = "kubeproof ";
   if (!ActiveMutant().empty()) again += "--mutant " + reports::ShellWord(ActiveMutant()) + " ";
   again += std::string(kHuntKubernetes) + " --replay " + reports::ShellWord(directory);
-  again += wanted.releases.empty() ? " --backend " + wanted.backend
-                                   : " --kubernetes " + reports::ShellWord(wanted.releases[0]);
+  again += ClusterFlagsOf(wanted);
   if (!wanted.etcd.empty()) again += " --etcd " + reports::ShellWord(wanted.etcd);
   const hunt::Finding* known = hunt::MatchKnown(finding);
   const std::string record =
@@ -195,7 +128,8 @@ Status ReportFinding(const SearchFlags& wanted, const hunt::ArenaOptions& arena,
               finding.symptom.signature.c_str(), finding.symptom.sentence.c_str(), record.c_str(), again.c_str());
   std::fflush(stdout);
   const Status written = hunt::WriteFinding(directory, finding, again);
-  if (known == nullptr && arena.stock.any() && arena.etcd.empty()) {
+  if (known == nullptr && arena.stock.any() && arena.etcd.empty() &&
+      !finding.symptom.signature.starts_with("differs/")) {
     std::printf("  %s\n", ConfirmationOnEtcd(arena, finding).c_str());
     std::fflush(stdout);
   }
@@ -205,7 +139,7 @@ Status ReportFinding(const SearchFlags& wanted, const hunt::ArenaOptions& arena,
 std::string CheckpointPath(const SearchFlags& wanted) { return wanted.out + "/checkpoint.json"; }
 
 std::string SettingsOf(const SearchFlags& wanted) {
-  return (wanted.releases.empty() ? "--backend " + wanted.backend : "--kubernetes " + wanted.releases[0]) +
+  return ClusterFlagsOf(wanted).substr(1) + (wanted.seeds > 0 ? " --seeds" : "") +
          (wanted.focus.empty() ? "" : " --focus " + Join(wanted.focus, ",")) + (wanted.no_faults ? " --no-faults" : "");
 }
 
@@ -245,9 +179,10 @@ int SearchForBugs(const SearchFlags& wanted) {
   if (error) return Complain(kHuntKubernetes, "--out: cannot create " + wanted.out + ": " + error.message(), kUsage);
   const auto arenas = PrepareArenas(wanted);
   if (!arenas.ok()) return ExitCodeOf(arenas.status());
-  hunt::SearchOptions options{arenas->front(), wanted.focus, !wanted.no_faults, {}, *start};
+  hunt::SearchOptions options{
+      arenas->tested.front(), wanted.focus, !wanted.no_faults, arenas->peer, wanted.seeds > 0, {}, *start};
   for (const hunt::Finding& known : hunt::KnownFindings()) {
-    if (wanted.skip_known) options.ignored.insert(known.symptom.signature);
+    if (wanted.skip_known) options.ignored.insert(hunt::GroupOf(known.symptom));
   }
   const auto elapsed = [begin = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - begin; };
   Duration next_line = kProgressPeriod;
@@ -279,7 +214,7 @@ int RunHuntKubernetes(int argc, char** argv) {
   if (Status read = ReadSearchFlags(argc, argv, wanted); !read.ok())
     return Complain(kHuntKubernetes, read.message(), kUsage);
   if (wanted.list) return ListKnown();
-  return wanted.replay.empty() ? SearchForBugs(wanted) : ReplayFinding(wanted);
+  return wanted.replay.empty() ? SearchForBugs(wanted) : ReplayFindings(wanted);
 }
 
 }  // namespace kp::cli

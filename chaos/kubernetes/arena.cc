@@ -2,10 +2,12 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/api/relayed_request.h"
+#include "chaos/kubernetes/real_node.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/protobuf_codec.h"
+#include "reference/api/views/conditions.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -24,8 +26,8 @@ constexpr size_t kLogBytes = 64 << 10;
 const std::vector<client::Resource>& WatchedResources() {
   using namespace client;  // NOLINT(google-build-using-namespace): the list of resources
   static const std::vector<Resource> kResources = {
-      kCronJobs, kDeployments,    kStatefulSets, kDaemonSets, kJobs, kReplicaSets,        kReplicationControllers,
-      kServices, kEndpointSlices, kEndpoints,    kConfigMaps, kPods, kControllerRevisions};
+      kCronJobs, kDeployments,    kStatefulSets, kDaemonSets, kJobs, kReplicaSets,         kReplicationControllers,
+      kServices, kEndpointSlices, kEndpoints,    kConfigMaps, kPods, kControllerRevisions, kNodes};
   return kResources;
 }
 
@@ -59,21 +61,29 @@ class Arena::KindWatch final : public client::KubeWatchHandler {
   std::unique_ptr<client::KubeWatch> watch_;
 };
 
+Arena::Arena(ArenaOptions options) : options_(std::move(options)) {}
 Arena::~Arena() = default;
 
 Result<std::unique_ptr<Arena>> Arena::Start(const ArenaOptions& options) {
-  std::unique_ptr<Arena> arena(new Arena());
-  if (Status started = arena->StartCluster(options); !started.ok()) return started;
+  std::unique_ptr<Arena> arena(new Arena(options));
+  if (Status started = arena->StartCluster(); !started.ok()) return started;
   arena->calls_ = std::make_unique<Calls>(arena->cluster());
   if (Status discovered = arena->calls_->Discover(); !discovered.ok()) return discovered;
   arena->kubelets_ = std::make_unique<PlayedKubelets>(arena->cluster().env(), *arena->calls_);
-  for (const client::Resource& resource : WatchedResources()) {
-    arena->watches_.push_back(std::make_unique<KindWatch>(*arena, resource));
-  }
+  arena->SetWatching(true);
   return arena;
 }
 
-Status Arena::StartCluster(const ArenaOptions& options) {
+void Arena::SetWatching(bool watches) {
+  watches_.clear();
+  if (!watches) return;
+  for (const client::Resource& resource : WatchedResources()) {
+    watches_.push_back(std::make_unique<KindWatch>(*this, resource));
+  }
+}
+
+Status Arena::StartCluster() {
+  const ArenaOptions& options = options_;
   const fixtures::WayToApi way =
       chaos::ThroughDoors(broken_, /*guarded=*/!options.simulated,
                           [this](const auto& process, const auto& request) { return Intercept(process, request); });
@@ -85,12 +95,13 @@ Status Arena::StartCluster(const ArenaOptions& options) {
     return ready ? Status::Ok() : Status(Code::kUnavailable, "the simulated cluster did not become ready");
   }
   auto started = fixtures::ProcessCluster::Start({.program = "/proc/self/exe",
-                                                  .nodes = 0,
+                                                  .nodes = options.real_containers ? 1 : 0,
                                                   .mutant = ActiveMutant(),
                                                   .breakable_store = !options.etcd.empty(),
                                                   .etcd = options.etcd,
                                                   .on_end = std::bind_front(&Arena::OnExit, this),
-                                                  .way_to_api = way,
+                                                  .real_containers = options.real_containers,
+                                                  .way_to_api = options.has_proxies ? way : nullptr,
                                                   .stock = options.stock});
   if (!started.ok()) return started.status();
   fixtures::ProcessCluster& processes = **started;
@@ -105,11 +116,14 @@ std::string Arena::OpenNamespace(int64_t node_capacity) {
   const auto named = [](const char* kind, const std::string& name) {
     return Obj({{"apiVersion", "v1"}, {"kind", kind}, {"metadata", Obj({{"name", name}})}});
   };
-  calls_->Send({"POST", "/api/v1/namespaces", named("Namespace", ns)}, [=, this](const Response& response) {
+  Value manifest = named("Namespace", ns);
+  if (options_.real_containers) manifest = manifest.With({"metadata", "labels"}, ConfiningLabels());
+  calls_->Send({"POST", "/api/v1/namespaces", manifest}, [=, this](const Response& response) {
     if (!response.ok()) trouble_ = "a namespace could not be created: " + response.body["message"].str();
     calls_->Send({"POST", "/api/v1/namespaces/" + ns + "/serviceaccounts", named("ServiceAccount", "default")});
+    if (options_.real_containers) calls_->Send(ConfiningLimitRange(ns));
   });
-  kubelets_->AddNode(ns, node_capacity);
+  if (!options_.real_containers) kubelets_->AddNode(ns, node_capacity);
   return ns;
 }
 
@@ -143,37 +157,6 @@ void Arena::Settle(Duration quiet) {
   calls_->Finish();
 }
 
-void Arena::BeginFault(const Conditions& conditions) {
-  fault_ = conditions;
-  if (fault_.fault == "crash") {
-    ordered_crash_ = Crash::kArmed;
-    return;
-  }
-  const std::string revision = calls_->Ask({"GET", "/api/v1/nodes?limit=1"}).body["metadata"]["resourceVersion"].str();
-  const fixtures::FaultKind kind = FindFault(fault_.fault, fixtures::Scope::kApi)->kind;
-  // If every write failed, the exponential backoff of a controller would outlast the hunt's patience.
-  const bool fails_writes = kind == fixtures::FaultKind::kConflict || kind == fixtures::FaultKind::kLostAnswer;
-  api_fault_ = broken_->Begin(
-      {.kind = kind, .process = fault_.component, .probability = fails_writes ? 0.5 : 0, .resource = fault_.resource},
-      revision);
-}
-
-bool Arena::EndFault() {
-  if (fault_.fault != "crash") return broken_->End(api_fault_) > 0;
-  if (std::exchange(ordered_crash_, Crash::kNone) != Crash::kDone) return false;
-  // Otherwise, the new process would wait until the Lease of the old one expires.
-  const std::string lease = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-" + fault_.component;
-  calls_->Ask({"DELETE", lease});
-  (void)cluster_->faults()->Restart(fault_.component + "-0");
-  const Time deadline = cluster_->env().Now() + fixtures::kStockStartTimeout;
-  while (!IsBroken() && !calls_->Ask({"GET", lease}).ok()) {
-    if (cluster_->env().Now() > deadline) trouble_ = "the " + fault_.component + " did not come back after its crash";
-    Settle(200ms);
-  }
-  Settle(2s);
-  return true;
-}
-
 chaos::Interception Arena::Intercept(const std::string& process, const transport::HttpRequest& request) {
   const std::vector<std::string_view> words = Split(request.path, '/');
   const auto place = std::ranges::find(words, "namespaces");
@@ -205,8 +188,13 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
 }
 
 void Arena::OnObject(const Value& object, bool deleted) {
-  const auto seen = observations_.find(object["metadata"]["namespace"].str());
+  const bool is_node = object["kind"].AsString() == "Node";
+  const auto seen = observations_.find(object["metadata"][is_node ? "name" : "namespace"].str());
   if (seen == observations_.end()) return;
+  if (is_node) {
+    seen->second.node_is_unreachable = api::HasCondition(object, "Ready", "Unknown");
+    return;
+  }
   last_change_ = cluster_->env().Now();
   seen->second.Apply(last_change_, object, deleted);
   if (!deleted && object["kind"].AsString() == "Pod") kubelets_->OnPod(object);
@@ -226,11 +214,12 @@ void Arena::OnExit(const std::string& process, const std::string& how) {
   crash_ = {"alive/" + process.substr(0, process.rfind('-')) + " " + Gist(why), process + " crashed: " + why};
 }
 
-bool Arena::IsWornOut() const { return namespaces_ > kMostNamespaces; }
+bool Arena::IsWornOut() const { return namespaces_ > kMostNamespaces || is_upgraded_; }
 
 std::map<std::string, std::string> Arena::Logs() const {
   std::map<std::string, std::string> logs;
-  for (const std::string name : {"apiserver-0.log", "controller-manager-0.log", "scheduler-0.log"}) {
+  for (const std::string name :
+       {"apiserver-0.log", "controller-manager-0.log", "scheduler-0.log", "kubelet-node-1.log"}) {
     if (directory_.empty()) break;
     const Result<std::string> log = cluster_->env().disk().ReadAll(directory_ + "/" + name);
     if (!log.ok()) continue;

@@ -1,10 +1,12 @@
 // The cluster of a hunt, with the watches, the played kubelets and the API proxies through which it is observed.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "chaos/api/api_door.h"
 #include "chaos/kubernetes/calls.h"
@@ -21,6 +23,9 @@ struct ArenaOptions {
   fixtures::StockOptions stock = {};
   std::string etcd = {};  // a binary; "" for the bundled store
   uint64_t seed = 1;
+  bool real_containers = false;  // all trials share one node with a real kubelet
+  // Without proxies, there are no faults, but the cluster also works while this process does something else.
+  bool has_proxies = true;
 };
 
 class Arena {
@@ -28,6 +33,7 @@ class Arena {
   static Result<std::unique_ptr<Arena>> Start(const ArenaOptions& options);
   ~Arena();
 
+  const ArenaOptions& options() const { return options_; }
   fixtures::Cluster& cluster() { return *cluster_; }
   Calls& calls() { return *calls_; }
   PlayedKubelets& kubelets() { return *kubelets_; }
@@ -43,6 +49,10 @@ class Arena {
   // Waits until no request is in flight and no object has changed for `quiet`, but not much longer if objects keep
   // changing.
   void Settle(Duration quiet);
+
+  void SilenceNode(const std::string& ns);
+  // Waits until all silent nodes are reported as unreachable, or until an ordered crash has happened.
+  void AwaitSilentNodes();
 
   void BeginFault(const Conditions& conditions);
   // Returns whether the fault had an effect.
@@ -60,15 +70,26 @@ class Arena {
  private:
   class KindWatch;
 
-  Arena() = default;
-  Status StartCluster(const ArenaOptions& options);
+  explicit Arena(ArenaOptions options);
+  Status StartCluster();
+  // Starts or ends the watches of the hunt.
+  void SetWatching(bool watches);
+  // These are in arena_faults.cc.
+  void AwaitUntil(const std::string& what, const std::function<bool()>& holds);
+  void Kill(const std::string& process);
+  void StartLeaders(const std::vector<std::string>& components);
+  void RestartControlPlane();
+  void RestartKubelet();
+
   chaos::Interception Intercept(const std::string& process, const transport::HttpRequest& request);
   void OnObject(const api::Value& object, bool deleted);
   void OnExit(const std::string& process, const std::string& how);
 
+  const ArenaOptions options_;
   std::shared_ptr<chaos::BrokenApi> broken_ = std::make_shared<chaos::BrokenApi>();
   std::map<std::string, Observation> observations_;  // by namespace
   int namespaces_ = 0;
+  bool is_upgraded_ = false;
   Time last_change_{};
   Conditions fault_ = {};
   uint64_t api_fault_ = 0;

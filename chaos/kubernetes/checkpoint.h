@@ -24,7 +24,7 @@ struct Progress {
 struct Checkpoint {
   std::string settings;  // the server and the flags that decide which trials there are
   Progress progress;
-  std::set<std::string> found;  // signatures
+  std::set<std::string> found;  // groups of symptoms
   // Of the generator.
   std::set<std::string> avoided;
   std::set<std::string> states;
@@ -33,7 +33,7 @@ struct Checkpoint {
   std::set<std::string> courses;
   std::vector<Trial> events;
   std::vector<Trial> pairs;
-  std::vector<Trial> lagging;
+  std::vector<Trial> lagging;  // all with a fault or a silent node
 };
 
 std::string ToJson(const Checkpoint& checkpoint);

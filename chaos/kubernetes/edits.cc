@@ -14,6 +14,7 @@ using requests::FieldChange;
 
 constexpr size_t kFarEditsPerObject = 60;
 constexpr int64_t kMostPods = 10;
+constexpr char kNotAscii[] = "$\u00e9 \u65e5\u672c \U0001F600";
 
 // These would let a trial leave its namespace and node, or create pods without end.
 bool IsOffLimits(const FieldChange& change) {
@@ -33,7 +34,7 @@ std::vector<FieldChange> BoundaryChanges(const Value& object) {
   };
   for (const size_t length : {52, 63, 253}) set({"metadata", "name"}, std::string(length, 'n'));
   if (!object["metadata"].Has("annotations")) {
-    set({"metadata", "annotations"}, Value::EmptyObject().With("example.test/note", "$\u00e9 \u65e5\u672c \U0001F600"));
+    set({"metadata", "annotations"}, Value::EmptyObject().With("example.test/note", kNotAscii));
   }
   if (object["kind"].AsString() != "CustomResourceDefinition") set({"metadata", "finalizers"}, api::Arr({kHold}));
   return changes;
@@ -52,6 +53,9 @@ struct Candidate {
 std::vector<Candidate> CandidatesFor(Calls& calls, const Value& manifest, const Value& full) {
   std::vector<FieldChange> changes = requests::FieldChangesOf(full, {calls.Document(manifest["apiVersion"].str())});
   std::erase_if(changes, IsOffLimits);
+  for (size_t i = changes.size(); i-- > 0;) {
+    if (changes[i].value.AsString() == "text") changes.push_back({changes[i].path, changes[i].action, kNotAscii});
+  }
   std::ranges::copy(BoundaryChanges(full), std::back_inserter(changes));
   std::vector<Candidate> candidates;
   for (const FieldChange& change : changes) {

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "chaos/kubernetes/real_node.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/check.h"
@@ -40,6 +41,7 @@ std::string AsCommand(const Step& step) {
     case Verb::kDeletePod: return "k delete" + pod + " --wait=false" + (step.body.empty() ? "" : " --force");
     case Verb::kEvictPod: return "# Evict" + pod + ".";
     case Verb::kPatchNode: return "kubectl patch node \"$NODE\"" + patch;
+    case Verb::kSilenceNode: return "# Stop the kubelet of $NODE, and wait until the node is unreachable.";
   }
   return "";
 }
@@ -68,12 +70,15 @@ std::string AsScript(const Trial& trial) {
   }
   for (size_t i = 0; i < trial.steps.size(); ++i) {
     const bool has_fault = !conditions.fault.empty();
-    if (has_fault && i == conditions.from) {
+    if (has_fault && i == conditions.from && !conditions.Restarts()) {
       script += "# Inject " + conditions.fault + " for the " + conditions.resource + " of the " + conditions.component +
                 ".\n";
     }
     if (trial.steps[i].verb != Verb::kWait) script += AsCommand(trial.steps[i]) + "\n";
-    if (has_fault && i == conditions.until) script += "# End the fault.\n";
+    if (!has_fault || i != conditions.until) continue;
+    const std::string component = conditions.component == "kubelet" ? "kubelet" : "control plane";
+    const std::string action = conditions.fault == "upgrade" ? "Upgrade" : "Restart";
+    script += conditions.Restarts() ? "# " + action + " the " + component + ".\n" : "# End the fault.\n";
   }
   return script;
 }
@@ -87,13 +92,14 @@ Status WriteFinding(const std::string& directory, const Finding& finding, const 
                                                 {"sentence", finding.symptom.sentence},
                                                 {"trial", ToValue(finding.trial)}}));
   for (size_t i = 0; i < finding.trial.objects.size(); ++i) {
-    files[ManifestFile(i)] = api::ToYaml(finding.trial.objects[i].Edited());
+    const Value manifest = finding.trial.objects[i].Edited();
+    files[ManifestFile(i)] = api::ToYaml(finding.trial.real_containers ? ForRealNode(manifest) : manifest);
   }
-  files["report.md"] =
-      "# " + finding.symptom.signature + "\n\nObserved on " + finding.server + ":\n\n    " + finding.symptom.sentence +
-      "\n\nThe promise: " + std::string(PromiseOf(finding.symptom.signature)) + "\n\n## Reproduce it\n\n    " +
-      replay_command + "\n\nOr with kubectl, in this directory:\n\n```sh\n" + AsScript(finding.trial) +
-      "```\n\ntimeline.txt lists every change of an object.\n";
+  files["report.md"] = "# " + finding.symptom.signature + "\n\n## What happened\n\nOn " + finding.server + ":\n\n    " +
+                       finding.symptom.sentence + "\n\n## What was expected\n\n" +
+                       std::string(PromiseOf(finding.symptom.signature)) + "\n\n## How to reproduce it\n\n    " +
+                       replay_command + "\n\nOr with kubectl, in this directory:\n\n```sh\n" + AsScript(finding.trial) +
+                       "```\n\ntimeline.txt lists every change of an object.\n";
   for (const auto& [name, text] : files) {
     if (Status written = cli::WriteFile((std::filesystem::path(directory) / name).string(), text); !written.ok())
       return written;
@@ -132,7 +138,7 @@ const std::vector<Finding>& KnownFindings() {
 
 const Finding* MatchKnown(const Finding& finding) {
   for (const Finding& known : KnownFindings()) {
-    if (known.symptom.signature == finding.symptom.signature &&
+    if (GroupOf(known.symptom) == GroupOf(finding.symptom) &&
         known.trial.conditions.fault.empty() == finding.trial.conditions.fault.empty()) {
       return &known;
     }

@@ -1,6 +1,7 @@
 #include "chaos/kubernetes/generator.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "properties/requests/fields/samples.h"
 #include "reference/api/codecs/json.h"
@@ -17,6 +18,14 @@ constexpr size_t kMostEdits = 5;
 constexpr size_t kLargestCorpus = 2000;
 
 }  // namespace
+
+void Generator::Reseed(uint64_t seed) {
+  // Finding the valid edits takes longer than a round, so neighbouring seeds share them.
+  constexpr uint64_t kSeedsPerSample = 64;
+  if (std::exchange(sample_, seed / kSeedsPerSample) != seed / kSeedsPerSample) edits_.clear();
+  random_ = Random(seed);
+  corpus_.clear();
+}
 
 std::vector<Trial> Generator::DrawRound(Arena& arena, size_t count, bool with_faults) {
   std::vector<Trial> trials;
@@ -53,7 +62,8 @@ const Edits& Generator::EditsOf(Arena& arena, const Value& manifest) {
   if (!edits_.contains(key)) {
     const std::string ns = arena.OpenNamespace(0);
     arena.calls().Finish();
-    edits_[key] = ValidEdits(arena.calls(), manifest, ns, random_);
+    Random random(sample_ + key.size());
+    edits_[key] = ValidEdits(arena.calls(), manifest, ns, random);
     arena.CloseNamespace(ns);
   }
   return edits_.at(key);
@@ -189,6 +199,7 @@ void Generator::Learn(const Trial& trial, const Observation& seen) {
   const size_t before = states_.size();
   states_.merge(seen.States());
   if (states_.size() == before || corpus_.size() >= kLargestCorpus) return;
+  if (trial.Has(Verb::kSilenceNode)) return;  // it would hold its round up for a minute
   corpus_.push_back(trial);
   corpus_.back().steps.resize(kStepsPerTrial);  // those of the sweep are shorter
 }

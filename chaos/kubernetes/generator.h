@@ -15,7 +15,11 @@ namespace kp::hunt {
 
 class Generator {
  public:
-  Generator(uint64_t seed, std::vector<std::string> scenarios) : random_(seed), focus_(std::move(scenarios)) {}
+  Generator(uint64_t seed, std::vector<std::string> scenarios)
+      : random_(seed), sample_(seed), focus_(std::move(scenarios)) {}
+
+  // What is drawn next depends only on this seed.
+  void Reseed(uint64_t seed);
 
   // The trials share their conditions.
   std::vector<Trial> DrawRound(Arena& arena, size_t count, bool with_faults);
@@ -46,6 +50,7 @@ class Generator {
   }
 
   Random random_;
+  uint64_t sample_;  // the seed that chooses among the far edits
   std::vector<std::string> focus_;
   std::map<std::string, Edits> edits_;  // by the manifest's JSON
   std::set<std::string> avoided_;       // the JSON of patches

@@ -32,6 +32,8 @@ struct Observation {
   std::map<std::string, Refusal> refusals;  // by method and path
   // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
   bool blocked = false;
+  bool node_is_silent = false;
+  bool node_is_unreachable = false;  // as its condition Ready says
 
   void Apply(Time at, const api::Value& object, bool deleted);
   // In the order of their creation.

@@ -95,6 +95,7 @@ void PlayedKubelets::OnPod(const Value& object) {
 void PlayedKubelets::Report(const Value& object, std::string_view state) {
   const api::PodView pod(object);
   const std::string uid(pod.Uid());
+  if (!nodes_.contains(std::string(pod.NodeName()))) return;
   if (pod.Phase() != "Running" || pod.IsBeingDeleted() || ended_.contains(uid)) return;
   if (state == "Succeeded" && pod.RestartPolicy() == "Always") return;
   if (state == "Succeeded" || state == "Failed") ended_.insert(uid);

@@ -15,6 +15,8 @@ class PlayedKubelets {
 
   void AddNode(const std::string& name, int64_t capacity);
   void RemoveNode(const std::string& name);
+  // The node sends no more heartbeats, and reports no more pods.
+  void Silence(const std::string& name) { nodes_.erase(name); }
 
   void OnPod(const api::Value& pod);
   // `state` is Ready, Unready, Succeeded or Failed. A report that no kubelet could make is left out.

@@ -1,6 +1,7 @@
 #include "chaos/kubernetes/player.h"
 
 #include "chaos/kubernetes/oracles.h"
+#include "chaos/kubernetes/real_node.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/views/pod.h"
@@ -32,7 +33,7 @@ Value Player::Resolved(const Value& value) const {
   for (const auto& [index, object] : created_) {
     resolved = Replaced(resolved, std::string(kUidOf) + std::to_string(index), MetadataView(object).Uid());
   }
-  return resolved;
+  return arena_.options().real_containers ? ForRealNode(resolved) : resolved;
 }
 
 void Player::Send(const Request& request, const std::function<void(const Response&)>& done) {
@@ -48,10 +49,19 @@ void Player::Send(const Request& request, const std::function<void(const Respons
   });
 }
 
+std::function<void(const Response&)> Player::Recording(const std::string& request) {
+  return [this, request, step = step_](const Response& response) {
+    const Value message = Replaced(response.body["message"], ns_, kOwnNamespace);
+    replies_[step] = {request, response.status, response.body["details"]["causes"][0]["field"].str(), message.str()};
+  };
+}
+
 void Player::Perform(size_t index) {
   if (index >= trial_.steps.size()) return;
   const Step& step = trial_.steps[index];
+  step_ = index;
   if (step.verb == Verb::kWait) return;
+  if (step.verb == Verb::kSilenceNode) return arena_.SilenceNode(ns_);
   if (step.verb == Verb::kPatchNode) return Send({"PATCH", "/api/v1/nodes/" + ns_, step.body, kMergePatch});
   step.NamesObject() ? ActOnObject(step) : ActOnPod(step);
 }
@@ -74,11 +84,11 @@ void Player::ActOnObject(const Step& step) {
   const std::string path = *collection + "/" + object["metadata"]["name"].str();
   if (step.verb == Verb::kPatch) {
     if (step.body["metadata"].Has("finalizers")) ReleaseDependents(uid);  // it may replace the finalizer `orphan`
-    return Send({"PATCH", path, Resolved(step.body), kMergePatch});
+    return Send({"PATCH", path, Resolved(step.body), kMergePatch}, Recording("PATCH " + object["kind"].str()));
   }
   protected_.erase(uid);
   if (step.body["propagationPolicy"].AsString() != "Orphan") ReleaseDependents(uid);
-  Send({"DELETE", path, step.body});
+  Send({"DELETE", path, step.body}, Recording("DELETE " + object["kind"].str()));
 }
 
 void Player::ActOnPod(const Step& step) {
@@ -98,7 +108,9 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
   const std::string path = collection + "/" + object["metadata"]["name"].str();
   // Other cluster-scoped objects, such as webhooks, would affect all trials.
   const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition;
+  const auto record = Recording("POST " + kind);
   Send({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
+    record(response);
     // The CRD of a custom resource may have been edited.
     const bool is_plain = trial_.objects[index].edits.empty() && collection.find(".test/") == std::string::npos;
     if (is_plain && !response.warning.empty() && response.warning.find("deprecated") == std::string::npos) {
@@ -213,6 +225,12 @@ Symptoms Player::Unfinished() const {
                         Named(objects.at(copied_)) + " stays pending, although a new copy of it gets a node."});
   }
   return symptoms;
+}
+
+Facts Player::facts() const {
+  Facts facts = FactsOf(seen());
+  facts.replies = replies_;
+  return facts;
 }
 
 void Player::Close() {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/comparison.h"
 
 namespace kp::hunt {
 
@@ -25,12 +26,15 @@ class Player {
   Symptoms Certain() const;
   // The symptoms that count if they persist.
   Symptoms Unfinished() const;
+  Facts facts() const;
 
  private:
   api::Value Resolved(const api::Value& value) const;
   api::Value PendingPod() const;
   // Also checks the status code.
   void Send(const Request& request, const std::function<void(const Response&)>& done = nullptr);
+  // Returns a callback that keeps the response as the reply to the current step.
+  std::function<void(const Response&)> Recording(const std::string& request);
   void ActOnObject(const Step& step);
   void ActOnPod(const Step& step);
   void Create(size_t index, const api::Value& object, const std::string& collection);
@@ -46,6 +50,8 @@ class Player {
   std::map<std::string, api::Value> protected_;  // by UID: nobody has asked for their deletion, or for their owner's
   std::string copied_, copy_;                    // UIDs of pods
   Symptoms symptoms_;
+  size_t step_ = 0;
+  std::map<size_t, Reply> replies_;
 };
 
 }  // namespace kp::hunt

@@ -5,6 +5,8 @@
 
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/player.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/mutant.h"
 #include "reference/containers/kernel/interruption.h"
 
 namespace kp::hunt {
@@ -14,6 +16,8 @@ constexpr int kRoundAttempts = 3;
 // The Job controller collects events for a second before it acts.
 constexpr Duration kFinalQuiet = 1300ms;
 constexpr Duration kJudgingPeriod = 300ms;
+constexpr Duration kTurn = 5ms;
+constexpr size_t kMostKnownFacts = 2000;
 
 class Round {
  public:
@@ -26,14 +30,17 @@ class Round {
     RoundResult result;
     arena_.calls().Finish();
     result.fault_had_effect = PerformSteps();
-    arena_.Settle(kFinalQuiet);
+    arena_.Settle(options_.compares && options_.is_thorough ? options_.patience : kFinalQuiet);
     std::vector<Symptoms> unfinished = AwaitWork();
-    if (options_.is_wanted("converges/Pod pending")) AddOverlookedPods(unfinished);
+    // The copy of a pending pod is no part of the trial.
+    std::vector<Facts> facts;
+    for (const Player& player : players_) facts.push_back(player.facts());
+    if (options_.is_wanted({"converges/Pod pending", ""})) AddOverlookedPods(unfinished);
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
       Symptoms symptoms = players_[i].Certain();
       std::ranges::copy(unfinished[i], std::back_inserter(symptoms));
-      result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : symptoms, players_[i].seen()});
+      result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : symptoms, players_[i].seen(), facts[i]});
       players_[i].Close();
     }
     arena_.calls().Finish();
@@ -54,6 +61,7 @@ class Round {
       if (has_fault && step == conditions.from) arena_.BeginFault(conditions);
       arena_.MarkStep();
       for (Player& player : players_) player.Perform(step);
+      arena_.AwaitSilentNodes();
       const bool only_waits = std::ranges::all_of(trials_, [step](const Trial& trial) {
         return step >= trial.steps.size() || trial.steps[step].verb == Verb::kWait;
       });
@@ -76,11 +84,11 @@ class Round {
         const bool is_refused = std::ranges::any_of(
             certain, [](const Symptom& symptom) { return symptom.signature.starts_with("refused/"); });
         std::erase_if(unfinished[i], [&](const Symptom& symptom) {
-          return is_refused || !options_.is_wanted(symptom.signature) || !FindSymptom(current, symptom.signature);
+          return is_refused || !options_.is_wanted(symptom) || !FindSymptom(current, symptom.signature);
         });
         waits |= !unfinished[i].empty();
         for (const Symptom& first : RepeatedRefusals(players_[i].seen(), 1)) {
-          waits |= options_.is_wanted(first.signature) && FindSymptom(certain, first.signature) == nullptr;
+          waits |= options_.is_wanted(first) && FindSymptom(certain, first.signature) == nullptr;
         }
       }
       if (!waits || Now() >= deadline || !GoesOn()) return unfinished;
@@ -109,9 +117,49 @@ class Round {
   std::deque<Player> players_;
 };
 
+std::string KeyOf(const Trial& trial) { return api::ToJson(ToValue(trial)); }
+
+// A difference counts only if all copies of the trial show it, and if no other oracle explains it.
+void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Facts>& baselines,
+                    const std::string& other_server, std::vector<Outcome>& outcomes) {
+  std::map<std::string, std::vector<size_t>> copies;
+  for (const auto& [index, baseline] : baselines) copies[KeyOf(trials[index])].push_back(index);
+  for (const auto& [key, indexes] : copies) {
+    const auto difference = [&](size_t index) {
+      return FindDifference(trials[index], outcomes[index].facts, baselines.at(index), other_server);
+    };
+    const std::optional<Symptom> first = difference(indexes[0]);
+    const bool is_steady = first && std::ranges::all_of(indexes, [&](size_t index) {
+                             const std::optional<Symptom> own = difference(index);
+                             return own && own->signature == first->signature && outcomes[index].symptoms.empty();
+                           });
+    if (is_steady) outcomes[indexes[0]].symptoms.push_back(*first);
+  }
+}
+
 }  // namespace
 
+Rounds::Rounds(ArenaOptions options, const std::optional<ArenaOptions>& peer) : options_(std::move(options)) {
+  if (!peer) return;
+  peer_ = std::make_unique<Rounds>(*peer);
+  peer_->options_.has_proxies = false;
+}
+
+Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
+  const auto needs = [](const std::string& what) { return Status(Code::kFailedPrecondition, "it needs " + what); };
+  const bool needs_kubelet = trial.real_containers || trial.conditions.component == "kubelet";
+  if (needs_kubelet && !options_.real_containers) return needs("--real-containers");
+  if (!needs_kubelet && options_.real_containers) return needs("played kubelets, not --real-containers");
+  if (trial.conditions.fault == "upgrade" && options_.stock.next.directory.empty()) return needs("--upgrade-to");
+  if (signature.starts_with("differs/") && peer_ == nullptr) return needs("--compare-with");
+  return Status::Ok();
+}
+
 Result<Arena*> Rounds::arena() {
+  // A cluster with proxies would not survive the time in which a peer of real processes starts.
+  if (peer_ != nullptr && peer_->arena_ == nullptr && !peer_->options_.simulated) {
+    if (const Result<Arena*> other = peer_->arena(); !other.ok()) return other;
+  }
   if (arena_ != nullptr && !arena_->IsBroken() && !arena_->IsWornOut()) return arena_.get();
   arena_.reset();
   auto started = Arena::Start(options_);
@@ -122,15 +170,81 @@ Result<Arena*> Rounds::arena() {
   return arena_.get();
 }
 
-Result<RoundResult> Rounds::Play(const std::vector<Trial>& trials, const RoundOptions& options) {
+void Rounds::Reset(uint64_t seed) {
+  arena_.reset();
+  known_.clear();
+  options_.seed = seed;
+  if (peer_ != nullptr && peer_->options_.simulated) peer_->Reset(seed);
+}
+
+Result<RoundResult> Rounds::PlayOnce(const std::vector<Trial>& trials, const RoundOptions& options) {
   for (int attempt = 1;; ++attempt) {
     const Result<Arena*> working = arena();
     if (!working.ok()) return working.status();
+    runtime::Timer timer((*working)->cluster().env());
+    const std::function<void()> take_turn = [&] {
+      meanwhile_();
+      timer.Start(kTurn, take_turn);
+    };
+    if (meanwhile_ && !options_.simulated) take_turn();
     RoundResult result = Round(**working, trials, options).Play();
     if (containers::IsInterrupted()) return Status(Code::kAborted, "interrupted");
     if (result.crashed || arena_->trouble().empty()) return result;
     if (attempt == kRoundAttempts) return Status(Code::kUnavailable, arena_->trouble());
   }
+}
+
+Result<RoundResult> Rounds::PlayOnPeer(const std::vector<Trial>& trials, const RoundOptions& options) {
+  // A mutant stands for a patch, which the peer does not have.
+  const std::string mutant = ActiveMutant();
+  SetActiveMutant("");
+  // The proxies of this cluster must go on, or its components lose their Leases.
+  if (arena_ != nullptr && !options_.simulated) {
+    peer_->meanwhile_ = [this] { arena_->cluster().Pump([] { return false; }, kTurn); };
+  }
+  Result<RoundResult> result = peer_->PlayOnce(trials, options);
+  peer_->meanwhile_ = nullptr;
+  SetActiveMutant(mutant);
+  return result;
+}
+
+Result<std::map<size_t, Facts>> Rounds::Baselines(const std::vector<Trial>& trials, const RoundOptions& options) {
+  const bool has_fault = !trials.front().conditions.fault.empty();
+  std::map<size_t, Facts> baselines;
+  if (!options.compares || (!has_fault && peer_ == nullptr)) return baselines;
+  std::vector<size_t> indexes;
+  std::vector<Trial> missing;
+  for (size_t i = 0; i < trials.size(); ++i) {
+    if (!IsComparable(trials[i])) continue;
+    const auto known = known_.find(KeyOf(trials[i].WithoutFault()));
+    if (has_fault && !options.is_thorough && known != known_.end()) {
+      baselines[i] = known->second;
+    } else {
+      indexes.push_back(i);
+      missing.push_back(trials[i].WithoutFault());
+    }
+  }
+  if (missing.empty()) return baselines;
+  const Result<RoundResult> result = has_fault ? PlayOnce(missing, options) : PlayOnPeer(missing, options);
+  if (!result.ok()) return result.status();
+  for (size_t i = 0; i < missing.size() && !result->crashed; ++i) baselines[indexes[i]] = result->outcomes[i].facts;
+  return baselines;
+}
+
+Result<RoundResult> Rounds::Play(const std::vector<Trial>& trials, const RoundOptions& options) {
+  // These come first, because an upgrade cannot be undone.
+  const auto baselines = Baselines(trials, options);
+  if (!baselines.ok()) return baselines.status();
+  Result<RoundResult> result = PlayOnce(trials, options);
+  if (!result.ok() || result->crashed) return result;
+  const bool has_fault = !trials.front().conditions.fault.empty();
+  if (!has_fault || result->fault_had_effect) {
+    AddDifferences(trials, *baselines, peer_ == nullptr ? "" : peer_->server(), result->outcomes);
+  }
+  for (size_t i = 0; i < trials.size() && !has_fault && known_.size() < kMostKnownFacts; ++i) {
+    if (IsComparable(trials[i])) known_[KeyOf(trials[i])] = result->outcomes[i].facts;
+  }
+  return result;
 }
 
 }  // namespace kp::hunt

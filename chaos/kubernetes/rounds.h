@@ -4,17 +4,19 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/comparison.h"
 
 namespace kp::hunt {
 
 struct Outcome {
   Symptoms symptoms;
   Observation seen;
+  Facts facts;
 };
 
 struct RoundResult {
@@ -26,12 +28,19 @@ struct RoundResult {
 struct RoundOptions {
   Duration patience;  // for unfinished work
   // The round does not wait for symptoms of which this is false, and does not report unfinished work of that kind.
-  std::function<bool(const std::string& signature)> is_wanted;
+  std::function<bool(const Symptom&)> is_wanted;
+  // Each trial is compared with a play without its fault, or, if it has none, with a play on the peer.
+  bool compares = false;
+  // The round waits for all of its patience, and relies on no earlier round.
+  bool is_thorough = false;
 };
 
 class Rounds {
  public:
-  explicit Rounds(ArenaOptions options) : options_(std::move(options)) {}
+  explicit Rounds(ArenaOptions options, const std::optional<ArenaOptions>& peer = std::nullopt);
+
+  // Returns kFailedPrecondition if the trial or its symptom needs something that these clusters lack.
+  Status CanPlay(const Trial& trial, const std::string& signature) const;
 
   // All trials run under the conditions of the first. A round that the machine has spoiled is repeated on a new
   // cluster. Returns kAborted after Ctrl-C, and kUnavailable if no cluster works.
@@ -39,14 +48,24 @@ class Rounds {
 
   // A cluster that works.
   Result<Arena*> arena();
+  // The next round starts new clusters with this seed.
+  void Reset(uint64_t seed);
   // Of the cluster of the last round.
   std::map<std::string, std::string> Logs() const { return arena_->Logs(); }
   const std::string& server() const { return server_; }
 
  private:
+  Result<RoundResult> PlayOnce(const std::vector<Trial>& trials, const RoundOptions& options);
+  Result<RoundResult> PlayOnPeer(const std::vector<Trial>& trials, const RoundOptions& options);
+  // Returns the facts with which the trials are compared, by the index of the trial.
+  Result<std::map<size_t, Facts>> Baselines(const std::vector<Trial>& trials, const RoundOptions& options);
+
   ArenaOptions options_;
   std::unique_ptr<Arena> arena_;
   std::string server_;
+  std::unique_ptr<Rounds> peer_;
+  std::function<void()> meanwhile_;     // is called often during a round of real processes
+  std::map<std::string, Facts> known_;  // of trials without a fault, by their JSON
 };
 
 }  // namespace kp::hunt

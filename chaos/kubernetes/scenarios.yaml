@@ -88,6 +88,19 @@ scenarios:
           initContainers: [{<<: *container, name: sidecar, restartPolicy: Always}]
           containers: [{name: main, image: "example.test/main:1"}]
 
+  pod:
+    objects:
+      - apiVersion: v1
+        kind: Pod
+        metadata: {name: web, labels: *labels}
+        spec:
+          <<: *pod
+          containers:
+            - <<: *container
+              env: [{name: GREETING, value: hello}]
+              readinessProbe: {tcpSocket: {port: http}, periodSeconds: 1}
+      - *service
+
   scheduling:
     nodeCapacity: 2
     objects:

@@ -8,6 +8,11 @@ namespace kp::hunt {
 namespace {
 
 constexpr size_t kTrialsPerRound = 32;
+// One kubelet starts all of their pods, and reports them after a second or two.
+constexpr size_t kRealTrialsPerRound = 12;
+constexpr Duration kRealPause = 2500ms;
+// Rounds are compared only if each step waits for the controllers.
+constexpr Duration kComparingPause = 1200ms;
 // Until the sweep has ended, only one round in so many is random.
 constexpr int kRandomEvery = 4;
 constexpr Duration kSearchPatience = 6s;
@@ -20,10 +25,11 @@ class Searcher {
       : options_(options),
         events_(events),
         progress_(progress),
-        rounds_(options.arena),
+        rounds_(options.arena, options.peer),
         scenarios_(options.focus.empty() ? ScenarioNames() : options.focus),
         generator_(options.arena.seed + (static_cast<uint64_t>(options.start.progress.rounds) << 32U), scenarios_),
-        sweep_(options.arena.seed, options.with_faults),
+        sweep_(options.arena.seed,
+               {options.with_faults, !options.arena.stock.next.directory.empty(), options.arena.real_containers}),
         found_(options.start.found) {
     progress_ = options.start.progress;
     generator_.Load(options.start);
@@ -39,19 +45,29 @@ class Searcher {
   }
 
  private:
-  bool IsWanted(const std::string& signature) {
-    return !found_.contains(signature) && !options_.ignored.contains(signature) && attempts_[signature] < kMostAttempts;
+  bool IsWanted(const Symptom& symptom) {
+    const std::string group = GroupOf(symptom);
+    return !found_.contains(group) && !options_.ignored.contains(group) && attempts_[group] < kMostAttempts;
+  }
+
+  size_t RoundSize() const { return options_.arena.real_containers ? kRealTrialsPerRound : kTrialsPerRound; }
+
+  void Adapt(Trial& trial) const {
+    Duration& pause = trial.conditions.pause;
+    trial.real_containers = options_.arena.real_containers;
+    if (trial.real_containers) pause = std::max(pause, kRealPause);
+    if (options_.peer && trial.conditions.fault.empty()) pause = std::max(pause, kComparingPause);
   }
 
   // Returns no trials if the round is to be random.
   std::vector<Trial> SweepRound(Arena& arena) {
-    if (progress_.rounds % kRandomEvery == 0) return {};
+    if (options_.independent_rounds || progress_.rounds % kRandomEvery == 0) return {};
     for (const std::string& name : scenarios_) {
       if (progress_.rounds > 1 || name == kSamples) continue;
       const Trial plain = TrialOfScenario(name);
       sweep_.Plan(plain, generator_.EditsOf(arena, plain.objects[0].manifest));
     }
-    std::vector<Trial> trials = sweep_.NextRound(kTrialsPerRound);
+    std::vector<Trial> trials = sweep_.NextRound(RoundSize());
     for (Trial& trial : trials) trial = generator_.Harmless(trial);
     return trials;
   }
@@ -62,8 +78,14 @@ class Searcher {
     progress_.server = rounds_.server();
     std::vector<Trial> trials = SweepRound(**arena);
     const bool is_sweep = !trials.empty();
-    if (!is_sweep) trials = generator_.DrawRound(**arena, kTrialsPerRound, options_.with_faults);
-    const auto result = rounds_.Play(trials, {kSearchPatience, [this](const auto& each) { return IsWanted(each); }});
+    const uint64_t seed = options_.arena.seed + static_cast<uint64_t>(progress_.rounds);
+    if (options_.independent_rounds) generator_.Reseed(seed);
+    if (!is_sweep) trials = generator_.DrawRound(**arena, RoundSize(), options_.with_faults);
+    if (options_.independent_rounds) rounds_.Reset(seed);
+    for (Trial& trial : trials) Adapt(trial);
+    const auto result = rounds_.Play(
+        trials,
+        {.patience = kSearchPatience, .is_wanted = std::bind_front(&Searcher::IsWanted, this), .compares = true});
     if (!result.ok()) return result.status();
     for (size_t i = 0; i < trials.size() && !result->crashed; ++i) {
       generator_.Learn(trials[i], result->outcomes[i].seen);
@@ -94,9 +116,9 @@ class Searcher {
   Status Examine(const std::vector<Trial>& trials, const RoundResult& result) {
     for (size_t i = 0; i < trials.size(); ++i) {
       for (const Symptom& symptom : result.outcomes[i].symptoms) {
-        if (!IsWanted(symptom.signature)) continue;
+        if (!IsWanted(symptom)) continue;
         events_.on_suspicion(symptom);
-        if (Status status = Confirm(trials[i], symptom.signature); !status.ok()) return status;
+        if (Status status = Confirm(trials[i], symptom); !status.ok()) return status;
         break;  // the other symptoms of this trial mostly have the same cause
       }
     }
@@ -104,28 +126,29 @@ class Searcher {
   }
 
   Status ExamineCrash(const std::vector<Trial>& trials, const Symptom& crash) {
-    if (!IsWanted(crash.signature)) return Status::Ok();
+    if (!IsWanted(crash)) return Status::Ok();
     events_.on_suspicion(crash);
     const Result<Trial> suspect = FindCrashingTrial(rounds_, trials, crash.signature);
-    return suspect.ok() ? Confirm(*suspect, crash.signature) : suspect.status();
+    return suspect.ok() ? Confirm(*suspect, crash) : suspect.status();
   }
 
-  Status Confirm(const Trial& trial, const std::string& signature) {
-    ++attempts_[signature];
+  Status Confirm(const Trial& trial, const Symptom& suspicion) {
+    const std::string& signature = suspicion.signature;
+    ++attempts_[GroupOf(suspicion)];
     const auto confirmed = Reproduce(rounds_, trial, signature);
     if (!confirmed.ok() && confirmed.status().code() != Code::kFailedPrecondition) return confirmed.status();
     if (!confirmed.ok() || !*confirmed) {
       ++progress_.unconfirmed;
       return Status::Ok();
     }
-    found_.insert(signature);
+    found_.insert({GroupOf(suspicion), GroupOf((*confirmed)->symptom)});
     ++progress_.findings;
     // The track record already has a small trial for a known finding. A crash must be shrunk to be avoided.
     const bool is_known = MatchKnown(**confirmed) != nullptr && !signature.starts_with("alive/");
     const Result<Finding> shrunk = is_known ? **confirmed : Shrink(rounds_, **confirmed);
     // What else a minimal trial shows has the same cause.
     for (const Symptom& other : shrunk.ok() && !is_known ? shrunk->companions : Symptoms())
-      found_.insert(other.signature);
+      found_.insert(GroupOf(other));
     if (shrunk.ok() && signature.starts_with("alive/")) generator_.Avoid(shrunk->trial);
     const Status reported = events_.on_finding(shrunk.ok() ? *shrunk : **confirmed);
     const Status saved = reported.ok() ? Save() : reported;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -16,7 +17,10 @@ struct SearchOptions {
   ArenaOptions arena;
   std::vector<std::string> focus = {};
   bool with_faults = true;
-  std::set<std::string> ignored = {};  // signatures
+  std::optional<ArenaOptions> peer = {};  // with which trials without a fault are compared
+  // Each round is random, has a new cluster, and depends only on its own seed, counted from that of the arena.
+  bool independent_rounds = false;
+  std::set<std::string> ignored = {};  // groups of symptoms
   Checkpoint start = {};               // of an earlier search with the same settings
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/kubernetes/comparison.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -21,6 +22,17 @@ struct Event {
   Step undo = {};
 };
 
+bool HasPods(const Trial& scenario) {
+  return std::ranges::any_of(scenario.objects, [](const Subject& subject) {
+    return subject.manifest["kind"].AsString() == "Pod" || subject.manifest["spec"].Has("template");
+  });
+}
+
+Trial WithFault(Trial trial, const std::string& fault, const std::string& resource) {
+  trial.conditions = {fault, "controller-manager", resource, kBefore, kAfter, kEventPause};
+  return trial;
+}
+
 std::vector<Event> EventsOf(const Trial& scenario) {
   const Value& first = scenario.objects[0].manifest;
   std::vector<Event> events;
@@ -32,10 +44,7 @@ std::vector<Event> EventsOf(const Trial& scenario) {
     events.push_back({deletion});
     events.push_back({deletion, {Verb::kCreate, 0}});
   }
-  const bool has_pods = std::ranges::any_of(scenario.objects, [](const Subject& subject) {
-    return subject.manifest["kind"].AsString() == "Pod" || subject.manifest["spec"].Has("template");
-  });
-  if (!has_pods) return events;
+  if (!HasPods(scenario)) return events;
   const auto label = [](const char* app) {
     return Step{Verb::kPatchPod, 0, Value().With({"metadata", "labels", "app"}, app)};
   };
@@ -71,6 +80,23 @@ std::vector<std::vector<Step>> CreationsOf(const Trial& scenario) {
 void Sweep::Plan(const Trial& scenario, const Edits& edits) {
   PlanEvents(scenario);
   PlanPairs(scenario, edits);
+  if (options_.with_faults) PlanDisruptions(scenario);
+}
+
+void Sweep::PlanDisruptions(const Trial& scenario) {
+  Trial trial = scenario;
+  trial.steps = CreationsOf(scenario)[0];
+  const auto restart = [&](const char* fault, const char* component) {
+    trial.conditions = {fault, component, "", kAfter, kAfter, kEventPause};
+    AddFaulty(trial);
+  };
+  restart("restart", "control-plane");
+  if (options_.with_upgrade) restart("upgrade", "control-plane");
+  if (!HasPods(scenario)) return;
+  if (options_.real_containers) return restart("restart", "kubelet");
+  trial.steps[kEvent] = {Verb::kSilenceNode};
+  AddFaulty(trial.WithoutFault());
+  AddFaulty(WithFault(trial, "crash", "pods"));
 }
 
 void Sweep::PlanEvents(const Trial& scenario) {
@@ -103,7 +129,8 @@ void Sweep::PlanPairs(const Trial& scenario, const Edits& edits) {
 }
 
 void Sweep::Learn(const Trial& trial, const Observation& seen) {
-  if (!with_faults_ || !trial.conditions.fault.empty() || seen.changes_before_step.size() < kSlots) return;
+  if (!options_.with_faults || !trial.conditions.fault.empty() || trial.Has(Verb::kSilenceNode)) return;
+  if (seen.changes_before_step.size() < kSlots) return;
   std::set<std::string> resources;
   std::set<std::string> effects;
   for (size_t i = seen.changes_before_step[kBefore]; i < seen.changes.size(); ++i) {
@@ -118,22 +145,32 @@ void Sweep::Learn(const Trial& trial, const Observation& seen) {
   if (!courses_.insert(api::ToJson(ToValue(event)) + order + Join({effects.begin(), effects.end()}, ",")).second)
     return;
   for (const std::string& resource : resources) {
-    lagging_[resource].emplace_back(trial).conditions = {.fault = "stale-reads",
-                                                         .component = "controller-manager",
-                                                         .resource = resource,
-                                                         .from = kBefore,
-                                                         .until = kAfter,
-                                                         .pause = kEventPause};
+    AddFaulty(WithFault(trial, "stale-reads", resource));
+    for (const char* fault : {"crash", "lost-answer"}) {
+      if (const Trial faulty = WithFault(trial, fault, resource); IsComparable(faulty)) AddFaulty(faulty);
+    }
   }
 }
 
-// Events come first, because the trials with faults follow from them. Then comes the resource with the fewest trials,
-// so that a short hunt reaches many resources.
+void Sweep::AddFaulty(const Trial& trial) {
+  const Conditions& conditions = trial.conditions;
+  const std::string node = trial.Has(Verb::kSilenceNode) ? "silent" : "";
+  faulty_[Join({conditions.fault, conditions.component, conditions.resource, node}, " ")].push_back(trial);
+}
+
+// Events come first, because the trials with faults follow from them. Then comes the fault with the fewest trials, so
+// that a short hunt reaches many of them. Crashes and lost responses during an event are many, and come last.
 std::vector<Trial>& Sweep::NextQueue() {
   const bool prefers_pairs = ++rounds_ % 3 == 0 && !pairs_.empty();
-  if (prefers_pairs || (events_.empty() && lagging_.empty())) return pairs_;
+  if (prefers_pairs || (events_.empty() && faulty_.empty())) return pairs_;
   if (!events_.empty()) return events_;
-  return std::ranges::min_element(lagging_, {}, [](const auto& entry) { return entry.second.size(); })->second;
+  const auto rank = [](const auto& entry) {
+    const Trial& first = entry.second.front();
+    const std::string& fault = first.conditions.fault;
+    const bool is_last = (fault == "crash" || fault == "lost-answer") && !first.Has(Verb::kSilenceNode);
+    return std::pair(is_last, entry.second.size());
+  };
+  return std::ranges::min_element(faulty_, {}, rank)->second;
 }
 
 std::vector<Trial> Sweep::NextRound(size_t count) {
@@ -142,7 +179,7 @@ std::vector<Trial> Sweep::NextRound(size_t count) {
   const auto rest = queue.end() - static_cast<ptrdiff_t>(std::min(count, queue.size()));
   std::vector<Trial> trials(rest, queue.end());
   queue.erase(rest, queue.end());
-  std::erase_if(lagging_, [](const auto& entry) { return entry.second.empty(); });
+  std::erase_if(faulty_, [](const auto& entry) { return entry.second.empty(); });
   return trials;
 }
 
@@ -150,19 +187,19 @@ void Sweep::Save(Checkpoint& checkpoint) const {
   checkpoint.courses = courses_;
   checkpoint.events = events_;
   checkpoint.pairs = pairs_;
-  for (const auto& [resource, trials] : lagging_) std::ranges::copy(trials, std::back_inserter(checkpoint.lagging));
+  for (const auto& [shared, trials] : faulty_) std::ranges::copy(trials, std::back_inserter(checkpoint.lagging));
 }
 
 void Sweep::Load(const Checkpoint& checkpoint) {
   courses_ = checkpoint.courses;
   events_ = checkpoint.events;
   pairs_ = checkpoint.pairs;
-  for (const Trial& trial : checkpoint.lagging) lagging_[trial.conditions.resource].push_back(trial);
+  for (const Trial& trial : checkpoint.lagging) AddFaulty(trial);
 }
 
 size_t Sweep::size() const {
   size_t size = events_.size() + pairs_.size();
-  for (const auto& [resource, trials] : lagging_) size += trials.size();
+  for (const auto& [shared, trials] : faulty_) size += trials.size();
   return size;
 }
 

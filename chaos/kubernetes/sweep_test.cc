@@ -24,31 +24,36 @@ std::multiset<std::string> PlayedRounds(Sweep& sweep, int rounds) {
   return played;
 }
 
-size_t CountWithFaults(const std::multiset<std::string>& trials) {
+size_t CountWith(const std::multiset<std::string>& trials, std::string_view word) {
   return static_cast<size_t>(std::ranges::count_if(
-      trials, [](const std::string& trial) { return trial.find("stale-reads") != std::string::npos; }));
+      trials, [word](const std::string& trial) { return trial.find(word) != std::string::npos; }));
 }
 
 TEST(Sweep, PlaysEachEventAgainWhileTheWatchOfWhatItChangedLags) {
   for (const bool with_faults : {true, false}) {
-    Sweep sweep(1, with_faults);
+    Sweep sweep(1, {.with_faults = with_faults});
     sweep.Plan(TrialOfScenario("job"), {});
-    const size_t events = sweep.size();
+    // The restart, and the lost node with and without a crash.
+    const size_t disruptions = with_faults ? 3 : 0;
+    const size_t events = sweep.size() - disruptions;
     const std::multiset<std::string> played = PlayedRounds(sweep, 100);
     EXPECT_EQ(sweep.size(), 0U);
-    EXPECT_EQ(CountWithFaults(played), with_faults ? events : 0);
-    EXPECT_EQ(played.size(), events + CountWithFaults(played));
+    EXPECT_EQ(CountWith(played, "stale-reads"), with_faults ? events : 0);
+    // Three deletions of the Job and the two ends of its pod are not undone.
+    const size_t single_events = with_faults ? 5 : 0;
+    EXPECT_EQ(CountWith(played, "lost-answer"), single_events);
+    EXPECT_EQ(played.size(), events + disruptions + CountWith(played, "stale-reads") + 2 * single_events);
   }
 }
 
 TEST(Sweep, ACheckpointNeitherLosesNorRepeatsATrial) {
-  Sweep whole(1, true);
+  Sweep whole(1, {});
   whole.Plan(TrialOfScenario("job"), {});
   Sweep first = whole;
   std::multiset<std::string> played = PlayedRounds(first, 1);
   Checkpoint checkpoint;
   first.Save(checkpoint);
-  Sweep second(2, true);
+  Sweep second(2, {});
   second.Load(*ParseCheckpoint(ToJson(checkpoint)));
   played.merge(PlayedRounds(second, 100));
   EXPECT_EQ(played, PlayedRounds(whole, 100));

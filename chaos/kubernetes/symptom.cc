@@ -8,10 +8,23 @@
 
 namespace kp::hunt {
 
+std::string GroupOf(const Symptom& symptom) {
+  constexpr size_t kWords = 3;  // the rest of a reason varies between releases
+  const size_t colon = symptom.sentence.rfind(": ");
+  if (!symptom.signature.starts_with("refused/") || colon == std::string::npos) return symptom.signature;
+  const std::string reason = Gist(std::string_view(symptom.sentence).substr(colon + 2));
+  const std::vector<std::string_view> words = Split(reason, ' ');
+  std::string group = symptom.signature + ":";
+  for (size_t i = 0; i < std::min(words.size(), kWords); ++i) group.append(" ").append(words[i]);
+  return group;
+}
+
 std::string_view PromiseOf(std::string_view signature) {
   static const std::map<std::string_view, std::string_view> kPromises = {
       {"alive", "No object that the API server has accepted makes a component exit."},
       {"converges", "When the changes and faults end, controllers bring the cluster to the desired state."},
+      {"recovers", "After a fault, a restart or an upgrade, the cluster reaches the same state as without it."},
+      {"differs", "Two releases give the same responses to the same requests, and reach the same state."},
       {"refused", "The API server accepts what a built-in controller derives from a valid object."},
       {"bystander", "An object is deleted only on request, or together with its owner."},
       {"final", "Final states stay final, and fixed fields keep their values."},

@@ -8,11 +8,14 @@
 namespace kp::hunt {
 
 struct Symptom {
-  // "ORACLE/WHAT", without the names and numbers of one trial. Symptoms with one signature count as one finding.
+  // "ORACLE/WHAT", without the names and numbers of one trial. It is the same in all releases.
   std::string signature;
   std::string sentence;
 };
 using Symptoms = std::vector<Symptom>;
+
+// Symptoms of one group count as one finding. The group is the signature, and for a refusal also its reason.
+std::string GroupOf(const Symptom& symptom);
 
 // The promise that the oracle of this signature checks.
 std::string_view PromiseOf(std::string_view signature);

@@ -6,11 +6,15 @@ namespace kp::hunt {
 namespace {
 
 constexpr size_t kCopies = 3;
-// Longer than the first two backoffs of a Job, and than the period of the garbage collector's discovery.
-constexpr Duration kLongPatience = 35s;
 constexpr Duration kShrinkingPatience = 5s;
 constexpr int kMostShrinkingRounds = 8;
 constexpr int kMostCrashes = 8;  // each needs a new cluster
+
+RoundOptions LookingFor(const std::string& signature, Duration patience) {
+  return {.patience = patience,
+          .is_wanted = [signature](const Symptom& symptom) { return symptom.signature == signature; },
+          .compares = signature.starts_with("recovers/") || signature.starts_with("differs/")};
+}
 
 // A step, or an edit of an object.
 struct Part {
@@ -45,7 +49,8 @@ Trial WithoutParts(Trial trial, const std::vector<Part>& parts) {
 
 // Leaves out the steps that only wait, and the objects that no step names.
 Trial Compacted(const Trial& trial) {
-  Trial compact{.conditions = trial.conditions, .node_capacity = trial.node_capacity};
+  Trial compact{
+      .conditions = trial.conditions, .node_capacity = trial.node_capacity, .real_containers = trial.real_containers};
   compact.conditions.from = compact.conditions.until = 0;
   std::map<size_t, size_t> places;
   for (size_t i = 0; i < trial.steps.size(); ++i) {
@@ -77,12 +82,13 @@ class Shrinker {
       : rounds_(rounds), signature_(finding.symptom.signature), trial_(finding.trial) {}
 
   Result<Trial> Run() {
-    if (!trial_.conditions.fault.empty()) {
-      Trial calm = trial_;
-      calm.conditions = {.fault = "", .pause = trial_.conditions.pause};
+    const bool compares = LookingFor(signature_, {}).compares;
+    if (!compares && !trial_.conditions.fault.empty()) {
+      const Trial calm = trial_.WithoutFault();
       if (Shows({calm})[0]) trial_ = calm;
     }
-    if (!signature_.starts_with("alive/") && trial_.conditions.pause > Conditions().pause) {
+    if (!compares && !trial_.real_containers && !signature_.starts_with("alive/") &&
+        trial_.conditions.pause > Conditions().pause) {
       Trial quick = trial_;
       quick.conditions.pause = Conditions().pause;
       if (Shows({quick})[0]) trial_ = quick;
@@ -95,8 +101,7 @@ class Shrinker {
   std::vector<bool> Shows(const std::vector<Trial>& trials) {
     std::vector<bool> shows(trials.size());
     if (!status_.ok() || trials.empty()) return shows;
-    const auto result =
-        rounds_.Play(trials, {kShrinkingPatience, [this](const auto& each) { return each == signature_; }});
+    const auto result = rounds_.Play(trials, LookingFor(signature_, kShrinkingPatience));
     status_ = result.status();
     for (size_t i = 0; i < trials.size() && result.ok(); ++i) {
       shows[i] = FindSymptom(result->outcomes[i].symptoms, signature_) != nullptr;
@@ -150,9 +155,15 @@ class Shrinker {
 
 }  // namespace
 
-Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature) {
-  const auto result = rounds.Play(std::vector<Trial>(kCopies, trial),
-                                  {kLongPatience, [&signature](const std::string& each) { return each == signature; }});
+Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature,
+                                         Duration patience) {
+  if (Status able = rounds.CanPlay(trial, signature); !able.ok()) return able;
+  RoundOptions options = LookingFor(signature, patience);
+  options.is_thorough = true;
+  if (options.compares && !IsComparable(trial)) {
+    return Status(Code::kFailedPrecondition, "its outcome depends on timing, so it cannot be compared");
+  }
+  const auto result = rounds.Play(std::vector<Trial>(kCopies, trial), options);
   if (!result.ok()) return result.status();
   for (const Outcome& outcome : result->outcomes) {
     const Symptom* symptom = FindSymptom(outcome.symptoms, signature);

@@ -13,8 +13,9 @@ namespace {
 using api::Value;
 
 // In the order of Verb.
-const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",    "write-back", "list",
-                                             "report-pod", "patch-pod", "delete-pod", "evict-pod", "patch-node"};
+const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",
+                                             "write-back", "list",      "report-pod", "patch-pod",
+                                             "delete-pod", "evict-pod", "patch-node", "silence-node"};
 const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed"};
 
 Status Malformed(const std::string& message) { return {Code::kInvalidArgument, message}; }
@@ -53,11 +54,15 @@ Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
   conditions.resource = value["resource"].str();
   conditions.from = static_cast<size_t>(value["from"].AsInt());
   conditions.until = static_cast<size_t>(value["until"].AsInt());
-  if (conditions.fault != "crash" && FindFault(conditions.fault, fixtures::Scope::kApi) == nullptr) {
-    return Malformed("trial.fault.name: expected crash or a fault of the API, such as stale-reads");
+  if (conditions.fault != "crash" && !conditions.Restarts() &&
+      FindFault(conditions.fault, fixtures::Scope::kApi) == nullptr) {
+    return Malformed("trial.fault.name: expected crash, restart, upgrade or a fault of the API, such as stale-reads");
   }
-  if (conditions.component != "controller-manager" && conditions.component != "scheduler") {
-    return Malformed("trial.fault.component: expected controller-manager or scheduler");
+  std::vector<std::string> components = {"controller-manager", "scheduler"};
+  if (conditions.Restarts()) components = {"control-plane"};
+  if (conditions.fault == "restart") components.emplace_back("kubelet");
+  if (std::ranges::count(components, conditions.component) == 0) {
+    return Malformed("trial.fault.component: expected " + Join(components, " or "));
   }
   if (!IsIndex(value["from"]) || !IsIndex(value["until"]) || conditions.from > conditions.until ||
       conditions.until >= steps) {
@@ -74,6 +79,14 @@ Value Subject::Edited() const {
   return edited;
 }
 
+bool Trial::Has(Verb verb) const { return std::ranges::count(steps, verb, &Step::verb) > 0; }
+
+Trial Trial::WithoutFault() const {
+  Trial calm = *this;
+  calm.conditions = {.fault = "", .pause = conditions.pause};
+  return calm;
+}
+
 Value ToValue(const Trial& trial) {
   Value objects = Value::EmptyArray();
   for (const Subject& subject : trial.objects) {
@@ -83,14 +96,15 @@ Value ToValue(const Trial& trial) {
   Value steps = Value::EmptyArray();
   for (const Step& step : trial.steps) {
     Value entry = api::Obj({{"verb", kVerbNames[static_cast<size_t>(step.verb)]}});
-    if (step.verb != Verb::kWait && step.verb != Verb::kPatchNode) entry = entry.With("target", step.target);
+    if (step.verb != Verb::kWait && step.verb < Verb::kPatchNode) entry = entry.With("target", step.target);
     steps = steps.Append(step.body.is_null() ? entry : entry.With("body", step.body));
   }
   const Conditions& conditions = trial.conditions;
-  const Value value = api::Obj({{"objects", objects},
-                                {"steps", steps},
-                                {"pause", FormatDuration(conditions.pause)},
-                                {"nodeCapacity", trial.node_capacity}});
+  Value value = api::Obj({{"objects", objects},
+                          {"steps", steps},
+                          {"pause", FormatDuration(conditions.pause)},
+                          {"nodeCapacity", trial.node_capacity}});
+  if (trial.real_containers) value = value.With("realContainers", true);
   if (conditions.fault.empty()) return value;
   return value.With("fault", api::Obj({{"name", conditions.fault},
                                        {"component", conditions.component},
@@ -100,7 +114,8 @@ Value ToValue(const Trial& trial) {
 }
 
 Result<Trial> ParseTrial(const Value& value) {
-  const Status keys = CheckKeys(value, "trial", {"objects", "steps", "pause", "nodeCapacity", "fault"});
+  const Status keys =
+      CheckKeys(value, "trial", {"objects", "steps", "pause", "nodeCapacity", "realContainers", "fault"});
   if (!keys.ok()) return keys;
   Trial trial;
   for (const Value& entry : value["objects"].items()) {
@@ -127,6 +142,10 @@ Result<Trial> ParseTrial(const Value& value) {
   }
   if (!IsIndex(value["nodeCapacity"])) return Malformed("trial.nodeCapacity: expected a number of pods");
   trial.node_capacity = value["nodeCapacity"].AsInt(trial.node_capacity);
+  if (value.Has("realContainers") && !value["realContainers"].is_bool()) {
+    return Malformed("trial.realContainers: expected true or false");
+  }
+  trial.real_containers = value["realContainers"].AsBool();
   const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();
   return fault.ok() ? Result<Trial>(trial) : fault;
 }

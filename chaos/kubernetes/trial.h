@@ -38,6 +38,7 @@ enum class Verb : unsigned char {
   kDeletePod,
   kEvictPod,
   kPatchNode,
+  kSilenceNode,  // its kubelet stops for good; the next step waits until the node is reported as unreachable
 };
 
 struct Step {
@@ -50,12 +51,16 @@ struct Step {
 
 // Trials can share a round only if these are equal, because a fault hits all namespaces.
 struct Conditions {
-  std::string fault;  // a fault of the API, "crash", or "" for none
+  // A fault of the API; "crash", right after a write of the resource; "restart" or "upgrade", after the step `until`;
+  // or "" for none.
+  std::string fault;
   std::string component = {};
   std::string resource = {};
   size_t from = 0;         // the fault begins before this step
   size_t until = 0;        // and ends after this one
   Duration pause = 150ms;  // the next step begins when nothing has changed for so long
+
+  bool Restarts() const { return fault == "restart" || fault == "upgrade"; }
 };
 
 struct Trial {
@@ -63,6 +68,10 @@ struct Trial {
   std::vector<Step> steps = {};
   Conditions conditions = {};
   int64_t node_capacity = 30;  // in pods
+  bool real_containers = false;
+
+  bool Has(Verb verb) const;
+  Trial WithoutFault() const;
 };
 
 api::Value ToValue(const Trial& trial);

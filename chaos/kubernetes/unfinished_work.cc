@@ -57,6 +57,7 @@ class WorkCheck {
       const std::string_view kind = view.Kind();
       Collected(view);
       if (view.IsBeingDeleted()) continue;
+      if (kind == "Pod") Pod(PodView(object));
       if (kind == "ReplicaSet" || kind == "ReplicationController") ReplicaSet();
       if (kind == "Deployment") Deployment();
       if (kind == "StatefulSet") StatefulSet();
@@ -108,6 +109,18 @@ class WorkCheck {
     }
     if (view.IsBeingDeleted() && !held_ && !view.Finalizers().empty()) {
       Report("finalizer", "is never deleted, because it keeps the finalizers " + Join(view.Finalizers(), ", "));
+    }
+  }
+
+  void Pod(const PodView& pod) {
+    if (seen_.node_is_unreachable && pod.IsReady()) {
+      Report("ready on a lost node", "stays ready, although its node is unreachable");
+    }
+    for (const Value& container : status()["containerStatuses"].items()) {
+      // A missing ConfigMap, image or command has another reason.
+      const Value& waiting = container["state"]["waiting"];
+      if (waiting["reason"].AsString() != "CreateContainerError") continue;
+      Report("container", "was accepted, but its container cannot be created: " + waiting["message"].str());
     }
   }
 

@@ -1,0 +1,164 @@
+#include "chaos/kubernetes/comparison.h"
+
+#include <algorithm>
+
+#include "reference/api/codecs/json.h"
+#include "reference/api/views/pod.h"
+#include "reference/base/strings.h"
+
+namespace kp::hunt {
+namespace {
+
+using api::Value;
+
+// The Job controller collects events for a second.
+constexpr Duration kPauseUntilRest = 1s;
+
+// "Job task", or "the Pods of a ReplicaSet".
+std::string SubjectOf(const Value& object) {
+  const std::string kind = object["kind"].str();
+  const Value& labels = object["metadata"]["labels"];
+  const bool is_generated =
+      object["metadata"].Has("generateName") || labels.Has("pod-template-hash") || kind == "ControllerRevision";
+  if (!is_generated) return Named(object);
+  const Value& owner = object["metadata"]["ownerReferences"][0]["kind"];
+  return "the " + kind + "s " + (owner.is_null() ? "without an owner" : "of a " + owner.str());
+}
+
+std::map<std::string, Value> PropertiesOf(const Value& object) {
+  const std::string_view kind = object["kind"].AsString();
+  std::map<std::string, Value> properties = {{"deletion", api::MetadataView(object).IsBeingDeleted()},
+                                             {"owners", object["metadata"]["ownerReferences"].size()}};
+  if (kind == "Pod") {
+    properties["status.phase"] = object["status"]["phase"];
+    properties["readiness"] = api::PodView(object).IsReady();
+    return properties;
+  }
+  for (const char* field : {"replicas", "readyReplicas", "updatedReplicas", "availableReplicas", "active", "succeeded",
+                            "failed", "desiredNumberScheduled", "numberReady"}) {
+    properties[std::string("status.") + field] = object["status"][field].AsInt();
+  }
+  if (kind == "Job") {
+    for (const char* type : {"Complete", "Failed", "Suspended"}) {
+      properties[std::string("condition ") + type] = api::HasCondition(object, type, "True");
+    }
+  }
+  if (kind == "Endpoints") {
+    for (const char* field : {"addresses", "notReadyAddresses"}) {
+      size_t count = 0;
+      for (const Value& subset : object["subsets"].items()) count += subset[field].size();
+      properties[field] = count;
+    }
+  }
+  return properties;
+}
+
+bool WaitsForBackoff(const std::string& topic) {
+  return topic.starts_with("Pod") || topic.starts_with("DaemonSet") || topic == "Job status.active";
+}
+
+std::string Listed(const std::multiset<std::string>& values) { return Join({values.begin(), values.end()}, ", "); }
+
+struct Difference {
+  std::string topic;
+  std::string actual;  // a clause
+  std::string expected;
+};
+
+std::optional<Difference> CompareReplies(const Facts& facts, const Facts& baseline) {
+  for (const auto& [step, reply] : facts.replies) {
+    const auto found = baseline.replies.find(step);
+    if (found == baseline.replies.end() || found->second.status == reply.status) continue;
+    const Reply& other = found->second;
+    if (reply.status < 300 && other.status < 300) continue;  // a deletion gets 200 or 202
+    const auto text = [](const Reply& each) {
+      return std::to_string(each.status) + (each.message.empty() ? "" : " (" + each.message + ")");
+    };
+    const std::string codes = std::to_string(reply.status) + " " + std::to_string(other.status);
+    const std::string field = Gist(reply.field.empty() ? other.field : reply.field);
+    return Difference{std::string(Trim(reply.request + " " + codes + " " + field)),
+                      "The " + reply.request + " gets the status " + text(reply), text(other)};
+  }
+  return std::nullopt;
+}
+
+// An object that only one side has differs in all topics, so those named "count" come first.
+std::optional<Difference> CompareTopics(Facts::Topics actual, Facts::Topics expected, bool is_backing_off) {
+  for (const auto& [topic, subjects] : expected) {
+    for (const auto& [subject, values] : subjects) actual[topic][subject];
+  }
+  for (const bool counts : {true, false}) {
+    for (const auto& [topic, subjects] : actual) {
+      if (topic.ends_with(" count") != counts || (is_backing_off && WaitsForBackoff(topic))) continue;
+      for (const auto& [subject, values] : subjects) {
+        const std::multiset<std::string>& others = expected[topic][subject];
+        if (values == others) continue;
+        const std::string what = "For " + subject + ", the " + topic.substr(topic.find(' ') + 1) + " is ";
+        if (!counts) return Difference{topic, what + Listed(values), Listed(others)};
+        return Difference{topic, what + std::to_string(values.size()), std::to_string(others.size())};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Facts FactsOf(const Observation& seen) {
+  Facts facts;
+  for (const auto& [uid, object] : seen.objects) {
+    const std::string kind = object["kind"].str();
+    // How endpoints are spread over slices is not promised.
+    if (kind == "EndpointSlice" || object["metadata"]["name"].AsString() == "kube-root-ca.crt") continue;
+    const std::string subject = SubjectOf(object);
+    facts.end_state[kind + " count"][subject].emplace();
+    for (const auto& [name, value] : PropertiesOf(object)) {
+      facts.end_state[kind + " " + name][subject].insert(api::ToJson(value));
+    }
+  }
+  for (const Change& change : seen.changes) {
+    const Value& object = change.after.is_null() ? change.before : change.after;
+    if (object["kind"].AsString() != "Pod") continue;
+    const api::PodView pod(object);
+    const std::string_view owner = object["metadata"]["ownerReferences"][0]["kind"].AsString();
+    facts.is_backing_off |= (owner == "Job" || owner == "DaemonSet") && pod.Phase() == "Failed";
+    if (change.before.is_null()) {
+      facts.history["Pod creation count"][SubjectOf(object)].emplace();
+    } else if (api::PodView(change.before).IsReady() && !pod.IsReady()) {
+      facts.history["Pod readiness loss count"][SubjectOf(object)].emplace();
+    }
+  }
+  return facts;
+}
+
+bool IsComparable(const Trial& trial) {
+  const std::string json = api::ToJson(ToValue(trial));
+  for (const char* word :
+       {"\"CronJob\"", "\"HorizontalPodAutoscaler\"", "DeadlineSeconds", "minReadySeconds", "ttlSecondsAfter"}) {
+    if (json.find(word) != std::string::npos) return false;
+  }
+  if (trial.Has(Verb::kSilenceNode)) return false;
+  const Conditions& conditions = trial.conditions;
+  if (conditions.pause < kPauseUntilRest) return false;
+  if (conditions.fault.empty()) return true;
+  const auto first = trial.steps.begin() + static_cast<ptrdiff_t>(std::min(conditions.from, trial.steps.size()));
+  return std::count_if(first, trial.steps.end(), [](const Step& step) { return step.verb != Verb::kWait; }) <= 1;
+}
+
+std::optional<Symptom> FindDifference(const Trial& trial, const Facts& facts, const Facts& baseline,
+                                      const std::string& other_server) {
+  const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
+  std::optional<Difference> difference = CompareReplies(facts, baseline);
+  if (!difference) difference = CompareTopics(facts.end_state, baseline.end_state, is_backing_off);
+  // Other faults may make a controller create a pod twice, or skip a step.
+  if (!difference && trial.conditions.Restarts()) {
+    difference = CompareTopics(facts.history, baseline.history, is_backing_off);
+  }
+  if (!difference) return std::nullopt;
+  const std::string& fault = trial.conditions.fault;
+  const std::string sentence = difference->actual + ", but it is " + difference->expected;
+  if (fault.empty()) return Symptom{"differs/" + difference->topic, sentence + " on " + other_server + "."};
+  return Symptom{"recovers/" + difference->topic + " after " + fault, sentence + " without the fault."};
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,45 @@
+// Compares two plays of one trial: with and without its fault, or on two releases.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "chaos/kubernetes/observation.h"
+#include "chaos/kubernetes/symptom.h"
+#include "chaos/kubernetes/trial.h"
+
+namespace kp::hunt {
+
+// The response to the request of a step.
+struct Reply {
+  std::string request;  // "POST Job"
+  int status = 0;
+  std::string field = {};  // the one that is invalid
+  std::string message = {};
+};
+
+// What a play has shown, without generated names, addresses and times.
+struct Facts {
+  // By topic, such as "Job status.failed", and then by object. Objects with generated names count as one.
+  using Topics = std::map<std::string, std::map<std::string, std::multiset<std::string>>>;
+
+  std::map<size_t, Reply> replies;  // by step
+  Topics end_state;
+  Topics history;               // how often pods were created or became unready
+  bool is_backing_off = false;  // a controller waits before it replaces a pod
+};
+
+// Leaves the replies empty.
+Facts FactsOf(const Observation& seen);
+
+// Whether the outcome depends neither on the clock, nor on the order of the steps and a controller's delayed work.
+bool IsComparable(const Trial& trial);
+
+// Returns the first difference. `baseline` is from a play without the trial's fault, or, if it has none, from the
+// server named `other_server`.
+std::optional<Symptom> FindDifference(const Trial& trial, const Facts& facts, const Facts& baseline,
+                                      const std::string& other_server);
+
+}  // namespace kp::hunt
