@@ -44,20 +44,36 @@ size_t FindPanic(const std::string& log) { return std::min(log.find("\npanic: ")
 
 class Arena::KindWatch final : public client::KubeWatchHandler {
  public:
-  // On an old etcd, kube-apiserver ends a watch without a version when its cache cannot prove that it is current.
-  KindWatch(Arena& arena, const client::Resource& resource)
-      : arena_(arena),
-        watch_(arena.cluster().client().Watch({resource}, {.resource_version = "0", .allow_bookmarks = false}, this)) {}
+  KindWatch(Arena& arena, client::Resource resource)
+      : arena_(arena), resource_(std::move(resource)), resumption_(arena.cluster().env()) {
+    Open();
+  }
 
  private:
-  void OnEvent(client::EventType type, Value object) override {
-    if (type != client::EventType::kError) arena_.OnObject(object, type == client::EventType::kDeleted);
+  // The first version is 0. On an old etcd, kube-apiserver ends a watch without a version when its cache cannot prove
+  // that it is current.
+  void Open() {
+    watch_ = arena_.cluster().client().Watch(
+        {resource_}, {.resource_version = std::to_string(version_), .allow_bookmarks = false}, this);
   }
+  void OnEvent(client::EventType type, Value object) override {
+    if (type == client::EventType::kError) {
+      arena_.trouble_ = "a watch of the hunt failed: " + object["message"].str();
+      return;
+    }
+    version_ = std::max(version_, ParseInt(object["metadata"]["resourceVersion"].AsString()).value_or(0));
+    arena_.OnObject(object, type == client::EventType::kDeleted);
+  }
+  // On a busy machine, kube-apiserver ends a watch that falls behind.
   void OnEnd(const api::ApiStatus& status) override {
+    if (status.ok()) return resumption_.Start(10ms, [this] { Open(); });
     arena_.trouble_ = "a watch of the hunt ended: " + status.ToString();
   }
 
   Arena& arena_;
+  const client::Resource resource_;
+  int64_t version_ = 0;
+  runtime::Timer resumption_;
   std::unique_ptr<client::KubeWatch> watch_;
 };
 

@@ -113,7 +113,10 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
     record(response);
     // The CRD of a custom resource may have been edited.
     const bool is_plain = trial_.objects[index].edits.empty() && collection.find(".test/") == std::string::npos;
-    if (is_plain && !response.warning.empty() && response.warning.find("deprecated") == std::string::npos) {
+    // An older release does not know all fields of a sample.
+    const bool is_expected = response.warning.find("deprecated") != std::string::npos ||
+                             response.warning.find("unknown field") != std::string::npos;
+    if (is_plain && !response.warning.empty() && !is_expected) {
       symptoms_.push_back({"response/warning for " + kind, Named(object) + " caused the warning " + response.warning});
     }
     if (response.ok() && is_real) {
