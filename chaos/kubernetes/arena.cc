@@ -105,7 +105,7 @@ Status Arena::StartCluster() {
                           [this](const auto& process, const auto& request) { return Intercept(process, request); });
   if (options.simulated) {
     auto simulated = std::make_unique<fixtures::SimCluster>(
-        fixtures::SimClusterOptions{.seed = options.seed, .nodes = 0, .way_to_api = way});
+        fixtures::SimClusterOptions{.seed = options.seed, .nodes = 0, .release = options.release, .way_to_api = way});
     const bool ready = simulated->AwaitReady();
     cluster_ = std::move(simulated);
     return ready ? Status::Ok() : Status(Code::kUnavailable, "the simulated cluster did not become ready");
@@ -117,6 +117,7 @@ Status Arena::StartCluster() {
                                                   .etcd = options.etcd,
                                                   .on_end = std::bind_front(&Arena::OnExit, this),
                                                   .real_containers = options.real_containers,
+                                                  .release = options.release,
                                                   .way_to_api = options.has_proxies ? way : nullptr,
                                                   .stock = options.stock});
   if (!started.ok()) return started.status();

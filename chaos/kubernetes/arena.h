@@ -15,6 +15,7 @@
 #include "chaos/kubernetes/symptom.h"
 #include "chaos/kubernetes/trial.h"
 #include "fixtures/stock/stock_options.h"
+#include "reference/base/kubernetes_version.h"
 
 namespace kp::hunt {
 
@@ -26,6 +27,7 @@ struct ArenaOptions {
   bool real_containers = false;  // all trials share one node with a real kubelet
   // Without proxies, there are no faults, but the cluster also works while this process does something else.
   bool has_proxies = true;
+  int release = kNewestRelease;  // of the bundled control plane
 };
 
 class Arena {

@@ -1,7 +1,10 @@
 #include "chaos/kubernetes/comparison.h"
 
 #include <algorithm>
+#include <optional>
 
+#include "properties/requests/difference.h"
+#include "properties/requests/fields/comparable.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -57,7 +60,9 @@ bool WaitsForBackoff(const std::string& topic) {
   return topic.starts_with("Pod") || topic.starts_with("DaemonSet") || topic == "Job status.active";
 }
 
-std::string Listed(const std::multiset<std::string>& values) { return Join({values.begin(), values.end()}, ", "); }
+std::string Listed(const std::multiset<std::string>& values) {
+  return values.empty() ? "none" : Join({values.begin(), values.end()}, ", ");
+}
 
 struct Difference {
   std::string topic;
@@ -78,6 +83,20 @@ std::optional<Difference> CompareReplies(const Facts& facts, const Facts& baseli
     const std::string field = Gist(reply.field.empty() ? other.field : reply.field);
     return Difference{std::string(Trim(reply.request + " " + codes + " " + field)),
                       "The " + reply.request + " gets the status " + text(reply), text(other)};
+  }
+  return std::nullopt;
+}
+
+std::optional<Difference> CompareContents(const Facts& facts, const Facts& baseline) {
+  for (const auto& [step, reply] : facts.replies) {
+    const auto other = baseline.replies.find(step);
+    if (other == baseline.replies.end()) continue;
+    const std::vector<requests::Difference> differences = requests::Compare(reply.content, other->second.content);
+    if (differences.empty()) continue;
+    const auto& [at, values] = differences.front();
+    return Difference{reply.request.substr(reply.request.find(' ') + 1) + " " + requests::WithoutIndexes(at),
+                      "In the response to the " + reply.request + ", " + at + " is " + api::ToJson(values[0]),
+                      api::ToJson(values[1])};
   }
   return std::nullopt;
 }
@@ -104,13 +123,30 @@ std::optional<Difference> CompareTopics(Facts::Topics actual, Facts::Topics expe
 
 }  // namespace
 
+Reply ReplyOf(const std::string& request, const Response& response, const std::string& ns) {
+  const Value& body = response.body;
+  Reply reply{request, response.status, body["details"]["causes"][0]["field"].str()};
+  if (!response.ok()) reply.message = Replaced(body["message"], ns, kOwnNamespace).str();
+  if (!response.ok() || request.starts_with("DELETE")) return reply;
+  // Controllers write the status and most of the metadata, sooner or later.
+  const Value metadata = api::Obj({{"labels", body["metadata"]["labels"]}});
+  requests::Answer answer{.status = response.status,
+                          .body = api::ToJson(body.Without("status").With("metadata", metadata))};
+  answer.headers.Set("content-type", "application/json");
+  reply.content = requests::ComparableAnswer(answer, ns, {})["body"].With("warning", !response.warning.empty());
+  return reply;
+}
+
 Facts FactsOf(const Observation& seen) {
   Facts facts;
   for (const auto& [uid, object] : seen.objects) {
     const std::string kind = object["kind"].str();
-    // How endpoints are spread over slices is not promised.
-    if (kind == "EndpointSlice" || object["metadata"]["name"].AsString() == "kube-root-ca.crt") continue;
     const std::string subject = SubjectOf(object);
+    // How endpoints are spread over slices is not promised.
+    for (const Value& endpoint : object["endpoints"].items()) {
+      facts.end_state[kind + " endpoint conditions"][subject].insert(api::ToJson(endpoint["conditions"]));
+    }
+    if (kind == "EndpointSlice" || object["metadata"]["name"].AsString() == "kube-root-ca.crt") continue;
     facts.end_state[kind + " count"][subject].emplace();
     for (const auto& [name, value] : PropertiesOf(object)) {
       facts.end_state[kind + " " + name][subject].insert(api::ToJson(value));
@@ -145,20 +181,25 @@ bool IsComparable(const Trial& trial) {
   return std::count_if(first, trial.steps.end(), [](const Step& step) { return step.verb != Verb::kWait; }) <= 1;
 }
 
-std::optional<Symptom> FindDifference(const Trial& trial, const Facts& facts, const Facts& baseline,
-                                      const std::string& other_server) {
-  const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
-  std::optional<Difference> difference = CompareReplies(facts, baseline);
-  if (!difference) difference = CompareTopics(facts.end_state, baseline.end_state, is_backing_off);
-  // Other faults may make a controller create a pod twice, or skip a step.
-  if (!difference && trial.conditions.Restarts()) {
-    difference = CompareTopics(facts.history, baseline.history, is_backing_off);
-  }
-  if (!difference) return std::nullopt;
+Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& baseline,
+                         const std::string& other_server) {
+  Symptoms symptoms;
   const std::string& fault = trial.conditions.fault;
-  const std::string sentence = difference->actual + ", but it is " + difference->expected;
-  if (fault.empty()) return Symptom{"differs/" + difference->topic, sentence + " on " + other_server + "."};
-  return Symptom{"recovers/" + difference->topic + " after " + fault, sentence + " without the fault."};
+  const auto add = [&](const std::optional<Difference>& difference) {
+    if (!difference) return false;
+    const std::string sentence = difference->actual + ", but it is " + difference->expected;
+    symptoms.push_back(
+        fault.empty() ? Symptom{"differs/" + difference->topic, sentence + " on " + other_server + "."}
+                      : Symptom{"recovers/" + difference->topic + " after " + fault, sentence + " without the fault."});
+    return true;
+  };
+  if (add(CompareReplies(facts, baseline))) return symptoms;
+  if (fault.empty()) add(CompareContents(facts, baseline));
+  const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
+  if (add(CompareTopics(facts.end_state, baseline.end_state, is_backing_off))) return symptoms;
+  // Other faults may make a controller create a pod twice, or skip a step.
+  if (trial.conditions.Restarts()) add(CompareTopics(facts.history, baseline.history, is_backing_off));
+  return symptoms;
 }
 
 }  // namespace kp::hunt

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 
+#include "chaos/kubernetes/calls.h"
 #include "chaos/kubernetes/observation.h"
 #include "chaos/kubernetes/symptom.h"
 #include "chaos/kubernetes/trial.h"
@@ -18,7 +18,11 @@ struct Reply {
   int status = 0;
   std::string field = {};  // the one that is invalid
   std::string message = {};
+  api::Value content =
+      {};  // of a success: whether it has a warning, and the object without what a cluster chooses for itself
 };
+
+Reply ReplyOf(const std::string& request, const Response& response, const std::string& ns);
 
 // What a play has shown, without generated names, addresses and times.
 struct Facts {
@@ -37,9 +41,10 @@ Facts FactsOf(const Observation& seen);
 // Whether the outcome depends neither on the clock, nor on the order of the steps and a controller's delayed work.
 bool IsComparable(const Trial& trial);
 
-// Returns the first difference. `baseline` is from a play without the trial's fault, or, if it has none, from the
+// Returns the first difference in the content of the replies, and the first in their status codes or the state.
+// `baseline` is from a play without the trial's fault, or, if it has none, from the
 // server named `other_server`.
-std::optional<Symptom> FindDifference(const Trial& trial, const Facts& facts, const Facts& baseline,
-                                      const std::string& other_server);
+Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& baseline,
+                         const std::string& other_server);
 
 }  // namespace kp::hunt

@@ -2,6 +2,7 @@
 """`kubeproof hunt kubernetes` finds a real bug of Kubernetes, raises no false alarm, and refuses bad input."""
 
 import argparse
+import json
 import os
 import re
 import shlex
@@ -21,8 +22,9 @@ class Hunt(unittest.TestCase):
         self.addCleanup(scratch.cleanup)
         self.directory = Path(scratch.name)
 
-    def hunt(self, code, *arguments):
-        done = subprocess.run([program, "hunt", "kubernetes", *arguments], cwd=self.directory, text=True, check=False,
+    def hunt(self, code, *arguments, mutant=None):
+        command = [program, *(["--mutant", mutant] if mutant else []), "hunt", "kubernetes", *arguments]
+        done = subprocess.run(command, cwd=self.directory, text=True, check=False,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         if done.returncode == 3 and "micromamba" in done.stdout:
             self.skipTest("not run: " + done.stdout)
@@ -42,6 +44,25 @@ class Hunt(unittest.TestCase):
         summaries = [self.hunt(0, "--rounds=3", "--skip-known").splitlines()[-1] for _ in range(2)]
         self.assertRegex(summaries[0], "0 findings in 96 trials; [0-3] of 3 rounds had an effective fault")
         self.assertEqual(*summaries)
+
+    def test_the_rounds_of_a_range_of_seeds_do_not_depend_on_each_other(self):
+        def states(first, count):
+            self.hunt(0, "--focus=deployment", "--skip-known", f"--seed={first}", f"--seeds={count}")
+            return set(json.loads((self.directory / "runs/hunt-kubernetes/checkpoint.json").read_text())["states"])
+
+        first, second = states(1, 1), states(2, 1)
+        self.assertNotEqual(first, second)
+        self.assertEqual(states(1, 2), first | second)
+
+    def test_a_comparison_finds_a_patch_that_no_other_oracle_objects_to(self):
+        flags = ["--focus=deployment", "--skip-known", "--no-faults", "--rounds=2"]
+        self.hunt(0, *flags, "--compare-with=sim")
+        self.hunt(0, *flags, mutant="deployment-ignores-pause")
+        output = self.hunt(1, *flags, "--compare-with=sim", mutant="deployment-ignores-pause")
+        again = re.search(r"again: .* --replay (\S+/differs-\S+)", output)
+        self.assertTrue(again, output)
+        self.assertIn("it needs --compare-with", self.hunt(4, "--replay", again[1]))
+        self.assertIn("not reproduced", self.hunt(0, "--replay", again[1], "--compare-with=sim"))
 
     def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
         flags = ["--focus=job", "--skip-known", "--rounds=2"]
@@ -68,7 +89,10 @@ class Hunt(unittest.TestCase):
             self.assertIn(words, self.hunt(2, "--replay=wrong.yaml"))
         for arguments, words in ((["--focus=jbo"], "expected one of"), (["--replay=missing"], "--list"),
                                  (["--kubernetes="], "expected a version"), (["--kubernetes=1.30,1.32"], "--replay"),
-                                 (["--kubernetes=1.34.3", "--backend=sim"], "--backend process")):
+                                 (["--kubernetes=1.34.3", "--backend=sim"], "--backend process"),
+                                 (["--seeds=0"], "at least 1"), (["--seeds=2", "--rounds=1"], "cannot be used"),
+                                 (["--upgrade-to=1.34.3"], "needs --kubernetes"), (["--patience=1m"], "needs --replay"),
+                                 (["--compare-with="], "expected a version")):
             self.assertIn(words, self.hunt(2, *arguments))
 
 

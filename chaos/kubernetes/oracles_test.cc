@@ -60,6 +60,22 @@ TEST(Oracles, EndpointsMustListTheReadyPods) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen(objects))), Signatures{"converges/Service Endpoints"});
 }
 
+TEST(Oracles, NoPodOfAnUnreachableNodeStaysReady) {
+  Observation seen = Seen({"{kind: Other, metadata: {name: owner}}", OwnedPod(kReadyStatus)});
+  seen.node_is_silent = true;
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
+  seen.node_is_unreachable = true;
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/Pod ready on a lost node"});
+}
+
+TEST(Oracles, RefusalsOfOneFieldAreGroupedByTheirReason) {
+  const auto group = [](const std::string& reason) {
+    return GroupOf({"refused/PUT jobs/status status.startTime", "It is invalid: Required value: " + reason});
+  };
+  EXPECT_NE(group("startTime is required for finished job"), group("startTime cannot be removed"));
+  EXPECT_EQ(group("must be no more than 63 characters"), group("must be no more than 63 bytes"));
+}
+
 TEST(Oracles, AFinishedPodStaysFinished) {
   const std::string running = OwnedPod("{phase: Running}");
   const std::string failed = OwnedPod("{phase: Failed}");

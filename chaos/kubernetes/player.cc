@@ -50,10 +50,7 @@ void Player::Send(const Request& request, const std::function<void(const Respons
 }
 
 std::function<void(const Response&)> Player::Recording(const std::string& request) {
-  return [this, request, step = step_](const Response& response) {
-    const Value message = Replaced(response.body["message"], ns_, kOwnNamespace);
-    replies_[step] = {request, response.status, response.body["details"]["causes"][0]["field"].str(), message.str()};
-  };
+  return [this, request, step = step_](const Response& response) { replies_[step] = ReplyOf(request, response, ns_); };
 }
 
 void Player::Perform(size_t index) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <span>
 
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/player.h"
@@ -125,15 +126,16 @@ void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Fac
   std::map<std::string, std::vector<size_t>> copies;
   for (const auto& [index, baseline] : baselines) copies[KeyOf(trials[index])].push_back(index);
   for (const auto& [key, indexes] : copies) {
-    const auto difference = [&](size_t index) {
-      return FindDifference(trials[index], outcomes[index].facts, baselines.at(index), other_server);
+    const auto differences = [&](size_t index) {
+      if (!outcomes[index].symptoms.empty()) return Symptoms();
+      return FindDifferences(trials[index], outcomes[index].facts, baselines.at(index), other_server);
     };
-    const std::optional<Symptom> first = difference(indexes[0]);
-    const bool is_steady = first && std::ranges::all_of(indexes, [&](size_t index) {
-                             const std::optional<Symptom> own = difference(index);
-                             return own && own->signature == first->signature && outcomes[index].symptoms.empty();
-                           });
-    if (is_steady) outcomes[indexes[0]].symptoms.push_back(*first);
+    Symptoms steady = differences(indexes[0]);
+    for (const size_t index : std::span(indexes).subspan(1)) {
+      const Symptoms own = differences(index);
+      std::erase_if(steady, [&own](const Symptom& each) { return FindSymptom(own, each.signature) == nullptr; });
+    }
+    std::ranges::copy(steady, std::back_inserter(outcomes[indexes[0]].symptoms));
   }
 }
 
@@ -143,6 +145,9 @@ Rounds::Rounds(ArenaOptions options, const std::optional<ArenaOptions>& peer) : 
   if (!peer) return;
   peer_ = std::make_unique<Rounds>(*peer);
   peer_->options_.has_proxies = false;
+  // The bundled control plane emulates the release with which it is compared.
+  if (options_.stock.any()) peer_->options_.release = options_.stock.release.EmulatedMinor();
+  if (peer->stock.any()) options_.release = peer->stock.release.EmulatedMinor();
 }
 
 Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
