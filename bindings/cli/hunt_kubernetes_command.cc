@@ -62,7 +62,7 @@ Result<std::vector<hunt::Finding>> LoadFindings(const std::string& name) {
 int ReplayFindings(const SearchFlags& wanted) {
   const Result<std::vector<hunt::Finding>> findings = LoadFindings(wanted.replay);
   if (!findings.ok()) return Complain(kHuntKubernetes, "--replay: " + findings.status().message(), kUsage);
-  const Duration patience = wanted.patience.empty() ? hunt::kLongPatience : *ParseDuration(wanted.patience);
+  const auto patience = wanted.patience.empty() ? std::nullopt : std::optional(*ParseDuration(wanted.patience));
   const auto arenas = PrepareArenas(wanted);
   if (!arenas.ok()) return ExitCodeOf(arenas.status());
   bool reproduced = false;
@@ -182,7 +182,9 @@ int SearchForBugs(const SearchFlags& wanted) {
   hunt::SearchOptions options{
       arenas->tested.front(), wanted.focus, !wanted.no_faults, arenas->peer, wanted.seeds > 0, {}, *start};
   for (const hunt::Finding& known : hunt::KnownFindings()) {
-    if (wanted.skip_known) options.ignored.insert(hunt::GroupOf(known.symptom));
+    if (!wanted.skip_known) break;
+    options.ignored.insert(hunt::GroupOf(known.symptom));
+    for (const hunt::Symptom& other : known.companions) options.ignored.insert(other.signature);
   }
   const auto elapsed = [begin = std::chrono::steady_clock::now()] { return std::chrono::steady_clock::now() - begin; };
   Duration next_line = kProgressPeriod;

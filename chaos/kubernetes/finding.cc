@@ -117,8 +117,11 @@ Result<Finding> ParseFinding(std::string_view yaml) {
   }
   const Result<Trial> trial = ParseTrial(value["trial"]);
   if (!trial.ok()) return trial.status();
+  Symptoms companions;
+  for (const Value& other : value["otherSignatures"].items()) companions.push_back({other.str(), ""});
   return Finding{.symptom = {value["signature"].str(), value["sentence"].str()},
                  .trial = *trial,
+                 .companions = companions,
                  .upstream = value["upstream"].str()};
 }
 
@@ -138,7 +141,8 @@ const std::vector<Finding>& KnownFindings() {
 
 const Finding* MatchKnown(const Finding& finding) {
   for (const Finding& known : KnownFindings()) {
-    if (GroupOf(known.symptom) == GroupOf(finding.symptom) &&
+    const bool is_companion = FindSymptom(known.companions, finding.symptom.signature) != nullptr;
+    if ((is_companion || GroupOf(known.symptom) == GroupOf(finding.symptom)) &&
         known.trial.conditions.fault.empty() == finding.trial.conditions.fault.empty()) {
       return &known;
     }

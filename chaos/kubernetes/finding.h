@@ -32,7 +32,7 @@ std::string AsScript(const Trial& trial);
 
 // The track record: chaos/kubernetes/known.
 const std::vector<Finding>& KnownFindings();
-// Returns the entry of the same group, which needs a fault only if this one does, or null.
+// Returns the entry with a symptom of the same group, which needs a fault only if this one does, or null.
 const Finding* MatchKnown(const Finding& finding);
 
 }  // namespace kp::hunt

@@ -55,10 +55,10 @@ class Hunt(unittest.TestCase):
         self.assertEqual(states(1, 2), first | second)
 
     def test_a_comparison_finds_a_patch_that_no_other_oracle_objects_to(self):
-        flags = ["--focus=deployment", "--skip-known", "--no-faults", "--rounds=2"]
+        flags = ["--focus=service", "--skip-known", "--no-faults", "--rounds=1"]
         self.hunt(0, *flags, "--compare-with=sim")
-        self.hunt(0, *flags, mutant="deployment-ignores-pause")
-        output = self.hunt(1, *flags, "--compare-with=sim", mutant="deployment-ignores-pause")
+        self.hunt(0, *flags, mutant="pod-mounts-one-token")
+        output = self.hunt(1, *flags, "--compare-with=sim", mutant="pod-mounts-one-token")
         again = re.search(r"again: .* --replay (\S+/differs-\S+)", output)
         self.assertTrue(again, output)
         self.assertIn("it needs --compare-with", self.hunt(4, "--replay", again[1]))

@@ -6,6 +6,10 @@ namespace kp::hunt {
 namespace {
 
 constexpr size_t kCopies = 3;
+// Longer than the first two backoffs of a Job, and than the period of the garbage collector's discovery.
+constexpr Duration kLongPatience = 35s;
+// During a fault, each event can double a controller's backoff. The one for Endpoints gives up after that of 82 s.
+constexpr Duration kPatienceAfterFault = 100s;
 constexpr Duration kShrinkingPatience = 5s;
 constexpr int kMostShrinkingRounds = 8;
 constexpr int kMostCrashes = 8;  // each needs a new cluster
@@ -156,9 +160,10 @@ class Shrinker {
 }  // namespace
 
 Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature,
-                                         Duration patience) {
+                                         std::optional<Duration> patience) {
   if (Status able = rounds.CanPlay(trial, signature); !able.ok()) return able;
-  RoundOptions options = LookingFor(signature, patience);
+  const bool may_back_off = !trial.conditions.fault.empty() && signature.starts_with("converges/");
+  RoundOptions options = LookingFor(signature, patience.value_or(may_back_off ? kPatienceAfterFault : kLongPatience));
   options.is_thorough = true;
   if (options.compares && !IsComparable(trial)) {
     return Status(Code::kFailedPrecondition, "its outcome depends on timing, so it cannot be compared");

@@ -10,13 +10,10 @@
 
 namespace kp::hunt {
 
-// Longer than the first two backoffs of a Job, and than the period of the garbage collector's discovery.
-inline constexpr Duration kLongPatience = 35s;
-
-// Plays copies of the trial with long patience. Returns nothing if none of them shows the signature, and
+// Plays copies of the trial, by default with long patience. Returns nothing if none of them shows the signature, and
 // kFailedPrecondition if that is because its fault had no effect, a component crashed, or the clusters cannot play it.
 Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature,
-                                         Duration patience = kLongPatience);
+                                         std::optional<Duration> patience = std::nullopt);
 
 // Bisects trials that have crashed a component together, and returns the suspect.
 Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const std::string& signature);

@@ -1,5 +1,6 @@
 sentence: Pod task-snxsh was created after its Job had finished.
 signature: final/Job pods
+otherSignatures: [converges/Job active pods after its end]
 trial:
   fault:
     component: controller-manager

@@ -1,5 +1,6 @@
 sentence: The field status.qosClass of Pod filler changed from "BestEffort" to "Burstable".
 signature: final/Pod status.qosClass
+otherSignatures: [final/Pod status.startTime]
 trial:
   nodeCapacity: 2
   objects:
