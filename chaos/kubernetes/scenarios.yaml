@@ -98,7 +98,7 @@ scenarios:
           containers:
             - <<: *container
               env: [{name: GREETING, value: hello}]
-              readinessProbe: {tcpSocket: {port: http}, periodSeconds: 1}
+              readinessProbe: {tcpSocket: {port: http}}
       - *service
 
   scheduling:
