@@ -67,11 +67,23 @@
   breaks: replies need a permit of their own
   by: [services/policies/let-replies-pass]
   in: reference/addons/firewall/judgement.cc
-  replace: judgement.ingress = DecideIngress(book.RulesOf(to), seen);
-  with: judgement.ingress = DecideEgress(book.RulesOf(to), {traffic.to, traffic.from, traffic.protocol, traffic.port});
+  replace: judgement.ingress = DecideIngress(rules.at(to), seen);
+  with: judgement.ingress = DecideEgress(rules.at(to), {traffic.to, traffic.from, traffic.protocol, traffic.port});
 - name: firewall-waits-for-ready-pods
   breaks: a new pod is not isolated from its start
   by: [services/policies/hold-from-the-first-connection]
   in: reference/addons/firewall/policy_book.cc
   replace: view.HostNetwork() ||
   with: view.HostNetwork() || view.Phase() == "Pending" ||
+- name: firewall-keeps-the-old-labels-of-a-namespace
+  breaks: the pods of a namespace stay allowed after it has lost its label
+  by: [services/policies/leave-no-old-permission-behind]
+  in: reference/addons/firewall/policy_book.cc
+  replace: if (each.choice.ns.empty()) each.members = nullptr;
+  with: if (each.choice.ns.empty() && ns.is_null()) each.members = nullptr;
+- name: firewall-keeps-a-pod-in-its-old-groups
+  breaks: a pod stays an allowed destination after it has lost its label
+  by: [services/policies/leave-no-old-permission-behind]
+  in: reference/addons/firewall/policy_book.cc
+  replace: Forget(known->second);
+  with: if (!now) Forget(known->second);

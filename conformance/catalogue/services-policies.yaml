@@ -81,6 +81,15 @@
   needs: [nodes>=1, network-policies]
   runs_on: [sim, process, remote]
 
+- id: services/policies/leave-no-old-permission-behind
+  level: must
+  source: [UP:NP-09, UP:NETWORK-POLICIES]
+  given: a NetworkPolicy that allows connections to a pod by its label and by the label of its namespace
+  when: the pod or the namespace loses that label after a connection has succeeded
+  then: new connections from the same node are blocked
+  needs: [nodes>=1, network-policies]
+  runs_on: [sim, process, remote]
+
 - id: services/policies/leave-the-own-node-out
   level: must
   source: [UP:NP-10, UP:NETWORK-POLICIES]

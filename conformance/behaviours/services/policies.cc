@@ -162,6 +162,29 @@ BEHAVIOUR("services/policies/follow-the-labels-of-pods") {
   ExpectAnswers(t, web, {kNobody}, "with the old one it does again");
 }
 
+BEHAVIOUR("services/policies/leave-no-old-permission-behind") {
+  t.KeepContainersAlive();
+  const std::string web = Serve(t, "web");
+  const Asker client{.spec = Obj({{"nodeName", t.MustGet(kPods, "web")["spec"]["nodeName"]}}), .labels = Friend()};
+  const auto label = [&](const client::Resource& resource, const std::string& name, const char* key,
+                         const Value& value) {
+    t.MustPatch(resource, name, client::PatchType::kMerge, Value().With({"metadata", "labels", key}, value));
+  };
+  label(client::kNamespaces, t.ns(), "friend", "yes");
+  const Value peer = PodsWith(Web()).With("namespaceSelector", Select(Friend()));
+  t.MustCreate(kNetworkPolicies, Policy("only-web", Friend(), "Egress", Arr({Obj({{"to", Arr({peer})}})})));
+  for (const bool of_pod : {true, false}) {
+    const auto set = [&](const char* value) {
+      of_pod ? label(kPods, "web", "app", value) : label(client::kNamespaces, t.ns(), "friend", value);
+    };
+    ExpectAnswers(t, web, {"web"}, "the policy allows the destination", client);
+    set("other");
+    ExpectAnswers(t, web, {kNobody}, of_pod ? "the pod has lost its label" : "the namespace has lost its label",
+                  client);
+    set(of_pod ? "web" : "yes");
+  }
+}
+
 BEHAVIOUR("services/policies/leave-the-own-node-out") {
   t.KeepContainersAlive();
   Close(t);

@@ -29,4 +29,22 @@ struct ClusterLists {
 };
 Judgement Judge(const ClusterLists& lists, const Traffic& traffic, const Ip& seen_from = {});
 
+// Judges one connection after another with rules that it updates as a node's firewall does: only for the objects that
+// have changed. So it also shows rules that are out of date.
+class KeptRules {
+ public:
+  Judgement Judge(const ClusterLists& lists, const Traffic& traffic, const Ip& seen_from = {});
+
+ private:
+  using Objects = std::map<std::string, api::Value>;  // by key
+  void Update(Objects& known, const std::vector<api::Value>& current,
+              bool (PolicyBook::*set)(const std::string&, const api::Value&));
+
+  PolicyBook book_;
+  Objects policies_;
+  Objects namespaces_;
+  Objects pods_;
+  std::map<std::string, NodeRules> rules_;  // by node
+};
+
 }  // namespace kp::firewall
