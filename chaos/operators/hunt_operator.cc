@@ -66,18 +66,8 @@ class Search {
     for (size_t i = 0; i < second->states.size(); ++i) {
       reference_.masks.push_back(DifferingFields(second->states[i], third->states[i]));
     }
-    return LookForRemains(*third);
-  }
-
-  // What is there after the last step and was not there before the operator began.
-  Status LookForRemains(const TrialEnd& end) {
-    std::vector<std::string> remains;
-    for (const auto& [key, objects] : end.states.back()) {
-      const auto before = end.before.find(key);
-      if (before == end.before.end() || before->second.size() < objects.size())
-        remains.push_back(key + " is left behind");
-    }
-    return remains.empty() ? Status::Ok() : Report({{}, static_cast<int>(end.states.size()), remains});
+    const std::vector<std::string> remains = RemainsOf(*third);
+    return remains.empty() ? Status::Ok() : Report({{}, static_cast<int>(third->states.size()), remains});
   }
 
   Status Report(OperatorFinding finding) {

@@ -7,21 +7,12 @@
 #include <vector>
 
 #include "chaos/operators/api_faults.h"
+#include "chaos/operators/operator_cluster.h"
 #include "chaos/operators/state.h"
 #include "reference/api/value.h"
 #include "reference/base/time.h"
 
 namespace kp::chaos {
-
-struct HuntedOperator {
-  std::string program = "/proc/self/exe";      // the kubeproof binary
-  std::vector<std::string> command;            // of the operator; "{}" stands for a kubeconfig
-  std::vector<api::Value> definitions;         // what must be there before it starts: its custom kinds
-  std::vector<std::vector<api::Value>> steps;  // objects that are applied, one step after the other, and then deleted
-  int nodes = 1;                               // simulated
-  Duration patience = 20s;                     // for the work of a step
-  std::string log;                             // the file that has what the operator prints; "": none
-};
 
 // How it goes without faults.
 struct Reference {
@@ -45,7 +36,7 @@ struct TrialEnd {
 Result<TrialEnd> RunTrial(const HuntedOperator& hunted, const std::vector<TimedApiFault>& plan,
                           const Reference* reference, const std::vector<api::Value>& bystanders);
 
-// Objects like these, but of another owner: who works by labels alone takes them for his own.
-std::vector<api::Value> BystandersOf(const std::vector<api::Value>& made);
+// Returns a line for each object that exists after the last step, but did not before the operator started.
+std::vector<std::string> RemainsOf(const TrialEnd& end);
 
 }  // namespace kp::chaos
