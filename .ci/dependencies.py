@@ -84,8 +84,8 @@ ARROWS: dict[str, list[str]] = {
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
-    "chaos/operators": ["chaos/api", "fixtures", BASE, "reference/api", "reference/runtime", "reference/runtime/posix",
-                        "reference/transport", "reference/client"],
+    "chaos/operators": ["chaos/api", "fixtures", "properties", BASE, "reference/api", "reference/runtime",
+                        "reference/runtime/posix", "reference/transport", "reference/client"],
     # It breaks a machine, for the cluster that it is a node of.
     "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
                     "reference/runtime", "fixtures"],

@@ -24,6 +24,7 @@ kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/run
 kp_test(chaos/mutants COMMAND ${KP_PYTHON} -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/mutants -p *_test.py)
 kp_script_test(hunt/kubernetes kubernetes/hunt_test.py TIMEOUT 900)
 kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900)  # it mostly waits
+kp_script_test(hunt/operator/changes operators/hunt_changes_test.py TIMEOUT 900)  # it mostly waits
 if(KP_MUTANTS)
   kp_script_test(experiments/library experiments/library_test.py TIMEOUT 1200)  # 100 s of CPU time, beside three others
 endif()

@@ -7,10 +7,12 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/hunt_duration.h"
+#include "chaos/operators/hunt_changes.h"
 #include "chaos/operators/hunt_operator.h"
 #include "fixtures/faults/fault_table.h"
 #include "fixtures/user/manifests.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 #include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
@@ -34,6 +36,8 @@ struct HuntFlags {
   std::string plan;
   std::string log = "runs/hunt/operator.log";
   bool list = false;
+  bool generate = false;
+  chaos::ChangeSelection changes;
 };
 
 Status Wrong(std::string message) { return {Code::kInvalidArgument, std::move(message)}; }
@@ -73,8 +77,19 @@ Status ReadObjects(const HuntFlags& flags, chaos::HuntedOperator& hunted) {
     if (objects->empty()) return Wrong("--objects: there are no objects in " + path);
     hunted.steps.push_back(*objects);
   }
-  if (hunted.steps.size() > 1) return Status::Ok();
+  if (hunted.steps.size() > 1 || flags.generate) return Status::Ok();
   if (std::vector<Value> grown = Grown(hunted.steps[0]); !grown.empty()) hunted.steps.push_back(std::move(grown));
+  return Status::Ok();
+}
+
+Status CheckGeneration(const HuntFlags& flags) {
+  const chaos::ChangeSelection& changes = flags.changes;
+  if (!flags.generate && !(changes.fields.empty() && changes.skipped_fields.empty() && changes.change.empty())) {
+    return Wrong("--fields, --skip-fields and --change need --generate");
+  }
+  if (flags.generate && !(flags.only.empty() && flags.plan.empty())) {
+    return Wrong("--generate injects no faults, so it cannot be used with --only or --plan");
+  }
   return Status::Ok();
 }
 
@@ -90,7 +105,12 @@ Status Read(int argc, char** argv, HuntFlags& wanted, chaos::OperatorHunt& hunt)
   flags.Text("plan", &wanted.plan);
   flags.Text("log", &wanted.log);
   flags.Boolean("list", &wanted.list);
+  flags.Boolean("generate", &wanted.generate);
+  flags.List("fields", &wanted.changes.fields);
+  flags.List("skip-fields", &wanted.changes.skipped_fields);
+  flags.Text("change", &wanted.changes.change);
   if (Status parsed = flags.Parse(argc, argv); !parsed.ok() || wanted.list) return parsed;
+  if (Status checked = CheckGeneration(wanted); !checked.ok()) return checked;
   const Result<Duration> time = wanted.duration.Resolve();
   if (!time.ok()) return time.status();
   if (wanted.nodes < 0) return Wrong("--nodes must be 0 or more");
@@ -114,15 +134,15 @@ Status Read(int argc, char** argv, HuntFlags& wanted, chaos::OperatorHunt& hunt)
   return ReadObjects(wanted, hunt.hunted);
 }
 
-// The command line but for the flag --plan.
-std::string Again(int argc, char** argv, const std::string& plan) {
-  std::string line = "kubeproof hunt operator --plan " + reports::ShellWord(plan);
+// The command line with this value for the flag.
+std::string Again(int argc, char** argv, const std::string& flag, const std::string& value) {
+  std::string line = "kubeproof hunt operator " + flag + " " + reports::ShellWord(value);
   bool is_own = true;  // the words after "--" are the operator's
   for (int i = 1; i < argc; ++i) {
     const std::string_view word = argv[i];
     is_own = is_own && word != "--";
-    if (is_own && word.starts_with("--plan=")) continue;
-    if (is_own && word == "--plan") {
+    if (is_own && word.starts_with(flag + "=")) continue;
+    if (is_own && word == flag) {
       ++i;
       continue;
     }
@@ -136,8 +156,40 @@ void Show(const chaos::OperatorFinding& finding, int argc, char** argv) {
   for (const chaos::TimedApiFault& fault : finding.plan) std::printf("  %s\n", chaos::Describe(fault).c_str());
   std::printf("  then, after step %d:\n", finding.step);
   for (const std::string& problem : finding.problems) std::printf("    %s\n", problem.c_str());
-  if (!finding.plan.empty()) std::printf("  again: %s\n", Again(argc, argv, chaos::ToText(finding.plan)).c_str());
+  if (!finding.plan.empty())
+    std::printf("  again: %s\n", Again(argc, argv, "--plan", chaos::ToText(finding.plan)).c_str());
   std::fflush(stdout);
+}
+
+void ShowChange(const chaos::ChangeResult& result, int argc, char** argv) {
+  if (!result.is_finding) {
+    std::printf("no verdict on the change %s\n", result.change.c_str());
+  } else if (result.change.empty()) {
+    std::puts("found without any generated change:");
+  } else {
+    std::printf("found with the change %s\n", result.change.c_str());
+  }
+  for (const std::string& problem : result.problems) std::printf("    %s\n", reports::Printable(problem).c_str());
+  if (result.is_finding && !result.change.empty()) {
+    std::printf("  again: %s\n", Again(argc, argv, "--change", result.change).c_str());
+  }
+  std::fflush(stdout);
+}
+
+int HuntWithChanges(const chaos::ChangeHunt& hunt, int argc, char** argv) {
+  const auto report = chaos::HuntChanges(hunt, [&](const auto& result) { ShowChange(result, argc, argv); });
+  if (!report.ok()) {
+    return Complain("hunt", report.status().message(),
+                    report.status().code() == Code::kOutOfRange ? kUsage : kEnvironment);
+  }
+  std::printf(
+      "%d finding%s in %d changes; the operator reacted to %d, %d had no verdict, the API server rejected or "
+      "ignored %d more, and %d were not tried\n",
+      report->findings, report->findings == 1 ? "" : "s", report->applied, report->reactions, report->undecided,
+      report->invalid, report->untried);
+  if (report->findings > 0) return kFailures;
+  if (report->passed_reactions > 0) return kPass;
+  return Complain("hunt", "no verdict, because the operator did not handle any change with a write", kAborted);
 }
 
 int ListFaults() {
@@ -161,6 +213,7 @@ int RunHuntOperator(int argc, char** argv) {
   hunt.hunted.command.assign(separator + 1, argv + argc);
   std::error_code error;
   std::filesystem::create_directories(std::filesystem::path(hunt.hunted.log).parent_path(), error);
+  if (wanted.generate) return HuntWithChanges({hunt.hunted, hunt.time, hunt.seed, wanted.changes}, argc, argv);
   const auto report = chaos::HuntOperator(hunt, [&](const auto& finding) { Show(finding, argc, argv); });
   if (!report.ok()) return Complain("hunt", report.status().message(), kEnvironment);
   std::printf("%zu finding%s in %d runs with faults%s\n", report->findings.size(),

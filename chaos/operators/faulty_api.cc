@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/api/relayed_request.h"
+#include "reference/api/codecs/json.h"
 
 namespace kp::chaos {
 namespace {
@@ -60,6 +61,10 @@ Interception FaultyApi::Intercept(const transport::HttpRequest& request) {
     }
     if (IsDue(FaultKind::kThrottle, write)) throttled_until_ = env_.Now() + kThrottleTime;
     chosen.on_response = [this, write](int status) { return OnWritten(write, status); };
+    chosen.on_invalid = [this, write](std::string_view body) {
+      const Result<api::Value> status = api::ParseJson(body);
+      if (status.ok() && write <= writes_.size()) writes_[write - 1].refusal = (*status)["message"].str();
+    };
   }
   const bool watches = request.Query("watch") == "true" || request.Query("watch") == "1";
   const bool lists_cached = reads && !watches && request.Query("resourceVersion") == "0";

@@ -18,7 +18,8 @@ namespace kp::chaos {
 struct ApiWrite {
   std::string method;
   std::string path;
-  int status = 0;  // 0: refused by a fault, or not answered yet
+  int status = 0;            // 0: refused by a fault, or not answered yet
+  std::string refusal = {};  // the message of a response with the status 422
 };
 
 class FaultyApi {

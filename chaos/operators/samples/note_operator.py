@@ -8,6 +8,13 @@ For each Note it keeps a ConfigMap with the text, and removes it when the Note i
              is lost, the next attempt creates another one
   forgets    cleans up when it sees that a Note was deleted, without a finalizer: what it does not see, it forgets
   gives-up   takes an error for the end of its work, and waits for the next change
+
+These bugs need an unusual Note, which `hunt operator --generate` derives from typed_crd.json:
+
+  divides    divides the text into spec.size pages, and crashes if that is zero
+  mislabels  copies the text into a label, and keeps retrying if it is not a valid label value
+  merges     adds spec.extras to the ConfigMap, but never removes an entry
+  restless   writes spec.extras as an empty map, which the API server omits, and so keeps correcting the ConfigMap
 """
 
 import json
@@ -129,11 +136,23 @@ class Operator:
     def put_map(self, note: Any) -> None:
         path = self.map_of(note)
         found = self.api.find(path)
-        wanted = {"metadata": {"name": path.rsplit("/", 1)[1]}, "data": {"text": json.dumps(note["spec"])}}
+        spec = note.get("spec", {})
+        data = {"text": json.dumps(spec)}
+        metadata: dict[str, Any] = {"name": path.rsplit("/", 1)[1]}
+        if self.bug == "divides":
+            data["page-length"] = str(len(spec["text"]) // spec.get("size", 1))
+        if self.bug == "mislabels":
+            metadata["labels"] = {"text": spec["text"]}
+        if self.bug == "merges":
+            data = {**(found["data"] if found else {}), **spec.get("extras", {}), **data}
+        if self.bug == "restless" and "extras" in spec:
+            metadata["annotations"] = spec["extras"]
         if not found:
-            self.api.call(self.maps(note), wanted, "POST")
-        elif found["data"] != wanted["data"]:
-            self.api.call(path, {**found, "data": wanted["data"]}, "PUT")
+            self.api.call(self.maps(note), {"metadata": metadata, "data": data}, "POST")
+        elif found["data"] != data or any(found["metadata"].get(key) != value for key, value in metadata.items()):
+            self.api.call(path, {**found, "metadata": {**found["metadata"], **metadata}, "data": data}, "PUT")
+            if self.bug == "restless":
+                threading.Timer(0.1, self.work.put, [("MODIFIED", note)]).start()
 
     def keep_named_by_status(self, path: str, note: Any) -> None:
         name = note.get("status", {}).get("map")
