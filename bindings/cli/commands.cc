@@ -43,6 +43,7 @@ int RunRun(int argc, char** argv);
 int RunScenario(int argc, char** argv);
 int RunScheduler(int argc, char** argv);
 int RunServe(int argc, char** argv);
+int RunShard(int argc, char** argv);
 int RunStateMetrics(int argc, char** argv);
 int RunStockNode(int argc, char** argv);
 int RunStore(int argc, char** argv);
@@ -93,6 +94,7 @@ const std::vector<Command>& Commands() {
       {"store", RunStore},
       {"torture", RunTorture},
       {"guard", RunGuard},
+      {"shard", RunShard},
       {"child", RunChild},
       {"enclosure", RunEnclosure},
       {"relay", RunRelay},

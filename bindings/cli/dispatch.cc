@@ -7,6 +7,8 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_programs.h"
 #include "bindings/cli/help/help_text.h"
+#include "bindings/cli/spread/spread_command.h"
+#include "bindings/cli/spread/spread_flags.h"
 #include "chaos/mutants.h"
 #include "fixtures/options/command_table.h"
 #include "fixtures/options/suggestion.h"
@@ -69,7 +71,9 @@ int Dispatch(int argc, char** argv) {
   if (command == Commands().end()) return NoSuchCommand(name);
   // The arguments of `python` are those of the interpreter.
   const bool wants_help = name == word && name != "python" && AsksForHelp(argc - next, argv + next);
-  return (wants_help ? PrintHelp : command->run)(argc - next, argv + next);
+  if (wants_help) return PrintHelp(argc - next, argv + next);
+  const std::string_view spread = SpreadCommandOf(argc - next, argv + next);
+  return spread.empty() ? command->run(argc - next, argv + next) : RunSpread(spread, argc - next, argv + next);
 }
 
 }  // namespace kp::cli

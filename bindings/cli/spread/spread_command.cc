@@ -1,0 +1,124 @@
+#include "bindings/cli/spread/spread_command.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+
+#include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
+#include "bindings/cli/spread/spread_report.h"
+#include "chaos/experiments/install/cluster_reads.h"
+#include "chaos/experiments/install/installation.h"
+#include "fixtures/user/program_output.h"
+#include "reference/base/architecture.h"
+#include "reference/containers/kernel/interruption.h"
+#include "reports/literal_text.h"
+#include "reports/replay_command.h"
+
+namespace kp::cli {
+namespace {
+
+// These keep the results of a shard well below the size of a pod's log.
+constexpr int kMostBehavioursPerShard = 20'000;
+constexpr int kMostRoundsPerShard = 100;
+
+// Has the command check its own flags, and returns the most seeds for one shard. The command prints its own errors.
+Result<int> CheckCommand(std::string_view command, const SpreadFlags& wanted) {
+  std::vector<std::string> words = WithSeeds(wanted.command, {wanted.seeds.last(), 1});
+  words.insert(words.begin(), "/proc/self/exe");
+  words.emplace_back("--list");
+  const Result<std::string> list = OutputOf(words, {});
+  if (!list.ok()) return list.status();
+  if (command == kSpreadHunt) return kMostRoundsPerShard;
+  const int behaviours = static_cast<int>(std::ranges::count(*list, '\n'));
+  return std::max(kMostBehavioursPerShard / std::max(behaviours, 1), 1);
+}
+
+// A campaign can take hours, and must not end with a report that cannot be written.
+Status CheckWritable(const std::string& directory) {
+  std::error_code error;
+  std::filesystem::create_directories(directory, error);
+  if (!error && access(directory.c_str(), W_OK) == 0) return Status::Ok();
+  return {Code::kInvalidArgument, "--out: cannot write to " + directory};
+}
+
+Result<spread::PodImage> ChoosePodImage(const SpreadFlags& wanted) {
+  spread::PodImage image{.name = wanted.image.name, .pull_secret = wanted.pull_secret};
+  const auto ground = ReachCluster(wanted.ground);
+  if (!ground.ok()) return Status(Code::kUnavailable, "--on: " + ground.status().message());
+  if (!wanted.image.build) return image;
+  const Result<std::string> digest = OwnBinaryDigest();
+  if (!digest.ok()) return digest.status();
+  image.binary_digest = *digest;
+  image.architecture = kArchitecture;
+  image.pull_policy = wanted.image.pull_policy();
+  if (!image.name.empty()) return image;
+  const auto agents = chaos::FetchObject(*ground->cluster, chaos::AgentDaemonSetRef());
+  if (!agents.ok()) {
+    return Status(Code::kFailedPrecondition,
+                  "the pods need an image of kubeproof: name one to build with --pod-image, or "
+                  "run `kubeproof agent install` (" +
+                      agents.status().message() + ")");
+  }
+  const api::Value& container = (*agents)["spec"]["template"]["spec"]["containers"][0];
+  image.name = container["image"].str();
+  image.pull_policy = container["imagePullPolicy"].str();
+  return image;
+}
+
+int RunOnCluster(std::string_view command, const SpreadFlags& wanted, const spread::Campaign& campaign,
+                 const std::string& typed) {
+  const auto ground = ReachCluster(wanted.ground);
+  if (!ground.ok()) return Complain(command, "--on: " + ground.status().message(), kEnvironment);
+  runtime::Env& env = ground->cluster->env();
+  SpreadResult result{.command_line = typed, .started = env.Wall()};
+  const Time begin = env.Now();
+  const auto is_late = [&] { return wanted.timeout > 0s && env.Now() - begin > wanted.timeout; };
+  const auto print = [&](const std::string& line) {
+    std::fprintf(stderr, "%s: %s\n", HumanDuration(env.Now() - begin).c_str(), reports::Printable(line).c_str());
+  };
+  result.end = spread::RunCampaign(*ground->cluster, campaign,
+                                   {[&] { return containers::IsInterrupted() || is_late(); }, print});
+  result.duration = env.Now() - begin;
+  const Status& status = result.end.status;
+  const bool has_results = !std::ranges::all_of(result.end.shards, &std::string::empty, &spread::ShardLog::log);
+  const int code = !has_results             ? kAborted
+                   : command == kSpreadHunt ? ReportSpreadHunt(wanted, result)
+                                            : ReportSpreadRun(wanted, result);
+  if (status.ok()) return code;
+  if (status.code() != Code::kAborted) return Complain(command, reports::Printable(status.message()), kEnvironment);
+  return Complain(
+      command, is_late() ? "timed out after " + FormatDuration(wanted.timeout) : reports::Printable(status.message()),
+      kAborted);
+}
+
+}  // namespace
+
+int RunSpread(std::string_view command, int argc, char** argv) {
+  Result<SpreadFlags> wanted = ParseSpreadFlags(command, argc, argv);
+  if (!wanted.ok()) return Complain(command, wanted.status().message(), kUsage);
+  containers::DeferInterruptions();
+  const auto stop = [&](int code) {
+    return containers::IsInterrupted() ? Complain(command, "interrupted", kAborted) : code;
+  };
+  const Result<int> most_seeds = CheckCommand(command, *wanted);
+  if (!most_seeds.ok() && most_seeds.status().code() == Code::kUnavailable) return stop(kUsage);
+  if (!most_seeds.ok()) return Complain(command, most_seeds.status().message(), kEnvironment);
+  if (wanted->out.empty() && command == kSpreadHunt) wanted->out = "runs/hunt-kubernetes";
+  if (Status writable = CheckWritable(wanted->out.empty() ? "runs" : wanted->out); !writable.ok()) {
+    return Complain(command, writable.message(), kUsage);
+  }
+  const Result<spread::PodImage> image = ChoosePodImage(*wanted);
+  if (!image.ok()) return stop(Complain(command, image.status().message(), kEnvironment));
+  const bool delivers = !wanted->image.name.empty() && wanted->image.build;
+  if (const int code = stop(delivers ? DeliverImage(command, wanted->image) : kPass); code != kPass) return code;
+  const int shards = wanted->shards > 0 ? wanted->shards
+                                        : spread::DefaultShardCount(wanted->seeds.count, wanted->parallel, *most_seeds);
+  const spread::Campaign campaign{wanted->command, wanted->seeds, shards, wanted->parallel, NamespaceOf(wanted->ground),
+                                  *image,          wanted->memory};
+  return RunOnCluster(command, *wanted, campaign, "kubeproof " + reports::ShellLine({argv, argv + argc}));
+}
+
+}  // namespace kp::cli

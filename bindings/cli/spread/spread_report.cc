@@ -1,0 +1,117 @@
+#include "bindings/cli/spread/spread_report.h"
+
+#include <cstdio>
+#include <filesystem>
+
+#include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
+#include "chaos/spread/merge.h"
+#include "conformance/engine/failure_list.h"
+#include "reference/base/mutant.h"
+#include "reference/base/strings.h"
+#include "reports/literal_text.h"
+#include "reports/replay_command.h"
+#include "reports/runs/run_folder.h"
+
+namespace kp::cli {
+namespace {
+
+Status WriteShardOutput(const std::string& directory, const std::vector<spread::ShardLog>& shards) {
+  std::string text;
+  for (const spread::ShardLog& shard : shards) {
+    if (!shard.log.empty())
+      text += "=== " + shard.seeds.ToString() + "\n" + std::string(spread::OutputIn(shard.log)) + "\n";
+  }
+  return WriteFile(directory + "/shards.log", text);
+}
+
+void PrintGaps(const SpreadFlags& wanted, const std::vector<spread::Gap>& gaps) {
+  for (const spread::Gap& gap : gaps) {
+    std::printf("no verdict on %s: %s\n  again: kubeproof %s\n", gap.seeds.ToString().c_str(),
+                reports::Printable(gap.reason).c_str(),
+                reports::ShellLine(WithSeeds(wanted.command, gap.seeds)).c_str());
+  }
+}
+
+// The report that the pod wrote names the finding's directory in the pod.
+std::string WithReplayOf(std::string report, const std::string& directory) {
+  constexpr std::string_view kFlag = "hunt kubernetes --replay ";
+  const size_t flag = report.find(kFlag);
+  if (flag == report.npos) return report;
+  const size_t begin = flag + kFlag.size();
+  return report.replace(begin, report.find_first_of(" \n", begin) - begin, reports::ShellWord(directory));
+}
+
+Status WriteMergedFinding(const std::string& out, const spread::MergedFinding& finding) {
+  const std::string first = out + "/" + finding.directory;
+  std::string directory = first;
+  std::error_code error;
+  for (int number = 2; std::filesystem::exists(directory, error); ++number)
+    directory = first + "-" + std::to_string(number);
+  std::filesystem::create_directories(directory, error);
+  for (const auto& [name, text] : finding.files) {
+    const std::string path = (std::filesystem::path(directory) / name).string();
+    if (Status written = WriteFile(path, name == "report.md" ? WithReplayOf(text, directory) : text); !written.ok())
+      return written;
+  }
+  const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + reports::ShellWord(ActiveMutant()) + " ";
+  std::printf("found with %s: %s\n  %s\n  again: kubeproof %shunt kubernetes --replay %s --backend sim\n",
+              finding.seeds.ToString().c_str(), reports::Printable(finding.symptom.signature).c_str(),
+              reports::Printable(finding.symptom.sentence).c_str(), mutant.c_str(),
+              reports::ShellWord(directory).c_str());
+  return Status::Ok();
+}
+
+}  // namespace
+
+int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result) {
+  spread::MergedRun merged;
+  const auto gaps = spread::MergeShards(result.end.shards, [&](const auto& delivery) { return merged.Add(delivery); });
+  reports::RunRecord run = merged.Finish(gaps);
+  run.command = result.command_line;
+  run.started = result.started;
+  run.duration = result.duration;
+  run.seed = wanted.seeds.first;
+  const Result<std::string> directory = MakeRunFolder(wanted.out, run.started);
+  Status written = directory.ok() ? WriteRun(*directory, run) : directory.status();
+  if (written.ok()) written = WriteShardOutput(*directory, result.end.shards);
+  if (!written.ok()) return Complain(kSpreadConform, written.message(), kEnvironment);
+  std::printf("%s", ListFailures(run).c_str());
+  PrintGaps(wanted, gaps);
+  std::vector<std::string> counts;
+  for (const auto& [outcome, count] : reports::CountOutcomes(run)) {
+    counts.push_back(std::to_string(count) + " " + std::string(reports::OutcomeName(outcome)));
+  }
+  std::printf("sim:     %s\n", counts.empty() ? "no results" : Join(counts, ", ").c_str());
+  if (!run.mutant.empty())
+    std::printf("mutant %s was enabled: this run tests the tests, not a cluster\n", run.mutant.c_str());
+  std::printf("%s in %s; report: %s/report.html\n", reports::Passed(run) ? "PASS" : "NOT PASSED",
+              HumanDuration(run.duration).c_str(), directory->c_str());
+  std::fflush(stdout);
+  return !gaps.empty() ? kAborted : reports::Passed(run) ? kPass : kFailures;
+}
+
+int ReportSpreadHunt(const SpreadFlags& wanted, const SpreadResult& result) {
+  spread::MergedHunt merged;
+  const auto gaps = spread::MergeShards(result.end.shards, [&](const auto& delivery) { return merged.Add(delivery); });
+  Status written = WriteShardOutput(wanted.out, result.end.shards);
+  for (const spread::MergedFinding& finding : merged.findings()) {
+    if (written.ok()) written = WriteMergedFinding(wanted.out, finding);
+  }
+  hunt::Checkpoint checkpoint = merged.checkpoint();
+  // --resume refuses other settings. It would continue after the number of rounds, and leave the gaps unplayed.
+  if (!gaps.empty()) checkpoint.settings += " --on, in which some seeds have no verdict";
+  if (written.ok()) written = WriteFile(wanted.out + "/checkpoint.json", hunt::ToJson(checkpoint));
+  if (!written.ok()) return Complain(kSpreadHunt, written.message(), kEnvironment);
+  PrintGaps(wanted, gaps);
+  const hunt::Progress& progress = checkpoint.progress;
+  std::printf(
+      "%d finding%s in %d trials; %d of %d rounds had an effective fault, %zu states were reached, and %d "
+      "suspicions were not confirmed\n",
+      progress.findings, progress.findings == 1 ? "" : "s", progress.trials, progress.faults, progress.rounds,
+      progress.states, progress.unconfirmed);
+  std::fflush(stdout);
+  return !gaps.empty() ? kAborted : progress.findings > 0 ? kFailures : kPass;
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,174 @@
+#!/usr/bin/python3
+"""`--on` against a fake API server, which runs the pods of a Job as local processes. chaos/kubeadm has a real one."""
+
+import argparse
+import json
+import signal
+import subprocess
+import sys
+import tempfile
+import threading
+import unittest
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any
+
+Json = dict[str, Any]
+CONFORM = ("conform", "--backend=sim", "--id=batch/cronjob/a-new-schedule-is-for-times-to-come", "--seed=5", "--seeds=4", "--out=out")
+program = ""
+
+
+class FakeCluster(ThreadingHTTPServer):
+    """`fates` has a list for each Job, with a word for each index: ok, twice, vanishes, fails or hangs."""
+
+    def __init__(self, *fates: list[str]) -> None:
+        super().__init__(("127.0.0.1", 0), Handler)
+        self.fates = list(fates)
+        self.job: Json | None = None
+        self.pods: list[Json] = []
+        self.logs: dict[str, bytes] = {}
+
+    def create(self, job: Json) -> None:
+        fates = self.fates.pop(0)
+        assert job["spec"]["completions"] == len(fates)
+        end = "Suspended" if "hangs" in fates else "Failed" if "fails" in fates else "Complete"
+        self.job = {**job, "status": {"active": 1, "conditions": [{"type": end, "status": "True"}]}}
+        self.pods = []
+        for index, fate in enumerate(fates):
+            words = [word.replace("$(JOB_COMPLETION_INDEX)", str(index))
+                     for word in job["spec"]["template"]["spec"]["containers"][0]["args"]]
+            phase = {"fails": "Failed", "hangs": "Running"}.get(fate, "Succeeded")
+            for copy in range({"twice": 2, "vanishes": 0}.get(fate, 1)):
+                name = f"{job['metadata']['name']}-{index}-{copy}"
+                self.pods.append({"status": {"phase": phase}, "metadata": {
+                    "name": name, "uid": name, "namespace": "default",
+                    "annotations": {"batch.kubernetes.io/job-completion-index": str(index)}}})
+                if phase == "Succeeded":
+                    self.logs[name] = subprocess.check_output([program, "shard", *words])
+
+
+class Handler(BaseHTTPRequestHandler):
+    server: FakeCluster
+
+    def reply(self, body: Json | bytes | None) -> None:
+        missing = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "code": 404, "message": "not found"}
+        data = body if isinstance(body, bytes) else json.dumps(missing if body is None else body).encode()
+        self.send_response(404 if body is None else 200)
+        self.send_header("content-type", "application/json")
+        self.send_header("content-length", str(len(data)))
+        self.end_headers()
+        self.wfile.write(data)
+
+    def body(self) -> bytes:
+        return self.rfile.read(int(self.headers.get("content-length", 0)))
+
+    def do_GET(self) -> None:
+        *_, parent, last = self.path.partition("?")[0].split("/")
+        if last == "log":
+            self.reply(self.server.logs[parent])
+        elif last == "pods":
+            self.reply({"items": self.server.pods})
+        else:
+            self.reply(self.server.job if parent == "jobs" else {"gitVersion": "v1"} if last == "version" else None)
+
+    def do_POST(self) -> None:
+        self.server.create(json.loads(self.body()))
+        self.reply(self.server.job)
+
+    def do_DELETE(self) -> None:
+        self.body()
+        if "/jobs/" in self.path:
+            self.server.job = None
+        self.reply({})
+
+    def log_message(self, format: str, *args: Any) -> None:
+        pass
+
+
+class Spread(unittest.TestCase):
+    def setUp(self) -> None:
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="kp-spread-")))
+
+    def serve(self, *fates: list[str]) -> list[str]:
+        self.cluster = FakeCluster(*fates)
+        threading.Thread(target=self.cluster.serve_forever, daemon=True).start()
+        self.addCleanup(self.cluster.server_close)
+        self.addCleanup(self.cluster.shutdown)
+        (self.directory / "kubeconfig").write_text(json.dumps({
+            "current-context": "a", "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
+            "users": [{"name": "a", "user": {}}],
+            "clusters": [{"name": "a", "cluster": {"server": f"http://127.0.0.1:{self.cluster.server_port}"}}]}))
+        return ["--on=kubeconfig", "--pod-image=kubeproof:1", "--build=false", "--shards=2"]
+
+    def start(self, *arguments: str) -> "subprocess.Popen[str]":
+        process = self.enterContext(subprocess.Popen([program, *arguments], cwd=self.directory, text=True,
+                                                     stdout=subprocess.PIPE, stderr=subprocess.STDOUT))
+        self.addCleanup(process.kill)
+        return process
+
+    def expect(self, code: int, *arguments: str) -> str:
+        process = self.start(*arguments)
+        output = process.communicate(timeout=280)[0]
+        self.assertEqual(process.returncode, code, output)
+        return output
+
+    def read(self, name: str) -> Any:
+        return json.loads((self.directory / "out" / name).read_text())
+
+    def results(self) -> list[Json]:
+        return [{**result, "duration_ms": 0} for result in self.read("results.json")["results"]]
+
+    def test_equals_a_local_run_although_one_pod_ran_twice_and_another_lost_its_log(self) -> None:
+        self.expect(0, *CONFORM, *self.serve(["twice", "vanishes"], ["ok"]))
+        self.assertIsNone(self.cluster.job)
+        merged = self.results()
+        self.expect(0, *CONFORM)
+        self.assertEqual(merged, self.results())
+
+    def test_a_shard_that_never_delivers_is_not_a_pass(self) -> None:
+        output = self.expect(4, *CONFORM, *self.serve(["ok", "fails"]))
+        self.assertIn("no verdict on seeds 7-8", output)
+        self.assertIn("NOT PASSED", output)
+        self.assertEqual([result["seed"] for result in self.results()], ["5", "6"])
+
+    def test_gives_up_if_logs_keep_getting_lost(self) -> None:
+        output = self.expect(4, *CONFORM, *self.serve(["ok", "vanishes"], ["vanishes"], ["vanishes"]))
+        self.assertIn("the logs of pods kept getting lost", output)
+
+    def test_an_interruption_removes_the_job_and_keeps_the_results(self) -> None:
+        process = self.start(*CONFORM, *self.serve(["ok", "hangs"]))
+        assert process.stdout
+        self.assertTrue(any("delivered" in line for line in process.stdout))
+        process.send_signal(signal.SIGINT)
+        self.assertEqual(process.wait(60), 4)
+        self.assertIsNone(self.cluster.job)
+        self.assertIn("seeds 7-8", self.read("results.json")["aborted"])
+
+    def test_a_timeout_removes_the_job(self) -> None:
+        self.assertIn("timed out after 1s", self.expect(4, *CONFORM, *self.serve(["hangs", "hangs"]), "--timeout=1s"))
+        self.assertIsNone(self.cluster.job)
+
+    def test_needs_an_image(self) -> None:
+        self.assertIn("name one to build with --pod-image", self.expect(3, *CONFORM, self.serve()[0]))
+
+    def test_a_pod_refuses_to_run_another_build(self) -> None:
+        self.assertIn("another build", self.expect(2, "shard", "--digest=00", "--", "conform"))
+
+    def test_checks_the_flags_before_it_reads_the_kubeconfig(self) -> None:
+        for flag, message in (("--backend=process", "--on needs --backend sim"), ("--seeds=0", "and --seeds N"),
+                              ("--parallel=0", "expected 1 to 1000"), ("--shards=5", "expected 1 to 4"),
+                              ("--pod-memory=2", "at least 128Mi"), ("--pod-image=a:1", "names no registry"),
+                              ("--load=true", "need --pod-image"), ("--worlds=a", "cannot be used with --on"),
+                              ("--on=", "with --on KUBECONFIG"), (f"--seed={2**64 - 2}", "beyond 64 bits"),
+                              ("--nodes=-1", "--nodes: expected"), ("--out=/dev/null/a", "cannot write")):
+            with self.subTest(flag):
+                self.assertIn(message, self.expect(2, *CONFORM, "--on=missing", flag))
+        self.assertIn("missing", self.expect(3, *CONFORM, "--on=missing"))
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--kubeproof", required=True, type=Path)
+    options, rest = parser.parse_known_args()
+    program = str(options.kubeproof.resolve())
+    unittest.main(argv=[sys.argv[0], *rest])

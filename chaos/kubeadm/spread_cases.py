@@ -1,0 +1,87 @@
+"""`--on` spreads seeds over the workers, two pods at a time, in a namespace that enforces the restricted standard."""
+
+import contextlib
+import json
+import signal
+import subprocess
+from collections.abc import Iterator
+from pathlib import Path
+
+from harness import FIXTURE, Case, Cluster, Json, wait_until
+
+CAMPAIGN = ("conform", "--backend=sim", "--id=batch/cronjob/a-new-schedule-is-for-times-to-come")
+HUNT = ("hunt", "kubernetes", "--backend=sim", "--focus=job", "--seeds=4")
+
+
+@contextlib.contextmanager
+def spread(cluster: Cluster, *arguments: str) -> Iterator[tuple["subprocess.Popen[str]", str]]:
+    """Yields the running command and its namespace, in which it must leave nothing behind."""
+    with cluster.namespace("spread") as namespace:
+        cluster.kubectl("label", "namespace", namespace, "pod-security.kubernetes.io/enforce=restricted")
+        command = cluster.client(cluster.program, *arguments, "--on", cluster.kubeconfig, "--parallel=2",
+                                 "-n", namespace, "--out", namespace)
+        with subprocess.Popen(command, cwd=cluster.scratch, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True) as process:
+            try:
+                yield process, namespace
+            finally:
+                process.terminate()
+        assert not cluster.get("jobs,pods", "-n", namespace)["items"]
+
+
+def expect(code: int, process: "subprocess.Popen[str]") -> str:
+    output = process.communicate(timeout=900)[0]
+    assert process.returncode == code, f"exit {process.returncode}\n{output}"
+    return output
+
+
+def run_locally(cluster: Cluster, *arguments: str) -> Path:
+    subprocess.run([cluster.program, *arguments, "--out=local"], cwd=cluster.scratch, capture_output=True, check=False)
+    return cluster.scratch / "local"
+
+
+def running_pods(cluster: Cluster, namespace: str) -> list[Json]:
+    pods: list[Json] = cluster.get("pods", "-n", namespace, "--field-selector=status.phase=Running")["items"]
+    assert len(pods) <= 2
+    return pods
+
+
+def campaign_with_a_deleted_pod(cluster: Cluster) -> None:
+    with spread(cluster, *CAMPAIGN, "--seeds=SEEDS", "--shards=3") as (process, namespace):
+        victim = wait_until("a pod runs", lambda: running_pods(cluster, namespace))[0]["metadata"]["name"]
+        cluster.kubectl("delete", "pod", victim, "-n", namespace)
+        output = expect(0, process)
+    assert f"lost the pod {victim}" in output, output
+    results = json.loads((cluster.scratch / namespace / "results.json").read_text())["results"]
+    assert [(int(each["seed"]), each["outcome"]) for each in results] == [(seed + 1, "pass") for seed in range(SEEDS)]
+
+
+def hunt_with_a_loaded_image(cluster: Cluster) -> None:
+    """Every shard finds the deliberate bug, and the report equals that of one process."""
+    hunt = ("--mutant", "MUTANT", *HUNT)
+    load = f"--load={FIXTURE}/cluster load {cluster.directory}"
+    with spread(cluster, *hunt, "--shards=2", "--pod-image=kubeproof:spread", load) as (process, namespace):
+        expect(1, process)
+    merged, local = cluster.scratch / namespace, run_locally(cluster, *hunt)
+    findings = sorted(merged.glob("*/finding.yaml"))
+    assert [path.parent.name for path in findings] == sorted(path.parent.name for path in local.glob("*/finding.yaml"))
+    assert f"--replay {namespace}/{findings[0].parent.name} " in findings[0].with_name("report.md").read_text()
+    checkpoints = [json.loads((directory / "checkpoint.json").read_text()) for directory in (merged, local)]
+    for key in ("rounds", "trials", "findings"):
+        assert checkpoints[0][key] == checkpoints[1][key], key
+
+
+def interruption(cluster: Cluster) -> None:
+    with spread(cluster, *CAMPAIGN, "--seeds=100000") as (process, namespace):
+        wait_until("a pod runs", lambda: running_pods(cluster, namespace))
+        process.send_signal(signal.SIGINT)
+        assert "interrupted" in expect(4, process)
+
+
+def missing_image(cluster: Cluster) -> None:
+    with spread(cluster, *CAMPAIGN, "--seeds=2", "--pod-image=localhost:1/kubeproof", "--build=false") as (process, _):
+        assert "cannot run the image localhost:1/kubeproof: ImagePullBackOff" in expect(3, process)
+
+
+CASES: dict[str, Case] = {"deleted-pod": campaign_with_a_deleted_pod, "hunt": hunt_with_a_loaded_image,
+                          "interruption": interruption, "missing-image": missing_image}

@@ -1,0 +1,64 @@
+// One report from the deliveries of a campaign's shards.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "chaos/kubernetes/checkpoint.h"
+#include "chaos/kubernetes/symptom.h"
+#include "chaos/spread/campaign.h"
+#include "chaos/spread/delivery.h"
+#include "reports/results.h"
+
+namespace kp::spread {
+
+struct Gap {
+  SeedRange seeds;
+  std::string reason;
+  bool operator==(const Gap&) const = default;
+};
+
+// Passes the deliveries to `add` in the order of their seeds, so that the report does not depend on the order of their
+// arrival. Returns the seeds without a verdict. Adjacent gaps with the same reason are joined.
+std::vector<Gap> MergeShards(const std::vector<ShardLog>& shards, const std::function<Status(const Delivery&)>& add);
+
+// The results of `conform`, as one process would have recorded them.
+class MergedRun {
+ public:
+  // Adds nothing, and returns an error, unless the delivery has a complete run of its seeds.
+  Status Add(const Delivery& delivery);
+  // Any gap makes the run an aborted one.
+  reports::RunRecord Finish(const std::vector<Gap>& gaps);
+
+ private:
+  reports::RunRecord run_;
+  std::set<std::string> detailed_;  // the behaviours that have a pass with its steps
+};
+
+struct MergedFinding {
+  hunt::Symptom symptom;
+  SeedRange seeds;
+  std::string directory;                     // its name in the shard
+  std::map<std::string, std::string> files;  // by name
+};
+
+// The results of `hunt kubernetes`. Of the findings with one signature, that of the lowest seeds is kept.
+class MergedHunt {
+ public:
+  // Returns an error unless the hunt has played all of its seeds. Its findings count in either case.
+  Status Add(const Delivery& delivery);
+
+  const std::vector<MergedFinding>& findings() const { return findings_; }
+  const hunt::Checkpoint& checkpoint() const { return checkpoint_; }
+
+ private:
+  Status AddFindings(const Delivery& delivery);
+
+  std::vector<MergedFinding> findings_;
+  hunt::Checkpoint checkpoint_;
+};
+
+}  // namespace kp::spread

@@ -1,0 +1,110 @@
+#include "chaos/spread/shard_job.h"
+
+#include "reference/api/codecs/yaml.h"
+#include "reference/base/strings.h"
+
+namespace kp::spread {
+namespace {
+
+using api::Value;
+
+// The pods meet the restricted Pod Security Standard, and the image names their user. There is no podFailurePolicy,
+// because the Job would then wait for a pod on a lost node instead of replacing it. The TTL removes the Job of a
+// kubeproof that was killed.
+constexpr std::string_view kJobTemplate = R"(
+apiVersion: batch/v1
+kind: Job
+spec:
+  completionMode: Indexed
+  backoffLimitPerIndex: 4
+  ttlSecondsAfterFinished: 86400
+  template:
+    spec:
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 5
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      nodeSelector: {kubernetes.io/os: linux}
+      securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
+      volumes: [{name: tmp, emptyDir: {}}]
+      containers:
+      - name: shard
+        command: [kubeproof, shard]
+        workingDir: /tmp
+        volumeMounts: [{name: tmp, mountPath: /tmp}]
+        terminationMessagePolicy: FallbackToLogsOnError
+        resources: {requests: {cpu: "1", ephemeral-storage: 100Mi}, limits: {cpu: "1", ephemeral-storage: 1Gi}}
+        securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+)";
+
+// A kubelet would otherwise expand $(NAME), and turn $$ into $.
+std::string WithoutExpansion(std::string_view word) {
+  std::string escaped;
+  for (const char c : word) escaped.append(c == '$' ? 2 : 1, c);
+  return escaped;
+}
+
+Value ShardArguments(const Campaign& campaign, const std::vector<int>& shards) {
+  std::vector<Value> words = {"--index=$(JOB_COMPLETION_INDEX)", "--seed=" + std::to_string(campaign.seeds.first),
+                              "--seeds=" + std::to_string(campaign.seeds.count),
+                              "--shards=" + std::to_string(campaign.shards)};
+  if (std::ssize(shards) < campaign.shards) {
+    std::vector<std::string> numbers;
+    numbers.reserve(shards.size());
+    for (const int shard : shards) numbers.push_back(std::to_string(shard));
+    words.emplace_back("--only=" + Join(numbers, ","));
+  }
+  if (!campaign.image.binary_digest.empty()) words.emplace_back("--digest=" + campaign.image.binary_digest);
+  words.emplace_back("--");
+  for (const std::string& word : campaign.command) words.emplace_back(WithoutExpansion(word));
+  return Value::Array(std::move(words));
+}
+
+const Value& ContainerStateOf(const Value& pod) { return pod["status"]["containerStatuses"][0]["state"]; }
+
+}  // namespace
+
+Value ShardJob(const Campaign& campaign, const std::string& name, const std::vector<int>& shards) {
+  const Value job = *api::ParseYaml(kJobTemplate);
+  const PodImage& image = campaign.image;
+  Value pod = job["spec"]["template"]["spec"];
+  Value container = pod["containers"][0]
+                        .With("image", image.name)
+                        .With("args", ShardArguments(campaign, shards))
+                        .With({"resources", "requests", "memory"}, campaign.memory)
+                        .With({"resources", "limits", "memory"}, campaign.memory);
+  if (!image.pull_policy.empty()) container = container.With("imagePullPolicy", image.pull_policy);
+  if (!image.pull_secret.empty())
+    pod = pod.With("imagePullSecrets", api::Arr({api::Obj({{"name", image.pull_secret}})}));
+  if (!image.architecture.empty()) pod = pod.With({"nodeSelector", "kubernetes.io/arch"}, image.architecture);
+  // A sidecar of a service mesh would keep the pod from ending.
+  const Value labels = api::Obj({{kShardJobLabel, name}, {"sidecar.istio.io/inject", "false"}});
+  return job
+      .With("metadata",
+            api::Obj({{"name", name}, {"namespace", campaign.ns}, {"labels", api::Obj({{kShardJobLabel, name}})}}))
+      .With({"spec", "completions"}, shards.size())
+      .With({"spec", "parallelism"}, campaign.parallel)
+      .With({"spec", "template", "metadata", "labels"}, labels)
+      .With({"spec", "template", "spec"}, pod.With("containers", api::Arr({container})));
+}
+
+std::optional<size_t> CompletionIndexOf(const Value& pod, size_t completions) {
+  const auto index = ParseInt(pod["metadata"]["annotations"]["batch.kubernetes.io/job-completion-index"].AsString());
+  if (!index || *index < 0 || static_cast<size_t>(*index) >= completions) return std::nullopt;
+  return static_cast<size_t>(*index);
+}
+
+bool CannotPullImage(const Value& pod) {
+  const std::string_view reason = ContainerStateOf(pod)["waiting"]["reason"].AsString();
+  return reason == "ImagePullBackOff" || reason == "ErrImageNeverPull" || reason == "InvalidImageName";
+}
+
+bool HasUnusableImage(const Value& pod) {
+  if (pod["metadata"].Has("deletionTimestamp")) return false;
+  const Value& ended = ContainerStateOf(pod)["terminated"];
+  // `kubeproof shard` exits with 2 if it is another build, as does a kubeproof without that command.
+  return ended["exitCode"].AsInt() == 2 ||
+         ended["message"].AsString().find("executable file not found") != std::string::npos;
+}
+
+}  // namespace kp::spread
