@@ -183,10 +183,10 @@ int HuntWithChanges(const chaos::ChangeHunt& hunt, int argc, char** argv) {
                     report.status().code() == Code::kOutOfRange ? kUsage : kEnvironment);
   }
   std::printf(
-      "%d finding%s in %d changes; the operator reacted to %d, %d had no verdict, the API server rejected or "
+      "%d finding%s in %d change%s; the operator reacted to %d, %d had no verdict, the API server rejected or "
       "ignored %d more, and %d were not tried\n",
-      report->findings, report->findings == 1 ? "" : "s", report->applied, report->reactions, report->undecided,
-      report->invalid, report->untried);
+      report->findings, report->findings == 1 ? "" : "s", report->applied, report->applied == 1 ? "" : "s",
+      report->reactions, report->undecided, report->invalid, report->untried);
   if (report->findings > 0) return kFailures;
   if (report->passed_reactions > 0) return kPass;
   return Complain("hunt", "no verdict, because the operator did not handle any change with a write", kAborted);

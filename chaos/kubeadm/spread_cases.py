@@ -9,8 +9,8 @@ from pathlib import Path
 
 from harness import FIXTURE, Case, Cluster, Json, wait_until
 
-CAMPAIGN = ("conform", "--backend=sim", "--id=batch/cronjob/a-new-schedule-is-for-times-to-come")
-HUNT = ("hunt", "kubernetes", "--backend=sim", "--focus=job", "--seeds=4")
+CAMPAIGN = ("conform", "--backend=sim", "--id=config/configmap/keys-are-checked")
+HUNT = ("hunt", "kubernetes", "--backend=sim", "--focus=replicaset", "--no-faults", "--seeds=4")
 
 
 @contextlib.contextmanager
@@ -47,18 +47,19 @@ def running_pods(cluster: Cluster, namespace: str) -> list[Json]:
 
 
 def campaign_with_a_deleted_pod(cluster: Cluster) -> None:
-    with spread(cluster, *CAMPAIGN, "--seeds=SEEDS", "--shards=3") as (process, namespace):
+    with spread(cluster, *CAMPAIGN, "--seeds=600", "--shards=3") as (process, namespace):
         victim = wait_until("a pod runs", lambda: running_pods(cluster, namespace))[0]["metadata"]["name"]
         cluster.kubectl("delete", "pod", victim, "-n", namespace)
         output = expect(0, process)
-    assert f"lost the pod {victim}" in output, output
+    events = cluster.get("events", "-n", namespace, "--field-selector=reason=SuccessfulCreate")["items"]
+    assert sum(victim.rpartition("-")[0] in event["message"] for event in events) == 2, output
     results = json.loads((cluster.scratch / namespace / "results.json").read_text())["results"]
-    assert [(int(each["seed"]), each["outcome"]) for each in results] == [(seed + 1, "pass") for seed in range(SEEDS)]
+    assert [(int(each["seed"]), each["outcome"]) for each in results] == [(seed + 1, "pass") for seed in range(600)]
 
 
 def hunt_with_a_loaded_image(cluster: Cluster) -> None:
     """Every shard finds the deliberate bug, and the report equals that of one process."""
-    hunt = ("--mutant", "MUTANT", *HUNT)
+    hunt = ("--mutant", "replicaset-counts-no-ready-pods", *HUNT)
     load = f"--load={FIXTURE}/cluster load {cluster.directory}"
     with spread(cluster, *hunt, "--shards=2", "--pod-image=kubeproof:spread", load) as (process, namespace):
         expect(1, process)

@@ -34,7 +34,7 @@ class HuntChanges(unittest.TestCase):
         self.assertIn("found with the change Note hello spec.size: 0\n    the operator exits with code 1", output)
         code, again = run(*shlex.split(output.partition("again: kubeproof ")[2].splitlines()[0]))
         self.assertEqual(code, 1, again)
-        self.assertIn("1 finding in 1 changes", again)
+        self.assertIn("1 finding in 1 change;", again)
 
     def test_finds_a_write_that_is_refused_repeatedly(self) -> None:
         output = self.hunt(1, "mislabels", "--change=Note hello spec.text: 80 characters")
@@ -49,7 +49,7 @@ class HuntChanges(unittest.TestCase):
 
     def test_finds_nothing_in_the_sound_operator(self) -> None:
         output = self.hunt(0, "sound", "--skip-fields=spec.text", "--duration=4m")
-        self.assertRegex(output, r"0 findings in 6 changes; the operator reacted to 6, 0 had no verdict, .* 0 were not")
+        self.assertRegex(output, r"0 findings in 7 changes; the operator reacted to 7, 0 had no verdict, .* 0 were not")
 
     def test_has_no_verdict_without_a_valid_change(self) -> None:
         self.assertIn("no verdict", self.hunt(4, "sound", "--change=Note hello spec.size: -1"))

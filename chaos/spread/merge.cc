@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <tuple>
 
-#include "chaos/kubernetes/finding.h"
 #include "reference/base/strings.h"
 #include "reports/render.h"
 
@@ -79,8 +78,8 @@ Status MergedHunt::AddFindings(const Delivery& delivery) {
     if (!path.ends_with("/finding.yaml")) continue;
     const Result<hunt::Finding> finding = hunt::ParseFinding(text);
     if (!finding.ok()) return {Code::kDataLoss, path + ": " + finding.status().message()};
-    if (!checkpoint_.found.insert(finding->symptom.signature).second) continue;
-    MergedFinding merged{finding->symptom, delivery.seeds, path.substr(0, path.rfind('/')), {}};
+    if (!checkpoint_.found.insert(hunt::GroupOf(finding->symptom)).second) continue;
+    MergedFinding merged{*finding, delivery.seeds, path.substr(0, path.rfind('/')), {}};
     for (const auto& [other, body] : delivery.files) {
       if (std::string_view name = other; ConsumePrefix(name, merged.directory + "/")) merged.files.emplace(name, body);
     }

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "chaos/kubernetes/checkpoint.h"
-#include "chaos/kubernetes/symptom.h"
+#include "chaos/kubernetes/finding.h"
 #include "chaos/spread/campaign.h"
 #include "chaos/spread/delivery.h"
 #include "reports/results.h"
@@ -39,13 +39,13 @@ class MergedRun {
 };
 
 struct MergedFinding {
-  hunt::Symptom symptom;
+  hunt::Finding finding;
   SeedRange seeds;
   std::string directory;                     // its name in the shard
   std::map<std::string, std::string> files;  // by name
 };
 
-// The results of `hunt kubernetes`. Of the findings with one signature, that of the lowest seeds is kept.
+// The results of `hunt kubernetes`. Of the findings of one group, that of the lowest seeds is kept.
 class MergedHunt {
  public:
   // Returns an error unless the hunt has played all of its seeds. Its findings count in either case.

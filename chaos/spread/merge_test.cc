@@ -76,16 +76,17 @@ Delivery HuntOfSeeds(SeedRange seeds, const std::vector<size_t>& findings, const
   hunt::Checkpoint checkpoint{.progress = {.rounds = seeds.count, .trials = 32 * seeds.count}, .states = states};
   for (const size_t index : findings) {
     const hunt::Finding& finding = hunt::KnownFindings()[index];
-    delivery.files[finding.name + "/finding.yaml"] =
-        api::ToYaml(api::Obj({{"signature", finding.symptom.signature}, {"trial", ToValue(finding.trial)}}));
+    delivery.files[finding.name + "/finding.yaml"] = api::ToYaml(api::Obj({{"signature", finding.symptom.signature},
+                                                                           {"sentence", finding.symptom.sentence},
+                                                                           {"trial", ToValue(finding.trial)}}));
     delivery.files[finding.name + "/timeline.txt"] = seeds.ToString();
-    checkpoint.found.insert(finding.symptom.signature);
+    checkpoint.found.insert(hunt::GroupOf(finding.symptom));
   }
   delivery.files["checkpoint.json"] = hunt::ToJson(checkpoint);
   return delivery;
 }
 
-TEST(MergedHunt, CountsEachSignatureAndStateOnce) {
+TEST(MergedHunt, CountsEachFindingAndStateOnce) {
   MergedHunt merged;
   ASSERT_TRUE(merged.Add(HuntOfSeeds({1, 3}, {0}, {"a", "b"})).ok());
   ASSERT_TRUE(merged.Add(HuntOfSeeds({4, 2}, {0, 1}, {"b", "c"})).ok());

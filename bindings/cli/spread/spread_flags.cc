@@ -40,6 +40,8 @@ Status BadFlag(std::string message) { return {Code::kInvalidArgument, std::move(
 
 std::string_view FlagOf(std::string_view word) { return word.substr(0, word.find('=')); }
 
+bool IsOnlyForSpreading(std::string_view word) { return std::ranges::count(kOnlyForSpreading, FlagOf(word)) > 0; }
+
 // Parses the flags that `flags` knows, and returns the other words.
 Result<std::vector<std::string>> ParseKnownFlags(Flags& flags, int argc, char** argv) {
   std::vector<char*> known = {argv[0]};
@@ -73,13 +75,17 @@ Status CheckSpreadFlags(const SpreadFlags& wanted) {
 }  // namespace
 
 std::string_view SpreadCommandOf(int argc, char** argv) {
-  const auto spreads = [](std::string_view word) { return std::ranges::count(kOnlyForSpreading, FlagOf(word)) > 0; };
-  if (std::none_of(argv, argv + argc, spreads)) return "";
+  if (std::none_of(argv, argv + argc, IsOnlyForSpreading)) return "";
   if (argv[0] == kSpreadConform) return kSpreadConform;
   return argc > 1 && std::string(argv[0]) + " " + argv[1] == kSpreadHunt ? kSpreadHunt : "";
 }
 
 Result<SpreadFlags> ParseSpreadFlags(std::string_view command, int argc, char** argv) {
+  if (std::none_of(argv, argv + argc, [](std::string_view word) { return FlagOf(word) == "--on"; })) {
+    return BadFlag(std::string(FlagOf(*std::find_if(argv, argv + argc, IsOnlyForSpreading))) +
+                   " needs --on KUBECONFIG" +
+                   (command == kSpreadConform ? "; on this machine, use --jobs and --shard" : ""));
+  }
   SpreadFlags wanted;
   std::string seed = "1";
   int seeds = 0;

@@ -42,22 +42,26 @@ std::string WithReplayOf(std::string report, const std::string& directory) {
   return report.replace(begin, report.find_first_of(" \n", begin) - begin, reports::ShellWord(directory));
 }
 
-Status WriteMergedFinding(const std::string& out, const spread::MergedFinding& finding) {
-  const std::string first = out + "/" + finding.directory;
+Status WriteMergedFinding(const std::string& out, const spread::MergedFinding& merged) {
+  const std::string first = out + "/" + merged.directory;
   std::string directory = first;
   std::error_code error;
   for (int number = 2; std::filesystem::exists(directory, error); ++number)
     directory = first + "-" + std::to_string(number);
   std::filesystem::create_directories(directory, error);
-  for (const auto& [name, text] : finding.files) {
+  for (const auto& [name, text] : merged.files) {
     const std::string path = (std::filesystem::path(directory) / name).string();
     if (Status written = WriteFile(path, name == "report.md" ? WithReplayOf(text, directory) : text); !written.ok())
       return written;
   }
   const std::string mutant = ActiveMutant().empty() ? "" : "--mutant " + reports::ShellWord(ActiveMutant()) + " ";
-  std::printf("found with %s: %s\n  %s\n  again: kubeproof %shunt kubernetes --replay %s --backend sim\n",
-              finding.seeds.ToString().c_str(), reports::Printable(finding.symptom.signature).c_str(),
-              reports::Printable(finding.symptom.sentence).c_str(), mutant.c_str(),
+  const hunt::Symptom& symptom = merged.finding.symptom;
+  const hunt::Finding* known = hunt::MatchKnown(merged.finding);
+  const std::string record =
+      known == nullptr ? "not in the track record" : "resembles " + known->name + " " + known->upstream;
+  std::printf("found with %s: %s\n  %s\n  %s\n  again: kubeproof %shunt kubernetes --replay %s --backend sim\n",
+              merged.seeds.ToString().c_str(), reports::Printable(symptom.signature).c_str(),
+              reports::Printable(symptom.sentence).c_str(), record.c_str(), mutant.c_str(),
               reports::ShellWord(directory).c_str());
   return Status::Ok();
 }

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 Json = dict[str, Any]
-CONFORM = ("conform", "--backend=sim", "--id=batch/cronjob/a-new-schedule-is-for-times-to-come", "--seed=5", "--seeds=4", "--out=out")
+CONFORM = ("conform", "--backend=sim", "--id=config/configmap/keys-are-checked", "--seed=5", "--seeds=4", "--out=out")
 program = ""
 
 
@@ -163,6 +163,7 @@ class Spread(unittest.TestCase):
                               ("--nodes=-1", "--nodes: expected"), ("--out=/dev/null/a", "cannot write")):
             with self.subTest(flag):
                 self.assertIn(message, self.expect(2, *CONFORM, "--on=missing", flag))
+        self.assertIn("--parallel needs --on", self.expect(2, *CONFORM, "--parallel=2"))
         self.assertIn("missing", self.expect(3, *CONFORM, "--on=missing"))
 
 
