@@ -131,6 +131,12 @@ class Spread(unittest.TestCase):
         self.assertIn("NOT PASSED", output)
         self.assertEqual([result["seed"] for result in self.results()], ["5", "6"])
 
+    def test_a_hunt_with_a_missing_shard_has_no_verdict_and_cannot_be_resumed(self) -> None:
+        hunt = ("hunt", "kubernetes", "--focus=pod", "--no-faults", "--skip-known", "--seeds=2", "--out=out")
+        self.assertIn("no verdict on seed 1", self.expect(4, *hunt, *self.serve(["fails", "ok"])))
+        self.assertEqual(self.read("checkpoint.json")["rounds"], 1)
+        self.assertIn("some seeds have no verdict", self.expect(2, *hunt, "--resume"))
+
     def test_gives_up_if_logs_keep_getting_lost(self) -> None:
         output = self.expect(4, *CONFORM, *self.serve(["ok", "vanishes"], ["vanishes"], ["vanishes"]))
         self.assertIn("the logs of pods kept getting lost", output)
