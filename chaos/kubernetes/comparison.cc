@@ -195,10 +195,11 @@ Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& ba
   };
   if (add(CompareReplies(facts, baseline))) return symptoms;
   if (fault.empty()) add(CompareContents(facts, baseline));
+  if (facts.is_unfinished || baseline.is_unfinished) return symptoms;
   const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
   if (add(CompareTopics(facts.end_state, baseline.end_state, is_backing_off))) return symptoms;
   // Other faults may make a controller create a pod twice, or skip a step.
-  if (trial.conditions.Restarts()) add(CompareTopics(facts.history, baseline.history, is_backing_off));
+  if (fault.empty() || trial.conditions.Restarts()) add(CompareTopics(facts.history, baseline.history, is_backing_off));
   return symptoms;
 }
 

@@ -33,6 +33,7 @@ struct Facts {
   Topics end_state;
   Topics history;               // how often pods were created or became unready
   bool is_backing_off = false;  // a controller waits before it replaces a pod
+  bool is_unfinished = false;   // the oracle `converges` objects to the state
 };
 
 // Leaves the replies empty.

@@ -44,10 +44,11 @@ TEST(Comparison, CountsObjectsWithGeneratedNames) {
             "it is \"Running\" without the fault.");
 }
 
-TEST(Comparison, OnlyARestartMustNotReplaceAPod) {
+TEST(Comparison, OnlyAFaultOfTheApiMayReplaceAPod) {
   const Facts kept = FactsAfter({GeneratedPod("a", "StatefulSet")});
   const Facts replaced = FactsAfter({GeneratedPod("a", "StatefulSet")}, {GeneratedPod("a", "StatefulSet")});
   EXPECT_EQ(DifferencesOf("lost-answer", replaced, kept), "");
+  EXPECT_TRUE(DifferencesOf("", replaced, kept).starts_with("differs/Pod creation count: "));
   EXPECT_TRUE(DifferencesOf("upgrade", replaced, kept).starts_with("recovers/Pod creation count after upgrade: "));
 }
 

@@ -230,6 +230,7 @@ Symptoms Player::Unfinished() const {
 Facts Player::facts() const {
   Facts facts = FactsOf(seen());
   facts.replies = replies_;
+  facts.is_unfinished = !Unfinished().empty();
   return facts;
 }
 
