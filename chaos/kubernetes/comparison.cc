@@ -17,13 +17,13 @@ using api::Value;
 // The Job controller collects events for a second.
 constexpr Duration kPauseUntilRest = 1s;
 
-// "Job task", or "the Pods of a ReplicaSet".
-std::string SubjectOf(const Value& object) {
+// "Job task", or "the Pods of a ReplicaSet". A controller may choose freely among the pods that it has or had.
+std::string SubjectOf(const Value& object, const std::set<std::string>& ever_owned) {
   const std::string kind = object["kind"].str();
   const Value& labels = object["metadata"]["labels"];
   const bool is_generated =
       object["metadata"].Has("generateName") || labels.Has("pod-template-hash") || kind == "ControllerRevision";
-  if (!is_generated) return Named(object);
+  if (!is_generated && (kind != "Pod" || !ever_owned.contains(object["metadata"]["uid"].str()))) return Named(object);
   const Value& owner = object["metadata"]["ownerReferences"][0]["kind"];
   return "the " + kind + "s " + (owner.is_null() ? "without an owner" : "of a " + owner.str());
 }
@@ -138,10 +138,15 @@ Reply ReplyOf(const std::string& request, const Response& response, const std::s
 }
 
 Facts FactsOf(const Observation& seen) {
+  std::set<std::string> ever_owned;
+  for (const Change& change : seen.changes) {
+    const Value& metadata = change.after["metadata"];
+    if (metadata.Has("ownerReferences")) ever_owned.insert(metadata["uid"].str());
+  }
   Facts facts;
   for (const auto& [uid, object] : seen.objects) {
     const std::string kind = object["kind"].str();
-    const std::string subject = SubjectOf(object);
+    const std::string subject = SubjectOf(object, ever_owned);
     // How endpoints are spread over slices is not promised.
     for (const Value& endpoint : object["endpoints"].items()) {
       facts.end_state[kind + " endpoint conditions"][subject].insert(api::ToJson(endpoint["conditions"]));
@@ -152,16 +157,18 @@ Facts FactsOf(const Observation& seen) {
       facts.end_state[kind + " " + name][subject].insert(api::ToJson(value));
     }
   }
-  for (const Change& change : seen.changes) {
+  const size_t last_step = seen.changes_before_step.empty() ? 0 : seen.changes_before_step.back();
+  for (size_t i = 0; i < seen.changes.size(); ++i) {
+    const Change& change = seen.changes[i];
     const Value& object = change.after.is_null() ? change.before : change.after;
     if (object["kind"].AsString() != "Pod") continue;
     const api::PodView pod(object);
     const std::string_view owner = object["metadata"]["ownerReferences"][0]["kind"].AsString();
     facts.is_backing_off |= (owner == "Job" || owner == "DaemonSet") && pod.Phase() == "Failed";
     if (change.before.is_null()) {
-      facts.history["Pod creation count"][SubjectOf(object)].emplace();
-    } else if (api::PodView(change.before).IsReady() && !pod.IsReady()) {
-      facts.history["Pod readiness loss count"][SubjectOf(object)].emplace();
+      facts.creations["Pod creation count"][SubjectOf(object, ever_owned)].emplace();
+    } else if (i >= last_step && api::PodView(change.before).IsReady() && !pod.IsReady()) {
+      facts.outages["Pod readiness loss count"][SubjectOf(object, ever_owned)].emplace();
     }
   }
   return facts;
@@ -199,7 +206,9 @@ Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& ba
   const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
   if (add(CompareTopics(facts.end_state, baseline.end_state, is_backing_off))) return symptoms;
   // Other faults may make a controller create a pod twice, or skip a step.
-  if (fault.empty() || trial.conditions.Restarts()) add(CompareTopics(facts.history, baseline.history, is_backing_off));
+  if (!fault.empty() && !trial.conditions.Restarts()) return symptoms;
+  if (add(CompareTopics(facts.creations, baseline.creations, is_backing_off))) return symptoms;
+  if (trial.conditions.Restarts()) add(CompareTopics(facts.outages, baseline.outages, is_backing_off));
   return symptoms;
 }
 

@@ -31,7 +31,8 @@ struct Facts {
 
   std::map<size_t, Reply> replies;  // by step
   Topics end_state;
-  Topics history;               // how often pods were created or became unready
+  Topics creations;             // of pods
+  Topics outages;               // pods that became unready since the last step
   bool is_backing_off = false;  // a controller waits before it replaces a pod
   bool is_unfinished = false;   // the oracle `converges` objects to the state
 };

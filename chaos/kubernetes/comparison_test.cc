@@ -52,6 +52,12 @@ TEST(Comparison, OnlyAFaultOfTheApiMayReplaceAPod) {
   EXPECT_TRUE(DifferencesOf("upgrade", replaced, kept).starts_with("recovers/Pod creation count after upgrade: "));
 }
 
+TEST(Comparison, AnAdoptedPodIsLikeAnyOtherOfItsOwner) {
+  const Facts adopted = FactsAfter(
+      {"{kind: Pod, metadata: {name: stray, ownerReferences: [{kind: ReplicaSet}]}, status: {phase: Running}}"});
+  EXPECT_EQ(DifferencesOf("", adopted, FactsAfter({GeneratedPod("a", "ReplicaSet")})), "");
+}
+
 TEST(Comparison, IgnoresPodsThatWaitForABackoff) {
   const std::string failed = GeneratedPod("a", "Job", "Failed");
   EXPECT_EQ(DifferencesOf("", FactsAfter({failed, GeneratedPod("b", "Job")}), FactsAfter({failed})), "");

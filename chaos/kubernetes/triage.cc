@@ -6,6 +6,8 @@ namespace kp::hunt {
 namespace {
 
 constexpr size_t kCopies = 3;
+// Controllers break some ties at random. All of so many copies hardly ever agree on one side and differ on the other.
+constexpr size_t kComparedCopies = 8;
 // Longer than the first two backoffs of a Job, and than the period of the garbage collector's discovery.
 constexpr Duration kLongPatience = 35s;
 // During a fault, each event can double a controller's backoff. The one for Endpoints gives up after that of 82 s.
@@ -168,7 +170,7 @@ Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, con
   if (options.compares && !IsComparable(trial)) {
     return Status(Code::kFailedPrecondition, "its outcome depends on timing, so it cannot be compared");
   }
-  const auto result = rounds.Play(std::vector<Trial>(kCopies, trial), options);
+  const auto result = rounds.Play(std::vector<Trial>(options.compares ? kComparedCopies : kCopies, trial), options);
   if (!result.ok()) return result.status();
   for (const Outcome& outcome : result->outcomes) {
     const Symptom* symptom = FindSymptom(outcome.symptoms, signature);
