@@ -45,7 +45,8 @@ void StartWatch(Backend& backend, const SharedCall& call, WatchRequest request) 
 
 void WatchResource(Backend& backend, const SharedCall& call) {
   const transport::HttpRequest& http = call->request;
-  ApiResult<Selection> selection = Selection::Parse(*call->kind, call->info.ns, http);
+  // The path /watch/namespaces/NAME names a namespace, but that object is in none.
+  ApiResult<Selection> selection = Selection::Parse(*call->kind, call->kind->namespaced ? call->info.ns : "", http);
   if (!selection.ok()) return call->Answer(selection.error());
   if (!call->info.name.empty()) {
     selection->fields = *api::FieldSelector::Parse("metadata.name=" + call->info.name);
