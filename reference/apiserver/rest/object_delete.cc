@@ -134,15 +134,17 @@ Value Marked(const KindHooks& hooks, const Value& object, WallTime now, int64_t 
   return hooks.mark_deleting ? hooks.mark_deleting(marked) : marked;
 }
 
-// A deletion that is under way can only be hastened.
-Value Hastened(const Value& object, int64_t grace) {
+// A deletion that is under way can only be hastened, and not to a time that has passed. A shorter period that is
+// already over becomes one second, so that the deletion stays graceful.
+// Source: k8s.io/apiserver/pkg/registry/rest, BeforeDelete.
+Value Hastened(const Value& object, WallTime now, int64_t grace) {
   const Value& meta = object["metadata"];
   const Result<WallTime> deadline = ParseRfc3339(meta["deletionTimestamp"].AsString());
   const int64_t before = meta["deletionGracePeriodSeconds"].AsInt();
   if (!deadline.ok() || grace >= before) return object;
   const WallTime sooner = *deadline - std::chrono::seconds(before - grace);
-  return object.With({"metadata", "deletionTimestamp"}, FormatRfc3339(sooner))
-      .With({"metadata", "deletionGracePeriodSeconds"}, grace);
+  return object.With({"metadata", "deletionTimestamp"}, FormatRfc3339(std::max(sooner, now)))
+      .With({"metadata", "deletionGracePeriodSeconds"}, sooner < now ? std::min<int64_t>(grace, 1) : grace);
 }
 
 // What policies and webhooks have against it.
@@ -197,7 +199,7 @@ ApiResult<Decision> DecideDelete(const HookContext& context, const api::Kind& ki
   const int64_t grace = hooks.grace_seconds ? hooks.grace_seconds(current, options.grace_seconds) : 0;
   const bool chosen = options.propagation != Propagation::kDefault;
   const Value held = WithPropagation(current, chosen ? options.propagation : DefaultPropagation(hooks, current));
-  const Value object = marked ? Hastened(held, grace) : Marked(hooks, held, context.now, grace);
+  const Value object = marked ? Hastened(held, context.now, grace) : Marked(hooks, held, context.now, grace);
   const bool kept = !object["metadata"]["finalizers"].empty() || (hooks.held && hooks.held(object));
   const bool waits = object["metadata"]["deletionGracePeriodSeconds"].AsInt() > 0;
   if (!kept && !waits && !hooks.grace_seconds) {
