@@ -115,7 +115,7 @@
   with: MergeConfiguration(type, live, configuration)
 - name: apply-never-rests
   breaks: an apply that changes nothing makes a new version
-  by: [api/apply/the-same-again-changes-nothing]
+  by: [api/apply/the-same-again-changes-nothing, api/apply/empty-maps-again-change-nothing]
   changes:
     - in: reference/apiserver/apply/field_managers.cc
       replace: if (!all.written.is_null() || !all.removed.is_null()) own.time = FormatRfc3339(writer.now);

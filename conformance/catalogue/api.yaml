@@ -508,7 +508,6 @@
 - id: api/delete/unreadable-options-are-refused
   level: must
   source: [UP:API-05]
-  since: "1.35"
   given: an object
   when: the object or its collection is deleted with DeleteOptions that are malformed or have wrong types
   then: the API server returns 400 BadRequest, and the object is not deleted

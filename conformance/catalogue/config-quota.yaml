@@ -139,7 +139,6 @@
 - id: config/quota/a-deadline-moves-a-pod-to-another-scope
   level: must
   source: [UP:RQ-13]
-  since: "1.33"
   given: two pods, a Terminating ResourceQuota with room for one pod, and a NotTerminating ResourceQuota
   when: activeDeadlineSeconds is set on both pods
   then: the first pod moves to the Terminating quota, and the update of the second pod is rejected with 403
