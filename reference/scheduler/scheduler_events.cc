@@ -62,6 +62,8 @@ void Scheduler::OnPod(const Value& old, const Value& now) {
   const bool placed = !now.is_null() && OccupiesNode(now);
   const bool ours = !now.is_null() && !placed && IsOurs(now);
   if (PodView(old).Spec() != PodView(now).Spec() && awaiting_volumes_.erase(key) > 0) cluster_.RemovePod(key);
+  // The resources that were reserved for a nominated pod are free for others.
+  if (!placed && !ours && !cluster_.NominatedNode(key).empty()) Changed({Change::Kind::kPod, old, Value()});
   preemptor_.OnPod(old, now, ours);
   if (placed) return OnPlacedPod(old, now);
   // A pod that ends or is deleted while its binding is under way will not be bound.
