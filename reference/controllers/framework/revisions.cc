@@ -20,7 +20,10 @@ namespace {
 void CreateRevision(const ClusterView& view, const client::Resource& owners, const RevisedWorkloadView& owner,
                     std::string_view hash_label, const Value& data, int64_t number, Plan& plan) {
   const std::string hash = TemplateHash(owner.Template(), owner.CollisionCount());
-  const std::string name = NameWithHash(owner.Name(), hash);
+  // The pods of a StatefulSet have the whole name of their revision in a label.
+  constexpr size_t kLongestLabel = 63;
+  const size_t room = owner.Kind() == "StatefulSet" ? kLongestLabel - 1 - hash.size() : owner.Name().size();
+  const std::string name = NameWithHash(owner.Name().substr(0, room), hash);
   if (!view.Get(kControllerRevisions, owner.Namespace(), name).is_null()) {
     // Another template has this hash: hash again with the next collision count.
     const Value status = owner.WorkloadStatus().With("collisionCount", owner.CollisionCount() + 1);
