@@ -404,7 +404,7 @@
 - id: scheduling/fit/minds-the-host-ports-of-sidecars
   level: must
   source: [UP:SCH-02, "UP:SCH-PORTS"]
-  since: "1.33"
+  since: "1.29"
   given: a pod whose sidecar uses a hostPort
   when: another pod requests the same hostPort on that node
   then: the new pod is unschedulable because the port is not free

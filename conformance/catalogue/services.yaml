@@ -468,7 +468,7 @@
 - id: services/slices/know-the-ports-of-sidecars
   level: must
   source: [UP:EPS-05, "UP:EPS-PORT"]
-  since: "1.33"
+  since: "1.29"
   given: a Service with a named targetPort
   when: it selects a pod whose sidecar defines a port with that name
   then: the pod is listed in the EndpointSlice with the sidecar's port number

@@ -18,7 +18,7 @@
   words: Addresses and node ports of a Service are allocated before it is stored, and released when it is rejected.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/service/storage/alloc.go#allocateCreate"
 - id: "UP:EPS-PORT"
-  words: A named target port must have the same protocol, and belong to a container or, since 1.33, to a sidecar.
+  words: A named target port must have the same protocol, and belong to a container or to a sidecar.
   page: "https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/endpointslice/utils.go#FindPort"
 - id: "UP:POD-SUM"
   words: The effective request of a pod is the sum of its containers and sidecars, or more if an init container needs more.
@@ -27,7 +27,7 @@
   words: Pod-level requests replace the sum of the container requests.
   page: "https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#pod-level-resource-specification; https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/component-helpers/resource/helpers.go#PodRequests; https://github.com/kubernetes/kubernetes/blob/master/pkg/quota/v1/evaluator/core/pods.go (Constraints, PodUsageFunc)"
 - id: "UP:SCH-PORTS"
-  words: Host ports of containers and, since 1.33, of sidecars count for a node.
+  words: Host ports of containers and of sidecars count for a node.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/util/utils.go#GetHostPorts"
 - id: "UP:DEP-ROUND"
   words: maxSurge is rounded up, maxUnavailable down; if both are 0, one pod may be unavailable.

@@ -1,0 +1,49 @@
+// The availability of pods, as their controllers count it.
+#include "conformance/behaviour.h"
+#include "conformance/behaviours/apps/revisions.h"
+#include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/pods/reported_status.h"
+
+namespace kp::conformance {
+namespace {
+
+Value SingleReplica(std::string_view kind) { return Deployment("web", 1, Obj({{"app", "web"}})).With("kind", kind); }
+
+// A controller that waits for minReadySeconds from the time at which it sees the pod is an hour late.
+void ExpectAvailableOnTime(Context& t, const client::Resource& resource, const Value& workload) {
+  constexpr Duration kMinReady = 1h;
+  t.MustCreate(resource, WithUnscheduledPods(workload.With({"spec", "minReadySeconds"}, kMinReady / 1s)));
+  const std::string pod = AwaitActivePods(t, "app=web", 1)[0];
+  t.Step("report that the pod has been ready for almost minReadySeconds");
+  ReportReady(t, pod, kMinReady - 5s);
+  t.EventuallyObject(resource, "web", "the pod is available",
+                     [](const Value& now) { return now["status"]["availableReplicas"].AsInt() == 1; });
+}
+
+}  // namespace
+
+BEHAVIOUR("apps/replicaset/counts-a-pod-as-available-on-time") {
+  ExpectAvailableOnTime(t, client::kReplicaSets, SingleReplica("ReplicaSet"));
+}
+
+BEHAVIOUR("apps/statefulset/counts-a-pod-as-available-on-time") {
+  ExpectAvailableOnTime(t, client::kStatefulSets, SingleReplica("StatefulSet").With({"spec", "serviceName"}, "web"));
+}
+
+BEHAVIOUR("apps/daemonset/unready-old-pods-count-as-unavailable") {
+  for (int i = 0; i < 2; ++i) BareNode(t, {.labels = Obj({{"test", t.ns()}})});
+  const Value set = SingleReplica("DaemonSet");
+  const Value pod = PodForLabel("p", "test", t.ns());
+  t.MustCreate(client::kDaemonSets,
+               set.With("spec", set["spec"].Without("replicas").With({"template", "spec"}, pod["spec"])));
+  const std::vector<std::string> pods = AwaitActivePods(t, "app=web", 2);
+  for (const std::string& name : pods) AwaitBound(t, name);
+  ReportReady(t, pods[0]);
+  t.EventuallyObject(client::kDaemonSets, "web", "one of the two pods is available",
+                     [](const Value& now) { return now["status"]["numberAvailable"].AsInt() == 1; });
+  Restart(t, client::kDaemonSets, "web");
+  t.Eventually("the unready pod is deleted", [&] { return IsGoing(t, pods[1]); });
+  t.Always("the only available pod stays", [&] { return !IsGoing(t, pods[0]); });
+}
+
+}  // namespace kp::conformance

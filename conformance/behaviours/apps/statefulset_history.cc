@@ -1,0 +1,48 @@
+// The revisions of a StatefulSet.
+#include "conformance/behaviour.h"
+#include "conformance/behaviours/apps/revisions.h"
+#include "conformance/behaviours/pods/reported_status.h"
+
+namespace kp::conformance {
+namespace {
+
+Value SetUpdatedOnDelete(int replicas) {
+  return WithUnscheduledPods(Deployment("db", replicas, Obj({{"app", "db"}})))
+      .With("kind", "StatefulSet")
+      .With({"spec", "serviceName"}, "db")
+      .With({"spec", "updateStrategy"}, Obj({{"type", "OnDelete"}}));
+}
+
+Value AwaitObservedSet(Context& t) {
+  return t.EventuallyObject(client::kStatefulSets, "db", "the controller has observed the spec", [](const Value& set) {
+    return set["status"]["observedGeneration"] == set["metadata"]["generation"];
+  });
+}
+
+}  // namespace
+
+BEHAVIOUR("apps/statefulset/a-negative-history-limit-keeps-all-revisions") {
+  t.MustCreate(client::kStatefulSets, SetUpdatedOnDelete(0).With({"spec", "revisionHistoryLimit"}, -1));
+  AwaitObservedSet(t);
+  for (const char* mark : {"1", "2"}) {
+    Restart(t, client::kStatefulSets, "db", mark);
+    AwaitObservedSet(t);
+  }
+  t.Always("there are three revisions", [&] { return t.MustList(client::kControllerRevisions).size() == 3; });
+}
+
+BEHAVIOUR("apps/statefulset/an-update-on-delete-completes") {
+  t.MustCreate(client::kStatefulSets, SetUpdatedOnDelete(1));
+  AwaitActivePods(t, "app=db", 1);
+  AwaitObservedSet(t);
+  Restart(t, client::kStatefulSets, "db");
+  const std::string update = AwaitObservedSet(t)["status"]["updateRevision"].str();
+  t.MustDelete(client::kPods, "db-0");
+  t.EventuallyObject(client::kPods, "db-0", "the pod has the new revision",
+                     [&](const Value& pod) { return RevisionOf(pod) == update; });
+  ReportReady(t, "db-0");
+  t.EventuallyObject(client::kStatefulSets, "db", "currentRevision is the new revision",
+                     [&](const Value& set) { return set["status"]["currentRevision"].AsString() == update; });
+}
+
+}  // namespace kp::conformance

@@ -1,0 +1,38 @@
+// PersistentVolumes that an administrator creates.
+#include "conformance/behaviour.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
+#include "conformance/behaviours/storage/storage.h"
+
+namespace kp::conformance {
+
+BEHAVIOUR("storage/volume/finds-its-node-by-the-hostname-label") {
+  const std::string node = BareNode(t);
+  const std::string hostname = t.UniqueName("host");
+  t.MustPatch(client::kNodes, node, client::PatchType::kMerge,
+              WithLabels(Value::EmptyObject(), Obj({{kHostnameLabel, hostname}})));
+  const Value on_host = Obj({{"key", kHostnameLabel}, {"operator", "In"}, {"values", Arr({hostname})}});
+  const std::string name = t.UniqueName("volume");
+  t.MustCreate(kPersistentVolumes, HostVolume(name, name, "1Gi")
+                                       .With({"spec", "nodeAffinity", "required", "nodeSelectorTerms"},
+                                             Arr({Obj({{"matchExpressions", Arr({on_host})}})})));
+  t.MustCreate(kPersistentVolumeClaims, Claim("data", name, "1Gi"));
+  AwaitBinding(t, "data");
+  const Value volumes = PodWithClaim("p", "data", {})["spec"]["volumes"];
+  t.MustCreate(client::kPods, PodForLabel("p", kHostnameLabel, hostname).With({"spec", "volumes"}, volumes));
+  t.ExpectEq(AwaitBound(t, "p"), node, "the node with the hostname");
+}
+
+BEHAVIOUR("storage/volume/of-a-driver-waits-for-it-when-released") {
+  const std::string name = t.UniqueName("volume");
+  const Value volume = HostVolume(name, name, "1Gi");
+  const Value source = Obj({{"driver", "absent.example.com"}, {"volumeHandle", name}});
+  const Value spec = volume["spec"].Without("hostPath").With("csi", source);
+  t.MustCreate(kPersistentVolumes, volume.With("spec", spec.With("persistentVolumeReclaimPolicy", "Delete")));
+  t.MustCreate(kPersistentVolumeClaims, Claim("data", name, "1Gi"));
+  AwaitBinding(t, "data");
+  t.MustDelete(kPersistentVolumeClaims, "data");
+  t.EventuallyObject(kPersistentVolumes, name, "it is not bound", [](const Value& now) { return !SaysBound(now); });
+  t.Always("its phase is Released", [&] { return HasPhase(t.MustGet(kPersistentVolumes, name), "Released"); });
+}
+
+}  // namespace kp::conformance

@@ -1,0 +1,18 @@
+# Behaviours that a bug of the upstream controller manager or scheduler has broken.
+
+- id: services/slices/edits-of-mirrored-ones-are-undone
+  level: must
+  source: ["UP:EPS-08", "https://github.com/kubernetes/kubernetes/pull/124131"]
+  given: an EndpointSlice that mirrors the Endpoints of a Service without a selector
+  when: a client changes its address
+  then: the address of the Endpoints is restored
+  runs_on: [sim, process, remote]
+
+- id: services/slices/mirror-endpoints-recreated-while-the-controller-was-away
+  level: must
+  source: ["UP:EPS-08", "https://github.com/kubernetes/kubernetes/issues/125354"]
+  given: an EndpointSlice that mirrors the Endpoints of a Service without a selector
+  when: the Endpoints are deleted and recreated while the controller manager is down
+  then: the new Endpoints get an EndpointSlice
+  needs: [alone, faults]
+  runs_on: [sim, process]

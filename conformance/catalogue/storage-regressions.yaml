@@ -1,0 +1,19 @@
+# Behaviours that a bug of the upstream controller manager or scheduler has broken.
+
+- id: storage/volume/finds-its-node-by-the-hostname-label
+  level: must
+  source: ["UP:SCH-NODEAFFINITY", "https://github.com/kubernetes/kubernetes/pull/125398"]
+  given: a bound PersistentVolume with node affinity to the label kubernetes.io/hostname of a node that has another name
+  when: a pod uses the volume
+  then: the pod is scheduled on that node
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: storage/volume/of-a-driver-waits-for-it-when-released
+  level: should
+  source: ["UP:PV-PROVISIONER", "https://github.com/kubernetes/kubernetes/pull/125767"]
+  given: a statically provisioned CSI volume with the reclaim policy Delete, whose driver is not running
+  when: its claim is deleted
+  then: the volume's phase stays Released, and does not become Failed
+  needs: [disruption]
+  runs_on: [sim, process, remote]
