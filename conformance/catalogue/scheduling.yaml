@@ -132,10 +132,19 @@
   level: must
   source: [UP:SCH-NODEAFFINITY]
   given: two nodes
-  when: pods use matchFields on metadata.name to require the first node, any node but the first, or a nonexistent node
-  then: the first two pods are scheduled on the matching nodes, and the third is unschedulable
+  when: pods use matchFields on metadata.name to require the first node, or any node but the first
+  then: the pods are scheduled on the matching nodes
   needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
+
+- id: scheduling/affinity/may-name-a-nonexistent-node
+  level: must
+  source: ["UP:SCH-NODEAFFINITY", "https://github.com/kubernetes/kubernetes/issues/124930"]
+  given: a node
+  when: a pod uses matchFields on metadata.name to require a node that does not exist
+  then: the pod is unschedulable
+  needs: [registered-nodes>=1, alone, disruption]  # it crashes the scheduler of 1.29.5, 1.30.0 and 1.30.1
+  runs_on: [sim, process]
 
 - id: scheduling/taints/keep-away-what-does-not-tolerate-them
   level: must

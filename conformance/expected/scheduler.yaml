@@ -12,7 +12,7 @@
   reason: "the host ports of sidecars are ignored"
   link: https://github.com/kubernetes/kubernetes/issues/132037
   expires: "2027-12-31"
-- id: scheduling/affinity/selects-nodes-by-name
+- id: scheduling/affinity/may-name-a-nonexistent-node
   target: "1.29.0-1.29.4"
   seen: "1.29.4"
   reason: "scheduling ends with an internal error if a pod names a node that does not exist"

@@ -201,9 +201,14 @@ BEHAVIOUR("scheduling/affinity/selects-nodes-by-name") {
   };
   create("here", "In", NameOf(nodes[0]));
   create("elsewhere", "NotIn", NameOf(nodes[0]));
-  create("nowhere", "In", t.UniqueName("node"));
   t.ExpectEq(AwaitBound(t, "here"), NameOf(nodes[0]), "the node with the name");
   t.ExpectEq(AwaitBound(t, "elsewhere"), NameOf(nodes[1]), "the node with another name");
+}
+
+BEHAVIOUR("scheduling/affinity/may-name-a-nonexistent-node") {
+  const Value field = Obj({{"key", "metadata.name"}, {"operator", "In"}, {"values", Arr({t.UniqueName("node")})}});
+  t.MustCreate(kPods,
+               WithRequiredTerms(Pod("nowhere"), Arr({TermFor(OpenNodes(t, 1)).With("matchFields", Arr({field}))})));
   AwaitUnschedulable(t, "nowhere");
 }
 
