@@ -63,10 +63,9 @@
 - name: node-affinity-ignores-names
   breaks: a pod that requires a node by its name gets any node
   by: [scheduling/affinity/may-name-a-nonexistent-node]
-  in: reference/api/selectors/node_selector.cc
-  function: bool MatchesNodeTerm(
-  replace: 'for (const Value& requirement : term["matchFields"].items()) {'
-  with: 'for (const Value& requirement : term["matchFields"].items()) { if (!requirement.is_null()) continue;'
+  in: reference/scheduler/node_affinity.cc
+  replace: if (view.NodeSelector().empty() && required.is_null() && added_[kRequired].is_null()) return nullptr;
+  with: if (required["nodeSelectorTerms"][0].Has("matchFields")) return nullptr;
 - name: strategic-merge-replaces-list
   breaks: a strategic merge patch replaces lists that have merge keys
   by: [api/patch/strategic-merges-lists-by-key]
