@@ -177,3 +177,9 @@
   in: reference/controllers/disruption.cc
   replace: status.With("conditions", conditions);
   with: status.With("conditions", api::Arr({api::ConditionOf(budget.object(), "DisruptionAllowed")}));
+- name: orphaned-slices-stay-in-use
+  breaks: a recreated Service keeps the EndpointSlices that its predecessor has left behind
+  by: [services/slices/orphaned-ones-go-when-the-service-returns]
+  in: reference/controllers/endpointslice.cc
+  replace: IsOurs(orphan) &&
+  with: '!IsOurs(orphan) &&'

@@ -1,4 +1,4 @@
-# Behaviours that a bug of the upstream controller manager or scheduler has broken.
+# Behaviours that a bug of a controller manager has broken.
 
 - id: services/slices/edits-of-mirrored-ones-are-undone
   level: must
@@ -16,3 +16,11 @@
   then: the new Endpoints get an EndpointSlice
   needs: [alone, faults]
   runs_on: [sim, process]
+
+- id: services/slices/orphaned-ones-go-when-the-service-returns
+  level: should
+  source: ["https://github.com/kubernetes/endpointslice/blob/v0.34.3/reconciler.go"]
+  given: an EndpointSlice whose Service was deleted with the policy Orphan
+  when: a Service with the same name and a selector is created
+  then: the old EndpointSlice is deleted, so that its endpoints get no more traffic
+  runs_on: [sim, process, remote]

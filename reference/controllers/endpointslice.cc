@@ -119,6 +119,13 @@ class EndpointSliceController : public Controller {
     std::map<std::string, Value> hints = HintsOf(view, service, *pods, plan);
     const std::vector<api::IpFamily> families = FamiliesOf(service);
     std::map<api::IpFamily, std::vector<Value>> slices;
+    // An earlier Service of this name has left them behind, and proxies would go on using them.
+    for (const Value& object : view.Uncontrolled(kEndpointSlices, service.Namespace())) {
+      const EndpointSliceView orphan(object);
+      if (IsOurs(orphan) && orphan.ServiceName() == service.Name()) {
+        plan.writes.push_back(Write::DeleteThis(kEndpointSlices, object));
+      }
+    }
     std::optional<ToldPods> told;
     for (const Value& slice : view.ControlledBy(kEndpointSlices, service.Uid())) {
       if (!IsOurs(EndpointSliceView(slice))) continue;
