@@ -24,6 +24,7 @@ kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/run
 
 kp_test(chaos/mutants COMMAND ${KP_PYTHON} -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/mutants -p *_test.py)
 kp_script_test(hunt/kubernetes kubernetes/hunt_test.py TIMEOUT 900)
+kp_script_test(hunt/kubernetes/real-containers kubernetes/real_containers_test.py BUSY PEERS TIMEOUT 900)
 kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900)  # it mostly waits
 kp_script_test(hunt/operator/changes operators/hunt_changes_test.py TIMEOUT 900)  # it mostly waits
 if(KP_MUTANTS)
