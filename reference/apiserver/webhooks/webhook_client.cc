@@ -71,7 +71,7 @@ Result<Value> Decoded(const transport::HttpResponse& response) {
   if (response.status < 200 || response.status > 206) {
     const bool is_status = body.ok() && (*body)["kind"].AsString() == "Status" && !(*body)["message"].empty();
     if (is_status) return Status(Code::kUnavailable, (*body)["message"].str());
-    const std::string_view text = type.empty() || type.starts_with("text/") ? response.body : "unknown";
+    const std::string text = type.empty() || type.starts_with("text/") ? response.body : "unknown";
     return Status(Code::kUnavailable, api::ApiStatus::FromHttp(response.status, text).message());
   }
   if (response.body.empty()) {
