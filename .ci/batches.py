@@ -22,7 +22,7 @@ from typing import Optional
 Names = dict[str, Optional[str]]
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-MOST_LINES = 5000
+MOST_LINES = 15000
 
 # The directories that are libraries of their own, with their options; those below them belong to them.
 LIBRARY = re.compile(r"^ *kp_folder\(([\w/]+)([^)]*)", re.M)
@@ -41,6 +41,8 @@ HAS_MEMBERS = re.compile(r"\boverride\b|^\w[^\n(=]*\w::~?\w+\(|^(?:class|struct)
 INDENTED_CALL = re.compile(r"^ +[^\n(]*?(\w+)\(", re.M)
 ANY_INCLUDE = re.compile(r'^#include (["<][^">]*[">])', re.M)
 NOISE = re.compile(r'//.*|"(?:\\.|[^"\\\n])*"')
+RAW_STRING = re.compile(r'\bR"(\w*)\(.*?\)\1"', re.S)
+SIGNATURE = re.compile(r"<\w+\([^()]*\)>")
 WORDS = re.compile(r"(?<![.>:\w])[A-Za-z_]\w*")
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.M)
 INCLUDED = re.compile(r'^#include "(.*)"', re.M)
@@ -53,7 +55,7 @@ def private_names(text: str) -> Names:
     what it is an alias of, or None."""
     names: Names = {}
     inside = False
-    for line in text.splitlines():
+    for line in RAW_STRING.sub('""', text).splitlines():
         if line.startswith("namespace {"):
             inside = True
         elif line == "}  // namespace":
@@ -73,6 +75,7 @@ def declared_name(line: str) -> Optional[str]:
     """Of a line that is not within a class or a function."""
     if not line[:1].isalpha() or line.startswith(NO_NAMES):
         return None
+    line = SIGNATURE.sub("<>", line)
     match = DECLARED.match(line)
     if not match or not match.lastindex or line[match.start(match.lastindex) - 1] == ":":
         return None  # the last is a member, defined outside of its class
@@ -161,7 +164,7 @@ def clash(names: Names, words: set[str], others: Names) -> bool:
 
 def batch_of(folder: str, path: str, renames: bool) -> Batch:
     text = read(os.path.join(folder, path))
-    code = NOISE.sub("", text)
+    code = NOISE.sub("", RAW_STRING.sub("", text))
     names = private_names(text)
     seen, methods = seen_names(folder, text)
     # A macro would also change these where they mean something else.

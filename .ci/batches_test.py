@@ -37,6 +37,10 @@ class Batches(unittest.TestCase):
         self.assertEqual(self.together(one=source(private=["int First() {"]), two=source(private=["int x = First();"])),
                          [["one"], ["two"]])
 
+    def test_raw_strings_and_template_arguments_declare_nothing(self):
+        text = source(private=['const char* kText = R"(', "apiVersion: v1", ')";', "std::function<void(int)> Make() {"])
+        self.assertEqual(sorted(batches.private_names(text)), ["Make", "kText"])
+
     def test_a_macro_gives_each_file_its_own_name_after_all_headers(self):
         one, two = (source(f"#include <{name}>", private=["int First() {"]) for name in ("map", "set"))
         self.assertEqual(self.together(True, one=one, two=two), [["one", "two"]])

@@ -11,6 +11,9 @@ kp_define(bindings/cli/cmd_version.cc KP_VERSION="${PROJECT_VERSION}")
 kp_folder(bindings/python/core SPEED LIGHT)
 
 kp_main_program(kubeproof)
+if(NOT KP_SANITIZE)
+  target_link_options(kubeproof PRIVATE -no-pie)  # as the standalone binary: relocations cost each process 1 MB
+endif()
 # Objects come and go all the time. With this allocator a simulated cluster takes two thirds of the processor time that
 # it takes with glibc's, and a put of the store as well, for some megabytes more in each process.
 find_library(KP_TCMALLOC NAMES libtcmalloc_minimal.so.4)

@@ -355,7 +355,7 @@ std::vector<Value> Context::MustList(const Resource& resource, const client::Lis
   return std::vector<Value>(list["items"].items().begin(), list["items"].items().end());
 }
 
-void Context::As(const fixtures::Identity& identity, const std::function<void()>& calls) {
+void Context::As(const fixtures::Identity& identity, FunctionRef<void()> calls) {
   auto other = cluster_.ClientAs(identity);
   if (!other.ok()) NotApplicable("cannot act as another user: " + other.status().message());
   std::swap(identity_client_, *other);
@@ -367,7 +367,7 @@ void Context::As(const fixtures::Identity& identity, const std::function<void()>
   calls();
 }
 
-void Context::Once(const std::function<void()>& calls) {
+void Context::Once(FunctionRef<void()> calls) {
   struct Restore {
     bool& flag;
     bool before;
@@ -378,7 +378,7 @@ void Context::Once(const std::function<void()>& calls) {
   calls();
 }
 
-void Context::InTime(const std::function<void()>& calls) {
+void Context::InTime(FunctionRef<void()> calls) {
   const Time began = cluster_.env().Now();
   try {
     calls();
@@ -414,7 +414,7 @@ void Context::Every(Duration period, std::function<void()> chore) {
   chores_.back()->Run();
 }
 
-void Context::Eventually(std::string_view what, const std::function<bool()>& holds, Duration within) {
+void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Duration within) {
   Truce truce(*this);
   const bool is_stock = cluster_.backend() == fixtures::Backend::kRemote || cluster_.Has("stock");
   if (within == kUsualWait && is_stock) within *= kPatience;
@@ -433,7 +433,7 @@ void Context::Eventually(std::string_view what, const std::function<bool()>& hol
   }
 }
 
-void Context::Always(std::string_view what, const std::function<bool()>& holds, Duration during) {
+void Context::Always(std::string_view what, FunctionRef<bool()> holds, Duration during) {
   Time deadline = cluster_.env().Now() + during;
   bool held = holds();
   // What was read after the deadline says nothing: on real processes a turn may be late by any time.
@@ -445,7 +445,7 @@ void Context::Always(std::string_view what, const std::function<bool()>& holds, 
 }
 
 Value Context::EventuallyObject(const Resource& resource, const std::string& name, std::string_view what,
-                                const std::function<bool(const Value&)>& holds, Duration within) {
+                                FunctionRef<bool(const Value&)> holds, Duration within) {
   Value last;
   try {
     Eventually(

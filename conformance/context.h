@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/function_ref.h"
 #include "conformance/timeline.h"
 #include "fixtures/cluster/cluster.h"
 #include "reference/client/resources.h"
@@ -108,14 +109,14 @@ class Context {
   api::Value Must(ApiResult result, std::string_view what);
 
   // Runs `calls` with a client of another identity in place of the admin's.
-  void As(const fixtures::Identity& identity, const std::function<void()>& calls);
+  void As(const fixtures::Identity& identity, FunctionRef<void()> calls);
   // Runs `calls` without repetition: each call is one request. Faults rest meanwhile, for a raw answer of a
   // server that is being killed is no verdict on it.
-  void Once(const std::function<void()>& calls);
+  void Once(FunctionRef<void()> calls);
 
   // Runs `calls`, whose expectations stand on how fast the cluster is. One that fails is no verdict where a
   // fault overlapped: the test is inconclusive then.
-  void InTime(const std::function<void()>& calls);
+  void InTime(FunctionRef<void()> calls);
   // From now on no fault ends containers by killing what runs them. For tests of a container's life: one that ends
   // with its node is another story.
   void KeepContainersAlive();
@@ -131,12 +132,12 @@ class Context {
   // The same; the error, for a closer look at its causes.
   api::ApiStatus MustFail(const ApiResult& result, int code, std::string_view reason, std::string_view text = "");
   // Waits until `holds` is true. Faults end before the deadline starts to run.
-  void Eventually(std::string_view what, const std::function<bool()>& holds, Duration within = 30s);
+  void Eventually(std::string_view what, FunctionRef<bool()> holds, Duration within = 30s);
   // Holds now and stays true for `during`.
-  void Always(std::string_view what, const std::function<bool()>& holds, Duration during = 2s);
+  void Always(std::string_view what, FunctionRef<bool()> holds, Duration during = 2s);
   // Waits until the object is there and `holds` is true of it; the object. Reads by GET.
   api::Value EventuallyObject(const client::Resource& resource, const std::string& name, std::string_view what,
-                              const std::function<bool(const api::Value&)>& holds, Duration within = 30s);
+                              FunctionRef<bool(const api::Value&)> holds, Duration within = 30s);
   // The object answers 404.
   void EventuallyGone(const client::Resource& resource, const std::string& name, Duration within = 30s);
   // The test cannot say anything here (a capability is missing).

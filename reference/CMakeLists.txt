@@ -41,10 +41,10 @@ foreach(service auth lock election)
 endforeach()
 
 # The components
-kp_folder(reference/apiserver NO_EXCEPTIONS)
+kp_folder(reference/apiserver NO_EXCEPTIONS SPEED LIGHT)
 kp_folder(reference/scheduler NO_EXCEPTIONS WHOLE)
-kp_folder(reference/controllers NO_EXCEPTIONS)
-kp_folder(reference/kubelet NO_EXCEPTIONS)
+kp_folder(reference/controllers NO_EXCEPTIONS SPEED LIGHT)
+kp_folder(reference/kubelet NO_EXCEPTIONS SPEED LIGHT)
 kp_proto(reference/kubelet/devices/dra.proto SPEED COLD)
 kp_folder(reference/proxy NO_EXCEPTIONS SPEED LIGHT)
 kp_folder(reference/proxy/kernel NO_EXCEPTIONS SPEED LIGHT)

@@ -3,7 +3,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 add_compile_options(-Wall -Wextra -Wno-missing-field-initializers)
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12\\.")
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 19)\\.")
   add_compile_options(-Werror)  # other compilers warn about other things
 endif()
 set(KP_X86_64 OFF)
@@ -15,6 +15,7 @@ endif()
 add_compile_options(-fsigned-char -ffp-contract=off)
 # The Python extension module is linked from the same objects as the program.
 add_compile_options(-fPIC -fno-semantic-interposition)
+add_compile_options(-fno-omit-frame-pointer)  # for `perf record -g`
 set(woven ${CMAKE_BINARY_DIR}/generated/woven)
 if(KP_MUTANTS)
   include_directories(${woven})  # first: a header that has mutants comes from there for everybody
@@ -22,23 +23,28 @@ else()
   add_compile_definitions(KP_NO_MUTANTS)
 endif()
 include_directories(${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR}/generated)
-if(KP_OPTIMISED)
+# The flags of the speeds that kp_optimize explains.
+set(KP_LIGHT -O1)
+set(KP_COLD -Og)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT KP_FUZZ)
+  # Most of the optimizer's time goes into copies of the standard library that it has inlined.
+  set(KP_LIGHT -O1 "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=50")
+  set(KP_COLD -O0)
+  add_compile_options(-Wno-deprecated-declarations)  # the std::stable_sort of libstdc++ 12 causes these
+elseif(KP_OPTIMISED)
   # g++ 12 takes these from its optimiser and is wrong about inlined std::string code (its bugs
   # 105329, 105651, 105562); the dev preset and clang's sanitizers look for the same faults.
   add_compile_options(-Wno-stringop-overread -Wno-stringop-overflow -Wno-array-bounds -Wno-restrict
                       -Wno-maybe-uninitialized -Wno-free-nonheap-object -Wno-dangling-pointer)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    # A quarter of the time to compile goes into these, which do next to nothing for code of small functions, and into
-    # collecting garbage that fits into memory.
-    add_compile_options(-fno-tree-vectorize -fno-tree-pre -fno-tree-tail-merge -fno-gcse -fno-code-hoisting -fno-crossjumping
-                        -fno-schedule-insns2 -fno-ipa-cp -fno-ipa-sra -fno-ipa-icf
-                        --param=ggc-min-expand=200 --param=ggc-min-heapsize=500000)
-  endif()
+  # A quarter of the time to compile goes into these, which do next to nothing for code of small functions, and into
+  # collecting garbage that fits into memory.
+  add_compile_options(-fno-tree-vectorize -fno-tree-pre -fno-tree-tail-merge -fno-gcse -fno-code-hoisting -fno-crossjumping
+                      -fno-schedule-insns2 -fno-ipa-cp -fno-ipa-sra -fno-ipa-icf
+                      --param=ggc-min-expand=200 --param=ggc-min-heapsize=500000)
 endif()
 if(KP_SANITIZE)
   # Without the checks at each use of a pointer, which take as long to compile as all the others.
-  add_compile_options(-fsanitize=${KP_SANITIZE} -fno-sanitize=null,alignment,vptr,object-size -fno-omit-frame-pointer
-                      -fno-sanitize-recover=all)
+  add_compile_options(-fsanitize=${KP_SANITIZE} -fno-sanitize=null,alignment,vptr,object-size -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${KP_SANITIZE})
 endif()
 
@@ -49,8 +55,10 @@ endif()
 # Clones share what was compiled: no object tells where its sources were.
 add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 find_program(KP_CCACHE ccache)
-if(KP_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(launcher ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR})
+# Huge pages and a larger thread cache of malloc save a tenth of the compiler's time.
+set(launcher env GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=4096)
+if(KP_CCACHE)
+  list(APPEND launcher CCACHE_BASEDIR=${CMAKE_SOURCE_DIR})
   if(KP_PCH)
     # Without the first two, ccache does not keep what a precompiled header touches, and without the others not what is
     # compiled right after CMake wrote it.
@@ -62,11 +70,16 @@ if(KP_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
       add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
     endif()
   endif()
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher} ${KP_CCACHE})
+  list(APPEND launcher ${KP_CCACHE})
+endif()
+if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${launcher})
 endif()
 find_program(KP_MOLD mold)
 if(KP_MOLD AND NOT CMAKE_CROSSCOMPILING)
   add_link_options(-fuse-ld=mold)
+  # The linker keeps the first copy of each template. Those of the libraries are optimized, and those of tests are not.
+  string(REGEX REPLACE "<OBJECTS>(.*)" "\\1 <OBJECTS>" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
 endif()
 if((KP_BATCHES OR KP_MUTANTS) AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   add_compile_options(-Wno-subobject-linkage)  # it takes what is compiled by another name for headers

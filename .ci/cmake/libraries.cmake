@@ -12,6 +12,8 @@ if(KP_PCH)
   # what it was made of: what one clone compiled, another one finds.
   function(kp_precompile target)
     target_precompile_headers(${target} PRIVATE ${ARGN})
+    # Not cached, because clang's file contains the path of the clone.
+    set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER "")
     list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1\n" OUTPUT_VARIABLE text)
     set(folder ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir)
     file(WRITE ${folder}/headers.cc ${text})
@@ -22,13 +24,19 @@ if(KP_PCH)
     file(WRITE ${folder}/cmake_pch.hxx.pch.sum ${sum})  # the name that clang uses
   endfunction()
 
-  add_library(kp_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
-  kp_precompile(kp_pch ${standard_headers})
-  add_library(kp_plain_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
-  target_compile_options(kp_plain_pch PRIVATE -fno-exceptions)
-  kp_precompile(kp_plain_pch ${standard_headers})
+  # The compiler accepts a precompiled header only if it agrees about exceptions, and about whether to optimize.
+  foreach(pch kp_pch kp_pch_plain kp_pch_cold kp_pch_plain_cold)
+    add_library(${pch} OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
+    if(pch MATCHES plain)
+      target_compile_options(${pch} PRIVATE -fno-exceptions)
+    endif()
+    if(pch MATCHES cold AND KP_OPTIMISED)
+      target_compile_options(${pch} PRIVATE ${KP_COLD})
+    endif()
+    kp_precompile(${pch} ${standard_headers})
+  endforeach()
   add_library(kp_test_pch OBJECT ${CMAKE_BINARY_DIR}/generated/pch.cc)
-  target_compile_options(kp_test_pch PRIVATE -Og)
+  target_compile_options(kp_test_pch PRIVATE ${KP_COLD})
   target_link_libraries(kp_test_pch PRIVATE GTest::gtest)
   kp_precompile(kp_test_pch <gmock/gmock.h> <gtest/gtest.h> ${standard_headers})
   # A newer version of what they include must be noticed.
@@ -38,7 +46,7 @@ endif()
 
 # A part of every test program.
 add_library(kp_test_environment OBJECT ${CMAKE_SOURCE_DIR}/chaos/mutants/test_environment.cc)
-target_compile_options(kp_test_environment PRIVATE -Og)
+target_compile_options(kp_test_environment PRIVATE ${KP_COLD})
 target_link_libraries(kp_test_environment PRIVATE GTest::gtest)
 
 # Names the copy of each source that has mutants in place of its original.
@@ -83,16 +91,23 @@ endfunction()
 
 # The speed of a library's code, which is traded against the time to compile it:
 #   (none)    -O2, for code in which runs spend their time
-#   LIGHT     -O1, which takes two thirds of the time
-#   COLD      -Og, which takes half of the time, for code that mostly waits
+#   LIGHT     -O1 with little inlining, for code whose time is spread over many functions
+#   COLD      no optimization (-Og with g++), for code that mostly waits
 function(kp_optimize target)
   if(NOT ARGN)
     set_property(GLOBAL APPEND PROPERTY KP_HOT ${target})
-  elseif(KP_OPTIMISED AND ARGN STREQUAL LIGHT)
-    target_compile_options(${target} PRIVATE -O1)
   elseif(KP_OPTIMISED)
-    target_compile_options(${target} PRIVATE -Og)
+    target_compile_options(${target} PRIVATE ${KP_${ARGN}})
+    set_property(GLOBAL APPEND PROPERTY KP_${ARGN} ${target})
   endif()
+endfunction()
+
+# The libraries so far that are optimized, the fastest first. Where libraries have copies of one template, the linker
+# takes the first, so a program names these before the others.
+function(kp_optimized_libraries result)
+  get_property(hot GLOBAL PROPERTY KP_HOT)
+  get_property(light GLOBAL PROPERTY KP_LIGHT)
+  set(${result} ${hot} ${light} PARENT_SCOPE)
 endfunction()
 
 # kp_folder(reference/store LIBS ${KP_SSL}) makes the library kp_reference_store of the *.cc in that directory and
@@ -114,10 +129,13 @@ function(kp_folder folder)
     kp_optimize(${library} ${ARG_SPEED})
     set(pch kp_pch)
     if(ARG_NO_EXCEPTIONS)
-      set(pch kp_plain_pch)
+      set(pch kp_pch_plain)
       target_compile_options(${library} PRIVATE -fno-exceptions)
       kp_weave(catching ${${library}_CATCHING})
       set_source_files_properties(${catching} PROPERTIES COMPILE_OPTIONS -fexceptions SKIP_PRECOMPILE_HEADERS ON)
+    endif()
+    if(ARG_SPEED STREQUAL COLD)
+      string(APPEND pch _cold)
     endif()
     if(KP_PCH)
       target_precompile_headers(${library} REUSE_FROM ${pch})
@@ -158,11 +176,10 @@ function(kp_link program)
   target_link_libraries(${program} PRIVATE ${ARGN})
 endfunction()
 
-# Makes the program kubeproof under this name. Where libraries have copies of one template, the linker takes the first,
-# so the optimized ones come first.
+# Makes the program kubeproof under this name.
 function(kp_main_program name)
   add_executable(${name} ${CMAKE_SOURCE_DIR}/bindings/cli/main.cc)
-  get_property(hot GLOBAL PROPERTY KP_HOT)
-  target_link_libraries(${name} PRIVATE ${hot})
+  kp_optimized_libraries(optimized)
+  target_link_libraries(${name} PRIVATE ${optimized})
   kp_link(${name} kp_bindings_cli kp_conformance_behaviours)
 endfunction()

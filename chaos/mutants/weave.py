@@ -23,6 +23,8 @@ from statements import Span
 UNUSED = ("variable", "but-set-variable", "parameter", "value")
 QUIET = "#pragma GCC diagnostic push\n" + "".join(
     f'#pragma GCC diagnostic ignored "-Wunused-{what}"\n' for what in UNUSED)
+QUIET += '#ifdef __clang__\n#pragma clang diagnostic ignored "-Wunused-lambda-capture"\n'
+QUIET += '#pragma clang diagnostic ignored "-Wself-assign-overloaded"\n#endif\n'
 
 
 class Edit(NamedTuple):

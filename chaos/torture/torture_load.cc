@@ -60,7 +60,7 @@ class TortureLoad::Writer {
 class TortureLoad::Watcher : public client::EtcdWatchHandler {
  public:
   Watcher(TortureLoad& load, std::unique_ptr<client::EtcdClient> client)
-      : load_(load), client_(std::move(client)), again_(load.env_) {}
+      : client_(std::move(client)), again_(load.env_) {}
 
   void Open() {
     watch_ = client_->Watch({.key = std::string(kPrefix),
@@ -94,7 +94,6 @@ class TortureLoad::Watcher : public client::EtcdWatchHandler {
   int64_t total() const { return total_; }
 
  private:
-  TortureLoad& load_;
   std::unique_ptr<client::EtcdClient> client_;
   runtime::Timer again_;
   std::map<std::string, int64_t> events_;  // of keys that are not judged yet

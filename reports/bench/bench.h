@@ -64,6 +64,9 @@ Result<Measures> BenchCustom(const BenchOptions& options);
 Result<Measures> BenchEnvtest(const BenchOptions& options);
 Result<Measures> BenchCel(const BenchOptions& options);
 
+// Whether the compiler has optimized the code that is measured.
+bool IsOptimised();
+
 // Seconds of processor that this process has used.
 double CpuSeconds();
 

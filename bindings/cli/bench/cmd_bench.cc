@@ -75,12 +75,6 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"generators", BenchGenerators},
                               {"chaos", BenchChaos}};
 
-#ifdef __OPTIMIZE__
-constexpr bool kOptimised = true;
-#else
-constexpr bool kOptimised = false;
-#endif
-
 // Three digits that matter.
 std::string Figure(double value) {
   char text[32];
@@ -99,7 +93,7 @@ double LoadAverage() {
 }
 
 void PrintHeading() {
-  if (!kOptimised) std::printf("This build is not optimised: do not compare its figures with the targets.\n");
+  if (!IsOptimised()) std::printf("This build is not optimised: do not compare its figures with the targets.\n");
   std::printf("Load average at the start: %.1f\n", LoadAverage());
 }
 
@@ -276,7 +270,7 @@ int RunBench(int argc, char** argv) {
   }
   if (output.empty() && !baseline.empty()) comparison.Print();
   if (output == "json") {
-    const nlohmann::ordered_json all = {{"optimised", kOptimised}, {"loadAverage", load}, {"measures", rows}};
+    const nlohmann::ordered_json all = {{"optimised", IsOptimised()}, {"loadAverage", load}, {"measures", rows}};
     std::printf("%s\n", all.dump(2).c_str());
   }
   return kPass;

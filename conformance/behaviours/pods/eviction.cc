@@ -238,7 +238,8 @@ size_t LeastReady(const std::vector<WatchRecord>& records, size_t replicas) {
   for (const WatchRecord& record : records) {
     const bool counts =
         record.type != client::EventType::kDeleted && IsReady(record.object) && !IsTerminating(record.object);
-    counts ? ready.insert(UidOf(record.object)).second : ready.erase(UidOf(record.object)) > 0;
+    ready.erase(UidOf(record.object));
+    if (counts) ready.insert(UidOf(record.object));
     is_complete |= ready.size() == replicas;
     if (is_complete) least = std::min(least, ready.size());
   }
