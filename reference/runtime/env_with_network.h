@@ -8,7 +8,7 @@
 
 namespace kp::runtime {
 
-class EnvWithNetwork final : public Env {
+class EnvWithNetwork : public Env {
  public:
   EnvWithNetwork(Env& env, std::unique_ptr<Network> network) : env_(env), network_(std::move(network)) {}
 

@@ -123,7 +123,9 @@ void ControllerRunner::Begin(const std::string& key) {
 
 void ControllerRunner::Decide(const std::string& key) {
   Job& job = jobs_.at(key);
+  const Time began = env_.Now();
   job.plan = controller_->Reconcile(informers_.view(job.answers), key, env_.Wall());
+  job.deciding += env_.Now() - began;
   if (!job.plan.questions.empty()) return ReadAnswers(key);
   // Creates go first, in batches. The controller's own order stays otherwise.
   std::stable_partition(job.plan.writes.begin(), job.plan.writes.end(), GoesFirst);
@@ -291,19 +293,29 @@ void ControllerRunner::End(const std::string& key) {
   if (job.failed || job.plan.requeue_after) ++stats_.retries;
   if (job.failed) {
     env_.Log(runtime::Severity::kDebug, controller_->name(), key + ": " + job.error);
-    queue_.Done(key);
+    Release(key, job.deciding);
     queue_.AddRateLimited(key);
     // The growing delay after refusals must not postpone a deadline.
     if (!job.refusal.empty() && job.plan.requeue_after > Duration(0)) queue_.AddAfter(key, *job.plan.requeue_after);
   } else {
     queue_.Forget(key);
-    queue_.Done(key);
+    Release(key, job.deciding);
     // What was created, and deleted before a copy was listed anew, has left no trace that would wake the key.
     const bool has_gap = job.lists == 0 || CountLists() != job.lists;
     if (has_gap && !job.versions.empty()) queue_.Add(key);
     if (job.plan.requeue_after) queue_.AddAfter(key, *job.plan.requeue_after);
   }
   if (queue_.HasNext()) env_.Post(alive_.Wrap([this] { Work(); }));
+}
+
+// A key that is expensive to reconcile rests for a multiple of that time. Otherwise, a ReplicaSet with 10,000 pods is
+// reconciled after each of their events, and the response that renews our Lease waits behind those until it is too
+// late.
+void ControllerRunner::Release(const std::string& key, Duration deciding) {
+  constexpr Duration kExpensive = 200us;
+  constexpr Duration kLongestRest = 500ms;
+  if (deciding < kExpensive) return queue_.Done(key);
+  env_.After(std::min(9 * deciding, kLongestRest), alive_.Wrap([this, key] { queue_.Done(key); }));
 }
 
 }  // namespace kp::controllers

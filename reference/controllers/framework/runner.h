@@ -57,6 +57,7 @@ class ControllerRunner {
     std::vector<Deleted> deleted;
     uint64_t lists = 0;  // CountLists when the work began
     Time began{};
+    Duration deciding{};  // how long the controller computed; always zero in the simulator
   };
 
   void OnChange(const Wake& wake, const Change& change);
@@ -77,6 +78,7 @@ class ControllerRunner {
   uint64_t CountLists() const;
   void EndCaughtUpJobs();
   void End(const std::string& key);
+  void Release(const std::string& key, Duration deciding);
 
   runtime::Env& env_;
   client::KubeClient& client_;

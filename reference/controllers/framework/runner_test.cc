@@ -8,6 +8,7 @@
 #include "reference/client/resources.h"
 #include "reference/client/test_kube.h"
 #include "reference/controllers/framework/questions.h"
+#include "reference/runtime/env_with_network.h"
 #include "reference/runtime/sim/world.h"
 
 namespace kp::controllers {
@@ -48,6 +49,13 @@ class Planned : public Controller {
 
  private:
   std::function<Plan(const std::string& key)> plan_;
+};
+
+// Computing takes time here, as on a real machine.
+struct ComputingEnv : runtime::EnvWithNetwork {
+  explicit ComputingEnv(runtime::Env& env) : EnvWithNetwork(env, nullptr) {}
+  Time Now() const override { return EnvWithNetwork::Now() + computed; }
+  Duration computed{};
 };
 
 // One controller, with copies of ConfigMaps, which it reads, and of Pods, which another one would.
@@ -91,7 +99,7 @@ struct Stage {
   int64_t LooksAtA() const { return std::ranges::count(looks, "n/a"); }
 
   runtime::sim::World world{{.seed = 1, .least_severity = runtime::Severity::kDebug}};
-  runtime::Env& env = world.Spawn("manager", "10.0.0.1");
+  ComputingEnv env{world.Spawn("manager", "10.0.0.1")};
   client::TestKube kube;
   Informers informers{env, kube};
   std::vector<std::string> looks;
@@ -481,6 +489,19 @@ TEST(ControllerRunner, WorksOnALimitedNumberOfKeysAtOnce) {
   kube.Answer(Object("m"));
   world.RunFor(1ms);
   EXPECT_EQ(kube.requests.size(), 32U) << "the next one's turn has come";
+}
+
+TEST(ControllerRunner, GathersTheEventsOfAKeyThatIsExpensiveToReconcile) {
+  Stage stage([&stage] {
+    stage.env.computed += 10ms;
+    return Plan();
+  });
+  stage.Fill();
+  for (int version = 6; version < 50; ++version) stage.Tell(EventType::kModified, Object("a", version));
+  stage.Tell(EventType::kAdded, Object("b", 50));
+  EXPECT_THAT(stage.looks, ElementsAre("n/a", "n/b"));
+  stage.Settle(1s);
+  EXPECT_THAT(stage.looks, ElementsAre("n/a", "n/b", "n/a"));
 }
 
 }  // namespace
