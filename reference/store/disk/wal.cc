@@ -11,6 +11,8 @@ namespace kp::store {
 namespace {
 
 constexpr uint64_t kSpareAfter = 64 << 10;
+// The first spare is small, because most test clusters end before they have filled it.
+constexpr uint64_t kFirstSpareBytes = 1 << 20;
 
 WalOptions Complete(WalOptions options) {
   if (options.log_directory.empty()) options.log_directory = options.directory;
@@ -23,7 +25,7 @@ Wal::Wal(runtime::Env& env, WalOptions options, std::function<void(uint64_t)> on
     : env_(env),
       options_(Complete(std::move(options))),
       on_durable_(std::move(on_durable)),
-      spare_(env, options_.log_directory, options_.segment_bytes),
+      spare_(env, options_.log_directory),
       snapshots_(env, options_.directory) {}
 
 Result<WalContents> Wal::Recover() {
@@ -136,6 +138,7 @@ void Wal::AddPending(BatchWriter& writer, Pending pending) {
 Status Wal::OpenSegment() {
   file_name_ = SegmentName(position_.next_segment);
   made_ahead_ = spare_.ready();
+  capacity_ = made_ahead_ ? spare_.bytes() : options_.segment_bytes;
   if (made_ahead_) {
     // It replaces what a process left that died while it made this segment.
     if (Status status = env_.disk().Rename(spare_.path(), LogPath(file_name_)); !status.ok()) return status;
@@ -158,7 +161,7 @@ void Wal::WriteBatch() {
   if (rotate) {
     if (Failed(OpenSegment(), "making a segment")) return;
     buffer_ = EncodeSegmentHeader({segments_.back().number, position_.previous_end, position_.next_sequence,
-                                   made_ahead_ ? options_.segment_bytes : 0, position_.chain});
+                                   made_ahead_ ? capacity_ : 0, position_.chain});
   }
   BatchWriter writer(std::move(buffer_));
   if (rotate) {
@@ -236,6 +239,7 @@ void Wal::CutRecovered() {
 void Wal::PrepareSpare() {
   // Not for a log that hardly grows.
   if (!options_.preallocate || failed_ || file_size_ < std::min(kSpareAfter, options_.segment_bytes / 4)) return;
+  if (capacity_ < options_.segment_bytes && file_size_ < capacity_ / 2) return;
   const bool obsolete = FirstIsObsolete(snapshot_index_);
   // To do without costs time, a full disk the log.
   const auto needed = 2 * static_cast<int64_t>(options_.segment_bytes);
@@ -245,7 +249,9 @@ void Wal::PrepareSpare() {
     recycled = LogPath(SegmentName(segments_.front().number));
     segments_.erase(segments_.begin());
   }
-  spare_.Prepare(recycled, alive_.Wrap([this](const Status& status) { Failed(status, "making a segment ahead"); }));
+  const uint64_t bytes = std::min(std::max(4 * spare_.bytes(), kFirstSpareBytes), options_.segment_bytes);
+  spare_.Prepare(recycled, bytes,
+                 alive_.Wrap([this](const Status& status) { Failed(status, "making a segment ahead"); }));
 }
 
 void Wal::SaveSnapshot(const raft::SnapshotMeta& meta, SnapshotSource source, Completion<raft::Index> done) {

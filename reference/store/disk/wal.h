@@ -83,7 +83,7 @@ class Wal {
   void WriteBatch();
   void AddPending(BatchWriter& writer, Pending pending);
   Status OpenSegment();
-  bool MustRotate() const { return !file_ || file_size_ >= options_.segment_bytes || (!made_ahead_ && spare_.ready()); }
+  bool MustRotate() const { return !file_ || file_size_ >= capacity_ || (!made_ahead_ && spare_.ready()); }
   void OnBatchSynced(uint64_t append_id);
   void NoteLogPlace(uint64_t append_id);
   void CutRecovered();
@@ -106,6 +106,7 @@ class Wal {
   std::string file_name_;
   std::string recovered_file_;  // the newest segment of the life before, until it is synced
   uint64_t file_size_ = 0;      // what is written of it
+  uint64_t capacity_ = 0;       // the size at which it is full
   bool made_ahead_ = false;     // it was a file of zeros
   std::string buffer_;          // of the last batch, for the next one
   uint64_t recovered_end_ = 0;

@@ -14,7 +14,8 @@ constexpr uint64_t kPage = 4096;
 
 }  // namespace
 
-void WalSpare::Prepare(const std::string& recycled, Completion<Status> failed) {
+void WalSpare::Prepare(const std::string& recycled, uint64_t bytes, Completion<Status> failed) {
+  bytes_ = bytes;
   failed_ = std::move(failed);
   state_ = State::kFilling;
   if (recycled.empty()) return Open();

@@ -14,16 +14,17 @@ inline constexpr std::string_view kSpareName = "spare";
 
 class WalSpare {
  public:
-  WalSpare(runtime::Env& env, std::string directory, uint64_t bytes)
-      : env_(env), directory_(std::move(directory)), path_(directory_ + "/" + std::string(kSpareName)), bytes_(bytes) {}
+  WalSpare(runtime::Env& env, std::string directory)
+      : env_(env), directory_(std::move(directory)), path_(directory_ + "/" + std::string(kSpareName)) {}
 
   bool wanted() const { return state_ == State::kNone; }
   bool ready() const { return state_ == State::kReady; }
   const std::string& path() const { return path_; }
+  uint64_t bytes() const { return bytes_; }
 
   // Makes one: of the file at `recycled`, which is no longer needed, or anew when that is "". `failed` gets what the
   // disk said.
-  void Prepare(const std::string& recycled, Completion<Status> failed);
+  void Prepare(const std::string& recycled, uint64_t bytes, Completion<Status> failed);
   // It is in use now, under a name of its own.
   std::unique_ptr<runtime::File> Take();
 
@@ -36,7 +37,7 @@ class WalSpare {
   runtime::Env& env_;
   const std::string directory_;
   const std::string path_;
-  const uint64_t bytes_;
+  uint64_t bytes_ = 0;
   State state_ = State::kNone;
   std::unique_ptr<runtime::File> file_;
   uint64_t filled_ = 0;

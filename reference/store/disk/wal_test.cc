@@ -117,6 +117,28 @@ TEST_F(WalTest, MakesASegmentAheadOnlyWhereTheDiskHasRoomForTwo) {
   }
 }
 
+TEST_F(WalTest, PreallocatedSegmentsGrowWithTheLog) {
+  preallocate_ = true;
+  segment_bytes_ = 6 << 20;
+  free_ = 1 << 30;
+  ASSERT_TRUE(Open().ok());
+  uint64_t id = 0;
+  while (wal_->segment_count() < 4 && ++id < 2000) {
+    wal_->Append(id, {.hard_state = raft::HardState{1, 1, 0}, .entries = {MakeEntry(1, id, std::string(8000, 'x'))}});
+    AwaitDurable(id);
+    if (id == 40) {
+      EXPECT_LT(world_->disk("store-0").image().used(), 3U << 19) << "the log of a cluster that has just started";
+    }
+  }
+  std::vector<size_t> megabytes;
+  for (const uint64_t number : {2, 3, 4})
+    megabytes.push_back(disk().ReadAll("/data/" + SegmentName(number))->size() >> 20);
+  EXPECT_EQ(megabytes, (std::vector<size_t>{1, 4, 6}));
+  const auto contents = CrashAndOpen();
+  ASSERT_TRUE(contents.ok()) << contents.status().ToString();
+  EXPECT_EQ(contents->raft.entries.size(), id);
+}
+
 TEST_F(WalTest, AFreshDirectoryIsFresh) {
   const auto contents = Open();
   ASSERT_TRUE(contents.ok());
