@@ -283,6 +283,7 @@ bool JobPool::Run(const Next& next, const Work& work, const OnEnd& on_end) {
         const std::optional<size_t> job = next();
         if (job) jobs.push_back(*job);
         exhausted = !job;
+        if (job && options_.prepare && options_.prepare(*job)) break;
       }
       if (!jobs.empty()) Start(std::move(jobs), work);
     }

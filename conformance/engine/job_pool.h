@@ -36,6 +36,8 @@ struct JobPoolOptions {
   // Whether jobs are waiting for something other than a free worker. If it is set, it is called several times a second,
   // and `next` is asked again each time.
   std::function<bool()> poll = {};
+  // Called for each job before its process is forked. If it returns true, no further job is given to that process.
+  std::function<bool(size_t job)> prepare = {};
 };
 
 class JobPool {

@@ -4,6 +4,7 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
+#include "conformance/engine/booted_clusters.h"
 #include "reports/replay_command.h"
 
 namespace kp::cli {
@@ -26,6 +27,13 @@ TestResult NotReady(const Job& job) {
   result.outcome = Outcome::kFail;
   result.message = std::string(kSetupFailed) + "the cluster was not ready in time";
   return result;
+}
+
+TestResult RunInReadySim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job);
+
+// Under faults, each test has a start of its own, for variety. The store alone starts faster than a process forks.
+bool SharesStart(const ClusterShape& shape, const Entry& entry) {
+  return !shape.faults && shape.experiment.empty() && entry.area() != kStoreArea;
 }
 
 class SimHost : public BackendHost {
@@ -64,8 +72,17 @@ class SimHost : public BackendHost {
             {"simulated-runtime", 1},
             {"minor-release", shape_.release}};
   }
+  void Expect(const Job& job, const Entry& entry) override { booted_.Expect(SimOptions(shape_, entry, job)); }
+  // The workers wait while the parent starts a cluster.
+  bool Prepare(const Job& job, const Entry& entry, int workers) override {
+    return SharesStart(shape_, entry) && booted_.Prepare(SimOptions(shape_, entry, job), 3 * workers);
+  }
+  void DropPrepared() override { booted_ = {}; }
+
   TestResult Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
+    inherited_ = booted_.Take(SimOptions(shape_, entry, job));
+    if (inherited_) return RunInReadySim(*inherited_, shape_, entry, job);
     Job attempt = job;
     while (true) {
       fixtures::SimCluster cluster(SimOptions(shape_, entry, job));
@@ -102,6 +119,8 @@ class SimHost : public BackendHost {
 
   ClusterShape shape_;
   std::optional<chaos::Experiment> experiment_;
+  BootedClusters booted_;
+  std::unique_ptr<fixtures::SimCluster> inherited_;  // kept, because destroying it would copy all of its pages
 };
 
 TestResult RunBroken(fixtures::SimCluster& cluster, const Job& job) {
@@ -127,6 +146,18 @@ void ShowLog(fixtures::SimCluster& cluster, runtime::Severity level, TestResult&
   for (size_t i = first; i < lines.size(); ++i) result.timeline.push_back({end, "log", "line", lines[i]});
 }
 
+TestResult WithWorld(fixtures::SimCluster& cluster, const ClusterShape& shape, TestResult result) {
+  if (cluster.has_tls())
+    result.timeline.insert(result.timeline.begin(), {{}, std::string(kWorld), "tls", "on every connection"});
+  if (result.outcome == Outcome::kFail) ShowLog(cluster, shape.log_level, result);
+  return result;
+}
+
+TestResult RunInReadySim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job) {
+  const bool has_nemesis = shape.faults && !BreaksByItself(entry);
+  return WithWorld(cluster, shape, has_nemesis ? RunBroken(cluster, job) : conformance::RunJob(job, cluster));
+}
+
 }  // namespace
 
 conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis) {
@@ -143,9 +174,10 @@ conformance::Disturbance DisturbanceOf(chaos::Nemesis& nemesis) {
 
 fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& entry, const Job& job) {
   fixtures::SimClusterOptions options;
-  options.seed = StableHash(job.behaviour.name(), job.seed);
-  options.tls = shape.tls == TlsChoice::kDrawn ? Random(options.seed).Fork("tls").Below(10) == 0
-                                               : shape.tls == TlsChoice::kAlways;
+  const uint64_t own_seed = StableHash(job.behaviour.name(), job.seed);
+  options.seed = SharesStart(shape, entry) ? job.seed : own_seed;
+  options.tls =
+      shape.tls == TlsChoice::kDrawn ? Random(own_seed).Fork("tls").Below(10) == 0 : shape.tls == TlsChoice::kAlways;
   options.least_severity = shape.log_level;
   options.members = static_cast<int>(std::max<int64_t>(shape.members, Needed(entry, "members")));
   options.nodes = static_cast<int>(std::max<int64_t>(shape.nodes, NeededNodes(entry)));
@@ -168,16 +200,7 @@ fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const Entry& e
 }
 
 TestResult RunInSim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job) {
-  TestResult result;
-  if (!cluster.AwaitReady()) {
-    result = NotReady(job);
-  } else {
-    result = shape.faults && !BreaksByItself(entry) ? RunBroken(cluster, job) : conformance::RunJob(job, cluster);
-  }
-  if (cluster.has_tls())
-    result.timeline.insert(result.timeline.begin(), {{}, std::string(kWorld), "tls", "on every connection"});
-  if (result.outcome == Outcome::kFail) ShowLog(cluster, shape.log_level, result);
-  return result;
+  return cluster.AwaitReady() ? RunInReadySim(cluster, shape, entry, job) : WithWorld(cluster, shape, NotReady(job));
 }
 
 std::unique_ptr<BackendHost> MakeSimHost(const ClusterShape& shape) { return std::make_unique<SimHost>(shape); }

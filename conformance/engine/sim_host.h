@@ -6,8 +6,8 @@
 
 namespace kp::cli {
 
-// The world's seed is that of the recipe mixed with the behaviour's name, so that one --seed is not the same
-// schedule for every behaviour.
+// Under faults, the world's seed is that of the recipe mixed with the behaviour's name, so that one --seed is not the
+// same schedule for every behaviour. Without faults, the tests of one seed begin in the same state.
 fixtures::SimClusterOptions SimOptions(const ClusterShape& shape, const conformance::Entry& entry,
                                        const conformance::Job& job);
 

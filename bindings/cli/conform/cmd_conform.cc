@@ -299,11 +299,17 @@ class ConformRun {
     for (size_t i = 0; i < plan_.jobs.size(); ++i) {
       if (plan_.jobs[i].host == &host) jobs.push_back(i);
     }
+    for (const size_t i : jobs) host.Expect(plan_.jobs[i].job, *plan_.jobs[i].entry);
+    const auto prepare = [&](size_t index) {
+      const PlannedJob planned = plan_.At(index);
+      return host.Prepare(planned.job, *planned.entry, Workers(host));
+    };
     const bool simulated = host.backend() == fixtures::Backend::kSim;
     JobPool pool(env_, {.workers = Workers(host),
                         .deadline = options_.job_timeout,
                         .compute = simulated,
-                        .batch = simulated ? kWorldsOfAProcess : 1});
+                        .batch = simulated ? kWorldsOfAProcess : 1,
+                        .prepare = prepare});
     pool_ = &pool;
     size_t next = 0;
     const auto take_next = [&]() -> std::optional<size_t> {
@@ -319,6 +325,7 @@ class ConformRun {
           Take(ResultOfEnd(plan_.At(index).job, std::move(end)).result);
         });
     pool_ = nullptr;
+    host.DropPrepared();
   }
 
   std::map<size_t, const Entry*> TestsOf(const BackendHost& host, int round) const {
