@@ -80,6 +80,34 @@ TEST(Run, EveryFaultOfASimulatedStoreIsInjectedAndSurvived) {
   }
 }
 
+std::string VerdictOnListsOfThreeServers(uint64_t seed) {
+  fixtures::SimCluster cluster({.seed = seed, .members = 3, .apiservers = 3, .nodes = 1});
+  EXPECT_TRUE(cluster.AwaitReady());
+  const auto result =
+      Run(cluster,
+          {.workload = *workloads::FindWorkload("kube-list"),
+           .faults = *ParseFaults("reset:apiserver:every=500ms,kill:leader:every=4s:for=1s,delay:one:every=2s:for=1s"),
+           .clients = 6,
+           .time = 8s,
+           .rate = 100,
+           .seed = seed});
+  const auto saw_value = [](const Event& e) {
+    return e.type == EventType::kOk && e.function == "read" && !e.value.is_null();
+  };
+  EXPECT_GT(std::ranges::count_if(result->events, saw_value), 20);
+  return Verdict(*result, "kube-list");
+}
+
+TEST(Run, ListsFromTheCachesOfSeveralApiServersAreLinearizable) {
+  for (uint64_t seed = 1; seed <= 3; ++seed) EXPECT_EQ(VerdictOnListsOfThreeServers(seed), "valid") << seed;
+}
+
+TEST(Run, StaleListsAreNoticed) {
+  SetActiveMutant("apiserver-list-is-one-behind");
+  EXPECT_NE(VerdictOnListsOfThreeServers(1), "valid");
+  SetActiveMutant("");
+}
+
 TEST(Run, EqualSeedsGiveEqualRecordings) {
   const auto text = [](uint64_t seed) {
     const Plan plan{.faults = "kill:one,partition:random-halves,delay:all", .seed = seed};

@@ -25,6 +25,7 @@ OpenClient OpenSemaphore;
 OpenClient OpenStore;  // all of its API
 // On a Kubernetes API.
 OpenClient OpenConfigMap;
+OpenClient OpenListedConfigMap;
 OpenClient OpenBinder;
 OpenClient OpenObjects;
 

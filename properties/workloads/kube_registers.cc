@@ -1,5 +1,6 @@
 // Registers that are objects of a Kubernetes API: read -> V, write V, cas [OLD, NEW].
 //   configmap  a value of its data. cas reads, compares, and updates that very resourceVersion.
+//   list       the same, but reads find the ConfigMap in the pages of a consistent list.
 //   binding    the node of a pod that no scheduler minds: null until it is bound, once. Only cas [null, NODE] and read.
 #include "properties/workloads/clients.h"
 #include "reference/client/resources.h"
@@ -18,7 +19,7 @@ client::ObjectRef Named(const client::Resource& resource, const Event& call) {
   return {resource, kNamespace, "run-" + Encode(call.key), ""};
 }
 
-class ConfigMap final : public Client {
+class ConfigMap : public Client {
  public:
   explicit ConfigMap(std::unique_ptr<client::KubeClient> kube) : kube_(std::move(kube)) {}
 
@@ -34,6 +35,9 @@ class ConfigMap final : public Client {
       Replace(call, object->With({"data", "value"}, Encode(call.value[1])), done);
     });
   }
+
+ protected:
+  client::KubeClient& kube() { return *kube_; }
 
  private:
   static Value Make(const Event& call, const Value& value) {
@@ -67,6 +71,46 @@ class ConfigMap final : public Client {
   }
 
   std::unique_ptr<client::KubeClient> kube_;
+};
+
+// API servers answer such lists from their watch cache, which lags behind the store.
+class ListedConfigMap final : public ConfigMap {
+ public:
+  using ConfigMap::ConfigMap;
+
+  void Invoke(const Event& call, Completion<Event> done) override {
+    if (call.function != "read") return ConfigMap::Invoke(call, std::move(done));
+    ReadPage(call, "", done);
+  }
+
+ private:
+  static constexpr size_t kPageSize = 20;
+
+  void ReadPage(const Event& call, const std::string& token, const Completion<Event>& done) {
+    const auto search = [this, call, done, is_first = token.empty()](const ApiResult<Value>& page) {
+      if (!page.ok()) return done(EndBy(call, page.error(), Effect::kReads));
+      const Value& items = (*page)["items"];
+      if (is_first && items.size() < kPageSize) AddFillers();
+      const std::string name = Named(client::kConfigMaps, call).name;
+      for (const Value& item : items.items()) {
+        if (item["metadata"]["name"].AsString() == name)
+          return done(Succeed(call, Decode(item["data"]["value"].AsString())));
+      }
+      const std::string next = (*page)["metadata"]["continue"].str();
+      next.empty() ? done(Succeed(call, Value())) : ReadPage(call, next, done);
+    };
+    kube().List({client::kConfigMaps, kNamespace, "", ""}, {.limit = kPageSize, .continue_token = token}, search);
+  }
+
+  // They push the registers to the second page. If one is not created, a later read tries again.
+  void AddFillers() {
+    for (size_t i = 0; i < kPageSize; ++i) {
+      const Value metadata = Obj({{"name", "filler-" + std::to_string(i)}});
+      kube().Create({client::kConfigMaps, kNamespace, "", ""},
+                    Obj({{"apiVersion", "v1"}, {"kind", "ConfigMap"}, {"metadata", metadata}}), {},
+                    [](const ApiResult<Value>&) {});
+    }
+  }
 };
 
 class Binder final : public Client {
@@ -126,6 +170,10 @@ Result<std::unique_ptr<Client>> OnApi(fixtures::Cluster& cluster) {
 Result<std::unique_ptr<Client>> OpenConfigMap(fixtures::Cluster& cluster, const ClientOptions&) {
   return OnApi<ConfigMap>(cluster);
 }
+Result<std::unique_ptr<Client>> OpenListedConfigMap(fixtures::Cluster& cluster, const ClientOptions&) {
+  return OnApi<ListedConfigMap>(cluster);
+}
+
 Result<std::unique_ptr<Client>> OpenBinder(fixtures::Cluster& cluster, const ClientOptions&) {
   return OnApi<Binder>(cluster);
 }

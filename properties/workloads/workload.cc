@@ -284,6 +284,13 @@ std::vector<Workload> OnApis() {
        Binding,
        {},
        {"linearizable:cas-register"}},
+      {"kube-list",
+       "ConfigMaps as registers that are read through paged lists",
+       true,
+       OpenListedConfigMap,
+       CasRegister,
+       ReadAll("read"),
+       {"linearizable:cas-register"}},
   };
 }
 
