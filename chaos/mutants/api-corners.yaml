@@ -106,8 +106,8 @@
   breaks: an empty list of ValidatingAdmissionPolicies has no field items
   by: [api/list/empty-lists-have-items]
   in: reference/apiserver/rest/encode.cc
-  function: std::string ListJson(
-  insert: if (items.empty() && kind.gvk.kind == "ValidatingAdmissionPolicy") return "{\"metadata\":{}}";
+  function: std::vector<wire::SharedBytes> ListParts(
+  insert: if (page.items.empty() && kind.gvk.kind == "ValidatingAdmissionPolicy") return {wire::Share("{\"metadata\":{}}")};
 - name: watch-of-a-namespace-looks-inside-it
   breaks: a watch of one namespace by its path delivers no changes
   by: [api/watch/of-one-namespace-by-its-path]

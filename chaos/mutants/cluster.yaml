@@ -31,8 +31,8 @@
   breaks: answers do not say by which id their request is known
   by: [api/requests/answers-tell-an-audit-id]
   in: reference/apiserver/rest/call.cc
-  replace: 'headers{{"audit-id", audit_id}}'
-  with: headers
+  replace: headers.Add("audit-id", audit_id)
+  with: headers.Remove("audit-id")
 - name: watch-tells-no-audit-id
   breaks: watches do not say by which id their request is known
   by: [api/requests/answers-tell-an-audit-id]

@@ -6,6 +6,7 @@
 #include <new>
 #include <string>
 
+#include "reference/api/name_hash.h"
 #include "reference/api/name_order.h"
 #include "reference/base/check.h"
 
@@ -32,12 +33,34 @@ Node* NewEmptyNode() {
   return node;
 }
 
+template <typename Word>
+bool SameWord(const char* a, const char* b) {
+  Word x = 0;
+  Word y = 0;
+  std::memcpy(&x, a, sizeof x);
+  std::memcpy(&y, b, sizeof y);
+  return x == y;
+}
+
+// As memcmp, without a call: most names have at most 16 bytes.
+bool SameBytes(const char* a, const char* b, size_t size) {
+  if (size > 16) return SameWord<uint64_t>(a, b) && std::memcmp(a, b, size) == 0;
+  if (size >= 8) return SameWord<uint64_t>(a, b) && SameWord<uint64_t>(a + size - 8, b + size - 8);
+  if (size >= 4) return SameWord<uint32_t>(a, b) && SameWord<uint32_t>(a + size - 4, b + size - 4);
+  for (size_t i = 0; i < size; ++i) {
+    if (a[i] != b[i]) return false;
+  }
+  return true;
+}
+
 // Open addressing over the nodes: every key of every parsed object is looked up here.
 class KeyTable {
  public:
   Node* Find(std::string_view text) const {
     for (size_t i = Hash(text) & mask();; i = (i + 1) & mask()) {
-      if (slots_[i] == nullptr || slots_[i]->text() == text) return slots_[i];
+      Node* const node = slots_[i];
+      if (node == nullptr) return nullptr;
+      if (node->size == text.size() && SameBytes(node->Content<char>(), text.data(), text.size())) return node;
     }
   }
   // `node` is not in the table.
@@ -59,17 +82,7 @@ class KeyTable {
     while (slots_[i] != nullptr) i = (i + 1) & mask();
     slots_[i] = node;
   }
-  // Of the size and both ends: field names differ there.
-  static size_t Hash(std::string_view text) {
-    uint64_t head = 0;
-    uint64_t tail = 0;
-    const size_t part = std::min<size_t>(text.size(), 8);
-    if (part == 0) return 0;
-    std::memcpy(&head, text.data(), part);
-    std::memcpy(&tail, text.data() + text.size() - part, part);
-    const uint64_t mixed = (head ^ (tail << 21 | tail >> 43) ^ text.size()) * 0x9e3779b97f4a7c15ULL;
-    return static_cast<size_t>(mixed >> 32);
-  }
+  static size_t Hash(std::string_view text) { return NameHash(text) >> 40; }
 
   std::vector<Node*> slots_ = std::vector<Node*>(4096, nullptr);
   size_t count_ = 0;
@@ -80,34 +93,33 @@ KeyTable& InternedKeys() {
   return *keys;
 }
 
-template <typename Word>
-bool SameWord(const char* a, const char* b) {
-  Word x = 0;
-  Word y = 0;
-  std::memcpy(&x, a, sizeof x);
-  std::memcpy(&y, b, sizeof y);
-  return x == y;
-}
-
-// As memcmp, without a call: most names have at most 16 bytes.
-bool SameBytes(const char* a, const char* b, size_t size) {
-  if (size > 16) return SameWord<uint64_t>(a, b) && std::memcmp(a, b, size) == 0;
-  if (size >= 8) return SameWord<uint64_t>(a, b) && SameWord<uint64_t>(a + size - 8, b + size - 8);
-  if (size >= 4) return SameWord<uint32_t>(a, b) && SameWord<uint32_t>(a + size - 4, b + size - 4);
-  for (size_t i = 0; i < size; ++i) {
-    if (a[i] != b[i]) return false;
-  }
-  return true;
-}
-
 bool KeyLess(const Member& a, const Member& b) { return NamePrecedes(a.key.text(), b.key.text()); }
+
+constexpr size_t kFewMembers = 24;
+
+// Members are moved as bytes, which leaves their reference counts alone.
+void SortByInsertion(Member* members, size_t count) {
+  for (size_t i = 1; i < count; ++i) {
+    size_t place = i;
+    while (place > 0 && KeyLess(members[i], members[place - 1])) --place;
+    if (place == i) continue;
+    char held[sizeof(Member)];
+    std::memcpy(held, static_cast<void*>(members + i), sizeof(Member));
+    std::memmove(static_cast<void*>(members + place + 1), members + place, (i - place) * sizeof(Member));
+    std::memcpy(static_cast<void*>(members + place), held, sizeof(Member));
+  }
+}
 
 // Brings the members into order, of equal keys the last one. Returns how many are left.
 size_t SortMembers(Member* members, size_t count) {
   // Mostly they come as we print them.
   const auto unordered = [](const Member& a, const Member& b) { return !KeyLess(a, b); };
   if (std::adjacent_find(members, members + count, unordered) == members + count) return count;
-  std::stable_sort(members, members + count, KeyLess);
+  if (count > kFewMembers) {
+    std::stable_sort(members, members + count, KeyLess);
+  } else {
+    SortByInsertion(members, count);
+  }
   size_t kept = 0;
   for (size_t i = 1; i < count; ++i) {
     if (!(members[kept].key == members[i].key)) ++kept;
@@ -214,7 +226,7 @@ const Value* Value::Find(std::string_view key) const {
   const Member* first = u_.node->Content<Member>();
   const Member* last = first + u_.node->size;
   // In a few members, comparing sizes finds the key sooner than comparing texts in order.
-  if (last - first <= 16) {
+  if (u_.node->size <= kFewMembers) {
     for (const Member* at = first; at != last; ++at) {
       const std::string_view name = at->key.text();
       if (name.size() == key.size() && SameBytes(name.data(), key.data(), key.size())) return &at->value;
@@ -298,10 +310,10 @@ Value Value::WithItem(size_t index, Value item) const {
 }
 
 bool operator==(const Value& a, const Value& b) {
+  if (a.tag_ != b.tag_) return false;
+  if (a.tag_ <= Value::kMaxInline) return SameBytes(a.text(), b.text(), a.tag_);
   if (a.SameNode(b)) return true;
-  Value::Type type = a.type();
-  if (type != b.type()) return false;
-  switch (type) {
+  switch (a.type()) {
     case Value::Type::kNull: return true;
     case Value::Type::kBool: return a.AsBool() == b.AsBool();
     case Value::Type::kInt: return a.AsInt() == b.AsInt();

@@ -13,7 +13,8 @@ namespace {
 HttpClientRequest MakeRequest(std::string method, const Headers& metadata, Duration timeout) {
   HttpClientRequest request{.method = "POST", .target = std::move(method)};
   // A proxy that does not forward trailers must say so: "te" is required.
-  request.headers = {{"te", "trailers"}, {"content-type", "application/grpc"}};
+  request.headers.Add("te", "trailers");
+  request.headers.Add("content-type", "application/grpc");
   if (timeout > Duration::zero() && timeout < Duration::max()) {
     request.headers.Add("grpc-timeout", wire::EncodeGrpcTimeout(timeout));
     request.timeout = timeout;

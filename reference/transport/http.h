@@ -42,6 +42,10 @@ class HttpResponder {
   virtual ~HttpResponder() = default;
   // A whole response.
   virtual void Send(int status, Headers headers, std::string body) = 0;
+  // The same with a body that consists of these parts. HTTP/2 sends them without joining them first.
+  virtual void SendParts(int status, Headers headers, std::vector<SharedBytes> parts) {
+    Send(status, std::move(headers), wire::JoinParts(parts));
+  }
   // A response in pieces: Start, then Write any number of times, then End. Without content-length
   // HTTP/1.1 uses chunks. Each Write is flushed at once.
   virtual void Start(int status, Headers headers) = 0;

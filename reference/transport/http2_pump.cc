@@ -6,8 +6,8 @@ namespace kp::transport {
 namespace {
 
 // How much is taken from the session at a time: large enough for few writes, small enough that the
-// order of streams follows what the peer can take.
-constexpr size_t kPullSize = 256 * 1024;
+// order of streams follows what the peer can take, and that the copies on the way stay in the CPU cache.
+constexpr size_t kPullSize = 96 * 1024;
 
 }  // namespace
 

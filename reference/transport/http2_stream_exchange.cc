@@ -7,14 +7,19 @@ Http2StreamExchange::~Http2StreamExchange() {
 }
 
 void Http2StreamExchange::Send(int status, Headers headers, std::string body) {
+  SendParts(status, std::move(headers), {wire::Share(std::move(body))});
+}
+
+void Http2StreamExchange::SendParts(int status, Headers headers, std::vector<SharedBytes> parts) {
   if (!connection_ || started_) return;
   started_ = ended_ = true;
+  const size_t size = wire::SizeOfParts(parts);
   const bool bodyless = status < 200 || status == 204 || status == 304;
-  if (!bodyless && !headers.Has("content-length")) headers.Add("content-length", std::to_string(body.size()));
-  const bool empty = bodyless || head_request_ || body.empty();
+  if (!bodyless && !headers.Has("content-length")) headers.Add("content-length", std::to_string(size));
+  const bool empty = bodyless || head_request_ || size == 0;
   connection_->session().SubmitResponse(stream_, status, headers, empty);
   if (!empty) {
-    connection_->session().SubmitData(stream_, wire::Share(std::move(body)));
+    for (SharedBytes& part : parts) connection_->session().SubmitData(stream_, std::move(part));
     connection_->session().SubmitEnd(stream_);
   }
   connection_->ScheduleFlush();

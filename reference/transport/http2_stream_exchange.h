@@ -20,6 +20,7 @@ class Http2StreamExchange final : public Http2Exchange {
   ~Http2StreamExchange() override;
 
   void Send(int status, Headers headers, std::string body) override;
+  void SendParts(int status, Headers headers, std::vector<SharedBytes> parts) override;
   void Start(int status, Headers headers) override { StartShared(status, headers); }
   void StartShared(int status, const Headers& headers) override;
   void Write(SharedBytes bytes) override;

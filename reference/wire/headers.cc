@@ -6,6 +6,24 @@
 
 namespace kp::wire {
 
+size_t SizeOfParts(const std::vector<SharedBytes>& parts) {
+  size_t size = 0;
+  for (const SharedBytes& part : parts) size += part->size();
+  return size;
+}
+
+std::string JoinParts(const std::vector<SharedBytes>& parts) {
+  std::string whole;
+  whole.reserve(SizeOfParts(parts));
+  for (const SharedBytes& part : parts) whole += *part;
+  return whole;
+}
+
+void Headers::Add(std::string name, std::string value) {
+  fields_.reserve(8);
+  fields_.emplace_back(std::move(name), std::move(value));
+}
+
 void Headers::Set(std::string_view name, std::string value) {
   Remove(name);
   fields_.emplace_back(std::string(name), std::move(value));

@@ -16,13 +16,15 @@ namespace kp::wire {
 using SharedBytes = std::shared_ptr<const std::string>;
 
 inline SharedBytes Share(std::string bytes) { return std::make_shared<const std::string>(std::move(bytes)); }
+size_t SizeOfParts(const std::vector<SharedBytes>& parts);
+std::string JoinParts(const std::vector<SharedBytes>& parts);
 
 // In order of arrival. Names are lower case.
 class Headers {
  public:
   Headers() = default;
   Headers(std::initializer_list<std::pair<std::string, std::string>> fields) : fields_(fields) {}
-  void Add(std::string name, std::string value) { fields_.emplace_back(std::move(name), std::move(value)); }
+  void Add(std::string name, std::string value);
   void Set(std::string_view name, std::string value);
   void Remove(std::string_view name);
   // The first one; "" when absent.

@@ -137,7 +137,9 @@ class Verifier final : public JwtVerifier {
   std::vector<KeyPtr> keys_;
 };
 
-KeyPtr ReadAnyKey(const unsigned char* der, long size) {
+KeyPtr ReadAnyKey(std::string_view bytes) {
+  const auto* der = reinterpret_cast<const unsigned char*>(bytes.data());
+  const auto size = static_cast<long>(bytes.size());
   const unsigned char* at = der;
   KeyPtr key(d2i_PUBKEY(nullptr, &at, size));
   if (!key) key.reset(d2i_AutoPrivateKey(nullptr, &(at = der), size));
@@ -160,7 +162,7 @@ std::vector<KeyPtr> ReadTokenKeys(std::string_view pem) {
   unsigned char* der = nullptr;
   long size = 0;
   while (PEM_read_bio(bio.get(), &name, &header, &der, &size) == 1) {
-    KeyPtr key = ReadAnyKey(der, size);
+    KeyPtr key = RememberedKey({reinterpret_cast<char*>(der), static_cast<size_t>(size)}, ReadAnyKey);
     if (key && AlgorithmOf(key.get()) != nullptr) keys.push_back(std::move(key));
     OPENSSL_free(name);
     OPENSSL_free(header);

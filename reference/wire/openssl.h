@@ -56,14 +56,9 @@ inline std::string TakeOpensslError() {
   return reason ? reason : "unknown error";
 }
 
-inline Result<KeyPtr> ReadPrivateKey(std::string_view pem) {
-  KeyPtr key(PEM_read_bio_PrivateKey(ReadBio(pem).get(), nullptr, nullptr, nullptr));
-  if (!key) {
-    ERR_clear_error();
-    return Status(Code::kInvalidArgument, "key: no readable PEM block");
-  }
-  return key;
-}
+// Returns the key that `read` makes of `text`, or null. Keys may be shared: nobody may change them.
+KeyPtr RememberedKey(std::string_view text, KeyPtr (*read)(std::string_view));
+Result<KeyPtr> ReadPrivateKey(std::string_view pem);
 
 // The certificates of a text, up to the first that is unreadable. They are shared: nobody may change them.
 std::vector<CertificatePtr> ReadCertificates(std::string_view pem);

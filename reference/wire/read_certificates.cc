@@ -21,7 +21,6 @@ std::vector<CertificatePtr> Parse(std::string_view pem) {
 }  // namespace
 
 // OpenSSL 3.0 takes a third of a millisecond for a certificate, and every connection needs that of its authority.
-// Private keys are not remembered: they keep random numbers, which would pass from one simulation to the next.
 std::vector<CertificatePtr> ReadCertificates(std::string_view pem) {
   if (pem.size() > kLongestRemembered) return Parse(pem);
   static std::map<std::string, std::vector<CertificatePtr>, std::less<>> remembered;

@@ -181,6 +181,8 @@ Result<std::unique_ptr<TlsConfig::State>> TlsConfig::Common(const TlsParameters&
   CHECK(context != nullptr) << TakeOpensslError();
   SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
   SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
+  // OpenSSL's own order begins with AES-256, which is slower.
+  SSL_CTX_set_ciphersuites(context, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256");
   SSL_CTX_set_num_tickets(context, 0);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
@@ -356,7 +358,8 @@ Status TlsSession::Handshake() {
 
 size_t TlsSession::Read(char* buffer, size_t size) {
   if (!status_.ok() || closed_) return 0;
-  ERR_clear_error();
+  if (state_->taken == state_->in.size() && SSL_has_pending(state_->ssl.get()) == 0) return 0;
+  if (ERR_peek_error() != 0) ERR_clear_error();
   const int count = SSL_read(state_->ssl.get(), buffer, static_cast<int>(size));
   if (count > 0) return static_cast<size_t>(count);
   const int error = SSL_get_error(state_->ssl.get(), count);
@@ -367,7 +370,7 @@ size_t TlsSession::Read(char* buffer, size_t size) {
 
 void TlsSession::Write(std::string_view plaintext) {
   if (!status_.ok()) return;
-  ERR_clear_error();
+  if (ERR_peek_error() != 0) ERR_clear_error();
   while (!plaintext.empty()) {
     const int size = static_cast<int>(std::min<size_t>(plaintext.size(), 1 << 20));
     const int count = SSL_write(state_->ssl.get(), plaintext.data(), size);

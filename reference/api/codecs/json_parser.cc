@@ -64,7 +64,10 @@ JsonParser::JsonParser(std::string_view text, size_t max_depth, std::vector<std:
       max_depth_(max_depth),
       duplicate_keys_(duplicate_keys),
       recent_(RecentJson()),
-      recent_texts_(RecentJsonTexts()) {}
+      recent_texts_(RecentJsonTexts()) {
+  items_.reserve(16);
+  members_.reserve(40);
+}
 
 Result<Value> JsonParser::Parse() {
   Value value;
@@ -153,7 +156,7 @@ bool JsonParser::ParseArray(Value& out, size_t depth, std::string_view name) {
     size_t path_size = path_.size();
     if (tracking()) path_ += '[' + std::to_string(items_.size() - from) + ']';
     if (!ParseValue(item, depth + 1, name)) return false;
-    path_.resize(path_size);
+    if (tracking()) path_.resize(path_size);
     items_.push_back(std::move(item));
     SkipBlanks();
     char c = Peek();
@@ -200,7 +203,7 @@ bool JsonParser::ParseObject(Value& out, size_t depth) {
     Value value;
     if (!ParseValue(value, depth + 1, name)) return false;
     members_[place].value = std::move(value);
-    path_.resize(path_size);
+    if (tracking()) path_.resize(path_size);
     SkipBlanks();
     char c = Peek();
     if (c != ',' && c != '}') return Fail("after object key:value pair");

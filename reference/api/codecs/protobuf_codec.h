@@ -34,8 +34,13 @@ std::string EncodeProtobuf(const Kind& kind, const Value& object);
 std::string EncodeProtobufMessage(const Message& message, const Value& value);
 // `list` has metadata and items.
 std::string EncodeProtobufList(const Kind& kind, const Value& list);
-// The same from items that EncodeProtobufMessage has encoded.
-std::string EncodeProtobufList(const Kind& kind, const Value& metadata, const std::vector<std::string_view>& items);
+// The same in parts: a list is its head, its items and its tail.
+struct ListEnds {
+  std::string head;
+  std::string tail;
+};
+std::string EncodeProtobufListItem(const Kind& kind, const Value& item);
+ListEnds EncodeProtobufListEnds(const Kind& kind, const Value& metadata, size_t bytes_of_items);
 
 // meta/v1 WatchEvent, which has no envelope of its own, around an object in one.
 std::string EncodeProtobufEvent(std::string_view type, std::string_view object);

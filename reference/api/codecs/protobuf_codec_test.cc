@@ -264,5 +264,19 @@ TEST(Protobuf, CutOrSpoiledBodiesNeverCrash) {
   }
 }
 
+TEST(ProtobufList, HasTheSameBytesInPartsAsInOnePiece) {
+  const Kind& kind = BuiltinKind("", "v1", "ConfigMap");
+  const Value metadata = Obj({{"resourceVersion", "7"}, {"continue", std::string(2000, 'c')}});
+  Value items = Value::EmptyArray();
+  std::string bytes;
+  for (const size_t size : {1, 200, 20'000, 0}) {
+    const ListEnds ends = EncodeProtobufListEnds(kind, metadata, bytes.size());
+    EXPECT_EQ(ends.head + bytes + ends.tail, EncodeProtobufList(kind, Obj({{"metadata", metadata}, {"items", items}})));
+    const Value item = Obj({{"data", Obj({{"key", std::string(size, 'x')}})}});
+    items = items.Append(item);
+    bytes += EncodeProtobufListItem(kind, item);
+  }
+}
+
 }  // namespace
 }  // namespace kp::api

@@ -18,7 +18,9 @@ class Writer {
  public:
   explicit Writer(size_t capacity = 1024) : buffer_(capacity, '\0'), start_(buffer_.size()) {}
 
-  size_t size() const { return buffer_.size() - start_; }
+  size_t size() const { return buffer_.size() - start_ + left_out_; }
+  // Counts bytes that the caller will insert here.
+  void LeaveOut(size_t bytes) { left_out_ += bytes; }
 
   void Tag(int field, WireType type) { Varint(static_cast<uint64_t>(field) << 3 | type); }
   void Number(int field, int64_t value) {
@@ -59,14 +61,16 @@ class Writer {
 
   void Grow(size_t more) {
     std::string larger(buffer_.size() * 2 + more, '\0');
-    const size_t start = larger.size() - size();
-    std::memcpy(larger.data() + start, buffer_.data() + start_, size());
+    const size_t written = buffer_.size() - start_;
+    const size_t start = larger.size() - written;
+    std::memcpy(larger.data() + start, buffer_.data() + start_, written);
     buffer_ = std::move(larger);
     start_ = start;
   }
 
   std::string buffer_;
   size_t start_;  // of what is written
+  size_t left_out_ = 0;
 };
 
 void WriteFields(Writer& writer, const Message& message, const Value& value);
@@ -183,19 +187,27 @@ std::string EncodeProtobufList(const Kind& kind, const Value& list) {
                    [&](Writer& writer) { WriteFields(writer, *kind.list, list); });
 }
 
-std::string EncodeProtobufList(const Kind& kind, const Value& metadata, const std::vector<std::string_view>& items) {
-  size_t size = 1024;  // for all but the items
-  for (const std::string_view item : items) size += item.size() + 5;
-  return Enveloped(Writer(size), kind.api_version(), kind.ListKind(), [&](Writer& writer) {
+std::string EncodeProtobufListItem(const Kind& kind, const Value& item) {
+  Writer writer(4096);
+  WriteFields(writer, *kind.message, item);
+  writer.Enclose(kind.list->FindField("items")->number, 0);
+  return writer.Take();
+}
+
+ListEnds EncodeProtobufListEnds(const Kind& kind, const Value& metadata, size_t bytes_of_items) {
+  size_t tail = 0;
+  const std::string ends = Enveloped(Writer(), kind.api_version(), kind.ListKind(), [&](Writer& writer) {
     const std::vector<const Field*>& fields = kind.list->by_number();
     for (size_t field = fields.size(); field-- > 0;) {
       if (fields[field]->name != "items") {
         WriteField(writer, *fields[field], metadata);
         continue;
       }
-      for (size_t i = items.size(); i-- > 0;) writer.Bytes(fields[field]->number, items[i]);
+      tail = writer.size();
+      writer.LeaveOut(bytes_of_items);
     }
   });
+  return {ends.substr(0, ends.size() - tail), ends.substr(ends.size() - tail)};
 }
 
 std::string EncodeProtobufEvent(std::string_view type, std::string_view object) {

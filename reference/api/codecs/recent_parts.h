@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reference/api/name_hash.h"
 #include "reference/api/value.h"
 
 namespace kp::api {
@@ -58,14 +59,7 @@ class RecentParts {
     unsigned next = 0;
   };
 
-  // Of the size and both ends, where names differ.
-  static size_t Hash(std::string_view name) {
-    uint64_t ends[2] = {};
-    const size_t part = name.size() < 8 ? name.size() : 8;
-    std::memcpy(&ends[0], name.data(), part);
-    std::memcpy(&ends[1], name.data() + name.size() - part, part);
-    return ((ends[0] ^ (ends[1] << 21 | ends[1] >> 43) ^ name.size()) * 0x9e3779b97f4a7c15ULL) >> 56;
-  }
+  static size_t Hash(std::string_view name) { return NameHash(name) >> 56; }
 
   std::vector<Place> places_ = std::vector<Place>(kPlaces);
 };

@@ -5,10 +5,10 @@
 #pragma once
 
 #include <cstdint>
-#include <cstring>
 #include <string_view>
 #include <vector>
 
+#include "reference/api/name_hash.h"
 #include "reference/api/value.h"
 
 namespace kp::api {
@@ -29,14 +29,7 @@ class RecentTexts {
   static constexpr size_t kLongest = 100;
   static constexpr int kBits = 9;
 
-  // By the size and both ends, where texts differ.
-  static size_t Place(std::string_view text) {
-    uint64_t ends[2] = {};
-    std::memcpy(&ends[0], text.data(), 8);
-    std::memcpy(&ends[1], text.data() + text.size() - 8, 8);
-    const uint64_t mixed = ends[0] ^ (ends[1] << 21 | ends[1] >> 43) ^ text.size();
-    return static_cast<size_t>((mixed * 0x9e3779b97f4a7c15ULL) >> (64 - kBits));
-  }
+  static size_t Place(std::string_view text) { return NameHash(text) >> (64 - kBits); }
 
   std::vector<Value> places_ = std::vector<Value>(size_t{1} << kBits);
 };

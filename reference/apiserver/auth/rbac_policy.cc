@@ -127,6 +127,8 @@ PolicyRules RulesFromValue(const Value& rules) {
 }
 
 bool Subject::Matches(const User& user) const {
+  // Every request asks every subject, and nearly all are of others.
+  if (!user.name.ends_with(name) && !kind.starts_with('G')) return false;
   if (kind == "User") return user.name == name;
   if (kind == "Group") return user.InGroup(name);
   if (kind == "ServiceAccount") return user.name == std::string(kServiceAccountPrefix) + ns + ":" + name;

@@ -86,13 +86,16 @@ std::string WarningHeader(std::string_view text) {
 }
 
 transport::Headers Call::StandardHeaders(std::string content_type) const {
-  transport::Headers headers{{"content-type", std::move(content_type)}, {"cache-control", "no-cache, private"}};
+  transport::Headers headers;
+  headers.Add("content-type", std::move(content_type));
+  headers.Add("cache-control", "no-cache, private");
   AddWarnings(kind == nullptr ? std::string_view() : DeprecationOf(*kind), warnings, headers);
   return headers;
 }
 
 transport::Headers Call::OwnHeaders() const {
-  transport::Headers headers{{"audit-id", audit_id}};
+  transport::Headers headers;
+  headers.Add("audit-id", audit_id);
   if (flow_schema.empty()) return headers;
   headers.Add("x-kubernetes-pf-flowschema-uid", flow_schema);
   headers.Add("x-kubernetes-pf-prioritylevel-uid", priority_level);
@@ -100,15 +103,19 @@ transport::Headers Call::OwnHeaders() const {
 }
 
 void Call::AnswerBytes(int code, transport::Headers headers, std::string body) {
-  const transport::Headers own = OwnHeaders();
-  for (const auto& [name, value] : own.fields()) headers.Add(name, value);
+  AnswerParts(code, std::move(headers), {wire::Share(std::move(body))});
+}
+
+void Call::AnswerParts(int code, transport::Headers headers, std::vector<wire::SharedBytes> body) {
+  transport::Headers own = OwnHeaders();
+  for (auto& [name, value] : own.fields()) headers.Add(std::move(name), std::move(value));
   if (audit == nullptr) {
-    responder->Send(code, std::move(headers), std::move(body));
+    responder->SendParts(code, std::move(headers), std::move(body));
   } else {
     audit->Begin(code);
     audit->End();
     audit->Afterwards([to = responder, code, headers = std::move(headers), body = std::move(body)] {
-      to->Send(code, headers, body);
+      to->SendParts(code, headers, body);
     });
   }
   if (on_answered) std::exchange(on_answered, nullptr)(code);
@@ -138,9 +145,9 @@ void Call::AnswerList(const ListPage& page, WallTime now, EncodedItems* encoded)
   if (audit != nullptr && audit->has_response()) {
     MediaForm recorded = form;
     recorded.syntax = Syntax::kJson;
-    audit->SetResponse(*api::ParseJson(EncodeList(*kind, recorded, page, now)));
+    audit->SetResponse(*api::ParseJson(wire::JoinParts(EncodeList(*kind, recorded, page, now))));
   }
-  AnswerBytes(200, StandardHeaders(form.ContentType()), EncodeList(*kind, form, page, now, encoded));
+  AnswerParts(200, StandardHeaders(form.ContentType()), EncodeList(*kind, form, page, now, encoded));
 }
 
 void Call::Answer(const api::ApiStatus& status) {

@@ -63,6 +63,7 @@ class Call {
   void Answer(const api::ApiStatus& status);
   void AnswerText(int code, std::string_view content_type, std::string body);
   void AnswerBytes(int code, transport::Headers headers, std::string body);
+  void AnswerParts(int code, transport::Headers headers, std::vector<wire::SharedBytes> body);
 
   // An answer that is sent elsewhere has begun.
   void Begin(int code);

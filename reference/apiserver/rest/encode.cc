@@ -1,7 +1,5 @@
 #include "reference/apiserver/rest/encode.h"
 
-#include <deque>
-
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/api/codecs/typed_json.h"
@@ -39,53 +37,61 @@ std::string InSyntax(const MediaForm& form, std::string json) {
   return std::move(json += '\n');
 }
 
+// In JSON, it begins with the comma that separates it from the previous item.
 std::string ListItem(const api::Kind& kind, Syntax syntax, const Value& stored) {
   const Value item = api::FromStoredForm(kind, stored);
-  if (syntax == Syntax::kProtobuf) return api::EncodeProtobufMessage(*kind.message, item);
-  std::string json;
+  if (syntax == Syntax::kProtobuf) return api::EncodeProtobufListItem(kind, item);
+  std::string json = ",";
   // Items of kinds that Go has types for leave apiVersion and kind to the list.
   api::AppendTypedJson(json, *kind.message, item, kind.list ? api::TypeMeta::kLeftOut : api::TypeMeta::kWritten);
   return json;
 }
 
-// The bytes of each item of a list. They lie in `table` or in this object.
-class ListItems {
- public:
-  ListItems(const api::Kind& kind, Syntax syntax, const ListPage& page, EncodedItems::Table* table) {
-    views_.reserve(page.items.size());
-    for (const Value& stored : page.items) {
-      const std::string* bytes = table == nullptr ? nullptr : table->Find(stored);
-      if (bytes == nullptr) {
-        std::string item = ListItem(kind, syntax, stored);
-        if (table != nullptr) bytes = table->Keep(stored, item);
-        if (bytes == nullptr) bytes = &own_.emplace_back(std::move(item));
-      }
-      views_.emplace_back(*bytes);
-    }
-  }
-  const std::vector<std::string_view>& views() const { return views_; }
-
- private:
-  std::deque<std::string> own_;
-  std::vector<std::string_view> views_;
-};
-
-std::string ListJson(const api::Kind& kind, const Value& meta, const std::vector<std::string_view>& items) {
-  size_t size = 1024;  // for all but the items
-  for (const std::string_view item : items) size += item.size() + 1;
-  std::string json;
-  json.reserve(size);
-  json += "{\"apiVersion\":\"" + kind.api_version() + "\",\"items\":[";
-  bool first = true;
-  for (const std::string_view item : items) {
-    if (!std::exchange(first, false)) json += ',';
-    json += item;
-  }
-  json += "],\"kind\":\"" + api::ListKindOf(kind) + "\",\"metadata\":";
+api::ListEnds JsonListEnds(const api::Kind& kind, const Value& meta) {
+  std::string json = "],\"kind\":\"" + api::ListKindOf(kind) + "\",\"metadata\":";
   const bool lacks_token = api::CustomMessageOf(kind) != nullptr && !meta.Has("continue");
   api::AppendJson(json, lacks_token ? meta.With("continue", "") : meta);
-  json += '}';
-  return json;
+  return {"{\"apiVersion\":\"" + kind.api_version() + "\",\"items\":[", json + "}\n"};
+}
+
+// A list in protobuf, or else as a line of JSON.
+std::vector<wire::SharedBytes> ListParts(const api::Kind& kind, Syntax syntax, const ListPage& page,
+                                         EncodedItems::Table* table) {
+  std::vector<wire::SharedBytes> parts;
+  parts.reserve(page.items.size() + 2);
+  for (const Value& stored : page.items) {
+    wire::SharedBytes bytes = table == nullptr ? nullptr : table->Find(stored);
+    if (bytes == nullptr) {
+      std::string item = ListItem(kind, syntax, stored);
+      if (syntax == Syntax::kProtobuf) item.shrink_to_fit();
+      bytes = wire::Share(std::move(item));
+      if (table != nullptr) table->Keep(stored, bytes);
+    }
+    parts.push_back(std::move(bytes));
+  }
+  if (syntax != Syntax::kProtobuf && !parts.empty()) parts[0] = wire::Share(parts[0]->substr(1));
+  api::ListEnds ends = syntax == Syntax::kProtobuf
+                           ? api::EncodeProtobufListEnds(kind, ListMeta(page), wire::SizeOfParts(parts))
+                           : JsonListEnds(kind, ListMeta(page));
+  parts.insert(parts.begin(), wire::Share(std::move(ends.head)));
+  parts.push_back(wire::Share(std::move(ends.tail)));
+  return parts;
+}
+
+// A Table, or the metadata of the objects.
+std::string ShapedList(const api::Kind& kind, const MediaForm& form, const ListPage& page, WallTime now) {
+  const Value meta = ListMeta(page);
+  std::vector<Value> items = page.items;
+  for (Value& item : items) item = api::FromStoredForm(kind, item);
+  if (form.shape == Shape::kTable) {
+    return Print(form, api::RenderTable(kind, items, meta, TableOptionsOf(form, now, true)));
+  }
+  for (Value& item : items) item = api::PartialObjectMetadata(item, form.table_version);
+  return Print(form, api::Obj({{"apiVersion", "meta.k8s.io/" + form.table_version},
+                               {"kind", "PartialObjectMetadataList"},
+                               {"metadata", meta},
+                               // Upstream's list begins as nil.
+                               {"items", items.empty() ? Value() : Value::Array(std::move(items))}}));
 }
 
 // The client that wrote an object and those that watch it receive the same text within a short time: it is cached.
@@ -134,25 +140,13 @@ Value Shaped(const api::Kind& kind, const MediaForm& form, const Value& stored, 
   return object;
 }
 
-std::string EncodeList(const api::Kind& kind, const MediaForm& form, const ListPage& page, WallTime now,
-                       EncodedItems* encoded) {
-  const Value meta = ListMeta(page);
-  if (form.shape == Shape::kObject) {
-    const ListItems items(kind, form.syntax, page, encoded == nullptr ? nullptr : encoded->ForList(kind, form.syntax));
-    if (form.syntax == Syntax::kProtobuf) return api::EncodeProtobufList(kind, meta, items.views());
-    return InSyntax(form, ListJson(kind, meta, items.views()));
-  }
-  std::vector<Value> items = page.items;
-  for (Value& item : items) item = api::FromStoredForm(kind, item);
-  if (form.shape == Shape::kTable) {
-    return Print(form, api::RenderTable(kind, items, meta, TableOptionsOf(form, now, true)));
-  }
-  for (Value& item : items) item = api::PartialObjectMetadata(item, form.table_version);
-  return Print(form, api::Obj({{"apiVersion", "meta.k8s.io/" + form.table_version},
-                               {"kind", "PartialObjectMetadataList"},
-                               {"metadata", meta},
-                               // Upstream's list begins as nil.
-                               {"items", items.empty() ? Value() : Value::Array(std::move(items))}}));
+std::vector<wire::SharedBytes> EncodeList(const api::Kind& kind, const MediaForm& form, const ListPage& page,
+                                          WallTime now, EncodedItems* encoded) {
+  if (form.shape != Shape::kObject) return {wire::Share(ShapedList(kind, form, page, now))};
+  auto parts = ListParts(kind, form.syntax, page, encoded == nullptr ? nullptr : encoded->ForList(kind, form.syntax));
+  const bool is_for_people = form.syntax == Syntax::kYaml || (form.pretty && form.syntax != Syntax::kProtobuf);
+  if (is_for_people) return {wire::Share(InSyntax(form, wire::JoinParts(parts)))};
+  return parts;
 }
 
 std::string EncodeEvent(Syntax syntax, std::string_view type, const Value& object) {

@@ -22,8 +22,9 @@ std::string PrintAsOf(int release, const MediaForm& form, const api::Value& valu
 // The object itself, a Table of one row or its metadata. Columns head the Table unless told otherwise.
 api::Value Shaped(const api::Kind& kind, const MediaForm& form, const api::Value& object, WallTime now,
                   bool with_columns = true);
-std::string EncodeList(const api::Kind& kind, const MediaForm& form, const ListPage& page, WallTime now,
-                       EncodedItems* encoded = nullptr);
+// Returns the body in parts, because lists share the bytes of their items.
+std::vector<wire::SharedBytes> EncodeList(const api::Kind& kind, const MediaForm& form, const ListPage& page,
+                                          WallTime now, EncodedItems* encoded = nullptr);
 
 // One event of a watch by itself: what a message of a WebSocket holds.
 std::string EncodeEvent(Syntax syntax, std::string_view type, const api::Value& object);

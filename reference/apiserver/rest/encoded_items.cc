@@ -11,15 +11,15 @@ constexpr size_t kMostEncodedBytes = size_t{128} << 20;
 
 }  // namespace
 
-const std::string* EncodedItems::Table::Find(const api::Value& object) const {
+wire::SharedBytes EncodedItems::Table::Find(const api::Value& object) const {
   const auto item = items_.find(object.members().first);
-  return item == items_.end() ? nullptr : &item->second.second;
+  return item == items_.end() ? nullptr : item->second.second;
 }
 
-const std::string* EncodedItems::Table::Keep(const api::Value& object, std::string_view encoded) {
-  if (bytes_ + encoded.size() > kMostEncodedBytes) return nullptr;
-  bytes_ += encoded.size();
-  return &items_.try_emplace(object.members().first, object, encoded).first->second.second;
+void EncodedItems::Table::Keep(const api::Value& object, const wire::SharedBytes& encoded) {
+  if (bytes_ + encoded->size() > kMostEncodedBytes) return;
+  bytes_ += encoded->size();
+  items_.try_emplace(object.members().first, object, encoded);
 }
 
 EncodedItems::Table* EncodedItems::ForList(const api::Kind& kind, Syntax syntax) {

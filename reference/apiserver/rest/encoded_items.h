@@ -1,9 +1,7 @@
-// Keeps the bytes of listed objects, so that repeated lists only copy them.
+// Keeps the bytes of listed objects, so that repeated lists share them.
 #pragma once
 
 #include <map>
-#include <string>
-#include <string_view>
 #include <unordered_map>
 #include <utility>
 
@@ -12,6 +10,7 @@
 #include "reference/apiserver/rest/media.h"
 #include "reference/base/completion.h"
 #include "reference/runtime/env.h"
+#include "reference/wire/headers.h"
 
 namespace kp::apiserver {
 
@@ -21,13 +20,13 @@ class EncodedItems {
    public:
     explicit Table(size_t& bytes) : bytes_(bytes) {}
     // Returns null if the object has not been kept.
-    const std::string* Find(const api::Value& object) const;
-    // Returns null if there is no room.
-    const std::string* Keep(const api::Value& object, std::string_view encoded);
+    wire::SharedBytes Find(const api::Value& object) const;
+    // Does nothing if there is no room.
+    void Keep(const api::Value& object, const wire::SharedBytes& encoded);
 
    private:
     // Values are immutable, so the address of the members identifies one for as long as it is held here.
-    std::unordered_map<const api::Member*, std::pair<api::Value, std::string>> items_;
+    std::unordered_map<const api::Member*, std::pair<api::Value, wire::SharedBytes>> items_;
     size_t& bytes_;
   };
 

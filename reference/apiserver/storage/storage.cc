@@ -330,8 +330,10 @@ bool Storage::AddCache(const api::Kind& kind, runtime::Task done) {
 }
 
 WatchCache& Storage::Cache(const api::Kind& kind) {
+  if (const auto found = found_caches_.find(kind.storage); found != found_caches_.end()) return *found->second;
   const auto it = caches_.find(kind.storage);
   CHECK(it != caches_.end()) << kind.gvk.kind << " is not stored";
+  found_caches_[kind.storage] = it->second.get();
   return *it->second;
 }
 

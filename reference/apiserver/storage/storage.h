@@ -18,6 +18,7 @@
 #include "reference/apiserver/storage/object_key.h"
 #include "reference/apiserver/storage/watch_cache.h"
 #include "reference/base/completion.h"
+#include "reference/base/text_hash.h"
 #include "reference/client/etcd.h"
 #include "reference/runtime/env.h"
 
@@ -113,7 +114,8 @@ class Storage {
   client::EtcdClient& store_;
   // Created in the order of the registry; two kinds that share their storage share the cache.
   std::map<std::string, std::unique_ptr<WatchCache>> caches_;
-  std::set<std::string> added_;  // later, by AddCache
+  TextMap<WatchCache*> found_caches_;  // an index of those, because admission asks for dozens in each request
+  std::set<std::string> added_;        // later, by AddCache
   std::map<api::GroupVersionKind, Allocator*> allocators_;
   std::unique_ptr<QuotaLedger> ledger_;
   LeasePool leases_;

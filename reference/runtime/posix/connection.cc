@@ -19,6 +19,7 @@ namespace {
 
 constexpr size_t kHighWater = 1 << 20;
 constexpr size_t kLowWater = 1 << 18;
+constexpr size_t kLargeWrite = 32 << 10;
 constexpr size_t kReadSize = 64 << 10;
 // A fast peer must not keep the loop for itself: the rest waits for the next pass.
 constexpr int kMostReadsPerEvent = 8;
@@ -88,6 +89,12 @@ void Connection::PauseReading(bool paused) {
 bool Connection::Write(std::string_view bytes) {
   // Nothing may follow bytes that were lost.
   if (state_ != State::kOpen || send_failed_) return true;
+  // Gathering a large write would only copy it. A process that has failed must not send anything.
+  if (bytes.size() >= kLargeWrite && buffered() == 0 && !loop_.stopped()) {
+    const ssize_t count = send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+    if (count > 0) bytes.remove_prefix(static_cast<size_t>(count));
+    if (bytes.empty()) return true;
+  }
   out_.append(bytes);
   ScheduleFlush();
   if (buffered() < kHighWater) return true;
@@ -156,7 +163,7 @@ void Connection::Flush() {
     out_.clear();
     sent_ = 0;
     if (out_.capacity() > kHighWater) out_.shrink_to_fit();
-  } else if (sent_ >= kLowWater) {
+  } else if (sent_ >= kLowWater && sent_ >= buffered()) {
     out_.erase(0, sent_);
     sent_ = 0;
   }

@@ -9,6 +9,7 @@
 #include <cstring>
 
 #include "reference/base/check.h"
+#include "reference/runtime/posix/heap.h"
 
 namespace kp::runtime::posix {
 namespace {
@@ -66,6 +67,7 @@ TimerId EventLoop::After(Duration delay, Task task) {
 }
 
 void EventLoop::Turn(Duration longest_wait) {
+  UseHugePagesForLargeHeap();
   // What a posted task did may be what the caller waits for: a turn that ran one does not sleep.
   Duration wait = posted_.empty() ? std::max(longest_wait, Duration(0)) : Duration(0);
   RunPosted();

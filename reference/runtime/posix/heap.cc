@@ -2,6 +2,7 @@
 
 #include <malloc.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 #include <cstdint>
 #include <cstdlib>
@@ -27,6 +28,17 @@ void GetLargePages() {
 }
 
 }  // namespace
+
+void UseHugePagesForLargeHeap() {
+  constexpr uintptr_t kLargeHeap = 24 << 20;
+  if (MallocExtension_ReleaseFreeMemory == nullptr) return;
+  // tcmalloc moves the program break when it needs more. Reading the break is no system call.
+  const auto end = [] { return reinterpret_cast<uintptr_t>(sbrk(0)); };
+  static uintptr_t covered = end() + kLargeHeap;
+  if (end() <= covered) return;
+  GetLargePages();
+  covered = end();
+}
 
 void GrowHeapInLargeSteps() {
   if (MallocExtension_ReleaseFreeMemory != nullptr) return GetLargePages();

@@ -8,6 +8,10 @@ namespace kp::runtime::posix {
 // as much to load its data at a start. Memory that is not used yet is not occupied.
 void GrowHeapInLargeSteps();
 
+// With tcmalloc, lets a heap that has become large continue in huge pages, which saves page faults and TLB misses. It
+// is cheap enough to call in each turn of a loop.
+void UseHugePagesForLargeHeap();
+
 // Gives back what is free.
 void ReturnFreeHeap();
 
