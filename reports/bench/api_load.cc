@@ -30,6 +30,7 @@ class ApiLoad::Client final : public transport::HttpStreamHandler {
   }
   void OnHeaders(int status, const transport::Headers&) override { status_ = status; }
   void OnData(std::string_view bytes) override {
+    load_.received_bytes_ += bytes.size();
     if (status_ > 201) refusal_ += bytes;
   }
   void OnEnd(const Status& status) override {
@@ -58,6 +59,7 @@ class ApiLoad::Watcher final : public transport::HttpStreamHandler {
     if (status != 200) load_.failure_ = {Code::kUnknown, "a watch got the status " + std::to_string(status)};
   }
   void OnData(std::string_view bytes) override {
+    load_.received_bytes_ += bytes.size();
     for (size_t at = bytes.find('\n'); at != std::string_view::npos; at = bytes.find('\n', at + 1)) ++load_.events_;
   }
   void OnEnd(const Status&) override { load_.failure_ = {Code::kUnknown, "the server ended a watch"}; }

@@ -33,6 +33,8 @@ class ApiLoad {
   Status OpenWatches(const std::string& target, int count);
   // Waits until they have received so many events in total, and closes them.
   Status AwaitEvents(int64_t count);
+  // The size of all response bodies so far.
+  size_t received_bytes() const { return received_bytes_; }
 
  private:
   class Client;
@@ -46,6 +48,7 @@ class ApiLoad {
   std::vector<std::unique_ptr<Watcher>> watchers_;
   int open_watches_ = 0;
   int64_t events_ = 0;
+  size_t received_bytes_ = 0;
   Status failure_;
 };
 

@@ -4,7 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "fixtures/stock/stock_options.h"
 #include "reference/base/status.h"
+#include "reports/bench/limits.h"
 
 namespace kp::cli {
 
@@ -16,10 +18,11 @@ struct BenchOptions {
   std::string peer;
   // One part of the store's ("single", "cluster", "watch") or of the scheduler's ("basic", "affinity", "preemption").
   std::string part;
-  // For the API benchmark: the binaries of its peer, and the number of pods if it is not the default.
-  std::string apiserver;
+  // The peers of the api, nodes and store benchmarks.
+  fixtures::StockOptions stock;
   std::string etcd;
-  int pods = 0;
+  int pods = 0;  // of the api benchmark; 0 is the default
+  MachineLimits limits;
 };
 
 enum class Target : unsigned char { kNone, kAtLeast, kBelow };
@@ -33,6 +36,7 @@ struct Measure {
   std::vector<double> rounds;
   // The peer's, of the same rounds; the target is then one of the ratio of ours to its.
   std::vector<double> peer;
+  double limit = 0;  // the best figure that this machine allows, or 0 if there is no simple one
 
   // What the target is about: the rounds, or their ratios to the peer's.
   std::vector<double> Judged() const;

@@ -1,4 +1,5 @@
 // Many simulated nodes: Deployments on real processes, from the requests until all of their pods are Ready.
+#include "fixtures/stores/store_group.h"
 #include "fixtures/user/create_all.h"
 #include "reference/client/resources.h"
 #include "reports/bench/bench.h"
@@ -22,8 +23,10 @@ struct Cost {
 };
 
 // On a cluster of its own: what is left of others would slow it down.
-Result<Cost> OneRound(const Load& load) {
-  auto cluster = fixtures::ProcessCluster::Start({.program = "/proc/self/exe", .nodes = load.nodes});
+Result<Cost> OneRound(const Load& load, fixtures::ProcessClusterOptions options) {
+  options.program = "/proc/self/exe";
+  options.nodes = load.nodes;
+  auto cluster = fixtures::ProcessCluster::Start(options);
   if (!cluster.ok()) return cluster.status();
   if (Status ready = (*cluster)->AwaitReady(300s); !ready.ok()) return ready;
   WorkloadWatch ready(**cluster, client::kDeployments, ReadyReplicasOf);
@@ -40,6 +43,22 @@ Result<Cost> OneRound(const Load& load) {
               .megabytes = ClusterMegabytes()};
 }
 
+// The stock control plane, with the same simulated nodes.
+Result<Cost> StockRound(const Load& load, const BenchOptions& bench) {
+  fixtures::ProcessClusterOptions options;
+  options.stock = bench.stock;
+  options.stock.rate_limits = false;
+  if (bench.etcd.empty()) return OneRound(load, options);
+  const auto folder = fixtures::GuardedFolder::Make("/proc/self/exe");
+  if (!folder.ok()) return folder.status();
+  runtime::posix::PosixEnv env({.name = "bench"});
+  const auto etcd = fixtures::StoreGroup::Start(
+      env, {.kind = fixtures::StoreKind::kEtcd, .folder = (*folder)->path(), .program = bench.etcd});
+  if (!etcd.ok()) return etcd.status();
+  options.etcd_servers = (*etcd)->endpoints();
+  return OneRound(load, options);
+}
+
 Result<Measures> Measured(const BenchOptions& options, const Load& load, double wanted_rate, double wanted_megabytes) {
   const std::string what = std::to_string(load.pods()) + " pods to Running, " + std::to_string(load.nodes) + " nodes";
   Measure rate{what, "pods/s", Target::kAtLeast, wanted_rate, {}};
@@ -47,11 +66,18 @@ Result<Measures> Measured(const BenchOptions& options, const Load& load, double 
   Measure memory{"proportional set size of all processes", "MB", Target::kBelow, wanted_megabytes, {}};
   if (wanted_megabytes == 0) memory.target = Target::kNone;
   for (int i = 0; i < options.rounds; ++i) {
-    const Result<Cost> round = OneRound(load);
+    const Result<Cost> round = OneRound(load, {});
     if (!round.ok()) return round.status();
     rate.rounds.push_back(round->pods_a_second);
     cpu.rounds.push_back(round->milliseconds);
     memory.rounds.push_back(round->megabytes);
+    if (!options.stock.Has(fixtures::StockComponent::kScheduler)) continue;
+    const Result<Cost> peer = StockRound(load, options);
+    if (!peer.ok()) return Status(peer.status().code(), "the stock control plane: " + peer.status().message());
+    rate.wanted = 10;
+    rate.peer.push_back(peer->pods_a_second);
+    cpu.peer.push_back(peer->milliseconds);
+    memory.peer.push_back(peer->megabytes);
   }
   return Measures{rate, cpu, memory};
 }
@@ -67,7 +93,9 @@ Result<Measures> BenchNodes(const BenchOptions& options) {
 
 // The largest cluster that Kubernetes is made for: https://kubernetes.io/docs/setup/best-practices/cluster-large/
 Result<Measures> BenchScale(const BenchOptions& options) {
-  return Measured(options, options.quick ? kQuick : Load{5000, 600, 250}, 2000, 4000);
+  BenchOptions alone = options;
+  alone.stock = {};
+  return Measured(alone, options.quick ? kQuick : Load{5000, 600, 250}, 2000, 4000);
 }
 
 }  // namespace kp::cli

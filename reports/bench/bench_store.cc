@@ -17,11 +17,14 @@ namespace {
 // One side's figures of one round, in the order of the report.
 class Figures {
  public:
-  void Add(const std::string& what, const std::string& unit, double value) { rows_.push_back({what, unit, value}); }
+  void Add(const std::string& what, const std::string& unit, double value, double limit = 0) {
+    rows_.push_back({what, unit, value, limit});
+  }
   struct Row {
     std::string what;
     std::string unit;
     double value;
+    double limit;
   };
   const std::vector<Row>& rows() const { return rows_; }
 
@@ -70,6 +73,7 @@ class StoreBench {
 
  private:
   bool Chosen(const std::string& part) const { return options_.part.empty() || options_.part == part; }
+  std::string ProgramOf(StoreKind kind) const { return kind == StoreKind::kEtcd ? options_.etcd : ""; }
   int64_t Scaled(int64_t operations) const { return options_.quick ? operations / 200 + 10 : operations; }
 
   // What a load cost the servers, per operation.
@@ -81,12 +85,14 @@ class StoreBench {
     if (!result.ok()) return result.status();
     const StoreUsage used = meter.Read() - before;
     const auto per = [&](double total) { return total / static_cast<double>(result->operations); };
-    figures.Add(noun + "s, " + where, "/s", result->PerSecond());
-    figures.Add("p50 " + noun + ", " + where, "ms", result->Percentile(50));
+    const bool writes = load.kind == LoadOptions::Kind::kPut;
+    const double limit = writes ? options_.limits.OfWrites(load.clients, 0) : options_.limits.OfReads(load.clients, 0);
+    figures.Add(noun + "s, " + where, "/s", result->PerSecond(), limit);
+    figures.Add("p50 " + noun + ", " + where, "ms", result->Percentile(50), 1000 * load.clients / limit);
     figures.Add("p99 " + noun + ", " + where, "ms", result->Percentile(99));
     figures.Add("CPU per " + noun + ", " + where, "us", per(used.cpu_seconds) * 1e6);
     figures.Add("client CPU per " + noun + ", " + where, "us", per(result->client_cpu_seconds) * 1e6);
-    if (load.kind == LoadOptions::Kind::kPut) {
+    if (writes) {
       if (used.syncs_known) figures.Add("syncs per " + noun + ", " + where, "", per(used.syncs));
       figures.Add("bytes per " + noun + ", " + where, "B", per(used.written_bytes));
     }
@@ -94,7 +100,7 @@ class StoreBench {
   }
 
   Status Single(StoreKind kind, const std::string& folder, Figures& figures) {
-    auto group = StoreGroup::Start(env_, {.kind = kind, .members = 1, .folder = folder});
+    auto group = StoreGroup::Start(env_, {.kind = kind, .members = 1, .folder = folder, .program = ProgramOf(kind)});
     if (!group.ok()) return group.status();
     const std::vector<std::string>& at = (*group)->endpoints();
     LoadOptions load{.endpoints = at, .clients = 64, .connections = 8, .operations = Scaled(10000)};
@@ -120,7 +126,7 @@ class StoreBench {
   }
 
   Status Cluster(StoreKind kind, const std::string& folder, Figures& figures) {
-    auto group = StoreGroup::Start(env_, {.kind = kind, .members = 3, .folder = folder});
+    auto group = StoreGroup::Start(env_, {.kind = kind, .members = 3, .folder = folder, .program = ProgramOf(kind)});
     if (!group.ok()) return group.status();
     auto order = (*group)->LeaderFirst();
     if (!order.ok()) return order.status();
@@ -144,7 +150,7 @@ class StoreBench {
   }
 
   Status Watch(StoreKind kind, const std::string& folder, Figures& figures) {
-    auto group = StoreGroup::Start(env_, {.kind = kind, .members = 1, .folder = folder});
+    auto group = StoreGroup::Start(env_, {.kind = kind, .members = 1, .folder = folder, .program = ProgramOf(kind)});
     if (!group.ok()) return group.status();
     const StoreMeter meter(**group);
     StoreUsage before;
@@ -189,7 +195,7 @@ class Report {
     for (Measure& measure : measures_) {
       if (measure.what == row.what) return measure;
     }
-    Measure measure{row.what, row.unit, Target::kNone, 0, {}, {}};
+    Measure measure{row.what, row.unit, Target::kNone, 0, {}, {}, row.limit};
     for (const Wanted& wanted : kWanted) {
       if (row.what != wanted.what) continue;
       measure.target = wanted.target;
@@ -214,7 +220,7 @@ Result<Measures> BenchStore(const BenchOptions& options) {
     std::optional<Figures> sides[2];
     for (int turn = 0; turn < 2 && failed.ok(); ++turn) {
       const bool ours = (turn == 0) == (round % 2 == 0);
-      if (!ours && options.peer.empty()) continue;
+      if (!ours && options.peer.empty() && options.etcd.empty()) continue;
       auto figures = bench.OneSide(ours ? StoreKind::kOurs : StoreKind::kEtcd, round);
       if (!figures.ok()) failed = figures.status();
       if (figures.ok()) sides[ours ? 0 : 1] = std::move(*figures);

@@ -44,11 +44,14 @@ class ApiRound {
                                : 5000),
         duration_(options.quick ? 50ms : 2s),
         watched_changes_(options.quick ? 5 : 200),
+        limits_(options.limits),
         plane_(plane),
         load_(load) {}
 
   Result<Measures> Run() {
-    Row("creations, 64 clients", [this] { return load_.Run({Creation, kWriters, pods_}); });
+    Row("creations, 64 clients", {.count = kWriters, .writes = true}, [this] {
+      return load_.Run({Creation, kWriters, pods_});
+    });
     Check("?labelSelector=shard%3Ds0", (pods_ + kShards - 1) / kShards);
     Check("?limit=500", std::min<int64_t>(pods_, 500));
     Timed("gets, 64 clients", kWriters, [this](int64_t n) { return ReadRequest("/" + NameOf(n), kJsonType); });
@@ -68,6 +71,12 @@ class ApiRound {
   }
 
  private:
+  // Requests or events that can be under way at once.
+  struct InFlight {
+    int count = 0;
+    bool writes = false;
+  };
+
   static HttpClientRequest Creation(int64_t number) {
     return {"POST", kPodsPath, {{"content-type", kJsonType}}, BenchPod(number)};
   }
@@ -105,7 +114,7 @@ class ApiRound {
     const std::string version = Check("?limit=1", 1);
     if (status_.ok())
       status_ = load_.OpenWatches(std::string(kPodsPath) + "?watch=1&resourceVersion=" + version, kWatchers);
-    Row("events to 500 watchers", [this]() -> Result<int64_t> {
+    Row("events to 500 watchers", {.count = 4 * kWatchers, .writes = true}, [this]() -> Result<int64_t> {
       const Result<int64_t> changes =
           load_.Run({[this](int64_t n) { return Patch(n, "watched"); }, 4, watched_changes_});
       const Status status = changes.ok() ? load_.AwaitEvents(*changes * kWatchers) : changes.status();
@@ -114,12 +123,15 @@ class ApiRound {
   }
 
   void Timed(const std::string& what, int clients, const std::function<HttpClientRequest(int64_t)>& request) {
-    Row(what, [&] { return load_.Run({request, clients, 0, duration_}); });
+    Row(what, {.count = clients, .writes = request(0).method != "GET"}, [&] {
+      return load_.Run({request, clients, 0, duration_});
+    });
   }
 
-  void Row(const std::string& what, const std::function<Result<int64_t>()>& work) {
+  void Row(const std::string& what, InFlight in_flight, const std::function<Result<int64_t>()>& work) {
     if (!status_.ok()) return;
     const auto cpu = [this] { return CpuSecondsOf(plane_.server_pid()) + CpuSecondsOf(plane_.store_pid()); };
+    const size_t bytes_before = load_.received_bytes();
     const double cpu_before = cpu();
     const Time begin = plane_.env().Now();
     const Result<int64_t> done = work();
@@ -129,12 +141,16 @@ class ApiRound {
     }
     const auto count = static_cast<double>(*done);
     rates_.push_back({what, "/s", Target::kNone, 0, {count / Seconds(plane_.env().Now() - begin)}});
+    const double bytes = static_cast<double>(load_.received_bytes() - bytes_before) / count;
+    rates_.back().limit =
+        in_flight.writes ? limits_.OfWrites(in_flight.count, bytes) : limits_.OfReads(in_flight.count, bytes);
     costs_.push_back({"CPU time: " + what, "us", Target::kNone, 0, {1e6 * (cpu() - cpu_before) / count}});
   }
 
   const int64_t pods_;
   const Duration duration_;
   const int64_t watched_changes_;
+  const MachineLimits limits_;
   ControlPlane& plane_;
   ApiLoad& load_;
   Measures rates_, costs_;
@@ -161,8 +177,9 @@ Result<Measures> BenchApi(const BenchOptions& options) {
     if (!ours.ok()) return ours.status();
     if (round == 0) all = *ours;
     for (size_t row = 0; row < all.size() && round > 0; ++row) all[row].rounds.push_back((*ours)[row].rounds[0]);
-    if (options.apiserver.empty()) continue;
-    const Result<Measures> peer = MeasureApi(options, {.etcd = options.etcd, .apiserver = options.apiserver});
+    if (!options.stock.any()) continue;
+    const std::string apiserver = options.stock.release.PathOf(fixtures::StockComponent::kApiserver);
+    const Result<Measures> peer = MeasureApi(options, {.etcd = options.etcd, .apiserver = apiserver});
     if (!peer.ok()) return Status(peer.status().code(), "kube-apiserver: " + peer.status().message());
     for (size_t row = 0; row < all.size(); ++row) {
       Measure& measure = all[row];

@@ -92,9 +92,12 @@ double LoadAverage() {
   return getloadavg(&load, 1) == 1 ? load : 0;
 }
 
-void PrintHeading() {
+void PrintHeading(const MachineLimits& limits) {
   if (!IsOptimised()) std::printf("This build is not optimised: do not compare its figures with the targets.\n");
   std::printf("Load average at the start: %.1f\n", LoadAverage());
+  std::printf("Limits: a synced write takes %s us and a loopback round trip %s us; memory is copied at %s GB/s\n",
+              Figure(1e6 * limits.sync_seconds).c_str(), Figure(1e6 * limits.round_trip_seconds).c_str(),
+              Figure(limits.copied_bytes_per_second / 1e9).c_str());
 }
 
 std::string TargetText(const Measure& measure) {
@@ -104,15 +107,17 @@ std::string TargetText(const Measure& measure) {
 
 // Beside a peer the ratio is what counts: what the machine does otherwise hits both.
 void PrintRowsWithPeer(const char* bench, const Measures& measures) {
-  std::printf("%-7s %-40s %-5s %9s %9s %8s %8s %8s  %-8s %s\n", "BENCH", "WHAT", "UNIT", "OURS", "PEER", "RATIO",
-              "LEAST", "MOST", "TARGET", "VERDICT");
+  std::printf("%-7s %-40s %-6s %9s %9s %8s %8s %8s  %-8s %-7s %9s\n", "BENCH", "WHAT", "UNIT", "OURS", "PEER", "RATIO",
+              "LEAST", "MOST", "TARGET", "VERDICT", "LIMIT");
   for (const Measure& measure : measures) {
     const std::vector<double> ratios = measure.Judged();
-    std::printf("%-7s %-40s %-5s %9s %9s %8s %8s %8s  %-8s %s\n", bench, measure.what.c_str(), measure.unit.c_str(),
-                Figure(Median(measure.rounds)).c_str(), Figure(Median(measure.peer)).c_str(),
+    std::printf("%-7s %-40s %-6s %9s %9s %8s %8s %8s  %-8s %-7s %9s\n", bench, measure.what.c_str(),
+                measure.unit.c_str(), Figure(Median(measure.rounds)).c_str(), Figure(Median(measure.peer)).c_str(),
                 Figure(Median(ratios)).c_str(), Figure(std::ranges::min(ratios)).c_str(),
-                Figure(std::ranges::max(ratios)).c_str(), TargetText(measure).c_str(), Verdict(measure));
+                Figure(std::ranges::max(ratios)).c_str(), TargetText(measure).c_str(), Verdict(measure),
+                measure.limit > 0 ? Figure(measure.limit).c_str() : "");
   }
+  std::fflush(stdout);
 }
 
 void PrintRows(const char* bench, const Measures& measures) {
@@ -135,6 +140,7 @@ nlohmann::ordered_json ToJson(const char* bench, const Measure& measure) {
   }
   row["median"] = Median(measure.rounds);
   row["rounds"] = measure.rounds;
+  if (measure.limit > 0) row["limit"] = measure.limit;
   if (!measure.peer.empty()) {
     row["peer"] = {{"median", Median(measure.peer)}, {"rounds", measure.peer}};
     row["ratio"] = {{"median", Median(measure.Judged())}, {"rounds", measure.Judged()}};
@@ -189,11 +195,29 @@ class Comparison {
   std::vector<std::string> lines_;
 };
 
-Status FindPeerApiserver(const std::string& kubernetes, BenchOptions& options) {
-  constexpr auto kApiserver = fixtures::StockComponent::kApiserver;
-  const Result<fixtures::StockRelease> release = FindStockRelease(kubernetes, {kApiserver});
-  if (release.ok()) options.apiserver = release->PathOf(kApiserver);
-  return release.status();
+// Measures the machine, and finds the binaries of --kubernetes.
+Status CompleteBenchOptions(const std::string& kubernetes, const std::vector<const Bench*>& chosen,
+                            BenchOptions& options) {
+  const Result<MachineLimits> limits = MachineLimits::Take(options.quick ? 3 : 101);
+  if (limits.ok()) options.limits = *limits;
+  if (!limits.ok() || kubernetes.empty()) return limits.status();
+  const bool needs_all = std::ranges::count(chosen, &BenchNodes, &Bench::run) > 0;
+  options.stock.components =
+      needs_all ? fixtures::StockControlPlane() : fixtures::StockComponents{fixtures::StockComponent::kApiserver};
+  const Result<fixtures::StockRelease> release = FindStockRelease(kubernetes, options.stock.components);
+  if (!release.ok()) return {release.status().code(), "--kubernetes: " + release.status().message()};
+  options.stock.release = *release;
+  return Status::Ok();
+}
+
+// With peers, those that are measured beside them. The stock control plane needs minutes for a round of `nodes`.
+std::vector<const Bench*> DefaultBenches(const std::string& kubernetes, const std::string& etcd) {
+  std::vector<const Bench*> chosen;
+  for (const Bench& bench : kBenches) {
+    const bool has_peer = (bench.run == BenchApi && !kubernetes.empty()) || (bench.run == BenchStore && !etcd.empty());
+    if (has_peer || (kubernetes.empty() && etcd.empty())) chosen.push_back(&bench);
+  }
+  return chosen;
 }
 
 int Usage(const std::string& message) { return Complain("bench", message, kUsage); }
@@ -238,21 +262,21 @@ int RunBench(int argc, char** argv) {
   if (options.rounds < 0 || options.rounds > 100) return Usage("--rounds: expected 1 to 100");
   if (!options.peer.empty() && options.peer != "etcd") return Usage("--peer: expected etcd");
   if (options.pods < 0 || options.pods > 200'000) return Usage("--pods: expected 1 to 200000");
-  if (!options.etcd.empty() && kubernetes.empty()) return Usage("--etcd needs --kubernetes; for the store, use --peer");
-  for (const Bench& bench : kBenches) {
-    if (all && (kubernetes.empty() || bench.run == BenchApi)) chosen.push_back(&bench);
+  if (all) chosen = DefaultBenches(kubernetes, options.etcd);
+  if (!options.etcd.empty() && kubernetes.empty() && std::ranges::count(chosen, &BenchStore, &Bench::run) == 0) {
+    return Usage("--etcd needs --kubernetes, or the store benchmark");
   }
   if (Status status = CheckPart(options.part, chosen); !status.ok()) return Usage(status.message());
   Comparison comparison;
   if (Status status = baseline.empty() ? Status::Ok() : comparison.Load(baseline); !status.ok()) {
     return Usage("--compare: " + status.message());
   }
-  if (Status status = kubernetes.empty() ? Status::Ok() : FindPeerApiserver(kubernetes, options); !status.ok()) {
-    return Complain("bench", "--kubernetes: " + status.message(), kEnvironment);
+  if (Status status = CompleteBenchOptions(kubernetes, chosen, options); !status.ok()) {
+    return Complain("bench", status.message(), kEnvironment);
   }
   nlohmann::ordered_json rows = nlohmann::ordered_json::array();
   const double load = LoadAverage();
-  if (output.empty()) PrintHeading();
+  if (output.empty()) PrintHeading(options.limits);
   for (const Bench* bench : chosen) {
     BenchOptions chosen_options = options;
     if (options.rounds == 0) chosen_options.rounds = bench->rounds;
