@@ -135,8 +135,9 @@ BEHAVIOUR("monitoring/controllers/report-their-queues") {
 BEHAVIOUR("monitoring/dns/counts-queries-by-type-and-code") {
   Resolver resolver(t);
   t.Once([&] {
-    const std::string known = "kubernetes.default.svc." + resolver.domain();
-    t.Eventually("names are resolved", [&] { return resolver.Ask(known) == std::vector<std::string>{"10.96.0.1"}; });
+    // A server that has not listed everything yet resolves known names, but answers SERVFAIL for others.
+    t.Eventually("the server knows all names",
+                 [&] { return resolver.Ask(resolver.NameOf("absent")) == std::vector<std::string>{"NXDOMAIN"}; });
     const std::string before = Scrape(t, "dns-0").body;
     resolver.Ask(resolver.NameOf("absent"), "SRV");
     const auto await_one_more = [&](std::string_view name, Words labels) {

@@ -163,7 +163,9 @@ BEHAVIOUR("nodes/pressure/unused-images-go-before-pods") {
   const std::string node = SomeNode(t);
   t.Step("pull an image that nothing uses any more");
   const Value container = Pod("p")["spec"]["containers"][0].With("image", "example.com/unused:1");
-  t.MustCreate(kPods, Pod("old").With({"spec", "containers"}, Arr({container})).With({"spec", "nodeName"}, node));
+  // The node must have the test image too, because its size is counted below.
+  const Value containers = Pod("p")["spec"]["containers"].Append(container.With("name", "unused"));
+  t.MustCreate(kPods, Pod("old").With({"spec", "containers"}, containers).With({"spec", "nodeName"}, node));
   AwaitReadyPod(t, "old");
   t.MustDelete(kPods, "old", {.grace_period_seconds = 0});
   t.Sleep(150s);  // young ones stay
