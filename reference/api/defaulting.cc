@@ -32,11 +32,15 @@ class Defaulter {
     for (const Field* field : message.json_fields()) {
       if (!field->default_value && (field->message == nullptr || !field->message->has_defaults())) continue;
       const Value& before = value[field->name];
+      if (before.is_null() && !field->default_value && (field->pointer || field->shape != FieldShape::kSingle))
+        continue;
       Value after = FieldValue(message, *field, value);
       if (!SameValue(after, before)) added.push_back({Key(field->name), std::move(after)});
     }
     if (added.empty()) return value;
-    std::vector<Member> members(value.members().begin(), value.members().end());
+    std::vector<Member> members;
+    members.reserve(value.size() + added.size());
+    members.assign(value.members().begin(), value.members().end());
     for (Member& member : added) members.push_back(std::move(member));  // the last of equal keys stays
     return Value::Object(std::move(members));
   }

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "reference/wire/copy_padding.h"
+
 namespace kp::transport {
 namespace {
 
@@ -27,11 +29,12 @@ void Http2Pump::Flush() {
   if (busy_ || closed_) return;
   busy_ = true;
   while (writable_ && !closed_) {
-    out_.clear();
+    out_.resize(wire::kCopyPadding);
     session_.Pull(kPullSize, &out_);
-    if (out_.empty() || closed_) break;
+    const std::string_view bytes = std::string_view(out_).substr(wire::kCopyPadding);
+    if (bytes.empty() || closed_) break;
     owner_.OnWritten();
-    writable_ = stream_->Write(out_);
+    writable_ = stream_->Write(bytes);
   }
   busy_ = false;
   if (!closed_ && session_.Finished()) owner_.OnFinished();

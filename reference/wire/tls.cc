@@ -4,6 +4,7 @@
 #include <tuple>
 #include <utility>
 
+#include "reference/wire/copy_padding.h"
 #include "reference/wire/openssl.h"
 
 namespace kp::wire {
@@ -242,7 +243,7 @@ Result<std::shared_ptr<const TlsConfig>> TlsConfig::Client(const TlsParameters& 
 struct TlsSession::State {
   std::string in;  // from `taken` on, what the session has not read yet
   size_t taken = 0;
-  std::string out;
+  std::string out = std::string(kCopyPadding, '\0');
   SslPtr ssl;
 };
 
@@ -388,9 +389,9 @@ void TlsSession::SendCloseNotify() {
   ERR_clear_error();
 }
 
-std::string_view TlsSession::Output() const { return state_->out; }
+std::string_view TlsSession::Output() const { return std::string_view(state_->out).substr(kCopyPadding); }
 
-void TlsSession::ClearOutput() { state_->out.clear(); }
+void TlsSession::ClearOutput() { state_->out.resize(kCopyPadding); }
 
 std::string TlsSession::Alpn() const {
   const unsigned char* name = nullptr;

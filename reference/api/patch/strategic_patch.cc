@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/api/deduplicate.h"
 #include "reference/api/name_order.h"
 #include "reference/api/patch/go_text.h"
 #include "reference/api/patch/patch.h"
@@ -151,7 +152,7 @@ class Merge {
     }
     if (!changed) return original;
     merged.insert(merged.end(), at, old.end());
-    return Value::Object(std::move(merged));
+    return Deduplicate(Value::Object(std::move(merged)));
   }
 
   static ApiStatus RetainKeys(Value& result, const Value& patch) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/deduplicate.h"
 #include "reference/base/strings.h"
 
 namespace kp::apiserver {
@@ -19,6 +20,7 @@ using Operation = Value (*)(const Value& a, const Value& b);
 // What `operation` makes of each node below `a`.
 std::vector<Member> Below(const Value& a, const Value& b, Operation operation) {
   std::vector<Member> below;
+  below.reserve(a.size() + 2);
   for (const Member& member : a.members()) {
     if (member.key.text() == kSelf) continue;
     below.push_back({member.key, operation(member.value, b[member.key.text()])});
@@ -67,8 +69,8 @@ bool Contains(const Value& node) { return node.is_object() && (node.empty() || n
 Value MakeNode(bool contained, std::vector<Member> below) {
   std::erase_if(below, [](const Member& member) { return member.value.is_null(); });
   if (below.empty()) return contained ? Value::EmptyObject() : Value();
-  if (contained) below.push_back({kSelf, Value::EmptyObject()});
-  return Value::Object(std::move(below));
+  if (contained) below.insert(below.begin(), {kSelf, Value::EmptyObject()});
+  return api::Deduplicate(Value::Object(std::move(below)));
 }
 
 Value Union(const Value& a, const Value& b) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/deduplicate.h"
 #include "reference/apiserver/apply/field_set.h"
 #include "reference/base/strings.h"
 
@@ -73,7 +74,7 @@ Value WriteManagers(ManagerEntries entries) {
   });
   std::vector<Value> values;
   values.reserve(entries.size());
-  for (const ManagerEntry& entry : entries) values.push_back(WriteManager(entry));
+  for (const ManagerEntry& entry : entries) values.push_back(api::Deduplicate(WriteManager(entry)));
   return values.empty() ? Value() : Value::Array(std::move(values));
 }
 

@@ -34,14 +34,14 @@ bool IsNowhere(const api::Kind& kind, const RequestInfo& info) {
 void ServeResource(Backend& backend, const SharedCall& call) {
   const RequestInfo& info = call->info;
   const api::Kind& kind = *call->kind;
-  const ApiStatus not_allowed = ApiStatus::MethodNotAllowed(kind.gvk.group, kind.plural, info.verb);
+  const auto not_allowed = [&] { return ApiStatus::MethodNotAllowed(kind.gvk.group, kind.plural, info.verb); };
   if (IsNowhere(kind, info)) return call->Answer(ApiStatus::PathNotFound());
-  if (!IsRouted(kind, info)) return call->Answer(not_allowed);
+  if (!IsRouted(kind, info)) return call->Answer(not_allowed());
   if (info.verb == "patch") {
     if (const ApiResult<PatchForm> form = PatchFormOf(*call); !form.ok()) return call->Answer(form.error());
   }
   if (ApiStatus status = CheckWriteOptions(*call); !status.ok()) return call->Answer(status);
-  if (info.subresource.empty() && !kind.HasVerb(info.verb)) return call->Answer(not_allowed);
+  if (info.subresource.empty() && !kind.HasVerb(info.verb)) return call->Answer(not_allowed());
   const api::Subresource* part = kind.FindSubresource(info.subresource);
   if (part != nullptr && std::ranges::find(part->verbs, info.verb) == part->verbs.end()) {
     const std::string name = kind.plural + "/" + info.subresource;
@@ -51,13 +51,13 @@ void ServeResource(Backend& backend, const SharedCall& call) {
   if (info.verb == "get") return GetResource(backend, call);
   if (info.verb == "update") return UpdateResource(backend, call);
   if (info.verb == "patch") return PatchResource(backend, call);
-  if (!info.subresource.empty()) return call->Answer(not_allowed);
+  if (!info.subresource.empty()) return call->Answer(not_allowed());
   if (info.verb == "list") return ListResource(backend, call);
   if (info.verb == "watch") return WatchResource(backend, call);
   if (info.verb == "create") return CreateResource(backend, call);
   if (info.verb == "delete") return DeleteResource(backend, call);
   if (info.verb == "deletecollection") return DeleteCollection(backend, call);
-  call->Answer(not_allowed);
+  call->Answer(not_allowed());
 }
 
 }  // namespace kp::apiserver

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "reference/api/deduplicate.h"
 #include "reference/base/strings.h"
 #include "reference/kubelet/pods/resize.h"
 #include "reference/kubelet/pods/restart_rules.h"
@@ -111,7 +112,7 @@ class Conditions {
     for (const Value& old : before_) {
       if (old["type"].AsString() == type && old["status"] == condition["status"]) since = old["lastTransitionTime"];
     }
-    own_.push_back(condition.With("lastTransitionTime", since));
+    own_.push_back(api::Deduplicate(condition.With("lastTransitionTime", since)));
   }
 
   Value All() {

@@ -16,7 +16,7 @@ namespace {
 // Dials its peers, greets them at drawn intervals and answers greetings.
 class Gossip : public Actor, public StreamHandler {
  public:
-  Gossip(Env& env, std::vector<std::string> peers) : env_(env), timer_(env), random_(env.random().Fork("gossip")) {
+  Gossip(Env& env, std::vector<std::string> peers) : timer_(env), random_(env.random().Fork("gossip")) {
     auto listener =
         env.network().Listen("0.0.0.0:70", [this](std::unique_ptr<Stream> stream) { Keep(std::move(stream)); });
     CHECK(listener.ok()) << listener.error().ToString();
@@ -43,7 +43,6 @@ class Gossip : public Actor, public StreamHandler {
     timer_.Start(Duration(random_.Between(50'000'000, 150'000'000)), [this] { Tick(); });
   }
 
-  Env& env_;
   Alive alive_;
   Timer timer_;
   Random random_;

@@ -22,7 +22,7 @@ inline constexpr uint64_t kCluster = 100;
 // Peer `id` of a cluster, at 10.0.0.ID.
 class Side : public PeerHandler {
  public:
-  Side(runtime::sim::World& world, uint64_t id, PeerOptions options = {}) : id_(id), tls_(Secured(options)) {
+  Side(runtime::sim::World& world, uint64_t id, PeerOptions options = {}) : tls_(Secured(options)) {
     options.cluster = options.cluster == 0 ? kCluster : options.cluster;
     options.self = id;
     options.peer_urls = UrlOf(id).ToString();
@@ -62,7 +62,6 @@ class Side : public PeerHandler {
   void OnRemovedFromCluster() override { removed = true; }
   std::string DescribeCluster() const override { return EncodeClusterView({.cluster = kCluster}); }
 
-  const uint64_t id_;
   const bool tls_;
 };
 

@@ -63,7 +63,8 @@ void SnapshotKeeper::TrimLog(raft::Index applied) {
   const bool alone = node_.progress().empty() && node_.role() == raft::Role::kLeader;
   const uint64_t kept = alone ? 0 : options_.snapshot_count + options_.catch_up_entries;
   const raft::Index done = std::min(applied, node_.log().stable());
-  if (done > node_.log().offset() + kept + options_.catch_up_entries) node_.Compact(done - kept + 1);
+  const uint64_t step = alone ? std::min<uint64_t>(options_.catch_up_entries, 500) : options_.catch_up_entries;
+  if (done > node_.log().offset() + kept + step) node_.Compact(done - kept + 1);
 }
 
 }  // namespace kp::store
