@@ -41,7 +41,7 @@ class DeploymentController : public Controller {
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime now) const override {
     Plan plan;
     const DeploymentView deployment(view.Get(kDeployments, key));
-    if (deployment.IsAbsent() || deployment.IsBeingDeleted()) return plan;
+    if (deployment.IsAbsent()) return plan;
     const auto claimed = Claim(view, kReplicaSets, deployment.object(), plan);
     // Adopting and releasing changes the sets, and what follows needs their new versions.
     if (!claimed || !plan.writes.empty()) return plan;

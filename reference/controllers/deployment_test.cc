@@ -133,10 +133,15 @@ TEST(Deployment, AdoptsBeforeItDoesAnythingElse) {
   EXPECT_EQ(plan.writes[0].body["metadata"]["ownerReferences"][0]["uid"], Value("deployment"));
 }
 
-TEST(Deployment, DoesNothingWhenItGoesOrSelectsNothingSensible) {
+TEST(Deployment, OnlyWritesItsStatusWhileTerminating) {
   const Value going = Deployment().With({"metadata", "deletionTimestamp"}, "2025-01-01T00:00:00Z");
+  const Plan plan = Reconcile(kNoSets, going);
+  ASSERT_EQ(plan.writes.size(), 1U);
+  EXPECT_EQ(plan.writes[0].ref.subresource, "status");
+}
+
+TEST(Deployment, DoesNothingWhenItIsGoneOrSelectsNothingSensible) {
   const Value wrong = Arr({Obj({{"key", "a"}, {"operator", "Near"}})});
-  EXPECT_TRUE(Reconcile(kNoSets, going).empty());
   EXPECT_TRUE(Reconcile(kNoSets, Deployment().With({"spec", "selector", "matchExpressions"}, wrong)).empty());
   EXPECT_TRUE(Reconcile(kNoSets, Value()).empty());
 }

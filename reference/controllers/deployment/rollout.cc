@@ -38,6 +38,7 @@ ReplicaSetList DeploymentRollout::OldSets() const {
 }
 
 void DeploymentRollout::Run() {
+  if (deployment_.IsBeingDeleted()) return WriteStatus();
   const bool paused = deployment_.Paused();
   if (paused || IsScaling()) {
     if (SyncRevisions(false)) ScaleWithoutRollout();

@@ -159,7 +159,9 @@ Value DeploymentStatus(const DeploymentView& deployment, const ReplicaSetList& a
   const DeploymentView next(deployment.object().With("status", counts));
   Value conditions = deployment.WorkloadStatus()["conditions"];
   conditions = WithAvailability(next, conditions, now);
-  if (deployment.HasProgressDeadline()) conditions = WithProgress(deployment, next, new_set, conditions, now, plan);
+  if (deployment.HasProgressDeadline() && !deployment.IsBeingDeleted()) {
+    conditions = WithProgress(deployment, next, new_set, conditions, now, plan);
+  }
   conditions = WithReplicaFailure(all, new_set, conditions, now);
   return counts.With("conditions", conditions);
 }
