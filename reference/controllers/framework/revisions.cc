@@ -75,8 +75,9 @@ void CleanUpRevisions(const RevisedWorkloadView& owner, const RevisionList& revi
   if (owner.RevisionHistoryLimit() < 0) return;  // a StatefulSet may have that, and then keeps all revisions
   RevisionList old(revisions.begin(), std::prev(revisions.end()));
   std::erase_if(old, [&](const ControllerRevisionView& revision) { return used.contains(revision.Name()); });
-  const int64_t surplus = static_cast<int64_t>(old.size()) - owner.RevisionHistoryLimit();
-  for (int64_t i = 0; i < surplus; ++i) {
+  const int64_t counted = owner.Kind() == "DaemonSet" ? std::ssize(revisions) - 1 : std::ssize(old);
+  const int64_t surplus = counted - owner.RevisionHistoryLimit();
+  for (int64_t i = 0; i < surplus && i < std::ssize(old); ++i) {
     const Value& revision = old[static_cast<size_t>(i)].object();
     if (!api::MetadataView(revision).IsBeingDeleted()) {
       plan.writes.push_back(Write::DeleteThis(kControllerRevisions, revision));

@@ -26,8 +26,8 @@ std::optional<RevisionList> SyncRevisions(const ClusterView& view, const client:
                                           const api::RevisedWorkloadView& owner, std::string_view hash_label,
                                           Plan& plan);
 
-// Deletes the oldest revisions beyond the owner's limit. The last one, and those whose names are in `used`, do not
-// count.
+// Deletes the oldest revisions beyond the owner's limit. The last one, and those whose names are in `used`, stay.
+// Only a DaemonSet counts the latter towards the limit.
 void CleanUpRevisions(const api::RevisedWorkloadView& owner, const RevisionList& revisions,
                       const std::set<std::string, std::less<>>& used, Plan& plan);
 
