@@ -143,7 +143,10 @@ class EndpointsController : public Controller {
                   {"kind", "Endpoints"},
                   {"metadata", Obj({{"name", service.Name()}, {"namespace", service.Namespace()}})}});
     }
-    next = next.With({"metadata", "labels"}, service.Labels().With(kManagedBy, kManager));
+    constexpr std::string_view kHeadless = "service.kubernetes.io/headless";
+    const Value labels = service.Labels().With(kManagedBy, kManager);
+    next = next.With({"metadata", "labels"},
+                     service.IsHeadless() ? labels.With(kHeadless, "") : labels.Without(kHeadless));
     std::vector<Subset> subsets = SubsetsOf(pods, FamiliesOf(service)[0]);
     if (Truncate(subsets)) {
       next = next.With({"metadata", "annotations", kOverCapacity}, "truncated");
