@@ -271,9 +271,8 @@ class VolumeBinder : public Controller {
       const auto claim = api::ClaimReference::Of(VolumeView(*state).ClaimRef());
       if (!claim.name.empty()) keys.insert(client::MakeKey(claim.ns, claim.name));
     }
-    const bool is_offered =
-        VolumeView(change.now).Phase() == "Available" && VolumeView(change.old).Phase() != "Available";
-    if (is_offered) WakeUnboundClaims(view, keys);
+    // Any edit of an available volume can make it fit a claim.
+    if (VolumeView(change.now).Phase() == "Available") WakeUnboundClaims(view, keys);
   }
 
   static void WakeUnboundClaims(const ClusterView& view, Keys& keys) {

@@ -358,10 +358,12 @@ TEST_F(BinderTest, AChangeWakesBothSides) {
   EXPECT_THAT(Woken(kPersistentVolumeClaims, Value(), of_x), ElementsAre("d/x"));
   EXPECT_THAT(Woken(kPersistentVolumeClaims, of_x, Value()), ElementsAre("d/x", "r")) << "which was reserved for it";
   EXPECT_THAT(Woken(kPersistentVolumeClaims, claim, claim.With({"spec", "volumeName"}, "v")), ElementsAre("d/a", "v"));
-  EXPECT_THAT(Woken(kPersistentVolumes, reserved, reserved.Without({"spec", "claimRef"})), ElementsAre("d/x", "v"));
+  EXPECT_THAT(Woken(kPersistentVolumes, reserved, reserved.Without({"spec", "claimRef"})),
+              ElementsAre("d/a", "d/x", "v"));
   // What a claim that waits might take.
   EXPECT_THAT(Woken(kPersistentVolumes, volume.Without("status"), volume), ElementsAre("d/a", "v"));
-  EXPECT_THAT(Woken(kPersistentVolumes, volume, volume), ElementsAre("v"));
+  EXPECT_THAT(Woken(kPersistentVolumes, volume, Volume("v", "2Gi")), ElementsAre("d/a", "v"));
+  EXPECT_THAT(Woken(kPersistentVolumes, volume, volume.With({"status", "phase"}, "Bound")), ElementsAre("v"));
   EXPECT_THAT(Woken(client::kStorageClasses, Value(), Obj({})), ElementsAre("d/a"));
   EXPECT_THAT(Woken(client::kNodes, Value(), Obj({})), testing::IsEmpty());
 }
