@@ -1,0 +1,398 @@
+// Rules that all workloads share, and edits of workloads that already have pods.
+#include <algorithm>
+
+#include "conformance/behaviour.h"
+#include "conformance/behaviours/apps/revisions.h"
+#include "conformance/behaviours/controllers/scenario.h"
+#include "conformance/behaviours/lost_answers.h"
+#include "conformance/behaviours/nodes/nodes.h"
+
+namespace kp::conformance::scenario {
+
+using client::kConfigMaps;
+using client::kControllerRevisions;
+using client::kDaemonSets;
+using client::kDeployments;
+using client::kJobs;
+using client::kNodes;
+using client::kPods;
+using client::kReplicaSets;
+using client::kReplicationControllers;
+using client::kStatefulSets;
+
+namespace {
+
+std::string SetRevision(const Value& set) {
+  return set["metadata"]["annotations"]["deployment.kubernetes.io/revision"].str();
+}
+
+// Each ReplicaSet of the Deployment "web" is described as REVISION:REPLICAS.
+void AwaitSets(Context& t, std::string_view expected) {
+  const auto describe = [](const Value& set) {
+    return SetRevision(set) + ":" + std::to_string(set["spec"]["replicas"].AsInt());
+  };
+  AwaitStatus(t, kDeployments, "web", "");
+  AwaitEach(t, kReplicaSets, "app=web", describe, expected);
+}
+
+// Gives the Deployment "web", which is at revision 1, these templates one after another.
+void RollThrough(Context& t, const Words& marks) {
+  int revision = 1;
+  const auto await = [&] {
+    t.EventuallyObject(kDeployments, "web", "it is at revision " + std::to_string(revision),
+                       [&](const Value& now) { return SetRevision(now) == std::to_string(revision); });
+  };
+  await();
+  for (const std::string& mark : marks) {
+    Restart(t, kDeployments, "web", mark);
+    ++revision;
+    await();
+  }
+}
+
+std::string TemplateAge(const Value& pod) {
+  return pod["metadata"]["annotations"].Has("kubectl.kubernetes.io/restartedAt") ? "new" : "old";
+}
+
+// Waits for a step of a rollout, which must not go on by itself.
+void AwaitStalledRollout(Context& t, std::string_view expected) {
+  const auto age = [](const Value& pod) { return TemplateAge(pod); };
+  AwaitEach(t, kPods, "app=web", age, expected);
+  const auto pods = WatchPods(t, "app=web");
+  t.Always(
+      "no further pod is created", [&] { return CreatedPods(*pods).empty(); }, kBriefly);
+  AwaitEach(t, kPods, "app=web", age, expected);
+}
+
+void ReportAllReady(Context& t) {
+  for (const Value& pod : ActivePods(t, "app=web")) {
+    if (!IsReady(pod)) ReportReady(t, NameOf(pod), 1h);
+  }
+}
+
+}  // namespace
+
+BEHAVIOUR("apps/workload/pods-get-the-metadata-of-the-template") {
+  for (const auto& kind : {kReplicaSets, kReplicationControllers, kDeployments, kStatefulSets, kDaemonSets, kJobs}) {
+    t.MustCreate(kind, Merged(IdleWorkload(t, kind, kind.plural, 1),
+                              "metadata: {labels: {own: a}, annotations: {own: a}}, spec: {template: {metadata: "
+                              "{labels: {tier: b}, annotations: {note: c}, finalizers: [kubeproof.test/hold]}}}"));
+    const Value pod = t.MustGet(kPods, AwaitActivePods(t, "app=" + kind.plural, 1)[0]);
+    t.MustPatch(kPods, NameOf(pod), client::PatchType::kStrategic,
+                Fields("metadata: {$deleteFromPrimitiveList/finalizers: [kubeproof.test/hold]}"));
+    ExpectFields(t, pod,
+                 "metadata: {labels: {tier: b, own: null}, annotations: {note: c, own: null}, "
+                 "ownerReferences: [{controller: true, blockOwnerDeletion: true}]}");
+    t.Expect(std::ranges::count(pod["metadata"]["finalizers"].items(), Value("kubeproof.test/hold")) == 1,
+             NameOf(pod) + " has the finalizer of the template");
+  }
+}
+
+BEHAVIOUR("apps/workload/adopts-no-pod-that-only-looks-like-its-own") {
+  const std::string other = OtherNamespace(t, {});
+  const Value owner = ReferenceTo(t.MustCreate(kConfigMaps, ConfigMap("owner"))).With("controller", true);
+  for (const auto& kind : {kReplicaSets, kReplicationControllers, kStatefulSets, kDaemonSets}) {
+    const std::string& name = kind.plural;
+    const auto pod = [&](const char* suffix) { return UnscheduledPod(name + suffix, "bystander: a, app: " + name); };
+    t.Must(t.CreateAt({kPods, other, "", ""}, pod("-0")), "create a pod in the other namespace");
+    t.MustCreate(kPods, WithOwners(pod("-1"), Arr({owner})));
+    t.MustCreate(kPods, Merged(pod("-2"), "metadata: {labels: {app: other}}"));
+    t.MustCreate(kind, IdleWorkload(t, kind, name, 1));
+    AwaitActivePods(t, "!bystander,app=" + name, 1);
+    AwaitStatus(t, kind, name, kind == kDaemonSets ? "currentNumberScheduled: 1" : "replicas: 1");
+    ExpectFields(t, t.Must(t.GetAt({kPods, other, name + "-0", ""}), "get the pod of the other namespace"),
+                 "metadata: {ownerReferences: null}");
+    ExpectFields(t, t.MustGet(kPods, name + "-1"), "metadata: {ownerReferences: [{name: owner}]}");
+    ExpectFields(t, t.MustGet(kPods, name + "-2"), "metadata: {ownerReferences: null}");
+  }
+}
+
+BEHAVIOUR("apps/workload/adoption-and-release-keep-other-owners") {
+  const Value owner = ReferenceTo(t.MustCreate(kConfigMaps, ConfigMap("owner")));
+  for (const auto& kind : {kReplicaSets, kReplicationControllers, kStatefulSets, kDaemonSets}) {
+    const std::string pod = StartWorkload(t, kind, kind.plural, 1)[0];
+    t.Step("replace the controller of its pod with an ordinary owner");
+    t.MustPatch(kPods, pod, client::PatchType::kMerge, WithOwners(Value(), Arr({owner})));
+    t.EventuallyObject(kPods, pod, "the pod is adopted, and has two owners",
+                       [](const Value& now) { return now["metadata"]["ownerReferences"].size() == 2; });
+    Edit(t, kPods, pod, "metadata: {labels: {app: other}}");
+    AwaitFields(t, kPods, pod, "metadata: {ownerReferences: [{name: owner}]}");
+  }
+}
+
+BEHAVIOUR("apps/workload/only-reports-status-while-terminating") {
+  for (const auto& kind : {kReplicaSets, kReplicationControllers, kDeployments, kStatefulSets}) {
+    const std::string& name = kind.plural;
+    const std::string pod = StartWorkload(t, kind, name, 1)[0];
+    Edit(t, kind, name, "metadata: {finalizers: [kubeproof.test/hold]}");
+    t.MustDelete(kind, name, {.propagation = client::Propagation::kBackground});
+    Edit(t, kind, name, "spec: {replicas: 3}");
+    AwaitStatus(t, kind, name, "replicas: 1");
+    t.MustCreate(kPods, UnscheduledPod(name + "-1", "app: " + name));
+    ReportReady(t, pod);
+    AwaitStatus(t, kind, name, "replicas: 1, readyReplicas: 1");
+    t.ExpectEq(ActivePods(t, "app=" + name).size(), 2, "number of pods, including the orphan");
+    ExpectFields(t, t.MustGet(kPods, name + "-1"), "metadata: {ownerReferences: null}");
+    RemoveFinalizers(t, kind, name);
+  }
+}
+
+BEHAVIOUR("apps/workload/availability-can-be-lost-again") {
+  for (const auto& kind : {kReplicaSets, kReplicationControllers, kDeployments, kStatefulSets, kDaemonSets}) {
+    const auto await = [&](const std::string& ready, const std::string& available) {
+      AwaitStatus(t, kind, kind.plural,
+                  kind == kDaemonSets ? "numberReady: " + ready + ", numberAvailable: " + available
+                                      : "readyReplicas: " + ready + ", availableReplicas: " + available);
+    };
+    const Words pods = StartWorkload(t, kind, kind.plural, 2);
+    ReportReady(t, pods[0], 1h);
+    ReportReady(t, pods[1], 3h);
+    await("2", "2");
+    Edit(t, kind, kind.plural, "spec: {minReadySeconds: 7200}");
+    await("2", "1");
+    EditStatus(t, kPods, pods[1], "conditions: [{type: Ready, status: 'False'}]");
+    await("1", "0");
+    Edit(t, kind, kind.plural, "spec: {minReadySeconds: 60}");
+    await("1", "1");
+  }
+}
+
+BEHAVIOUR("apps/workload/a-lower-history-limit-spares-revisions-in-use") {
+  const auto number = [](const Value& revision) { return std::to_string(revision["revision"].AsInt()); };
+  for (const auto& kind : {kStatefulSets, kDaemonSets}) {
+    const std::string& name = kind.plural;
+    StartWorkload(t, kind, name, 1, "updateStrategy: {type: OnDelete}");
+    // The first status of a StatefulSet determines its currentRevision, which is kept as well.
+    AwaitStatus(t, kind, name, "");
+    std::string all = "1";
+    for (const std::string revision : {"2", "3", "4", "5"}) {
+      Restart(t, kind, name, revision);
+      all += " " + revision;
+      AwaitEach(t, kControllerRevisions, "app=" + name, number, all);
+      AwaitStatus(t, kind, name, "");
+    }
+    Edit(t, kind, name, "spec: {revisionHistoryLimit: 2}");
+    AwaitStatus(t, kind, name, "");
+    // Only a DaemonSet counts the old revisions that are in use towards the limit.
+    AwaitEach(t, kControllerRevisions, "app=" + name, number, kind == kDaemonSets ? "1 4 5" : "1 3 4 5");
+    Edit(t, kind, name, "spec: {revisionHistoryLimit: 0}");
+    AwaitEach(t, kControllerRevisions, "app=" + name, number, "1 5");
+  }
+}
+
+BEHAVIOUR("apps/replicaset/ranks-pods-by-each-criterion-in-turn") {
+  const auto ready = [](const std::string& since, const std::string& restarts) {
+    return "phase: Running, conditions: [{type: Ready, status: 'True', lastTransitionTime: " + since +
+           "}], containerStatuses: [{name: c, restartCount: " + restarts + "}]";
+  };
+  const std::string recently = Ago(t, 1h);
+  const std::string long_ago = Ago(t, 100h);
+  const Words statuses = {"phase: Pending",     "phase: Unknown",     "phase: Running",     ready(long_ago, "0"),
+                          ready(recently, "0"), ready(long_ago, "5"), ready(long_ago, "2"), ready(long_ago, "0")};
+  const Words pods = StartWorkload(t, kReplicaSets, "web", 8);
+  Edit(t, kPods, pods[2], "metadata: {annotations: {controller.kubernetes.io/pod-deletion-cost: '9'}}");
+  Edit(t, kPods, pods[3], "metadata: {annotations: {controller.kubernetes.io/pod-deletion-cost: '-1'}}");
+  for (size_t i = 0; i < pods.size(); ++i) EditStatus(t, kPods, pods[i], statuses[i]);
+  AwaitStatus(t, kReplicaSets, "web", "readyReplicas: 5");
+  for (size_t i = 0; i + 1 < pods.size(); ++i) {
+    const std::string replicas = "replicas: " + std::to_string(pods.size() - i - 1);
+    Edit(t, kReplicaSets, "web", "spec: {" + replicas + "}");
+    AwaitStatus(t, kReplicaSets, "web", replicas);
+    t.Expect(IsGoing(t, pods[i]), "the next pod to be deleted is " + pods[i] + " with " + statuses[i]);
+  }
+}
+
+BEHAVIOUR("apps/replicaset/counts-fully-labeled-pods-after-edits") {
+  for (const auto& kind : {kReplicaSets, kReplicationControllers}) {
+    const Words pods = StartWorkload(t, kind, kind.plural, 3);
+    Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {tier: a}}}}");
+    AwaitStatus(t, kind, kind.plural, "replicas: 3, fullyLabeledReplicas: 0");
+    Edit(t, kPods, pods[0], "metadata: {labels: {tier: b}}");
+    Edit(t, kPods, pods[1], "metadata: {labels: {tier: a, extra: c}}");
+    ReportReady(t, pods[2]);
+    AwaitStatus(t, kind, kind.plural, "readyReplicas: 1, fullyLabeledReplicas: 1");
+    Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {tier: null}}}}");
+    AwaitStatus(t, kind, kind.plural, "fullyLabeledReplicas: 3");
+  }
+}
+
+BEHAVIOUR("apps/deployment/copies-annotations-to-its-newest-set-only") {
+  StartWorkload(t, kDeployments, "web", 0);
+  RollThrough(t, {"a"});
+  const auto describe = [](const Value& set) {
+    return SetRevision(set) + ":" + set["metadata"]["annotations"]["kubernetes.io/change-cause"].str();
+  };
+  Edit(t, kDeployments, "web", "metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: '{}'}}");
+  for (const std::string cause : {"first", "corrected"}) {
+    Edit(t, kDeployments, "web", "metadata: {annotations: {kubernetes.io/change-cause: " + cause + "}}");
+    AwaitEach(t, kReplicaSets, "app=web", describe, "1: 2:" + cause);
+  }
+  for (const Value& set : t.MustList(kReplicaSets)) {
+    ExpectFields(t, set, "metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: null}}");
+  }
+}
+
+BEHAVIOUR("apps/deployment/orders-its-history-by-revision-after-rollbacks") {
+  StartWorkload(t, kDeployments, "web", 0);
+  RollThrough(t, {"a", "b", "a", "c", "a", "d"});
+  AwaitSets(t, "1:0 3:0 5:0 6:0 7:0");
+  Edit(t, kDeployments, "web", "spec: {revisionHistoryLimit: 2}");
+  AwaitSets(t, "5:0 6:0 7:0");
+  const Value deployment = Edit(t, kDeployments, "web", "spec: {revisionHistoryLimit: 1, paused: true}");
+  AwaitSets(t, "6:0 7:0");
+  ExpectFields(t, SetsOf(t, deployment).at(0),
+               "metadata: {annotations: {deployment.kubernetes.io/revision-history: '2,4'}}");
+}
+
+BEHAVIOUR("apps/deployment/follows-strategy-edits-during-a-rollout") {
+  StartWorkload(t, kDeployments, "web", 4, "strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}");
+  ReportAllReady(t);
+  AwaitRollout(t, "web");
+  Restart(t, kDeployments, "web");
+  AwaitSets(t, "1:4 2:1");
+  AwaitStatus(t, kDeployments, "web", "replicas: 5, updatedReplicas: 1, readyReplicas: 4, unavailableReplicas: 1");
+  Edit(t, kDeployments, "web", "spec: {strategy: {rollingUpdate: {maxSurge: 2}}}");
+  AwaitSets(t, "1:4 2:2");
+  Edit(t, kDeployments, "web", "spec: {strategy: {rollingUpdate: {maxUnavailable: 1}}}");
+  AwaitSets(t, "1:3 2:3");
+  Value now = AwaitStatus(t, kDeployments, "web", "replicas: 6, availableReplicas: 3, unavailableReplicas: 3");
+  t.Expect(HasCondition(now, "Available", "True"), "three available pods are enough");
+  Edit(t, kDeployments, "web", "spec: {strategy: {type: Recreate, rollingUpdate: null}}");
+  AwaitSets(t, "1:0 2:4");
+  now = AwaitStatus(t, kDeployments, "web", "replicas: 4, availableReplicas: 0");
+  t.Expect(HasCondition(now, "Available", "False"), "it is no longer available");
+}
+
+BEHAVIOUR("apps/deployment/avoids-a-hash-collision") {
+  StartWorkload(t, kDeployments, "web", 0);
+  AwaitSets(t, "1:0");
+  t.Step("change the template of the ReplicaSet, whose name the Deployment still needs");
+  Restart(t, kReplicaSets, NameOf(t.MustList(kReplicaSets).at(0)));
+  AwaitSets(t, "1:0 2:0");
+  Edit(t, kDeployments, "web", "spec: {replicas: 1}");
+  AwaitStatus(t, kDeployments, "web", "collisionCount: 1, updatedReplicas: 1");
+}
+
+BEHAVIOUR("apps/statefulset/follows-edits-of-its-first-ordinal") {
+  StartWorkload(t, kStatefulSets, "web", 3, "ordinals: {start: 7}");
+  const std::string kept = UidOf(t.MustGet(kPods, "web-9"));
+  Edit(t, kStatefulSets, "web", "spec: {ordinals: {start: 9}}");
+  AwaitNames(t, kPods, "app=web", "web-10 web-11 web-9");
+  ExpectFields(t, t.MustGet(kPods, "web-10"), "metadata: {labels: {apps.kubernetes.io/pod-index: '10'}}");
+  Edit(t, kStatefulSets, "web", "spec: {replicas: 2}");
+  AwaitNames(t, kPods, "app=web", "web-10 web-9");
+  t.ExpectEq(UidOf(t.MustGet(kPods, "web-9")), kept, "uid of the pod that was always in range");
+  Edit(t, kStatefulSets, "web", "spec: {ordinals: null}");
+  AwaitNames(t, kPods, "app=web", "web-0 web-1");
+}
+
+BEHAVIOUR("apps/statefulset/follows-its-partition-down-and-up") {
+  const auto await = [&](std::string_view pods, const std::string& counts) {
+    AwaitEach(
+        t, kPods, "app=web", [](const Value& pod) { return NameOf(pod) + ":" + TemplateAge(pod); }, pods);
+    ReportAllReady(t);
+    return AwaitStatus(t, kStatefulSets, "web", "readyReplicas: 2, " + counts)["status"];
+  };
+  const auto partition = [&](const std::string& at) {
+    Edit(t, kStatefulSets, "web", "spec: {updateStrategy: {rollingUpdate: {partition: " + at + "}}}");
+    AwaitStatus(t, kStatefulSets, "web", "");
+  };
+  StartWorkload(t, kStatefulSets, "web", 2);
+  partition("5");
+  const Value first = await("web-0:old web-1:old", "updatedReplicas: 2")["currentRevision"];
+  Restart(t, kStatefulSets, "web");
+  await("web-0:old web-1:old", "currentReplicas: 2, updatedReplicas: 0");
+  partition("1");
+  t.ExpectEq(await("web-0:old web-1:new", "currentReplicas: 1, updatedReplicas: 1")["currentRevision"], first,
+             "currentRevision during the rollout");
+  partition("2");
+  t.Once([&] { t.MustDelete(kPods, "web-1"); });
+  await("web-0:old web-1:old", "currentReplicas: 2, updatedReplicas: 0");
+  partition("1");
+  await("web-0:old web-1:new", "updatedReplicas: 1");
+  partition("0");
+  const Value last = await("web-0:new web-1:new", "currentReplicas: 2, updatedReplicas: 2");
+  t.ExpectEq(last["currentRevision"], last["updateRevision"], "currentRevision after the rollout");
+}
+
+BEHAVIOUR("apps/statefulset/identifies-its-pods-by-name") {
+  const Words strangers = {"web-x", "other-0", "web-a-0"};
+  for (const std::string& name : strangers) t.MustCreate(kPods, UnscheduledPod(name, "app: web"));
+  t.MustCreate(kStatefulSets, IdleWorkload(t, kStatefulSets, "web", 1));
+  AwaitNames(t, kPods, "app=web", "other-0 web-0 web-a-0 web-x");
+  ReportReady(t, "web-0");
+  for (const std::string wrong : {"null", "web-1"}) {
+    Edit(t, kPods, "web-0", "metadata: {labels: {statefulset.kubernetes.io/pod-name: " + wrong + "}}");
+    AwaitFields(t, kPods, "web-0", "metadata: {labels: {statefulset.kubernetes.io/pod-name: web-0}}");
+  }
+  for (const std::string& name : strangers)
+    ExpectFields(t, t.MustGet(kPods, name), "metadata: {ownerReferences: null}");
+}
+
+BEHAVIOUR("apps/daemonset/follows-taints-that-come-and-go") {
+  const std::string pod = StartWorkload(t, kDaemonSets, "web", 1)[0];
+  const std::string node = NameOf(t.MustList(kNodes, {.label_selector = "test=" + t.ns()}).at(0));
+  // In Kubernetes 1.34, a new taint alone causes a sync only if it evicts a bound pod. A new node always causes one.
+  // Source: syncNodeUpdate in pkg/controller/daemon/daemon_controller.go.
+  const auto taint_and_add_node = [&](const std::string& effect) {
+    AddTaint(t, node, Fields("key: hard, effect: " + effect));
+    BareNode(t, {.labels = Obj({{"test", t.ns()}})});
+  };
+  AddTaint(t, node, Fields("key: soft, effect: PreferNoSchedule"));
+  taint_and_add_node("NoSchedule");
+  AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 1, currentNumberScheduled: 1, numberMisscheduled: 1");
+  RemoveTaint(t, node, "hard");
+  AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 2, currentNumberScheduled: 2, numberMisscheduled: 0");
+  t.Expect(!IsGoing(t, pod), "the first pod has stayed");
+  taint_and_add_node("NoExecute");
+  t.EventuallyGone(kPods, pod);
+  RemoveTaint(t, node, "hard");
+  AwaitActivePods(t, "app=web", 3);
+}
+
+BEHAVIOUR("apps/daemonset/follows-edits-of-its-node-affinity") {
+  StartWorkload(t, kDaemonSets, "web", 2, "updateStrategy: {type: OnDelete}");
+  const std::vector<Value> nodes = t.MustList(kNodes, {.label_selector = "test=" + t.ns()});
+  const std::string required = "requiredDuringSchedulingIgnoredDuringExecution";
+  const auto target = [&](const Value& pod) {
+    const Value& terms = pod.At({"spec", "affinity", "nodeAffinity", required, "nodeSelectorTerms"});
+    return terms[0]["matchFields"][0]["values"][0].str();
+  };
+  Edit(t, kNodes, NameOf(nodes.at(0)), "metadata: {labels: {disk: fast}}");
+  for (const std::string test : {"In", "NotIn"}) {
+    Edit(t, kDaemonSets, "web",
+         "spec: {template: {spec: {affinity: {nodeAffinity: {" + required +
+             ": {nodeSelectorTerms: [{matchExpressions: [{key: disk, values: [fast], operator: " + test + "}]}]}}}}}}");
+    AwaitEach(t, kPods, "app=web", target, NameOf(nodes.at(test == "In" ? 0 : 1)));
+  }
+  Edit(t, kNodes, NameOf(nodes[0]), "metadata: {labels: {disk: slow}}");
+  AwaitStatus(t, kDaemonSets, "web", "currentNumberScheduled: 2");
+}
+
+BEHAVIOUR("apps/daemonset/rounds-max-unavailable-up") {
+  StartWorkload(t, kDaemonSets, "web", 3, "updateStrategy: {rollingUpdate: {maxUnavailable: 40%}}");
+  ReportAllReady(t);
+  AwaitStatus(t, kDaemonSets, "web", "numberAvailable: 3");
+  Restart(t, kDaemonSets, "web");
+  AwaitStalledRollout(t, "new new old");
+  AwaitStatus(t, kDaemonSets, "web", "updatedNumberScheduled: 2, numberAvailable: 1, numberUnavailable: 2");
+  Edit(t, kDaemonSets, "web", "spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 3}}}");
+  AwaitStatus(t, kDaemonSets, "web", "updatedNumberScheduled: 3");
+}
+
+BEHAVIOUR("apps/daemonset/a-surge-waits-for-available-pods") {
+  const Words old =
+      StartWorkload(t, kDaemonSets, "web", 3,
+                    "minReadySeconds: 7200, updateStrategy: {rollingUpdate: {maxSurge: 40%, maxUnavailable: 0}}");
+  for (const std::string& pod : old) ReportReady(t, pod, 3h);
+  AwaitStatus(t, kDaemonSets, "web", "numberAvailable: 3");
+  Restart(t, kDaemonSets, "web");
+  AwaitStalledRollout(t, "new new old old old");
+  t.Step("the new pods become ready, but not yet available");
+  ReportAllReady(t);
+  AwaitStalledRollout(t, "new new old old old");
+  Edit(t, kDaemonSets, "web", "spec: {minReadySeconds: 60}");
+  AwaitStalledRollout(t, "new new new old");
+}
+
+}  // namespace kp::conformance::scenario

@@ -1,0 +1,36 @@
+# Reactions of controllers to edits, to several items at once, and to similar objects that are not theirs.
+
+- id: storage/claim/binds-once-an-edit-makes-a-volume-fit
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/"]
+  given: pending claims whose volumes have another label, too little capacity, too few access modes, or a reservation
+    for another namespace
+  when: each volume is edited to fit
+  then: each claim is bound to its volume
+  runs_on: [sim, process, remote]
+
+- id: storage/volume/is-not-inherited-by-a-claim-of-the-same-name
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/"]
+  given: a retained volume whose claim was deleted
+  when: a claim with the same name asks for it
+  then: the claim stays pending until the old uid is removed from claimRef, and then reports the volume's capacity
+  runs_on: [sim, process, remote]
+
+- id: storage/claim/is-protected-until-its-last-pod-is-gone
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/"]
+  given: two deleted claims that two pods use, and a pod with the same claim names in another namespace
+  when: the two pods are deleted one after another
+  then: both claims stay while the last pod terminates, and are then removed
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: storage/claim/of-each-ephemeral-volume-is-restored
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/"]
+  since: "1.23"
+  given: a pending pod with an ordinary volume and two ephemeral volumes
+  when: the claim of the last one is deleted
+  then: it is created again with the template's metadata and the pod as its controller
+  runs_on: [sim, process, remote]
