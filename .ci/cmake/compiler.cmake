@@ -58,7 +58,8 @@ find_program(KP_CCACHE ccache)
 # Huge pages and a larger thread cache of malloc save a tenth of the compiler's time.
 set(launcher env GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864:glibc.malloc.tcache_count=4096)
 if(KP_CCACHE)
-  list(APPEND launcher CCACHE_BASEDIR=${CMAKE_SOURCE_DIR})
+  # The depend mode saves a run of the preprocessor, whose output would contain the path of the clone.
+  list(APPEND launcher CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_DEPEND=1)
   if(KP_PCH)
     # Without the first two, ccache does not keep what a precompiled header touches, and without the others not what is
     # compiled right after CMake wrote it.
@@ -68,6 +69,8 @@ if(KP_CCACHE)
       add_compile_options(-fpch-preprocess)
     else()
       add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
+      # CMake would also name the header itself, by a path that ccache does not make relative.
+      set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
     endif()
   endif()
   list(APPEND launcher ${KP_CCACHE})
