@@ -2,6 +2,7 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/api/relayed_request.h"
+#include "chaos/kubernetes/budget.h"
 #include "chaos/kubernetes/real_node.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"
@@ -21,6 +22,7 @@ using api::Value;
 // Leftovers slow the control plane down, and a /16 has 256 pod CIDRs.
 constexpr int kMostNamespaces = 600;
 constexpr Duration kLongestSettling = 4s;
+constexpr Duration kBudgetPeriod = 5s;
 constexpr size_t kLogBytes = 64 << 10;
 
 const std::vector<client::Resource>& WatchedResources() {
@@ -163,6 +165,10 @@ void Arena::CloseNamespace(const std::string& ns) {
 void Arena::Settle(Duration quiet) {
   runtime::Env& env = cluster_->env();
   calls_->Finish();
+  if (!options_.simulated && !IsBroken() && env.Now() > budget_checked_ + kBudgetPeriod) {
+    trouble_ = FindExcess({}, directory_);
+    budget_checked_ = env.Now();
+  }
   last_change_ = env.Now();
   const Time deadline = env.Now() + quiet + kLongestSettling;
   while (!IsBroken() && env.Now() < std::min(last_change_ + quiet, deadline)) {

@@ -93,6 +93,7 @@ class Arena {
   int namespaces_ = 0;
   bool is_upgraded_ = false;
   Time last_change_{};
+  Time budget_checked_{};
   Conditions fault_ = {};
   uint64_t api_fault_ = 0;
   enum class Crash : unsigned char { kNone, kArmed, kDue, kDone } ordered_crash_ = Crash::kNone;

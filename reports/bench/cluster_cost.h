@@ -1,6 +1,8 @@
 // What a cluster of processes takes of this machine.
 #pragma once
 
+#include <string>
+
 namespace kp::cli {
 
 // Seconds of processor that the processes which this one has started have used.
@@ -10,5 +12,9 @@ double ClusterCpuSeconds();
 double ProportionalSetSize(int pid);
 // The same without this process.
 double ClusterMegabytes();
+size_t ClusterProcesses();
+
+// The disk space of the files below a directory. Hard links share that of their file.
+double DirectoryMegabytes(const std::string& directory);
 
 }  // namespace kp::cli

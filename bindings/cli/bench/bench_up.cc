@@ -1,6 +1,4 @@
 // `kubeproof up` as a user meets it: from exec until a client sees a Ready node, and the memory of all its processes.
-#include <fstream>
-#include <sstream>
 
 #include "bindings/cli/component.h"
 #include "fixtures/processes/process_child.h"
@@ -13,13 +11,6 @@ namespace kp::cli {
 namespace {
 
 constexpr Duration kPatience = 30s;
-
-std::string ReadProc(int pid, const std::string& file) {
-  std::ifstream in("/proc/" + std::to_string(pid) + "/" + file);
-  std::ostringstream text;
-  text << in.rdbuf();
-  return text.str();
-}
 
 int ReadyNodes(const api::Value& list) {
   int ready = 0;
@@ -80,15 +71,6 @@ Result<Round> OneRound(const std::string& folder) {
 }
 
 }  // namespace
-
-std::vector<int> WithDescendants(int pid) {
-  std::vector<int> pids = {pid};
-  for (size_t i = 0; i < pids.size(); ++i) {
-    std::istringstream children(ReadProc(pids[i], "task/" + std::to_string(pids[i]) + "/children"));
-    for (int child = 0; children >> child;) pids.push_back(child);
-  }
-  return pids;
-}
 
 Result<Measures> BenchUp(const BenchOptions& options) {
   Result<std::string> folder = fixtures::MakeTemporaryFolder("kubeproof-bench-");
