@@ -64,8 +64,21 @@ ApiResult<Value> AdmitRole(const HookContext& context, const Value& object) {
   return CheckHolds(context, object, object.Has("aggregationRule") ? all : RulesFromValue(object["rules"]));
 }
 
+// The garbage collector changes finalizers and owner references without having the permissions of the role. Labels are
+// not exempt, because they can aggregate a role into others.
+// Source: kubernetes pkg/registry/rbac/helpers.go, IsOnlyMutatingGCFields.
+bool ChangesOnlyCollectorFields(const Value& object, const Value& old) {
+  for (const char* field : {"rules", "aggregationRule", "subjects", "roleRef"}) {
+    if (object[field] != old[field]) return false;
+  }
+  for (const char* field : {"labels", "annotations", "generateName"}) {
+    if (object["metadata"][field] != old["metadata"][field]) return false;
+  }
+  return true;
+}
+
 ApiResult<Value> AdmitRoleUpdate(const HookContext& context, const Value& object, const Value& old) {
-  if (object["rules"] == old["rules"] && object["aggregationRule"] == old["aggregationRule"]) return object;
+  if (ChangesOnlyCollectorFields(object, old)) return object;
   return AdmitRole(context, object);
 }
 
@@ -81,7 +94,7 @@ ApiResult<Value> AdmitBinding(const HookContext& context, const Value& object) {
 }
 
 ApiResult<Value> AdmitBindingUpdate(const HookContext& context, const Value& object, const Value& old) {
-  if (object["subjects"] == old["subjects"] && object["roleRef"] == old["roleRef"]) return object;
+  if (ChangesOnlyCollectorFields(object, old)) return object;
   return AdmitBinding(context, object);
 }
 

@@ -107,13 +107,13 @@ TEST_F(Escalation, RolesHoldWhatTheirMakerHolds) {
       << "it can gather anything";
 }
 
-TEST_F(Escalation, WhatIsGrantedAlreadyMayBeLabelled) {
+TEST_F(Escalation, IsAlsoCheckedWhenLabelsChange) {
   const std::string label = R"({"metadata":{"labels":{"a":"b"}}})";
-  EXPECT_EQ(t_.Patch(kRoles + "/high", label)->status, 200);
+  EXPECT_EQ(t_.Patch(kRoles + "/high", label)->status, 403);
   EXPECT_EQ(
       t_.Patch(kRoles + "/high", R"({"rules":[{"verbs":["list"],"apiGroups":[""],"resources":["secrets"]}]})")->status,
       403);
-  EXPECT_EQ(t_.Patch(kBindings + "/high", label)->status, 200);
+  EXPECT_EQ(t_.Patch(kBindings + "/high", label)->status, 403);
   EXPECT_EQ(t_.Patch(kBindings + "/high", R"({"subjects":null})")->status, 403);
 }
 
