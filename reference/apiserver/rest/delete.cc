@@ -33,7 +33,7 @@ void WarnOfOrphans(const SharedCall& call, const DeleteOptions& options) {
 // meanwhile is no error.
 void DeleteItems(Backend& backend, const SharedCall& call, const DeleteOptions& options,
                  const std::shared_ptr<ListPage>& page) {
-  if (page->items.empty() || options.dry_run) return call->AnswerList(*page, backend.env.Wall());
+  if (page->items.empty()) return call->AnswerList(*page, backend.env.Wall());
   struct Progress {
     size_t left = 0;
     ApiStatus failure;
@@ -50,7 +50,7 @@ void DeleteItems(Backend& backend, const SharedCall& call, const DeleteOptions& 
       context.reviews = reviews.get();
       return DecideDelete(context, *call->kind, options, current);
     };
-    StoreOptions store;
+    StoreOptions store{.dry_run = options.dry_run};
     if (reviews != nullptr) {
       store.wait = [reviews](runtime::Task again) { return reviews->WaitFor(std::move(again)); };
     }
@@ -102,6 +102,7 @@ void DeleteCollection(Backend& backend, const SharedCall& call) {
   if (!options.ok()) return call->Answer(options.error());
   ApiResult<ListOptions> list = ListOptions::Parse(call->request);
   if (!list.ok()) return call->Answer(list.error());
+  call->dry_run_by_options = options->dry_run;
   WarnOfOrphans(call, *options);
   backend.lister.List(*selection, *list,
                       backend.alive.Wrap([&backend, call, options = *options](ApiResult<ListPage> page) {

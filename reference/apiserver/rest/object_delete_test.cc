@@ -167,7 +167,7 @@ TEST(Deletion, OfACollectionSaysWhatMayNotGo) {
   TestServer t;
   const std::string classes = "/apis/scheduling.k8s.io/v1/priorityclasses";
   t.Do("POST", classes, R"({"metadata":{"name":"mine"},"value":5})");
-  EXPECT_EQ(t.Do("DELETE", classes + "?dryRun=All")->status, 200);
+  EXPECT_EQ(t.Do("DELETE", classes + "?dryRun=All")->status, 403);
   EXPECT_EQ(t.Do("GET", classes + "/mine")->status, 200) << "it was a trial";
   EXPECT_EQ(t.Do("DELETE", classes)->status, 403);
   EXPECT_EQ(t.Do("GET", classes + "/mine")->status, 404);
