@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/api/custom_schema.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/apiserver/rest/request_info.h"
 
@@ -39,12 +40,23 @@ bool HasOperation(const Value& rule, const AdmissionRequest& request, const api:
          HasScope(rule["scope"].AsString(), request);
 }
 
+// Whether the list has a version in which the resource exists.
+bool ListsEquivalentVersion(const Value& versions, const api::Kind& kind) {
+  const api::CustomMessage* custom = api::CustomMessageOf(kind);
+  return std::ranges::any_of(custom != nullptr ? custom->siblings : api::BuiltinRegistry().kinds(),
+                             [&](const api::Kind* other) {
+                               return other->gvk.group == kind.gvk.group && other->plural == kind.plural &&
+                                      Lists(versions, other->gvk.version);
+                             });
+}
+
 bool HasRule(const Value& rules, bool exact, const AdmissionRequest& request) {
   return std::ranges::any_of(rules.items(), [&](const Value& rule) {
     const Value& names = rule["resourceNames"];
     // Another version of the resource is another form of the same object.
-    return (!exact || Lists(rule["apiVersions"], request.kind.gvk.version)) &&
-           HasOperation(rule, request, request.kind) &&
+    return HasOperation(rule, request, request.kind) &&
+           (Lists(rule["apiVersions"], request.kind.gvk.version) ||
+            (!exact && ListsEquivalentVersion(rule["apiVersions"], request.kind))) &&
            (names.empty() || Lists(names, request.subject()["metadata"]["name"].AsString()));
   });
 }
