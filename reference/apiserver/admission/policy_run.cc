@@ -48,16 +48,20 @@ std::optional<ParameterSource> SourceOf(const api::GroupVersionKind& gvk, const 
 
 const PolicyProgram& ProgramOf(const Value& policy) {
   constexpr size_t kMost = 256;
-  static auto& known = *new std::map<std::string, std::shared_ptr<const PolicyProgram>>();
-  const Value& meta = policy["metadata"];
-  const std::string version = meta["uid"].str() + "/" + std::to_string(meta["generation"].AsInt());
+  struct Compiled {
+    Value spec;
+    std::shared_ptr<const PolicyProgram> program;
+  };
+  static auto& known = *new std::map<std::string, Compiled>();
   if (known.size() > kMost) known.clear();
-  std::shared_ptr<const PolicyProgram>& program = known[version];
-  if (program == nullptr) {
-    program = std::make_shared<const PolicyProgram>(
-        PolicyProgram::Compile(policy["spec"], [](const std::string&, const std::string&) {}));
+  // The generation would not identify the spec: simulated clusters share this cache, and equal seeds give equal UIDs.
+  Compiled& compiled = known[policy["metadata"]["uid"].str()];
+  if (compiled.program == nullptr || compiled.spec != policy["spec"]) {
+    compiled.spec = policy["spec"];
+    compiled.program = std::make_shared<const PolicyProgram>(
+        PolicyProgram::Compile(compiled.spec, [](const std::string&, const std::string&) {}));
   }
-  return *program;
+  return *compiled.program;
 }
 
 std::vector<Value> ParametersOf(const AdmissionRequest& request, const Value& policy, const Value& binding,
