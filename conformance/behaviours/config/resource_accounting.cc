@@ -1,0 +1,167 @@
+// The exact bounds of ResourceQuotas and LimitRanges, and the objects to which they apply.
+#include "conformance/behaviour.h"
+#include "conformance/behaviours/api/custom.h"
+#include "conformance/behaviours/config/bounds.h"
+#include "conformance/behaviours/pods/pods.h"
+
+namespace kp::conformance {
+
+using client::kLimitRanges;
+using client::kPods;
+using client::kResourceQuotas;
+using client::kServices;
+using client::PatchType;
+using things::Parsed;
+
+namespace {
+
+Value IdlePodWith(std::string_view resources) {
+  return IdlePod("a").With({"spec", "containers"}, Arr({Container("c").With("resources", Parsed(resources))}));
+}
+
+// An empty `denial` expects success.
+void ExpectAdmission(Context& t, const Context::ApiResult& result, std::string_view denial) {
+  if (!denial.empty()) return t.ExpectError(result, 403, "Forbidden", denial);
+  t.Must(result, "a request within the bounds");
+}
+
+void TryPod(Context& t, const Value& pod, std::string_view denial) {
+  ExpectAdmission(t, t.Create(kPods, pod, {.dry_run = true}), denial);
+}
+
+void AwaitPodDenial(Context& t, const Value& pod, const std::string& denial) {
+  t.Eventually("a pod is rejected with: " + denial, [&] {
+    const auto result = t.Create(kPods, pod, {.dry_run = true});
+    return !result.ok() && result.error().message().find(denial) != std::string::npos;
+  });
+}
+
+Value RangeOf(std::string_view limits) { return Named("range").With({"spec", "limits"}, Parsed(limits)); }
+
+}  // namespace
+
+BEHAVIOUR("config/quota/bounds-each-compute-resource-exactly") {
+  LimitUse(t, "q",
+           Parsed("{requests.ephemeral-storage: 1Gi, limits.ephemeral-storage: 2Gi, hugepages-2Mi: 4Mi, "
+                  "requests.kubeproof.test/widgets: '2'}"));
+  for (const auto& [resources, denial] : {
+           std::pair("{}", ""),
+           {"{requests: {ephemeral-storage: 1024Mi}, limits: {ephemeral-storage: 2Gi}}", ""},
+           {"{limits: {ephemeral-storage: 1025Mi}}", "requested: requests.ephemeral-storage=1025Mi"},
+           {"{requests: {ephemeral-storage: 1Gi}, limits: {ephemeral-storage: 3Gi}}",
+            "requested: limits.ephemeral-storage=3Gi"},
+           {"{limits: {memory: 1Gi, hugepages-2Mi: 4Mi}}", ""},
+           {"{limits: {memory: 1Gi, hugepages-2Mi: 6Mi}}", "requested: hugepages-2Mi=6Mi"},
+           {"{limits: {kubeproof.test/widgets: '2', kubeproof.test/others: '9'}}", ""},
+           {"{limits: {kubeproof.test/widgets: '3'}}", "requested: requests.kubeproof.test/widgets=3"},
+       }) {
+    t.Step(resources);
+    TryPod(t, IdlePodWith(resources), denial);
+  }
+}
+
+BEHAVIOUR("config/quota/all-scopes-must-match") {
+  LimitUse(t, "q", Parsed("{pods: '0'}"), Parsed(R"({scopes: [NotTerminating], scopeSelector: {matchExpressions: [
+      {scopeName: PriorityClass, operator: NotIn, values: [unused]},
+      {scopeName: CrossNamespacePodAffinity, operator: Exists}]}})"));
+  const Value local = Parsed("{topologyKey: kubernetes.io/hostname}");
+  for (const char* kind : {"podAffinity", "podAntiAffinity"}) {
+    t.Step(kind);
+    for (const Value& term :
+         {local, local.With("namespaces", Arr({"other"})), local.With("namespaceSelector", Obj({}))}) {
+      const Value required = Obj({{"requiredDuringSchedulingIgnoredDuringExecution", Arr({local, term})}});
+      const Value preferred = Obj({{"preferredDuringSchedulingIgnoredDuringExecution",
+                                    Arr({Obj({{"weight", 1}, {"podAffinityTerm", term}})})}});
+      for (const Value& affinity : {required, preferred}) {
+        const Value pod = IdlePod("a").With({"spec", "affinity", kind}, affinity);
+        TryPod(t, pod, term == local ? "" : "exceeded quota: q");
+        TryPod(t, pod.With({"spec", "activeDeadlineSeconds"}, 60), "");
+      }
+    }
+  }
+}
+
+BEHAVIOUR("config/quota/updates-are-charged-the-difference") {
+  const auto service = [](int count) {
+    Value ports;
+    for (int i = 1; i <= count; ++i) ports = ports.Append(Obj({{"name", "p" + std::to_string(i)}, {"port", i}}));
+    return Named("s").With("spec", Obj({{"type", "NodePort"}, {"ports", ports}}));
+  };
+  t.MustCreate(kServices, service(2));
+  const auto await_limit = [&](const char* limit) {
+    AwaitKnown(t, kResourceQuotas, [&](const Value& quota) {
+      return quota["status"]["hard"]["services.nodeports"] == Value(limit) &&
+             quota["status"]["used"]["services.nodeports"] == Value("2");
+    });
+  };
+  const auto update = [&](const Value& patch, std::string_view denial) {
+    ExpectAdmission(t, t.Patch(kServices, "s", PatchType::kMerge, patch, "", {.dry_run = true}), denial);
+  };
+  LimitUse(t, "q", Parsed("{services: '1', services.nodeports: '3', services.loadbalancers: '0'}"));
+  await_limit("3");
+  update(service(3), "");
+  update(service(4), "requested: services.nodeports=2");
+  update(Parsed("{spec: {type: LoadBalancer}}"), "requested: services.loadbalancers=1, used");
+  t.Step("lower one limit below the usage, and remove another");
+  t.MustPatch(kResourceQuotas, "q", PatchType::kMerge,
+              Parsed("{spec: {hard: {services.nodeports: '0', services.loadbalancers: null}}}"));
+  await_limit("0");
+  update(service(3), "requested: services.nodeports=1");
+  update(service(1), "");
+  update(Parsed("{spec: {type: LoadBalancer}}"), "");
+}
+
+BEHAVIOUR("config/quota/charges-defaults-and-overhead") {
+  const std::string runtime = t.UniqueName("runtime");
+  t.MustCreate({"node.k8s.io", "v1", "runtimeclasses", false},
+               Named(runtime).With("handler", "runc").With({"overhead", "podFixed", "cpu"}, "50m"));
+  t.MustCreate(kLimitRanges, RangeOf("[{type: Container, default: {cpu: 300m}, defaultRequest: {cpu: 100m}}]"));
+  LimitUse(t, "q", Parsed("{cpu: 200m, limits.cpu: 600m}"));
+  const Value pod = IdlePod("a").With({"spec", "containers"}, Arr({Container("a"), Container("b")}));
+  AwaitPodDenial(t, pod.With({"spec", "runtimeClassName"}, runtime), "requested: cpu=250m,limits.cpu=650m");
+  TryPod(t, pod, "");
+}
+
+BEHAVIOUR("config/limits/bounds-are-inclusive-and-follow-edits") {
+  t.MustCreate(kLimitRanges, RangeOf(R"([{type: PersistentVolumeClaim, min: {storage: 1Gi}},
+      {type: Container, min: {cpu: 100m}, max: {cpu: '1'}, maxLimitRequestRatio: {cpu: 2500m}},
+      {type: Pod, min: {memory: 1Mi}, max: {memory: 1Gi}}])"));
+  AwaitPodDenial(t, IdlePodWith("{}"), "minimum memory usage per Pod is 1Mi.  No request");
+  for (const auto& [resources, denial] : {
+           std::pair("{limits: {cpu: 100m, memory: 1Mi}}", ""),
+           {"{limits: {cpu: 1000m, memory: 1024Mi}}", ""},
+           {"{limits: {cpu: 99m, memory: 1Mi}}", "minimum cpu usage per Container"},
+           {"{limits: {cpu: 1001m, memory: 1Mi}}", "maximum cpu usage per Container"},
+           {"{limits: {memory: 1023Ki}}", "minimum memory usage per Pod"},
+           {"{requests: {memory: 1Mi}}", "No limit is specified"},
+           {"{requests: {cpu: 100m}, limits: {cpu: 250m, memory: 1Mi}}", ""},
+           {"{requests: {cpu: 100m}, limits: {cpu: 251m, memory: 1Mi}}", "ratio"},
+       }) {
+    t.Step(resources);
+    TryPod(t, IdlePodWith(resources), denial);
+  }
+  t.Step("replace the limits");
+  t.MustPatch(kLimitRanges, "range", PatchType::kMerge, RangeOf("[{type: Container, max: {cpu: '2'}}]"));
+  AwaitPodDenial(t, IdlePodWith("{limits: {cpu: '3'}}"), "per Container is 2");
+  const Value pod = t.Must(t.Create(kPods, IdlePodWith("{}"), {.dry_run = true}), "create a pod without resources");
+  t.ExpectEq(pod["spec"]["containers"][0]["resources"]["limits"]["cpu"], "2", "the new default");
+}
+
+BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
+  const std::string other = NameOf(t.MustCreate(client::kNamespaces, Named(t.ns() + "x")));
+  const auto await_denial = [&](const Value& pod, std::string_view denial) {
+    t.Eventually("the other namespace rejects the pod", [&] {
+      const auto result = t.CreateAt({kPods, other, "", ""}, pod, {.dry_run = true});
+      return !result.ok() && result.error().message().find(denial) != std::string::npos;
+    });
+  };
+  t.Must(t.CreateAt({kLimitRanges, other, "", ""}, RangeOf("[{type: Container, max: {cpu: 10m}}]")), "create a range");
+  t.Must(t.CreateAt({kResourceQuotas, other, "", ""}, Named("q").With({"spec", "hard", "pods"}, "0")),
+         "create a quota");
+  const Value pod = IdlePodWith("{limits: {cpu: 100m}}");
+  await_denial(pod, "maximum cpu usage");
+  await_denial(IdlePodWith("{}"), "exceeded quota");
+  t.MustCreate(kPods, pod);
+}
+
+}  // namespace kp::conformance
