@@ -90,7 +90,7 @@ bool Connection::Write(std::string_view bytes) {
   // Nothing may follow bytes that were lost.
   if (state_ != State::kOpen || send_failed_) return true;
   // Gathering a large write would only copy it. A process that has failed must not send anything.
-  if (bytes.size() >= kLargeWrite && buffered() == 0 && !loop_.stopped()) {
+  if (bytes.size() >= kLargeWrite && bytes.size() < kHighWater && buffered() == 0 && !loop_.stopped()) {
     const ssize_t count = send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
     if (count > 0) bytes.remove_prefix(static_cast<size_t>(count));
     if (bytes.empty()) return true;
