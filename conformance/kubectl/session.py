@@ -96,6 +96,8 @@ class KubectlCase(unittest.TestCase):
         self.home = os.path.join(self.cluster.home, "%d.%d" % self.program.version)
         self.environment = {"PATH": os.environ["PATH"], "HOME": self.home, "KUBECONFIG": self.cluster.kubeconfig,
                             "KUBECACHEDIR": os.path.join(self.home, "cache")}
+        # Each kubectl lives for a moment, and would spend much of it collecting garbage.
+        self.environment.update(GOGC="800", GOMAXPROCS="1")
         self.namespace = f"test-{next(KubectlCase.counter)}"
         self.k(f"create namespace {self.namespace}")
 
