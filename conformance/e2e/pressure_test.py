@@ -54,7 +54,7 @@ class Pressure(unittest.TestCase):
 
     def test_the_largest_pod_goes(self) -> None:
         self.admin.call(PODS, pod("small"))
-        self.admin.call(PODS, pod("large", "fill", f"--megabytes={SIZE * 2 // 3}"))
+        self.admin.call(PODS, pod("large", "fill", f"--megabytes={SIZE * 3 // 4}"))
         self.assertTrue(wait_until(lambda: self.status("large").get("reason") == "Evicted", 60), self.status("large"))
         self.assertTrue(self.status("large")["message"].startswith(
             "The node was low on resource: ephemeral-storage. Threshold quantity: "), self.status("large"))
