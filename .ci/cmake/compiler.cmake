@@ -3,8 +3,9 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 add_compile_options(-Wall -Wextra -Wno-missing-field-initializers)
-if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^(GNU 12|Clang 19)\\.")
-  add_compile_options(-Werror)  # other compilers warn about other things
+set(compiler "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
+if(compiler MATCHES "^GNU 12\\." OR (compiler MATCHES "^Clang 19\\." AND KP_BATCHES AND KP_MUTANTS))
+  add_compile_options(-Werror)  # other compilers, and clang in other presets, warn about other things
 endif()
 set(KP_X86_64 OFF)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|amd64|AMD64)$")
