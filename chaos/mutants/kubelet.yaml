@@ -620,7 +620,7 @@
   replace: '&& state.tried_image == spec.Image()'
 - name: kubelet-ends-pods-without-the-api
   breaks: a kubelet whose watch of the API server ends fails its pods
-  by: [pods/volumes/renew-tokens]
+  by: [pods/status/is-told-once-the-api-is-back]
   in: reference/kubelet/pod_watch.cc
   after: polls_ = !connected;
   insert: 'if (!connected) { for (const auto& [key, pod] : informer_.objects()) events_.on_pod(pod, pod.With({"spec", "activeDeadlineSeconds"}, 1)); }'

@@ -153,7 +153,8 @@ BEHAVIOUR("api/store/tells-only-what-a-majority-has") {
     const std::string name = "alone-" + std::to_string(after_leader);
     const std::unique_ptr<Watcher> watch = t.Watch(kConfigMaps);
     for (int i = 0; i < kMembers; ++i) {
-      if (i != left) t.Expect(faults.Kill(Member(i)).ok(), Member(i) + " is killed");
+      // A member that vanished silently would keep the API server waiting, and the write would reach nobody.
+      if (i != left) t.Expect(faults.Begin({fixtures::FaultKind::kKill, Member(i)}).ok(), Member(i) + " is killed");
     }
     t.Sleep(200ms);  // the API server turns to the member that is left, before a leader would step down
     const auto acknowledged = std::make_shared<bool>(false);

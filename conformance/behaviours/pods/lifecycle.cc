@@ -98,14 +98,17 @@ BEHAVIOUR("pods/status/addresses-differ") {
 }
 
 BEHAVIOUR("pods/status/is-told-once-the-api-is-back") {
-  t.MustCreate(kPods, WithPolicy(Pod("p", Value(), {"exit", "0", "--after=2s"}), "Never"));
-  AwaitPhase(t, "p", "Running");
-  t.Step("the pod ends while there is no API server");
-  fixtures::FaultPort* faults = t.cluster().faults();
-  t.Expect(faults->Kill("apiserver-0").ok(), "the API server is killed");
-  t.Sleep(4s);
-  t.Expect(faults->Restart("apiserver-0").ok(), "it starts again");
-  AwaitPhase(t, "p", "Succeeded");
+  // After a crash, connections may stay silent. After a kill, they end at once.
+  for (const auto& [name, how] : {std::pair("p", fixtures::FaultKind::kCrash), {"q", fixtures::FaultKind::kKill}}) {
+    t.MustCreate(kPods, WithPolicy(Pod(name, Value(), {"exit", "0", "--after=2s"}), "Never"));
+    AwaitPhase(t, name, "Running");
+    t.Step("the pod ends while there is no API server");
+    fixtures::FaultPort* faults = t.cluster().faults();
+    t.Expect(faults->Begin({how, "apiserver-0"}).ok(), "the API server is killed");
+    t.Sleep(4s);
+    t.Expect(faults->Restart("apiserver-0").ok(), "it starts again");
+    AwaitPhase(t, name, "Succeeded");
+  }
 }
 
 BEHAVIOUR("pods/status/is-restored") {
@@ -150,7 +153,12 @@ BEHAVIOUR("pods/phase/running-while-one-runs") {
     return StatusOf(p, "a")["state"].Has("terminated") && StatusOf(p, "b")["state"].Has("running");
   });
   KeepsPhase(t, "p", "Running");
-  t.Expect(!IsReady(t.MustGet(kPods, "p")), "the pod is not ready");
+  pod = t.MustGet(kPods, "p");
+  t.Expect(!IsReady(pod), "the pod is not ready");
+  // A kubelet holds back the phase Failed while a container runs, but the conditions would show it.
+  for (const Value& condition : pod["status"]["conditions"].items()) {
+    t.Expect(condition["reason"] != Value("PodFailed"), "no condition says that the pod has failed");
+  }
 }
 
 BEHAVIOUR("pods/restart/always-restarts-what-ended") {

@@ -131,11 +131,13 @@ BEHAVIOUR("pods/static/refer-to-nothing-in-the-api") {
 BEHAVIOUR("pods/static/need-no-apiserver") {
   Manifest file(t);
   const std::string name = MirrorName("web");
-  t.ns();  // while there is somebody to make it
+  // The kubelet must have had a connection to lose.
+  t.MustCreate(kPods, Pod("witness").With({"spec", "nodeName"}, kNode));
+  AwaitReadyPod(t, "witness");
   t.Once([&] {
     fixtures::FaultPort& faults = *t.cluster().faults();
     t.Step("the API server is down when the file is added");
-    t.Expect(faults.Kill("apiserver-0").ok(), "the API server is killed");
+    t.Expect(faults.Begin({fixtures::FaultKind::kKill, "apiserver-0"}).ok(), "the API server is killed");
     t.Sleep(2s);
     // On the node's network: one of the pod's own may have to wait for the node's subnet.
     file.Write(Pod("web").With({"spec", "hostNetwork"}, true));

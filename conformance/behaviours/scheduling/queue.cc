@@ -160,6 +160,10 @@ BEHAVIOUR("scheduling/assign/a-binding-without-an-answer-keeps-its-room") {
   for (const char* name : {"a", "b"}) t.MustCreate(kPods, WithRequest(PodFor(name, node), "cpu", "1"));
   const auto bound = [&] { return std::ranges::count_if(t.MustList(kPods), IsBound); };
   t.Eventually("one has the node", [&] { return bound() == 1; });
+  t.Eventually("the scheduler has tried both", [&] {
+    return std::ranges::none_of(t.MustList(kPods),
+                                [](const Value& pod) { return pod["status"]["conditions"].empty(); });
+  });
   t.Step("the scheduler does not receive the response");
   (void)faults->Begin({fixtures::FaultKind::kReset, "scheduler-0"});
   t.Always(
