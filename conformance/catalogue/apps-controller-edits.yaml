@@ -44,6 +44,7 @@
 - id: apps/workload/a-lower-history-limit-spares-revisions-in-use
   level: should
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  since: "1.33"
   given: a StatefulSet or DaemonSet with five revisions, whose pod still has the first
   when: revisionHistoryLimit is lowered to 2 and then to 0
   then: the oldest unused revisions are deleted; only the DaemonSet counts the pod's revision towards the limit

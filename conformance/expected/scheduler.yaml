@@ -44,7 +44,7 @@
   expires: "2027-12-31"
 - id: scheduling/retry/when-a-scheduled-pod-is-relabelled
   target: "1.29, 1.30, 1.31"
-  seen: "1.30.3, 1.31.4 unless another event makes the scheduler try again"
+  seen: "1.30.3 and 1.31.4 unless another event makes the scheduler try again"
   reason: "a change of a scheduled pod does not retry pods that anti-affinity or, before 1.31, topology spread has rejected"
   link: https://github.com/kubernetes/kubernetes/issues/122626
   expires: "2027-12-31"
