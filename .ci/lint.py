@@ -21,7 +21,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "bb2d10d48bf47fc4f67f7e68c0775a2f44e01427"
+CLEAN = "4a9ae59f8148a6f59473a421f80092a78f4621eb"
 CLANG_TIDY = "clang-tidy-14"
 
 
