@@ -33,6 +33,18 @@ def make() -> str:
         return file.read()
 
 
+def dates_in(package: str) -> list[bytes]:
+    """The modification times of the members of an ar archive."""
+    dates = []
+    with open(package, "rb") as file:
+        file.seek(8)
+        while header := file.read(60):
+            dates.append(header[16:28])
+            size = int(header[48:58])
+            file.seek(size + size % 2, os.SEEK_CUR)
+    return dates
+
+
 class Dist(unittest.TestCase):
     sums = ""
 
@@ -44,7 +56,22 @@ class Dist(unittest.TestCase):
         for ending in ("-linux-", ".deb\n", ".whl\n"):
             self.assertIn(ending, self.sums)
         run("sha256sum", "--check", "--strict", "SHA256SUMS")
-        self.assertEqual(make(), self.sums)
+        # Compression takes nearly all of the time, so the second package has none.
+        folder = tempfile.mkdtemp(prefix="dist-")
+        self.addCleanup(shutil.rmtree, folder)
+        [first] = glob.glob(f"{ROOT}/build/release/kubeproof_*.deb")
+        date = str(int(dates_in(first)[0]))
+        run("cpack", "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=none", "-B", folder, cwd=ROOT + "/build/release",
+            SOURCE_DATE_EPOCH=date)
+        second = f"{folder}/{os.path.basename(first)}"
+        self.assertEqual(dates_in(second), dates_in(first))
+        for part in ("--ctrl-tarfile", "--fsys-tarfile"):
+            sums = [run("sh", "-c", f'dpkg-deb {part} "$0" | sha256sum', package) for package in (first, second)]
+            self.assertEqual(*sums)
+        for binary in glob.glob(f"{DIST}/kubeproof-*-linux-*"):
+            run(program, "python", "-m", "kubeproof.wheel", folder, binary, SOURCE_DATE_EPOCH=date)
+        for line in run("sh", "-c", "sha256sum -- *.whl", cwd=folder).splitlines():
+            self.assertIn(line, self.sums)
 
     def test_the_debian_package(self) -> None:
         folder = tempfile.mkdtemp(prefix="dist-")

@@ -18,6 +18,7 @@ from typing import Iterable, Iterator, NamedTuple, Optional
 
 import object_keys
 from dependencies import ARROWS, REFERENCE
+from lint import CLEAN
 
 
 class Finding(NamedTuple):
@@ -199,8 +200,20 @@ def checksum(root: str, path: str) -> str:
         return hashlib.sha256(path.encode() + style.read() + file.read()).hexdigest()
 
 
+def changed_since_clean(root: str, paths: list[str]) -> list[str]:
+    """The paths that differ from the commit at which all were formatted, or all if git cannot tell."""
+    def listed(*arguments: str) -> set[str]:
+        return set(subprocess.check_output(["git", *arguments], cwd=root, text=True, stderr=subprocess.DEVNULL).split())
+    try:
+        same = listed("ls-files") - listed("diff", "--name-only", "--no-renames", "--relative", CLEAN)
+    except (OSError, subprocess.CalledProcessError):
+        return paths
+    return [path for path in paths if path not in same or ".clang-format" not in same]
+
+
 def check_format(root: str, paths: list[str]) -> Iterator[Finding]:
     """Formatting takes most of the time, so a tree that has been built remembers which files were in order."""
+    paths = changed_since_clean(root, paths)
     memory = pathlib.Path(root, "build", "formatted")
     known = set(memory.read_text(encoding="ascii").split()) if memory.exists() else set()
     sums = {path: checksum(root, path) for path in paths}

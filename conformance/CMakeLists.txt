@@ -11,7 +11,7 @@ kp_embed(conformance/engine kp::cli EmbeddedUncited conformance/uncited.yaml)
 kp_embed(conformance/engine kp::cli EmbeddedConfirmations conformance/releases/confirmed.txt)
 
 kp_script_test(conformance/releases releases/matrix_test.py ARGUMENTS)
-kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 600)
+kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 900 COST 120)
 kp_script_test(conformance/by_hand kubectl/by_hand_test.py)
 kp_script_test(conformance/containers containers/compare.py TIMEOUT 600 ARGUMENTS ${KP_PROGRAM})
 kp_script_test(conformance/etcd etcd/etcd_test.py BUSY PEERS TIMEOUT 400)

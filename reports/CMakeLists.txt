@@ -7,7 +7,7 @@ kp_embed(reports/bench kp::cli EmbeddedCelPeer reports/bench/cel_go/*)
 
 kp_script_test(reports/browser browser_test.py PEERS)
 if(KP_MUTANTS)
-  kp_script_test(reports/replay replay_test.py BUSY TIMEOUT 900)
+  kp_script_test(reports/replay replay_test.py TIMEOUT 900 COST 60)
 endif()
 # That it works, not how fast it is.
 kp_test(bench TIMEOUT 1500

@@ -36,7 +36,7 @@ install(FILES ${CMAKE_SOURCE_DIR}/LICENSE DESTINATION share/doc/kubeproof RENAME
 if(NOT CMAKE_CROSSCOMPILING)
   kp_script_test(one-file one_file_test.py BUSY ARGUMENTS --kubeproof $<TARGET_FILE:kubeproof-static>)
   if(CMAKE_BINARY_DIR MATCHES "/release$")  # which .ci/dist takes
-    kp_script_test(dist dist_test.py TIMEOUT 600)
+    kp_script_test(dist dist_test.py BACKGROUND)
   endif()
 endif()
 

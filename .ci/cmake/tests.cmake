@@ -2,18 +2,30 @@
 enable_testing()
 set(KP_PYTHON /usr/bin/python3 -B)  # Debian's interpreter by its full name: another python3 may come first on PATH
 set(KP_PROGRAM $<TARGET_FILE:kubeproof>)
+set(KP_NICE nice -n 5)
 
 # kp_test(NAME [options] COMMAND WORD...) runs in the build directory.
 #   TIMEOUT S   in seconds; 300 by default
 #   BUSY        it counts as two tests, because it keeps more than one core busy
+#   BACKGROUND  it only computes, so one such test at a time uses the CPU time that the others leave
+#   COST S      the seconds that it takes; long ones start first
 #   PEERS       it is of the second tier, which `./kubeproof test --all` adds
 #   NOT_RUN N   the exit code by which it says "not run"; 77 by default
 function(kp_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "BUSY;PEERS" "TIMEOUT;NOT_RUN" "COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "BACKGROUND;BUSY;PEERS" "COST;TIMEOUT;NOT_RUN" "COMMAND")
+  if(ARG_BACKGROUND)
+    list(PREPEND ARG_COMMAND ${KP_NICE})
+  endif()
   add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
   set_tests_properties(${name} PROPERTIES TIMEOUT 300 SKIP_RETURN_CODE 77)
   if(ARG_TIMEOUT)
-    set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT} COST ${ARG_TIMEOUT})  # long ones start first
+    set_tests_properties(${name} PROPERTIES TIMEOUT ${ARG_TIMEOUT})
+  endif()
+  if(ARG_COST)
+    set_tests_properties(${name} PROPERTIES COST ${ARG_COST})
+  endif()
+  if(ARG_BACKGROUND)
+    set_tests_properties(${name} PROPERTIES TIMEOUT 1500 RESOURCE_LOCK background COST 1000)
   endif()
   if(ARG_NOT_RUN)
     set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE ${ARG_NOT_RUN})

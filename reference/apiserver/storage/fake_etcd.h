@@ -210,12 +210,12 @@ class FakeEtcd : public client::EtcdClient {
         continue;
       }
       std::vector<client::EtcdEvent> events;
-      for (const client::EtcdEvent& event : history_) {
-        if (event.kv.mod_revision > watch->sent &&
-            InRange(event.kv.key, watch->options.key, watch->options.range_end)) {
-          events.push_back(event);
-          if (!watch->options.prev_kv) events.back().previous.reset();
-        }
+      size_t next = history_.size();
+      while (next > 0 && history_[next - 1].kv.mod_revision > watch->sent) --next;
+      for (; next < history_.size(); ++next) {
+        if (!InRange(history_[next].kv.key, watch->options.key, watch->options.range_end)) continue;
+        events.push_back(history_[next]);
+        if (!watch->options.prev_kv) events.back().previous.reset();
       }
       watch->sent = std::max(watch->sent, revision);
       if (!events.empty()) watch->handler->OnEvents(events.back().kv.mod_revision, events);
