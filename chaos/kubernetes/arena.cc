@@ -27,9 +27,25 @@ constexpr size_t kLogBytes = 64 << 10;
 
 const std::vector<client::Resource>& WatchedResources() {
   using namespace client;  // NOLINT(google-build-using-namespace): the list of resources
-  static const std::vector<Resource> kResources = {
-      kCronJobs, kDeployments,    kStatefulSets, kDaemonSets, kJobs, kReplicaSets,         kReplicationControllers,
-      kServices, kEndpointSlices, kEndpoints,    kConfigMaps, kPods, kControllerRevisions, kNodes};
+  static const std::vector<Resource> kResources = {kCronJobs,
+                                                   kDeployments,
+                                                   kStatefulSets,
+                                                   kDaemonSets,
+                                                   kJobs,
+                                                   kReplicaSets,
+                                                   kReplicationControllers,
+                                                   kServices,
+                                                   kEndpointSlices,
+                                                   kEndpoints,
+                                                   kConfigMaps,
+                                                   kPods,
+                                                   kControllerRevisions,
+                                                   kNodes,
+                                                   kPodDisruptionBudgets,
+                                                   kResourceQuotas,
+                                                   kPersistentVolumeClaims,
+                                                   kPersistentVolumes,
+                                                   kEvents};
   return kResources;
 }
 
@@ -129,7 +145,8 @@ Status Arena::StartCluster() {
   return processes.AwaitReady(fixtures::kStockStartTimeout);
 }
 
-std::string Arena::OpenNamespace(int64_t node_capacity) {
+std::string Arena::OpenNamespace(const Trial& trial) {
+  nodes_ += trial.nodes;
   const std::string ns = "hunt-" + std::to_string(++namespaces_);
   observations_[ns] = {};
   const auto named = [](const char* kind, const std::string& name) {
@@ -142,7 +159,7 @@ std::string Arena::OpenNamespace(int64_t node_capacity) {
     calls_->Send({"POST", "/api/v1/namespaces/" + ns + "/serviceaccounts", named("ServiceAccount", "default")});
     if (options_.real_containers) calls_->Send(ConfiningLimitRange(ns));
   });
-  if (!options_.real_containers) kubelets_->AddNode(ns, node_capacity);
+  if (!options_.real_containers) kubelets_->AddNodes(ns, trial);
   return ns;
 }
 
@@ -159,7 +176,7 @@ void Arena::CloseNamespace(const std::string& ns) {
     calls_->Send({"DELETE", path, options});
   }
   observations_.erase(ns);
-  kubelets_->RemoveNode(ns);
+  kubelets_->RemoveNodes(ns);
 }
 
 void Arena::Settle(Duration quiet) {
@@ -210,9 +227,21 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
   return {.on_response = on_response, .on_invalid = on_invalid};
 }
 
+void Arena::OnEvent(const Value& event) {
+  const auto seen = observations_.find(event["metadata"]["namespace"].str());
+  if (seen == observations_.end()) return;
+  seen->second.events.emplace(event["involvedObject"]["kind"].str() + " " + event["reason"].str(),
+                              seen->second.changes_before_step.size());
+}
+
 void Arena::OnObject(const Value& object, bool deleted) {
+  if (object["kind"].AsString() == "Event") return OnEvent(object);
   const bool is_node = object["kind"].AsString() == "Node";
-  const auto seen = observations_.find(object["metadata"][is_node ? "name" : "namespace"].str());
+  const Value& metadata = object["metadata"];
+  const Value& ns = is_node                     ? metadata["name"]
+                    : metadata.Has("namespace") ? metadata["namespace"]
+                                                : metadata["labels"][kOwnerLabel];
+  const auto seen = observations_.find(ns.str());
   if (seen == observations_.end()) return;
   if (is_node) {
     seen->second.node_is_unreachable = api::HasCondition(object, "Ready", "Unknown");
@@ -237,7 +266,7 @@ void Arena::OnExit(const std::string& process, const std::string& how) {
   crash_ = {"alive/" + process.substr(0, process.rfind('-')) + " " + Gist(why), process + " crashed: " + why};
 }
 
-bool Arena::IsWornOut() const { return namespaces_ > kMostNamespaces || is_upgraded_; }
+bool Arena::IsWornOut() const { return std::max<int64_t>(namespaces_, nodes_) > kMostNamespaces || is_upgraded_; }
 
 std::map<std::string, std::string> Arena::Logs() const {
   std::map<std::string, std::string> logs;

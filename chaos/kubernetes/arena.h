@@ -40,12 +40,12 @@ class Arena {
   Calls& calls() { return *calls_; }
   PlayedKubelets& kubelets() { return *kubelets_; }
 
-  // Starts to create a namespace, with its ServiceAccount and its node, and returns its name.
-  std::string OpenNamespace(int64_t node_capacity);
+  // Starts to create a namespace, with its ServiceAccount and the trial's nodes, and returns its name.
+  std::string OpenNamespace(const Trial& trial);
   const Observation& seen(const std::string& ns) const { return observations_.at(ns); }
   // Notes in each observation that the next step begins.
   void MarkStep();
-  // Starts to delete its objects and its node. The namespace stays, because deleting it costs more than a trial.
+  // Starts to delete its objects and its nodes. The namespace stays, because deleting it costs more than a trial.
   void CloseNamespace(const std::string& ns);
 
   // Waits until no request is in flight and no object has changed for `quiet`, but not much longer if objects keep
@@ -84,6 +84,7 @@ class Arena {
   void RestartKubelet();
 
   chaos::Interception Intercept(const std::string& process, const transport::HttpRequest& request);
+  void OnEvent(const api::Value& event);
   void OnObject(const api::Value& object, bool deleted);
   void OnExit(const std::string& process, const std::string& how);
 
@@ -91,6 +92,7 @@ class Arena {
   std::shared_ptr<chaos::BrokenApi> broken_ = std::make_shared<chaos::BrokenApi>();
   std::map<std::string, Observation> observations_;  // by namespace
   int namespaces_ = 0;
+  int64_t nodes_ = 0;
   bool is_upgraded_ = false;
   Time last_change_{};
   Time budget_checked_{};

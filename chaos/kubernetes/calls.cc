@@ -32,15 +32,19 @@ void Calls::SendWaiting() {
       Response response;
       if (result.ok()) {
         const Result<Value> body = api::ParseJson(result->body);
-        response = {result->status, body.ok() ? *body : Value(), std::string(result->headers.Get("warning"))};
+        response = {result->status,
+                    body.ok() ? *body : Value(),
+                    std::string(result->headers.Get("warning")),
+                    {result->status, result->headers, result->body}};
       }
       --in_flight_;
       if (done) done(response);
       SendWaiting();
     };
     const bool has_body = !request.body.is_null();
-    cluster_.client().Raw(request.method, request.target, has_body ? request.content_type : "", "application/json",
-                          has_body ? api::ToJson(request.body) : "", alive_.Wrap(receive));
+    cluster_.client().Raw(request.method, request.target, has_body ? request.content_type : "", request.accept,
+                          has_body && !request.body.is_string() ? api::ToJson(request.body) : request.body.str(),
+                          alive_.Wrap(receive));
   }
   if (next_ < waiting_.size()) return;
   waiting_.clear();

@@ -8,14 +8,16 @@
 #include <vector>
 
 #include "fixtures/cluster/cluster.h"
+#include "properties/requests/servers.h"
 
 namespace kp::hunt {
 
 struct Request {
   std::string method;
   std::string target;
-  api::Value body = {};
+  api::Value body = {};  // a string is sent as it is, and all else as JSON
   std::string content_type = "application/json";
+  std::string accept = "application/json";
 };
 
 inline constexpr char kMergePatch[] = "application/merge-patch+json";
@@ -24,6 +26,7 @@ struct Response {
   int status = 0;  // 0 if there was none
   api::Value body = {};
   std::string warning = {};  // the first one
+  requests::Answer raw = {};
 
   bool ok() const { return status >= 200 && status < 300; }
 };
@@ -43,6 +46,7 @@ class Calls {
   // The path of the collection to which the object belongs, or nothing if the server lacks its kind. A kind of a group
   // under .test is a custom one, which is namespaced and whose plural ends in "s".
   std::optional<std::string> CollectionOf(const api::Value& object, const std::string& ns) const;
+  bool IsNamespaced(const api::Value& object) const { return CollectionOf(object, "x") != CollectionOf(object, "y"); }
   // All values of apiVersion in which the object's kind is served.
   std::vector<std::string> VersionsOf(const api::Value& object) const;
   // The OpenAPI v3 document of a group version, or null.

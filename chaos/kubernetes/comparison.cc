@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "chaos/kubernetes/states.h"
 #include "properties/requests/difference.h"
 #include "properties/requests/fields/comparable.h"
 #include "reference/api/codecs/json.h"
@@ -21,6 +22,7 @@ constexpr Duration kPauseUntilRest = 1s;
 std::string SubjectOf(const Value& object, const std::set<std::string>& ever_owned) {
   const std::string kind = object["kind"].str();
   const Value& labels = object["metadata"]["labels"];
+  if (labels.Has(kOwnerLabel)) return Replaced(Named(object), labels[kOwnerLabel].str(), kOwnNamespace).str();
   const bool is_generated =
       object["metadata"].Has("generateName") || labels.Has("pod-template-hash") || kind == "ControllerRevision";
   if (!is_generated && (kind != "Pod" || !ever_owned.contains(object["metadata"]["uid"].str()))) return Named(object);
@@ -70,35 +72,61 @@ struct Difference {
   std::string expected;
 };
 
-std::optional<Difference> CompareReplies(const Facts& facts, const Facts& baseline) {
-  for (const auto& [step, reply] : facts.replies) {
-    const auto found = baseline.replies.find(step);
-    if (found == baseline.replies.end() || found->second.status == reply.status) continue;
-    const Reply& other = found->second;
-    if (reply.status < 300 && other.status < 300) continue;  // a deletion gets 200 or 202
-    const auto text = [](const Reply& each) {
-      return std::to_string(each.status) + (each.message.empty() ? "" : " (" + each.message + ")");
-    };
-    const std::string codes = std::to_string(reply.status) + " " + std::to_string(other.status);
-    const std::string field = Gist(reply.field.empty() ? other.field : reply.field);
-    return Difference{std::string(Trim(reply.request + " " + codes + " " + field)),
-                      "The " + reply.request + " gets the status " + text(reply), text(other)};
-  }
-  return std::nullopt;
+std::optional<Difference> CompareStatusCodes(const Reply& reply, const Reply& other) {
+  if (other.status == reply.status) return std::nullopt;
+  if (reply.request.starts_with("DELETE") && reply.status < 300 && other.status < 300) return std::nullopt;  // 200, 202
+  const auto text = [](const Reply& each) {
+    return std::to_string(each.status) + (each.message.empty() ? "" : " (" + each.message + ")");
+  };
+  const std::string codes = std::to_string(reply.status) + " " + std::to_string(other.status);
+  const std::string field = Gist(reply.field.empty() ? other.field : reply.field);
+  return Difference{std::string(Trim(reply.request + " " + codes + " " + field)),
+                    "The " + reply.request + " gets the status " + text(reply), text(other)};
 }
 
-std::optional<Difference> CompareContents(const Facts& facts, const Facts& baseline) {
-  for (const auto& [step, reply] : facts.replies) {
-    const auto other = baseline.replies.find(step);
-    if (other == baseline.replies.end()) continue;
-    const std::vector<requests::Difference> differences = requests::Compare(reply.content, other->second.content);
-    if (differences.empty()) continue;
-    const auto& [at, values] = differences.front();
-    return Difference{reply.request.substr(reply.request.find(' ') + 1) + " " + requests::WithoutIndexes(at),
-                      "In the response to the " + reply.request + ", " + at + " is " + api::ToJson(values[0]),
-                      api::ToJson(values[1])};
+Value ComparableContent(const Reply& reply) {
+  if (reply.ns.empty()) return api::Obj({{"", reply.content}, {"warning", reply.warns}});
+  requests::Answer answer{.status = reply.status, .body = api::ToJson(reply.content)};
+  answer.headers.Set("content-type", "application/json");
+  return ComparableContent({.content = requests::ComparableAnswer(answer, reply.ns, {})["body"], .warns = reply.warns});
+}
+
+std::optional<Difference> CompareContents(const Reply& reply, const Reply& other) {
+  if (reply.content == other.content && reply.warns == other.warns) return std::nullopt;
+  const auto differences = requests::Compare(ComparableContent(reply), ComparableContent(other));
+  if (differences.empty()) return std::nullopt;
+  const auto& [at, values] = differences.front();
+  const std::string field = requests::WithoutIndexes(at);
+  return Difference{reply.request.substr(reply.request.find(' ') + 1) + " " + field.substr(0, field.find(".fieldsV1")),
+                    "In the response to the " + reply.request + ", " + at + " is " + api::ToJson(values[0]),
+                    api::ToJson(values[1])};
+}
+
+Difference Described(const StateDifference& difference) {
+  const std::string when = "After step " + std::to_string(difference.step) + ", ";
+  const auto& [step, topic, subject, actual, expected] = difference;
+  if (topic.starts_with("Event ")) {
+    const auto text = [](const Value& is) { return is.AsBool() ? "reported" : "missing"; };
+    return {topic, when + "the event " + topic.substr(topic.find(' ') + 1) + " is " + text(actual), text(expected)};
   }
-  return std::nullopt;
+  return {topic, when + "the " + topic.substr(topic.find(' ') + 1) + " of " + subject + " is " + api::ToJson(actual),
+          api::ToJson(expected)};
+}
+
+// Whether the value sets a timer that may fire during a later step than the one that has started it.
+bool HasRacingTimer(const Value& value, Duration pause) {
+  constexpr int64_t kNever = 600;
+  const auto races = [pause](const api::Member& member) {
+    const std::string_view name = member.key.text();
+    const int64_t seconds = member.value.AsInt();
+    const bool repeats = name == "minReadySeconds";  // for each pod of a rollout
+    const bool fires_once =
+        name.ends_with("DeadlineSeconds") || name.starts_with("ttlSeconds") || name == "tolerationSeconds";
+    if (!repeats && !fires_once) return HasRacingTimer(member.value, pause);
+    return seconds > 0 && seconds < kNever && (repeats || seconds > 2 || pause < kPauseForTimers);
+  };
+  return std::ranges::any_of(value.members(), races) ||
+         std::ranges::any_of(value.items(), [pause](const Value& item) { return HasRacingTimer(item, pause); });
 }
 
 // An object that only one side has differs in all topics, so those named "count" come first.
@@ -127,13 +155,16 @@ Reply ReplyOf(const std::string& request, const Response& response, const std::s
   const Value& body = response.body;
   Reply reply{request, response.status, body["details"]["causes"][0]["field"].str()};
   if (!response.ok()) reply.message = Replaced(body["message"], ns, kOwnNamespace).str();
+  for (const Value& cause : body["details"]["causes"].items()) {
+    reply.content = reply.content.With({"causes", Gist(cause["field"].AsString())}, true);
+  }
   if (!response.ok() || request.starts_with("DELETE")) return reply;
   // Controllers write the status and most of the metadata, sooner or later.
-  const Value metadata = api::Obj({{"labels", body["metadata"]["labels"]}});
-  requests::Answer answer{.status = response.status,
-                          .body = api::ToJson(body.Without("status").With("metadata", metadata))};
-  answer.headers.Set("content-type", "application/json");
-  reply.content = requests::ComparableAnswer(answer, ns, {})["body"].With("warning", !response.warning.empty());
+  const bool is_review = body["kind"].AsString().ends_with("Review");
+  reply.content = (is_review ? body.With("status", body["status"].Without("reason")) : body.Without("status"))
+                      .With("metadata", api::Obj({{"labels", body["metadata"]["labels"]}}));
+  reply.ns = ns;
+  reply.warns = !response.warning.empty();
   return reply;
 }
 
@@ -175,11 +206,12 @@ Facts FactsOf(const Observation& seen) {
 }
 
 bool IsComparable(const Trial& trial) {
-  const std::string json = api::ToJson(ToValue(trial));
-  for (const char* word :
-       {"\"CronJob\"", "\"HorizontalPodAutoscaler\"", "DeadlineSeconds", "minReadySeconds", "ttlSecondsAfter"}) {
-    if (json.find(word) != std::string::npos) return false;
+  if (trial.OnlyAsks()) return trial.conditions.fault.empty();
+  for (const Subject& subject : trial.objects) {
+    const std::string_view kind = subject.manifest["kind"].AsString();
+    if (kind == "CronJob" || kind == "HorizontalPodAutoscaler") return false;
   }
+  if (HasRacingTimer(ToValue(trial), trial.conditions.pause)) return false;
   if (trial.Has(Verb::kSilenceNode)) return false;
   const Conditions& conditions = trial.conditions;
   if (conditions.pause < kPauseUntilRest) return false;
@@ -192,16 +224,25 @@ Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& ba
                          const std::string& other_server) {
   Symptoms symptoms;
   const std::string& fault = trial.conditions.fault;
-  const auto add = [&](const std::optional<Difference>& difference) {
+  const auto add = [&](const std::optional<Difference>& difference, std::optional<size_t> step = std::nullopt) {
     if (!difference) return false;
     const std::string sentence = difference->actual + ", but it is " + difference->expected;
     symptoms.push_back(
-        fault.empty() ? Symptom{"differs/" + difference->topic, sentence + " on " + other_server + "."}
+        fault.empty() ? Symptom{"differs/" + difference->topic, sentence + " on " + other_server + ".", step}
                       : Symptom{"recovers/" + difference->topic + " after " + fault, sentence + " without the fault."});
     return true;
   };
-  if (add(CompareReplies(facts, baseline))) return symptoms;
-  if (fault.empty()) add(CompareContents(facts, baseline));
+  for (const auto& [step, reply] : facts.replies) {
+    const auto other = baseline.replies.find(step);
+    if (other == baseline.replies.end()) continue;
+    const bool changes_nothing = step < trial.steps.size() && trial.steps[step].IsDryRun();
+    if (add(CompareStatusCodes(reply, other->second), step)) {
+      if (!changes_nothing) return symptoms;
+    } else if (fault.empty() && add(CompareContents(reply, other->second), step) && trial.OnlyAsks()) {
+      if (!changes_nothing) return symptoms;
+    }
+  }
+  for (const StateDifference& each : CompareStates(facts.states, baseline.states)) add(Described(each), each.step);
   if (facts.is_unfinished || baseline.is_unfinished) return symptoms;
   const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
   if (add(CompareTopics(facts.end_state, baseline.end_state, is_backing_off))) return symptoms;

@@ -12,14 +12,22 @@
 
 namespace kp::hunt {
 
+// With this pause, each step waits for the controllers. Timestamps have whole seconds, and the Job controller collects
+// events for a second.
+inline constexpr Duration kComparingPause = 1200ms;
+// With this pause, each step also waits for the timers of up to two seconds that it starts.
+inline constexpr Duration kPauseForTimers = 5s;
+
 // The response to the request of a step.
 struct Reply {
   std::string request;  // "POST Job"
   int status = 0;
   std::string field = {};  // the one that is invalid
   std::string message = {};
-  api::Value content =
-      {};  // of a success: whether it has a warning, and the object without what a cluster chooses for itself
+  // The object without its status and most of its metadata, or the fields that a refusal names.
+  api::Value content = {};
+  std::string ns = {};  // that the content still has to lose, with all else that a cluster chooses; "" if it has
+  bool warns = false;
 };
 
 Reply ReplyOf(const std::string& request, const Response& response, const std::string& ns);
@@ -31,10 +39,11 @@ struct Facts {
 
   std::map<size_t, Reply> replies;  // by step
   Topics end_state;
-  Topics creations;             // of pods
-  Topics outages;               // pods that became unready since the last step
-  bool is_backing_off = false;  // a controller waits before it replaces a pod
-  bool is_unfinished = false;   // the oracle `converges` objects to the state
+  Topics creations;                // of pods
+  Topics outages;                  // pods that became unready since the last step
+  std::vector<api::Value> states;  // see states.h; only for the comparison with another server
+  bool is_backing_off = false;     // a controller waits before it replaces a pod
+  bool is_unfinished = false;      // the oracle `converges` objects to the state
 };
 
 // Leaves the replies empty.
@@ -43,9 +52,8 @@ Facts FactsOf(const Observation& seen);
 // Whether the outcome depends neither on the clock, nor on the order of the steps and a controller's delayed work.
 bool IsComparable(const Trial& trial);
 
-// Returns the first difference in the content of the replies, and the first in their status codes or the state.
-// `baseline` is from a play without the trial's fault, or, if it has none, from the
-// server named `other_server`.
+// Returns the differences up to the first step that one side has refused, the earliest first. `baseline` is from a play
+// without the trial's fault, or, if it has none, from the server named `other_server`.
 Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& baseline,
                          const std::string& other_server);
 

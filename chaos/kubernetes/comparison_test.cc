@@ -2,7 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include "chaos/kubernetes/generator.h"
 #include "chaos/kubernetes/scenario.h"
+#include "chaos/kubernetes/states.h"
+#include "chaos/kubernetes/triage.h"
 #include "reference/api/codecs/yaml.h"
 
 namespace kp::hunt {
@@ -73,6 +76,65 @@ TEST(Comparison, SeesStatusCodesAndDefaultsButNoAllocatedAddresses) {
   EXPECT_TRUE(DifferencesOf("", replied(201, "{clusterIP: None, selector: {at: hunt-2}}", "hunt-2"), plain)
                   .starts_with("differs/Service spec.clusterIP: "));
   EXPECT_TRUE(DifferencesOf("", replied(422, "{}", "hunt-2"), plain).starts_with("differs/POST Service 422 201: "));
+}
+
+// Each step writes one object. An object that comes again keeps its UID.
+Facts StatesAfter(const std::string& ns, const std::vector<std::string>& steps) {
+  Observation seen;
+  for (const std::string& text : steps) {
+    seen.changes_before_step.push_back(seen.changes.size());
+    const api::Value object = *api::ParseYaml(text);
+    seen.Apply({}, object.With({"metadata", "uid"}, object["kind"]), false);
+  }
+  seen.changes_before_step.push_back(seen.changes.size());
+  return {.states = StatesOf(seen, ns, steps.size())};
+}
+
+TEST(Comparison, SeesAStateThatALaterStepUndoes) {
+  const auto job = [](const std::string& active) {
+    return "{kind: Job, metadata: {name: task}, status: {active: " + active + "}}";
+  };
+  EXPECT_EQ(DifferencesOf("", StatesAfter("hunt-1", {job("1"), job("3"), job("0")}),
+                          StatesAfter("hunt-2", {job("1"), job("2"), job("0")})),
+            "differs/Job status.active: After step 1, the status.active of Job task is 3, but it is 2 on the peer.");
+}
+
+TEST(Comparison, IgnoresWhatAClusterChoosesForItself) {
+  const auto states = [](const std::string& ns, const std::string& suffix, const std::string& digit) {
+    return StatesAfter(
+        ns, {"{kind: Pod, metadata: {name: web-" + suffix + ", generateName: web-, namespace: " + ns +
+             ", resourceVersion: '" + digit + "'}, spec: {nodeName: " + ns + "-node1}, status: {podIP: 10.245.0." +
+             digit + ", startTime: '2025-01-01T00:00:0" + digit + "Z'}}"});
+  };
+  EXPECT_EQ(DifferencesOf("", states("hunt-1", "abcde", "1"), states("hunt-22", "fghij", "2")), "");
+}
+
+TEST(Comparison, NamesAVolumeWithoutTheNamespaceOfItsTrial) {
+  const auto volume = [](const std::string& ns) {
+    return FactsAfter({"{kind: PersistentVolume, metadata: {name: " + ns + "-large, labels: {hunt: " + ns + "}}}"});
+  };
+  EXPECT_EQ(DifferencesOf("", volume("hunt-1"), volume("hunt-2")), "");
+}
+
+TEST(Comparison, ASuspectEndsWithTheStepThatDiffers) {
+  const Step dry_run{Verb::kRequest, 0, *api::ParseYaml("{method: POST, query: {dryRun: All}}")};
+  const Trial trial{.steps = {{Verb::kCreate}, dry_run, dry_run, {Verb::kDelete}}};
+  const Trial trimmed = Trimmed(trial, {"differs/POST Job 201 422", "", 2});
+  ASSERT_EQ(trimmed.steps.size(), 2U);
+  EXPECT_EQ(trimmed.steps[0].verb, Verb::kCreate);
+  EXPECT_TRUE(trimmed.steps[1].IsDryRun());
+}
+
+TEST(Comparison, EveryScenarioGivesFeatureTrialsThatAFindingCanStore) {
+  for (const std::string& name : ScenarioNames()) {
+    const std::vector<Trial> trials = Generator(1, {name}).DrawFeatureRound(8);
+    EXPECT_EQ(trials.empty(), name == kSamples || name == "cronjob" || name == "autoscaler") << name;
+    for (const Trial& trial : trials) {
+      const Result<Trial> parsed = ParseTrial(ToValue(trial));
+      ASSERT_TRUE(parsed.ok()) << name << ": " << parsed.status().message();
+      EXPECT_EQ(ToValue(*parsed), ToValue(trial)) << name;
+    }
+  }
 }
 
 TEST(Comparison, AFaultMayCoverOnlyOneStep) {

@@ -35,13 +35,16 @@ std::string AsCommand(const Step& step) {
       if (step.body.size() != 1 || policy.empty()) return "# DELETE " + ManifestFile(step.target) + " with " + body;
       return "k delete" + file + " --wait=false --cascade=" + Lower(policy);
     case Verb::kWriteBack: return "k get" + file + " -o json | k replace --dry-run=server -f -  # in each version";
+    case Verb::kRequest: return "# Send this to the collection of " + ManifestFile(step.target) + ": " + body;
     case Verb::kList: return "# List the kind of " + ManifestFile(step.target) + " with `kubectl get --raw`.";
     case Verb::kReportPod: return "# The kubelet reports" + pod + " as " + step.body.str() + ".";
     case Verb::kPatchPod: return "k patch" + pod + patch;
     case Verb::kDeletePod: return "k delete" + pod + " --wait=false" + (step.body.empty() ? "" : " --force");
     case Verb::kEvictPod: return "# Evict" + pod + ".";
-    case Verb::kPatchNode: return "kubectl patch node \"$NODE\"" + patch;
+    case Verb::kPatchNode:
+      return "kubectl patch node \"$NODE" + (step.target == 0 ? "" : std::to_string(step.target)) + "\"" + patch;
     case Verb::kSilenceNode: return "# Stop the kubelet of $NODE, and wait until the node is unreachable.";
+    case Verb::kSyncPods: return "# The kubelets now start the new pods, and end those that are being deleted.";
   }
   return "";
 }
@@ -57,6 +60,11 @@ std::string AsScript(const Trial& trial) {
   }
   script += "\nkubectl create namespace " + ns + "\nkubectl label node \"$NODE\" hunt=" + ns +
             "\nk() { kubectl --namespace " + ns + " \"$@\" && sleep 2; }\n";
+  if (trial.nodes > 1) {
+    script += "# The trial has " + std::to_string(trial.nodes) +
+              " nodes with that label: NODE and NODE1 in one zone, and the others in a second one.\n";
+  }
+  if (trial.slow_kubelets) script += "# The kubelets start and end pods only where this script says so.\n";
   const auto acts_on_pod = [](const Step& step) {
     return step.verb >= Verb::kReportPod && step.verb <= Verb::kEvictPod;
   };

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "properties/requests/fields/samples.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::hunt {
@@ -60,7 +59,7 @@ Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
 const Edits& Generator::EditsOf(Arena& arena, const Value& manifest) {
   const std::string key = api::ToJson(manifest);
   if (!edits_.contains(key)) {
-    const std::string ns = arena.OpenNamespace(0);
+    const std::string ns = arena.OpenNamespace({.node_capacity = 0});
     arena.calls().Finish();
     Random random(sample_ + key.size());
     edits_[key] = ValidEdits(arena.calls(), manifest, ns, random);
@@ -70,7 +69,7 @@ const Edits& Generator::EditsOf(Arena& arena, const Value& manifest) {
 }
 
 Trial Generator::DrawTrial(Arena& arena) {
-  const std::string& name = Pick(focus_);
+  const std::string name = Pick(PlainScenarios(focus_));
   if (name == kSamples) return DrawFromSamples(arena);
   Trial trial = TrialOfScenario(name);
   std::vector<Step> undo;
@@ -95,17 +94,16 @@ Trial Generator::DrawTrial(Arena& arena) {
 }
 
 Trial Generator::DrawFromSamples(Arena& arena) {
-  static thread_local const std::vector<Value> kAll = requests::BuiltinSamples();
   Trial trial;
   while (trial.steps.size() < kStepsPerTrial) {
-    const Value manifest = Replaced(Pick(kAll), requests::kNamespacePlaceholder, kOwnNamespace).Without("status");
+    const Value manifest = Pick(Samples()).Without("status");
     const std::string key = api::ToJson(manifest);
     if (!edits_.contains(key)) edits_[key] = AllEdits(arena.calls(), manifest);
     const size_t index = trial.objects.size();
     Subject& subject = trial.objects.emplace_back(Subject{manifest});
     const std::optional<Edit> edit = DrawEdit(manifest);
     if (edit && random_.Chance(0.7)) subject.edits.push_back(edit->patch);
-    const bool is_namespaced = arena.calls().CollectionOf(manifest, "x") != arena.calls().CollectionOf(manifest, "y");
+    const bool is_namespaced = arena.calls().IsNamespaced(manifest);
     trial.steps.insert(trial.steps.end(),
                        {{Verb::kCreate, index}, {is_namespaced ? Verb::kWriteBack : Verb::kList, index}});
   }
@@ -200,6 +198,7 @@ void Generator::Learn(const Trial& trial, const Observation& seen) {
   states_.merge(seen.States());
   if (states_.size() == before || corpus_.size() >= kLargestCorpus) return;
   if (trial.Has(Verb::kSilenceNode)) return;  // it would hold its round up for a minute
+  if (trial.steps.size() > kStepsPerTrial || trial.nodes != 1 || trial.slow_kubelets) return;
   corpus_.push_back(trial);
   corpus_.back().steps.resize(kStepsPerTrial);  // those of the sweep are shorter
 }

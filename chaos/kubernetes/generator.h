@@ -23,6 +23,8 @@ class Generator {
 
   // The trials share their conditions.
   std::vector<Trial> DrawRound(Arena& arena, size_t count, bool with_faults);
+  // The trials have no fault, and their outcomes can be compared. Returns none if no scenario has such trials.
+  std::vector<Trial> DrawFeatureRound(size_t count);
   void Learn(const Trial& trial, const Observation& seen);
   // Never makes the edits of this trial again, because they crash a component.
   void Avoid(const Trial& trial);
@@ -44,6 +46,10 @@ class Generator {
   Step DrawPatch(const Trial& trial, std::vector<Step>& undo);
   Step DrawDeletion(size_t target);
   std::optional<Edit> DrawEdit(const api::Value& manifest);
+  // These are in generator_features.cc.
+  Trial DrawFeatureTrial(const std::string& scenario);
+  Step DrawFeatureStep(const Trial& trial, std::vector<Step>& undo);
+  std::optional<Edit> DrawFeature(const api::Value& manifest);
   template <typename T>
   const T& Pick(const std::vector<T>& choices) {
     return choices[random_.Below(choices.size())];

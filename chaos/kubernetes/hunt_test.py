@@ -64,6 +64,11 @@ class Hunt(unittest.TestCase):
         self.assertIn("it needs --compare-with", self.hunt(4, "--replay", again[1]))
         self.assertIn("not reproduced", self.hunt(0, "--replay", again[1], "--compare-with=sim"))
 
+    def test_a_comparison_finds_a_missing_rule_of_validation(self):
+        flags = ["--focus=samples", "--skip-known", "--no-faults", "--rounds=4", "--compare-with=sim"]
+        self.hunt(0, *flags)
+        self.assertIn("Secret 200 422 data", self.hunt(1, *flags, mutant="apiserver-takes-any-config-key"))
+
     def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
         flags = ["--focus=job", "--skip-known", "--rounds=2"]
         self.assertIn("checkpoint.json", self.hunt(2, *flags, "--resume"))

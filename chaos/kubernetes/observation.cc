@@ -1,5 +1,7 @@
 #include "chaos/kubernetes/observation.h"
 
+#include <algorithm>
+
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/views/conditions.h"
@@ -33,6 +35,23 @@ std::vector<Value> Observation::OfKind(std::string_view kind) const {
     if (current != objects.end()) found.push_back(current->second);
   }
   return found;
+}
+
+std::vector<Value> Observation::Pods() const {
+  std::map<std::string, size_t, std::less<>> steps;  // by UID
+  for (size_t i = 0, step = 0; i < changes.size(); ++i) {
+    while (step < changes_before_step.size() && changes_before_step[step] <= i) ++step;
+    if (changes[i].before.is_null()) steps[changes[i].after["metadata"]["uid"].str()] = step;
+  }
+  std::vector<Value> pods = OfKind("Pod");
+  std::ranges::stable_sort(pods, {}, [&steps](const Value& pod) {
+    const Value& metadata = pod["metadata"];
+    return std::tuple(steps.find(metadata["uid"].AsString())->second,
+                      metadata["labels"]["apps.kubernetes.io/pod-index"].AsString(),
+                      metadata["annotations"]["batch.kubernetes.io/job-completion-index"].AsString(),
+                      pod["spec"]["nodeName"].AsString());
+  });
+  return pods;
 }
 
 std::set<std::string> Observation::States() const {

@@ -29,6 +29,8 @@ struct Observation {
   std::map<std::string, api::Value> objects;  // by UID
   std::vector<Change> changes;
   std::vector<size_t> changes_before_step;
+  // Such as "Pod Scheduled", with the number of steps that had begun when it was first reported.
+  std::map<std::string, size_t> events;
   std::map<std::string, Refusal> refusals;  // by method and path
   // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
   bool blocked = false;
@@ -38,6 +40,8 @@ struct Observation {
   void Apply(Time at, const api::Value& object, bool deleted);
   // In the order of their creation.
   std::vector<api::Value> OfKind(std::string_view kind) const;
+  // Pods that were created during one step are ordered by their index and node, which is the same on all clusters.
+  std::vector<api::Value> Pods() const;
   // The states that objects have been in: their kinds, with the conditions and the fields of their status.
   std::set<std::string> States() const;
   // One line for each change.

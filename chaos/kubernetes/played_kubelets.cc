@@ -43,12 +43,23 @@ Value StatusIn(std::string_view state, const api::PodView& pod, const std::strin
 
 }  // namespace
 
-void PlayedKubelets::AddNode(const std::string& name, int64_t capacity) {
+void PlayedKubelets::AddNodes(const std::string& ns, const Trial& trial) {
+  counts_[ns] = static_cast<size_t>(trial.nodes);
+  if (trial.slow_kubelets) slow_.insert(ns);
+  for (size_t i = 0; i < counts_[ns]; ++i) {
+    Value labels = Obj({{"hunt", ns}, {"kubernetes.io/hostname", NodeName(ns, i)}});
+    if (trial.nodes > 1) labels = labels.With("topology.kubernetes.io/zone", i < 2 ? "east" : "west");
+    const Value resources = Obj({{"cpu", std::to_string(4000 - 1100 * i) + "m"},
+                                 {"memory", std::to_string(8 - 2 * i) + "Gi"},
+                                 {"pods", std::to_string(trial.node_capacity)}});
+    AddNode(NodeName(ns, i), labels, resources);
+  }
+}
+
+void PlayedKubelets::AddNode(const std::string& name, const Value& labels, const Value& resources) {
   nodes_.insert(name);
   const std::string now = FormatRfc3339(env_.Wall());
-  const Value resources = Obj({{"cpu", "4"}, {"memory", "8Gi"}, {"pods", std::to_string(capacity)}});
   const Value ready = Obj({{"type", "Ready"}, {"status", "True"}, {"lastHeartbeatTime", now}});
-  const Value labels = Value::EmptyObject().With("hunt", name).With("kubernetes.io/hostname", name);
   const Value status = Obj({{"capacity", resources}, {"allocatable", resources}, {"conditions", Arr({ready})}});
   const Value node = Obj({{"apiVersion", "v1"},
                           {"kind", "Node"},
@@ -60,9 +71,13 @@ void PlayedKubelets::AddNode(const std::string& name, int64_t capacity) {
   });
 }
 
-void PlayedKubelets::RemoveNode(const std::string& name) {
-  nodes_.erase(name);
-  calls_.Send({"DELETE", "/api/v1/nodes/" + name});
+void PlayedKubelets::RemoveNodes(const std::string& ns) {
+  for (size_t i = 0; i < counts_[ns]; ++i) {
+    nodes_.erase(NodeName(ns, i));
+    calls_.Send({"DELETE", "/api/v1/nodes/" + NodeName(ns, i)});
+  }
+  counts_.erase(ns);
+  slow_.erase(ns);
 }
 
 void PlayedKubelets::Beat() {
@@ -77,10 +92,17 @@ void PlayedKubelets::Beat() {
   heartbeat_.Start(kHeartbeatPeriod, [this] { Beat(); });
 }
 
+void PlayedKubelets::Sync(const Value& object) {
+  const api::PodView pod(object);
+  if (!pod.NodeName().empty()) synced_.emplace(pod.Uid(), pod.IsBeingDeleted());
+  OnPod(object);
+}
+
 void PlayedKubelets::OnPod(const Value& object) {
   const api::PodView pod(object);
   const std::string uid(pod.Uid());
   if (!nodes_.contains(std::string(pod.NodeName()))) return;
+  if (slow_.contains(std::string(pod.Namespace())) && !synced_.contains({uid, pod.IsBeingDeleted()})) return;
   if (!pod.IsBeingDeleted()) {
     if (started_.insert(uid).second) WriteStatus(object, "Ready");
     return;

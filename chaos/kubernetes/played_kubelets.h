@@ -1,11 +1,13 @@
 // The kubelets of the trials' nodes. They start every pod at once and end it when it is deleted, but run nothing.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
 
 #include "chaos/kubernetes/calls.h"
+#include "chaos/kubernetes/trial.h"
 
 namespace kp::hunt {
 
@@ -13,16 +15,23 @@ class PlayedKubelets {
  public:
   PlayedKubelets(runtime::Env& env, Calls& calls) : env_(env), calls_(calls), heartbeat_(env) { Beat(); }
 
-  void AddNode(const std::string& name, int64_t capacity);
-  void RemoveNode(const std::string& name);
+  // Adds the nodes of a trial. Several nodes differ in size, so that the scheduler has few ties to break.
+  void AddNodes(const std::string& ns, const Trial& trial);
+  void RemoveNodes(const std::string& ns);
   // The node sends no more heartbeats, and reports no more pods.
   void Silence(const std::string& name) { nodes_.erase(name); }
 
+  // The slow kubelets of the trial act at once from now on.
+  void Hurry(const std::string& ns) { slow_.erase(ns); }
+
   void OnPod(const api::Value& pod);
+  // Starts or ends the pod, even if its kubelet is slow.
+  void Sync(const api::Value& pod);
   // `state` is Ready, Unready, Succeeded or Failed. A report that no kubelet could make is left out.
   void Report(const api::Value& pod, std::string_view state);
 
  private:
+  void AddNode(const std::string& name, const api::Value& labels, const api::Value& resources);
   void Beat();
   void WriteStatus(const api::Value& pod, std::string_view state);
 
@@ -30,7 +39,10 @@ class PlayedKubelets {
   Calls& calls_;
   runtime::Timer heartbeat_;
   std::set<std::string> nodes_;
-  std::set<std::string> started_;  // UIDs
+  std::map<std::string, size_t> counts_;           // of nodes, by namespace
+  std::set<std::string> slow_;                     // namespaces
+  std::set<std::pair<std::string, bool>> synced_;  // UIDs, and whether the pod was being deleted
+  std::set<std::string> started_;                  // UIDs
   std::set<std::string> ended_;
   std::set<std::string> deleted_;
   int addresses_ = 0;

@@ -2,6 +2,7 @@
 
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/real_node.h"
+#include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/views/pod.h"
@@ -15,6 +16,7 @@ using api::Value;
 
 constexpr int kRepeatedRefusals = 3;
 constexpr char kDefinition[] = "CustomResourceDefinition";
+constexpr const char* kExpectedWarnings[] = {"deprecated", "unknown field", "ValidatingAdmissionPolicy"};
 
 // "spec.replicas" for the patch {"spec": {"replicas": 1}}.
 std::string FirstFieldOf(const Value& patch) {
@@ -25,8 +27,7 @@ std::string FirstFieldOf(const Value& patch) {
 
 }  // namespace
 
-Player::Player(Arena& arena, const Trial& trial)
-    : arena_(arena), trial_(trial), ns_(arena.OpenNamespace(trial.node_capacity)) {}
+Player::Player(Arena& arena, const Trial& trial) : arena_(arena), trial_(trial), ns_(arena.OpenNamespace(trial)) {}
 
 Value Player::Resolved(const Value& value) const {
   Value resolved = Replaced(value, kOwnNamespace, ns_);
@@ -59,15 +60,59 @@ void Player::Perform(size_t index) {
   step_ = index;
   if (step.verb == Verb::kWait) return;
   if (step.verb == Verb::kSilenceNode) return arena_.SilenceNode(ns_);
-  if (step.verb == Verb::kPatchNode) return Send({"PATCH", "/api/v1/nodes/" + ns_, step.body, kMergePatch});
+  if (step.verb == Verb::kSyncPods) return SyncPods();
+  if (step.verb == Verb::kPatchNode) {
+    const size_t node = step.target % static_cast<size_t>(std::max<int64_t>(trial_.nodes, 1));
+    return Send({"PATCH", "/api/v1/nodes/" + NodeName(ns_, node), step.body, kMergePatch});
+  }
   step.NamesObject() ? ActOnObject(step) : ActOnPod(step);
 }
 
+void Player::SyncPods() {
+  for (const Value& pod : seen().OfKind("Pod")) arena_.kubelets().Sync(pod);
+}
+
+void Player::HurryKubelets() {
+  if (!trial_.slow_kubelets) return;
+  arena_.kubelets().Hurry(ns_);
+  SyncPods();
+}
+
+// The oracle `status-code` does not apply, because Kubernetes answers some of these wrong requests with a 500.
+void Player::SendOwnRequest(const Step& step, const Value& object, const std::string& collection) {
+  const api::GroupVersionKind kind = api::GroupVersionKind::Of(object);
+  const requests::Subject subject{kind.group, kind.version, collection.substr(collection.rfind('/') + 1), kind.kind,
+                                  ns_};
+  Dialogue& dialogue = dialogues_.try_emplace(step.target, Dialogue{subject}).first->second;
+  const requests::Request request = *requests::RequestOf(Resolved(step.body));
+  if (!step.IsDryRun() && request.method != "GET" && !arena_.calls().IsNamespaced(object)) return;
+  const requests::Call call = dialogue.memory.Resolve(request);
+  const Request sent{call.method, collection + call.target.substr(subject.Collection().size()),
+                     request.body.is_null() ? Value() : Value(call.body), call.content_type, call.accept};
+  const size_t slash = request.path.find('/', 1);
+  const std::string what =
+      request.method + " " + kind.kind + (slash == std::string::npos ? "" : request.path.substr(slash));
+  const bool is_plain = step.IsDryRun() || !trial_.OnlyAsks();
+  arena_.calls().Send(sent, [=, this, &dialogue, index = step_](const Response& response) {
+    Reply& reply = replies_[index] = ReplyOf(what, response, ns_);
+    if (is_plain || !response.ok()) return;
+    const Value parsed = requests::Parse(response.raw);
+    dialogue.memory.Learn(request, parsed);
+    reply.content = request.IsWatch() ? dialogue.form.OfEvents(response.raw.body)
+                                      : dialogue.form.Of(parsed.Without("warnings"))["body"];
+    // The default field manager is the user agent, which in the simulator is the user's name.
+    reply.content = Replaced(reply.content, "kubernetes-admin", "kubeproof");
+    reply.ns.clear();
+  });
+}
+
 void Player::ActOnObject(const Step& step) {
-  const Value object = Resolved(trial_.objects[step.target].Edited());
+  const Value edited = trial_.objects[step.target].Edited();
+  const Value object = step.verb == Verb::kRequest ? edited : Resolved(edited);
   const std::optional<std::string> collection = arena_.calls().CollectionOf(object, ns_);
   if (!collection) return;
   if (step.verb == Verb::kCreate) return Create(step.target, object, *collection);
+  if (step.verb == Verb::kRequest) return SendOwnRequest(step, object, *collection);
   if (step.verb == Verb::kList) {
     return Send({"GET", *collection}, [this, kind = object["kind"].str()](const Response& list) {
       if (!list.ok() || list.body["items"].is_array()) return;
@@ -89,7 +134,7 @@ void Player::ActOnObject(const Step& step) {
 }
 
 void Player::ActOnPod(const Step& step) {
-  const std::vector<Value> pods = seen().OfKind("Pod");
+  const std::vector<Value> pods = seen().Pods();
   if (pods.empty()) return;
   const Value& pod = pods[step.target % pods.size()];
   if (step.verb == Verb::kReportPod) return arena_.kubelets().Report(pod, step.body.AsString());
@@ -97,22 +142,24 @@ void Player::ActOnPod(const Step& step) {
   if (step.verb == Verb::kDeletePod) return Send({"DELETE", PathOfPod(pod), step.body});
   const Value metadata = Obj({{"name", pod["metadata"]["name"]}});
   Send({"POST", PathOfPod(pod) + "/eviction",
-        Obj({{"apiVersion", "policy/v1"}, {"kind", "Eviction"}, {"metadata", metadata}})});
+        Obj({{"apiVersion", "policy/v1"}, {"kind", "Eviction"}, {"metadata", metadata}})},
+       Recording("POST Eviction"));
 }
 
 void Player::Create(size_t index, const Value& object, const std::string& collection) {
   const std::string kind = object["kind"].str();
   const std::string path = collection + "/" + object["metadata"]["name"].str();
   // Other cluster-scoped objects, such as webhooks, would affect all trials.
-  const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition;
+  const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition ||
+                       object["metadata"]["labels"][kOwnerLabel].AsString() == ns_;
   const auto record = Recording("POST " + kind);
   Send({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
     record(response);
     // The CRD of a custom resource may have been edited.
     const bool is_plain = trial_.objects[index].edits.empty() && collection.find(".test/") == std::string::npos;
-    // An older release does not know all fields of a sample.
-    const bool is_expected = response.warning.find("deprecated") != std::string::npos ||
-                             response.warning.find("unknown field") != std::string::npos;
+    // An older release does not know all fields of a sample, and the trial may have an admission policy that warns.
+    const bool is_expected = std::ranges::any_of(
+        kExpectedWarnings, [&response](const char* part) { return response.warning.find(part) != std::string::npos; });
     if (is_plain && !response.warning.empty() && !is_expected) {
       symptoms_.push_back({"response/warning for " + kind, Named(object) + " caused the warning " + response.warning});
     }
@@ -143,9 +190,10 @@ void Player::OnCreated(size_t index, const Value& object) {
   const bool has_lost_owner = std::ranges::any_of(owners, [this](const api::OwnerReference& owner) {
     return !protected_.contains(owner.uid) || MetadataView(protected_.at(owner.uid)).Name() != owner.name;
   });
-  // Controllers may delete pods, finished Jobs and endpoints.
+  // Controllers may delete pods, finished Jobs, endpoints and released volumes.
   const bool may_go = view.Kind() == "Pod" || view.Kind() == "Job" || view.Kind().starts_with("Endpoint") ||
-                      view.Kind() == "ReplicaSet" || view.Kind() == "ControllerRevision";
+                      view.Kind() == "ReplicaSet" || view.Kind() == "ControllerRevision" ||
+                      view.Kind().starts_with("PersistentVolume");
   if (!has_lost_owner && !may_go) protected_[std::string(view.Uid())] = object;
 }
 
@@ -205,6 +253,7 @@ void Player::CopyPendingPod() {
 
 Symptoms Player::Certain() const {
   Symptoms symptoms = symptoms_;
+  if (trial_.OnlyAsks()) return symptoms;
   std::ranges::copy(ForbiddenChanges(seen()), std::back_inserter(symptoms));
   std::ranges::copy(RepeatedRefusals(seen(), kRepeatedRefusals), std::back_inserter(symptoms));
   for (const Change& change : seen().changes) {
@@ -217,6 +266,7 @@ Symptoms Player::Certain() const {
 }
 
 Symptoms Player::Unfinished() const {
+  if (trial_.OnlyAsks()) return {};
   Symptoms symptoms = UnfinishedWork(seen());
   const auto& objects = seen().objects;
   if (objects.contains(copied_) && objects.contains(copy_) && objects.at(copy_)["spec"].Has("nodeName") &&
@@ -228,10 +278,14 @@ Symptoms Player::Unfinished() const {
 }
 
 Facts Player::facts() const {
-  Facts facts = FactsOf(seen());
+  Facts facts = trial_.OnlyAsks() ? Facts() : FactsOf(seen());
   facts.replies = replies_;
   facts.is_unfinished = !Unfinished().empty();
   return facts;
+}
+
+std::vector<Value> Player::States() const {
+  return trial_.OnlyAsks() ? std::vector<Value>() : StatesOf(seen(), ns_, trial_.steps.size());
 }
 
 void Player::Close() {

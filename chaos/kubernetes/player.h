@@ -7,6 +7,7 @@
 
 #include "chaos/kubernetes/arena.h"
 #include "chaos/kubernetes/comparison.h"
+#include "properties/requests/normal_form.h"
 
 namespace kp::hunt {
 
@@ -18,6 +19,7 @@ class Player {
   void Perform(size_t step);
   // Creates a copy of a pod that the scheduler has rejected. If the copy gets a node, the pod was overlooked.
   void CopyPendingPod();
+  void HurryKubelets();
   void Close();
 
   bool HasPendingPod() const { return !PendingPod().is_null(); }
@@ -27,6 +29,7 @@ class Player {
   // The symptoms that count if they persist.
   Symptoms Unfinished() const;
   Facts facts() const;
+  std::vector<api::Value> States() const;
 
  private:
   api::Value Resolved(const api::Value& value) const;
@@ -36,6 +39,8 @@ class Player {
   // Returns a callback that keeps the response as the reply to the current step.
   std::function<void(const Response&)> Recording(const std::string& request);
   void ActOnObject(const Step& step);
+  void SendOwnRequest(const Step& step, const api::Value& object, const std::string& collection);
+  void SyncPods();
   void ActOnPod(const Step& step);
   void Create(size_t index, const api::Value& object, const std::string& collection);
   void OnCreated(size_t index, const api::Value& object);
@@ -52,6 +57,16 @@ class Player {
   Symptoms symptoms_;
   size_t step_ = 0;
   std::map<size_t, Reply> replies_;
+  // What the responses to the steps kRequest have shown, by the index of the object.
+  struct Dialogue {
+    requests::Subject subject;
+    requests::Memory memory{subject};
+    requests::NormalForm form{
+        {requests::Subject{subject.group, subject.version, subject.plural, subject.kind, std::string(kOwnNamespace)},
+         subject},
+        1};
+  };
+  std::map<size_t, Dialogue> dialogues_;
 };
 
 }  // namespace kp::hunt

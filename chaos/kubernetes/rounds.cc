@@ -22,20 +22,28 @@ constexpr size_t kMostKnownFacts = 2000;
 
 class Round {
  public:
-  Round(Arena& arena, const std::vector<Trial>& trials, const RoundOptions& options)
-      : arena_(arena), trials_(trials), options_(options) {
+  Round(Arena& arena, const std::vector<Trial>& trials, const RoundOptions& options, bool keeps_states)
+      : arena_(arena), trials_(trials), options_(options), keeps_states_(keeps_states) {
     for (const Trial& trial : trials) players_.emplace_back(arena, trial);
   }
 
   RoundResult Play() {
     RoundResult result;
     arena_.calls().Finish();
+    // Otherwise a scheduler that does not know the new nodes yet reports events that the other one does not.
+    if (keeps_states_ && !trials_.front().OnlyAsks()) arena_.Settle(kFinalQuiet);
     result.fault_had_effect = PerformSteps();
-    arena_.Settle(options_.compares && options_.is_thorough ? options_.patience : kFinalQuiet);
+    arena_.MarkStep();
+    for (Player& player : players_) player.HurryKubelets();
+    const bool is_patient = options_.compares && options_.is_thorough && !trials_.front().OnlyAsks();
+    arena_.Settle(is_patient ? options_.patience : kFinalQuiet);
     std::vector<Symptoms> unfinished = AwaitWork();
     // The copy of a pending pod is no part of the trial.
     std::vector<Facts> facts;
-    for (const Player& player : players_) facts.push_back(player.facts());
+    for (const Player& player : players_) {
+      facts.push_back(player.facts());
+      if (keeps_states_) facts.back().states = player.States();
+    }
     if (options_.is_wanted({"converges/Pod pending", ""})) AddOverlookedPods(unfinished);
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
@@ -64,8 +72,9 @@ class Round {
       for (Player& player : players_) player.Perform(step);
       arena_.AwaitSilentNodes();
       const bool only_waits = std::ranges::all_of(trials_, [step](const Trial& trial) {
-        return step >= trial.steps.size() || trial.steps[step].verb == Verb::kWait;
+        return step >= trial.steps.size() || trial.steps[step].verb == Verb::kWait || trial.steps[step].IsDryRun();
       });
+      arena_.calls().Finish();
       if (!only_waits || (has_fault && step == conditions.until)) arena_.Settle(conditions.pause);
       if (has_fault && step == conditions.until) had_effect = arena_.EndFault();
     }
@@ -115,12 +124,13 @@ class Round {
   Arena& arena_;
   const std::vector<Trial>& trials_;
   const RoundOptions& options_;
+  const bool keeps_states_;
   std::deque<Player> players_;
 };
 
 std::string KeyOf(const Trial& trial) { return api::ToJson(ToValue(trial)); }
 
-// A difference counts only if all copies of the trial show it, and if no other oracle explains it.
+// A difference counts only if all copies of the trial show it with the same values, and if no other oracle explains it.
 void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Facts>& baselines,
                     const std::string& other_server, std::vector<Outcome>& outcomes) {
   std::map<std::string, std::vector<size_t>> copies;
@@ -133,7 +143,12 @@ void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Fac
     Symptoms steady = differences(indexes[0]);
     for (const size_t index : std::span(indexes).subspan(1)) {
       const Symptoms own = differences(index);
-      std::erase_if(steady, [&own](const Symptom& each) { return FindSymptom(own, each.signature) == nullptr; });
+      std::erase_if(steady, [&own](const Symptom& each) {
+        // The messages of refusals have names and addresses.
+        const auto values = [](const Symptom& one) { return one.sentence.substr(0, one.sentence.find(" (")); };
+        const Symptom* same = FindSymptom(own, each.signature);
+        return same == nullptr || values(*same) != values(each);
+      });
     }
     std::ranges::copy(steady, std::back_inserter(outcomes[indexes[0]].symptoms));
   }
@@ -145,6 +160,7 @@ Rounds::Rounds(ArenaOptions options, const std::optional<ArenaOptions>& peer) : 
   if (!peer) return;
   peer_ = std::make_unique<Rounds>(*peer);
   peer_->options_.has_proxies = false;
+  is_compared_ = peer_->is_compared_ = true;
   // The bundled control plane emulates the release with which it is compared.
   if (options_.stock.any()) peer_->options_.release = options_.stock.release.EmulatedMinor();
   if (peer->stock.any()) options_.release = peer->stock.release.EmulatedMinor();
@@ -192,7 +208,9 @@ Result<RoundResult> Rounds::PlayOnce(const std::vector<Trial>& trials, const Rou
       timer.Start(kTurn, take_turn);
     };
     if (meanwhile_ && !options_.simulated) take_turn();
-    RoundResult result = Round(**working, trials, options).Play();
+    RoundResult result =
+        Round(**working, trials, options, options.compares && is_compared_ && trials.front().conditions.fault.empty())
+            .Play();
     if (containers::IsInterrupted()) return Status(Code::kAborted, "interrupted");
     if (result.crashed || arena_->trouble().empty()) return result;
     if (attempt == kRoundAttempts) return Status(Code::kUnavailable, arena_->trouble());
@@ -247,7 +265,9 @@ Result<RoundResult> Rounds::Play(const std::vector<Trial>& trials, const RoundOp
     AddDifferences(trials, *baselines, peer_ == nullptr ? "" : peer_->server(), result->outcomes);
   }
   for (size_t i = 0; i < trials.size() && !has_fault && known_.size() < kMostKnownFacts; ++i) {
-    if (IsComparable(trials[i])) known_[KeyOf(trials[i])] = result->outcomes[i].facts;
+    if (!IsComparable(trials[i]) || trials[i].OnlyAsks()) continue;
+    Facts& known = known_[KeyOf(trials[i])] = result->outcomes[i].facts;
+    known.states.clear();
   }
   return result;
 }

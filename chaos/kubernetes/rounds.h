@@ -64,6 +64,7 @@ class Rounds {
   std::unique_ptr<Arena> arena_;
   std::string server_;
   std::unique_ptr<Rounds> peer_;
+  bool is_compared_ = false;            // it has a peer, or is one
   std::function<void()> meanwhile_;     // is called often during a round of real processes
   std::map<std::string, Facts> known_;  // of trials without a fault, by their JSON
 };

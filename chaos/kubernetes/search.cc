@@ -1,6 +1,9 @@
 #include "chaos/kubernetes/search.h"
 
+#include <algorithm>
+
 #include "chaos/kubernetes/generator.h"
+#include "chaos/kubernetes/request_trials.h"
 #include "chaos/kubernetes/sweep.h"
 #include "chaos/kubernetes/triage.h"
 
@@ -11,13 +14,19 @@ constexpr size_t kTrialsPerRound = 32;
 // One kubelet starts all of their pods, and reports them after a second or two.
 constexpr size_t kRealTrialsPerRound = 12;
 constexpr Duration kRealPause = 2500ms;
-// Rounds are compared only if each step waits for the controllers.
-constexpr Duration kComparingPause = 1200ms;
 // Until the sweep has ended, only one round in so many is random.
 constexpr int kRandomEvery = 4;
 constexpr Duration kSearchPatience = 6s;
 // A signature that never shows again is mostly impatience, and must not use up the time.
 constexpr int kMostAttempts = 3;
+
+enum class RoundKind : unsigned char { kEvents, kFeatures, kFields, kSequences };
+
+// Beside another release, most rounds are of the kinds that only a comparison can judge in full.
+constexpr RoundKind kComparingRounds[] = {RoundKind::kFeatures,  RoundKind::kFields,   RoundKind::kFeatures,
+                                          RoundKind::kSequences, RoundKind::kFeatures, RoundKind::kFields,
+                                          RoundKind::kFeatures,  RoundKind::kEvents};
+constexpr size_t kCycle = std::size(kComparingRounds);
 
 class Searcher {
  public:
@@ -61,9 +70,10 @@ class Searcher {
 
   // Returns no trials if the round is to be random.
   std::vector<Trial> SweepRound(Arena& arena) {
-    if (options_.independent_rounds || progress_.rounds % kRandomEvery == 0) return {};
-    for (const std::string& name : scenarios_) {
-      if (progress_.rounds > 1 || name == kSamples) continue;
+    const int number = options_.peer ? progress_.rounds / static_cast<int>(kCycle) : progress_.rounds;
+    if (options_.independent_rounds || number % kRandomEvery == 0) return {};
+    for (const std::string& name : PlainScenarios(scenarios_)) {
+      if (number > 1 || progress_.planned > 0 || name == kSamples) continue;
       const Trial plain = TrialOfScenario(name);
       sweep_.Plan(plain, generator_.EditsOf(arena, plain.objects[0].manifest));
     }
@@ -72,15 +82,43 @@ class Searcher {
     return trials;
   }
 
+  RoundKind KindOfRound(uint64_t number) const {
+    if (options_.arena.real_containers) return RoundKind::kEvents;
+    const RoundKind other = number % kCycle == kRandomEvery ? RoundKind::kFeatures : RoundKind::kEvents;
+    const RoundKind kind = options_.peer ? kComparingRounds[number % kCycle] : other;
+    const bool is_possible =
+        kind == RoundKind::kEvents ? !PlainScenarios(scenarios_).empty() : std::ranges::count(scenarios_, kSamples) > 0;
+    return is_possible ? kind : RoundKind::kFeatures;
+  }
+
+  // Returns no trials for a round of events.
+  std::vector<Trial> SpecialRound(Arena& arena, uint64_t seed) {
+    const uint64_t number = options_.independent_rounds ? seed : static_cast<uint64_t>(progress_.rounds);
+    const RoundKind kind = KindOfRound(number);
+    if (kind == RoundKind::kFeatures) return generator_.DrawFeatureRound(RoundSize());
+    if (kind == RoundKind::kFields) {
+      if (!fields_) fields_.emplace(arena.calls(), options_.independent_rounds ? 0 : options_.arena.seed);
+      const auto per_cycle = static_cast<size_t>(std::ranges::count(kComparingRounds, kind));
+      return fields_->Take(number * per_cycle / kCycle * RoundSize(), RoundSize());
+    }
+    std::vector<Trial> trials;
+    while (kind == RoundKind::kSequences && trials.size() < RoundSize()) {
+      trials.push_back(SequenceTrial(seed * RoundSize() + trials.size()));
+    }
+    return trials;
+  }
+
   Status PlayRound() {
     const Result<Arena*> arena = rounds_.arena();
     if (!arena.ok()) return arena.status();
     progress_.server = rounds_.server();
-    std::vector<Trial> trials = SweepRound(**arena);
-    const bool is_sweep = !trials.empty();
     const uint64_t seed = options_.arena.seed + static_cast<uint64_t>(progress_.rounds);
     if (options_.independent_rounds) generator_.Reseed(seed);
-    if (!is_sweep) trials = generator_.DrawRound(**arena, RoundSize(), options_.with_faults);
+    std::vector<Trial> trials = SpecialRound(**arena, seed);
+    const bool is_special = !trials.empty();
+    if (!is_special) trials = SweepRound(**arena);
+    const bool is_sweep = !is_special && !trials.empty();
+    if (trials.empty()) trials = generator_.DrawRound(**arena, RoundSize(), options_.with_faults);
     if (options_.independent_rounds) rounds_.Reset(seed);
     for (Trial& trial : trials) Adapt(trial);
     const auto result = rounds_.Play(
@@ -114,13 +152,20 @@ class Searcher {
   }
 
   Status Examine(const std::vector<Trial>& trials, const RoundResult& result) {
+    std::vector<Suspect> suspects;
     for (size_t i = 0; i < trials.size(); ++i) {
-      for (const Symptom& symptom : result.outcomes[i].symptoms) {
-        if (!IsWanted(symptom)) continue;
-        events_.on_suspicion(symptom);
-        if (Status status = Confirm(trials[i], symptom); !status.ok()) return status;
-        break;  // the other symptoms of this trial mostly have the same cause
-      }
+      // The other symptoms of a trial mostly have the same cause as the first.
+      const Symptoms& symptoms = result.outcomes[i].symptoms;
+      const auto first = std::ranges::find_if(symptoms, std::bind_front(&Searcher::IsWanted, this));
+      if (first != symptoms.end()) suspects.push_back({Trimmed(trials[i], *first), *first});
+    }
+    if (Status status = DropChanceDifferences(rounds_, suspects); !status.ok()) return status;
+    for (const auto& [trial, symptom] : suspects) {
+      // Two releases may differ in so many ways that examining them all would go on long after the time is up.
+      const bool can_wait = symptom.signature.starts_with("differs/") && progress_.findings > 0;
+      if (!IsWanted(symptom) || (can_wait && !events_.goes_on(progress_))) continue;
+      events_.on_suspicion(symptom);
+      if (Status status = Confirm(trial, symptom); !status.ok()) return status;
     }
     return Status::Ok();
   }
@@ -135,22 +180,27 @@ class Searcher {
   Status Confirm(const Trial& trial, const Symptom& suspicion) {
     const std::string& signature = suspicion.signature;
     ++attempts_[GroupOf(suspicion)];
-    const auto confirmed = Reproduce(rounds_, trial, signature);
+    const auto confirmed = Reproduce(rounds_, trial, signature, PatienceFor(trial, suspicion));
     if (!confirmed.ok() && confirmed.status().code() != Code::kFailedPrecondition) return confirmed.status();
     if (!confirmed.ok() || !*confirmed) {
       ++progress_.unconfirmed;
       return Status::Ok();
     }
-    found_.insert({GroupOf(suspicion), GroupOf((*confirmed)->symptom)});
-    ++progress_.findings;
     // The track record already has a small trial for a known finding. A crash must be shrunk to be avoided.
     const bool is_known = MatchKnown(**confirmed) != nullptr && !signature.starts_with("alive/");
-    const Result<Finding> shrunk = is_known ? **confirmed : Shrink(rounds_, **confirmed);
+    const auto shrunk = is_known ? confirmed : Shrink(rounds_, **confirmed);
+    if (shrunk.ok() && !*shrunk) {
+      ++progress_.unconfirmed;
+      return Status::Ok();
+    }
+    const Finding& finding = shrunk.ok() ? **shrunk : **confirmed;
+    found_.insert({GroupOf(suspicion), GroupOf((*confirmed)->symptom)});
+    ++progress_.findings;
     // What else a minimal trial shows has the same cause.
-    for (const Symptom& other : shrunk.ok() && !is_known ? shrunk->companions : Symptoms())
+    for (const Symptom& other : shrunk.ok() && !is_known ? finding.companions : Symptoms())
       found_.insert(GroupOf(other));
-    if (shrunk.ok() && signature.starts_with("alive/")) generator_.Avoid(shrunk->trial);
-    const Status reported = events_.on_finding(shrunk.ok() ? *shrunk : **confirmed);
+    if (shrunk.ok() && signature.starts_with("alive/")) generator_.Avoid(finding.trial);
+    const Status reported = events_.on_finding(finding);
     const Status saved = reported.ok() ? Save() : reported;
     return shrunk.ok() ? saved : shrunk.status();
   }
@@ -162,6 +212,7 @@ class Searcher {
   const std::vector<std::string> scenarios_;
   Generator generator_;
   Sweep sweep_;
+  std::optional<FieldTrials> fields_;
   std::set<std::string> found_;
   Checkpoint saved_ = options_.start;
   std::map<std::string, int> attempts_;

@@ -14,8 +14,7 @@ using api::Value;
 // All events have one layout, so that they can share a round and its fault. The steps before kBefore create objects.
 enum Slot : unsigned char { kBefore = 4, kEvent, kUndo, kAfter, kSlots };
 
-// Timestamps have whole seconds, and the Job controller collects events for a second.
-constexpr Duration kEventPause = 1200ms;
+constexpr Duration kEventPause = kComparingPause;
 
 struct Event {
   Step step;

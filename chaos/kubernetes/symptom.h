@@ -1,6 +1,7 @@
 // A broken promise that an oracle has observed.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,7 @@ struct Symptom {
   // "ORACLE/WHAT", without the names and numbers of one trial. It is the same in all releases.
   std::string signature;
   std::string sentence;
+  std::optional<size_t> step = {};  // if it is known that the steps after this one do not matter
 };
 using Symptoms = std::vector<Symptom>;
 

@@ -8,11 +8,14 @@ namespace {
 constexpr size_t kCopies = 3;
 // Controllers break some ties at random. All of so many copies hardly ever agree on one side and differ on the other.
 constexpr size_t kComparedCopies = 8;
+constexpr size_t kMostScreened = 10;  // their copies fill a round
 // Longer than the first two backoffs of a Job, and than the period of the garbage collector's discovery.
 constexpr Duration kLongPatience = 35s;
 // During a fault, each event can double a controller's backoff. The one for Endpoints gives up after that of 82 s.
 constexpr Duration kPatienceAfterFault = 100s;
 constexpr Duration kShrinkingPatience = 5s;
+// The controller of PersistentVolumes notices some changes only in its resync, which has a period of 15 s.
+constexpr Duration kPauseForResyncs = 20s;
 constexpr int kMostShrinkingRounds = 8;
 constexpr int kMostCrashes = 8;  // each needs a new cluster
 
@@ -55,8 +58,9 @@ Trial WithoutParts(Trial trial, const std::vector<Part>& parts) {
 
 // Leaves out the steps that only wait, and the objects that no step names.
 Trial Compacted(const Trial& trial) {
-  Trial compact{
-      .conditions = trial.conditions, .node_capacity = trial.node_capacity, .real_containers = trial.real_containers};
+  Trial compact = trial;
+  compact.objects.clear();
+  compact.steps.clear();
   compact.conditions.from = compact.conditions.until = 0;
   std::map<size_t, size_t> places;
   for (size_t i = 0; i < trial.steps.size(); ++i) {
@@ -185,6 +189,39 @@ Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, con
   return std::optional<Finding>();
 }
 
+std::optional<Duration> PatienceFor(const Trial& trial, const Symptom& symptom) {
+  return symptom.step && *symptom.step < trial.steps.size() ? std::optional(kShrinkingPatience) : std::nullopt;
+}
+
+Trial Trimmed(Trial trial, const Symptom& symptom) {
+  if (!symptom.step || *symptom.step >= trial.steps.size()) return trial;
+  const Step last = trial.steps[*symptom.step];
+  trial.steps.resize(*symptom.step);
+  std::erase_if(trial.steps, std::mem_fn(&Step::IsDryRun));
+  trial.steps.push_back(last);
+  return trial;
+}
+
+Status DropChanceDifferences(Rounds& rounds, std::vector<Suspect>& suspects) {
+  const auto differs = [](const Suspect& suspect) { return suspect.symptom.signature.starts_with("differs/"); };
+  std::set<std::string> signatures;
+  std::vector<Trial> copies;
+  std::erase_if(suspects, [&](const Suspect& suspect) {
+    if (!differs(suspect)) return false;
+    if (signatures.size() == kMostScreened || !signatures.insert(suspect.symptom.signature).second) return true;
+    copies.insert(copies.end(), kCopies, suspect.trial);
+    return false;
+  });
+  if (copies.empty()) return Status::Ok();
+  const auto result = rounds.Play(copies, {kShrinkingPatience, [](const auto&) { return false; }, true});
+  if (!result.ok() || result->crashed) return result.status();
+  size_t next = 0;
+  std::erase_if(suspects, [&](const Suspect& suspect) {
+    return differs(suspect) && !FindSymptom(result->outcomes[kCopies * next++].symptoms, suspect.symptom.signature);
+  });
+  return Status::Ok();
+}
+
 Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const std::string& signature) {
   while (trials.size() > 1) {
     const auto middle = trials.begin() + static_cast<ptrdiff_t>(trials.size() / 2);
@@ -196,13 +233,18 @@ Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const
   return trials.front();
 }
 
-Result<Finding> Shrink(Rounds& rounds, const Finding& finding) {
+Result<std::optional<Finding>> Shrink(Rounds& rounds, const Finding& finding) {
   const Result<Trial> shrunk = Shrinker(rounds, finding).Run();
   if (!shrunk.ok()) return shrunk.status();
   // Shrinking was less patient, so its result must be confirmed.
-  const auto again = Reproduce(rounds, Compacted(*shrunk), finding.symptom.signature);
+  Trial compact = Compacted(*shrunk);
+  // After a short pause, one release may only have been slower than the other.
+  const bool may_be_late = finding.symptom.signature.starts_with("differs/") && !compact.OnlyAsks();
+  if (may_be_late) compact.conditions.pause = std::max(compact.conditions.pause, kPauseForResyncs);
+  const auto again = Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
   if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
-  return again.ok() && *again ? **again : finding;
+  if (again.ok() && *again) return again;
+  return may_be_late ? std::nullopt : std::optional(finding);
 }
 
 }  // namespace kp::hunt

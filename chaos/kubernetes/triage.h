@@ -15,10 +15,26 @@ namespace kp::hunt {
 Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature,
                                          std::optional<Duration> patience = std::nullopt);
 
+// Leaves out the steps that cannot have caused the symptom: later ones and dry runs.
+Trial Trimmed(Trial trial, const Symptom& symptom);
+
+// A symptom that shows before the trial's end needs no long wait after it. Returns nothing for any other symptom.
+std::optional<Duration> PatienceFor(const Trial& trial, const Symptom& symptom);
+
+struct Suspect {
+  Trial trial;
+  Symptom symptom;
+};
+
+// Most differences between two clusters come from a tie that a controller broke at random. This plays a few copies of
+// the suspects with a difference in one round, and keeps those that show it again. Other suspects stay.
+Status DropChanceDifferences(Rounds& rounds, std::vector<Suspect>& suspects);
+
 // Bisects trials that have crashed a component together, and returns the suspect.
 Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const std::string& signature);
 
-// Leaves out the steps, edits, objects and the fault that the symptom does not need.
-Result<Finding> Shrink(Rounds& rounds, const Finding& finding);
+// Leaves out the steps, edits, objects and the fault that the symptom does not need. Returns nothing if a
+// difference between two releases disappears when the steps wait longer.
+Result<std::optional<Finding>> Shrink(Rounds& rounds, const Finding& finding);
 
 }  // namespace kp::hunt

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "fixtures/faults/fault_table.h"
+#include "properties/requests/request.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/base/strings.h"
@@ -12,10 +13,12 @@ namespace {
 
 using api::Value;
 
+constexpr int64_t kMostNodes = 4;
+
 // In the order of Verb.
-const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",
-                                             "write-back", "list",      "report-pod", "patch-pod",
-                                             "delete-pod", "evict-pod", "patch-node", "silence-node"};
+const std::vector<std::string> kVerbNames = {"wait",      "create",     "patch",        "delete",    "write-back",
+                                             "request",   "list",       "report-pod",   "patch-pod", "delete-pod",
+                                             "evict-pod", "patch-node", "silence-node", "sync-pods"};
 const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed"};
 
 Status Malformed(const std::string& message) { return {Code::kInvalidArgument, message}; }
@@ -30,21 +33,6 @@ Status CheckKeys(const Value& value, const std::string& path, const std::vector<
 }
 
 bool IsIndex(const Value& value) { return value.is_null() || (value.is_int() && value.AsInt() >= 0); }
-
-Result<Step> ParseStep(const Value& value, const std::string& path, size_t objects) {
-  if (Status keys = CheckKeys(value, path, {"verb", "target", "body"}); !keys.ok()) return keys;
-  const auto name = std::ranges::find(kVerbNames, value["verb"].AsString());
-  if (name == kVerbNames.end()) return Malformed(path + ".verb: expected one of " + Join(kVerbNames, ", "));
-  const Step step{static_cast<Verb>(name - kVerbNames.begin()), static_cast<size_t>(value["target"].AsInt()),
-                  value["body"]};
-  if (!IsIndex(value["target"]) || (step.NamesObject() && step.target >= objects)) {
-    return Malformed(path + ".target: expected the index of an object or a pod, counted from 0");
-  }
-  if (step.verb == Verb::kReportPod && std::ranges::find(kPodReports, step.body.AsString()) == kPodReports.end()) {
-    return Malformed(path + ".body: expected one of " + Join(kPodReports, ", "));
-  }
-  return step;
-}
 
 Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
   const Status keys = CheckKeys(value, "trial.fault", {"name", "component", "resource", "from", "until"});
@@ -73,6 +61,27 @@ Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
 
 }  // namespace
 
+Result<Step> ParseStep(const Value& value, const std::string& path, size_t objects) {
+  if (Status keys = CheckKeys(value, path, {"verb", "target", "body"}); !keys.ok()) return keys;
+  const auto name = std::ranges::find(kVerbNames, value["verb"].AsString());
+  if (name == kVerbNames.end()) return Malformed(path + ".verb: expected one of " + Join(kVerbNames, ", "));
+  const Step step{static_cast<Verb>(name - kVerbNames.begin()), static_cast<size_t>(value["target"].AsInt()),
+                  value["body"]};
+  if (!IsIndex(value["target"]) || (step.NamesObject() && step.target >= objects)) {
+    return Malformed(path + ".target: expected the index of an object or a pod, counted from 0");
+  }
+  if (step.verb == Verb::kReportPod && std::ranges::find(kPodReports, step.body.AsString()) == kPodReports.end()) {
+    return Malformed(path + ".body: expected one of " + Join(kPodReports, ", "));
+  }
+  if (step.verb != Verb::kRequest) return step;
+  const Result<requests::Request> request = requests::RequestOf(step.body);
+  return request.ok() ? Result<Step>(step) : Malformed(path + ".body: " + request.status().message());
+}
+
+std::string NodeName(const std::string& ns, size_t index) {
+  return index == 0 ? ns : ns + "-node" + std::to_string(index);
+}
+
 Value Subject::Edited() const {
   Value edited = manifest;
   for (const Value& edit : edits) edited = api::ApplyMergePatch(edited, edit);
@@ -80,6 +89,12 @@ Value Subject::Edited() const {
 }
 
 bool Trial::Has(Verb verb) const { return std::ranges::count(steps, verb, &Step::verb) > 0; }
+
+bool Trial::OnlyAsks() const {
+  return Has(Verb::kRequest) && nodes == 0 && std::ranges::all_of(steps, [](const Step& step) {
+           return step.verb == Verb::kRequest || step.verb <= Verb::kCreate;
+         });
+}
 
 Trial Trial::WithoutFault() const {
   Trial calm = *this;
@@ -96,7 +111,8 @@ Value ToValue(const Trial& trial) {
   Value steps = Value::EmptyArray();
   for (const Step& step : trial.steps) {
     Value entry = api::Obj({{"verb", kVerbNames[static_cast<size_t>(step.verb)]}});
-    if (step.verb != Verb::kWait && step.verb < Verb::kPatchNode) entry = entry.With("target", step.target);
+    if (step.target > 0 || (step.verb != Verb::kWait && step.verb < Verb::kPatchNode))
+      entry = entry.With("target", step.target);
     steps = steps.Append(step.body.is_null() ? entry : entry.With("body", step.body));
   }
   const Conditions& conditions = trial.conditions;
@@ -105,6 +121,8 @@ Value ToValue(const Trial& trial) {
                           {"pause", FormatDuration(conditions.pause)},
                           {"nodeCapacity", trial.node_capacity}});
   if (trial.real_containers) value = value.With("realContainers", true);
+  if (trial.nodes != 1) value = value.With("nodes", trial.nodes);
+  if (trial.slow_kubelets) value = value.With("slowKubelets", true);
   if (conditions.fault.empty()) return value;
   return value.With("fault", api::Obj({{"name", conditions.fault},
                                        {"component", conditions.component},
@@ -115,7 +133,8 @@ Value ToValue(const Trial& trial) {
 
 Result<Trial> ParseTrial(const Value& value) {
   const Status keys =
-      CheckKeys(value, "trial", {"objects", "steps", "pause", "nodeCapacity", "realContainers", "fault"});
+      CheckKeys(value, "trial",
+                {"objects", "steps", "pause", "nodeCapacity", "nodes", "realContainers", "slowKubelets", "fault"});
   if (!keys.ok()) return keys;
   Trial trial;
   for (const Value& entry : value["objects"].items()) {
@@ -142,9 +161,14 @@ Result<Trial> ParseTrial(const Value& value) {
   }
   if (!IsIndex(value["nodeCapacity"])) return Malformed("trial.nodeCapacity: expected a number of pods");
   trial.node_capacity = value["nodeCapacity"].AsInt(trial.node_capacity);
-  if (value.Has("realContainers") && !value["realContainers"].is_bool()) {
-    return Malformed("trial.realContainers: expected true or false");
+  trial.nodes = value["nodes"].AsInt(trial.nodes);
+  if (!IsIndex(value["nodes"]) || trial.nodes > kMostNodes) {
+    return Malformed("trial.nodes: expected a number from 0 to " + std::to_string(kMostNodes));
   }
+  for (const std::string key : {"realContainers", "slowKubelets"}) {
+    if (value.Has(key) && !value[key].is_bool()) return Malformed("trial." + key + ": expected true or false");
+  }
+  trial.slow_kubelets = value["slowKubelets"].AsBool();
   trial.real_containers = value["realContainers"].AsBool();
   const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();
   return fault.ok() ? Result<Trial>(trial) : fault;

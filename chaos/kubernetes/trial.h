@@ -1,5 +1,5 @@
 // A trial of `kubeproof hunt kubernetes`: a few objects, the steps that act on them, and at most one fault. Each trial
-// runs in a namespace of its own, with a node of its own.
+// runs in a namespace of its own, with nodes of its own.
 #pragma once
 
 #include <string>
@@ -12,10 +12,13 @@
 
 namespace kp::hunt {
 
-// In any text of a trial, this stands for the name of its namespace, which is also the name of its node.
+// In any text of a trial, this stands for the name of its namespace, which is also the name of its first node.
 inline constexpr std::string_view kOwnNamespace = "hunt-namespace";
 // Followed by an index, this stands for the UID of one of the trial's objects.
 inline constexpr std::string_view kUidOf = "uid-of-";
+// A cluster-scoped object other than a CRD is only stored if this label has the name of the trial's namespace. It must
+// have no effect on other trials.
+inline constexpr std::string_view kOwnerLabel = "hunt";
 // No controller removes this finalizer.
 inline constexpr std::string_view kHold = "example.test/hold";
 
@@ -32,6 +35,7 @@ enum class Verb : unsigned char {
   kPatch,      // the body is a JSON merge patch
   kDelete,     // the body is a DeleteOptions
   kWriteBack,  // reads the object in each version, and writes it back as a dry run
+  kRequest,    // to the collection of the object's kind; the body is a request as in properties/requests/request.h
   kList,       // lists the object's kind
   kReportPod,  // as its kubelet; the body is "Ready", "Unready", "Succeeded" or "Failed"
   kPatchPod,
@@ -39,14 +43,17 @@ enum class Verb : unsigned char {
   kEvictPod,
   kPatchNode,
   kSilenceNode,  // its kubelet stops for good; the next step waits until the node is reported as unreachable
+  kSyncPods,     // slow kubelets start the new pods, and end those that are being deleted
 };
 
 struct Step {
   Verb verb = Verb::kWait;
-  size_t target = 0;  // the index of an object, or of a pod in the order of creation, modulo the number of pods
+  // The index of an object, or of a node or a pod in the order of creation, modulo their number.
+  size_t target = 0;
   api::Value body = {};
 
   bool NamesObject() const { return verb >= Verb::kCreate && verb <= Verb::kList; }
+  bool IsDryRun() const { return verb == Verb::kRequest && body["query"]["dryRun"].AsString() == "All"; }
 };
 
 // Trials can share a round only if these are equal, because a fault hits all namespaces.
@@ -69,14 +76,24 @@ struct Trial {
   Conditions conditions = {};
   int64_t node_capacity = 30;  // in pods
   bool real_containers = false;
+  int64_t nodes = 1;
+  // Until the last step has ended, the kubelets act only in the steps kSyncPods. This holds rollouts in their
+  // intermediate states.
+  bool slow_kubelets = false;
 
   bool Has(Verb verb) const;
+  // Whether it only sends requests of its own, after creating their objects. Then only the responses are judged.
+  bool OnlyAsks() const;
   Trial WithoutFault() const;
 };
 
 api::Value ToValue(const Trial& trial);
 // Returns kInvalidArgument with the part that is wrong.
 Result<Trial> ParseTrial(const api::Value& value);
+Result<Step> ParseStep(const api::Value& value, const std::string& path, size_t objects);
+
+// The names of the nodes of the namespace `ns`.
+std::string NodeName(const std::string& ns, size_t index);
 
 api::Value Replaced(const api::Value& value, std::string_view from, std::string_view to);
 

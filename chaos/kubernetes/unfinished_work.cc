@@ -107,7 +107,8 @@ class WorkCheck {
     if (!view.IsBeingDeleted() && !owners.empty() && std::ranges::none_of(owners, exists)) {
       symptoms_.push_back({"converges/garbage", Named(object_) + " is not deleted, although its owner is gone."});
     }
-    if (view.IsBeingDeleted() && !held_ && !view.Finalizers().empty()) {
+    // Claims and volumes stay as long as they are in use.
+    if (view.IsBeingDeleted() && !held_ && !view.Finalizers().empty() && !view.Kind().starts_with("PersistentVolume")) {
       Report("finalizer", "is never deleted, because it keeps the finalizers " + Join(view.Finalizers(), ", "));
     }
   }

@@ -6,8 +6,6 @@
 #include "reference/api/codecs/yaml.h"
 
 namespace kp::requests {
-namespace {
-
 using api::Member;
 using api::Value;
 
@@ -32,8 +30,6 @@ Result<Request> RequestOf(const Value& value) {
   }
   return request;
 }
-
-}  // namespace
 
 std::string Request::Query(std::string_view name) const {
   for (const auto& [key, value] : query) {

@@ -40,5 +40,6 @@ std::string Describe(const Request& request);
 std::string FormatSequence(const Sequence& sequence);
 Result<Sequence> ParseSequence(std::string_view yaml);
 api::Value ToValue(const Request& request);
+Result<Request> RequestOf(const api::Value& value);
 
 }  // namespace kp::requests

@@ -1,0 +1,230 @@
+# Optional features for `kubeproof hunt kubernetes`, as JSON merge patches by kind. A trial creates its objects with a few
+# of them, and switches others on and off later. A single change from the schema cannot produce most of these values.
+# Those of Pod also apply to pod templates. Those of RunningPod and Node are only applied later.
+#
+# A timer is either 2 seconds or an hour, so that it fires within one step or never.
+parts:
+  - &web {matchLabels: {app: web}}
+  - &main {name: main, image: "example.test/main:1", ports: [{name: http, containerPort: 8080}]}
+  - &host {labelSelector: *web, topologyKey: kubernetes.io/hostname}
+  - &zone {labelSelector: *web, topologyKey: topology.kubernetes.io/zone}
+  - &west {matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [west]}]}
+  - &fast {matchExpressions: [{key: example.test/disk, operator: Exists}]}
+  - &big {requests: {cpu: 1500m}}
+  - &taint {key: example.test/taint}
+  - &claim {accessModes: [ReadWriteOnce], storageClassName: hunt-namespace, resources: {requests: {storage: 1Gi}}}
+  - &note {metadata: {annotations: {example.test/note: other}}}
+  - &tier {metadata: {labels: {tier: front}}}
+
+features:
+  Pod:
+    - *tier
+    - {spec: {containers: [{<<: *main, resources: *big}]}}
+    - {spec: {containers: [{<<: *main, resources: {limits: {cpu: 700m, memory: 3Gi}}}]}}
+    - {spec: {containers: [{<<: *main, resources: {limits: {example.test/device: "1"}}}]}}
+    - {spec: {containers: [{<<: *main, resources: {requests: {ephemeral-storage: 1Gi}}}]}}
+    - {spec: {containers: [{<<: *main, ports: [{name: http, containerPort: 8081, hostPort: 8081}]}]}}
+    - {spec: {containers: [{<<: *main, ports: [{name: dns, containerPort: 53, protocol: UDP}]}]}}
+    - {spec: {containers: [{<<: *main, image: "example.test/main", env: [{name: JOB_COMPLETION_INDEX, value: own}]}]}}
+    - {spec: {initContainers: [{name: first, image: "example.test/first:1", resources: {requests: {cpu: "3"}}}]}}
+    - {spec: {initContainers: [{name: sidecar, image: "example.test/first:1", restartPolicy: Always, resources: *big}]}}
+    - {spec: {priorityClassName: system-cluster-critical, containers: [{<<: *main, resources: {requests: {cpu: "3"}}}]}}
+    - {spec: {priorityClassName: system-node-critical, containers: [{<<: *main, resources: *big}]}}
+    - {spec: {nodeSelector: {topology.kubernetes.io/zone: east}}}
+    - {spec: {nodeSelector: {example.test/disk: fast}}}
+    - {spec: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [*west, *fast]}}}}}
+    - spec:
+        affinity:
+          nodeAffinity:
+            requiredDuringSchedulingIgnoredDuringExecution:
+              nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: NotIn, values: [hunt-namespace]}]}]
+    - spec:
+        affinity:
+          nodeAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution: [{weight: 60, preference: *west}, {weight: 50, preference: *fast}]
+    - {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*host]}}}}
+    - {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*zone]}}}}
+    - {spec: {affinity: {podAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *host}]}}}}
+    - {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*host]}}}}
+    - {spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*zone]}}}}
+    - {spec: {affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: *zone}]}}}}
+    - {spec: {topologySpreadConstraints: [{<<: *zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}}
+    - {spec: {topologySpreadConstraints: [{<<: *zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, minDomains: 3}]}}
+    - {spec: {topologySpreadConstraints: [{<<: *host, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor}]}}
+    - {spec: {topologySpreadConstraints: [{<<: *zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway}]}}
+    - {spec: {tolerations: [{<<: *taint, operator: Exists}]}}
+    - {spec: {tolerations: [{<<: *taint, effect: NoExecute, tolerationSeconds: 2}]}}
+    - {spec: {tolerations: [{<<: *taint, effect: NoExecute, tolerationSeconds: 3600}, {<<: *taint, effect: NoSchedule}]}}
+    - {spec: {schedulingGates: [{name: example.test/gate}]}}
+    - {spec: {schedulerName: another}}
+    - {spec: {hostname: own, subdomain: web}}
+    - {spec: {serviceAccountName: missing}}
+    - {spec: {automountServiceAccountToken: false, volumes: [{name: scratch, emptyDir: {}}]}}
+    - {spec: {volumes: [{name: own, ephemeral: {volumeClaimTemplate: {spec: *claim}}}]}}
+    - {spec: {securityContext: {runAsUser: 0}, hostPID: true}}
+
+  RunningPod:
+    - *tier
+    - {metadata: {annotations: {controller.kubernetes.io/pod-deletion-cost: "-10"}}}
+    - {metadata: {labels: {statefulset.kubernetes.io/pod-name: other}}}
+    - {metadata: {ownerReferences: null}}
+    - {spec: {schedulingGates: null}}
+    - {spec: {containers: [{<<: *main, image: "example.test/main:2"}]}}
+
+  Node:
+    - {spec: {unschedulable: true}}
+    - {spec: {taints: [{<<: *taint, effect: NoSchedule}]}}
+    - {spec: {taints: [{<<: *taint, effect: PreferNoSchedule}]}}
+    - {spec: {taints: [{<<: *taint, effect: NoExecute}]}}
+    - {metadata: {labels: {example.test/disk: fast}}}
+    - {metadata: {labels: {example.test/disk: slow}}}
+
+  Deployment:
+    - *note
+    - {spec: {replicas: 5}}
+    - {spec: {strategy: {type: Recreate, rollingUpdate: null}}}
+    - {spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}}}
+    - {spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 2, maxUnavailable: 0}}}}
+    - {spec: {replicas: 3, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 10%, maxUnavailable: 50%}}}}
+    - {spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0%, maxUnavailable: 10%}}}}
+    - {spec: {revisionHistoryLimit: 0}}
+    - {spec: {minReadySeconds: 3600, progressDeadlineSeconds: 7200}}
+    - {spec: {progressDeadlineSeconds: 2}}
+
+  ReplicaSet: &replicas
+    - {spec: {replicas: 4}}
+    - {spec: {minReadySeconds: 3600}}
+    - {spec: {template: *tier}}
+  ReplicationController: *replicas
+
+  StatefulSet:
+    - {spec: {replicas: 4}}
+    - {spec: {replicas: 3, podManagementPolicy: Parallel}}
+    - {spec: {updateStrategy: {type: OnDelete, rollingUpdate: null}}}
+    - {spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 1}}}}
+    - {spec: {replicas: 3, updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 2}}}}
+    - {spec: {ordinals: {start: 1}}}
+    - {spec: {minReadySeconds: 3600}}
+    - {spec: {revisionHistoryLimit: 0}}
+    - {spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}}}
+    - {spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Delete}}}
+
+  DaemonSet:
+    - {spec: {updateStrategy: {type: OnDelete, rollingUpdate: null}}}
+    - {spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}}
+    - {spec: {updateStrategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 50%}}}}
+    - {spec: {minReadySeconds: 3600}}
+    - {spec: {revisionHistoryLimit: 0}}
+
+  Job:
+    - {spec: {completions: 4, parallelism: 3}}
+    - {spec: {completions: 2, parallelism: 2}}
+    - {spec: {completionMode: NonIndexed, completions: null, parallelism: 2}}
+    - {spec: {backoffLimit: 0}}
+    - {spec: {suspend: true}}
+    - {spec: {activeDeadlineSeconds: 2}}
+    - {spec: {ttlSecondsAfterFinished: 0}}
+    - {spec: {podReplacementPolicy: Failed}}
+    - {spec: {managedBy: example.test/queue}}
+    - {spec: {completionMode: Indexed, backoffLimit: null, backoffLimitPerIndex: 0}}
+    - {spec: {completionMode: Indexed, backoffLimit: null, backoffLimitPerIndex: 0, maxFailedIndexes: 0}}
+    - {spec: {completionMode: Indexed, successPolicy: {rules: [{succeededCount: 1}]}}}
+    - {spec: {completionMode: Indexed, completions: 3, successPolicy: {rules: [{succeededIndexes: 1-2, succeededCount: 1}]}}}
+    - {spec: {podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [1]}}]}}}
+    - {spec: {podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: NotIn, values: [2]}}]}}}
+    - {spec: {podFailurePolicy: {rules: [{action: FailJob, onPodConditions: [{type: Ready, status: "True"}]}]}}}
+    - {spec: {podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}}}
+    - spec:
+        completionMode: Indexed
+        backoffLimit: null
+        backoffLimitPerIndex: 1
+        podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In, values: [1]}}]}
+
+  Service:
+    - *tier
+    - {spec: {clusterIP: None}}
+    - {spec: {type: NodePort}}
+    - {spec: {type: NodePort, externalTrafficPolicy: Local}}
+    - {spec: {type: ExternalName, externalName: elsewhere.example.test}}
+    - {spec: {publishNotReadyAddresses: true}}
+    - {spec: {trafficDistribution: PreferClose}}
+    - {spec: {sessionAffinity: ClientIP}}
+    - {spec: {ipFamilyPolicy: PreferDualStack}}
+    - {spec: {selector: {tier: front}}}
+    - {spec: {selector: null}}
+    - {spec: {ports: [{name: dns, port: 53, protocol: UDP, targetPort: dns}, {name: http, port: 80, appProtocol: http}]}}
+
+  Endpoints:
+    - *tier
+    - {metadata: {labels: {endpointslice.kubernetes.io/skip-mirror: "true"}}}
+    - {subsets: [{addresses: [{ip: 192.0.2.1}], notReadyAddresses: [{ip: 192.0.2.2}], ports: [{name: http, port: 81}]}]}
+
+  PodDisruptionBudget:
+    - {spec: {maxUnavailable: null, minAvailable: 1}}
+    - {spec: {maxUnavailable: null, minAvailable: 60%}}
+    - {spec: {maxUnavailable: 10%, minAvailable: null}}
+    - {spec: {maxUnavailable: 0, minAvailable: null}}
+    - {spec: {unhealthyPodEvictionPolicy: AlwaysAllow}}
+    - {spec: {selector: {matchLabels: {tier: front}}}}
+
+  ResourceQuota:
+    - {spec: {hard: {pods: "1"}}}
+    - {spec: {hard: {pods: null, count/configmaps: "5"}}}
+    - {spec: {hard: {requests.cpu: "2"}}}
+    - {spec: {hard: {services: "1", services.nodeports: "0"}}}
+    - {spec: {hard: {persistentvolumeclaims: "1", requests.storage: 1Gi}}}
+    - {spec: {scopes: [BestEffort]}}
+    - {spec: {scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: Exists}]}}}
+
+  LimitRange:
+    - {spec: {limits: [{type: Container, max: {cpu: "1"}, min: {memory: 1Mi}}]}}
+    - {spec: {limits: [{type: Container, default: {cpu: "2"}, defaultRequest: {cpu: 100m}, maxLimitRequestRatio: {cpu: "20"}}]}}
+    - {spec: {limits: [{type: Pod, max: {cpu: "1"}}]}}
+    - {spec: {limits: [{type: PersistentVolumeClaim, max: {storage: 1Gi}}]}}
+
+  ConfigMap:
+    - {immutable: true, data: {key: first}}
+    - {data: {key: second}}
+    - {metadata: {finalizers: [example.test/hold]}}
+
+  PersistentVolumeClaim:
+    - {spec: {resources: {requests: {storage: 3Gi}}}}
+    - {spec: {accessModes: [ReadWriteOncePod]}}
+    - {spec: {volumeMode: Block}}
+    - {spec: {volumeName: hunt-namespace-large}}
+    - {spec: {selector: {matchLabels: {tier: front}}}}
+
+  PersistentVolume:
+    - *tier
+    - {spec: {accessModes: [ReadOnlyMany]}}
+    - {spec: {persistentVolumeReclaimPolicy: Delete}}
+    - {spec: {claimRef: {namespace: hunt-namespace, name: data}}}
+    - {spec: {nodeAffinity: {required: {nodeSelectorTerms: [*west]}}}}
+    - {metadata: {labels: {topology.kubernetes.io/zone: west}}}
+
+  StorageClass:
+    - {volumeBindingMode: WaitForFirstConsumer}
+    - {allowVolumeExpansion: true}
+
+  Role:
+    - {rules: [{apiGroups: [""], resources: [pods/log], verbs: [get]}]}
+    - {rules: [{apiGroups: [""], resources: [pods], resourceNames: [other], verbs: [get]}]}
+    - {rules: [{apiGroups: ["*"], resources: ["*"], verbs: [list]}]}
+    - {rules: [{apiGroups: [apps], resources: [pods, "*/scale"], verbs: ["*"]}]}
+
+  RoleBinding:
+    - {subjects: [{kind: Group, name: readers}]}
+    - {subjects: [{kind: ServiceAccount, name: default}]}
+    - {roleRef: {kind: ClusterRole, name: view}}
+
+  ValidatingAdmissionPolicy:
+    - {spec: {failurePolicy: Ignore, validations: [{expression: object.missing.field}]}}
+    - {spec: {validations: [{expression: object.missing.field}]}}
+    - {spec: {validations: [{expression: "false", reason: Forbidden}]}}
+    - {spec: {matchConditions: [{name: updates, expression: oldObject != null}]}}
+    - {spec: {variables: [{name: dry, expression: request.dryRun}], validations: [{expression: "!variables.dry"}]}}
+    - {spec: {matchConstraints: {objectSelector: {matchLabels: {tier: front}}}}}
+
+  ValidatingAdmissionPolicyBinding:
+    - {spec: {validationActions: [Warn]}}
+    - {spec: {validationActions: [Audit]}}
