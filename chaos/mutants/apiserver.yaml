@@ -84,7 +84,7 @@
   breaks: generation grows with every write
   by: [api/object/generation-counts-changes-of-the-spec]
   in: reference/apiserver/rest/update.cc
-  replace: kind.has_generation && IsNewGeneration(kind, built, old)
+  replace: kind.has_generation && IsNewGeneration(kind, target, built, old)
   with: kind.has_generation
 - name: apply-always-forces
   breaks: an apply takes what others own

@@ -142,7 +142,7 @@
 - id: api/delete/some-kinds-answer-what-was-there
   level: must
   source: [REQ-13]
-  given: a Service and a ServiceAccount
+  given: a Service, a ServiceAccount and a PodTemplate
   when: each is deleted
   then: the response is the deleted object
   runs_on: [sim, process, remote]

@@ -43,3 +43,11 @@
   when: the scale subresource of each is read, updated and patched
   then: the Scale has the selector and the replica count, the number of pods follows each change, and a stale resourceVersion is rejected with 409
   runs_on: [sim, process, remote]
+
+- id: apps/statefulset/restores-the-name-label-of-a-pod
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/controller/statefulset/stateful_pod_control.go"]
+  given: a ready pod of a StatefulSet, whose generateName is the set's name with a hyphen
+  when: a user changes its label statefulset.kubernetes.io/pod-name
+  then: the controller restores the label, and reports the event SuccessfulUpdate
+  runs_on: [sim, process, remote]

@@ -136,3 +136,11 @@
   when: a ReplicaSet with 200 replicas is created
   then: the controller attempts to create fewer than 20 pods, because it stops at the first failed batch
   runs_on: [sim, process, remote]
+
+- id: apps/deployment/an-annotation-makes-a-new-generation
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/registry/apps/deployment/strategy.go"]
+  given: a Deployment that its controller has annotated with a revision
+  when: a user adds a label, and then an annotation
+  then: only the user's annotation increases metadata.generation
+  runs_on: [sim, process, remote]

@@ -267,3 +267,23 @@
   then: the evicted pods are replaced on other nodes, and at least five pods are ready at all times
   needs: [alone, nodes>=2]
   runs_on: [sim, process]
+
+- id: nodes/images/are-told-with-the-node
+  level: must
+  source: ["CL-05", UP:KUBELET-NODE-IMAGES]
+  given: a running pod
+  when: its node is read a little later
+  then: the node's status lists the pod's image and its size
+  needs: [nodes>=1, fast-time]
+  runs_on: [sim, process, remote]
+
+# Nodes that are deleted and created again.
+
+- id: nodes/deletion/spares-pods-whose-node-comes-back
+  level: must
+  source: ["UP:POD-35"]
+  given: "a pod on a node"
+  when: the Node is deleted, and is recreated a few seconds later
+  then: the pod is not deleted
+  needs: [disruption, fast-time]
+  runs_on: [sim, process, remote]

@@ -428,3 +428,12 @@
   then: the waiting pod is scheduled on the node
   needs: [disruption]
   runs_on: [sim, process, remote]
+
+- id: scheduling/retry/the-condition-names-the-generation-that-was-tried
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/scheduler/schedule_one.go"]
+  since: "1.34"
+  given: a pod that fits no node
+  when: the scheduler tries it
+  then: its condition PodScheduled has the pod's generation as observedGeneration
+  runs_on: [sim, process, remote]

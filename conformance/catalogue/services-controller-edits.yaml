@@ -64,3 +64,29 @@
   when: subsets, readiness, ports, labels and annotations change
   then: the EndpointSlices have the new content and none of the old
   runs_on: [sim, process, remote]
+
+- id: services/slices/an-empty-one-has-no-ports
+  level: should
+  source: ["https://github.com/kubernetes/endpointslice/blob/v0.37.0/reconciler.go"]
+  given: a Service with one ready pod
+  when: the pod is deleted
+  then: one EndpointSlice remains, without endpoints and without ports
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: services/slices/a-label-makes-a-new-generation
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/registry/discovery/endpointslice/strategy.go"]
+  given: an EndpointSlice
+  when: a user adds an annotation, and then a label
+  then: only the label increases metadata.generation
+  runs_on: [sim, process, remote]
+
+- id: services/endpoints/leave-out-a-pod-without-the-named-port
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/controller/endpoint/endpoints_controller.go"]
+  given: two ready pods, only one of which has a port named http
+  when: a Service with the targetPort http selects both
+  then: its Endpoints list only the pod with that port
+  needs: [disruption]
+  runs_on: [sim, process, remote]

@@ -241,3 +241,12 @@
   then: the write fails
   needs: [nodes>=1, default-storage-class]
   runs_on: [sim, process]
+
+- id: storage/claim/names-the-pod-that-it-waits-for
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/controller/volume/persistentvolume/pv_controller.go"]
+  given: a StorageClass with WaitForFirstConsumer, and a pod that is not scheduled
+  when: the pod's claim of that class is created
+  then: the claim gets the event WaitForPodScheduled, which names the pod
+  needs: [disruption]
+  runs_on: [sim, process, remote]

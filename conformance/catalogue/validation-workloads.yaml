@@ -56,3 +56,11 @@
   when: they are created with dryRun
   then: leaseDurationSeconds must be positive, and leaseTransitions must not be negative; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
   runs_on: [sim, process, remote]
+
+- id: validation/jobs/get-the-generated-labels-unless-they-have-their-own
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/apis/batch/v1/defaults.go"]
+  given: a Job without labels, and one with a label
+  when: they are created
+  then: only the first gets the labels that the API server generates for its pod template
+  runs_on: [sim, process, remote]

@@ -47,10 +47,12 @@ struct Subset {
 };
 
 // Endpoints only hold the primary family of their Service.
-std::vector<Subset> SubsetsOf(const std::vector<ServicePod>& pods, api::IpFamily family) {
+std::vector<Subset> SubsetsOf(const ServiceView& service, const std::vector<ServicePod>& pods) {
+  const api::IpFamily family = FamiliesOf(service)[0];
   std::vector<Subset> subsets;
   for (const ServicePod& entry : pods) {
     if (entry.terminating && !entry.ready) continue;
+    if (entry.ports.empty() && !service.Spec()["ports"].empty()) continue;  // it has none of the named ports
     const std::string ip = AddressOf(entry.pod, family);
     if (ip.empty()) continue;
     auto same = std::ranges::find(subsets, entry.ports, &Subset::ports);
@@ -147,7 +149,7 @@ class EndpointsController : public Controller {
     const Value labels = service.Labels().With(kManagedBy, kManager);
     next = next.With({"metadata", "labels"},
                      service.IsHeadless() ? labels.With(kHeadless, "") : labels.Without(kHeadless));
-    std::vector<Subset> subsets = SubsetsOf(pods, FamiliesOf(service)[0]);
+    std::vector<Subset> subsets = SubsetsOf(service, pods);
     if (Truncate(subsets)) {
       next = next.With({"metadata", "annotations", kOverCapacity}, "truncated");
     } else if (next["metadata"]["annotations"].Has(kOverCapacity)) {

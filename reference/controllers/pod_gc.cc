@@ -47,7 +47,7 @@ Write MarkFailed(const PodView& pod, bool orphaned, WallTime now) {
   Value status = Obj({{"phase", "Failed"}});
   if (orphaned) {
     const Value condition = api::DisruptionTarget(kReason, "PodGC: node no longer exists", now);
-    status = status.With("conditions", api::Arr({condition}));
+    status = status.With("conditions", api::Arr({condition.With("observedGeneration", pod.Generation())}));
   }
   const Value patch = Obj({{"metadata", Obj({{"uid", pod.Uid()}})}, {"status", status}});
   return Write::Patch(client::RefTo(kPods, pod.object(), "status"), client::PatchType::kStrategic, patch);

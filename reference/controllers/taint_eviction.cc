@@ -73,7 +73,8 @@ class TaintEvictionController : public Controller {
     }
     if (!IsMarked(pod)) {
       const Value condition =
-          api::DisruptionTarget("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint", now);
+          api::DisruptionTarget("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint", now)
+              .With("observedGeneration", pod.Generation());
       const Value patch =
           Obj({{"metadata", Obj({{"uid", pod.Uid()}})}, {"status", Obj({{"conditions", api::Arr({condition})}})}});
       plan.writes.push_back(

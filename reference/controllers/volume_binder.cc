@@ -6,7 +6,9 @@
 //
 // Source: kubernetes pkg/controller/volume/persistentvolume/pv_controller.go.
 #include "reference/api/policy/default_class.h"
+#include "reference/api/policy/volume_claim.h"
 #include "reference/api/policy/volume_match.h"
+#include "reference/api/views/pod.h"
 #include "reference/api/views/storage.h"
 #include "reference/base/strings.h"
 #include "reference/client/local_storage.h"
@@ -104,6 +106,23 @@ void Bind(const VolumeView& volume, const ClaimView& claim, Plan& plan) {
   SetClaimStatus(claim, BoundStatus(volume, claim), plan);
 }
 
+std::vector<std::string> ClaimsOfPod(const api::PodView& pod) {
+  std::vector<std::string> names;
+  for (const Value& volume : pod.Spec()["volumes"].items()) {
+    if (std::string name = api::ClaimOf(pod.object(), volume); !name.empty()) names.push_back(std::move(name));
+  }
+  return names;
+}
+
+std::vector<std::string> UnscheduledUsersOf(const ClusterView& view, const ClaimView& claim) {
+  std::vector<std::string> names;
+  for (const api::PodView& pod : view.List<api::PodView>(client::kPods, claim.Namespace())) {
+    if (!pod.NodeName().empty() || pod.HasEnded()) continue;
+    if (std::ranges::count(ClaimsOfPod(pod), claim.Name()) > 0) names.emplace_back(pod.Name());
+  }
+  return names;
+}
+
 // No volume fits: has one made, or says why there is none.
 void Provision(const ClusterView& view, const ClaimView& claim, const api::StorageClassView& storage_class,
                const Value& node, Plan& plan) {
@@ -157,6 +176,11 @@ void ReconcileUnnamed(const ClusterView& view, const ClaimView& claim, Plan& pla
   }
   if (!too_early) return Provision(view, claim, storage_class, node, plan);
   SetClaimPhase(claim, "Pending", plan);
+  if (const std::vector<std::string> pods = UnscheduledUsersOf(view, claim); !pods.empty()) {
+    return plan.Record(
+        claim.object(), "Normal", "WaitForPodScheduled",
+        (pods.size() > 1 ? "waiting for pods " : "waiting for pod ") + Join(pods, ",") + " to be scheduled");
+  }
   plan.Record(claim.object(), "Normal", "WaitForFirstConsumer",
               "waiting for first consumer to be created before binding");
 }
@@ -240,6 +264,7 @@ class VolumeBinder : public Controller {
         {kPersistentVolumeClaims, WakeByClaim},
         {kPersistentVolumes, WakeByVolume},
         {kStorageClasses, [](const Change&, const ClusterView& view, Keys& keys) { WakeUnboundClaims(view, keys); }},
+        {client::kPods, WakeByNewPod},
         {kNodes}};
   }
 
@@ -253,6 +278,11 @@ class VolumeBinder : public Controller {
   }
 
  private:
+  static void WakeByNewPod(const Change& change, const ClusterView&, Keys& keys) {
+    const api::PodView pod(change.now);
+    if (!change.old.is_null() || !pod.NodeName().empty()) return;
+    for (const std::string& claim : ClaimsOfPod(pod)) keys.insert(client::MakeKey(pod.Namespace(), claim));
+  }
   static void WakeByClaim(const Change& change, const ClusterView& view, Keys& keys) {
     const ClaimView claim(change.object());
     keys.insert(client::KeyOf(claim.object()));

@@ -105,7 +105,8 @@ void Preemptor::Evict(const std::shared_ptr<const PodInfo>& victim, const std::s
   };
   const Value condition =
       api::DisruptionTarget("PreemptionByScheduler",
-                            profile.scheduler_name + ": preempting to accommodate a higher priority pod", env_.Wall());
+                            profile.scheduler_name + ": preempting to accommodate a higher priority pod", env_.Wall())
+          .With("observedGeneration", api::MetadataView(victim->pod).Generation());
   const Value patch =
       Obj({{"metadata", Obj({{"uid", victim->uid}})}, {"status", Obj({{"conditions", api::Arr({condition})}})}});
   client_.Patch({kPods, ns, name, "status"}, client::PatchType::kStrategic, patch, {},

@@ -127,12 +127,15 @@ void Scheduler::Report(const PodInfo& pod, std::string_view reason, const std::s
   }
   const PodView current(watches_->pods.Get(pod.key));
   const api::ConditionView known = current.Condition("PodScheduled");
-  const bool same = known.Status() == "False" && known.Reason() == reason && known.Message() == message;
+  const Value& observed = api::ConditionOf(current.object(), "PodScheduled")["observedGeneration"];  // since 1.34
+  const bool same = known.Status() == "False" && known.Reason() == reason && known.Message() == message &&
+                    (observed.is_null() || observed.AsInt() == current.Generation());
   if (same && current.NominatedNodeName() == nomination.value_or(std::string(current.NominatedNodeName()))) return;
   const Value condition = Obj({{"type", "PodScheduled"},
                                {"status", "False"},
                                {"reason", reason},
                                {"message", message},
+                               {"observedGeneration", current.Generation()},
                                {"lastTransitionTime", FormatRfc3339(env_.Wall())}});
   Value status = Obj({{"conditions", api::Arr({condition})}});
   if (nomination) status = status.With("nominatedNodeName", nomination->empty() ? Value() : Value(*nomination));

@@ -161,8 +161,11 @@ BEHAVIOUR("api/delete/options-in-the-body-are-all") {
 BEHAVIOUR("api/delete/some-kinds-answer-what-was-there") {
   const Value service = t.MustCreate(kServices, Service("a", Obj({{"app", "web"}})));
   const Value account = t.MustCreate(kServiceAccounts, Named("robot"));
+  const client::Resource templates{"", "v1", "podtemplates"};
+  const Value pods = t.MustCreate(templates, Named("a").With("template", PodTemplate(Obj({{"app", "web"}}))));
   t.Once([&] {
-    for (const auto& [resource, made] : {std::pair(kServices, service), std::pair(kServiceAccounts, account)}) {
+    for (const auto& [resource, made] :
+         {std::pair(kServices, service), std::pair(kServiceAccounts, account), std::pair(templates, pods)}) {
       const Value gone = MustSend(t, "DELETE", PathTo(t, resource, NameOf(made)), 200).body;
       t.ExpectEq(gone["kind"], made["kind"], "the kind of the answer");
       t.ExpectEq(UidOf(gone), UidOf(made), "its uid");

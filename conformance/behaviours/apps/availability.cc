@@ -46,4 +46,17 @@ BEHAVIOUR("apps/daemonset/unready-old-pods-count-as-unavailable") {
   t.Always("the only available pod stays", [&] { return !IsGoing(t, pods[0]); });
 }
 
+BEHAVIOUR("apps/deployment/an-annotation-makes-a-new-generation") {
+  const auto generation_after = [&t](const char* field) {
+    const Value patch = Obj({{"metadata", Obj({{field, Obj({{"example.com/note", "a"}})}})}});
+    return t.MustPatch(client::kDeployments, "web", client::PatchType::kMerge, patch)["metadata"]["generation"];
+  };
+  t.MustCreate(client::kDeployments, Deployment("web", 0, Obj({{"app", "web"}})));
+  t.EventuallyObject(client::kDeployments, "web", "the controller has annotated it", [](const Value& deployment) {
+    return deployment["metadata"]["annotations"].Has("deployment.kubernetes.io/revision");
+  });
+  t.ExpectEq(generation_after("labels"), 1, "the generation after the controller's annotation and a new label");
+  t.ExpectEq(generation_after("annotations"), 2, "the generation after a user's annotation");
+}
+
 }  // namespace kp::conformance

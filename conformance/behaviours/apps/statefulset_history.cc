@@ -1,6 +1,7 @@
 // The revisions of a StatefulSet.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/apps/revisions.h"
+#include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/reported_status.h"
 
 namespace kp::conformance {
@@ -43,6 +44,21 @@ BEHAVIOUR("apps/statefulset/an-update-on-delete-completes") {
   ReportReady(t, "db-0");
   t.EventuallyObject(client::kStatefulSets, "db", "currentRevision is the new revision",
                      [&](const Value& set) { return set["status"]["currentRevision"].AsString() == update; });
+}
+
+BEHAVIOUR("apps/statefulset/restores-the-name-label-of-a-pod") {
+  constexpr char kLabel[] = "statefulset.kubernetes.io/pod-name";
+  const Value set = t.MustCreate(client::kStatefulSets, SetUpdatedOnDelete(1));
+  AwaitActivePods(t, "app=db", 1);
+  ReportReady(t, "db-0");
+  t.ExpectEq(t.MustGet(client::kPods, "db-0")["metadata"]["generateName"], "db-", "the pod's generateName");
+  t.Once([&] {
+    t.MustPatch(client::kPods, "db-0", client::PatchType::kMerge,
+                WithLabels(Value::EmptyObject(), Obj({{kLabel, "x"}})));
+    t.EventuallyObject(client::kPods, "db-0", "the label is back",
+                       [&](const Value& pod) { return pod["metadata"]["labels"][kLabel].AsString() == "db-0"; });
+    AwaitEvent(t, set, "SuccessfulUpdate", "db-0");
+  });
 }
 
 }  // namespace kp::conformance

@@ -88,4 +88,11 @@ BEHAVIOUR("scheduling/retry/when-a-nominated-pod-goes") {
   AwaitBound(t, "pending");
 }
 
+BEHAVIOUR("scheduling/retry/the-condition-names-the-generation-that-was-tried") {
+  t.MustCreate(client::kPods, Pod("pending").With({"spec", "nodeSelector"}, Obj({{"example.com/absent", "yes"}})));
+  t.EventuallyObject(
+      client::kPods, "pending", "the condition PodScheduled has observed generation 1",
+      [](const Value& pod) { return ConditionOf(pod, "PodScheduled")["observedGeneration"].AsInt() == 1; });
+}
+
 }  // namespace kp::conformance

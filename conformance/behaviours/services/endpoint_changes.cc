@@ -78,4 +78,52 @@ BEHAVIOUR("services/endpoints/hold-a-thousand-addresses") {
   t.EventuallyObject(kEndpoints, "s", "without the last one, no annotation", holds(1000, Value()));
 }
 
+BEHAVIOUR("services/slices/an-empty-one-has-no-ports") {
+  const Value labels = Obj({{"app", "web"}});
+  const auto await_slice = [&](const std::string& what, size_t count) {
+    t.Eventually(what, [&] {
+      const std::vector<Value> slices = t.MustList(kEndpointSlices, {.label_selector = "kubernetes.io/service-name=s"});
+      return slices.size() == 1 && slices[0]["endpoints"].size() == count && slices[0]["ports"].size() == count;
+    });
+  };
+  t.MustCreate(kServices, Service("s", labels));
+  t.MustCreate(kPods, WithLabels(PodFor("p", BareNode(t)), labels));
+  AwaitBound(t, "p");
+  Report(t, "p", DocumentationAddress(t, 7), "2025-01-01T00:00:00Z");
+  await_slice("the EndpointSlice has an endpoint and a port", 1);
+  t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+  await_slice("the EndpointSlice has neither", 0);
+}
+
+BEHAVIOUR("services/slices/a-label-makes-a-new-generation") {
+  t.MustCreate(kEndpointSlices, Named("s").With("addressType", "IPv4"));
+  const auto generation_after = [&t](const char* field) {
+    const Value patch = Obj({{"metadata", Obj({{field, Obj({{"example.com/note", "a"}})}})}});
+    return t.MustPatch(kEndpointSlices, "s", PatchType::kMerge, patch)["metadata"]["generation"];
+  };
+  t.ExpectEq(generation_after("annotations"), 1, "the generation after a new annotation");
+  t.ExpectEq(generation_after("labels"), 2, "the generation after a new label");
+}
+
+BEHAVIOUR("services/endpoints/leave-out-a-pod-without-the-named-port") {
+  const Value labels = Obj({{"app", "web"}});
+  const std::string node = BareNode(t);
+  const Value ports = Arr({Obj({{"name", "http"}, {"containerPort", 8080}})});
+  int number = 7;
+  for (const char* name : {"without", "with"}) {
+    Value pod = WithLabels(PodFor(name, node), labels);
+    if (number == 8) pod = pod.With({"spec", "containers"}, Arr({pod["spec"]["containers"][0].With("ports", ports)}));
+    t.MustCreate(kPods, pod);
+    AwaitBound(t, name);
+    Report(t, name, DocumentationAddress(t, number++), "2025-01-01T00:00:00Z");
+  }
+  t.MustCreate(kServices,
+               Service("s", labels).With({"spec", "ports"}, Arr({Obj({{"port", 80}, {"targetPort", "http"}})})));
+  t.EventuallyObject(kEndpoints, "s", "only the pod with the port is listed", [](const Value& endpoints) {
+    const Value& addresses = endpoints["subsets"][0]["addresses"];
+    return endpoints["subsets"].size() == 1 && addresses.size() == 1 &&
+           addresses[0]["targetRef"]["name"] == Value("with");
+  });
+}
+
 }  // namespace kp::conformance

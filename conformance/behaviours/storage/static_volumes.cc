@@ -1,5 +1,6 @@
 // PersistentVolumes that an administrator creates.
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/open_nodes.h"
 #include "conformance/behaviours/storage/storage.h"
 
@@ -33,6 +34,17 @@ BEHAVIOUR("storage/volume/of-a-driver-waits-for-it-when-released") {
   t.MustDelete(kPersistentVolumeClaims, "data");
   t.EventuallyObject(kPersistentVolumes, name, "it is not bound", [](const Value& now) { return !SaysBound(now); });
   t.Always("its phase is Released", [&] { return HasPhase(t.MustGet(kPersistentVolumes, name), "Released"); });
+}
+
+BEHAVIOUR("storage/claim/names-the-pod-that-it-waits-for") {
+  const std::string name = t.UniqueName("class");
+  t.MustCreate(kStorageClasses, Named(name)
+                                    .With("provisioner", "kubernetes.io/no-provisioner")
+                                    .With("volumeBindingMode", "WaitForFirstConsumer"));
+  t.MustCreate(client::kPods, PodWithClaim("user", "data", {}).With({"spec", "schedulerName"}, "nobody"));
+  t.Once([&] {
+    AwaitEvent(t, t.MustCreate(kPersistentVolumeClaims, Claim("data", name, "1Gi")), "WaitForPodScheduled", "user");
+  });
 }
 
 }  // namespace kp::conformance

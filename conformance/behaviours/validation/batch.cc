@@ -127,4 +127,11 @@ BEHAVIOUR("validation/cronjobs/fields") {
        {"53 letters", CronWith("{}").With({"metadata", "name"}, std::string(53, 'a')), "metadata.name"}});
 }
 
+BEHAVIOUR("validation/jobs/get-the-generated-labels-unless-they-have-their-own") {
+  t.MustCreate(kJobs, JobWith("{}"));
+  t.ExpectEq(t.MustGet(kJobs, "a")["metadata"]["labels"]["job-name"], "a", "the label of a Job that had none");
+  t.MustCreate(kJobs, WithLabels(JobWith("{}").With({"metadata", "name"}, "b"), Obj({{"own", "yes"}})));
+  t.ExpectEq(t.MustGet(kJobs, "b")["metadata"]["labels"]["job-name"], Value(), "the label of a Job that had another");
+}
+
 }  // namespace kp::conformance

@@ -119,6 +119,8 @@ struct KindHooks {
   bool orphans_dependents = false;
   // A warning in the answer to such a deletion.
   std::string_view orphan_warning = {};
+  // A field of the metadata whose changes make a new generation, as those of the spec do.
+  std::string_view generation_covers = {};
   // Seconds after the last write when the store drops the object; 0: never.
   int64_t lifetime_seconds = 0;
   // A warning in every answer about a kind that is deprecated.

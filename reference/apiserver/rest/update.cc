@@ -105,7 +105,12 @@ ApiStatus CheckVersion(const api::Kind& kind, const Value& object, const Value& 
 }
 
 // What was stored may lack the defaults of fields that came later.
-bool IsNewGeneration(const api::Kind& kind, const Value& object, const Value& old) {
+bool IsNewGeneration(const api::Kind& kind, const WriteTarget& target, const Value& object, const Value& old) {
+  if (const std::string_view field = HooksOf(kind).generation_covers; !field.empty() && !target.status) {
+    const Value& now = object["metadata"][field];
+    const Value& before = old["metadata"][field];
+    if (now != before && !(now.empty() && before.empty())) return true;
+  }
   return api::SpecChanged(kind, object, old) && api::SpecChanged(kind, object, WithDefaults(kind, old));
 }
 
@@ -254,7 +259,7 @@ ApiResult<Value> BuildUpdate(const HookContext& context, const api::Kind& kind, 
   }
   if (!admitted.ok()) return admitted;
   Value built = std::move(*admitted);
-  if (kind.has_generation && IsNewGeneration(kind, built, old)) {
+  if (kind.has_generation && IsNewGeneration(kind, target, built, old)) {
     built = built.With({"metadata", "generation"}, old["metadata"]["generation"].AsInt() + 1);
   }
   FieldCauses causes = api::CustomSchemaOf(kind) != nullptr

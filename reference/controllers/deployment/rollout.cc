@@ -174,9 +174,9 @@ bool DeploymentRollout::SyncRevisions(bool may_create) {
     return false;
   }
   if (RevisionOf(deployment_) != revision) {
-    const Value patch = Obj({{"metadata", Obj({{"annotations", Obj({{kRevision, std::to_string(revision)}})}})}});
-    plan_.writes.push_back(
-        Write::Patch(client::RefTo(kDeployments, deployment_.object()), client::PatchType::kMerge, patch));
+    // An annotation that is written through the status makes no new generation.
+    const Value marked = deployment_.object().With({"metadata", "annotations", kRevision}, std::to_string(revision));
+    plan_.writes.push_back(Write::Update(client::RefTo(kDeployments, marked, "status"), marked));
     return false;
   }
   return true;

@@ -37,8 +37,10 @@ Plan ClearStaleTarget(const ClusterView& view, std::string_view key, WallTime no
     plan.RequeueAfter(*since + kTimeout - now);
     return plan;
   }
-  const api::Value condition =
-      api::Obj({{"type", "DisruptionTarget"}, {"status", "False"}, {"lastTransitionTime", FormatRfc3339(now)}});
+  const api::Value condition = api::Obj({{"type", "DisruptionTarget"},
+                                         {"status", "False"},
+                                         {"observedGeneration", pod.Generation()},
+                                         {"lastTransitionTime", FormatRfc3339(now)}});
   plan.SetStatus(kPods, pod.object(),
                  pod.PodStatus().With("conditions", WithCondition(pod.PodStatus()["conditions"], condition)));
   return plan;

@@ -31,7 +31,7 @@ class SlicePlanner {
     new_.push_back({ports, std::move(endpoints)});
   }
   void Drop(const api::Value& slice) { spare_.push_back(slice); }
-  void Empty(const api::Value& slice) { Update(slice, slice["ports"], {}); }
+  void Empty(const api::Value& slice) { Update(slice, api::Value::EmptyArray(), {}); }
   // To be called once, at the end.
   void Finish();
 

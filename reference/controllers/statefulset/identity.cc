@@ -63,7 +63,7 @@ Value NewStatefulPod(const StatefulSetView& set, const api::ControllerRevisionVi
   Value spec = pod["spec"].With("hostname", name);
   if (!set.ServiceName().empty()) spec = spec.With("subdomain", set.ServiceName());
   if (!set.VolumeClaimTemplates().empty()) spec = spec.With("volumes", VolumesOf(set, spec, ordinal));
-  const Value meta = pod["metadata"].Without("generateName").With("name", name).With("labels", labels);
+  const Value meta = pod["metadata"].With("name", name).With("labels", labels);
   return pod.With("metadata", meta).With("spec", spec);
 }
 

@@ -99,6 +99,9 @@ void StatefulSetSync::SetIdentity(const Replica& replica) {
   if (has_all) return;
   const Value patch = Obj({{"metadata", Obj({{"uid", replica.pod.Uid()}, {"labels", labels}})}});
   plan_.writes.push_back(Write::Patch(client::RefTo(kPods, replica.pod.object()), client::PatchType::kMerge, patch));
+  plan_.Record(
+      set_.object(), "Normal", "SuccessfulUpdate",
+      "Update Pod " + std::string(replica.pod.Name()) + " in StatefulSet " + std::string(set_.Name()) + " successful");
 }
 
 // From the highest number down. False when what follows has to wait.

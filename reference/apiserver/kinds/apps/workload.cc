@@ -25,7 +25,8 @@ KindHooks DeploymentHooks() {
   return {.defaults = DefaultTemplate,
           .validate = ValidateDeployment,
           .validate_status = CheckDeploymentStatus,
-          .warn = WarnOfTemplate};
+          .warn = WarnOfTemplate,
+          .generation_covers = "annotations"};
 }
 
 KindHooks ReplicaSetHooks() {

@@ -44,6 +44,11 @@ Value PrepareCreate(const HookContext& /*context*/, const Value& object) {
   for (const OwnLabel& label : kOwnLabels) {
     if (!labels.Has(label.key)) labels = labels.With(label.key, object["metadata"][label.field].AsString());
   }
+  // A Job without labels of its own shares those of its template, and so gets the generated ones.
+  const Value& own = object["metadata"]["labels"];
+  if (own.empty() || own.SameNode(object["spec"]["template"]["metadata"]["labels"])) {
+    out = out.With({"metadata", "labels"}, labels);
+  }
   out = out.With("spec", out["spec"].With("template", out["spec"]["template"].With({"metadata", "labels"}, labels)));
   if (out["spec"]["selector"]["matchLabels"].Has(kUidLabel)) return out;
   const Value& selected = out["spec"]["selector"]["matchLabels"];

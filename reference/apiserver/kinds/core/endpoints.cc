@@ -126,6 +126,8 @@ KindHooks EndpointsHooks() {
           .deprecation = "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"};
 }
 
-KindHooks EndpointSliceHooks() { return {.validate = ValidateSlice, .warn = WarnOfSlice}; }
+KindHooks EndpointSliceHooks() {
+  return {.validate = ValidateSlice, .warn = WarnOfSlice, .generation_covers = "labels"};
+}
 
 }  // namespace kp::apiserver

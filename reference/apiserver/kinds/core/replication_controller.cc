@@ -65,6 +65,8 @@ KindHooks ReplicationControllerHooks() {
           .orphans_dependents = true};
 }
 
-KindHooks PodTemplateHooks() { return {.defaults = DefaultPodTemplate, .validate = ValidatePodTemplate}; }
+KindHooks PodTemplateHooks() {
+  return {.defaults = DefaultPodTemplate, .validate = ValidatePodTemplate, .returns_deleted = true};
+}
 
 }  // namespace kp::apiserver

@@ -169,7 +169,8 @@ KindHooks ResourceSliceHooks() {
   return {.prepare_create = StampTaints,
           .prepare_update = StampChanged,
           .validate = Validate,
-          .validate_update = ValidateUpdate};
+          .validate_update = ValidateUpdate,
+          .returns_deleted = true};
 }
 
 }  // namespace kp::apiserver

@@ -133,10 +133,14 @@ KindHooks CsiDriverHooks() {
   return {.admit_update = CountChange,
           .validate = ValidateDriver,
           .validate_update = ValidateDriverUpdate,
-          .version_required = true};
+          .version_required = true,
+          .returns_deleted = true};
 }
 KindHooks CsiNodeHooks() {
-  return {.validate = ValidateNode, .validate_update = ValidateNodeUpdate, .version_required = true};
+  return {.validate = ValidateNode,
+          .validate_update = ValidateNodeUpdate,
+          .version_required = true,
+          .returns_deleted = true};
 }
 KindHooks CsiStorageCapacityHooks() { return {.validate = ValidateCapacity, .version_required = true}; }
 
