@@ -189,3 +189,11 @@
   then: the request succeeds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: api/patch/cannot-change-the-type-of-an-object
+  level: should
+  source: ["https://github.com/kubernetes/apiserver/blob/v0.37.0/pkg/endpoints/handlers/patch.go"]
+  given: a ConfigMap
+  when: a patch changes its apiVersion or its kind
+  then: a JSON patch and a JSON merge patch are rejected with 422 Invalid, and a strategic merge patch has no effect on the type
+  runs_on: [sim, process, remote]

@@ -102,6 +102,13 @@ TEST(Schemas, PodWithoutContainersOrWithTwinsIsInvalid) {
                              R"(Unsupported value: "Sometimes": supported values: "Always", "Never", "OnFailure")"}));
 }
 
+TEST(Schemas, AStoredObjectWhoseTypeWasPatchedIsReadAsItsOwnKind) {
+  const Value own = Obj({{"apiVersion", "apps/v1"}, {"kind", "Deployment"}, {"spec", Obj({{"replicas", 1}})}});
+  for (const Value& stored : {own, own.Without("kind"), own.With("apiVersion", "apps.v1"), own.With("apiVersion", 3)}) {
+    EXPECT_EQ(FromStoredForm(BuiltinKind("apps", "v1", "Deployment"), stored), own);
+  }
+}
+
 TEST(Schemas, SelectorOfADeploymentIsImmutable) {
   EXPECT_THAT(ValidateUpdate(BuiltinKind("apps", "v1", "Deployment"),
                              Json(R"({"spec":{"selector":{"matchLabels":{"a":"c"}}}})"),

@@ -45,6 +45,17 @@ Value FromStoredCustom(const Kind& kind, const Value& stored) {
   return as_stored == custom.schema.get() ? object : custom.schema->PrunedStored(object);
 }
 
+// Earlier releases have stored objects whose type a patch had changed.
+Value WithOwnType(const Kind& kind, const Value& object) {
+  const std::string_view version = object["apiVersion"].AsString();
+  const std::string_view group = kind.gvk.group;
+  const size_t before_version = group.empty() ? 0 : group.size() + 1;
+  const bool is_own = version.size() == before_version + kind.gvk.version.size() && version.starts_with(group) &&
+                      version.ends_with(kind.gvk.version) && (group.empty() || version[group.size()] == '/') &&
+                      object["kind"].AsString() == kind.gvk.kind;
+  return is_own ? object : object.With("kind", kind.gvk.kind).With("apiVersion", kind.api_version());
+}
+
 }  // namespace
 
 const Kind& StoredKind(const Registry& registry, const Kind& kind) {
@@ -70,7 +81,7 @@ Value FromStoredForm(const Kind& kind, const Value& stored) {
   if (kind.today != nullptr) {
     return WithoutLaterFields(*kind.today->message, kind.release, FromStoredForm(*kind.today, stored));
   }
-  return kind.stored_as ? Converted(kind, stored, kind.gvk, Direction::kFromStored) : stored;
+  return kind.stored_as ? Converted(kind, stored, kind.gvk, Direction::kFromStored) : WithOwnType(kind, stored);
 }
 
 }  // namespace kp::api

@@ -67,6 +67,18 @@ BEHAVIOUR("api/patch/malformed-is-400") {
   t.ExpectEq(t.MustGet(kConfigMaps, "a")["data"], Obj({{"k", "1"}}), "data");
 }
 
+BEHAVIOUR("api/patch/cannot-change-the-type-of-an-object") {
+  t.MustCreate(kConfigMaps, ConfigMap("a"));
+  for (const auto& [field, own] : {std::pair("apiVersion", "v1"), std::pair("kind", "ConfigMap")}) {
+    const Value patch = Obj({{field, "Other"}});
+    t.ExpectError(t.Patch(kConfigMaps, "a", PatchType::kMerge, patch), 422, "Invalid");
+    t.ExpectError(t.Patch(kConfigMaps, "a", PatchType::kJson, Arr({Op("replace", std::string("/") + field, "Other")})),
+                  422, "Invalid");
+    t.ExpectEq(t.MustPatch(kConfigMaps, "a", PatchType::kStrategic, patch)[field], own, field);
+  }
+  t.ExpectEq(t.MustPatch(kConfigMaps, "a", PatchType::kMerge, Obj({{"kind", nullptr}}))["kind"], "ConfigMap", "kind");
+}
+
 BEHAVIOUR("api/patch/unknown-media-type-is-415") {
   t.MustCreate(kConfigMaps, ConfigMap("a", Obj({{"k", "1"}})));
   Exchange answer = MustSend(t, "PATCH", PathTo(t, kConfigMaps, "a"), 415,

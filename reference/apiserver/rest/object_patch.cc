@@ -37,6 +37,26 @@ ApiStatus Undecodable(const PatchBody& body, const Value& patched, const std::st
   return ApiStatus::Invalid("", "", "", {api::InvalidCause("patch", Value(shown), why)});
 }
 
+// A strategic merge patch is decoded into the known type, and the result of another patch into the type that it names.
+ApiResult<Value> WithOwnType(const api::Kind& kind, const PatchBody& body, const Value& patched) {
+  const Value& version = patched["apiVersion"];
+  const Value& name = patched["kind"];
+  const std::string own_version = kind.api_version();
+  if (version.AsString() == own_version && name.AsString() == kind.gvk.kind) return patched;
+  for (const Value* field : {&version, &name}) {
+    if (!field->is_null() && !field->is_string()) return Undecodable(body, patched, NotOfType(*field, "string"));
+  }
+  if (body.form != PatchForm::kStrategic) {
+    if (version.empty()) return ApiStatus::BadRequest("the patched object has no apiVersion");
+    if (version.AsString() != own_version || (!name.empty() && name.AsString() != kind.gvk.kind)) {
+      return Undecodable(
+          body, patched,
+          "no kind " + Quote(name.AsString(kind.gvk.kind)) + " is registered for version " + Quote(version.AsString()));
+    }
+  }
+  return patched.With("apiVersion", own_version).With("kind", kind.gvk.kind);
+}
+
 // Upstream words it otherwise where fieldValidation is Ignore.
 ApiStatus CheckType(const PatchBody& body) {
   const std::string prefix = body.form == PatchForm::kStrategic ? "" : "error decoding patch: ";
@@ -84,11 +104,8 @@ ApiResult<PatchBody> PatchBody::Parse(const Call& call, PatchForm form) {
 ApiResult<Value> PatchObject(Call& call, const api::Kind& kind, const Value& current, const PatchBody& body) {
   ApiResult<Value> patched = Apply(kind, current, body);
   if (!patched.ok()) return patched;
-  if (const Value& named = (*patched)["kind"];
-      !named.empty() && current.Has("kind") && named != current["kind"] && api::CustomSchemaOf(kind) == nullptr) {
-    return Undecodable(body, *patched,
-                       "no kind " + api::ToJson(named) + " is registered for version " + Quote(kind.api_version()));
-  }
+  if (api::CustomSchemaOf(kind) == nullptr) patched = WithOwnType(kind, body, *patched);
+  if (!patched.ok()) return patched;
   api::DecodeReport report;
   Value canonical = api::CanonicalizeChanged(kind, *patched, current, report);
   if (!report.type_errors.empty()) {
