@@ -109,6 +109,13 @@ TEST(Comparison, IgnoresWhatAClusterChoosesForItself) {
   EXPECT_EQ(DifferencesOf("", states("hunt-1", "abcde", "1"), states("hunt-22", "fghij", "2")), "");
 }
 
+TEST(Comparison, StatesEndBeforeAnAdoption) {
+  const std::string stray = "{kind: Pod, metadata: {name: stray}}";
+  const std::string adopted = "{kind: Pod, metadata: {name: stray, ownerReferences: [{kind: ReplicaSet}]}}";
+  EXPECT_EQ(StatesAfter("hunt-1", {stray, stray}).states.size(), 3U);
+  EXPECT_EQ(StatesAfter("hunt-1", {stray, adopted}).states.size(), 1U);
+}
+
 TEST(Comparison, NamesAVolumeWithoutTheNamespaceOfItsTrial) {
   const auto volume = [](const std::string& ns) {
     return FactsAfter({"{kind: PersistentVolume, metadata: {name: " + ns + "-large, labels: {hunt: " + ns + "}}}"});

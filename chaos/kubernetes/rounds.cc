@@ -144,10 +144,8 @@ void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Fac
     for (const size_t index : std::span(indexes).subspan(1)) {
       const Symptoms own = differences(index);
       std::erase_if(steady, [&own](const Symptom& each) {
-        // The messages of refusals have names and addresses.
-        const auto values = [](const Symptom& one) { return one.sentence.substr(0, one.sentence.find(" (")); };
         const Symptom* same = FindSymptom(own, each.signature);
-        return same == nullptr || values(*same) != values(each);
+        return same == nullptr || ValuesOf(*same) != ValuesOf(each);
       });
     }
     std::ranges::copy(steady, std::back_inserter(outcomes[indexes[0]].symptoms));
@@ -196,6 +194,11 @@ void Rounds::Reset(uint64_t seed) {
   known_.clear();
   options_.seed = seed;
   if (peer_ != nullptr && peer_->options_.simulated) peer_->Reset(seed);
+}
+
+void Rounds::Renew() {
+  arena_.reset();
+  if (peer_ != nullptr) peer_->Renew();
 }
 
 Result<RoundResult> Rounds::PlayOnce(const std::vector<Trial>& trials, const RoundOptions& options) {

@@ -50,6 +50,8 @@ class Rounds {
   Result<Arena*> arena();
   // The next round starts new clusters with this seed.
   void Reset(uint64_t seed);
+  // The next round starts new clusters, also that of the peer.
+  void Renew();
   // Of the cluster of the last round.
   std::map<std::string, std::string> Logs() const { return arena_->Logs(); }
   const std::string& server() const { return server_; }

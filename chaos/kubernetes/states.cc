@@ -112,6 +112,13 @@ bool BeginsBackoff(const Change& change) {
   return owner == "Job" || (owner == "DaemonSet" && !pod["metadata"].Has("deletionTimestamp"));
 }
 
+// The new owner may have a pod too many. Which one it deletes depends on its race with the scheduler.
+bool IsAdoption(const Change& change) {
+  if (change.after["kind"].AsString() != "Pod" || change.before.is_null()) return false;
+  const std::string_view owner = change.after["metadata"]["ownerReferences"][0]["kind"].AsString();
+  return !change.before["metadata"].Has("ownerReferences") && owner.starts_with("Replica");
+}
+
 class StateBuilder {
  public:
   StateBuilder(const Observation& seen, const std::string& ns) : masks_(seen, ns) {}
@@ -195,6 +202,7 @@ std::vector<Value> StatesOf(const Observation& seen, const std::string& ns, size
     const bool is_last = step == steps || step + 1 >= seen.changes_before_step.size();
     bool backs_off = false;
     for (; next < (is_last ? seen.changes.size() : seen.changes_before_step[step + 1]); ++next) {
+      if (IsAdoption(seen.changes[next])) return states;
       builder.Apply(seen.changes[next]);
       backs_off |= BeginsBackoff(seen.changes[next]);
     }

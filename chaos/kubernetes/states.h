@@ -12,7 +12,8 @@ namespace kp::hunt {
 // masked, so the pods of one owner share a name. The kind Event has the reasons that have been reported so far.
 //
 // The list ends early with the step in which a controller begins to back off, because the later states depend on time.
-// Otherwise, its last entry is the state at the end of the round.
+// It ends before a step in which a ReplicaSet adopts a pod. Otherwise, its last entry is the state at the end of the
+// round.
 std::vector<api::Value> StatesOf(const Observation& seen, const std::string& ns, size_t steps);
 
 struct StateDifference {

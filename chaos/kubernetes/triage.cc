@@ -238,13 +238,20 @@ Result<std::optional<Finding>> Shrink(Rounds& rounds, const Finding& finding) {
   if (!shrunk.ok()) return shrunk.status();
   // Shrinking was less patient, so its result must be confirmed.
   Trial compact = Compacted(*shrunk);
-  // After a short pause, one release may only have been slower than the other.
-  const bool may_be_late = finding.symptom.signature.starts_with("differs/") && !compact.OnlyAsks();
-  if (may_be_late) compact.conditions.pause = std::max(compact.conditions.pause, kPauseForResyncs);
-  const auto again = Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
-  if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
-  if (again.ok() && *again) return again;
-  return may_be_late ? std::nullopt : std::optional(finding);
+  const bool may_be_chance = finding.symptom.signature.starts_with("differs/") && !compact.OnlyAsks();
+  const auto again = [&]() -> Result<std::optional<Finding>> {
+    auto result = Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
+    return result.status().code() == Code::kFailedPrecondition ? std::optional<Finding>() : result;
+  };
+  auto first = again();
+  if (!first.ok() || !may_be_chance) return first.ok() && !*first ? std::optional(finding) : first;
+  if (!*first) return first;
+  // One cluster may only have been slower than the other, or may always win a race between two components.
+  rounds.Renew();
+  compact.conditions.pause = std::max(compact.conditions.pause, kPauseForResyncs);
+  auto second = again();
+  const bool has_other_values = second.ok() && *second && ValuesOf((*second)->symptom) != ValuesOf((*first)->symptom);
+  return has_other_values ? std::optional<Finding>() : second;
 }
 
 }  // namespace kp::hunt
