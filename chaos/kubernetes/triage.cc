@@ -25,6 +25,8 @@ RoundOptions LookingFor(const std::string& signature, Duration patience) {
           .compares = signature.starts_with("recovers/") || signature.starts_with("differs/")};
 }
 
+bool IsDifference(const Symptom& symptom) { return symptom.signature.starts_with("differs/"); }
+
 // A step, or an edit of an object.
 struct Part {
   std::optional<size_t> object;
@@ -203,7 +205,7 @@ Trial Trimmed(Trial trial, const Symptom& symptom) {
 }
 
 Status DropChanceDifferences(Rounds& rounds, std::vector<Suspect>& suspects) {
-  const auto differs = [](const Suspect& suspect) { return suspect.symptom.signature.starts_with("differs/"); };
+  const auto differs = [](const Suspect& suspect) { return IsDifference(suspect.symptom); };
   std::set<std::string> signatures;
   std::vector<Trial> copies;
   std::erase_if(suspects, [&](const Suspect& suspect) {
@@ -234,24 +236,26 @@ Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const
 }
 
 Result<std::optional<Finding>> Shrink(Rounds& rounds, const Finding& finding) {
+  if (IsDifference(finding.symptom)) {
+    // In one cluster, the same component may win a race in all copies of a trial.
+    rounds.Renew();
+    const auto again =
+        Reproduce(rounds, finding.trial, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
+    if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
+    if (!again.ok() || !*again || ValuesOf((*again)->symptom) != ValuesOf(finding.symptom))
+      return std::optional<Finding>();
+  }
   const Result<Trial> shrunk = Shrinker(rounds, finding).Run();
   if (!shrunk.ok()) return shrunk.status();
   // Shrinking was less patient, so its result must be confirmed.
   Trial compact = Compacted(*shrunk);
-  const bool may_be_chance = finding.symptom.signature.starts_with("differs/") && !compact.OnlyAsks();
-  const auto again = [&]() -> Result<std::optional<Finding>> {
-    auto result = Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
-    return result.status().code() == Code::kFailedPrecondition ? std::optional<Finding>() : result;
-  };
-  auto first = again();
-  if (!first.ok() || !may_be_chance) return first.ok() && !*first ? std::optional(finding) : first;
-  if (!*first) return first;
-  // One cluster may only have been slower than the other, or may always win a race between two components.
-  rounds.Renew();
-  compact.conditions.pause = std::max(compact.conditions.pause, kPauseForResyncs);
-  auto second = again();
-  const bool has_other_values = second.ok() && *second && ValuesOf((*second)->symptom) != ValuesOf((*first)->symptom);
-  return has_other_values ? std::optional<Finding>() : second;
+  // After a short pause, one cluster may only have been slower than the other.
+  const bool may_be_late = IsDifference(finding.symptom);
+  if (may_be_late) compact.conditions.pause = std::max(compact.conditions.pause, kPauseForResyncs);
+  const auto again = Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
+  if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
+  if (again.ok() && *again) return again;
+  return may_be_late ? std::nullopt : std::optional(finding);
 }
 
 }  // namespace kp::hunt
