@@ -236,11 +236,9 @@ Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& ba
     const auto other = baseline.replies.find(step);
     if (other == baseline.replies.end()) continue;
     const bool changes_nothing = step < trial.steps.size() && trial.steps[step].IsDryRun();
-    if (add(CompareStatusCodes(reply, other->second), step)) {
-      if (!changes_nothing) return symptoms;
-    } else if (fault.empty() && add(CompareContents(reply, other->second), step) && trial.OnlyAsks()) {
-      if (!changes_nothing) return symptoms;
-    }
+    const bool has_diverged = add(CompareStatusCodes(reply, other->second), step) ||
+                              (fault.empty() && add(CompareContents(reply, other->second), step) && trial.OnlyAsks());
+    if (has_diverged && !changes_nothing) return symptoms;
   }
   for (const StateDifference& each : CompareStates(facts.states, baseline.states)) add(Described(each), each.step);
   if (facts.is_unfinished || baseline.is_unfinished) return symptoms;

@@ -98,8 +98,7 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
     if (is_plain || !response.ok()) return;
     const Value parsed = requests::Parse(response.raw);
     dialogue.memory.Learn(request, parsed);
-    reply.content = request.IsWatch() ? dialogue.form.OfEvents(response.raw.body)
-                                      : dialogue.form.Of(parsed.Without("warnings"))["body"];
+    reply.content = request.IsWatch() ? dialogue.form.OfEvents(response.raw.body) : dialogue.form.Of(parsed)["body"];
     // The default field manager is the user agent, which in the simulator is the user's name.
     reply.content = Replaced(reply.content, "kubernetes-admin", "kubeproof");
     reply.ns.clear();

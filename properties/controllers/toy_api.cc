@@ -82,7 +82,11 @@ ApiResult<Value> ToyApi::Changed(const Write& write, const Value& now) const {
     const api::Kind* kind = api::BuiltinRegistry().FindResource({resource.group, resource.version}, resource.plural);
     return api::ApplyStrategicPatch(now, write.body, api::SchemaPatchMeta(), kind->message);
   }
-  if (write.ref.subresource == "status") return now.With("status", write.body["status"]);
+  if (write.ref.subresource == "status") {
+    const Value& annotations = write.body["metadata"]["annotations"];
+    const Value next = now.With("status", write.body["status"]);
+    return annotations.is_null() ? next : next.With({"metadata", "annotations"}, annotations);
+  }
   if (write.ref.subresource == "scale") return now.With({"spec", "replicas"}, write.body["spec"]["replicas"]);
   const Value next = write.body.With("status", now["status"]);
   if (next["spec"] == now["spec"]) return next;

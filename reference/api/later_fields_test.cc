@@ -39,7 +39,10 @@ class LaterFieldsTest : public testing::Test {
   LaterFieldsTest() { older_.SetToday(34, today_); }
 
   const Kind& kind(const Registry& registry) const { return *registry.FindKind({"example.com", "v1", "Thing"}); }
-  Value Shown(const char* stored) const { return FromStoredForm(kind(older_), Json(stored)); }
+  Value Shown(const char* stored) const {
+    const Value shown = FromStoredForm(kind(older_), Json(stored));
+    return shown.Without("apiVersion").Without("kind");
+  }
   Value Stored(const char* object, const char* old) const {
     return ToStoredForm(kind(older_), Json(object), Json(old));
   }

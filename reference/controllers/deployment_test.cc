@@ -121,9 +121,9 @@ TEST(Deployment, ASetThatIsUsedAgainGetsTheNextRevisionAndKeepsItsFormerOnes) {
 TEST(Deployment, HasTheRevisionOfItsNewSet) {
   const Plan plan = Reconcile({{"old", 1, 0, 0}, {"new", 2, 4, 4}}, Deployment(4, 1, 1, 1));
   ASSERT_EQ(plan.writes.size(), 1U) << "its status has another turn";
-  EXPECT_EQ(plan.writes[0].verb, Write::Verb::kPatch);
   EXPECT_EQ(plan.writes[0].ref.resource, kDeployments);
-  EXPECT_EQ(plan.writes[0].body, Obj({{"metadata", Obj({{"annotations", Obj({{kRevision, "2"}})}})}}));
+  EXPECT_EQ(plan.writes[0].ref.subresource, "status") << "so that the generation stays";
+  EXPECT_EQ(plan.writes[0].body["metadata"]["annotations"], Obj({{kRevision, "2"}}));
 }
 
 TEST(Deployment, AdoptsBeforeItDoesAnythingElse) {

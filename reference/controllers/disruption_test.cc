@@ -212,9 +212,10 @@ TEST_F(DisruptionTest, APodThatNobodyDeletesIsNoTargetAfterTwoMinutes) {
   const auto look = [&](WallTime now) { return controller_->Reconcile(view_.view(), *keys.begin(), now); };
   EXPECT_TRUE(look(kNow).empty());
   EXPECT_EQ(look(kNow).requeue_after, 1min);
-  EXPECT_EQ(
-      StatusIn(look(kNow + 1min))["conditions"],
-      Arr({Obj({{"type", "DisruptionTarget"}, {"status", "False"}, {"lastTransitionTime", "2025-01-01T00:11:00Z"}})}));
+  EXPECT_EQ(StatusIn(look(kNow + 1min))["conditions"], Arr({Obj({{"type", "DisruptionTarget"},
+                                                                 {"status", "False"},
+                                                                 {"observedGeneration", 0},
+                                                                 {"lastTransitionTime", "2025-01-01T00:11:00Z"}})}));
   target(condition.With("reason", "TerminationByKubelet"));
   EXPECT_TRUE(look(kNow + 1min).empty()) << "the kubelet may take its time";
   view_.Put(kPods, pod.With({"metadata", "deletionTimestamp"}, "2025-01-01T00:09:00Z"));

@@ -74,13 +74,15 @@ TEST(Endpoints, PodsWithOtherPortsAreAnotherSubset) {
   world.Put(kServices, ServiceOfWeb().With({"spec", "ports"}, Arr({Obj({{"port", 80}, {"targetPort", "http"}})})));
   const Value exposed = Arr({Obj({{"ports", Arr({Obj({{"name", "http"}, {"containerPort", 8080}})})}})});
   world.Put(kPods, PodOfWeb("a", 1).With({"spec", "containers"}, exposed));
-  world.Put(kPods, PodOfWeb("b", 2));
+  const Value other = Arr({Obj({{"ports", Arr({Obj({{"name", "http"}, {"containerPort", 9090}})})}})});
+  world.Put(kPods, PodOfWeb("b", 2).With({"spec", "containers"}, other));
   world.Put(kPods, PodOfWeb("c", 3).With({"spec", "containers"}, exposed));
+  world.Put(kPods, PodOfWeb("without-the-port", 4));
   const Value subsets = world.Reconcile(*kController).writes.at(0).body["subsets"];
   ASSERT_EQ(subsets.size(), 2U);
   EXPECT_EQ(subsets[0]["addresses"].size(), 2U);
   EXPECT_EQ(subsets[0]["ports"][0]["port"], Value(8080));
-  EXPECT_FALSE(subsets[1].Has("ports"));
+  EXPECT_EQ(subsets[1]["ports"][0]["port"], Value(9090));
 }
 
 TEST(Endpoints, HoldAThousandAddressesReadyOnesFirst) {

@@ -47,7 +47,8 @@ TEST(EndpointSlice, TheFirstPodFillsTheEmptySliceAndTheLastLeavesIt) {
   const Plan emptied = world.Reconcile(*kSlices);
   ASSERT_EQ(emptied.writes.size(), 1U);
   EXPECT_EQ(emptied.writes[0].verb, Write::Verb::kUpdate);
-  EXPECT_EQ(emptied.writes[0].body, filled.writes[0].body.With("endpoints", Value::EmptyArray()));
+  EXPECT_EQ(emptied.writes[0].body,
+            filled.writes[0].body.With("endpoints", Value::EmptyArray()).With("ports", Value::EmptyArray()));
 }
 
 TEST(EndpointSlice, APodIsLeftOutUntilItsNodeIsKnown) {

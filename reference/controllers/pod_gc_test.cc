@@ -64,6 +64,7 @@ TEST_F(PodGcTest, APodOfANodeThatIsGoneFailsAndIsDeleted) {
                                {"status", "True"},
                                {"reason", "DeletionByPodGC"},
                                {"message", "PodGC: node no longer exists"},
+                               {"observedGeneration", 0},
                                {"lastTransitionTime", "1970-01-01T00:00:00Z"}});
   const Value status = Obj({{"phase", "Failed"}, {"conditions", Arr({condition})}});
   EXPECT_EQ(marks.writes[0].body, Obj({{"metadata", Obj({{"uid", "u"}})}, {"status", status}}));

@@ -97,7 +97,7 @@ TEST_F(StatefulSetTest, CreatesOnePodAfterTheOther) {
   EXPECT_EQ(pod["metadata"]["labels"], Pod(0)["metadata"]["labels"]);
   EXPECT_EQ(pod["spec"]["hostname"], Value("db-0"));
   EXPECT_EQ(pod["spec"]["subdomain"], Value("dbs"));
-  EXPECT_FALSE(pod["metadata"].Has("generateName"));
+  EXPECT_EQ(pod["metadata"]["generateName"], Value("db-"));
   world_.Put(kPods, Unready(Pod(0)));
   EXPECT_THAT(Steps(), IsEmpty()) << "the first one is not ready";
   PutPods(1);

@@ -103,6 +103,7 @@ TEST_F(TaintEvictionTest, APodIsMarkedAndThenDeleted) {
                                {"status", "True"},
                                {"reason", "DeletionByTaintManager"},
                                {"message", "Taint manager: deleting due to NoExecute taint"},
+                               {"observedGeneration", 0},
                                {"lastTransitionTime", "2025-01-01T00:00:00Z"}});
   EXPECT_EQ(marks.writes[0].body,
             Obj({{"metadata", Obj({{"uid", "u"}})}, {"status", Obj({{"conditions", Arr({condition})}})}}));

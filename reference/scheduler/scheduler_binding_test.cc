@@ -84,6 +84,7 @@ TEST(SchedulerBinding, APodThatFitsNowhereIsToldOnce) {
                                {"status", "False"},
                                {"reason", "Unschedulable"},
                                {"message", message},
+                               {"observedGeneration", 0},
                                {"lastTransitionTime", "2025-01-01T00:00:00Z"}});
   ASSERT_EQ(stage.writes.size(), 1U);
   EXPECT_EQ(stage.writes[0].what, Tells("p"));

@@ -44,8 +44,8 @@ inline std::vector<std::string> Texts(const Plan& plan) {
   std::vector<std::string> texts;
   for (const Write& write : plan.writes) {
     const api::MetadataView object(write.body);
-    const std::string name =
-        !write.ref.name.empty() ? write.ref.name : std::string(object.Name()) + std::string(object.GenerateName());
+    const std::string own(object.Name().empty() ? object.GenerateName() : object.Name());
+    const std::string name = !write.ref.name.empty() ? write.ref.name : own;
     const std::string part = write.ref.subresource.empty() ? "" : "/" + write.ref.subresource;
     texts.push_back(std::string(kVerbs[static_cast<size_t>(write.verb)]) + " " + write.ref.resource.plural + part +
                     " " + name);
