@@ -25,7 +25,7 @@ endif()
 
 kp_script_test(tidy tidy.py BACKGROUND ARGUMENTS)
 kp_script_test(tidy/rules tidy_test.py ARGUMENTS)
-kp_script_test(lint lint.py BUSY TIMEOUT 2400 ARGUMENTS ${CMAKE_BINARY_DIR}/generated)
+kp_script_test(lint lint.py BUSY TIMEOUT 2400 COST 40 ARGUMENTS ${CMAKE_BINARY_DIR}/generated)
 kp_script_test(build/batches batches_test.py ARGUMENTS)
 kp_script_test(wrapper wrapper_test.py ARGUMENTS)
 kp_script_test(arm64 arm64_test.py ARGUMENTS)

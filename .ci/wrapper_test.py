@@ -220,16 +220,16 @@ class Wrapper(unittest.TestCase):
         result, calls = self.run_wrapper("test", "-R", "raft", MISSING="etcd kubectl", APT="broken")
         self.assertEqual(result.returncode, 0)
         self.assertIn("going on without etcd-server, kubernetes-client, other: their tests", result.stderr)
-        self.assertEqual(calls[-1], "ctest -j4 --output-on-failure -R raft")
+        self.assertEqual(calls[-1], "ctest -j6 --output-on-failure -R raft")
 
     def test_the_first_tier_neither_installs_nor_runs_peers(self):
         _, calls = self.run_wrapper("test")
-        self.assertEqual(calls[-1], "ctest -j4 --output-on-failure -LE peers")
+        self.assertEqual(calls[-1], "ctest -j6 --output-on-failure -LE peers")
         self.assertNotIn("postgresql", " ".join(calls))
 
     def test_all_installs_and_runs_the_peers(self):
         _, calls = self.run_wrapper("test", "--all", "-j1")
-        self.assertEqual(calls[-1], "ctest -j4 --output-on-failure -j1")
+        self.assertEqual(calls[-1], "ctest -j6 --output-on-failure -j1")
         self.assertIn(f"{APT_INSTALL} postgresql", calls)
 
     def test_a_peer_that_does_not_exist_keeps_no_other_away(self):

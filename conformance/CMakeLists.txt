@@ -34,7 +34,7 @@ kp_script_test(conformance/pod-networks e2e/pod_networks_test.py)
 foreach(name device_driver envtest nodes pressure rootless storage_driver watch_crds)
   kp_script_test(${name} e2e/${name}_test.py BUSY)
 endforeach()
-kp_script_test(egress e2e/egress_test.py BUSY TIMEOUT 400)
+kp_script_test(egress e2e/egress_test.py BUSY TIMEOUT 400 COST 20)
 kp_script_test(ingress e2e/ingress_test.py BUSY PEERS TIMEOUT 400)
 kp_script_test(load_balancer e2e/load_balancer_test.py BUSY PEERS TIMEOUT 400)
 kp_test(traced BUSY COMMAND ${KP_PYTHON} ${CMAKE_SOURCE_DIR}/fixtures/ordinary_container.py
