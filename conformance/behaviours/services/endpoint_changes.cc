@@ -124,6 +124,8 @@ BEHAVIOUR("services/endpoints/leave-out-a-pod-without-the-named-port") {
     return endpoints["subsets"].size() == 1 && addresses.size() == 1 &&
            addresses[0]["targetRef"]["name"] == Value("with");
   });
+  // No kubelet would end them, and the namespace would stay.
+  for (const char* name : {"without", "with"}) t.MustDelete(kPods, name, {.grace_period_seconds = 0});
 }
 
 }  // namespace kp::conformance
