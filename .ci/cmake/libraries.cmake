@@ -8,6 +8,25 @@ if(KP_PCH)
                        <mutex> <optional> <ranges> <set> <span> <sstream> <string> <string_view> <thread> <unordered_map>
                        <utility> <variant> <vector>)
   file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/generated/pch.cc CONTENT "")
+  # The headers of an upgraded package keep their old dates, so ninja does not notice them. Clang then refuses the
+  # precompiled header, because it compares their sizes.
+  function(kp_remove_stale_header folder sum)
+    file(READ ${folder}/headers.d rule)
+    string(REGEX MATCHALL " /usr/[^ \n]+" headers "${rule}")
+    foreach(header ${headers})
+      string(STRIP ${header} header)
+      file(SIZE ${header} size)
+      string(APPEND sum " ${size}")
+    endforeach()
+    set(earlier "")
+    if(EXISTS ${folder}/headers.sizes)
+      file(READ ${folder}/headers.sizes earlier)
+    endif()
+    if(NOT earlier STREQUAL sum)
+      file(REMOVE ${folder}/cmake_pch.hxx.pch ${folder}/cmake_pch.hxx.gch)
+      file(WRITE ${folder}/headers.sizes ${sum})
+    endif()
+  endfunction()
   # No two runs of g++ make the same bytes of a precompiled header. So ccache knows it by a file beside it, which tells
   # what it was made of: what one clone compiled, another one finds.
   function(kp_precompile target)
@@ -17,9 +36,10 @@ if(KP_PCH)
     list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1\n" OUTPUT_VARIABLE text)
     set(folder ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir)
     file(WRITE ${folder}/headers.cc ${text})
-    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -E -P ${folder}/headers.cc OUTPUT_VARIABLE text
-                    COMMAND_ERROR_IS_FATAL ANY)
+    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -E -P -MD -MT headers -MF ${folder}/headers.d ${folder}/headers.cc
+                    OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
     string(SHA256 sum "${text}")
+    kp_remove_stale_header(${folder} ${sum})
     file(WRITE ${folder}/cmake_pch.hxx.gch.sum ${sum})
     file(WRITE ${folder}/cmake_pch.hxx.pch.sum ${sum})  # the name that clang uses
   endfunction()
@@ -42,6 +62,9 @@ if(KP_PCH)
   # A newer version of what they include must be noticed.
   find_path(KP_GTEST_HEADERS gtest/gtest.h)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${KP_GTEST_HEADERS}/gtest/gtest.h ${CMAKE_CXX_COMPILER})
+  if(EXISTS /var/lib/dpkg/status)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS /var/lib/dpkg/status)
+  endif()
 endif()
 
 # A part of every test program.
