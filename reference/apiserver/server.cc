@@ -305,7 +305,7 @@ ServerImpl::ServerImpl(runtime::Env& env, const ServerOptions& options, std::uni
                  {options.service_cidr, options.node_port_first, options.node_port_last,
                   [this] { return ServiceRanges(storage_); }}),
       webhooks_(env, storage_, webhook_client_, [this](const api::Kind& kind) { return EquivalentsOf(kind); }),
-      kubelets_(storage_, registry_, options.kubelet_tls, options.kubelet_address_types),
+      kubelets_(storage_, registry_, options.kubelet_tls, options.kubelet_address_types, options.visit_kubelet),
       pod_logs_(env, storage_, kubelets_),
       pod_streams_(env, storage_, kubelets_),
       http_proxy_(env, storage_, kubelets_, options.visit_pods),

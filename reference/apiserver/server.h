@@ -50,6 +50,8 @@ struct ServerOptions {
   int release = kNewestRelease;  // an older one is played to clients; the store has objects of the newest
   // Runs a task in the network of the pods, which may be another than this process's.
   std::function<void(const runtime::Task&)> visit_pods = [](const runtime::Task& task) { task(); };
+  // The same for the kubelet at an address. If it is null, all kubelets are in the server's own network.
+  std::function<void(const std::string& address, const runtime::Task&)> visit_kubelet = nullptr;
 };
 
 class Server : public runtime::Actor {

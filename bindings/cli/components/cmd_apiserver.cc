@@ -122,6 +122,19 @@ Status ListenIn(const std::string& network, apiserver::Server& server, const std
   return visit.status().ok() ? server.ListenAlso(advertised + own.substr(own.rfind(':'))) : visit.status();
 }
 
+// Pods are in that network, and so are the kubelets in the /24 of the advertised address. In the machine's own network,
+// their addresses may belong to another cluster.
+void DialIn(const std::string& network, const std::string& advertised, apiserver::ServerOptions& options) {
+  options.visit_pods = [network](const runtime::Task& task) {
+    const containers::NetworkVisit visit(network);
+    task();
+  };
+  const std::string nodes = advertised.substr(0, advertised.rfind('.')) + ".";
+  options.visit_kubelet = [nodes, visit = options.visit_pods](const std::string& address, const runtime::Task& task) {
+    address.starts_with(nodes) && !address.starts_with("127.") ? visit(task) : task();
+  };
+}
+
 }  // namespace
 
 // By the name "kube-apiserver" it prints its help as that one does.
@@ -167,12 +180,7 @@ int RunApiserver(int argc, char** argv) {
       std::fflush(stdout);
     };
   }
-  if (!network.empty()) {
-    options->visit_pods = [&network](const runtime::Task& task) {
-      const containers::NetworkVisit visit(network);
-      task();
-    };
-  }
+  if (!network.empty()) DialIn(network, line.advertise_address, *options);
   env.HandleSignals([&](int) { env.Stop(0); });
   auto server = apiserver::Server::Create(env, *options);
   if (!server.ok()) return Complain("apiserver", server.status().message(), kUsage);

@@ -329,6 +329,12 @@ class Kubelets(Stock):
         self.assertTrue(wait_until(lambda: not own & self.node_cgroups(), 60))
 
     def test_a_stock_kubelet_works_with_the_bundled_rest(self):
+        # Another cluster holds the machine's route to the addresses of the nodes.
+        other = subprocess.Popen([program, "up", "--real-containers", "--nodes=2"],
+                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.addCleanup(other.communicate)
+        self.addCleanup(other.terminate)
+        self.assertTrue(any("export KUBECONFIG=" in line for line in other.stdout))
         with self.up("--kubernetes", RELEASE, "--real-containers", "--nodes=2", "--stock=kubelet") as admin:
             self.check_services(admin)
 

@@ -232,7 +232,7 @@ void HttpProxy::Serve(const SharedCall& call) {
                    .body = request.body});
   };
   // A pod is reached from the network of the pods; the connection stays where it is made.
-  kubelet ? start() : visit_(start);
+  kubelet ? kubelets_.Reach(*address, start) : visit_(start);
 }
 
 }  // namespace kp::apiserver

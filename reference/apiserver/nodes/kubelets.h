@@ -1,6 +1,7 @@
 // Where the kubelets are, and as whom the apiserver comes to them.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,9 +14,11 @@ namespace kp::apiserver {
 
 class Kubelets {
  public:
+  using Visit = std::function<void(const std::string& address, const runtime::Task& task)>;
+
   Kubelets(Storage& storage, const api::Registry& registry, const transport::TlsOptions& tls,
-           const std::vector<std::string>& address_types)
-      : storage_(storage), registry_(registry), tls_(tls), address_types_(address_types) {}
+           const std::vector<std::string>& address_types, Visit visit)
+      : storage_(storage), registry_(registry), tls_(tls), address_types_(address_types), visit_(std::move(visit)) {}
 
   // Whether there is a certificate to show to them.
   bool enabled() const { return tls_.mode != transport::TlsOptions::Mode::kNone; }
@@ -24,12 +27,15 @@ class Kubelets {
   api::ApiResult<std::string> AddressOf(const std::string& node) const;
   // Of the kubelet that runs `pod`.
   api::ApiResult<std::string> AddressFor(const api::Value& pod) const;
+  // Runs `dial` in the network that has the kubelet at `address`.
+  void Reach(const std::string& address, const runtime::Task& dial) const { visit_ ? visit_(address, dial) : dial(); }
 
  private:
   Storage& storage_;
   const api::Registry& registry_;
   const transport::TlsOptions tls_;
   const std::vector<std::string> address_types_;
+  const Visit visit_;
 };
 
 // The container that a request means: the one it names, or the only one.

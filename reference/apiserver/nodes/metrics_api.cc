@@ -155,13 +155,15 @@ void MetricsApi::Ask(const SharedCall& call, std::vector<Value> objects, const s
     if (!kubelet.ok()) continue;
     ++question.missing;
     question.kubelets[node] = std::move(*kubelet);
-    question.kubelets[node]->Send(
-        {.target = "/stats/summary?only_cpu_and_memory=true", .headers = {}, .body = "", .timeout = kPatience},
-        [&question, node, answered](const Result<transport::HttpResponse>& response) mutable {
-          const Result<Value> summary = api::ParseJson(response.ok() ? response->body : "");
-          if (response.ok() && response->status == 200 && summary.ok()) question.summaries[node] = *summary;
-          answered();
-        });
+    kubelets_.Reach(*address, [&] {
+      question.kubelets[node]->Send(
+          {.target = "/stats/summary?only_cpu_and_memory=true", .headers = {}, .body = "", .timeout = kPatience},
+          [&question, node, answered](const Result<transport::HttpResponse>& response) mutable {
+            const Result<Value> summary = api::ParseJson(response.ok() ? response->body : "");
+            if (response.ok() && response->status == 200 && summary.ok()) question.summaries[node] = *summary;
+            answered();
+          });
+    });
   }
   env_.Post(answered);
 }

@@ -160,8 +160,10 @@ ApiStatus PodLogs::Open(const SharedCall& call, const Value& pod) {
     if (key == "container") continue;
     target += std::exchange(separator, '&') + PercentEncode(key) + "=" + PercentEncode(value);
   }
-  relays_.Start(std::make_unique<Transfer>(env_, call, std::move(*kubelet)),
-                {.target = std::move(target), .headers = {}, .body = ""});
+  kubelets_.Reach(*address, [&] {
+    relays_.Start(std::make_unique<Transfer>(env_, call, std::move(*kubelet)),
+                  {.target = std::move(target), .headers = {}, .body = ""});
+  });
   return {};
 }
 

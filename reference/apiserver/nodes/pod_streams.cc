@@ -99,11 +99,13 @@ ApiStatus PodStreams::Open(const SharedCall& call, const Value& pod) {
   if (IsUpgrade(call->request) && !AcceptsStream(call->request)) return ApiStatus::NotAcceptable({"*/*"});
   transport::HttpClientRequest request{.method = call->request.method, .target = *target};
   request.headers = AboutUpgrade(call->request.headers);
-  upgrades_.Join(call, {.address = *address,
-                        .tls = kubelets_.tls(),
-                        .request = std::move(request),
-                        .fail = OnNoAnswer,
-                        .refuse = OnRefusal});
+  kubelets_.Reach(*address, [&] {
+    upgrades_.Join(call, {.address = *address,
+                          .tls = kubelets_.tls(),
+                          .request = std::move(request),
+                          .fail = OnNoAnswer,
+                          .refuse = OnRefusal});
+  });
   return {};
 }
 

@@ -171,9 +171,11 @@ void PodMetricsReader::ReadKubelet(Round& round, const std::string& node, const 
     // The client is on the call stack.
     env_.Post(alive_.Wrap([this, id] { OnRead(id); }));
   });
-  round.clients.back()->Send(
-      {.target = "/stats/summary?only_cpu_and_memory=true", .headers = {}, .body = "", .timeout = kPageTimeout},
-      std::move(done));
+  kubelets_.Reach(*address, [&] {
+    round.clients.back()->Send(
+        {.target = "/stats/summary?only_cpu_and_memory=true", .headers = {}, .body = "", .timeout = kPageTimeout},
+        std::move(done));
+  });
 }
 
 void PodMetricsReader::KeepSummary(const std::vector<Value>& pods, std::string_view text) {
