@@ -21,7 +21,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "4a9ae59f8148a6f59473a421f80092a78f4621eb"
+CLEAN = "81f334c1607e93936a880053eeb3380701f485db"
 CLANG_TIDY = "clang-tidy-14"
 
 
