@@ -12,6 +12,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <filesystem>
 
 #include "reference/base/check.h"
 #include "reference/base/strings.h"
@@ -128,7 +129,15 @@ bool Subprocess::Running() {
 }
 
 void Subprocess::Signal(int signal) {
-  if (Running()) kill(pid_, signal);
+  if (!Running()) return;
+  kill(pid_, signal);
+  if (signal != SIGSTOP) return;
+  // The kernel gives the signal to one thread, which stops the others when it gets a CPU. Until then they would go on.
+  std::error_code error;
+  std::filesystem::directory_iterator thread("/proc/" + std::to_string(pid_) + "/task", error);
+  for (; !error && thread != std::filesystem::directory_iterator(); thread.increment(error)) {
+    if (const auto id = ParseInt(thread->path().filename().native())) tgkill(pid_, static_cast<pid_t>(*id), SIGSTOP);
+  }
 }
 
 int Subprocess::Wait() {
