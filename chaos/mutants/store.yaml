@@ -245,7 +245,7 @@
   breaks: superseded versions lose their values once those are kept in a file
   by: [store/range/at-an-old-revision, store/txn/reads-old-revisions]
   in: reference/store/state/mvcc_old_values.cc
-  replace: old_values_->Get(kv->place(), kv->value_size())
+  replace: old_values_->Get(kv->place(), kv->value_size(), kv->checksum())
   with: '""'
 - name: store-takes-an-empty-key
   breaks: a read need not name a key
@@ -517,7 +517,7 @@
   in: reference/store/state/mvcc.cc
   function: Writer::Put(
   changes:
-    - before: Add(history, std::move(kv));
+    - before: Add(history, kv);
       insert: 'const KeyValuePtr former = history.empty() ? nullptr : history.back();'
     - replace: 'request.prev_kv ? old : nullptr'
       with: 'request.prev_kv ? former : nullptr'

@@ -35,7 +35,8 @@ store::ServerOptions OptionsOf(int i) {
           .initial_advertise_peer_urls = "http://" + Address(i, "2380"),
           .initial_cluster = Join(cluster, ","),
           .snapshot_count = 60,
-          .old_values_in_memory = 0};
+          .old_values_in_memory = 0,
+          .values_in_memory = 0};
 }
 
 struct Operation {

@@ -21,13 +21,15 @@ std::string AnyValue() { return *rc::gen::element<std::string>("", "1", "2", "th
 
 // Gives values back that are not dropped.
 struct Shelf : store::OldValues {
-  std::optional<uint64_t> Put(std::string_view value) override {
+  std::optional<uint64_t> Put(std::string_view value, uint64_t) override {
     if (*rc::gen::weightedElement<bool>({{9, false}, {1, true}})) return std::nullopt;
     values.emplace(++last, value);
     return last;
   }
-  std::string Get(uint64_t place, size_t) const override { return values.at(place); }
-  void DropBelow(uint64_t place) override { values.erase(values.begin(), values.lower_bound(place)); }
+  std::string Get(uint64_t place, size_t, uint32_t) const override { return values.at(place); }
+  void Drop(uint64_t place, size_t) override { CHECK(values.erase(place) == 1); }
+  bool HasSparseFiles() const override { return true; }
+  bool IsInSparseFile(uint64_t place) const override { return place % 3 == 0; }
   std::map<uint64_t, std::string> values;
   uint64_t last = 0;
 };
@@ -35,7 +37,7 @@ struct Shelf : store::OldValues {
 // Does one random thing to both.
 class Twins {
  public:
-  Twins() { mvcc.KeepOldValuesIn(std::make_shared<Shelf>(), 0); }
+  Twins() { mvcc.KeepOldValuesIn(std::make_shared<Shelf>(), {.all = 0}); }
 
   void Step() {
     const int kind = *rc::gen::weightedElement<int>({{8, 0}, {4, 1}, {4, 2}, {1, 3}, {1, 4}, {1, 5}});
@@ -157,7 +159,7 @@ class Twins {
     RC_ASSERT(*restored->HashKv(0) == *mvcc.HashKv(0));
     RC_ASSERT(Told(*restored) == Told(mvcc));
     mvcc = std::move(*restored);
-    mvcc.KeepOldValuesIn(std::make_shared<Shelf>(), 0);
+    mvcc.KeepOldValuesIn(std::make_shared<Shelf>(), {.all = 6});
     RC_ASSERT(mvcc.Serialize() == bytes);
   }
 };

@@ -47,6 +47,7 @@ store::ServerOptions StorePlay::OptionsOf(int i) const {
           .snapshot_count = 20,
           .catch_up_entries = 5,
           .old_values_in_memory = 0,
+          .values_in_memory = 0,
           .bcrypt_cost = 4};
 }
 

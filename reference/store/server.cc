@@ -126,6 +126,7 @@ Result<MemberOptions> ToMemberOptions(const ServerOptions& options) {
   member.preallocate_log = options.preallocate_log;
   member.wal_segment_bytes = options.wal_segment_bytes;
   member.old_values_in_memory = options.old_values_in_memory;
+  member.values_in_memory = options.values_in_memory;
   member.max_request_bytes = options.max_request_bytes;
   member.max_txn_ops = options.max_txn_ops;
   member.max_learners = options.max_learners;

@@ -55,6 +55,7 @@ struct ServerOptions {
   bool preallocate_log = false;
   uint64_t wal_segment_bytes = 16 << 20;
   size_t old_values_in_memory = 512 << 10;
+  size_t values_in_memory = 32 << 20;
   size_t max_request_bytes = 1536 * 1024;
   size_t max_txn_ops = 128;
   size_t max_learners = 1;

@@ -90,7 +90,8 @@ class PosixFile : public File {
   Result<std::string> Read(uint64_t offset, size_t size) override {
     // Another process may have appended to it, as to a log.
     struct stat info {};
-    if (offset >= size_ && fstat(descriptor_->fd, &info) == 0) size_ = static_cast<uint64_t>(info.st_size);
+    if ((offset >= size_ || size > size_ - offset) && fstat(descriptor_->fd, &info) == 0)
+      size_ = static_cast<uint64_t>(info.st_size);
     // Bounded by the file, so that a caller may ask for more than there is. Those of /proc say that they have no size.
     if (offset >= size_ && size_ > 0) return std::string();
     const uint64_t there = size_ > 0 ? size_ - offset : size;

@@ -1,23 +1,25 @@
 #include "reference/store/disk/old_values_file.h"
 
-#include <algorithm>
 #include <utility>
 
-#include "reference/base/check.h"
 #include "reference/base/crc32c.h"
-#include "reference/store/messages/little_endian.h"
+#include "reference/store/disk/data_folder.h"
 
 namespace kp::store {
 namespace {
 
 constexpr size_t kWriteBytes = 128 << 10;
-// A piece goes when all of it is out of use.
-constexpr uint64_t kPieceBytes = 32 << 20;
-constexpr size_t kChecksumBytes = 4;  // behind each value
+constexpr uint64_t kScratchBytes = 32 << 20;
+// Small segments must not use up the file descriptors.
+constexpr size_t kMostOpenFiles = 200;
+
+uint64_t FileOf(ValuePlace place) { return place >> 32; }
+uint64_t OffsetOf(ValuePlace place) { return place & UINT32_MAX; }
 
 }  // namespace
 
-std::optional<uint64_t> OldValuesFile::Put(std::string_view value) {
+std::optional<ValuePlace> OldValuesFile::Put(std::string_view value, ValuePlace in_log) {
+  if (UseSegment(FileOf(in_log), value.size())) return in_log;
   if (tail_.size() >= kWriteBytes) {
     const Status written = Write();
     if (!written.ok() && !std::exchange(failing_, true)) {
@@ -26,51 +28,89 @@ std::optional<uint64_t> OldValuesFile::Put(std::string_view value) {
     if (!written.ok()) return std::nullopt;
     failing_ = false;
   }
-  const uint64_t place = tail_begin_ + tail_.size();
+  const ValuePlace place = scratch_ << 32 | (tail_begin_ + tail_.size());
   tail_.append(value);
-  Append32(tail_, Crc32c(value));
+  pieces_[scratch_].used_bytes += value.size();
   return place;
 }
 
+bool OldValuesFile::UseSegment(uint64_t number, size_t bytes) {
+  if (number <= last_retired_segment_ || number >= kFirstScratch) return false;
+  auto piece = pieces_.find(number);
+  if (piece == pieces_.end()) {
+    if (pieces_.size() >= kMostOpenFiles) return false;
+    // A volatile disk shares this handle with the log, which may still write to the file.
+    auto file = env_.disk().Open(log_directory_ + "/" + SegmentName(number), runtime::Disk::OpenMode::kReadWrite);
+    if (!file.ok()) return false;
+    piece = pieces_.emplace(number, Piece{std::move(*file)}).first;
+  }
+  piece->second.used_bytes += bytes;
+  return true;
+}
+
 Status OldValuesFile::Write() {
-  if (pieces_.empty() || tail_begin_ - pieces_.back().begin >= kPieceBytes) {
+  Piece& piece = pieces_.at(scratch_);
+  if (!piece.file) {
     const std::string path = directory_ + "/old-values.tmp";
     auto file = env_.disk().Open(path, runtime::Disk::OpenMode::kCreate);
     if (!file.ok()) return file.error();
     if (Status status = env_.disk().Remove(path); !status.ok()) return status;
-    pieces_.push_back({tail_begin_, std::move(*file)});
+    piece.file = std::move(*file);
   }
-  if (Status status = pieces_.back().file->Write(tail_begin_ - pieces_.back().begin, tail_); !status.ok()) {
-    return status;
-  }
+  if (Status status = piece.file->Write(tail_begin_, tail_); !status.ok()) return status;
   tail_begin_ += tail_.size();
   tail_.clear();
+  if (tail_begin_ < kScratchBytes) return {};
+  piece.retired = true;
+  Review(scratch_);
+  BeginScratch();
   return {};
 }
 
-std::string OldValuesFile::Get(uint64_t place, size_t size) const {
-  std::string bytes;
-  if (place >= tail_begin_) {
-    bytes = tail_.substr(place - tail_begin_, size + kChecksumBytes);
-  } else {
-    const auto after = std::upper_bound(pieces_.begin(), pieces_.end(), place,
-                                        [](uint64_t at, const Piece& piece) { return at < piece.begin; });
-    CHECK(after != pieces_.begin()) << "an old value that was dropped";
-    const Piece& piece = *(after - 1);
-    Result<std::string> read = piece.file->Read(place - piece.begin, size + kChecksumBytes);
-    if (read.ok()) bytes = std::move(*read);
-  }
-  const bool sound = bytes.size() == size + kChecksumBytes &&
-                     Load32(std::string_view(bytes).substr(size)) == Crc32c(std::string_view(bytes).substr(0, size));
-  // The process ends before anyone is told of it; the next one reads the log.
-  if (!sound)
-    env_.Fail("store", "the disk of " + directory_ + " returned an old value that differs from what was written");
-  bytes.resize(size);
-  return bytes;
+void OldValuesFile::BeginScratch() {
+  ++scratch_;
+  tail_.clear();
+  tail_begin_ = 0;
 }
 
-void OldValuesFile::DropBelow(uint64_t place) {
-  while (!pieces_.empty() && (pieces_.size() > 1 ? pieces_[1].begin : tail_begin_) <= place) pieces_.pop_front();
+std::string OldValuesFile::Get(ValuePlace place, size_t size, uint32_t checksum) const {
+  if (FileOf(place) == scratch_ && OffsetOf(place) >= tail_begin_) {
+    return tail_.substr(OffsetOf(place) - tail_begin_, size);
+  }
+  Result<std::string> read = pieces_.at(FileOf(place)).file->Read(OffsetOf(place), size);
+  if (read.ok() && read->size() == size && Crc32c(*read) == checksum) return std::move(*read);
+  // The process ends before any client receives this value.
+  const std::string& directory = FileOf(place) < kFirstScratch ? log_directory_ : directory_;
+  env_.Fail("store", "the disk of " + directory + " returned an old value that differs from what was written");
+  return std::string(size, '\0');
+}
+
+void OldValuesFile::Drop(ValuePlace place, size_t size) {
+  pieces_.at(FileOf(place)).used_bytes -= size;
+  Review(FileOf(place));
+}
+
+bool OldValuesFile::IsInSparseFile(ValuePlace place) const { return sparse_.contains(FileOf(place)); }
+
+bool OldValuesFile::RetireSegment(uint64_t number) {
+  last_retired_segment_ = number;
+  const auto piece = pieces_.find(number);
+  if (piece == pieces_.end()) return false;
+  piece->second.retired = true;
+  Review(number);
+  return true;
+}
+
+// Closes the file if it is unused, and notes whether it is sparse.
+void OldValuesFile::Review(uint64_t number) {
+  const Piece& piece = pieces_.at(number);
+  if (piece.used_bytes == 0) {
+    pieces_.erase(number);
+    sparse_.erase(number);
+    if (number == scratch_) BeginScratch();
+  } else if (piece.retired && 2 * piece.used_bytes < piece.file->Size()) {
+    sparse_.insert(number);
+  }
 }
 
 }  // namespace kp::store

@@ -2,9 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -13,27 +14,43 @@
 
 namespace kp::store {
 
-// In files without names, never synced: they go with the process, whose log and snapshots hold everything.
+// Most values are read from the segment of the log that they were written to. The others, such as those of a snapshot,
+// are copied to scratch files, which have no names and are never synced. A restart needs only the log and the snapshot.
 class OldValuesFile final : public OldValues {
  public:
-  OldValuesFile(runtime::Env& env, std::string directory) : env_(env), directory_(std::move(directory)) {}
+  OldValuesFile(runtime::Env& env, std::string directory, std::string log_directory)
+      : env_(env), directory_(std::move(directory)), log_directory_(std::move(log_directory)) {}
 
-  std::optional<uint64_t> Put(std::string_view value) override;
-  std::string Get(uint64_t place, size_t size) const override;
-  void DropBelow(uint64_t place) override;
+  std::optional<ValuePlace> Put(std::string_view value, ValuePlace in_log) override;
+  std::string Get(ValuePlace place, size_t size, uint32_t checksum) const override;
+  void Drop(ValuePlace place, size_t size) override;
+  bool HasSparseFiles() const override { return !sparse_.empty(); }
+  bool IsInSparseFile(ValuePlace place) const override;
+
+  // Notes that the log no longer needs this segment. Returns true if values are still read from it.
+  bool RetireSegment(uint64_t number);
   size_t files() const { return pieces_.size(); }
 
  private:
+  static constexpr uint64_t kFirstScratch = uint64_t{1} << 31;  // lower numbers are those of segments
   struct Piece {
-    uint64_t begin;
-    std::unique_ptr<runtime::File> file;
+    std::unique_ptr<runtime::File> file;  // null for a scratch file before its first write
+    uint64_t used_bytes = 0;
+    bool retired = false;  // nothing is added to it, and it exists only for its values
   };
+  bool UseSegment(uint64_t number, size_t bytes);
   Status Write();
+  void Review(uint64_t number);
+  void BeginScratch();
 
   runtime::Env& env_;
   const std::string directory_;
-  std::deque<Piece> pieces_;
-  std::string tail_;  // what comes after them, for the next write
+  const std::string log_directory_;
+  std::map<uint64_t, Piece> pieces_;
+  std::set<uint64_t> sparse_;
+  uint64_t last_retired_segment_ = 0;
+  uint64_t scratch_ = kFirstScratch;  // the file that is being filled
+  std::string tail_;                  // its next write
   uint64_t tail_begin_ = 0;
   bool failing_ = false;
 };

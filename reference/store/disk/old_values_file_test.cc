@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "reference/runtime/sim/world.h"
+#include "reference/store/disk/wal_recovery.h"
 #include "reference/store/state/watch_hub.h"
 
 namespace kp::store {
@@ -13,8 +14,8 @@ class OldValuesTest : public ::testing::Test {
  protected:
   OldValuesTest() : env_(world_.Spawn("store-0", "10.0.0.1")) {
     EXPECT_TRUE(env_.disk().MakeDirectories("/data").ok());
-    file_ = std::make_shared<OldValuesFile>(env_, "/data");
-    store_.KeepOldValuesIn(file_, 0);
+    file_ = std::make_shared<OldValuesFile>(env_, "/data", "/data");
+    store_.KeepOldValuesIn(file_, {});
   }
 
   // Of 64 KiB, so that some reach the file and the latest wait for the next write.
@@ -97,6 +98,36 @@ TEST_F(OldValuesTest, StayWhileSomeoneReadsThem) {
   Put(3);
   EXPECT_TRUE(reading->kvs.at(0)->value() == Value(1));
   EXPECT_EQ(Aside(), 1U);
+}
+
+TEST_F(OldValuesTest, MoveOutOfAFileThatIsMostlyUnused) {
+  store_.KeepOldValuesIn(file_, {.all = 0});
+  ASSERT_TRUE(store_.Apply(PutRequest{.key = "stays", .value = "v"}).ok());
+  for (int i = 0; i < 520; ++i) Put(i);
+  ASSERT_TRUE(store_.Apply(CompactRequest{store_.revision()}).ok());
+  EXPECT_EQ(file_->files(), 2U);
+  for (int turn = 0; turn < 2; ++turn) store_.PutOldValuesAside(1);
+  EXPECT_EQ(file_->files(), 1U);
+  EXPECT_EQ(store_.Range({.key = "stays"})->kvs.at(0)->value(), "v");
+}
+
+TEST_F(OldValuesTest, IncludeCurrentValuesWhoseEventsAreCompacted) {
+  store_.KeepOldValuesIn(file_, {.all = 0});
+  ASSERT_TRUE(store_.Apply(PutRequest{.key = "k", .value = "v"}).ok());
+  ASSERT_TRUE(store_.Apply(PutRequest{.key = "empty"}).ok());
+  ASSERT_TRUE(store_.Apply(CompactRequest{store_.revision()}).ok());
+  store_.PutOldValuesAside(SIZE_MAX);
+  EXPECT_EQ(file_->files(), 1U);
+  EXPECT_EQ(At(0), "v");
+}
+
+TEST(EntryPlaces, KnowsOnlyTheEntryThatWasWritten) {
+  EntryPlaces places;
+  for (const raft::Index index : {1, 2, 3}) places.Add({.term = 1, .index = index}, 0, index);
+  places.Add({.term = 2, .index = 2}, 0, 9);
+  EXPECT_EQ(places.Take({.term = 2, .index = 1}), kNoPlace);
+  EXPECT_EQ(places.Take({.term = 2, .index = 2}), 9U);
+  EXPECT_EQ(places.Take({.term = 1, .index = 3}), kNoPlace);
 }
 
 TEST_F(OldValuesTest, LeaveNoNameInTheFolder) {

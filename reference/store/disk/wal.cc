@@ -45,6 +45,7 @@ Result<WalContents> Wal::Recover() {
   auto contents = RecoverWal(std::move(folder->segments), std::move(*snapshot));
   if (!contents.ok()) return contents;
   position_ = contents->position;
+  places_ = std::move(contents->places);
   segments_ = contents->segments;
   hard_state_ = contents->raft.hard_state;
   snapshot_index_ = contents->raft.start.index;
@@ -127,7 +128,7 @@ void Wal::AddPending(BatchWriter& writer, Pending pending) {
   }
   for (const raft::Entry& entry : pending.batch.entries) {
     CHECK_LE(entry.index, position_.last_index + 1) << "a gap in the log";
-    writer.Add(entry);
+    places_.Add(entry, segments_.back().number, file_size_ + writer.Add(entry));
     position_.last_index = entry.index;
     position_.last_term = entry.term;
     segments_.back().max_index = std::max(segments_.back().max_index, entry.index);
@@ -240,15 +241,17 @@ void Wal::PrepareSpare() {
   // Not for a log that hardly grows.
   if (!options_.preallocate || failed_ || file_size_ < std::min(kSpareAfter, options_.segment_bytes / 4)) return;
   if (capacity_ < options_.segment_bytes && file_size_ < capacity_ / 2) return;
-  const bool obsolete = FirstIsObsolete(snapshot_index_);
+  std::string recycled;
+  if (FirstIsObsolete(snapshot_index_)) {
+    recycled = LogPath(SegmentName(segments_.front().number));
+    const bool is_read = options_.retire_segment(segments_.front().number);
+    segments_.erase(segments_.begin());
+    if (is_read && Failed(env_.disk().Remove(recycled), "removing " + recycled)) return;
+    if (is_read) recycled.clear();
+  }
   // To do without costs time, a full disk the log.
   const auto needed = 2 * static_cast<int64_t>(options_.segment_bytes);
-  if (!obsolete && options_.free_space && options_.free_space() < needed) return;
-  std::string recycled;
-  if (obsolete) {
-    recycled = LogPath(SegmentName(segments_.front().number));
-    segments_.erase(segments_.begin());
-  }
+  if (recycled.empty() && options_.free_space && options_.free_space() < needed) return;
   const uint64_t bytes = std::min(std::max(4 * spare_.bytes(), kFirstSpareBytes), options_.segment_bytes);
   spare_.Prepare(recycled, bytes,
                  alive_.Wrap([this](const Status& status) { Failed(status, "making a segment ahead"); }));
@@ -285,6 +288,7 @@ void Wal::RemoveObsolete(raft::Index snapshot_index) {
     const bool only =
         !(segments_.size() > 2 && segments_[1].number < durable_segment_ && segments_[1].max_index <= snapshot_index);
     if (options_.preallocate && only) return;
+    options_.retire_segment(segments_.front().number);
     const std::string name = SegmentName(segments_.front().number);
     if (Failed(env_.disk().Remove(LogPath(name)), "removing " + name)) return;
     segments_.erase(segments_.begin());

@@ -32,6 +32,9 @@ struct WalOptions {
   size_t batch_bytes = 8 << 20;              // more goes into the batch after
   bool preallocate = false;                  // segments are made of zeros beforehand,
   std::function<int64_t()> free_space = {};  // where the disk has twice as much left; none: nobody counts it
+  // Called with the number of each obsolete segment. True means that it is still being read through an open file, so
+  // it may be removed, but not overwritten.
+  std::function<bool(uint64_t)> retire_segment = [](uint64_t) { return false; };
 };
 
 class Wal {
@@ -54,6 +57,8 @@ class Wal {
     std::vector<raft::Entry> entries;
   };
   void Append(uint64_t append_id, Batch batch);
+  ValuePlace TakePlace(const raft::Entry& entry) { return places_.Take(entry); }
+  const std::string& log_directory() const { return options_.log_directory; }
 
   // Keeps a snapshot of our own state machine, then removes segments and snapshots that nobody
   // needs any more. One at a time. `done` gets its index, 0 when the source gave up.
@@ -112,6 +117,7 @@ class Wal {
   uint64_t recovered_end_ = 0;
   std::string cut_file_;  // the newest segment of the life before, until it is cut to what counts
   WalPosition position_;
+  EntryPlaces places_;
   raft::HardState hard_state_;  // repeated in every segment, so that older ones can go
   std::vector<WalContents::Segment> segments_;
   uint64_t durable_segment_ = 0;    // the newest with a completed sync

@@ -136,13 +136,15 @@ void BatchWriter::Add(const raft::HardState& state) {
   End();
 }
 
-void BatchWriter::Add(const raft::Entry& entry) {
+size_t BatchWriter::Add(const raft::Entry& entry) {
   Begin(2 + VarintSize(entry.term) + VarintSize(entry.index) + entry.size(), kEntry);
   AppendVarint(out_, entry.term);
   AppendVarint(out_, entry.index);
   out_.push_back(static_cast<char>(entry.type));
+  const size_t offset = out_.size();
   out_.append(entry.bytes());
   End();
+  return offset;
 }
 
 BatchWriter::Encoded BatchWriter::Finish(uint64_t sequence, uint32_t chain) && {
@@ -174,6 +176,7 @@ Result<DecodedBatch> DecodeBatch(std::string_view bytes, uint64_t sequence, uint
     if (!record || record->empty() || bytes.size() < 4) return Damaged("record cut short");
     batch.chain = Crc32c(*record, batch.chain);
     if (batch.chain != Load32(bytes)) return Damaged("record checksum mismatch");
+    batch.ends.push_back(batch.size - bytes.size());
     bytes.remove_prefix(4);
     auto decoded = DecodeRecord(*record);
     if (!decoded) return Damaged("malformed record");

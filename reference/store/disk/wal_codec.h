@@ -68,7 +68,8 @@ class BatchWriter {
   void Add(const WalMetadata& metadata);
   void Add(const WalStart& start);
   void Add(const raft::HardState& state);
-  void Add(const raft::Entry& entry);
+  // Returns the offset of the entry's data in the encoded bytes.
+  size_t Add(const raft::Entry& entry);
 
   struct Encoded {
     std::string bytes;  // with the head
@@ -92,7 +93,8 @@ class BatchWriter {
 
 struct DecodedBatch {
   std::vector<WalRecord> records;
-  size_t size = 0;  // bytes of header and body
+  std::vector<size_t> ends;  // of the records' payloads, from the start of the batch
+  size_t size = 0;           // bytes of header and body
   uint32_t chain = 0;
 };
 

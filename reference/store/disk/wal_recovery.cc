@@ -177,10 +177,13 @@ class Recovery {
         if (Status status = AdmitTornTail(file, bytes, offset, i, batch.error()); !status.ok()) return status;
         break;
       }
-      for (const WalRecord& record : batch->records) {
+      for (size_t j = 0; j < batch->records.size(); ++j) {
+        const WalRecord& record = batch->records[j];
         if (Status status = replay_.Apply(record); !status.ok()) return Damaged(file, offset, status.message());
-        if (std::holds_alternative<raft::Entry>(record))
-          segment.max_index = std::max(segment.max_index, replay_.last());
+        if (const auto* entry = std::get_if<raft::Entry>(&record)) {
+          segment.max_index = std::max(segment.max_index, entry->index);
+          contents_.places.Add(*entry, file.number, offset + batch->ends[j] - entry->size());
+        }
       }
       any_batch_ = true;
       offset += batch->size;
@@ -220,6 +223,20 @@ class Recovery {
 };
 
 }  // namespace
+
+void EntryPlaces::Add(const raft::Entry& entry, uint64_t segment, uint64_t offset) {
+  while (!written_.empty() && written_.back().index >= entry.index) written_.pop_back();
+  if (offset + entry.size() <= UINT32_MAX) written_.push_back({entry.index, entry.term, segment << 32 | offset});
+}
+
+// The term matters, because the file may still have an entry that a new leader has replaced.
+ValuePlace EntryPlaces::Take(const raft::Entry& entry) {
+  ValuePlace place = kNoPlace;
+  for (; !written_.empty() && written_.front().index <= entry.index; written_.pop_front()) {
+    if (written_.front().index == entry.index && written_.front().term == entry.term) place = written_.front().place;
+  }
+  return place;
+}
 
 Result<WalContents> RecoverWal(std::vector<SegmentFile> segments, std::optional<raft::Snapshot> snapshot) {
   return Recovery(std::move(segments)).Run(std::move(snapshot));

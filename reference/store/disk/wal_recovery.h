@@ -1,12 +1,14 @@
 // From the files of a write-ahead log to the state they hold. No I/O.
 #pragma once
 
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "reference/raft/node.h"
 #include "reference/store/disk/wal_codec.h"
+#include "reference/store/messages/kv.h"
 
 namespace kp::store {
 
@@ -26,6 +28,22 @@ struct WalPosition {
   raft::Term last_term = 0;
 };
 
+// The places of the data of entries that are written, but not yet applied.
+class EntryPlaces {
+ public:
+  void Add(const raft::Entry& entry, uint64_t segment, uint64_t offset);
+  // Forgets this entry and the earlier ones. Returns kNoPlace if the entry has not been written yet.
+  ValuePlace Take(const raft::Entry& entry);
+
+ private:
+  struct Written {
+    raft::Index index;
+    raft::Term term;
+    ValuePlace place;
+  };
+  std::deque<Written> written_;
+};
+
 struct WalContents {
   raft::Recovered raft;  // start.configuration is the snapshot's; empty without one
   std::optional<raft::Snapshot> snapshot;
@@ -33,6 +51,7 @@ struct WalContents {
   bool fresh = true;  // no segment and no snapshot: first boot
   uint64_t torn_bytes = 0;
   WalPosition position;
+  EntryPlaces places;
   struct Segment {
     uint64_t number = 0;
     raft::Index max_index = 0;  // once a snapshot reaches it, the segment may go

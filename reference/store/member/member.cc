@@ -142,6 +142,7 @@ void Member::SendMessages(std::vector<raft::Message> messages) {
 
 void Member::Apply(const raft::Entry& entry) {
   CHECK_EQ(entry.index, applied_ + 1);
+  const ValuePlace place = wal_->TakePlace(entry);
   if (entry.type == raft::EntryType::kConfiguration) {
     const Result<raft::ConfigurationChange> change = raft::DecodeChange(entry.bytes());
     if (!change.ok()) return env_.Fail("store", change.error().ToString());
@@ -152,7 +153,9 @@ void Member::Apply(const raft::Entry& entry) {
       node_->ApplyChange(*change);
     }
   } else if (entry.size() > 0) {
+    const Revision before = state_.keys.revision();
     ApplyProposal(entry.bytes(), entry.index, nullptr);
+    if (place != kNoPlace && state_.keys.revision() != before) state_.keys.NoteLogPlace(entry.bytes(), place);
   }
   applied_ = entry.index;
   snapshots_->OnApplied(entry.size());
@@ -187,7 +190,7 @@ void Member::ApplyProposal(std::string_view bytes, raft::Index index,
   (void)ApplyCommand(*command, proposal->caller);
 }
 
-Result<Response> Member::ApplyCommand(Command& command, const Caller& caller) {
+Result<Response> Member::ApplyCommand(const Command& command, const Caller& caller) {
   const Status allowed = Access(state_.auth, state_.keys, caller).Check(command);
   if (!allowed.ok()) return allowed;
   if (const auto* auth = std::get_if<AuthCommand>(&command)) return ApplyAuth(*auth);
@@ -202,7 +205,7 @@ Result<Response> Member::ApplyCommand(Command& command, const Caller& caller) {
     snapshots_->Overtake();
   }
   const Revision before = state_.keys.revision();
-  Result<Response> result = state_.keys.Apply(std::move(command));
+  Result<Response> result = state_.keys.Apply(command);
   if (!result.ok()) return result;
   const std::deque<Event>& events = state_.keys.events();
   for (size_t i = events.size(); i > 0 && events[i - 1].revision() > before; --i) {

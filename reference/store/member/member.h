@@ -23,6 +23,7 @@
 #include "reference/store/cluster/join.h"
 #include "reference/store/cluster/membership.h"
 #include "reference/store/cluster/peers.h"
+#include "reference/store/disk/old_values_file.h"
 #include "reference/store/disk/wal.h"
 #include "reference/store/member/leader_transfers.h"
 #include "reference/store/member/lease_keeper.h"
@@ -141,7 +142,7 @@ class Member : private PeerHandler {
   void SendMessages(std::vector<raft::Message> messages);
   void Apply(const raft::Entry& entry);
   void ApplyProposal(std::string_view bytes, raft::Index index, const raft::ConfigurationChange* reconfiguration);
-  Result<Response> ApplyCommand(Command& command, const Caller& caller);  // takes what it can out of it
+  Result<Response> ApplyCommand(const Command& command, const Caller& caller);
   Result<Response> ApplyAuth(const AuthCommand& command);
   void Finish(uint64_t sequence, Result<Response> result);
   void PumpWatches();
@@ -175,6 +176,7 @@ class Member : private PeerHandler {
   MemberCounters counters_;
   RoundTrips round_trips_;
   std::unique_ptr<Wal> wal_;
+  std::shared_ptr<OldValuesFile> old_values_;
   std::optional<raft::Node> node_;
   std::unique_ptr<Peers> peers_;
 

@@ -49,6 +49,7 @@ struct MemberOptions {
   uint64_t wal_segment_bytes = 16 << 20;
   bool preallocate_log = false;             // see Wal
   size_t old_values_in_memory = 512 << 10;  // bytes; those of older versions wait in a file
+  size_t values_in_memory = 32 << 20;       // the same for all values, including the current ones
 };
 
 }  // namespace kp::store

@@ -6,7 +6,6 @@
 #include "reference/raft/configuration_change.h"
 #include "reference/store/disk/data_folder.h"
 #include "reference/store/disk/file_names.h"
-#include "reference/store/disk/old_values_file.h"
 #include "reference/store/member/member.h"
 
 namespace kp::store {
@@ -62,7 +61,6 @@ Result<std::unique_ptr<Member>> Member::Create(runtime::Env& env, const MemberOp
 }
 
 Status Member::Recover() {
-  AdoptKeys({});
   if (Status status = env_.disk().MakeDirectories(options_.data_dir); !status.ok()) return status;
   Result<std::string> log_directory = FindLogDirectory(env_.disk(), options_.data_dir, options_.wal_dir);
   if (!log_directory.ok()) return log_directory.error();
@@ -73,11 +71,13 @@ Status Member::Recover() {
                  .metadata = EncodeIdentity({options_.cluster.id, options_.self, Describe(options_.cluster)}),
                  .segment_bytes = options_.wal_segment_bytes,
                  .preallocate = options_.preallocate_log,
-                 .free_space = options_.free_space},
+                 .free_space = options_.free_space,
+                 .retire_segment = [this](uint64_t number) { return old_values_->RetireSegment(number); }},
       [this](uint64_t append_id) {
         node_->OnAppended(append_id);
         ScheduleTurn();
       });
+  AdoptKeys({});
   Result<WalContents> contents = wal_->Recover();
   if (!contents.ok()) return contents.error();
   if (Status status = AdoptIdentity(*contents); !status.ok()) return status;
@@ -138,7 +138,8 @@ Status Member::LoadState(std::string_view bytes) {
 
 void Member::AdoptKeys(Mvcc keys) {
   state_.keys = std::move(keys);
-  state_.keys.KeepOldValuesIn(std::make_shared<OldValuesFile>(env_, options_.data_dir), options_.old_values_in_memory);
+  old_values_ = std::make_shared<OldValuesFile>(env_, options_.data_dir, wal_->log_directory());
+  state_.keys.KeepOldValuesIn(old_values_, {options_.old_values_in_memory, options_.values_in_memory});
 }
 
 // --force-new-cluster: the one member that is left of a cluster goes on alone.

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "reference/runtime/sim/world.h"
+#include "reference/store/disk/data_folder.h"
 #include "reference/store/etcd.pb.h"
 #include "reference/store/messages/errors.h"
 #include "reference/store/server.h"
@@ -290,6 +291,43 @@ TEST_F(MemberTest, OldValuesWaitOnTheDisk) {
   world.RunFor(10ms);
   EXPECT_TRUE(member->store().events().back().previous->aside());
   EXPECT_EQ(member->store().Range({.key = "k", .revision = 2})->kvs.at(0)->value(), "old");
+}
+
+TEST_F(MemberTest, ValuesAreReadFromTheLogAndChecked) {
+  options.values_in_memory = 0;
+  Begin();
+  ASSERT_EQ(Wait(Put("k", "the value")), "");
+  const ValuePlace place = member->store().events().back().kv->place();
+  Begin();
+  EXPECT_EQ(member->store().events().back().kv->place(), place);
+  EXPECT_EQ(member->store().Range({.key = "k"})->kvs.at(0)->value(), "the value");
+  const std::string segment = "/data/" + SegmentName(1);
+  ASSERT_TRUE(world.disk("a").FlipBit(segment, env->disk().ReadAll(segment)->find("the value"), 0));
+  (void)member->store().Range({.key = "k"});
+  EXPECT_FALSE(env->disk().Exists(segment)) << "the process has ended";
+}
+
+TEST_F(MemberTest, ValuesOutliveTheirSegments) {
+  options.values_in_memory = 0;
+  options.snapshot_count = 2;
+  options.wal_segment_bytes = 4096;
+  options.preallocate_log = true;
+  Begin();
+  const auto value = [](int i) { return std::string(i < 50 ? 1000 : 10, 'v') + std::to_string(i); };
+  for (int i = 0; i < 300; ++i) ASSERT_EQ(Wait(Put(std::to_string(i), value(i))), "");
+  ASSERT_FALSE(env->disk().Exists("/data/" + SegmentName(5)));
+  for (int i = 0; i < 300; ++i) {
+    ASSERT_EQ(member->store().Range({.key = std::to_string(i)})->kvs.at(0)->value(), value(i));
+  }
+}
+
+TEST_F(MemberTest, ALargeSnapshotWaitsUntilItHalvesTheData) {
+  options.snapshot_count = 12;
+  Begin();
+  for (int i = 0; i < 12; ++i) ASSERT_EQ(Wait(Put("k", std::string(1 << 20, 'v'))), "");
+  EXPECT_EQ(member->counters().snapshots, 0U);
+  ASSERT_EQ(Do(CommandKind::kCompact, CompactRequest{.revision = member->store().revision()}), "");
+  EXPECT_EQ(member->counters().snapshots, 1U);
 }
 
 // --- Watches

@@ -8,19 +8,23 @@ namespace {
 
 // After so many snapshots in a row that a compaction overtook, the next one is taken in one piece.
 constexpr int kMostOvertaken = 3;
+constexpr uint64_t kLargeState = 8 << 20;
 
 }  // namespace
 
 // A snapshot writes the whole state, so besides the entries the log's bytes must have earned it: its cost
-// per write then stays bounded however large the state is.
+// per write then stays bounded however large the state is. A large one must also halve what a restart reads,
+// which it does not while the history is uncompacted.
 bool SnapshotKeeper::MaybeSave(raft::Index applied, const DiskSpace& disk) {
   const uint64_t entries = applied - begun_index_;
   if (saving_ || entries < options_.snapshot_count) return false;
-  const bool earned = log_bytes_ >= static_cast<uint64_t>(state_.keys.size_bytes());
+  const auto size = static_cast<uint64_t>(state_.keys.size_bytes());
+  const bool earned = log_bytes_ >= size && (size < kLargeState || state_bytes_ + log_bytes_ >= 2 * size);
   if (!earned && entries < 10 * options_.snapshot_count) return false;
   if (!disk.HasRoomFor(state_.keys.size_bytes())) return false;
   saving_ = true;
   log_bytes_ = 0;
+  state_bytes_ = size;
   begun_index_ = applied;
   wal_.SaveSnapshot(node_.MetaAt(applied), StateInPieces(), alive_.Wrap([this](raft::Index index) { OnSaved(index); }));
   return true;

@@ -19,30 +19,38 @@ using LeaseId = int64_t;  // 0: none
 
 class KeyValuePtr;
 
+// The position of a value in the store's files: the number of a file in the upper half, and an offset in the lower one.
+using ValuePlace = uint64_t;
+inline constexpr ValuePlace kNoPlace = 0;
+
 // One version of a key. Shared by the index, the event log and every reply, never changed. A store may hold a great
-// many, so numbers and key are one piece of memory, and the value another.
+// many, so the versions of a key share its name, and the value can move to a file.
 class KeyValue {
  public:
-  // What it is made of.
-  struct Fields {
-    std::string key;
-    std::string value;
+  template <typename Text>
+  struct BasicFields {
+    Text key;
+    Text value;
     Revision create_revision = 0;
     Revision mod_revision = 0;
     int64_t version = 0;  // 1 after creation; 0 marks a tombstone, which holds the key and mod_revision only
     LeaseId lease = 0;
     uint32_t sub = 0;  // place among the changes of its revision; not on the wire
 
-    bool operator==(const Fields&) const = default;
+    bool operator==(const BasicFields&) const = default;
   };
+  using Fields = BasicFields<std::string>;
+  using View = BasicFields<std::string_view>;
   static KeyValuePtr Make(const Fields& fields);
+  // `sibling` is another version of the same key, or null.
+  static KeyValuePtr Make(const View& fields, const KeyValue* sibling);
   KeyValue(const KeyValue&) = delete;
   KeyValue& operator=(const KeyValue&) = delete;
 
-  std::string_view key() const { return {reinterpret_cast<const char*>(this + 1), key_size_}; }
+  std::string_view key() const { return {reinterpret_cast<const char*>(name_ + 1), name_->size}; }
   std::string_view value() const {
     CHECK(!aside_) << "the value of " << key() << " at " << mod_revision << " is kept elsewhere";
-    return {value_, value_size_};
+    return {value_ == nullptr ? nullptr : value_ + sizeof(ValuePlace), value_size_};
   }
   size_t value_size() const { return value_size_; }
   Fields fields() const {
@@ -56,41 +64,63 @@ class KeyValue {
   const LeaseId lease;
   const uint32_t sub;
 
-  // The store may keep the value of an old version elsewhere. Only Mvcc ever holds such ones.
+  // The store may keep a value only in a file. Only Mvcc ever holds such versions.
   bool aside() const { return aside_ != 0; }
-  uint64_t place() const { return place_; }
-  void PutAside(uint64_t place) const {
-    delete[] value_;
+  uint32_t checksum() const { return checksum_; }  // of a value that is aside
+  // The next three require a value that is not empty. One that is in memory may have a place in the log.
+  ValuePlace place() const {
+    if (aside_) return place_;
+    ValuePlace place;
+    std::memcpy(&place, value_, sizeof place);
+    return place;
+  }
+  void NoteLogPlace(ValuePlace place) const { std::memcpy(value_, &place, sizeof place); }
+  void PutAside(ValuePlace place, uint32_t checksum) const {
+    if (!aside_) delete[] value_;
     place_ = place;
+    checksum_ = checksum;
     aside_ = 1;
   }
   uint32_t holders() const { return holders_; }
 
  private:
   friend class KeyValuePtr;
-  explicit KeyValue(const Fields& fields)
+  struct Name {  // its bytes follow
+    uint32_t holders;
+    uint32_t size;
+  };
+  static Name* MakeName(std::string_view key) {
+    Name* name = new (::operator new(sizeof(Name) + key.size())) Name{0, static_cast<uint32_t>(key.size())};
+    key.copy(reinterpret_cast<char*>(name + 1), key.size());
+    return name;
+  }
+  KeyValue(const View& fields, Name* name)
       : create_revision(fields.create_revision),
         mod_revision(fields.mod_revision),
         version(fields.version),
         lease(fields.lease),
         sub(fields.sub),
-        key_size_(static_cast<uint32_t>(fields.key.size())),
         value_size_(static_cast<uint32_t>(fields.value.size())),
-        value_(fields.value.empty() ? nullptr : new char[fields.value.size()]) {
-    std::memcpy(reinterpret_cast<char*>(this + 1), fields.key.data(), key_size_);
-    if (value_ != nullptr) std::memcpy(value_, fields.value.data(), value_size_);
+        name_(name),
+        value_(fields.value.empty() ? nullptr : new char[sizeof(ValuePlace) + fields.value.size()]) {
+    ++name_->holders;
+    if (value_ == nullptr) return;
+    NoteLogPlace(kNoPlace);
+    std::memcpy(value_ + sizeof(ValuePlace), fields.value.data(), value_size_);
   }
   ~KeyValue() {
     if (!aside_) delete[] value_;
+    if (--name_->holders == 0) ::operator delete(name_);
   }
 
-  const uint32_t key_size_;  // the key itself follows this object
   const uint32_t value_size_;
+  mutable uint32_t checksum_ = 0;
   mutable uint32_t holders_ : 31 = 0;
   mutable uint32_t aside_ : 1 = 0;
+  Name* const name_;
   union {
-    mutable char* value_;
-    mutable uint64_t place_;  // when it is aside
+    mutable char* value_;       // its place in the log, followed by its bytes
+    mutable ValuePlace place_;  // when it is aside
   };
 };
 
@@ -109,9 +139,7 @@ class KeyValuePtr {
     return *this;
   }
   ~KeyValuePtr() {
-    if (kv_ == nullptr || --kv_->holders_ > 0) return;
-    kv_->~KeyValue();
-    ::operator delete(const_cast<KeyValue*>(kv_));
+    if (kv_ != nullptr && --kv_->holders_ == 0) delete kv_;
   }
 
   const KeyValue* get() const { return kv_; }
@@ -125,9 +153,14 @@ class KeyValuePtr {
   const KeyValue* kv_ = nullptr;
 };
 
-inline KeyValuePtr KeyValue::Make(const Fields& fields) {
+inline KeyValuePtr KeyValue::Make(const View& fields, const KeyValue* sibling) {
   CHECK(fields.key.size() <= UINT32_MAX && fields.value.size() <= UINT32_MAX);
-  return KeyValuePtr(new (::operator new(sizeof(KeyValue) + fields.key.size())) KeyValue(fields));
+  return KeyValuePtr(new KeyValue(fields, sibling != nullptr ? sibling->name_ : MakeName(fields.key)));
+}
+
+inline KeyValuePtr KeyValue::Make(const Fields& fields) {
+  const auto& [key, value, create_revision, mod_revision, version, lease, sub] = fields;
+  return Make({key, value, create_revision, mod_revision, version, lease, sub}, nullptr);
 }
 
 struct Event {

@@ -14,27 +14,20 @@ Result<Response> Mvcc::Apply(const Command& command) {
   return std::visit([this](const auto& request) { return ApplyOne(request); }, command);
 }
 
-Result<Response> Mvcc::Apply(Command&& command) {
-  auto* put = std::get_if<PutRequest>(&command);
-  if (put == nullptr) return Apply(std::as_const(command));
-  if (Status status = CheckPut(*put); !status.ok()) return status;
-  return Response(Writer(*this).Put(std::move(*put)));
-}
-
 void Mvcc::Writer::Detach(const KeyValue& kv) {
   if (kv.lease == 0) return;
   if (auto lease = store_.leases_.find(kv.lease); lease != store_.leases_.end())
     lease->second.keys.erase(std::string(kv.key()));
 }
 
-void Mvcc::Writer::Add(History& history, KeyValue::Fields fields) {
+void Mvcc::Writer::Add(History& history, KeyValue::View fields) {
   fields.mod_revision = revision_;
   fields.sub = changes_++;
-  KeyValuePtr kv = KeyValue::Make(fields);
+  KeyValuePtr kv = KeyValue::Make(fields, history.empty() ? nullptr : history.back().get());
   if (!history.empty() && !history.back()->tombstone()) store_.live_bytes_ -= Cost(*history.back());
   KeyValuePtr previous = Previous(history, history.size(), revision_);
   if (previous) store_.old_bytes_at_hand_ += previous->value_size();
-  store_.size_bytes_ += Cost(*kv);
+  store_.CountVersion(*kv);
   if (!kv->tombstone()) store_.live_bytes_ += Cost(*kv);
   history.push_back(kv);
   store_.events_.push_back({std::move(kv), std::move(previous)});
@@ -46,20 +39,21 @@ KeyValuePtr Mvcc::Previous(const History& history, size_t version, Revision revi
   return version > 0 && !history[version - 1]->tombstone() ? history[version - 1] : nullptr;
 }
 
-PutResponse Mvcc::Writer::Put(PutRequest request) {
+PutResponse Mvcc::Writer::Put(const PutRequest& request) {
   auto [entry, added] = store_.index_.try_emplace(request.key);
   History& history = entry->second;
-  const KeyValuePtr old = history.empty() || history.back()->tombstone() ? nullptr : history.back();
+  KeyValuePtr old = history.empty() || history.back()->tombstone() ? nullptr : history.back();
+  if (request.ignore_value || request.prev_kv) old = store_.Whole(old);
 
-  KeyValue::Fields kv{.key = std::move(request.key), .value = std::move(request.value), .lease = request.lease};
+  KeyValue::View kv{.key = request.key, .value = request.value, .lease = request.lease};
   if (request.ignore_value) kv.value = old->value();
   if (request.ignore_lease) kv.lease = old->lease;
   kv.create_revision = old ? old->create_revision : revision_;
   kv.version = old ? old->version + 1 : 1;
   // A put without a lease detaches the former one.
   if (old) Detach(*old);
-  if (kv.lease != 0) store_.leases_.at(kv.lease).keys.insert(kv.key);
-  Add(history, std::move(kv));
+  if (kv.lease != 0) store_.leases_.at(kv.lease).keys.insert(request.key);
+  Add(history, kv);
   return {revision_, request.prev_kv ? old : nullptr};
 }
 
@@ -73,7 +67,7 @@ void Mvcc::Writer::Delete(const std::string& key) {
 DeleteRangeResponse Mvcc::Writer::DeleteRange(const DeleteRangeRequest& request) {
   std::vector<KeyValuePtr> found;
   store_.ForRange(KeyRange::From(request.key, request.range_end), revision_,
-                  [&](const KeyValuePtr& kv) { found.push_back(kv); });
+                  [&](const KeyValuePtr& kv) { found.push_back(request.prev_kv ? store_.Whole(kv) : kv); });
   for (const KeyValuePtr& kv : found) Delete(std::string(kv->key()));
   DeleteRangeResponse response{visible(), static_cast<int64_t>(found.size()), {}};
   if (request.prev_kv) response.previous = std::move(found);
@@ -159,6 +153,7 @@ void Mvcc::DropEventsBelow(Revision revision) {
   }
   for (const std::string& key : keys) TrimHistory(key, revision);
   first_at_hand_ -= std::min(first_at_hand_, keep);
+  first_recent_ -= std::min(first_recent_, keep);
   CountOldValues();
 }
 
@@ -172,7 +167,7 @@ void Mvcc::TrimHistory(const std::string& key, Revision revision) {
   if ((*first)->tombstone() && (*first)->mod_revision != revision) ++first;
   // A watch from there tells all that happened at that revision.
   while (first != history.begin() && (*(first - 1))->mod_revision == revision) --first;
-  for (auto gone = history.cbegin(); gone != first; ++gone) size_bytes_ -= Cost(**gone);
+  for (auto gone = history.cbegin(); gone != first; ++gone) DropVersion(**gone);
   history.erase(history.begin(), first);
   if (history.empty()) index_.erase(entry);
 }
@@ -186,12 +181,14 @@ size_t Mvcc::EventsFrom(Revision from) const {
 void Mvcc::CheckInvariants() const {
   int64_t size = 0;
   int64_t live = 0;
+  size_t at_hand = 0;
   for (const auto& [key, history] : index_) {
     CHECK(!history.empty()) << key;
     for (size_t i = 0; i < history.size(); ++i) {
       CHECK(history[i]->key() == key && history[i]->mod_revision <= revision_);
       CHECK(i == 0 || Before(*history[i - 1], *history[i])) << key << " has versions out of order";
       size += Cost(*history[i]);
+      if (!history[i]->aside()) at_hand += history[i]->value_size();
     }
     const KeyValue& latest = *history.back();
     if (latest.tombstone()) continue;
@@ -199,6 +196,7 @@ void Mvcc::CheckInvariants() const {
     if (latest.lease != 0) CHECK(leases_.at(latest.lease).keys.count(key) == 1) << key << " is not attached";
   }
   CHECK_EQ(size, size_bytes_);
+  CHECK_EQ(at_hand, bytes_at_hand_);
   CHECK_EQ(live, live_bytes_);
   for (const auto& [id, lease] : leases_) {
     for (const std::string& key : lease.keys) {

@@ -8,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -44,8 +45,6 @@ class Mvcc {
   // Carries out a command of the log. A command that fails or finds nothing to change leaves the state,
   // revision included, as it was.
   Result<Response> Apply(const Command& command);
-  // The same; what a put holds moves into the store.
-  Result<Response> Apply(Command&& command);
 
   // Reads. `request` has passed Validate.
   Result<RangeResponse> Range(const RangeRequest& request) const;
@@ -55,10 +54,17 @@ class Mvcc {
   // Revisions below this one are gone; -1 before the first compaction, as etcd reports it.
   Revision compacted() const { return compacted_; }
 
-  // Values of superseded versions go there once newer ones take more than `at_hand` bytes.
-  void KeepOldValuesIn(std::shared_ptr<OldValues> old_values, size_t at_hand);
+  // The bytes of values that stay in memory.
+  struct MemoryLimits {
+    size_t superseded = 0;
+    size_t all = SIZE_MAX;
+  };
+  // The oldest values beyond the limits go to `old_values`.
+  void KeepOldValuesIn(std::shared_ptr<OldValues> old_values, MemoryLimits limits);
   // Does so, for about `most` bytes.
   void PutOldValuesAside(size_t most);
+  // Notes where the log has the entry that made the current revision, so that its values need not be written again.
+  void NoteLogPlace(std::string_view entry, ValuePlace place);
 
   // All events of revisions >= max(compacted, 1), ascending: the source of every watch. Whole() of one has its values.
   const std::deque<Event>& events() const { return events_; }
@@ -111,6 +117,12 @@ class Mvcc {
 
   // With its value, wherever that is kept.
   KeyValuePtr Whole(const KeyValuePtr& kv) const;
+  // These two return false if there is no room.
+  bool PutAside(const KeyValue& kv);
+  bool Relocate(const KeyValue& kv);
+  void Sweep(size_t most);
+  void CountVersion(const KeyValue& kv);
+  void DropVersion(const KeyValue& kv);
   void CountOldValues();
   std::vector<KeyValuePtr> VersionsAsHeld() const;
 
@@ -149,9 +161,12 @@ class Mvcc {
   int64_t live_bytes_ = 0;
 
   std::shared_ptr<OldValues> old_values_;  // null: all stay
-  size_t keep_at_hand_ = 0;
+  MemoryLimits limits_;
   size_t first_at_hand_ = 0;  // the first of events_ whose former pair has not been put aside
+  size_t first_recent_ = 0;   // the first of events_ whose own pair has not been put aside
   size_t old_bytes_at_hand_ = 0;
+  size_t bytes_at_hand_ = 0;               // of all values in memory
+  std::optional<std::string> sweep_from_;  // the next key of an unfinished sweep
 };
 
 // The state as it was when this was made, piece by piece, while the store goes on: versions never change, and newer

@@ -24,8 +24,8 @@ inline const KeyValuePtr* Mvcc::VersionAt(const History& history, Revision revis
 template <typename Visit>
 void Mvcc::ForRange(const KeyRange& range, Revision revision, Visit visit) const {
   if (range.empty()) return;
-  auto end = range.unbounded ? index_.end() : index_.lower_bound(range.end);
-  for (auto entry = index_.lower_bound(range.begin); entry != end; ++entry) {
+  for (auto entry = index_.lower_bound(range.begin); entry != index_.end(); ++entry) {
+    if (!range.unbounded && entry->first >= range.end) break;
     if (const KeyValuePtr* kv = VersionAt(entry->second, revision)) visit(*kv);
   }
 }

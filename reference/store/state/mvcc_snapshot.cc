@@ -26,8 +26,8 @@ void Write(BinaryWriter& out, const KeyValue& kv) {
   out.Text(kv.value());
 }
 
-KeyValuePtr Read(BinaryReader& in, const std::string& key) {
-  KeyValue::Fields kv{.key = key};
+KeyValuePtr Read(BinaryReader& in, const std::string& key, const KeyValue* sibling) {
+  KeyValue::View kv{.key = key};
   kv.version = in.Signed();
   kv.mod_revision = in.Signed();
   kv.sub = static_cast<uint32_t>(in.Number());
@@ -36,7 +36,7 @@ KeyValuePtr Read(BinaryReader& in, const std::string& key) {
     kv.lease = in.Signed();
     kv.value = in.Text();
   }
-  return KeyValue::Make(kv);
+  return KeyValue::Make(kv, sibling);
 }
 
 Status Damaged(std::string_view what) { return {Code::kDataLoss, "snapshot: " + std::string(what)}; }
@@ -118,11 +118,11 @@ Result<Mvcc> Mvcc::Restore(std::string_view bytes) {
     const std::string key(in.Text());
     History history;
     for (uint64_t left_here = in.Number(); left_here > 0 && in.ok(); --left_here) {
-      history.push_back(Read(in, key));
+      history.push_back(Read(in, key, history.empty() ? nullptr : history.back().get()));
       const KeyValue& kv = *history.back();
       const bool in_order = history.size() > 1 ? Before(*history[history.size() - 2], kv) : kv.mod_revision > 0;
       if (!in_order || kv.mod_revision > store.revision_) return Damaged("a version out of order");
-      store.size_bytes_ += Cost(kv);
+      store.CountVersion(kv);
       ++versions;
     }
     if (history.empty()) return Damaged("a key without versions");
@@ -171,7 +171,7 @@ void Mvcc::RebuildEvents() {
               [](const Event& a, const Event& b) { return a.kv->sub < b.kv->sub; });
   }
   events_.assign(std::make_move_iterator(events.begin()), std::make_move_iterator(events.end()));
-  first_at_hand_ = 0;
+  first_at_hand_ = first_recent_ = 0;
   CountOldValues();
 }
 

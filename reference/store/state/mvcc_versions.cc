@@ -89,7 +89,7 @@ Result<Mvcc> Mvcc::FromVersions(const VersionedState& state) {
   std::vector<std::string> keys;
   for (const auto& [key, history] : store.index_) {
     keys.push_back(key);
-    for (const KeyValuePtr& version : history) store.size_bytes_ += Cost(*version);
+    for (const KeyValuePtr& version : history) store.CountVersion(*version);
     const KeyValue& latest = *history.back();
     if (latest.tombstone()) continue;
     store.live_bytes_ += Cost(latest);

@@ -20,13 +20,13 @@ class Mvcc::Writer {
   // What a reader inside this transaction sees as the store's revision.
   Revision visible() const { return changes_ > 0 ? revision_ : revision_ - 1; }
 
-  PutResponse Put(PutRequest request);
+  PutResponse Put(const PutRequest& request);
   DeleteRangeResponse DeleteRange(const DeleteRangeRequest& request);
   void Delete(const std::string& key);
 
  private:
   void Detach(const KeyValue& kv);
-  void Add(History& history, KeyValue::Fields fields);
+  void Add(History& history, KeyValue::View fields);
 
   Mvcc& store_;
   Revision revision_;
