@@ -97,7 +97,7 @@
   breaks: what a failed sync lost is never written again
   properties: [properties/wal/lives]
   in: reference/store/disk/wal.cc
-  replace: if (Failed(file_->Write(0, *bytes), "writing " + recovered_file_)) return;
+  replace: if (Failed(file_->Write(recovered_last_write_, *bytes), "writing " + recovered_file_)) return;
 - name: wal-recycles-before-rename-lasts
   breaks: an old log file is overwritten while its old name may come back
   properties: [properties/wal/lives]

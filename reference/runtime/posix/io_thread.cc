@@ -55,10 +55,12 @@ void IoThread::Work() {
     job.work();
     lock.lock();
     finished_.push_back(std::move(job));
+    lock.unlock();  // or the loop would wake up only to wait for it
     uint64_t one = 1;
     // Cannot block: the counter would have to reach 2^64 - 1.
     ssize_t written = write(event_fd_, &one, sizeof(one));
     CHECK(written == sizeof(one)) << "eventfd write";
+    lock.lock();
   }
 }
 

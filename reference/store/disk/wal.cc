@@ -10,7 +10,7 @@
 namespace kp::store {
 namespace {
 
-constexpr uint64_t kSpareAfter = 64 << 10;
+constexpr uint64_t kSpareAfter = 256 << 10;  // more than the start of a cluster writes
 // The first spare is small, because most test clusters end before they have filled it.
 constexpr uint64_t kFirstSpareBytes = 1 << 20;
 
@@ -51,6 +51,7 @@ Result<WalContents> Wal::Recover() {
   snapshot_index_ = contents->raft.start.index;
   if (!segments_.empty()) {
     recovered_file_ = cut_file_ = SegmentName(segments_.back().number);
+    recovered_last_write_ = contents->last_write;
     recovered_end_ = position_.previous_end;
   }
   if (contents->fresh) {
@@ -83,15 +84,15 @@ void Wal::Pump() {
 }
 
 // Written again, not only synced: a sync that failed in the life before has marked pages as clean that never came to
-// the disk (https://wiki.postgresql.org/wiki/Fsync_Errors), and no later sync brings them there.
+// the disk (https://wiki.postgresql.org/wiki/Fsync_Errors), and no later sync brings them there. That concerns only
+// the last write, because each one waits for the sync of the one before.
 void Wal::SyncRecovered() {
   auto file = env_.disk().Open(LogPath(recovered_file_), runtime::Disk::OpenMode::kReadWrite);
   if (Failed(file.status(), "opening " + recovered_file_)) return;
   file_ = std::move(*file);
-  auto bytes = env_.disk().ReadAll(LogPath(recovered_file_));
+  auto bytes = file_->Read(recovered_last_write_, recovered_end_ - recovered_last_write_);
   if (Failed(bytes.status(), "reading " + recovered_file_)) return;
-  bytes->resize(std::min<size_t>(bytes->size(), position_.previous_end));
-  if (Failed(file_->Write(0, *bytes), "writing " + recovered_file_)) return;
+  if (Failed(file_->Write(recovered_last_write_, *bytes), "writing " + recovered_file_)) return;
   file_->Sync(alive_.Wrap([this](const Status& status) {
     if (Failed(status, "syncing " + recovered_file_)) return;
     file_.reset();

@@ -114,6 +114,7 @@ class Wal {
   uint64_t capacity_ = 0;       // the size at which it is full
   bool made_ahead_ = false;     // it was a file of zeros
   std::string buffer_;          // of the last batch, for the next one
+  uint64_t recovered_last_write_ = 0;
   uint64_t recovered_end_ = 0;
   std::string cut_file_;  // the newest segment of the life before, until it is cut to what counts
   WalPosition position_;

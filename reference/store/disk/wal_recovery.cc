@@ -171,6 +171,7 @@ class Recovery {
   Status ReadBatches(const SegmentFile& file, std::string_view bytes, size_t i) {
     WalContents::Segment segment{file.number, 0};
     size_t offset = kSegmentHeaderSize;
+    contents_.last_write = 0;
     while (offset < bytes.size()) {
       auto batch = DecodeBatch(bytes.substr(offset), position().next_sequence, position().chain);
       if (!batch.ok()) {
@@ -186,6 +187,7 @@ class Recovery {
         }
       }
       any_batch_ = true;
+      if (offset > kSegmentHeaderSize) contents_.last_write = offset;
       offset += batch->size;
       ++position().next_sequence;
       position().chain = batch->chain;

@@ -50,6 +50,7 @@ struct WalContents {
   std::string metadata;
   bool fresh = true;  // no segment and no snapshot: first boot
   uint64_t torn_bytes = 0;
+  uint64_t last_write = 0;  // the offset in the newest segment at which its last complete write began
   WalPosition position;
   EntryPlaces places;
   struct Segment {

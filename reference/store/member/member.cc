@@ -159,7 +159,8 @@ void Member::Apply(const raft::Entry& entry) {
   }
   applied_ = entry.index;
   snapshots_->OnApplied(entry.size());
-  ++counters_.applied;
+  // A restart applies much of the log in one turn, and its values should not pile up.
+  if (++counters_.applied % 1024 == 0) state_.keys.PutOldValuesAside(kOldValuesInOneTurn);
 }
 
 void Member::ApplyProposal(std::string_view bytes, raft::Index index,

@@ -40,8 +40,8 @@ KeyValuePtr Mvcc::Previous(const History& history, size_t version, Revision revi
 }
 
 PutResponse Mvcc::Writer::Put(const PutRequest& request) {
-  auto [entry, added] = store_.index_.try_emplace(request.key);
-  History& history = entry->second;
+  const History* known = store_.index_cache_.Find(store_.index_, request.key);
+  History& history = known != nullptr ? const_cast<History&>(*known) : store_.index_[request.key];
   KeyValuePtr old = history.empty() || history.back()->tombstone() ? nullptr : history.back();
   if (request.ignore_value || request.prev_kv) old = store_.Whole(old);
 
@@ -169,7 +169,9 @@ void Mvcc::TrimHistory(const std::string& key, Revision revision) {
   while (first != history.begin() && (*(first - 1))->mod_revision == revision) --first;
   for (auto gone = history.cbegin(); gone != first; ++gone) DropVersion(**gone);
   history.erase(history.begin(), first);
-  if (history.empty()) index_.erase(entry);
+  if (!history.empty()) return;
+  index_.erase(entry);
+  index_cache_.Clear();
 }
 
 size_t Mvcc::EventsFrom(Revision from) const {

@@ -105,6 +105,24 @@ class Mvcc {
   using Path = std::vector<bool>;
   class Writer;
 
+  // A hash table of recently used entries of the index. A search of the index misses the CPU's caches at most levels.
+  class IndexCache {
+   public:
+    IndexCache() = default;
+    // A copy starts empty, because it serves another index.
+    IndexCache(const IndexCache&) {}
+    IndexCache& operator=(const IndexCache&) {
+      Clear();
+      return *this;
+    }
+    // Returns null if the index does not have the key.
+    const History* Find(const Index& index, std::string_view key);
+    void Clear() { slots_.clear(); }
+
+   private:
+    std::vector<const Index::value_type*> slots_;
+  };
+
   Result<Response> ApplyOne(const PutRequest& request);
   Result<Response> ApplyOne(const DeleteRangeRequest& request);
   Result<Response> ApplyOne(const TxnRequest& request);
@@ -154,6 +172,7 @@ class Mvcc {
   Revision revision_ = 1;
   Revision compacted_ = -1;
   Index index_;
+  mutable IndexCache index_cache_;
   std::deque<Event> events_;
   std::map<LeaseId, LeaseRecord> leases_;
   std::set<AlarmMember> alarms_;

@@ -1,7 +1,9 @@
 #include "reference/store/state/mvcc_range.h"
 
+#include <bit>
 #include <functional>
 
+#include "reference/base/crc32c.h"
 #include "reference/store/messages/errors.h"
 
 namespace kp::store {
@@ -37,6 +39,19 @@ void Sort(const RangeRequest& request, std::vector<KeyValuePtr>& kvs) {
 }
 
 }  // namespace
+
+const Mvcc::History* Mvcc::IndexCache::Find(const Index& index, std::string_view key) {
+  constexpr size_t kMostSlots = 1 << 16;
+  const size_t wanted = std::min(4 * index.size() + 64, kMostSlots);
+  if (slots_.size() < wanted) slots_.assign(std::bit_ceil(wanted), nullptr);
+  const Index::value_type*& slot = slots_[Crc32c(key) & (slots_.size() - 1)];
+  if (slot == nullptr || slot->first != key) {
+    const auto entry = index.find(key);
+    if (entry == index.end()) return nullptr;
+    slot = &*entry;
+  }
+  return &slot->second;
+}
 
 const KeyValuePtr* Mvcc::Latest(std::string_view key) const {
   auto entry = index_.find(key);

@@ -24,6 +24,13 @@ inline const KeyValuePtr* Mvcc::VersionAt(const History& history, Revision revis
 template <typename Visit>
 void Mvcc::ForRange(const KeyRange& range, Revision revision, Visit visit) const {
   if (range.empty()) return;
+  const bool is_one_key = !range.unbounded && range.end.size() == range.begin.size() + 1 && range.end.back() == '\0' &&
+                          range.end.starts_with(range.begin);
+  if (is_one_key) {
+    const History* history = index_cache_.Find(index_, range.begin);
+    if (const KeyValuePtr* kv = history != nullptr ? VersionAt(*history, revision) : nullptr) visit(*kv);
+    return;
+  }
   for (auto entry = index_.lower_bound(range.begin); entry != index_.end(); ++entry) {
     if (!range.unbounded && entry->first >= range.end) break;
     if (const KeyValuePtr* kv = VersionAt(entry->second, revision)) visit(*kv);
