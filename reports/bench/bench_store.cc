@@ -38,22 +38,23 @@ struct Wanted {
   double ratio;
 };
 
-// Ratios to etcd 3.4.23 that the project has set itself.
+// Ratios to etcd 3.7 that the project has set itself.
 constexpr Wanted kWanted[] = {
     {"CPU per put, 1 member, 64 clients", Target::kBelow, 0.20},
-    {"puts, 1 member, 64 clients", Target::kAtLeast, 3},
-    {"puts, 1 member, 256 clients", Target::kAtLeast, 3},
+    {"puts, 1 member, 64 clients", Target::kAtLeast, 5},
+    {"puts, 1 member, 256 clients", Target::kAtLeast, 5},
     {"p99 put, 1 member, 64 clients", Target::kBelow, 0.4},
     {"p50 put, 1 member, 1 client", Target::kBelow, 0.5},
     {"bytes per put, 1 member, 64 clients", Target::kBelow, 0.6},
-    {"resident memory after the puts", Target::kBelow, 0.5},
+    {"resident memory after the puts", Target::kBelow, 0.4},
     {"restart CPU", Target::kBelow, 0.3},
-    {"puts, 3 members, 64 clients", Target::kAtLeast, 4},
+    {"puts, 3 members, 64 clients", Target::kAtLeast, 5},
     {"CPU per put, 3 members, 64 clients", Target::kBelow, 0.18},
     {"p50 put, 3 members, 1 client", Target::kBelow, 0.4},
     {"CPU per read, 3 members, 64 clients", Target::kBelow, 0.20},
     {"p50 read, 3 members, 1 client", Target::kBelow, 0.3},
     {"watch CPU per event, 1000 watchers", Target::kBelow, 0.15},
+    {"watch events, 1000 watchers", Target::kAtLeast, 5},
 };
 
 class StoreBench {

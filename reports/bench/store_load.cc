@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "reference/base/random.h"
+#include "reference/raft/varint.h"
 #include "reference/store/etcd.pb.h"
 #include "reference/transport/grpc.h"
 #include "reports/bench/bench.h"
@@ -94,19 +95,21 @@ class Load {
   Channels channels_;  // goes first: its calls end
 };
 
-// Counts what one stream of watchers gets.
+// Counts what one stream of watchers gets. To decode the events would take longer than a server needs to send them.
 class WatchCounter : public transport::GrpcClientStreamHandler {
  public:
   void OnMessage(std::string_view bytes) override {
-    etcdserverpb::WatchResponse reply;
-    if (!reply.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())) || reply.canceled()) ended = true;
-    created += reply.created() ? 1 : 0;
-    events += reply.events_size();
+    using Response = etcdserverpb::WatchResponse;
+    while (const auto tag = raft::ConsumeVarint(bytes)) {
+      const bool is_number = (*tag & 7) == 0;
+      if (is_number ? !raft::ConsumeVarint(bytes) : !raft::ConsumeBytes(bytes)) return;
+      created += *tag >> 3 == Response::kCreatedFieldNumber ? 1 : 0;
+      events += *tag >> 3 == Response::kEventsFieldNumber ? 1 : 0;
+    }
   }
-  void OnEnd(const Status&) override { ended = true; }
+  void OnEnd(const Status&) override {}
   int created = 0;
   int64_t events = 0;
-  bool ended = false;
 };
 
 }  // namespace
