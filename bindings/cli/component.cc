@@ -8,6 +8,7 @@
 #include "bindings/cli/commands.h"
 #include "fixtures/user/kubeconfig_files.h"
 #include "reference/api/codecs/plain_text.h"
+#include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
 
 namespace kp::cli {
@@ -69,6 +70,7 @@ int RunComponent(std::string_view subcommand, const ProcessFlags& flags,
   auto component = make(env);
   if (!component.ok()) return Complain(subcommand, component.status().message(), kUsage);
   Announce(flags.ready_fd, 0);
+  env.After(1s, runtime::posix::ReturnFreeHeap);  // what the start has needed
   return env.Run();
 }
 

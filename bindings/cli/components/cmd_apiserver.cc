@@ -17,6 +17,8 @@
 #include "reference/base/strings.h"
 #include "reference/containers/network/network_visit.h"
 #include "reference/runtime/joined_files.h"
+#include "reference/runtime/posix/heap.h"
+#include "reference/runtime/posix/holding_env.h"
 #include "reference/runtime/posix/signals.h"
 
 namespace kp::cli {
@@ -160,7 +162,7 @@ int RunApiserver(int argc, char** argv) {
   }
   if (process.die_with_parent) runtime::posix::DieWithParent();
   TakeAllDescriptors();
-  runtime::posix::PosixEnv env(PosixOptionsOf(process));
+  runtime::posix::HoldingEnv env(PosixOptionsOf(process), 300ms);
   if (Status known = CheckPlugins(env, line.enabled_plugins); !known.ok()) {
     return Complain("apiserver", known.message(), kUsage);
   }
@@ -185,6 +187,8 @@ int RunApiserver(int argc, char** argv) {
   auto server = apiserver::Server::Create(env, *options);
   if (!server.ok()) return Complain("apiserver", server.status().message(), kUsage);
   Status listening = (*server)->Listen([&] {
+    env.Release();
+    env.After(1s, runtime::posix::ReturnFreeHeap);  // what the start has needed
     const std::string address = (*server)->Address();
     env.Log(runtime::Severity::kInfo, "apiserver", "serving on " + address);
     Announce(process.ready_fd, static_cast<int>(ParseInt(address.substr(address.rfind(':') + 1)).value_or(0)));

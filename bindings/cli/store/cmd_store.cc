@@ -170,7 +170,7 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
   member = &(*server)->member();
   env.Log(runtime::Severity::kInfo, "store", "serving clients on " + (*server)->ClientAddress());
   if (store.ready_fd >= 0) Announce(store.ready_fd, (*server)->ClientAddress());
-  ReturnHeapEachMinute(env, 2s);
+  ReturnHeapEachMinute(env, 1s);
   const int code = env.Run();
   return as_etcd && code == kPass && ended_by != 0 ? EndBySignal(ended_by) : code;
 }

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -11,6 +12,8 @@
 #include <filesystem>
 
 #include "reference/runtime/posix/datagrams.h"
+#include "reference/runtime/posix/heap.h"
+#include "reference/runtime/posix/holding_env.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reference/runtime/posix/wall_offset.h"
 
@@ -170,6 +173,35 @@ TEST_F(DescriptorsTest, FoldersAreMadeBelowAFolderThatIsThere) {
   EXPECT_TRUE(env.disk().Exists(folder_ + "/a/b/c"));
   const auto file = std::move(*env.disk().Open(folder_ + "/file", Disk::OpenMode::kCreate));
   EXPECT_FALSE(env.disk().MakeDirectories(folder_ + "/file/d").ok());
+}
+
+TEST(Heap, ReturnsOnlyWholePagesOfZeros) {
+  const auto page = static_cast<size_t>(getpagesize());
+  auto* bytes = static_cast<char*>(mmap(nullptr, 5 * page, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0));
+  std::fill_n(bytes, 5 * page, 0);
+  bytes[3 * page - 1] = 1;
+  ReturnZeroPagesIn(reinterpret_cast<uintptr_t>(bytes + 1), reinterpret_cast<uintptr_t>(bytes + 5 * page - 1));
+  unsigned char resident[5];
+  ASSERT_EQ(mincore(bytes, 5 * page, resident), 0);
+  EXPECT_THAT(resident, ElementsAre(1, 0, 1, 0, 1));
+  munmap(bytes, 5 * page);
+}
+
+TEST(HoldingEnv, AcceptsAfterItsReleaseOrItsLimit) {
+  for (const bool is_released : {true, false}) {
+    HoldingEnv env({}, is_released ? 1h : 5ms);
+    bool accepted = false;
+    const auto listener = env.network().Listen("127.0.0.1:0", [&](std::unique_ptr<Stream>) { accepted = true; });
+    std::unique_ptr<Stream> client;
+    env.network().Dial((*listener)->Address(), 30s,
+                       [&](auto dialed) { client = dialed.ok() ? std::move(*dialed) : nullptr; });
+    if (is_released) {
+      ASSERT_TRUE(env.RunUntil([&] { return client != nullptr; }, 30s).ok());
+      EXPECT_FALSE(accepted);
+      env.Release();
+    }
+    EXPECT_TRUE(env.RunUntil([&] { return accepted; }, 30s).ok());
+  }
 }
 
 }  // namespace

@@ -1,14 +1,20 @@
 #include "reference/runtime/posix/heap.h"
 
+#include <fcntl.h>
+#include <link.h>
 #include <malloc.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
 #include <cstdint>
 #include <cstdlib>
+#include <cstring>
+#include <vector>
 
 // Of the allocator that the program may be linked with.
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();
+extern "C" __attribute__((weak)) void MallocExtension_MarkThreadIdle();
+extern "C" __attribute__((weak)) void MallocExtension_MarkThreadBusy();
 // Of the C library's own. A reference that had to be met would bring a second allocator into a static program.
 #pragma weak malloc_trim
 
@@ -21,13 +27,67 @@ void GetLargePages() {
   constexpr size_t kBytes = 256 << 20;
   void* const bytes = std::malloc(kBytes);
   if (bytes == nullptr) return;
-  const uintptr_t begin = (reinterpret_cast<uintptr_t>(bytes) + kPage - 1) / kPage * kPage;
+  // The first pages stay small, for a process that needs no more.
+  const uintptr_t begin = (reinterpret_cast<uintptr_t>(bytes) + 2 * kPage - 1) / kPage * kPage;
   // A hint, too: a kernel may have no large pages.
-  static_cast<void>(madvise(reinterpret_cast<void*>(begin), kBytes - kPage, MADV_HUGEPAGE));
+  static_cast<void>(madvise(reinterpret_cast<void*>(begin), kBytes - 2 * kPage, MADV_HUGEPAGE));
   std::free(bytes);
 }
 
 }  // namespace
+
+void ReturnZeroPagesIn(uintptr_t begin, uintptr_t end) {
+  const auto page = static_cast<uintptr_t>(getpagesize());
+  begin = (begin + page - 1) / page * page;
+  if (end < begin + page) return;
+  char* const bytes = reinterpret_cast<char*>(begin);
+  std::vector<unsigned char> resident((end - begin) / page);
+  if (mincore(bytes, resident.size() * page, resident.data()) != 0) return;
+  const auto is_zero = [&](size_t i) {
+    const char* at = bytes + i * page;
+    return (resident[i] & 1) != 0 && *at == 0 && std::memcmp(at, at + 1, page - 1) == 0;
+  };
+  for (size_t i = 0; i < resident.size(); ++i) {
+    const size_t first = i;
+    while (i < resident.size() && is_zero(i)) ++i;
+    if (i > first) static_cast<void>(madvise(bytes + first * page, (i - first) * page, MADV_DONTNEED));
+  }
+}
+
+namespace {
+
+int ReturnZeroPagesOfBss(dl_phdr_info* object, size_t, void*) {
+  constexpr size_t kLargeBss = 512 << 10;
+  for (int i = 0; i < object->dlpi_phnum; ++i) {
+    const auto& segment = object->dlpi_phdr[i];
+    if (segment.p_type != PT_LOAD || segment.p_memsz < segment.p_filesz + kLargeBss) continue;
+    const uintptr_t begin = object->dlpi_addr + segment.p_vaddr;
+    ReturnZeroPagesIn(begin + segment.p_filesz, begin + segment.p_memsz);
+  }
+  return 0;
+}
+
+// Field 47 of /proc/self/stat, or 0 if it cannot be read. The second field is a name in parentheses.
+uintptr_t HeapBegin() {
+  char text[2048] = {};
+  const int fd = open("/proc/self/stat", O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return 0;
+  const char* at = read(fd, text, sizeof text - 1) > 0 ? std::strrchr(text, ')') : nullptr;
+  close(fd);
+  for (int field = 2; field < 47 && at != nullptr; ++field) at = std::strchr(at + 1, ' ');
+  return at == nullptr ? 0 : std::strtoull(at, nullptr, 10);
+}
+
+}  // namespace
+
+void ReturnZeroPages() {
+  constexpr uintptr_t kLargestFirstHeap = 64 << 20;  // an emulator may report its own heap
+  if (MallocExtension_ReleaseFreeMemory == nullptr) return;
+  dl_iterate_phdr(ReturnZeroPagesOfBss, nullptr);
+  const uintptr_t begin = HeapBegin();
+  const auto end = reinterpret_cast<uintptr_t>(sbrk(0));
+  if (begin != 0 && end - begin < kLargestFirstHeap) ReturnZeroPagesIn(begin, end);
+}
 
 void UseHugePagesForLargeHeap() {
   constexpr uintptr_t kLargeHeap = 24 << 20;
@@ -49,6 +109,8 @@ void GrowHeapInLargeSteps() {
 
 void ReturnFreeHeap() {
   if (MallocExtension_ReleaseFreeMemory != nullptr) {
+    MallocExtension_MarkThreadIdle();  // empties the cache of this thread
+    MallocExtension_MarkThreadBusy();
     MallocExtension_ReleaseFreeMemory();
   } else if (malloc_trim != nullptr) {
     malloc_trim(0);
