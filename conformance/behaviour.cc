@@ -28,11 +28,12 @@ std::string Behaviour::name() const {
 
 BehaviourRegistrar::BehaviourRegistrar(void (*body)(Context&), const char* file, int line, std::string_view id,
                                        std::string_view variant) {
-  Registry().push_back({id, variant, FromRoot(file), line, body});
+  Registry().push_back({id, variant, file, line, body});
 }
 
 std::vector<Behaviour> RegisteredBehaviours() {
   std::vector<Behaviour> behaviours = Registry();
+  for (Behaviour& behaviour : behaviours) behaviour.file = FromRoot(behaviour.file);
   std::ranges::sort(behaviours, {}, [](const Behaviour& b) { return std::pair(b.name(), b.file); });
   return behaviours;
 }

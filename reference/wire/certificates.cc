@@ -1,5 +1,6 @@
 #include "reference/wire/certificates.h"
 
+#include <openssl/ec.h>
 #include <openssl/rand.h>
 
 #include "reference/base/strings.h"
@@ -9,15 +10,22 @@ namespace kp::wire {
 
 namespace {
 
+// For the keys of its newer interface, OpenSSL 3.0 searches all its encoders and decoders whenever one is written,
+// which is most of the time for making a certificate.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
 KeyPtr NewKey() {
-  KeyPtr key(EVP_EC_gen("P-256"));
-  CHECK(key != nullptr) << TakeOpensslError();
+  KeyPtr key(EVP_PKEY_new());
+  EC_KEY* pair = EC_KEY_new_by_curve_name(NID_X9_62_prime256v1);
+  CHECK(EC_KEY_generate_key(pair) == 1 && EVP_PKEY_assign_EC_KEY(key.get(), pair) == 1) << TakeOpensslError();
   return key;
 }
+#pragma GCC diagnostic pop
 
 std::string KeyPem(EVP_PKEY* key) {
   BioPtr bio(BIO_new(BIO_s_mem()));
-  CHECK(PEM_write_bio_PKCS8PrivateKey(bio.get(), key, nullptr, nullptr, 0, nullptr, nullptr) == 1);
+  const std::unique_ptr<PKCS8_PRIV_KEY_INFO, Freer<PKCS8_PRIV_KEY_INFO_free>> info(EVP_PKEY2PKCS8(key));
+  CHECK(info != nullptr && PEM_write_bio_PKCS8_PRIV_KEY_INFO(bio.get(), info.get()) == 1);
   return TakeBio(bio.get());
 }
 
