@@ -283,6 +283,7 @@ void ServerImpl::Track(const SharedCall& call) {
     if (!answered) return;
     const Duration took = env_.Now() - started;
     metrics_.OnAnswered(*answered, code, took);
+    if (!env_.Logs(runtime::Severity::kDebug)) return;
     env_.Log(
         runtime::Severity::kDebug, "apiserver",
         answered->Where() + " " + std::to_string(code) + " " + FormatDuration(took) + " user=" + answered->user.name);

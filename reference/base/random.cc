@@ -90,14 +90,14 @@ std::string Random::NameSuffix(size_t count) {
 
 std::string Random::Uuid() {
   static constexpr char kHex[] = "0123456789abcdef";
-  std::string bytes = Bytes(16);
-  bytes[6] = static_cast<char>((bytes[6] & 0x0f) | 0x40);
-  bytes[8] = static_cast<char>((bytes[8] & 0x3f) | 0x80);
-  std::string text;
-  for (size_t i = 0; i < bytes.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) text += '-';
-    text += kHex[(bytes[i] >> 4) & 15];
-    text += kHex[bytes[i] & 15];
+  const uint64_t words[] = {(Next() & ~(uint64_t{0xf0} << 48)) | uint64_t{0x40} << 48,  // version 4
+                            (Next() & ~uint64_t{0xc0}) | 0x80};                         // the variant of RFC 4122
+  std::string text(36, '-');
+  for (size_t i = 0, at = 0; i < 16; ++i) {
+    if (i == 4 || i == 6 || i == 8 || i == 10) ++at;
+    const uint64_t byte = words[i / 8] >> (i % 8 * 8);
+    text[at++] = kHex[(byte >> 4) & 15];
+    text[at++] = kHex[byte & 15];
   }
   return text;
 }

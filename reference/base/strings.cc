@@ -62,6 +62,7 @@ int HexDigit(char c) {
 
 std::vector<std::string_view> Split(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
+  parts.reserve(8);
   for (;;) {
     size_t at = text.find(separator);
     parts.push_back(text.substr(0, at));
@@ -148,6 +149,7 @@ std::optional<std::string> Base64UrlDecode(std::string_view text) { return Decod
 std::string PercentEncode(std::string_view text) {
   static constexpr char kHex[] = "0123456789ABCDEF";
   std::string out;
+  out.reserve(text.size());
   for (unsigned char c : text) {
     bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-' || c == '_' ||
                  c == '.' || c == '~';
@@ -163,6 +165,8 @@ std::string PercentEncode(std::string_view text) {
 }
 
 std::optional<std::string> PercentDecode(std::string_view text, bool form) {
+  if (text.find('%') == std::string_view::npos && (!form || text.find('+') == std::string_view::npos))
+    return std::string(text);
   std::string out;
   for (size_t i = 0; i < text.size(); ++i) {
     if (text[i] == '+' && form) {

@@ -127,6 +127,8 @@ class Env {
   virtual Random& random() = 0;
 
   virtual void Log(Severity severity, std::string_view component, std::string_view message) = 0;
+  // Whether Log keeps such lines. Callers ask first if a line is frequent and costs time to format.
+  virtual bool Logs(Severity) const { return true; }
   // The process must end: a disk that failed a sync, a lost lease. It stops after the current
   // callback; the caller returns at once and starts nothing new. posix exits with status 1.
   virtual void Fail(std::string_view component, std::string_view reason) = 0;
@@ -136,27 +138,19 @@ class Env {
 class Timer {
  public:
   explicit Timer(Env& env) : env_(env) {}
-  ~Timer() { Stop(); }
+  ~Timer();
   Timer(const Timer&) = delete;
   Timer& operator=(const Timer&) = delete;
 
   // Replaces what was pending.
-  void Start(Duration delay, Task task) {
-    Stop();
-    id_ = env_.After(delay, [this, task = std::move(task)] {
-      id_ = {};
-      task();
-    });
-  }
-  void Stop() {
-    if (id_) env_.Cancel(id_);
-    id_ = {};
-  }
+  void Start(Duration delay, Task task);
+  void Stop();
   bool pending() const { return static_cast<bool>(id_); }
 
  private:
   Env& env_;
   TimerId id_;
+  Task task_;
 };
 
 }  // namespace kp::runtime

@@ -25,6 +25,7 @@ class EnvWithNetwork : public Env {
   void Log(Severity severity, std::string_view component, std::string_view message) override {
     env_.Log(severity, component, message);
   }
+  bool Logs(Severity severity) const override { return env_.Logs(severity); }
   void Fail(std::string_view component, std::string_view reason) override { env_.Fail(component, reason); }
 
  private:

@@ -63,6 +63,7 @@ class PosixEnv : public Env {
   [[noreturn]] void PowerCut();
   Random& random() override { return random_; }
   void Log(Severity severity, std::string_view component, std::string_view message) override;
+  bool Logs(Severity severity) const override { return severity >= options_.least_severity; }
   void Fail(std::string_view component, std::string_view reason) override;
 
  private:

@@ -96,7 +96,8 @@ Network& SimEnv::network() { return *endpoint_; }
 
 void SimEnv::Log(Severity severity, std::string_view component, std::string_view message) {
   if (!state_.alive) return;
-  scheduler_.log().Bytes(scheduler_.now(), "logged", state_.name, message);
+  // Debug lines depend on the log level, which must not change the transcript.
+  if (severity > Severity::kDebug) scheduler_.log().Bytes(scheduler_.now(), "logged", state_.name, message);
   if (severity < log_.least) return;
   WallTime stamp = kEpoch + scheduler_.wall_elapsed() + machine_.wall_offset;
   log_.sink(FormatLogLine(severity, stamp, state_.name, component, message));

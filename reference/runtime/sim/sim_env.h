@@ -46,6 +46,7 @@ class SimEnv : public Env {
   Disk& disk() override { return disk_; }
   Random& random() override { return random_; }
   void Log(Severity severity, std::string_view component, std::string_view message) override;
+  bool Logs(Severity severity) const override { return severity >= log_.least; }
   void Fail(std::string_view component, std::string_view reason) override;
 
  private:
