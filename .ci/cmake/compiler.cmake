@@ -15,7 +15,7 @@ endif()
 # A seed gives the same simulation on every processor: char has a sign, and no multiplication is fused with an addition.
 add_compile_options(-fsigned-char -ffp-contract=off)
 # The Python extension module is linked from the same objects as the program.
-add_compile_options(-fPIC -fno-semantic-interposition)
+add_compile_options(-fPIC -fno-semantic-interposition -fno-plt)
 add_compile_options(-fno-omit-frame-pointer)  # for `perf record -g`
 set(woven ${CMAKE_BINARY_DIR}/generated/woven)
 if(KP_MUTANTS)
@@ -47,6 +47,7 @@ if(KP_SANITIZE)
   # Without the checks at each use of a pointer, which take as long to compile as all the others.
   add_compile_options(-fsanitize=${KP_SANITIZE} -fno-sanitize=null,alignment,vptr,object-size -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${KP_SANITIZE})
+  add_compile_definitions(KP_SANITIZED)
 endif()
 
 if(KP_FUZZ)

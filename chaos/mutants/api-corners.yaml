@@ -184,7 +184,7 @@
   breaks: the status of a condition in a pod failure policy gets no default
   by: [validation/cronjobs/pod-conditions-default-to-true]
   in: reference/api/defaulting.cc
-  before: const Value& before = value[field->name];
+  before: const Value& before = value.Get(key);
   insert: if (message.openapi_name.ends_with("OnPodConditionsPattern")) continue;
 - name: node-graph-ignores-new-ephemeral-containers
   breaks: a kubelet may not read what a new ephemeral container refers to

@@ -57,7 +57,7 @@ ApiStatus ApiStatus::Conflict(std::string_view group, std::string_view resource,
 
 ApiStatus ApiStatus::ApplyConflict(FieldCauses causes, std::string message) {
   ApiStatus status(409, "Conflict", std::move(message));
-  status.causes_ = std::move(causes);
+  status.OwnParts().causes = std::move(causes);
   return status;
 }
 
@@ -65,7 +65,7 @@ ApiStatus ApiStatus::Invalid(std::string_view group, std::string_view kind, std:
   std::string message = Named(group, kind, name) + " is invalid";
   if (!causes.empty()) message += ": " + Aggregate(causes);
   ApiStatus status = ApiStatus(422, "Invalid", std::move(message)).WithDetails(group, kind, name);
-  status.causes_ = std::move(causes);
+  status.OwnParts().causes = std::move(causes);
   return status;
 }
 
@@ -172,8 +172,23 @@ ApiStatus ApiStatus::Success(int code) {
   return status;
 }
 
+ApiStatus::ApiStatus(int code, std::string reason, std::string message)
+    : code_(code), parts_(std::make_shared<Parts>(Parts{std::move(reason), std::move(message)})) {}
+
+const ApiStatus::Parts& ApiStatus::parts() const {
+  static const auto& none = *new Parts();
+  return parts_ == nullptr ? none : *parts_;
+}
+
+ApiStatus::Parts& ApiStatus::OwnParts() {
+  if (parts_.use_count() != 1) parts_ = std::make_shared<Parts>(parts());
+  return *parts_;
+}
+
+bool ApiStatus::operator==(const ApiStatus& other) const { return code_ == other.code_ && parts() == other.parts(); }
+
 bool ApiStatus::HasCause(std::string_view reason) const {
-  for (const FieldCause& cause : causes_) {
+  for (const FieldCause& cause : parts().causes) {
     if (cause.reason == reason) return true;
   }
   return false;
@@ -181,25 +196,25 @@ bool ApiStatus::HasCause(std::string_view reason) const {
 
 ApiStatus ApiStatus::WithDetails(std::string_view group, std::string_view kind, std::string_view name,
                                  std::string_view uid) && {
-  group_ = group;
-  kind_ = kind;
-  name_ = name;
-  uid_ = uid;
+  OwnParts().group = group;
+  OwnParts().kind = kind;
+  OwnParts().name = name;
+  OwnParts().uid = uid;
   return std::move(*this);
 }
 
 ApiStatus ApiStatus::WithCause(FieldCause cause) && {
-  causes_.push_back(std::move(cause));
+  OwnParts().causes.push_back(std::move(cause));
   return std::move(*this);
 }
 
 ApiStatus ApiStatus::WithRetryAfter(int64_t seconds) && {
-  retry_after_seconds_ = seconds;
+  OwnParts().retry_after_seconds = seconds;
   return std::move(*this);
 }
 
 ApiStatus ApiStatus::WithContinue(std::string token) && {
-  continue_ = std::move(token);
+  OwnParts().continue_token = std::move(token);
   return std::move(*this);
 }
 
@@ -208,13 +223,13 @@ Value ApiStatus::ToValue() const {
   auto add = [](std::vector<Member>& members, std::string_view key, std::string_view text) {
     if (!text.empty()) members.push_back({Key(key), Value(text)});
   };
-  add(details, "group", group_);
-  add(details, "kind", kind_);
-  add(details, "name", name_);
-  add(details, "uid", uid_);
-  if (!causes_.empty()) {
+  add(details, "group", parts().group);
+  add(details, "kind", parts().kind);
+  add(details, "name", parts().name);
+  add(details, "uid", parts().uid);
+  if (!parts().causes.empty()) {
     std::vector<Value> causes;
-    for (const FieldCause& cause : causes_) {
+    for (const FieldCause& cause : parts().causes) {
       std::vector<Member> members;
       add(members, "field", cause.field);
       add(members, "message", cause.message);
@@ -223,12 +238,13 @@ Value ApiStatus::ToValue() const {
     }
     details.push_back({"causes", Value::Array(std::move(causes))});
   }
-  if (retry_after_seconds_ != 0) details.push_back({"retryAfterSeconds", Value(retry_after_seconds_)});
+  if (parts().retry_after_seconds != 0) details.push_back({"retryAfterSeconds", Value(parts().retry_after_seconds)});
 
   std::vector<Member> members = {{"apiVersion", "v1"}, {"kind", "Status"}, {"status", ok() ? "Success" : "Failure"}};
-  members.push_back({"metadata", continue_.empty() ? Value::EmptyObject() : Obj({{"continue", continue_}})});
-  add(members, "message", message_);
-  add(members, "reason", reason_);
+  members.push_back({"metadata", parts().continue_token.empty() ? Value::EmptyObject()
+                                                                : Obj({{"continue", parts().continue_token}})});
+  add(members, "message", parts().message);
+  add(members, "reason", parts().reason);
   // A patch that does not apply has details that say nothing.
   if (!details.empty() || code_ == 422) members.push_back({"details", Value::Object(std::move(details))});
   if (code_ != 0) members.push_back({"code", Value(code_)});
@@ -238,27 +254,27 @@ Value ApiStatus::ToValue() const {
 ApiStatus ApiStatus::FromValue(const Value& value) {
   ApiStatus status;
   status.code_ = static_cast<int>(value["code"].AsInt());
-  status.reason_ = value["reason"].str();
-  status.message_ = value["message"].str();
+  status.OwnParts().reason = value["reason"].str();
+  status.OwnParts().message = value["message"].str();
   // A Failure is one whatever its code says.
   if (value["status"].AsString() == "Failure" && status.ok()) status.code_ = 500;
   const Value& details = value["details"];
-  status.group_ = details["group"].str();
-  status.kind_ = details["kind"].str();
-  status.name_ = details["name"].str();
-  status.uid_ = details["uid"].str();
+  status.OwnParts().group = details["group"].str();
+  status.OwnParts().kind = details["kind"].str();
+  status.OwnParts().name = details["name"].str();
+  status.OwnParts().uid = details["uid"].str();
   for (const Value& cause : details["causes"].items()) {
-    status.causes_.push_back(
+    status.OwnParts().causes.push_back(
         {.reason = cause["reason"].str(), .field = cause["field"].str(), .message = cause["message"].str()});
   }
-  status.retry_after_seconds_ = details["retryAfterSeconds"].AsInt();
-  status.continue_ = value["metadata"]["continue"].str();
+  status.OwnParts().retry_after_seconds = details["retryAfterSeconds"].AsInt();
+  status.OwnParts().continue_token = value["metadata"]["continue"].str();
   return status;
 }
 
 std::string ApiStatus::ToString() const {
   if (ok()) return "OK";
-  return (reason_.empty() ? "Failure" : reason_) + " (" + std::to_string(code_) + "): " + message_;
+  return (parts().reason.empty() ? "Failure" : parts().reason) + " (" + std::to_string(code_) + "): " + parts().message;
 }
 
 }  // namespace kp::api

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,8 +20,7 @@ class [[nodiscard]] ApiStatus {
  public:
   // Success.
   ApiStatus() = default;
-  ApiStatus(int code, std::string reason, std::string message)
-      : code_(code), reason_(std::move(reason)), message_(std::move(message)) {}
+  ApiStatus(int code, std::string reason, std::string message);
 
   // The factories take the group and the plural resource ("apps", "deployments") unless they say otherwise.
   static ApiStatus NotFound(std::string_view group, std::string_view resource, std::string_view name);
@@ -71,27 +71,27 @@ class [[nodiscard]] ApiStatus {
 
   bool ok() const { return code_ < 400; }
   int code() const { return code_; }
-  const std::string& reason() const { return reason_; }
-  const std::string& message() const { return message_; }
-  const std::string& name() const { return name_; }
-  const std::string& group() const { return group_; }
-  const std::string& kind() const { return kind_; }  // of details: mostly the resource
-  const std::string& uid() const { return uid_; }
-  const FieldCauses& causes() const { return causes_; }
-  int64_t retry_after_seconds() const { return retry_after_seconds_; }
-  const std::string& continue_token() const { return continue_; }
+  const std::string& reason() const { return parts().reason; }
+  const std::string& message() const { return parts().message; }
+  const std::string& name() const { return parts().name; }
+  const std::string& group() const { return parts().group; }
+  const std::string& kind() const { return parts().kind; }  // of details: mostly the resource
+  const std::string& uid() const { return parts().uid; }
+  const FieldCauses& causes() const { return parts().causes; }
+  int64_t retry_after_seconds() const { return parts().retry_after_seconds; }
+  const std::string& continue_token() const { return parts().continue_token; }
   bool HasCause(std::string_view reason) const;
 
   // Both 404s, of an object and of a path, are NotFound; likewise the rest.
   bool IsNotFound() const { return code_ == 404; }
-  bool IsAlreadyExists() const { return reason_ == "AlreadyExists"; }
-  bool IsConflict() const { return reason_ == "Conflict"; }
+  bool IsAlreadyExists() const { return parts().reason == "AlreadyExists"; }
+  bool IsConflict() const { return parts().reason == "Conflict"; }
   bool IsExpired() const { return code_ == 410; }
-  bool IsInvalid() const { return reason_ == "Invalid"; }
+  bool IsInvalid() const { return parts().reason == "Invalid"; }
   bool IsForbidden() const { return code_ == 403; }
   bool IsTooManyRequests() const { return code_ == 429; }
   // The request may have been carried out, or not; or the server asks to come again.
-  bool IsTimeout() const { return reason_ == "Timeout" || reason_ == "ServerTimeout"; }
+  bool IsTimeout() const { return parts().reason == "Timeout" || parts().reason == "ServerTimeout"; }
 
   // Changes for the builder's chain: `ApiStatus::Forbidden(...).WithCause({...})`.
   ApiStatus WithDetails(std::string_view group, std::string_view kind, std::string_view name,
@@ -106,19 +106,30 @@ class [[nodiscard]] ApiStatus {
   // "NotFound (404): pods \"x\" not found"; "OK".
   std::string ToString() const;
 
-  bool operator==(const ApiStatus&) const = default;
+  bool operator==(const ApiStatus& other) const;
 
  private:
+  struct Parts {
+    std::string reason;
+    std::string message;
+    std::string group;
+    std::string kind;
+    std::string name;
+    std::string uid;
+    FieldCauses causes;
+    int64_t retry_after_seconds = 0;
+    std::string continue_token;
+
+    bool operator==(const Parts&) const = default;
+  };
+
+  const Parts& parts() const;
+  // Unshares them for a change.
+  Parts& OwnParts();
+
   int code_ = 0;
-  std::string reason_;
-  std::string message_;
-  std::string group_;
-  std::string kind_;
-  std::string name_;
-  std::string uid_;
-  FieldCauses causes_;
-  int64_t retry_after_seconds_ = 0;
-  std::string continue_;
+  // Null for a plain success, of which each request makes and moves dozens.
+  std::shared_ptr<Parts> parts_;
 };
 
 template <typename T>

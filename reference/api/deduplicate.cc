@@ -16,14 +16,16 @@ uint64_t ShallowHash(const Value& value) {
 Value Deduplicate(Value object) {
   constexpr int kBits = 11;
   constexpr size_t kMostMembers = 32;
-  if (!object.is_object() || object.size() > kMostMembers) return object;
+  if (object.size() == 0 || object.size() > kMostMembers) return object;
   uint64_t hash = 0;
   for (const Member& member : object.members()) {
     hash = ((hash >> 29) + hash + NameHash(member.key.text()) + ShallowHash(member.value)) * 0x9e3779b97f4a7c15ULL;
   }
-  static auto& recent = *new std::vector<Value>(size_t{1} << kBits);
-  Value& known = recent[hash >> (64 - kBits)];
-  if (known != object) known = std::move(object);
+  for (const Value& item : object.items()) hash = ((hash >> 29) + hash + ShallowHash(item)) * 0x9e3779b97f4a7c15ULL;
+  // The hash is kept, because a comparison with a value that has left the CPU cache is slow.
+  static auto& recent = *new std::vector<std::pair<uint64_t, Value>>(size_t{1} << kBits);
+  auto& [known_hash, known] = recent[hash >> (64 - kBits)];
+  if (std::exchange(known_hash, hash) != hash || known != object) known = std::move(object);
   return known;
 }
 

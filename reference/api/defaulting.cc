@@ -29,13 +29,14 @@ class Defaulter {
 
   Value Fields(const Message& message, const Value& value) const {
     std::vector<Member> added;
-    for (const Field* field : message.json_fields()) {
-      if (!field->default_value && (field->message == nullptr || !field->message->has_defaults())) continue;
-      const Value& before = value[field->name];
+    for (const uint32_t place : message.defaulted_places()) {
+      const Field* field = message.json_fields()[place];
+      const Key& key = message.json_keys()[place];
+      const Value& before = value.Get(key);
       if (before.is_null() && !field->default_value && (field->pointer || field->shape != FieldShape::kSingle))
         continue;
-      Value after = FieldValue(message, *field, value);
-      if (!SameValue(after, before)) added.push_back({Key(field->name), std::move(after)});
+      Value after = FieldValue(message, *field, value, before);
+      if (!SameValue(after, before)) added.push_back({key, std::move(after)});
     }
     if (added.empty()) return value;
     std::vector<Member> members;
@@ -57,6 +58,7 @@ class Defaulter {
 
   Value Items(const Field& field, const Value& list) const {
     std::vector<Value> items;
+    items.reserve(list.size());
     bool changed = false;
     for (const Value& item : list.items()) {
       items.push_back(Part(*field.message, item));
@@ -76,8 +78,7 @@ class Defaulter {
   }
 
   // The field's value with defaults; null where there is none.
-  Value FieldValue(const Message& message, const Field& field, const Value& parent) const {
-    const Value& value = parent[field.name];
+  Value FieldValue(const Message& message, const Field& field, const Value& parent, const Value& value) const {
     // Go cannot tell the zero value of a field that is no pointer from an absent one.
     const bool is_zero = field.keep_zero && !field.pointer && (value == Value("") || value == Value(0));
     const bool absent = value.is_null() || is_zero;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "reference/api/name_hash.h"
+#include "reference/api/name_order.h"
 #include "reference/api/schema_parser.h"
 #include "reference/base/check.h"
 
@@ -11,6 +13,12 @@ namespace {
 constexpr std::string_view kMetaPrefix = "io.k8s.apimachinery.pkg.apis.meta.v1";
 constexpr std::string_view kCorePrefix = "io.k8s.api.core.v1";
 constexpr std::string_view kApiPrefix = "io.k8s.api";
+
+using IndexedKind = std::pair<uint64_t, const Kind*>;
+
+auto Candidates(const std::vector<IndexedKind>& index, std::string_view name) {
+  return std::ranges::equal_range(index, NameHash(name), {}, &IndexedKind::first);
+}
 
 bool ByName(const Field* a, const Field* b) { return a->name < b->name; }
 
@@ -51,9 +59,16 @@ GroupVersionKind GroupVersionKind::Of(const Value& object) {
 }
 
 const Field* Message::FindField(std::string_view json_name) const {
-  auto at = std::lower_bound(json_fields_.begin(), json_fields_.end(), json_name,
-                             [](const Field* field, std::string_view name) { return field->name < name; });
-  return at != json_fields_.end() && (*at)->name == json_name ? *at : nullptr;
+  const auto at = std::ranges::lower_bound(json_keys_, json_name, NamePrecedes, &Key::text);
+  return at != json_keys_.end() && at->text() == json_name ? json_fields_[static_cast<size_t>(at - json_keys_.begin())]
+                                                           : nullptr;
+}
+
+const Key& Message::ManagedKey(size_t place) const {
+  if (managed_keys_.empty()) {
+    for (const Field* field : json_fields_) managed_keys_.emplace_back("f:" + field->name);
+  }
+  return managed_keys_[place];
 }
 
 size_t Message::PlaceOf(const Key& key, size_t from) const {
@@ -95,7 +110,15 @@ void Message::Link() {
     const bool below =
         field->message != nullptr && (field->message->state_ == State::kLinking || !field->message->written_.empty());
     if (!field->always_written && !below) continue;
-    written_.push_back({field, field->always_written ? "\"" + field->name + "\":" + ZeroJson(*field) : ""});
+    written_.push_back(
+        {field, Key(field->name), field->always_written ? "\"" + field->name + "\":" + ZeroJson(*field) : ""});
+  }
+  for (uint32_t place = 0; place < json_fields_.size(); ++place) {
+    const Field& field = *json_fields_[place];
+    if (field.default_value || (field.message != nullptr && field.message->has_defaults_))
+      defaulted_places_.push_back(place);
+    if (field.always_written) always_written_places_.push_back(place);
+    if (field.required) required_places_.push_back(place);
   }
   has_defaults_ = has_defaults;
   newest_ = newest;
@@ -111,14 +134,24 @@ const Subresource* Kind::FindSubresource(std::string_view name) const {
   return nullptr;
 }
 
-const Kind* Registry::FindKind(const GroupVersionKind& gvk) const {
-  auto found = kinds_.find(gvk);
-  return found == kinds_.end() ? nullptr : found->second.get();
+const Kind* Registry::FindKind(const GroupVersionKind& gvk) const { return FindKind(gvk.group, gvk.version, gvk.kind); }
+
+const Kind* Registry::FindKind(std::string_view group, std::string_view version, std::string_view kind) const {
+  for (const auto& [hash, found] : Candidates(by_name_, kind)) {
+    if (found->gvk.kind == kind && found->gvk.group == group && found->gvk.version == version) return found;
+  }
+  return nullptr;
+}
+
+const Kind* Registry::KindOf(const Value& object) const {
+  const GroupVersion parsed = GroupVersion::Parse(object["apiVersion"].AsString());
+  return FindKind(parsed.group, parsed.version, object["kind"].AsString());
 }
 
 const Kind* Registry::FindResource(const GroupVersion& group_version, std::string_view plural) const {
-  for (const Kind* kind : sorted_kinds_) {
-    if (kind->served && kind->plural == plural && kind->group_version() == group_version) return kind;
+  for (const auto& [hash, kind] : Candidates(by_plural_, plural)) {
+    const bool is_there = kind->gvk.group == group_version.group && kind->gvk.version == group_version.version;
+    if (kind->served && kind->plural == plural && is_there) return kind;
   }
   return nullptr;
 }
@@ -163,6 +196,8 @@ Kind* Registry::AddKind(std::unique_ptr<Kind> kind) {
   auto at = std::lower_bound(sorted_kinds_.begin(), sorted_kinds_.end(), added,
                              [](const Kind* a, const Kind* b) { return a->gvk < b->gvk; });
   sorted_kinds_.insert(at, added);
+  by_name_.emplace(Candidates(by_name_, added->gvk.kind).end(), NameHash(added->gvk.kind), added);
+  by_plural_.emplace(Candidates(by_plural_, added->plural).end(), NameHash(added->plural), added);
   return added;
 }
 
@@ -176,6 +211,9 @@ void Registry::SetToday(int release, const Registry& today) {
 
 void Registry::RemoveKind(const GroupVersionKind& gvk) {
   std::erase_if(sorted_kinds_, [&](const Kind* kind) { return kind->gvk == gvk; });
+  for (auto* index : {&by_name_, &by_plural_}) {
+    std::erase_if(*index, [&](const IndexedKind& entry) { return entry.second->gvk == gvk; });
+  }
   kinds_.erase(gvk);
 }
 
@@ -208,7 +246,7 @@ const Registry& RegistryOf(int release) {
 }
 
 const Kind& BuiltinKind(std::string_view group, std::string_view version, std::string_view kind) {
-  const Kind* found = BuiltinRegistry().FindKind({std::string(group), std::string(version), std::string(kind)});
+  const Kind* found = BuiltinRegistry().FindKind(group, version, kind);
   CHECK(found != nullptr) << "no built-in kind " << group << "/" << version << " " << kind;
   return *found;
 }

@@ -133,12 +133,21 @@ struct Message {
   // none. For walks over the members of an object, which are sorted, too.
   size_t PlaceOf(const Key& key, size_t from) const;
 
+  // Fields are large, and an object has few of them. These are the places in json_fields() that a walk must visit even
+  // if the object lacks them: those with a default in or below them, those that are always written, and the required.
+  const std::vector<uint32_t>& defaulted_places() const { return defaulted_places_; }
+  const std::vector<uint32_t>& always_written_places() const { return always_written_places_; }
+  const std::vector<uint32_t>& required_places() const { return required_places_; }
+  // The name of a field in managedFields, such as "f:spec".
+  const Key& ManagedKey(size_t place) const;
+
   // In the order of their numbers, in which protobuf has them.
   const std::vector<const Field*>& by_number() const { return by_number_; }
 
   // A field that JSON of this type needs knowledge of: Go always writes it, or something below it.
   struct Written {
     const Field* field;
+    Key key;
     std::string absent;  // what stands there when nobody set it: "\"resources\":{}"; empty for nothing
   };
   // By name.
@@ -158,6 +167,10 @@ struct Message {
   std::vector<Key> json_keys_;
   std::vector<const Field*> by_number_;
   std::vector<Written> written_;
+  std::vector<uint32_t> defaulted_places_;
+  std::vector<uint32_t> always_written_places_;
+  std::vector<uint32_t> required_places_;
+  mutable std::vector<Key> managed_keys_;  // made on first use
 };
 
 struct Subresource {
@@ -232,6 +245,8 @@ class Registry {
 
   // Null when unknown.
   const Kind* FindKind(const GroupVersionKind& gvk) const;
+  const Kind* FindKind(std::string_view group, std::string_view version, std::string_view kind) const;
+  const Kind* KindOf(const Value& object) const;
   const Kind* FindResource(const GroupVersion& group_version, std::string_view plural) const;
   // By any of plural, singular or short name, over all groups.
   const Kind* FindByName(std::string_view name) const;
@@ -258,6 +273,8 @@ class Registry {
   std::map<std::string, std::unique_ptr<Message>> messages_;  // by openapi_name
   std::map<GroupVersionKind, std::unique_ptr<Kind>> kinds_;
   std::vector<const Kind*> sorted_kinds_;
+  // Indexes of them, by a hash of the name and of the plural.
+  std::vector<std::pair<uint64_t, const Kind*>> by_name_, by_plural_;
   int release_ = kNewestRelease;
 };
 

@@ -5,6 +5,7 @@
 #include "reference/api/formats.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/path_node.h"
+#include "reference/api/same_value.h"
 #include "reference/api/selectors/selector.h"
 
 namespace kp::api {
@@ -20,14 +21,20 @@ class Validator {
   void Fields(const Message& message, const Value& value, const PathNode& path, const Value& known = {}) {
     const std::vector<const Field*>& fields = message.json_fields();
     size_t next = 0;
+    auto required = message.required_places().begin();
+    const auto check_absent_before = [&](size_t place) {
+      for (; required != message.required_places().end() && *required <= place; ++required) {
+        if (*required < place) Held(*fields[*required], Value(), path);
+      }
+    };
     for (const Member& member : value.members()) {
       const size_t place = message.PlaceOf(member.key, next);
       if (place == fields.size()) continue;
-      for (; next < place; ++next) Absent(*fields[next], path);
-      const Field& field = *fields[next++];
-      if (!member.value.SameNode(known[field.name])) Held(field, member.value, path);
+      check_absent_before(place);
+      next = place + 1;
+      if (!member.value.SameNode(known.Get(member.key))) Held(*fields[place], member.value, path);
     }
-    for (; next < fields.size(); ++next) Absent(*fields[next], path);
+    check_absent_before(fields.size());
   }
 
  private:
@@ -39,10 +46,6 @@ class Validator {
       return field.pointer && value.is_null();
     }
     return value.empty();
-  }
-
-  void Absent(const Field& field, const PathNode& parent) {
-    if (field.required) Held(field, Value(), parent);
   }
 
   void Held(const Field& field, const Value& value, const PathNode& parent) {
@@ -78,7 +81,7 @@ class Validator {
     for (const Value& item : value.items()) {
       PathNode child = PathNode::Item(path, index++);
       Single(field, item, child);
-      if (field.unique) Unique(field, item, child, seen);
+      if (field.unique && value.size() > 1) Unique(field, item, child, seen);
     }
   }
 
@@ -148,9 +151,11 @@ class Validator {
 void CheckImmutable(const Message& message, const Value& value, const Value& old, const PathNode& path,
                     FieldCauses& causes) {
   if (value.SameNode(old)) return;
-  for (const Field* field : message.json_fields()) {
-    const Value& now = value[field->name];
-    const Value& before = old[field->name];
+  for (size_t place = 0; place < message.json_keys().size(); ++place) {
+    const Value& now = value.Get(message.json_keys()[place]);
+    const Value& before = old.Get(message.json_keys()[place]);
+    if (SameValue(now, before)) continue;
+    const Field* field = message.json_fields()[place];
     PathNode child = PathNode::Child(path, field->name);
     if (field->immutable) {
       if (!(now == before)) causes.push_back(InvalidCause(child.ToString(), now, kImmutableText));

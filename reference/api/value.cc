@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <cstring>
+#include <memory>
 #include <new>
 #include <string>
 
@@ -16,9 +17,12 @@ namespace {
 using internal::Node;
 
 Node* NewNode(size_t count, size_t item_size) {
-  void* memory = std::malloc(sizeof(Node) + count * item_size);
-  CHECK(memory != nullptr) << "out of memory";
-  return new (memory) Node{1, static_cast<uint32_t>(count)};
+  return new (::operator new(sizeof(Node) + count * item_size)) Node{1, static_cast<uint32_t>(count)};
+}
+
+// With the size, the allocator need not look up the page of the node.
+void FreeNode(Node* node, size_t item_size) {
+  std::allocator<char>().deallocate(reinterpret_cast<char*>(node), sizeof(Node) + node->size * item_size);
 }
 
 Node* NewString(std::string_view text) {
@@ -51,6 +55,16 @@ bool SameBytes(const char* a, const char* b, size_t size) {
     if (a[i] != b[i]) return false;
   }
   return true;
+}
+
+uint16_t FingerprintOf([[maybe_unused]] std::string_view name) {
+#ifdef KP_SANITIZED
+  return 0;  // LeakSanitizer would not recognize an address with other bits on top
+#else
+  if (name.empty()) return 0;
+  const auto byte = [name](size_t at) -> size_t { return static_cast<unsigned char>(name[at]); };
+  return static_cast<uint16_t>(name.size() + (byte(0) << 5) + (byte(name.size() - 1) << 10));
+#endif
 }
 
 // Open addressing over the nodes: every key of every parsed object is looked up here.
@@ -131,18 +145,20 @@ size_t SortMembers(Member* members, size_t count) {
 }  // namespace
 
 Key::Key(std::string_view text) {
-  node_ = InternedKeys().Find(text);
-  if (node_ == nullptr) node_ = NewString(text);
+  const Node* interned = InternedKeys().Find(text);
+  bits_ = interned != nullptr ? reinterpret_cast<uintptr_t>(interned) | kUncounted
+                              : reinterpret_cast<uintptr_t>(NewString(text));
+  bits_ |= uint64_t{FingerprintOf(text)} << kAddressBits;
 }
 
-void Key::Free() { std::free(node_); }
+void Key::Drop() {
+  if (--node()->references == 0) FreeNode(node(), 1);
+}
 
 void InternKey(std::string_view text) {
   KeyTable& interned = InternedKeys();
   if (interned.Find(text) != nullptr) return;
-  Node* node = NewString(text);
-  node->references = Node::kImmortal;
-  interned.Add(node);
+  interned.Add(NewString(text));
 }
 
 Value::Value(std::string_view text) {
@@ -160,7 +176,7 @@ constinit const Value Value::kNull;
 void Value::Destroy() {
   if (tag_ == kTagArray) std::destroy_n(u_.node->Content<Value>(), u_.node->size);
   if (tag_ == kTagObject) std::destroy_n(u_.node->Content<Member>(), u_.node->size);
-  std::free(u_.node);
+  FreeNode(u_.node, tag_ == kTagObject ? sizeof(Member) : tag_ == kTagArray ? sizeof(Value) : 1);
 }
 
 Value Value::Array(std::vector<Value> items) { return TakeArray(items, 0); }
@@ -225,9 +241,11 @@ const Value* Value::Find(std::string_view key) const {
   if (tag_ != kTagObject) return nullptr;
   const Member* first = u_.node->Content<Member>();
   const Member* last = first + u_.node->size;
-  // In a few members, comparing sizes finds the key sooner than comparing texts in order.
+  // In a few members, comparing fingerprints finds the key sooner than comparing texts in order.
   if (u_.node->size <= kFewMembers) {
+    const uint16_t fingerprint = FingerprintOf(key);
     for (const Member* at = first; at != last; ++at) {
+      if (at->key.fingerprint() != fingerprint) continue;
       const std::string_view name = at->key.text();
       if (name.size() == key.size() && SameBytes(name.data(), key.data(), key.size())) return &at->value;
     }
@@ -236,6 +254,19 @@ const Value* Value::Find(std::string_view key) const {
   const Member* at =
       std::lower_bound(first, last, key, [](const Member& m, std::string_view k) { return m.key.text() < k; });
   return at != last && at->key.text() == key ? &at->value : nullptr;
+}
+
+[[gnu::flatten]] const Value& Value::operator[](std::string_view key) const {
+  const Value* found = Find(key);
+  return found != nullptr ? *found : kNull;
+}
+
+const Value& Value::Get(const Key& key) const {
+  if (size() > kFewMembers) return (*this)[key.text()];
+  for (const Member& member : members()) {
+    if (member.key == key) return member.value;
+  }
+  return kNull;
 }
 
 const Value& Value::operator[](size_t index) const {
@@ -250,9 +281,10 @@ const Value& Value::At(Path path) const {
 
 Value Value::With(std::string_view key, Value value) const {
   const View<Member> old = members();
+  const Value* const known = Find(key);
+  const bool replaces = known != nullptr;
   const Member* at = old.begin();
-  while (at != old.end() && NamePrecedes(at->key.text(), key)) ++at;
-  const bool replaces = at != old.end() && at->key.text() == key;
+  while (at != old.end() && (replaces ? &at->value != known : NamePrecedes(at->key.text(), key))) ++at;
   if (replaces && at->value.tag_ < kTagStringNode && std::memcmp(&at->value, &value, sizeof(Value)) == 0) return *this;
   if (replaces && at->value.SameNode(value)) return *this;
   // In order already: straight into the new node.
@@ -328,10 +360,15 @@ bool operator==(const Value& a, const Value& b) {
 }
 
 Value Obj(std::initializer_list<std::pair<std::string_view, Value>> members) {
-  std::vector<Member> list;
-  list.reserve(members.size());
-  for (const auto& [key, value] : members) list.push_back({Key(key), value});
-  return Value::Object(std::move(list));
+  if (members.size() == 0) return Value::EmptyObject();
+  Node* node = NewNode(members.size(), sizeof(Member));
+  Member* const first = node->Content<Member>();
+  Member* to = first;
+  for (const auto& [key, value] : members) new (to++) Member{Key(key), value};
+  const size_t distinct = SortMembers(first, members.size());
+  Value object = Value::OfNode(Value::kTagObject, node);
+  if (distinct < members.size()) return Value::Object({first, first + distinct});
+  return object;
 }
 
 Value Arr(std::initializer_list<Value> items) { return Value::Array(std::vector<Value>(items)); }

@@ -26,7 +26,7 @@ namespace internal {
 
 // One allocation: this header, then the characters of a string, the items of an array or the members of an object.
 struct Node {
-  // Of nodes that are not counted and never freed: interned keys and the shared empty nodes.
+  // Of the shared empty nodes, which are not counted and never freed.
   static constexpr uint32_t kImmortal = 1U << 31;
 
   uint32_t references;
@@ -54,30 +54,40 @@ class Key {
  public:
   Key(std::string_view text);                             // NOLINT: implicit
   Key(const char* text) : Key(std::string_view(text)) {}  // NOLINT: implicit
-  Key(const Key& other) : node_(other.node_) {
-    if (node_ != nullptr) node_->Add();
+  Key(const Key& other) : bits_(other.bits_) {
+    if (is_counted()) ++node()->references;
   }
-  Key(Key&& other) noexcept : node_(std::exchange(other.node_, nullptr)) {}
+  Key(Key&& other) noexcept : bits_(std::exchange(other.bits_, kUncounted)) {}
   Key& operator=(Key other) noexcept {
-    std::swap(node_, other.node_);
+    std::swap(bits_, other.bits_);
     return *this;
   }
   ~Key() {
-    if (node_ != nullptr && node_->Drop()) Free();
+    if (is_counted()) Drop();
   }
 
-  std::string_view text() const { return node_->text(); }
+  std::string_view text() const { return node()->text(); }
   // Both are the same node: a cheap "certainly equal".
-  bool SameNode(const Key& other) const { return node_ == other.node_; }
+  bool SameNode(const Key& other) const { return bits_ == other.bits_; }
   bool operator==(const Key& other) const {
-    // No two interned names are equal.
-    return node_ == other.node_ || (!(node_->is_immortal() && other.node_->is_immortal()) && text() == other.text());
+    return bits_ == other.bits_ || (fingerprint() == other.fingerprint() && text() == other.text());
   }
+  // Equal names have equal fingerprints, and most others do not.
+  uint16_t fingerprint() const { return static_cast<uint16_t>(bits_ >> kAddressBits); }
 
  private:
-  void Free();
+  static constexpr uint64_t kUncounted = 1;
+  static constexpr int kAddressBits = 48;
 
-  internal::Node* node_;
+  bool is_counted() const { return (bits_ & kUncounted) == 0; }
+  internal::Node* node() const {
+    return reinterpret_cast<internal::Node*>(bits_ & ((uint64_t{1} << kAddressBits) - 1) & ~kUncounted);
+  }
+  void Drop();
+
+  // The fingerprint, the node's address and a flag. Searching, copying and destroying an object then need not read the
+  // nodes of its keys, each of which could be a cache miss.
+  uint64_t bits_;
 };
 
 // Makes `text` a name that all later Keys share. For schema field names; never freed.
@@ -170,12 +180,12 @@ class Value {
   size_t size() const { return tag_ > kTagStringNode ? u_.node->size : 0; }
 
   // Null (a static one) when this is no object or has no such member.
+  const Value& operator[](std::string_view key) const;
   // Inlined even where the compiler finds it too much: the length of a literal key is then known.
-  [[gnu::always_inline]] const Value& operator[](std::string_view key) const {
-    const Value* found = Find(key);
-    return found != nullptr ? *found : kNull;
+  [[gnu::always_inline]] const Value& operator[](const char* key) const {
+    return (*this)[std::string_view(key, __builtin_strlen(key))];
   }
-  [[gnu::always_inline]] const Value& operator[](const char* key) const { return (*this)[std::string_view(key)]; }
+  const Value& Get(const Key& key) const;
   const Value& operator[](size_t index) const;
   const Value& operator[](int index) const { return (*this)[static_cast<size_t>(index)]; }
   bool Has(std::string_view key) const { return Find(key) != nullptr; }
@@ -190,6 +200,7 @@ class Value {
   Value Append(Value item) const;                  // arrays; null counts as []
   Value WithItem(size_t index, Value item) const;  // replaces items()[index]
 
+  friend Value Obj(std::initializer_list<std::pair<std::string_view, Value>> members);
   friend bool operator==(const Value& a, const Value& b);
   // True when both are the same node: a cheap "certainly equal".
   bool SameNode(const Value& other) const {

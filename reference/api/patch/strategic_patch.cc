@@ -41,7 +41,8 @@ class Identity {
 
   bool Same(const Value& a, const Value& b) const {
     if (key_.empty()) return a == b;
-    return a.Has(key_) && a[key_] == b[key_];
+    const Value& name = a[key_];
+    return name == b[key_] && (!name.is_null() || a.Has(key_));
   }
   size_t IndexIn(const Items& items, const Value& item) const {
     for (size_t i = 0; i < items.size(); ++i) {
@@ -50,6 +51,12 @@ class Identity {
     return items.size();
   }
   bool IsIn(const Items& items, const Value& item) const { return IndexIn(items, item) < items.size(); }
+  bool AreDistinct(const Items& items) const {
+    for (size_t i = 0; i < items.size(); ++i) {
+      if (IndexIn(items, items[i]) != i) return false;
+    }
+    return true;
+  }
   // Every item must have the key.
   ApiStatus Check(const Items& items) const {
     for (const Value& item : items) {
@@ -77,6 +84,9 @@ void SortBy(const Items& list, const Identity& identity, Items& items) {
 // Items that `order` names come in its order; the others keep theirs and are woven in where the live
 // list had them, as far as that is consistent.
 Items InOrder(const Items& merged, const Items& order, const Items& live, const Identity& identity) {
+  if (std::ranges::equal(merged, order, [&](const Value& a, const Value& b) { return identity.Same(a, b); }) &&
+      identity.AreDistinct(merged))
+    return merged;
   Items named;
   Items others;
   for (const Value& item : merged) (identity.IsIn(order, item) ? named : others).push_back(item);
@@ -141,11 +151,13 @@ class Merge {
     for (const Member& change : patch.members()) {
       const std::string_view field = change.key.text();
       while (at != old.end() && NamePrecedes(at->key.text(), field)) merged.push_back(*at++);
-      const bool is_there = at != old.end() && at->key.text() == field;
+      const bool is_there = at != old.end() && at->key == change.key;
       const Value& held = is_there ? (at++)->value : *none;
       changed = changed || is_there == change.value.is_null();
       if (change.value.is_null()) continue;
-      ApiResult<Value> value = MergeValue(held, change.value, false, Value(), meta_.Find(type, field));
+      const bool has_parts = change.value.is_object() || change.value.is_array();
+      ApiResult<Value> value =
+          has_parts ? MergeValue(held, change.value, false, Value(), meta_.Find(type, field)) : change.value;
       if (!value.ok()) return value;
       changed = changed || !SameValue(*value, held);
       merged.push_back({change.key, std::move(*value)});
@@ -216,7 +228,7 @@ class Merge {
     ApiResult<Items> merged = only_order ? ApiResult<Items>(live) : Lists(live, ItemsOf(change), rule);
     if (!merged.ok() || order.is_null()) {
       if (!merged.ok()) return merged.error();
-      return Value::Array(std::move(*merged));
+      return Deduplicate(Value::Array(std::move(*merged)));
     }
     Identity identity(rule.merge_key);
     ApiStatus status = CheckOrder(ItemsOf(change), ItemsOf(order), identity);

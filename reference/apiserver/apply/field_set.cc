@@ -1,6 +1,7 @@
 #include "reference/apiserver/apply/field_set.h"
 
 #include <algorithm>
+#include <array>
 
 #include "reference/api/codecs/json.h"
 #include "reference/api/deduplicate.h"
@@ -23,9 +24,22 @@ std::vector<Member> Below(const Value& a, const Value& b, Operation operation) {
   below.reserve(a.size() + 2);
   for (const Member& member : a.members()) {
     if (member.key.text() == kSelf) continue;
-    below.push_back({member.key, operation(member.value, b[member.key.text()])});
+    below.push_back({member.key, operation(member.value, b.Get(member.key))});
   }
   return below;
+}
+
+// Equal sets share their nodes, and the same few meet again in the writes to similar objects.
+template <typename Compute>
+Value Remembered(const Value& a, const Value& b, const Compute& compute) {
+  struct Entry {
+    Value a, b, result;
+  };
+  static auto& recent = *new std::array<Entry, 256>();
+  const auto address = [](const Value& set) { return reinterpret_cast<uintptr_t>(set.members().first); };
+  Entry& entry = recent[((address(a) ^ (address(b) << 7)) * 0x9e3779b97f4a7c15ULL) >> 56];
+  if (!entry.a.SameNode(a) || !entry.b.SameNode(b)) entry = {a, b, compute()};
+  return entry.result;
 }
 
 // Numbers by their size, then texts, then booleans; of the keys of two items the first that differ.
@@ -76,16 +90,18 @@ Value MakeNode(bool contained, std::vector<Member> below) {
 Value Union(const Value& a, const Value& b) {
   if (a.is_null()) return b;
   if (b.is_null()) return a;
-  std::vector<Member> below = Below(a, b, Union);
-  for (const Member& member : b.members()) {
-    if (member.key.text() != kSelf && !a.Has(member.key.text())) below.push_back(member);
-  }
-  return MakeNode(Contains(a) || Contains(b), std::move(below));
+  return Remembered(a, b, [&] {
+    std::vector<Member> below = Below(a, b, Union);
+    for (const Member& member : b.members()) {
+      if (member.key.text() != kSelf && !a.Has(member.key.text())) below.push_back(member);
+    }
+    return MakeNode(Contains(a) || Contains(b), std::move(below));
+  });
 }
 
 Value Difference(const Value& a, const Value& b) {
   if (a.is_null() || b.is_null()) return a;
-  return MakeNode(Contains(a) && !Contains(b), Below(a, b, Difference));
+  return Remembered(a, b, [&] { return MakeNode(Contains(a) && !Contains(b), Below(a, b, Difference)); });
 }
 
 Value Intersection(const Value& a, const Value& b) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -10,6 +11,7 @@
 
 #include "reference/api/name_order.h"
 #include "reference/api/recent_results.h"
+#include "reference/api/same_value.h"
 #include "reference/apiserver/apply/field_set.h"
 #include "reference/apiserver/apply/typed_place.h"
 
@@ -51,8 +53,7 @@ bool IsZero(const Value& value) {
 bool HasParts(const Place& place, Side side) {
   if (side == nullptr || IsWhole(place, *side)) return false;
   if (!side->empty()) return true;
-  return place.form == Form::kStruct &&
-         std::ranges::any_of(place.message->json_fields(), [](const Field* field) { return field->always_written; });
+  return place.form == Form::kStruct && !place.message->always_written_places().empty();
 }
 
 // Reads members in the order of their names, which both sides are sorted by.
@@ -72,6 +73,43 @@ class Members {
  private:
   api::View<Member> members_;
   size_t at_ = 0;
+};
+
+// The fields that one side has, in the order of its type. Those that Go always writes are there without a value.
+class PresentFields {
+ public:
+  PresentFields(const Message& message, Side side) : message_(message) {
+    if (side != nullptr) {
+      members_ = {side->members().begin(), side->members().size()};
+      written_ = message.always_written_places();
+    }
+    FindMember(0);
+  }
+
+  // Of the next field in json_fields(), or their number after the last one.
+  size_t place() const { return written_.empty() ? member_place_ : std::min<size_t>(member_place_, written_[0]); }
+
+  Side Take(size_t place) {
+    const bool is_written = !written_.empty() && written_[0] == place;
+    if (is_written) written_ = written_.subspan(1);
+    if (member_place_ != place) return is_written ? &kNothing : nullptr;
+    const Side value = &members_[0].value;
+    members_ = members_.subspan(1);
+    FindMember(place + 1);
+    return value;
+  }
+
+ private:
+  void FindMember(size_t from) {
+    const size_t none = member_place_ = message_.json_fields().size();
+    while (!members_.empty() && (member_place_ = message_.PlaceOf(members_[0].key, from)) == none)
+      members_ = members_.subspan(1);
+  }
+
+  const Message& message_;
+  std::span<const Member> members_;
+  std::span<const uint32_t> written_;
+  size_t member_place_ = 0;
 };
 
 // The fields of parts that are new: first of those that were not there, then of those that had no value.
@@ -123,25 +161,25 @@ class Comparison {
   void Add(std::string_view prefix, std::string_view name, FieldChanges changes) {
     if (changes.written.is_null() && changes.removed.is_null()) return;
     name_.assign(prefix).append(name);
-    const api::Key key(name_);
+    Add(api::Key(name_), std::move(changes));
+  }
+
+  void Add(const api::Key& key, FieldChanges changes) {
+    if (!changes.written.is_null() && written_.empty()) written_.reserve(8);
     if (!changes.written.is_null()) written_.push_back({key, std::move(changes.written)});
     if (!changes.removed.is_null()) removed_.push_back({key, std::move(changes.removed)});
   }
 
   void Structs(const Message& message, Side old, Side now) {
-    Members before(old);
-    Members after(now);
-    const std::vector<const Field*>& fields = message.json_fields();
-    for (size_t i = 0; i < fields.size(); ++i) {
-      const Field* field = fields[i];
-      Side was = before.Find(message.json_keys()[i]);
-      Side is = after.Find(message.json_keys()[i]);
-      if (was == nullptr && is == nullptr && old != nullptr && now != nullptr) continue;
-      if ((was == nullptr || is == nullptr) && field->always_written) {
-        if (was == nullptr && old != nullptr) was = &kNothing;
-        if (is == nullptr && now != nullptr) is = &kNothing;
-      }
-      if (was != nullptr || is != nullptr) Add("f:", field->name, Of(Place::Of(*field), was, is));
+    PresentFields before(message, old);
+    PresentFields after(message, now);
+    for (;;) {
+      const size_t place = std::min(before.place(), after.place());
+      if (place == message.json_fields().size()) break;
+      const Side was = before.Take(place);
+      const Side is = after.Take(place);
+      if (was != nullptr && is != nullptr && api::SameValue(*was, *is)) continue;
+      Add(message.ManagedKey(place), Of(Place::Of(*message.json_fields()[place]), was, is));
     }
     if (message.preserve_unknown) Others(message, old == nullptr ? kNothing : *old, now == nullptr ? kNothing : *now);
   }
