@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/value.h"
 
@@ -36,6 +37,7 @@ Headers PassedOn(const Headers& headers) {
       "connection", "host", "transfer-encoding", "keep-alive", "upgrade", "authorization", "content-length"};
   Headers passed;
   for (const auto& [name, value] : headers.fields()) {
+    if (name == api::kCompactHeader) continue;  // faults and recordings work on whole objects
     if (std::ranges::find(kOfConnection, name) == kOfConnection.end()) passed.Add(name, value);
   }
   return passed;

@@ -85,7 +85,7 @@ void EventRecorder::TellCount(const Note& note) {
                 {{"series", api::Obj({{"count", event.count}, {"lastObservedTime", FormatRfc3339Micro(env_.Wall())}})}})
           : api::Obj(
                 {{"count", event.count}, {"lastTimestamp", FormatRfc3339(env_.Wall())}, {"message", event.message}});
-  client_.Patch({kEvents, event.ns, event.name, ""}, PatchType::kMerge, patch, {},
+  client_.Patch({kEvents, event.ns, event.name, ""}, PatchType::kMerge, patch, {.compact = true},
                 alive_.Wrap([this, note, name = event.name](const api::ApiResult<api::Value>& result) {
                   // Events are deleted after an hour, or by somebody: what happens again then is news.
                   if (result.ok() || !result.error().IsNotFound()) return;
@@ -147,7 +147,7 @@ void EventRecorder::StoreNext() {
 void EventRecorder::Store(const Note& note, const api::Value& event, int attempt) {
   const api::Value& ns = event["metadata"]["namespace"];
   ++storing_;
-  const auto stored = [=, this](const api::ApiResult<api::Value>& result) {
+  auto stored = [=, this](const api::ApiResult<api::Value>& result) {
     --storing_;
     StoreNext();
     const auto known = known_.find(note.identity);
@@ -162,7 +162,7 @@ void EventRecorder::Store(const Note& note, const api::Value& event, int attempt
       known_.erase(known);
     }
   };
-  client_.Create({kEvents, ns.str(), "", ""}, event, {}, alive_.Wrap(stored));
+  client_.Create({kEvents, ns.str(), "", ""}, event, {.compact = true}, alive_.Wrap(std::move(stored)));
 }
 
 }  // namespace kp::client

@@ -97,6 +97,7 @@ void Informer::Watch() {
   // Spread, so that the watches of many clients do not end together.
   watch.timeout_seconds = random_.Between(300, 600);
   watch.received = true;
+  if (compact_) watch.known = [this](std::string_view key) -> const Value& { return Get(key); };
   watch_ = client_.Watch({resource_, options_.ns, "", ""}, watch, this);
   for (auto& connection : connection_) connection(true);
 }
@@ -106,6 +107,8 @@ void Informer::OnEvent(EventType type, Value object) {
     // Mostly 410: the server no longer has the changes since our version. A new list is right after any other error,
     // too.
     relist_ = true;
+    // A newer server may send fields that this release cannot read in a delta.
+    if (object.is_null()) compact_ = false;
     return;
   }
   backoff_ = Duration(0);
@@ -117,17 +120,18 @@ void Informer::OnEvent(EventType type, Value object) {
 
 // Changes the copy of one object and calls the handlers. `now` is null when it was deleted.
 void Informer::Apply(const std::string& key, Value now) {
-  const auto known = objects_.find(key);
-  const Value old = known == objects_.end() ? Value() : known->second;
+  const auto known = places_.find(key);
+  const Value old = known == places_.end() ? Value() : known->second->second;
   if (old.is_null() && now.is_null()) return;
   // No component reads them, and an update without them leaves them as they are.
   now = now.Without({"metadata", "managedFields"});
   if (now.is_null()) {
-    objects_.erase(known);
-  } else if (known != objects_.end()) {
-    known->second = now;
+    objects_.erase(places_.extract(known).mapped());
+  } else if (known != places_.end()) {
+    known->second->second = now;
   } else {
-    objects_.emplace(key, now);
+    const auto place = objects_.emplace(key, now).first;
+    places_.emplace(place->first, place);
   }
   for (auto& handler : handlers_) handler(old, now);
 }
@@ -139,8 +143,8 @@ void Informer::Progressed(int64_t version) {
 
 const Value& Informer::Get(std::string_view key) const {
   static const auto* null = new Value();
-  const auto found = objects_.find(key);
-  return found == objects_.end() ? *null : found->second;
+  const auto found = places_.find(key);
+  return found == places_.end() ? *null : found->second->second;
 }
 
 void Informer::OnEnd(const api::ApiStatus& status) {

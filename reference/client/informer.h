@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "reference/client/kube.h"
@@ -73,6 +74,7 @@ class Informer : private KubeWatchHandler {
   InformerOptions options_;
   Random random_;
   Objects objects_;
+  std::unordered_map<std::string_view, Objects::iterator> places_;  // an index, because each event looks its key up
   std::vector<Handler> handlers_;
   std::vector<std::function<void()>> progress_;
   std::vector<std::function<void(bool)>> connection_;
@@ -80,7 +82,8 @@ class Informer : private KubeWatchHandler {
   runtime::Timer retry_;
   Duration backoff_{};
   bool synced_ = false;
-  bool relist_ = true;  // the next attempt has to list, since watching on would miss changes
+  bool compact_ = true;  // until an event could not be read
+  bool relist_ = true;   // the next attempt has to list, since watching on would miss changes
   int64_t version_ = 0;
   uint64_t lists_ = 0;
   Alive alive_;

@@ -194,5 +194,15 @@ TEST_F(InformerTest, WaitsLongerAfterEachFailure) {
   EXPECT_LT(Pause(), 100ms) << "the watch told something";
 }
 
+TEST_F(InformerTest, AsksForWholeObjectsAfterAnEventThatItCouldNotRead) {
+  kube_.Answer(ListOf(5, {PodOf("a", 4)}));
+  EXPECT_EQ(kube_.watch().options.known("n/a"), PodOf("a", 4));
+  Tell(EventType::kError, Value());
+  EndWatch(kBroken);
+  Pause();
+  kube_.Answer(ListOf(6, {}));
+  EXPECT_EQ(kube_.watch().options.known, nullptr);
+}
+
 }  // namespace
 }  // namespace kp::client

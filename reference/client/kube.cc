@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/utf8.h"
 #include "reference/base/strings.h"
@@ -161,7 +162,8 @@ EventType EventTypeOf(std::string_view name) {
 // Cuts the stream into lines, one event each.
 class WatchCall : public KubeWatch, private transport::HttpStreamHandler {
  public:
-  WatchCall(KubeWatchHandler* handler, bool received) : handler_(handler), received_(received) {}
+  WatchCall(KubeWatchHandler* handler, const WatchOptions& options)
+      : handler_(handler), received_(options.received), known_(options.known) {}
 
   void Open(transport::HttpClient& client, HttpClientRequest request) {
     call_ = client.Stream(std::move(request), this);
@@ -179,7 +181,7 @@ class WatchCall : public KubeWatch, private transport::HttpStreamHandler {
 
   void OnHeaders(int status, const Headers& headers) override {
     status_ = status;
-    headers_ = headers;
+    if (status != 200) headers_ = headers;
   }
 
   void OnData(std::string_view bytes) override {
@@ -192,9 +194,13 @@ class WatchCall : public KubeWatch, private transport::HttpStreamHandler {
       size_t end = buffer_.find('\n', start);
       if (end == std::string::npos) break;
       const std::string_view line = std::string_view(buffer_).substr(start, end - start);
-      const Result<Value> event = received_ ? ReceivedEvent(line) : api::ParseJson(line);
+      const bool is_delta = known_ && (line.starts_with("MODIFIED ") || line.starts_with("DELETED "));
+      const Result<Value> event = is_delta    ? ReceivedDelta(line, known_)
+                                  : received_ ? ReceivedEvent(line)
+                                              : api::ParseJson(line);
       start = end + 1;
-      if (!event.ok()) return GiveUp("an event is not JSON: " + event.status().message());
+      if (!event.ok())
+        return GiveUp((is_delta ? "an event cannot be read: " : "an event is not JSON: ") + event.status().message());
       handler_->OnEvent(EventTypeOf((*event)["type"].AsString()), (*event)["object"]);
       if (alive.expired()) return;
     }
@@ -209,6 +215,7 @@ class WatchCall : public KubeWatch, private transport::HttpStreamHandler {
 
   KubeWatchHandler* handler_;
   const bool received_;
+  const std::function<const Value&(std::string_view)> known_;
   std::string buffer_;
   int status_ = 0;
   Headers headers_;
@@ -237,16 +244,19 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
   }
 
   void Create(const ObjectRef& ref, const Value& object, const WriteOptions& options, ObjectDone done) override {
-    Call("POST", PathOf(ref) + QueryOf(options).text(), "application/json", api::ToJson(object), std::move(done));
+    Call("POST", PathOf(ref) + QueryOf(options).text(), "application/json", api::ToJson(object), std::move(done),
+         options);
   }
 
   void Update(const ObjectRef& ref, const Value& object, const WriteOptions& options, ObjectDone done) override {
-    Call("PUT", PathOf(ref) + QueryOf(options).text(), "application/json", api::ToJson(object), std::move(done));
+    Call("PUT", PathOf(ref) + QueryOf(options).text(), "application/json", api::ToJson(object), std::move(done),
+         options);
   }
 
   void Patch(const ObjectRef& ref, PatchType type, const Value& patch, const WriteOptions& options,
              ObjectDone done) override {
-    Call("PATCH", PathOf(ref) + QueryOf(options).text(), ContentTypeOf(type), api::ToJson(patch), std::move(done));
+    Call("PATCH", PathOf(ref) + QueryOf(options).text(), ContentTypeOf(type), api::ToJson(patch), std::move(done),
+         options);
   }
 
   void Delete(const ObjectRef& ref, const DeleteOptions& options, ObjectDone done) override {
@@ -255,8 +265,10 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
 
   std::unique_ptr<KubeWatch> Watch(const ObjectRef& ref, const WatchOptions& options,
                                    KubeWatchHandler* handler) override {
-    auto watch = std::make_unique<WatchCall>(handler, options.received);
-    watch->Open(*http_, MakeRequest("GET", PathOf(ref) + QueryOf(options).text(), "", "application/json", ""));
+    auto watch = std::make_unique<WatchCall>(handler, options);
+    HttpClientRequest request = MakeRequest("GET", PathOf(ref) + QueryOf(options).text(), "", "application/json", "");
+    if (options.known) request.headers.Add(api::kCompactHeader, "1");
+    watch->Open(*http_, std::move(request));
     return watch;
   }
 
@@ -323,9 +335,12 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
   }
 
   void Call(std::string method, const std::string& target, std::string_view content_type, std::string body,
-            ObjectDone done) {
+            ObjectDone done, const WriteOptions& options = {}) {
     body = ReplaceInvalidUtf8(std::move(body));
-    http_->Send(MakeRequest(std::move(method), target, content_type, "application/json", std::move(body)),
+    HttpClientRequest request =
+        MakeRequest(std::move(method), target, content_type, "application/json", std::move(body));
+    if (options.compact) request.headers.Add(api::kCompactHeader, "1");
+    http_->Send(std::move(request),
                 [done = std::move(done)](Result<HttpResponse> response) { done(ObjectOf(response)); });
   }
 
@@ -376,12 +391,14 @@ ApiStatus Unreachable(const Status& transport_error) {
 bool IsUnreachable(const ApiStatus& status) { return status.reason() == "Unreachable"; }
 
 std::string PathOf(const ObjectRef& ref) {
-  std::string path = ref.resource.group.empty() ? "/api/" + ref.resource.version
-                                                : "/apis/" + ref.resource.group + "/" + ref.resource.version;
-  if (ref.resource.namespaced && !ref.ns.empty()) path += "/namespaces/" + PercentEncode(ref.ns);
-  path += "/" + ref.resource.plural;
-  if (!ref.name.empty()) path += "/" + PercentEncode(ref.name);
-  if (!ref.subresource.empty()) path += "/" + ref.subresource;
+  const Resource& resource = ref.resource;
+  std::string path;
+  path.reserve(127);
+  path.append(resource.group.empty() ? "/api" : "/apis/").append(resource.group).append("/").append(resource.version);
+  if (resource.namespaced && !ref.ns.empty()) path.append("/namespaces/").append(PercentEncode(ref.ns));
+  path.append("/").append(resource.plural);
+  if (!ref.name.empty()) path.append("/").append(PercentEncode(ref.name));
+  if (!ref.subresource.empty()) path.append("/").append(ref.subresource);
   return path;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -26,6 +27,9 @@ struct Resource {
   bool namespaced = true;
 
   auto operator<=>(const Resource&) const = default;
+  bool operator==(const Resource& other) const {
+    return plural == other.plural && group == other.group && version == other.version && namespaced == other.namespaced;
+  }
   // "v1" or "apps/v1".
   std::string GroupVersion() const { return group.empty() ? version : group + "/" + version; }
   // "pods" or "deployments.apps", as messages and quotas name it.
@@ -67,6 +71,9 @@ struct WatchOptions {
   int64_t timeout_seconds = 0;  // 0: the server's choice
   // The objects of events come as Received() gives them, which costs less than a call of it for each.
   bool received = false;
+  // With `received`: the caller's copy of an object by its key, or null. The bundled API server then sends only the
+  // fields that have changed, and no managedFields. See api/codecs/compact.h.
+  std::function<const api::Value&(std::string_view key)> known = nullptr;
 };
 
 struct DeleteOptions {
@@ -81,6 +88,8 @@ struct WriteOptions {
   std::string field_manager;
   std::string field_validation;  // "", "Strict", "Warn", "Ignore"
   bool force = false;            // of an apply: take fields that others have
+  // The caller reads only the name and the resourceVersion of the result, so the bundled API server sends no more.
+  bool compact = false;
 };
 
 enum class EventType : unsigned char { kAdded, kModified, kDeleted, kBookmark, kError };

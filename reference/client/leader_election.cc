@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/client/object_key.h"
 #include "reference/client/resources.h"
 
 namespace kp::client {
@@ -69,11 +70,13 @@ void LeaderElector::OnLease(api::ApiResult<api::Value> result) {
 }
 
 void LeaderElector::Write(const api::Value& lease, bool create) {
-  auto done = alive_.Wrap([this](api::ApiResult<api::Value> result) { OnWritten(result); });
+  auto done = alive_.Wrap([this, lease](const api::ApiResult<api::Value>& result) {
+    OnWritten(result.ok() ? AfterWrite(lease, *result) : result);
+  });
   if (create) {
     client_.Create({kLeases, options_.ns, "", ""}, lease, {}, std::move(done));
   } else {
-    client_.Update({kLeases, options_.ns, options_.name, ""}, lease, {}, std::move(done));
+    client_.Update({kLeases, options_.ns, options_.name, ""}, lease, {.compact = true}, std::move(done));
   }
 }
 

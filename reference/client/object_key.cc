@@ -27,4 +27,10 @@ int64_t VersionOf(const api::Value& object) {
   return ParseInt(object.At({"metadata", "resourceVersion"}).AsString()).value_or(0);
 }
 
+api::Value AfterWrite(const api::Value& sent, const api::Value& response) {
+  const api::Value& version = response["metadata"]["resourceVersion"];
+  const api::Value whole = response.Has("kind") ? response : sent.With({"metadata", "resourceVersion"}, version);
+  return whole.Without({"metadata", "managedFields"});
+}
+
 }  // namespace kp::client

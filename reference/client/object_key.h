@@ -16,4 +16,7 @@ std::pair<std::string, std::string> SplitKey(std::string_view key);
 // Its resourceVersion; 0 when it has none.
 int64_t VersionOf(const api::Value& object);
 
+// The object to send in the next update, after `sent` was written with this `response`, which may be compact.
+api::Value AfterWrite(const api::Value& sent, const api::Value& response);
+
 }  // namespace kp::client

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "reference/api/codecs/canonical_json.h"
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/object_rules.h"
 #include "reference/api/schema.h"
@@ -34,7 +35,7 @@ std::optional<Value> EventByType(std::string_view json) {
   const auto name = TakeString(object, ",\"kind\":");
   if (!api_version || !name) return std::nullopt;
   const auto [group, version] = api::GroupVersion::Parse(*api_version);
-  const api::Kind* kind = api::BuiltinRegistry().FindKind({group, version, std::string(*name)});
+  const api::Kind* kind = api::BuiltinRegistry().FindKind(group, version, *name);
   std::optional<Value> read = kind == nullptr ? std::nullopt : api::ParseCanonicalJson(*kind, json);
   if (!read) return std::nullopt;
   return api::Obj({{"object", *std::move(read)}, {"type", *type}});
@@ -43,7 +44,7 @@ std::optional<Value> EventByType(std::string_view json) {
 }  // namespace
 
 Value Received(const Value& object) {
-  const api::Kind* kind = api::BuiltinRegistry().FindKind(api::GroupVersionKind::Of(object));
+  const api::Kind* kind = api::BuiltinRegistry().KindOf(object);
   if (kind == nullptr) return object;
   api::DecodeReport report;
   Value canonical = api::Canonicalize(*kind, object, report);
@@ -65,6 +66,23 @@ Result<Value> ReceivedEvent(std::string_view json) {
   Result<Value> event = api::ParseJson(json);
   if (!event.ok() || !event->Has("object")) return event;
   return event->With("object", Received((*event)["object"]));
+}
+
+Result<Value> ReceivedDelta(std::string_view line, const std::function<const Value&(std::string_view)>& known) {
+  const auto take_word = [&line] {
+    const std::string_view word = line.substr(0, line.find(' '));
+    line.remove_prefix(std::min(word.size() + 1, line.size()));
+    return word;
+  };
+  const std::string_view type = take_word();
+  const Value& previous = known(take_word());
+  const api::Kind* kind = api::BuiltinRegistry().KindOf(previous);
+  if (kind == nullptr || previous["metadata"]["resourceVersion"].AsString() != take_word()) {
+    return Status(Code::kDataLoss, "it refers to a state that was not received");
+  }
+  std::optional<Value> object = api::ParseJsonDelta(*kind, line, previous);
+  if (!object) return Status(Code::kDataLoss, "its delta does not match the schema");
+  return api::Obj({{"object", *std::move(object)}, {"type", type}});
 }
 
 }  // namespace kp::client

@@ -2,6 +2,7 @@
 // apiVersion and kind out of the items of a list; components compare objects, and hash them.
 #pragma once
 
+#include <functional>
 #include <string_view>
 #include <vector>
 
@@ -16,5 +17,9 @@ api::Value Received(const api::Value& object);
 std::vector<api::Value> ReceivedItems(const api::Value& list);
 // The same of the object in a watch's event, {"type":"ADDED","object":{...}}.
 Result<api::Value> ReceivedEvent(std::string_view json);
+
+// The same of an event that has a delta (api/codecs/compact.h). It fails unless `known` has the previous state.
+Result<api::Value> ReceivedDelta(std::string_view line,
+                                 const std::function<const api::Value&(std::string_view)>& known);
 
 }  // namespace kp::client

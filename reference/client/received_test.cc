@@ -56,5 +56,19 @@ TEST(ObjectKey, HasTheNamespaceWhereThereIsOne) {
   EXPECT_EQ(VersionOf(Value()), 0);
 }
 
+TEST(ReceivedDelta, NeedsTheStateThatItRefersTo) {
+  const Value none;
+  const Value pod =
+      *api::ParseJson(R"({"apiVersion":"v1","kind":"Pod","metadata":{"resourceVersion":"4"},"spec":{"nodeName":"n"}})");
+  const auto known = [&](std::string_view key) -> const Value& { return key == "n/a" ? pod : none; };
+  const Result<Value> event = ReceivedDelta(R"(MODIFIED n/a 4 {"spec":=})", known);
+  ASSERT_TRUE(event.ok());
+  EXPECT_TRUE((*event)["object"]["spec"].SameNode(pod["spec"]));
+  for (const char* line : {R"(MODIFIED n/a 3 {"spec":=})", R"(MODIFIED n/b 4 {"spec":=})",
+                           R"(MODIFIED n/a 4 {"spec":{"unheard":1}})", "MODIFIED n/a 4", "MODIFIED "}) {
+    EXPECT_EQ(ReceivedDelta(line, known).status().code(), Code::kDataLoss) << line;
+  }
+}
+
 }  // namespace
 }  // namespace kp::client

@@ -27,6 +27,7 @@ SharedWatch::SharedWatch(runtime::Env& env, KubeClient& client, const Resource& 
     // Objects without a value are for nobody: pods that have no node yet.
     : field_(std::move(field)),
       informer_(env, client, resource, {.field_selector = field_.empty() ? "" : field_ + "!="}) {
+  for (const std::string_view part : Split(field_, '.')) path_.emplace_back(part);
   informer_.AddHandler([this](const Value& old, const Value& now) { Share(old, now); });
   informer_.OnProgress([this] {
     for (const auto& answer : std::exchange(waiting_, {})) answer();
@@ -40,7 +41,7 @@ std::string SharedWatch::GroupOf(const Value& object) const {
   if (object.is_null()) return "";
   if (field_.empty()) return object["metadata"]["namespace"].str();
   const Value* at = &object;
-  for (std::string_view part : Split(field_, '.')) at = &(*at)[part];
+  for (const std::string& part : path_) at = &(*at)[part];
   return at->str();
 }
 
@@ -69,18 +70,19 @@ void SharedWatch::Share(const Value& old, const Value& now) {
   const bool stays = !old.is_null() && !now.is_null() && before == after;
   if (!old.is_null() && !stays) {
     groups_[before].objects.erase(KeyOf(old));
-    Tell(before, EventType::kDeleted, old);
+    Tell(groups_[before], EventType::kDeleted, old);
   }
   if (now.is_null()) return;
-  groups_[after].objects[KeyOf(now)] = now;
-  Tell(after, stays ? EventType::kModified : EventType::kAdded, now);
+  Group& group = groups_[after];
+  group.objects[KeyOf(now)] = now;
+  Tell(group, stays ? EventType::kModified : EventType::kAdded, now);
 }
 
-void SharedWatch::Tell(const std::string& group, EventType type, const Value& object) {
+void SharedWatch::Tell(const Group& group, EventType type, const Value& object) {
   // Whoever is told may end watches, its own and others.
-  const std::set<Sharer*> sharers = groups_[group].sharers;
+  const std::set<Sharer*> sharers = group.sharers;
   for (Sharer* sharer : sharers) {
-    if (groups_[group].sharers.contains(sharer)) sharer->handler().OnEvent(type, object);
+    if (group.sharers.contains(sharer)) sharer->handler().OnEvent(type, object);
   }
 }
 

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "reference/base/text_hash.h"
 #include "reference/client/informer.h"
 
 namespace kp::client {
@@ -43,11 +44,12 @@ class SharedWatch {
 
   std::string GroupOf(const api::Value& object) const;
   void Share(const api::Value& old, const api::Value& now);
-  void Tell(const std::string& group, EventType type, const api::Value& object);
+  static void Tell(const Group& group, EventType type, const api::Value& object);
   api::Value Answer(const std::string& group) const;
 
   std::string field_;
-  std::map<std::string, Group> groups_;
+  std::vector<std::string> path_;  // of the field
+  TextMap<Group> groups_;
   std::vector<std::function<void()>> waiting_;  // for the copy
   Informer informer_;
 };

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "reference/api/views/node.h"
+#include "reference/client/object_key.h"
 #include "reference/client/resources.h"
 #include "reference/kubelet/csi/csi_mounts.h"
 #include "reference/kubelet/node_status.h"
@@ -166,10 +167,12 @@ void NodeReporter::OnNode(const Value& node) {
 void NodeReporter::RenewLease() {
   const NodeOptions& node = context_.options.node;
   const Value fresh = NodeLease(node, uid_, context_.env.Wall());
-  auto done = alive_.Wrap([this](const api::ApiResult<Value>& lease) { OnLease(lease); });
+  const Value sent = lease_.is_null() ? fresh : lease_.With("spec", fresh["spec"]);
+  auto done = alive_.Wrap([this, sent](const api::ApiResult<Value>& lease) {
+    OnLease(lease.ok() ? client::AfterWrite(sent, *lease) : lease);
+  });
   if (lease_.is_null()) return context_.client.Create({kLeases, kLeaseNamespace, "", ""}, fresh, {}, std::move(done));
-  context_.client.Update({kLeases, kLeaseNamespace, node.name, ""}, lease_.With("spec", fresh["spec"]), {},
-                         std::move(done));
+  context_.client.Update({kLeases, kLeaseNamespace, node.name, ""}, sent, {.compact = true}, std::move(done));
 }
 
 void NodeReporter::OnLease(const api::ApiResult<Value>& lease) {

@@ -1,6 +1,7 @@
 #include "reference/api/codecs/canonical_json.h"
 
 #include "reference/api/canonical_field.h"
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/json_parser.h"
 
@@ -12,38 +13,51 @@ RecentParts& RecentCanonical() {
   return recent;
 }
 
+bool IsStruct(const Field& field) { return field.type == FieldType::kMessage && field.shape == FieldShape::kSingle; }
+
 class CanonicalParser : private JsonParser {
  public:
   explicit CanonicalParser(std::string_view text)
       : JsonParser(text, JsonOptions().max_depth, nullptr), recent_(RecentCanonical()) {}
 
-  std::optional<Value> Object(const Message& message) {
+  std::optional<Value> Object(const Message& message, const Value* previous = nullptr) {
     Value value;
-    if (!Fields(message, value, 0) || !AtEnd()) return std::nullopt;
+    if (!Fields(message, value, 0, previous) || !AtEnd()) return std::nullopt;
     return value;
   }
 
  private:
   // All return false when the text takes a closer look.
 
-  bool Fields(const Message& message, Value& out, size_t depth) {
+  // With `previous`, the text is a delta.
+  bool Fields(const Message& message, Value& out, size_t depth, const Value* previous = nullptr) {
     if (depth >= max_depth_ || !Skip('{')) return false;
     const std::vector<const Field*>& fields = message.json_fields();
+    const std::vector<Key>& keys = message.json_keys();
     const size_t from = members_.size();
     size_t next = 0;
     bool more = !Skip('}');
     while (more) {
       std::string_view name;
       if (Peek() != '"' || !ParseString(name) || !Skip(':')) return false;
+      Key key(name);
       size_t place = next;
-      while (place < fields.size() && fields[place]->name != name) ++place;
-      if (place < fields.size()) {
+      while (place < keys.size() && keys[place] != key) ++place;
+      if (previous != nullptr && Skip('=')) {
+        const Value& value = previous->Get(key);
+        if (!value.is_null()) members_.push_back({std::move(key), value});
+      } else if (place < fields.size()) {
         next = place + 1;
         Value value;
-        if (!FieldValue(*fields[place], value, depth + 1)) return false;
-        if (!value.is_null()) members_.push_back({message.json_keys()[place], std::move(value)});
+        const bool is_delta = previous != nullptr && message.is_kind && Peek() == '{' && IsStruct(*fields[place]);
+        if (is_delta) {
+          if (!Fields(*fields[place]->message, value, depth + 1, &previous->Get(key))) return false;
+          if (SaysNothing(*fields[place], value)) value = Value();
+        } else if (!FieldValue(*fields[place], value, depth + 1)) {
+          return false;
+        }
+        if (!value.is_null()) members_.push_back({std::move(key), std::move(value)});
       } else if (message.is_kind && (name == "apiVersion" || name == "kind")) {
-        Key key(name);
         Value value;
         if (!ParseValue(value, depth + 1, key.text())) return false;
         members_.push_back({std::move(key), std::move(value)});
@@ -138,6 +152,10 @@ class CanonicalParser : private JsonParser {
 
 std::optional<Value> ParseCanonicalJson(const Kind& kind, std::string_view text) {
   return kind.message->built_in ? CanonicalParser(text).Object(*kind.message) : std::nullopt;
+}
+
+std::optional<Value> ParseJsonDelta(const Kind& kind, std::string_view text, const Value& previous) {
+  return CanonicalParser(text).Object(*kind.message, &previous);
 }
 
 }  // namespace kp::api

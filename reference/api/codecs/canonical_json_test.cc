@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/typed_json.h"
 #include "reference/api/object_rules.h"
@@ -86,6 +87,36 @@ TEST(CanonicalJson, AllElseTakesACloserLook) {
   Kind custom;
   custom.message = &message;
   EXPECT_EQ(ParseCanonicalJson(custom, "{}"), std::nullopt) << "caches hold its address";
+}
+
+TEST(JsonDelta, LeadsFromAnyStateToAnyOther) {
+  const Kind& kind = BuiltinKind("", "v1", "Pod");
+  const auto received = [&](const Value& pod) { return ParseCanonicalJson(kind, ToJson(AsTyped(kind, pod))).value(); };
+  std::vector<Value> states;
+  for (const char* metadata : {"{}", R"({"labels":{"a":""},"name":"a-name-that-is-not-short"})",
+                               R"({"annotations":{"a":"="},"labels":{"a":""},"name":"a-name-that-is-not-short"})"}) {
+    for (const char* spec : {"{}", R"({"hostNetwork":false})", R"({"containers":[{"name":"c"}],"priority":0})",
+                             R"({"containers":[{"name":"c"}],"nodeName":"n","securityContext":{}})"}) {
+      const Value pod = Obj({{"kind", "Pod"}, {"metadata", *ParseJson(metadata)}, {"spec", *ParseJson(spec)}});
+      states.push_back(pod);
+      states.push_back(pod.With({"status", "containerStatuses"}, Arr({Obj({{"name", "c"}})})));
+    }
+  }
+  for (const Value& before : states) {
+    for (const Value& after : states) {
+      std::string delta;
+      AppendJsonDelta(delta, kind, after, before);
+      ASSERT_EQ(ParseJsonDelta(kind, delta, received(before)), received(after)) << delta;
+    }
+  }
+}
+
+TEST(JsonDelta, LeavesOutWhatHasNotChanged) {
+  const Value before = *ParseJson(R"({"data":{"a":"b"},"metadata":{"labels":{"c":"d"},"resourceVersion":"1"}})");
+  std::string delta;
+  AppendJsonDelta(delta, BuiltinKind("", "v1", "ConfigMap"), before.With({"metadata", "resourceVersion"}, "2"), before);
+  EXPECT_EQ(delta, R"({"data":=,"metadata":{"labels":=,"resourceVersion":"2"}})");
+  EXPECT_EQ(ReadPod(R"({"metadata":=})"), "") << "only a delta may have that";
 }
 
 }  // namespace

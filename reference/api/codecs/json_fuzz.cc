@@ -2,12 +2,16 @@
 #include <cstdint>
 
 #include "reference/api/codecs/canonical_json.h"
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/object_rules.h"
 #include "reference/base/check.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace kp::api;
+  const Kind& pod = BuiltinKind("", "v1", "Pod");
+  const Value previous = Obj({{"metadata", Obj({{"name", "a"}})}, {"spec", Obj({{"nodeName", "n"}})}});
+  static_cast<void>(ParseJsonDelta(pod, {reinterpret_cast<const char*>(data), size}, previous));
   std::vector<std::string> duplicates;
   kp::Result<Value> value = ParseJson({reinterpret_cast<const char*>(data), size}, {.duplicate_keys = &duplicates});
   if (!value.ok()) return 0;
@@ -18,7 +22,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   CHECK(duplicates.empty()) << text;
   CHECK(ToJson(*again) == text) << text;
   CHECK(ToJson(*ParseJson(ToPrettyJson(*value))) == text) << text;
-  const Kind& pod = BuiltinKind("", "v1", "Pod");
+
   if (const std::optional<Value> typed = ParseCanonicalJson(pod, text)) {
     DecodeReport report;
     CHECK(*typed == Canonicalize(pod, *value, report)) << text;

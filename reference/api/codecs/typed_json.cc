@@ -1,5 +1,6 @@
 #include "reference/api/codecs/typed_json.h"
 
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/json_text.h"
 #include "reference/api/name_order.h"
@@ -7,7 +8,8 @@
 namespace kp::api {
 namespace {
 
-void AppendFields(JsonText& out, const Message& message, const Value& object, TypeMeta type_meta);
+void AppendFields(JsonText& out, const Message& message, const Value& object, TypeMeta type_meta,
+                  const Value* previous = nullptr);
 
 void AppendItem(JsonText& out, const Message& message, const Value& item) {
   if (!item.is_object()) return out.Json(item);
@@ -38,8 +40,24 @@ void AppendField(JsonText& out, const Field& field, const Value& value) {
   field.message->built_in ? out.Part(&field, value, print) : print();
 }
 
+// Writes a member's value as a delta. Returns false if it has to be written in full.
+bool AppendDelta(JsonText& out, const Message& message, const Member& member, const Value& previous) {
+  const bool is_short = member.value.size() == 0 && member.value.AsString().size() < 16;
+  if (is_short) return false;
+  if (member.value == previous) {
+    out += '=';
+    return true;
+  }
+  if (!message.is_kind || !member.value.is_object() || !previous.is_object()) return false;
+  const Field* field = message.FindField(member.key.text());
+  if (field == nullptr || field->type != FieldType::kMessage || field->shape != FieldShape::kSingle) return false;
+  AppendFields(out, *field->message, member.value, TypeMeta::kWritten, &previous);
+  return true;
+}
+
 // Walks the members and what the type always has side by side: both are sorted by name.
-void AppendFields(JsonText& out, const Message& message, const Value& object, TypeMeta type_meta) {
+void AppendFields(JsonText& out, const Message& message, const Value& object, TypeMeta type_meta,
+                  const Value* previous) {
   char before = '{';
   auto next = message.written().begin();
   const auto end = message.written().end();
@@ -50,12 +68,14 @@ void AppendFields(JsonText& out, const Message& message, const Value& object, Ty
   for (const Member& member : object.members()) {
     const std::string_view name = member.key.text();
     if (type_meta == TypeMeta::kLeftOut && (name == "apiVersion" || name == "kind")) continue;
-    while (next != end && NamePrecedes(next->field->name, name)) fill();
+    while (next != end && !next->key.SameNode(member.key) && NamePrecedes(next->key.text(), name)) fill();
     out += std::exchange(before, ',');
     out.String(name);
     out += ':';
-    if (next != end && next->field->name == name) {
-      AppendField(out, *(next++)->field, member.value);
+    const Field* field = next != end && next->key == member.key ? (next++)->field : nullptr;
+    if (previous != nullptr && AppendDelta(out, message, member, previous->Get(member.key))) continue;
+    if (field != nullptr) {
+      AppendField(out, *field, member.value);
     } else {
       out.Json(member.value);
     }
@@ -80,9 +100,15 @@ void AppendTypedJson(std::string& out, const Message& message, const Value& obje
 }
 
 void AppendTypedJson(std::string& out, const Registry& registry, const Value& object) {
-  const Kind* kind = object["kind"].is_string() ? registry.FindKind(GroupVersionKind::Of(object)) : nullptr;
+  const Kind* kind = object["kind"].is_string() ? registry.KindOf(object) : nullptr;
   JsonText json;
   kind == nullptr ? json.Json(object) : AppendFields(json, *kind->message, object, TypeMeta::kWritten);
+  Append(out, json);
+}
+
+void AppendJsonDelta(std::string& out, const Kind& kind, const Value& object, const Value& previous) {
+  JsonText json;
+  AppendFields(json, *kind.message, object, TypeMeta::kWritten, &previous);
   Append(out, json);
 }
 

@@ -134,6 +134,13 @@ void Call::AnswerValue(int code, const Value& value) {
 }
 
 void Call::AnswerObject(int code, const api::Kind& object_kind, const Value& object, WallTime now) {
+  if (form.compact && audit == nullptr) {
+    std::string body = R"({"metadata":{"name":)";
+    api::AppendJson(body, object["metadata"]["name"]);
+    api::AppendJson(body += R"(,"resourceVersion":)", object["metadata"]["resourceVersion"]);
+    responder->Send(code, {}, std::move(body += "}}"));
+    return Begin(code);
+  }
   const api::ApiStatus misnamed = MisnamedMetadata(form, object_kind, false);
   if (!misnamed.ok()) return Answer(misnamed);
   AnswerValue(code, Shaped(object_kind, form, object, now));

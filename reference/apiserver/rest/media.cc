@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "reference/api/codecs/compact.h"
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/base/strings.h"
 
@@ -25,6 +26,7 @@ std::string MediaForm::WatchContentType() const {
 std::string MediaForm::Key() const {
   std::string key(1, "jyps"[static_cast<size_t>(syntax)]);
   if (messages) key += "w";
+  if (compact) key += "d";
   if (shape == Shape::kTable) return key + "t" + table_version + include;
   return shape == Shape::kMetadata ? key + "m" + table_version : key;
 }
@@ -36,7 +38,9 @@ std::string_view MediaRange::Parameter(std::string_view name) const {
   return {};
 }
 
-std::string MediaTypeOf(std::string_view content_type) { return Lower(Trim(Split(content_type, ';')[0])); }
+std::string MediaTypeOf(std::string_view content_type) {
+  return Lower(Trim(content_type.substr(0, content_type.find(';'))));
+}
 
 namespace {
 
@@ -136,7 +140,7 @@ std::vector<std::string> AcceptableTypes(std::string_view accept, Answer answer)
 }
 
 std::optional<MediaForm> Negotiate(std::string_view accept, Answer answer) {
-  if (accept.empty()) return MediaForm{};
+  if (accept.empty() || accept == "application/json") return MediaForm{};
   for (const MediaRange& range : ParseAccept(accept)) {
     if (answer == Answer::kWatch && range.type == "text/event-stream") return MediaForm{.syntax = Syntax::kEventStream};
     for (const Encoding& encoding : kEncodings) {
@@ -157,6 +161,8 @@ std::optional<MediaForm> Negotiate(const transport::HttpRequest& request, Answer
   const std::string_view agent = request.headers.Get("user-agent");
   const bool is_person = agent.starts_with("curl") || agent.starts_with("Wget") || agent.starts_with("Mozilla/5.0");
   form->pretty = asked.empty() ? is_person : asked == "true" || asked == "1";
+  form->compact =
+      form->syntax == Syntax::kJson && form->shape == Shape::kObject && request.headers.Has(api::kCompactHeader);
   return form;
 }
 

@@ -23,6 +23,7 @@ struct MediaForm {
   std::string include = "Metadata";  // includeObject: "None", "Metadata", "Object"
   bool pretty = false;               // JSON in lines, for people
   bool messages = false;             // of a WebSocket, which hold the events of a watch by themselves
+  bool compact = false;              // see api/codecs/compact.h
 
   std::string ContentType() const;
   std::string WatchContentType() const;

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "reference/api/api_status.h"
+#include "reference/api/codecs/compact.h"
+#include "reference/api/stored_form.h"
 #include "reference/apiserver/custom/conversion.h"
 #include "reference/apiserver/rest/encode.h"
 #include "reference/apiserver/storage/stored_object.h"
@@ -151,13 +153,26 @@ void WatchStream::SendChange(const CacheEvent& event) {
 }
 
 void WatchStream::SendShared(const CacheEvent& event, std::string_view type, const Value& object) {
-  transport::SharedBytes& bytes = event.encoded[encoding_key_ + type[0] + (columns_sent_ ? "" : "c")];
+  event_key_.assign(encoding_key_).push_back(type[0]);
+  if (!columns_sent_ && request_.form.shape == Shape::kTable) event_key_.push_back('c');
+  transport::SharedBytes& bytes = event.encoded[event_key_];
   if (!bytes) {
     const Value shaped = Shaped(*request_.selection.kind, request_.form, object, env_.Wall(), !columns_sent_);
-    bytes = Framed(type, shaped);
+    bytes = request_.form.compact ? Compact(event, type, shaped) : Framed(type, shaped);
   }
   columns_sent_ = true;
   responder_->Write(bytes);
+}
+
+transport::SharedBytes WatchStream::Compact(const CacheEvent& event, std::string_view type, const Value& object) const {
+  const api::Kind& kind = *request_.selection.kind;
+  const Value bare = object.Without({"metadata", "managedFields"});
+  const bool is_word = std::ranges::all_of(event.key, [](char c) { return c > ' '; });
+  if (type == "ADDED" || !kind.message->built_in || kind.today != nullptr || !is_word) return Framed(type, bare);
+  std::string line(type);
+  line.append(" ").append(event.key).append(" ").append(event.previous["metadata"]["resourceVersion"].AsString());
+  api::AppendJsonDelta(line += ' ', kind, bare, api::FromStoredForm(kind, event.previous));
+  return wire::Share(std::move(line += '\n'));
 }
 
 void WatchStream::Send(std::string_view type, const Value& object) { responder_->Write(Framed(type, object)); }

@@ -53,6 +53,7 @@ class WatchStream : public CacheWatcher {
   void SendShared(const CacheEvent& event, std::string_view type, const api::Value& object);
   void Send(std::string_view type, const api::Value& object);
   transport::SharedBytes Framed(std::string_view type, const api::Value& object) const;
+  transport::SharedBytes Compact(const CacheEvent& event, std::string_view type, const api::Value& object) const;
   void SendBookmark(int64_t revision, bool initial_end);
   void OnBookmarkDue();
   bool Full() const;
@@ -65,6 +66,7 @@ class WatchStream : public CacheWatcher {
   runtime::Task on_end_;
   std::string key_prefix_;    // of the objects in its namespace
   std::string encoding_key_;  // equal for streams that encode an event alike
+  std::string event_key_;     // the same with the type of the event, reused to save an allocation
   size_t initial_sent_ = 0;
   bool live_ = false;      // follows OnChange; else Pump is due
   bool learning_ = false;  // a webhook converts what is to be told next

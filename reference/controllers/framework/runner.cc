@@ -101,7 +101,7 @@ void ControllerRunner::OnChange(const Wake& wake, const Change& change) {
 
 void ControllerRunner::Work() {
   // With a copy that is not filled yet, controllers would create what exists.
-  if (!informers_.Synced()) return;
+  if (!queue_.HasNext() || !informers_.Synced()) return;
   while (queue_.HasNext() && jobs_.size() < kMaxJobs) {
     stats_.waits.Observe(queue_.WaitOfNext());
     Begin(queue_.Next());
@@ -203,9 +203,10 @@ size_t ControllerRunner::EndOfBatch(Job& job) {
 void ControllerRunner::Send(const std::string& key, const Write& write) {
   auto done = alive_.Wrap([this, key, write](const ApiResult<Value>& answer) { OnAnswer(key, write, answer); });
   switch (write.verb) {
-    case Write::Verb::kCreate: return client_.Create(write.ref, write.body, {}, std::move(done));
-    case Write::Verb::kUpdate: return client_.Update(write.ref, write.body, {}, std::move(done));
-    case Write::Verb::kPatch: return client_.Patch(write.ref, write.patch_type, write.body, {}, std::move(done));
+    case Write::Verb::kCreate: return client_.Create(write.ref, write.body, {.compact = true}, std::move(done));
+    case Write::Verb::kUpdate: return client_.Update(write.ref, write.body, {.compact = true}, std::move(done));
+    case Write::Verb::kPatch:
+      return client_.Patch(write.ref, write.patch_type, write.body, {.compact = true}, std::move(done));
     case Write::Verb::kDelete: return client_.Delete(write.ref, write.delete_options, std::move(done));
   }
 }

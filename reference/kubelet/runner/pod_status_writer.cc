@@ -56,7 +56,7 @@ void PodStatusWriter::Write() {
   const Value patch = Obj({{"metadata", Obj({{"uid", uid}})}, {"status", PodStatusPatch(status, written_)}});
   const PodView& pod = pod_.worker.view();
   kubelet.client.Patch({client::kPods, std::string(pod.Namespace()), std::string(pod.Name()), "status"},
-                       client::PatchType::kStrategic, patch, {},
+                       client::PatchType::kStrategic, patch, {.compact = true},
                        alive_.Wrap([this, status](const api::ApiResult<Value>& result) { OnWritten(status, result); }));
 }
 
