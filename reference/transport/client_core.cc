@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "reference/transport/handshake.h"
+#include "reference/transport/http2_pump.h"
 
 namespace kp::transport {
 
@@ -22,7 +23,7 @@ ClientCore::ClientCore(runtime::Env& env, HttpClientOptions options, std::shared
 Result<std::unique_ptr<ClientCore>> ClientCore::Create(runtime::Env& env, HttpClientOptions options) {
   if (options.endpoints.empty()) return Status(Code::kInvalidArgument, "client: no endpoint");
   Complete(options);
-  auto tls = TlsContext::Client(options.tls);
+  auto tls = TlsContext::Client(OfferingPlainFraming(options.tls));
   if (!tls) return tls.status();
   return std::unique_ptr<ClientCore>(new ClientCore(env, std::move(options), std::move(*tls)));
 }
@@ -65,6 +66,7 @@ void ClientCore::Assign(uint64_t id) {
 }
 
 void ClientCore::DialForWaiting() {
+  if (multiplexed() && dialing_ > 0) return;
   std::erase_if(waiting_, [this](uint64_t id) { return !calls_.contains(id); });
   const size_t wanted = multiplexed() ? std::min<size_t>(waiting_.size(), 1) : waiting_.size();
   while (dialing_ < wanted) Dial();
@@ -94,7 +96,7 @@ void ClientCore::OnSecure(const std::string& endpoint, Result<SecureStream> secu
   --dialing_;
   failures_ = 0;
   const bool prior_knowledge = options_.tls.mode == TlsOptions::Mode::kNone && options_.http2;
-  const bool http2 = prior_knowledge || secure->alpn == "h2";
+  const bool http2 = prior_knowledge || secure->alpn == "h2" || secure->alpn == wire::kPlainFraming;
   http1_only_ = !http2;
   connections_.push_back(http2 ? MakeHttp2ClientConnection(this, std::move(*secure), endpoint)
                                : MakeHttp1ClientConnection(this, std::move(*secure), endpoint));
@@ -166,7 +168,7 @@ Status ClientCore::Renew(TlsOptions tls) {
   HttpClientOptions options = options_;
   options.tls = std::move(tls);
   Complete(options);
-  auto context = TlsContext::Client(options.tls);
+  auto context = TlsContext::Client(OfferingPlainFraming(options.tls));
   if (!context.ok()) return context.status();
   options_.tls = options.tls;
   former_tls_ = std::exchange(tls_, std::move(*context));

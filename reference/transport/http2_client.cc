@@ -35,7 +35,7 @@ class Http2ClientConnection final : public ClientConnection,
       : core_(core),
         scheme_(core->options().tls.mode == TlsOptions::Mode::kNone ? "http" : "https"),
         authority_(std::move(authority)),
-        pump_(core->env(), std::move(secure.stream), wire::Http2Session::Role::kClient, {}, this),
+        pump_(core->env(), std::move(secure), wire::Http2Session::Role::kClient, {}, this),
         keepalive_(core->env()) {
     last_receive_ = core->env().Now();
   }

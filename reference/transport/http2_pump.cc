@@ -1,5 +1,6 @@
 #include "reference/transport/http2_pump.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "reference/wire/copy_padding.h"
@@ -13,9 +14,24 @@ constexpr size_t kPullSize = 96 * 1024;
 
 }  // namespace
 
+TlsOptions OfferingPlainFraming(TlsOptions tls) {
+  const auto http2 = std::ranges::find(tls.alpn, "h2");
+  if (tls.mode == TlsOptions::Mode::kPassThrough && http2 != tls.alpn.end())
+    tls.alpn.emplace(http2, wire::kPlainFraming);
+  return tls;
+}
+
+Http2Pump::Http2Pump(runtime::Env& env, SecureStream secure, wire::Multiplexer::Role role,
+                     const wire::Http2Limits& limits, Http2PumpOwner* owner)
+    : env_(env),
+      stream_(std::move(secure.stream)),
+      session_(secure.alpn == wire::kPlainFraming ? wire::MakePlainMultiplexer(role, limits, owner)
+                                                  : std::make_unique<wire::Http2Session>(role, limits, owner)),
+      owner_(*owner) {}
+
 Status Http2Pump::Receive(std::string_view bytes, Time now) {
   busy_ = true;
-  Status status = session_.Receive(bytes, now);
+  Status status = session_->Receive(bytes, now);
   busy_ = false;
   return status;
 }
@@ -30,14 +46,14 @@ void Http2Pump::Flush() {
   busy_ = true;
   while (writable_ && !closed_) {
     out_.resize(wire::kCopyPadding);
-    session_.Pull(kPullSize, &out_);
+    session_->Pull(kPullSize, &out_);
     const std::string_view bytes = std::string_view(out_).substr(wire::kCopyPadding);
     if (bytes.empty() || closed_) break;
     owner_.OnWritten();
     writable_ = stream_->Write(bytes);
   }
   busy_ = false;
-  if (!closed_ && session_.Finished()) owner_.OnFinished();
+  if (!closed_ && session_->Finished()) owner_.OnFinished();
 }
 
 void Http2Pump::ScheduleFlush() {
@@ -55,9 +71,9 @@ void Http2Pump::Close() {
   stream_->SetHandler(nullptr);
   if (!busy_) {  // else nghttp2 is further up the stack
     busy_ = true;
-    session_.Goaway(wire::kHttp2NoError);
+    session_->Goaway(wire::kHttp2NoError);
     std::string last;
-    session_.Pull(kPullSize, &last);
+    session_->Pull(kPullSize, &last);
     if (!last.empty()) stream_->Write(last);
   }
   stream_->Close();

@@ -8,6 +8,7 @@
 
 #include "reference/base/completion.h"
 #include "reference/runtime/env.h"
+#include "reference/transport/secure.h"
 #include "reference/wire/http2.h"
 
 namespace kp::transport {
@@ -22,15 +23,22 @@ class Http2PumpOwner : public wire::Http2Events {
   virtual void OnFinished() = 0;
 };
 
+// The options with the simulator's framing before "h2", if they are for a simulated handshake.
+TlsOptions OfferingPlainFraming(TlsOptions tls);
+
 class Http2Pump {
  public:
-  Http2Pump(runtime::Env& env, std::unique_ptr<runtime::Stream> stream, wire::Http2Session::Role role,
-            const wire::Http2Limits& limits, Http2PumpOwner* owner)
-      : env_(env), stream_(std::move(stream)), session_(role, limits, owner), owner_(*owner) {}
+  Http2Pump(runtime::Env& env, SecureStream secure, wire::Multiplexer::Role role, const wire::Http2Limits& limits,
+            Http2PumpOwner* owner);
 
   // What the owner submits here goes out with the next flush.
-  wire::Http2Session& session() { return session_; }
-  const wire::Http2Session& session() const { return session_; }
+  wire::Multiplexer& session() { return *session_; }
+  const wire::Multiplexer& session() const { return *session_; }
+
+  // Only with real HTTP/2, which has windows.
+  void PauseReading(int32_t stream, bool paused) {
+    dynamic_cast<wire::Http2Session&>(*session_).PauseReading(stream, paused);
+  }
 
   // `handler` passes data to Receive and OnWritable.
   void Start(runtime::StreamHandler* handler) { stream_->SetHandler(handler); }
@@ -46,7 +54,7 @@ class Http2Pump {
  private:
   runtime::Env& env_;
   std::unique_ptr<runtime::Stream> stream_;
-  wire::Http2Session session_;
+  const std::unique_ptr<wire::Multiplexer> session_;
   Http2PumpOwner& owner_;
   bool busy_ = false;  // the session is running, or may not run again
   bool closed_ = false;

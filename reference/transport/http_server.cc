@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "reference/base/completion.h"
+#include "reference/transport/http2_pump.h"
 #include "reference/transport/renewable.h"
 #include "reference/transport/server_connection.h"
 
@@ -48,7 +49,7 @@ class Detector final : public runtime::StreamHandler {
 
 TlsOptions Complete(TlsOptions tls) {
   if (tls.alpn.empty()) tls.alpn = {"h2", "http/1.1"};
-  return tls;
+  return OfferingPlainFraming(std::move(tls));
 }
 
 class Server final : public HttpServer, public Renewable {
@@ -99,7 +100,7 @@ class Server final : public HttpServer, public Renewable {
 
   void OnSecure(SecureStream secure) {
     const uint64_t id = next_id_++;
-    if (secure.alpn == "h2") return Begin(id, true, std::move(secure), {});
+    if (secure.alpn == "h2" || secure.alpn == wire::kPlainFraming) return Begin(id, true, std::move(secure), {});
     if (secure.alpn == "http/1.1") return Begin(id, false, std::move(secure), {});
     detectors_[id] = std::make_unique<Detector>(
         env_, std::move(secure), context_->options.idle_timeout,

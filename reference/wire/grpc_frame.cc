@@ -33,6 +33,7 @@ Result<size_t> GrpcDecoder::MessageSize(std::string_view prefix) const {
 
 // Takes what belongs to the current message off `bytes`.
 Status GrpcDecoder::Take(std::string_view* bytes, std::string_view* message, bool* complete) {
+  if (!whole_.empty()) std::string().swap(whole_);
   if (held_.empty() && bytes->size() >= kPrefixSize) {
     auto size = MessageSize(*bytes);
     if (!size) return size.status();

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
-#include <map>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -44,11 +44,6 @@ nghttp2_nv Field(std::string_view name, std::string_view value) {
   return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
 }
 
-// HTTP/1.1's own fields have no place in HTTP/2 (RFC 9113 8.2.2).
-bool IsConnectionField(std::string_view name) {
-  return name == "connection" || name == "transfer-encoding" || name == "keep-alive";
-}
-
 void AddFields(const Headers& headers, std::vector<nghttp2_nv>* fields) {
   for (const auto& [name, value] : headers.fields()) {
     if (!IsConnectionField(name)) fields->push_back(Field(name, value));
@@ -62,7 +57,7 @@ struct Http2Session::State {
   Http2Limits limits;
   Http2Events* events;
   nghttp2_session* session = nullptr;
-  std::map<int32_t, Stream> streams;
+  std::unordered_map<int32_t, Stream> streams;
   int32_t last_id = 0;  // of the last one that was looked for and found,
   Stream* last = nullptr;
   std::string* out = nullptr;  // while Pull runs, which
@@ -85,7 +80,7 @@ struct Http2Session::State {
     last_id = id;
     return last = &found->second;
   }
-  std::map<int32_t, Stream>::node_type Take(int32_t id) {
+  std::unordered_map<int32_t, Stream>::node_type Take(int32_t id) {
     if (id == last_id) last = nullptr;
     return streams.extract(id);
   }

@@ -24,6 +24,11 @@ struct Http2Head {
   bool too_large = false;  // more than Http2Limits::header_bytes: `headers` is not whole
 };
 
+// HTTP/1.1's own fields have no place in HTTP/2 (RFC 9113 8.2.2).
+inline bool IsConnectionField(std::string_view name) {
+  return name == "connection" || name == "transfer-encoding" || name == "keep-alive";
+}
+
 // Error codes of RFC 9113 section 7 that are used here.
 enum Http2ErrorCode : uint32_t {
   kHttp2NoError = 0,
@@ -63,42 +68,72 @@ struct Http2Limits {
   bool pausable = false;  // see Http2Session::PauseReading
 };
 
-class Http2Session {
+// The streams of one connection, whatever their framing.
+class Multiplexer {
  public:
   enum class Role : unsigned char { kServer, kClient };
+
+  virtual ~Multiplexer() = default;
+
+  // Fails when the peer broke the protocol: then send what Pull still gives (a GOAWAY), and close.
+  virtual Status Receive(std::string_view bytes, Time now) = 0;
+  // Appends bytes to send until `out` has about `size` of them.
+  virtual void Pull(size_t size, std::string* out) = 0;
+  virtual bool WantsToSend() const = 0;
+  // Nothing more can happen: a GOAWAY ended it and all streams are over.
+  virtual bool Finished() const = 0;
+
+  // Client. The stream id, or nothing when this connection can open no more.
+  virtual Result<int32_t> SubmitRequest(const Http2Head& head, bool end_stream) = 0;
+  // Server.
+  virtual void SubmitResponse(int32_t stream, int status, const Headers& headers, bool end_stream) = 0;
+  // After SubmitRequest or SubmitResponse without end_stream. Calls for streams that are gone do nothing.
+  virtual void SubmitData(int32_t stream, SharedBytes bytes) = 0;
+  // The same for a few bytes: they are copied behind those that wait.
+  virtual void SubmitCopy(int32_t stream, std::initializer_list<std::string_view> parts) = 0;
+  virtual void SubmitEnd(int32_t stream) = 0;
+  virtual void SubmitTrailers(int32_t stream, std::shared_ptr<const Headers> trailers) = 0;
+  virtual void Reset(int32_t stream, uint32_t error_code) = 0;
+  virtual void Ping() = 0;
+  // The last word: send what Pull still gives, and close.
+  virtual void Goaway(uint32_t error_code) = 0;
+
+  virtual size_t BufferedBytes(int32_t stream) const = 0;  // of SubmitData, not yet pulled
+  virtual size_t BufferedBytes() const = 0;                // of all streams
+};
+
+// The simulator's cheaper framing, without header compression, windows or defences against abuse. Both ends agree on it
+// by this ALPN name, which is only offered where the handshake is simulated as well.
+inline constexpr char kPlainFraming[] = "kubeproof-plain";
+std::unique_ptr<Multiplexer> MakePlainMultiplexer(Multiplexer::Role role, const Http2Limits& limits,
+                                                  Http2Events* events);
+
+class Http2Session final : public Multiplexer {
+ public:
   Http2Session(Role role, const Http2Limits& limits, Http2Events* events);
-  ~Http2Session();
+  ~Http2Session() override;
   Http2Session(const Http2Session&) = delete;
   Http2Session& operator=(const Http2Session&) = delete;
 
-  // Fails when the peer broke the protocol: then send what Pull still gives (a GOAWAY), and close.
-  Status Receive(std::string_view bytes, Time now);
-  // Appends bytes to send until `out` has about `size` of them.
-  void Pull(size_t size, std::string* out);
-  bool WantsToSend() const;
-  // Nothing more can happen: a GOAWAY ended it and all streams are over.
-  bool Finished() const;
+  Status Receive(std::string_view bytes, Time now) override;
+  void Pull(size_t size, std::string* out) override;
+  bool WantsToSend() const override;
+  bool Finished() const override;
+  Result<int32_t> SubmitRequest(const Http2Head& head, bool end_stream) override;
+  void SubmitResponse(int32_t stream, int status, const Headers& headers, bool end_stream) override;
+  void SubmitData(int32_t stream, SharedBytes bytes) override;
+  void SubmitCopy(int32_t stream, std::initializer_list<std::string_view> parts) override;
+  void SubmitEnd(int32_t stream) override;
+  void SubmitTrailers(int32_t stream, std::shared_ptr<const Headers> trailers) override;
+  void Reset(int32_t stream, uint32_t error_code) override;
+  void Ping() override;
+  void Goaway(uint32_t error_code) override;
+  size_t BufferedBytes(int32_t stream) const override;
+  size_t BufferedBytes() const override;
 
-  // Client. The stream id, or nothing when this connection can open no more.
-  Result<int32_t> SubmitRequest(const Http2Head& head, bool end_stream);
-  // Server.
-  void SubmitResponse(int32_t stream, int status, const Headers& headers, bool end_stream);
-  // After SubmitRequest or SubmitResponse without end_stream. Calls for streams that are gone do nothing.
-  void SubmitData(int32_t stream, SharedBytes bytes);
-  // The same for a few bytes: they are copied behind those that wait.
-  void SubmitCopy(int32_t stream, std::initializer_list<std::string_view> parts);
-  void SubmitEnd(int32_t stream);
-  void SubmitTrailers(int32_t stream, std::shared_ptr<const Headers> trailers);
-  void Reset(int32_t stream, uint32_t error_code);
   // While a stream is paused, the peer can send only what is left of its window; other streams go on. Needs
   // Http2Limits::pausable.
   void PauseReading(int32_t stream, bool paused);
-  void Ping();
-  // The last word: send what Pull still gives, and close.
-  void Goaway(uint32_t error_code);
-
-  size_t BufferedBytes(int32_t stream) const;  // of SubmitData, not yet pulled
-  size_t BufferedBytes() const;                // of all streams
 
  private:
   struct State;

@@ -28,7 +28,7 @@ class Http2Stream final : private Downstream {
     if (head_) Start(*std::exchange(head_, std::nullopt), client);
     const bool takes_more = forwarding_.Upload(body_, complete_ ? Forwarding::More::kNone : Forwarding::More::kFollows);
     body_.clear();
-    if (!takes_more) pump_.session().PauseReading(id_, true);
+    if (!takes_more) pump_.PauseReading(id_, true);
   }
 
   void OnWritten() {
@@ -52,7 +52,7 @@ class Http2Stream final : private Downstream {
   }
 
   bool Send(ResponsePart part) override {
-    wire::Http2Session& session = pump_.session();
+    wire::Multiplexer& session = pump_.session();
     if (part.status != 0) session.SubmitResponse(id_, part.status, part.headers, part.last && part.body.empty());
     session.SubmitCopy(id_, {part.body});
     if (part.last) session.SubmitEnd(id_);
@@ -67,7 +67,7 @@ class Http2Stream final : private Downstream {
   }
 
   void ResumeUpload() override {
-    pump_.session().PauseReading(id_, false);
+    pump_.PauseReading(id_, false);
     pump_.ScheduleFlush();
   }
 
@@ -90,7 +90,8 @@ class Http2Client final : public ClientConnection, private runtime::StreamHandle
       : routing_(routing),
         client_(std::move(accepted.client)),
         on_end_(std::move(accepted.on_end)),
-        pump_(routing.env, std::move(accepted.stream), wire::Http2Session::Role::kServer, kHttp2Limits, this),
+        pump_(routing.env, {.stream = std::move(accepted.stream)}, wire::Http2Session::Role::kServer, kHttp2Limits,
+              this),
         idle_since_(routing.env.Now()) {}
 
   void Begin(std::string_view first) override {
