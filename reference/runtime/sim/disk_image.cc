@@ -71,7 +71,7 @@ Status DiskImage::Write(const File& file, const std::string& path, uint64_t offs
   uint64_t end = offset + bytes.size();
   Status reserved = Reserve(end > data.size() ? end - data.size() : 0, path);
   if (!reserved.ok()) return reserved;
-  PendingWrite write{++sequence_, false, false, offset, data.size(), {}, std::string(bytes)};
+  PendingWrite write{++sequence_, false, false, offset, data.size(), {}, bytes.size()};
   if (offset < data.size()) write.before = data.substr(offset, bytes.size());
   file->pending.push_back(std::move(write));
   if (offset == data.size()) {

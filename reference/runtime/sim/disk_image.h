@@ -28,7 +28,8 @@ class DiskImage {
     uint64_t offset;
     uint64_t size_before;
     std::string before;  // what it replaced
-    std::string after;
+    uint64_t size = 0;
+    std::string after = {};  // read back from the file when the write is undone, which is rare
   };
   struct Inode {
     std::string data;

@@ -18,6 +18,20 @@ std::string Stamp(Time now) {
 uint64_t HashWords(std::string_view bytes) {
   uint64_t hash = bytes.size();
   size_t i = 0;
+  if (bytes.size() >= 128) {
+    // Fletcher's sums in eight lanes, which need no multiplication and still depend on the position of each word.
+    uint64_t sums[8] = {};
+    uint64_t weighted[8] = {};
+    for (; i + sizeof sums <= bytes.size(); i += sizeof sums) {
+      uint64_t words[8];
+      std::memcpy(words, bytes.data() + i, sizeof words);
+      for (size_t lane = 0; lane < 8; ++lane) weighted[lane] += sums[lane] += words[lane];
+    }
+    for (size_t lane = 0; lane < 8; ++lane) {
+      hash = (hash ^ sums[lane]) * 0x9e3779b97f4a7c15ULL + weighted[lane];
+      hash ^= hash >> 31;
+    }
+  }
   for (; i + 8 <= bytes.size(); i += 8) {
     uint64_t word;
     std::memcpy(&word, bytes.data() + i, 8);

@@ -11,7 +11,8 @@ using PendingWrite = DiskImage::PendingWrite;
 
 constexpr uint64_t kSector = 512;
 
-void Undo(std::string& data, const PendingWrite& write) {
+void Undo(std::string& data, PendingWrite& write) {
+  if (write.size > 0) write.after = data.substr(write.offset, write.size);
   if (write.truncates) {
     data.resize(std::min<uint64_t>(data.size(), write.offset));
     data += write.before;
