@@ -73,7 +73,9 @@ void Metrics::OnAnswered(const Call& call, int code, Duration took) {
            dry_run, info.group, info.resource, ScopeOf(info), info.subresource, VerbOf(call), info.version}) {
     key_.append(value).push_back('\n');
   }
-  Requests& requests = requests_[key_];
+  Requests*& found = found_[key_];
+  if (found == nullptr) found = &requests_[key_];
+  Requests& requests = *found;
   ++requests.by_code[code];
   requests.times.Observe(took);
 }

@@ -8,6 +8,7 @@
 
 #include "reference/apiserver/rest/call.h"
 #include "reference/apiserver/storage/storage.h"
+#include "reference/base/text_hash.h"
 #include "reference/metrics/page.h"
 
 namespace kp::apiserver {
@@ -24,6 +25,7 @@ class Metrics {
                               3s,  4s,   5s,   6s,    8s,    10s,   15s,   20s,   30s, 45s,    60s}};
   };
   std::map<std::string, Requests> requests_;  // by the values of their labels, with a line break after each
+  TextMap<Requests*> found_;                  // an index of those
   std::string key_;                           // kept for its memory
 };
 

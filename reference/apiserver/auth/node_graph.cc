@@ -28,7 +28,7 @@ std::string InNamespace(const std::string& reference, std::string_view ns) {
 void NodeGraph::PutPod(const Value& pod) {
   const Value& spec = pod["spec"];
   const std::string key = KeyOf(pod);
-  const std::string uid = pod["metadata"]["uid"].str();
+  const Value& uid = pod["metadata"]["uid"];
   const auto known = pods_.find(key);
   if (known != pods_.end()) {
     const Pod& before = known->second;
@@ -39,13 +39,13 @@ void NodeGraph::PutPod(const Value& pod) {
   }
   if (spec["nodeName"].empty()) return;
   Pod entry{spec["nodeName"].str(), uid, spec["ephemeralContainers"], pod["status"]["resourceClaimStatuses"], {}};
+  Counts& uses = uses_[entry.node];
   // A node makes mirror pods itself: they must not give it anything.
   if (!pod["metadata"]["annotations"].Has(kMirror)) {
     for (const std::string& reference : ReferencesOf(pod))
-      entry.uses.push_back(InNamespace(reference, pod["metadata"]["namespace"].AsString()));
+      entry.uses.push_back(uses.try_emplace(InNamespace(reference, pod["metadata"]["namespace"].AsString())).first);
   }
-  Counts& uses = uses_[entry.node];
-  for (const std::string& object : entry.uses) ++uses[object];
+  for (const Counts::iterator& count : entry.uses) ++count->second;
   pods_.emplace(key, std::move(entry));
 }
 
@@ -55,8 +55,7 @@ void NodeGraph::Forget(std::string_view key) {
   const auto pod = pods_.find(key);
   if (pod == pods_.end()) return;
   Counts& uses = uses_[pod->second.node];
-  for (const std::string& object : pod->second.uses) {
-    const auto count = uses.find(object);
+  for (const Counts::iterator& count : pod->second.uses) {
     if (--count->second == 0) uses.erase(count);
   }
   if (uses.empty()) uses_.erase(pod->second.node);

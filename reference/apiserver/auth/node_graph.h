@@ -29,26 +29,27 @@ class NodeGraph {
   bool Keeps(const std::string& node, std::string_view volume) const;
 
  private:
+  using Counts = std::map<std::string, int, std::less<>>;
   struct Pod {
     std::string node;
-    std::string uid;
+    api::Value uid;
     // All that can change of what a bound pod names.
     api::Value ephemeral_containers;
     api::Value device_claims;
-    std::vector<std::string> uses;
+    std::vector<Counts::iterator> uses;
   };
   struct Volume {
     std::string claim;
     std::string node;  // that keeps its data; "": none
     std::vector<std::string> secrets;
   };
-  using Counts = std::map<std::string, int, std::less<>>;
+
   bool Has(const std::string& node, std::string_view key) const;
   void Forget(std::string_view pod);
   void ForgetVolume(std::string_view volume);
 
   TextMap<Pod> pods_;                                   // by "namespace/name"
-  std::map<std::string, Counts, std::less<>> uses_;     // by node: pods by "secrets/namespace/name"
+  TextMap<Counts> uses_;                                // by node: pods by "secrets/namespace/name"
   std::map<std::string, Volume, std::less<>> volumes_;  // by name
   std::map<std::string, std::set<std::string>, std::less<>> volumes_with_secret_;
 };

@@ -24,7 +24,8 @@ std::string FirstOf(const transport::Headers& all, const std::vector<std::string
 }
 
 bool IsAmong(const std::string& header, const std::vector<std::string>& names) {
-  return std::ranges::any_of(names, [&](const std::string& name) { return header == Lower(name); });
+  return std::ranges::any_of(
+      names, [&](const std::string& name) { return header.size() == name.size() && header == Lower(name); });
 }
 
 }  // namespace
@@ -59,7 +60,7 @@ void ForgetIdentity(transport::Headers& request, const ProxyHeaders& headers) {
     return name == "authorization" || name == kUserHeader || name == kUidHeader || name == kGroupHeader ||
            name.starts_with(kExtraPrefix) || IsAmong(name, headers.user) || IsAmong(name, headers.uid) ||
            IsAmong(name, headers.groups) || std::ranges::any_of(headers.extra_prefixes, [&](const std::string& prefix) {
-             return name.starts_with(Lower(prefix));
+             return name.size() >= prefix.size() && name.starts_with(Lower(prefix));
            });
   };
   std::erase_if(request.fields(), says_who);

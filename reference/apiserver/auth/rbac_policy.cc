@@ -148,6 +148,7 @@ void RbacPolicy::Put(const Value& object) {
     // A ServiceAccount without namespace is one of the binding's own.
     const std::string ns = subject["namespace"].str();
     binding.subjects.push_back({subject["kind"].str(), subject["name"].str(), ns.empty() ? key.first : ns});
+    binding.subjects.back().reason = "RBAC: allowed by " + Described(binding, key.first, binding.subjects.back());
   }
   bindings_[key] = std::move(binding);
 }
@@ -193,7 +194,7 @@ Verdict RbacPolicy::Authorize(const Attributes& attributes) const {
         missing.insert(Lower(binding.role.kind) + ".rbac.authorization.k8s.io " + Quote(binding.role.name) +
                        " not found");
       } else if (std::ranges::any_of(*rules, [&](const PolicyRule& rule) { return rule.Allows(attributes); })) {
-        return {.allowed = true, .reason = "RBAC: allowed by " + Described(binding, scope, *subject)};
+        return {.allowed = true, .reason = subject->reason};
       }
     }
   }

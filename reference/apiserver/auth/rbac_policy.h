@@ -46,6 +46,8 @@ struct Subject {
   std::string kind;  // "User", "Group", "ServiceAccount"
   std::string name;
   std::string ns;
+  std::string reason = {};  // of the verdicts that its binding allows
+
   bool Matches(const User& user) const;
 };
 

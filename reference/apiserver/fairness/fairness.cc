@@ -24,6 +24,7 @@ constexpr Duration kSettled = 500ms;
 // Source: k8s.io/apiserver pkg/util/flowcontrol/request/config.go.
 constexpr int kObjectsPerSeat = 100;
 constexpr int kMostSeats = 10;
+constexpr size_t kMostMatched = 512;
 
 WatchCache& CacheOf(Storage& storage, std::string_view kind) {
   return storage.Cache(api::BuiltinKind(kGroup, "v1", kind));
@@ -72,6 +73,7 @@ void Fairness::TellOfMissingLevels() {
 
 void Fairness::Learn() {
   changed_ = false;
+  matched_.clear();
   schemas_ = ObjectsOf(storage_, "FlowSchema");
   std::ranges::stable_sort(schemas_, {}, [](const Value& schema) {
     return std::tuple(schema["spec"]["matchingPrecedence"].AsInt(), schema["metadata"]["name"].str());
@@ -85,11 +87,23 @@ void Fairness::Learn() {
 // The first that is about the request and has a level.
 const Value* Fairness::SchemaFor(const Call& call) {
   if (changed_) Learn();
+  const RequestInfo& info = call.info;
+  key_.assign(info.is_resource ? "r" : "p");
+  const auto add = [this](const std::string& text) {
+    const auto size = static_cast<uint32_t>(text.size());
+    key_.append(reinterpret_cast<const char*>(&size), sizeof size).append(text);
+  };
+  for (const std::string* text : {&info.verb, &info.group, info.is_resource ? &info.resource : &info.path,
+                                  &info.subresource, &info.ns, &call.user.name})
+    add(*text);
+  for (const std::string& group : call.user.groups) add(group);
+  if (const auto known = matched_.find(key_); known != matched_.end()) return known->second;
+  if (matched_.size() >= kMostMatched) matched_.clear();
   const auto found = std::ranges::find_if(schemas_, [&](const Value& schema) {
     return level_uids_.contains(schema["spec"]["priorityLevelConfiguration"]["name"].AsString()) &&
            IsInFlow(schema, call.user, call.info);
   });
-  return found == schemas_.end() ? nullptr : &*found;
+  return matched_[key_] = found == schemas_.end() ? nullptr : &*found;
 }
 
 // Lists take as many as they have to read.
@@ -108,8 +122,8 @@ void Fairness::Admit(const SharedCall& call, runtime::Task then) {
   call->flow_schema = (*schema)["metadata"]["uid"].str();
   call->priority_level = level_uids_[level];
   Guest guest{call, level, SeatsFor(*call), std::move(then)};
-  const uint64_t flow =
-      StableHash((*schema)["metadata"]["name"].str() + "\n" + DistinguisherOf(*schema, call->user, call->info), 0);
+  const uint64_t flow = StableHash(DistinguisherOf(*schema, call->user, call->info),
+                                   StableHash((*schema)["metadata"]["name"].AsString(), 0));
   const uint64_t number = ++last_;
   switch (seats_.Ask(level, flow, guest.seats, number)) {
     case Seats::Turn::kNow: return Start(guest);
@@ -132,8 +146,8 @@ void Fairness::Start(const Guest& guest) {
     guest.then();
     return Leave(guest.level, guest.seats);
   }
-  guest.call->on_answered =
-      alive_.Wrap([this, level = guest.level, seats = guest.seats, next = guest.call->on_answered](int code) {
+  guest.call->on_answered = alive_.Wrap(
+      [this, level = guest.level, seats = guest.seats, next = std::move(guest.call->on_answered)](int code) {
         if (next) next(code);
         Leave(level, seats);
       });

@@ -13,6 +13,7 @@
 #include "reference/apiserver/fairness/seats.h"
 #include "reference/apiserver/rest/call.h"
 #include "reference/apiserver/storage/storage.h"
+#include "reference/base/text_hash.h"
 #include "reference/runtime/env.h"
 
 namespace kp::apiserver {
@@ -46,6 +47,8 @@ class Fairness {
   bool changed_ = true;
   std::vector<api::Value> schemas_;  // in the order in which they count
   std::map<std::string, std::string, std::less<>> level_uids_;
+  TextMap<const api::Value*> matched_;  // the schemas of recent requests, by all that a schema can select
+  std::string key_;
   std::map<uint64_t, Guest> waiting_;
   uint64_t last_ = 0;
   Alive alive_;

@@ -1,5 +1,6 @@
 #include "reference/apiserver/kinds/hooks.h"
 
+#include <array>
 #include <utility>
 
 #include "reference/api/custom_schema.h"
@@ -72,7 +73,7 @@ KindHooks VolumeAttributesClassHooks();
 KindHooks WebhookConfigurationHooks();
 
 // tidy: allow function-size, because it is a table with a line for each kind
-const KindHooks& HooksOf(const api::Kind& kind) {
+static const KindHooks& FindHooks(const api::Kind& kind) {
   using GroupAndKind = std::pair<std::string_view, std::string_view>;
   constexpr std::string_view kRbac = "rbac.authorization.k8s.io";
   static const auto* hooks = new std::map<GroupAndKind, KindHooks>{
@@ -146,6 +147,15 @@ const KindHooks& HooksOf(const api::Kind& kind) {
   if (api::CustomMessageOf(kind) != nullptr) return *custom;
   const auto it = hooks->find({kind.gvk.group, kind.gvk.kind});
   return it == hooks->end() ? *none : it->second;
+}
+
+// A request asks for the same kind dozens of times.
+const KindHooks& HooksOf(const api::Kind& kind) {
+  static std::array<std::pair<const api::Message*, const KindHooks*>, 32> recent;
+  if (kind.message == nullptr || !kind.message->built_in) return FindHooks(kind);
+  auto& entry = recent[(reinterpret_cast<uintptr_t>(kind.message) * 0x9e3779b97f4a7c15ULL) >> 59];
+  if (entry.first != kind.message) entry = {kind.message, &FindHooks(kind)};
+  return *entry.second;
 }
 
 api::Value HookContext::Find(const ObjectKey& key) const {

@@ -195,7 +195,7 @@ void Storage::Prepare(const SharedWrite& write) {
   if (write->stores()) Cache(kind).Expect(write->key.CacheKey(), *transaction.value, object);
   // What a deletion frees is counted later.
   write->demand = ledger_->DemandOf(kind, current.object, write->deletes() ? current.object : object);
-  if (write->demand.empty()) return Commit(write, transaction);
+  if (write->demand.empty()) return Commit(write, std::exchange(transaction, {}));
   Charge(write, ledger_->Cached(write->key.ns));
 }
 
@@ -330,10 +330,11 @@ bool Storage::AddCache(const api::Kind& kind, runtime::Task done) {
 }
 
 WatchCache& Storage::Cache(const api::Kind& kind) {
-  if (const auto found = found_caches_.find(kind.storage); found != found_caches_.end()) return *found->second;
+  auto& found = found_caches_[(reinterpret_cast<uintptr_t>(kind.message) * 0x9e3779b97f4a7c15ULL) >> 58];
+  if (found.first == kind.message && found.second != nullptr) return *found.second;
   const auto it = caches_.find(kind.storage);
   CHECK(it != caches_.end()) << kind.gvk.kind << " is not stored";
-  found_caches_[kind.storage] = it->second.get();
+  if (kind.message != nullptr && kind.message->built_in) found = {kind.message, it->second.get()};
   return *it->second;
 }
 

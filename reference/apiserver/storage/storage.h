@@ -2,6 +2,7 @@
 // condition that nothing has changed since it was decided. Else it is decided again.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -114,8 +115,9 @@ class Storage {
   client::EtcdClient& store_;
   // Created in the order of the registry; two kinds that share their storage share the cache.
   std::map<std::string, std::unique_ptr<WatchCache>> caches_;
-  TextMap<WatchCache*> found_caches_;  // an index of those, because admission asks for dozens in each request
-  std::set<std::string> added_;        // later, by AddCache
+  // Recent ones of built-in kinds, because admission asks for dozens in each request.
+  std::array<std::pair<const api::Message*, WatchCache*>, 64> found_caches_{};
+  std::set<std::string> added_;  // later, by AddCache
   std::map<api::GroupVersionKind, Allocator*> allocators_;
   std::unique_ptr<QuotaLedger> ledger_;
   LeasePool leases_;

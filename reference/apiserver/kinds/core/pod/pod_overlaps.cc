@@ -113,10 +113,10 @@ void WarnOfFiles(const Checked& volumes, Warnings& out) {
       WarnOfOverlaps(files, name + " (" + kind + ")", out);
     };
     const Value& config = volume["configMap"];
-    warn(FilesOf(config["items"], ""), "ConfigMap " + Quote(config["name"].AsString()));
+    if (!config.is_null()) warn(FilesOf(config["items"], ""), "ConfigMap " + Quote(config["name"].AsString()));
     const Value& secret = volume["secret"];
-    warn(FilesOf(secret["items"], ""), "Secret " + Quote(secret["secretName"].AsString()));
-    warn(FilesOf(volume["downwardAPI"]["items"], ""), "DownwardAPI");
+    if (!secret.is_null()) warn(FilesOf(secret["items"], ""), "Secret " + Quote(secret["secretName"].AsString()));
+    if (volume.Has("downwardAPI")) warn(FilesOf(volume["downwardAPI"]["items"], ""), "DownwardAPI");
     std::vector<File> projected;
     for (const Value& source : volume["projected"]["sources"].items()) {
       if (source.empty()) out.texts.push_back(name + " (Projected) has no sources provided");
