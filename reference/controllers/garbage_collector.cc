@@ -48,6 +48,7 @@ bool IsWithdrawn(const ClusterView& view, const client::Resource& resource) {
 
 std::vector<Dependent> DependentsOf(const ClusterView& view, const MetadataView& owner) {
   std::vector<Dependent> dependents;
+  if (!view.HasDependents(owner.Uid())) return dependents;
   for (const client::Resource& resource : view.resources()) {
     const std::vector<Value> owned = view.OwnedBy(resource, owner.Uid());
     if (owned.empty() || IsWithdrawn(view, resource)) continue;
@@ -215,6 +216,7 @@ class GarbageCollector : public Controller {
     const MetadataView before(change.old);
     const bool is_gone = change.now.is_null();
     const bool is_ending = is_gone || object.IsBeingDeleted();
+    if (!is_ending && !before.IsAbsent() && ReferencesOf(before) == ReferencesOf(object)) return;
     if (!is_gone && (is_ending || !ReferencesOf(object).empty())) keys.emplace(object.Uid());
     // An owner that it no longer refers to may have waited for that.
     if (is_gone || ReferencesOf(before) != ReferencesOf(object)) {

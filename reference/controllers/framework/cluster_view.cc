@@ -1,5 +1,7 @@
 #include "reference/controllers/framework/cluster_view.h"
 
+#include <algorithm>
+
 #include "reference/client/resources.h"
 
 namespace kp::controllers {
@@ -15,6 +17,11 @@ const Value& Null() {
 
 }  // namespace
 
+void ClusterView::Set(const client::Resource& resource, const Objects* objects) {
+  if (copies_.insert_or_assign(resource, objects).second)
+    resources_.insert(std::ranges::lower_bound(resources_, resource), resource);
+}
+
 void ClusterView::OnChange(const client::Resource& resource, const Value& old, const Value& now) {
   if (resource == client::kPods) OnPodChange(api::PodView(old), api::PodView(now));
   const MetadataView before(old);
@@ -22,17 +29,21 @@ void ClusterView::OnChange(const client::Resource& resource, const Value& old, c
   // Mostly the status alone has changed, which is in none of the other indexes.
   const bool stays = !old.is_null() && !now.is_null() && before.Uid() == after.Uid();
   if (stays && before.Metadata()["ownerReferences"] == after.Metadata()["ownerReferences"]) return;
+  auto& [lasting, uncontrolled] = *uncontrolled_.try_emplace(resource).first;
   if (!before.IsAbsent()) places_.erase(std::string(before.Uid()));
-  if (!after.IsAbsent()) places_[std::string(after.Uid())] = {resource, client::KeyOf(now)};
-  auto& by_owner = owned_[resource];
-  for (const api::OwnerReference& owner : before.OwnerReferences()) {
-    auto keys = by_owner.find(owner.uid);
-    if (keys == by_owner.end()) continue;
-    keys->second.erase(client::KeyOf(old));
-    if (keys->second.empty()) by_owner.erase(keys);
+  if (!after.IsAbsent()) {
+    places_.erase(std::string(after.Uid()));
+    places_.emplace(after.Uid(), Place{lasting, client::KeyOf(now)});
   }
-  for (const api::OwnerReference& owner : after.OwnerReferences()) by_owner[owner.uid].insert(client::KeyOf(now));
-  auto& uncontrolled = uncontrolled_[resource];
+  for (const api::OwnerReference& owner : before.OwnerReferences()) {
+    auto& by_resource = owned_[owner.uid];
+    std::set<std::string>& keys = by_resource[resource];
+    keys.erase(client::KeyOf(old));
+    if (keys.empty()) by_resource.erase(resource);
+    if (by_resource.empty()) owned_.erase(owner.uid);
+  }
+  for (const api::OwnerReference& owner : after.OwnerReferences())
+    owned_[owner.uid][resource].insert(client::KeyOf(now));
   if (!before.IsAbsent()) uncontrolled.erase(client::KeyOf(old));
   if (!after.IsAbsent() && after.ControllerUid().empty()) uncontrolled.insert(client::KeyOf(now));
 }
@@ -59,10 +70,10 @@ const Value& ClusterView::Get(const client::Resource& resource, std::string_view
 
 std::vector<Value> ClusterView::OwnedBy(const client::Resource& resource, std::string_view uid) const {
   std::vector<Value> list;
-  auto by_owner = owned_.find(resource);
-  if (by_owner == owned_.end()) return list;
-  auto keys = by_owner->second.find(uid);
-  if (keys == by_owner->second.end()) return list;
+  const auto by_resource = owned_.find(uid);
+  if (by_resource == owned_.end()) return list;
+  const auto keys = by_resource->second.find(resource);
+  if (keys == by_resource->second.end()) return list;
   const auto copy = copies_.find(resource);
   if (copy == copies_.end()) return list;
   const Objects& objects = *copy->second;
@@ -108,12 +119,6 @@ std::vector<api::PodView> ClusterView::PodsOn(std::string_view node) const {
 const ClusterView::Place* ClusterView::Find(std::string_view uid) const {
   auto found = places_.find(uid);
   return found == places_.end() ? nullptr : &found->second;
-}
-
-std::vector<client::Resource> ClusterView::resources() const {
-  std::vector<client::Resource> list;
-  for (const auto& [resource, objects] : copies_) list.push_back(resource);
-  return list;
 }
 
 }  // namespace kp::controllers

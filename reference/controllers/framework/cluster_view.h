@@ -5,11 +5,14 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
+#include "reference/api/name_hash.h"
 #include "reference/api/views/metadata.h"
 #include "reference/api/views/pod.h"
+#include "reference/base/text_hash.h"
 #include "reference/client/informer.h"
 
 namespace kp::controllers {
@@ -19,7 +22,7 @@ class ClusterView {
   using Objects = client::Informer::Objects;
 
   // The copy of a resource; `objects` must outlive the view.
-  void Set(const client::Resource& resource, const Objects* objects) { copies_[resource] = objects; }
+  void Set(const client::Resource& resource, const Objects* objects);
   // Updates the indexes by owner, by uid and by node. To be called for each change, in order.
   void OnChange(const client::Resource& resource, const api::Value& old, const api::Value& now);
 
@@ -56,22 +59,28 @@ class ClusterView {
   std::vector<api::PodView> PodsOn(std::string_view node) const;
 
   struct Place {
-    client::Resource resource;
+    const client::Resource& resource;
     std::string key;
   };
   // Where the object with this uid is; null when there is none.
   const Place* Find(std::string_view uid) const;
 
   // Those that have a copy.
-  std::vector<client::Resource> resources() const;
+  const std::vector<client::Resource>& resources() const { return resources_; }
+  // Whether any object has an owner reference to `uid`.
+  bool HasDependents(std::string_view uid) const { return owned_.contains(uid); }
 
  private:
+  struct ResourceHash {
+    size_t operator()(const client::Resource& resource) const { return api::NameHash(resource.plural) >> 32; }
+  };
+
   void OnPodChange(const api::PodView& before, const api::PodView& after);
 
   template <typename Visit>
   void ForEach(const client::Resource& resource, std::string_view ns, const Visit& visit) const {
     const auto copy = copies_.find(resource);
-    if (copy == copies_.end()) return;
+    if (copy == copies_.end() || copy->second->empty()) return;
     const std::string prefix = ns.empty() ? "" : std::string(ns) + "/";
     for (auto at = copy->second->lower_bound(prefix); at != copy->second->end(); ++at) {
       if (!at->first.starts_with(prefix)) break;
@@ -81,12 +90,14 @@ class ClusterView {
 
   Time steady_{};
   Answers answers_;
-  std::map<client::Resource, const Objects*> copies_;
-  std::map<std::string, Place, std::less<>> places_;  // by uid
-  // Resource -> uid of an owner -> keys of the objects that it owns.
-  std::map<client::Resource, std::map<std::string, std::set<std::string>, std::less<>>> owned_;
-  std::map<client::Resource, std::set<std::string, std::less<>>> uncontrolled_;  // keys
-  std::map<std::string, std::set<std::string>, std::less<>> pods_on_;            // keys, by the name of their node
+  std::unordered_map<client::Resource, const Objects*, ResourceHash> copies_;
+  std::vector<client::Resource> resources_;  // their keys, sorted
+  TextMap<Place> places_;                    // by uid
+  // The uid of an owner -> resource -> keys of the objects that it owns.
+  TextMap<std::map<client::Resource, std::set<std::string>>> owned_;
+  // Keys. The places refer to the resources in here.
+  std::unordered_map<client::Resource, std::set<std::string, std::less<>>, ResourceHash> uncontrolled_;
+  TextMap<std::set<std::string>> pods_on_;  // keys, by the name of their node
 };
 
 }  // namespace kp::controllers
