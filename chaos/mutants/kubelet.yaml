@@ -170,7 +170,7 @@
   breaks: each container has a /dev/shm of its own
   by: [pods/sharing/memory-of-a-pod]
   in: reference/kubelet/simulated/sim_runtime.cc
-  replace: container.config.mounts.push_back({kSharedMemory, memory, "/dev/shm", "", false});
+  replace: config.mounts.push_back({kSharedMemory, memory, "/dev/shm", "", false});
 - name: runtime-gives-one-address-to-all
   breaks: all pods of a node have one address
   by: [pods/status/addresses-differ]

@@ -31,11 +31,15 @@ QuotaUse RequestsOf(const PodView& pod) {
 
 std::optional<Refusal> Shortage(const Value& pod, const std::vector<Value>& others,
                                 const std::map<std::string, std::string>& resources) {
-  QuotaUse used;
-  for (const Value& other : others) {
-    for (const auto& [name, amount] : RequestsOf(PodView(other))) used[name] += amount;
-  }
   const QuotaUse requests = RequestsOf(PodView(pod));
+  QuotaUse used;
+  if (requests.size() == 1 && requests.contains("pods")) {
+    used["pods"] = Quantity::FromInt(static_cast<int64_t>(others.size()));
+  } else {
+    for (const Value& other : others) {
+      for (const auto& [name, amount] : RequestsOf(PodView(other))) used[name] += amount;
+    }
+  }
   // The first that is short is told, in upstream's order; others follow by name.
   std::vector<std::string> order = {"pods", "cpu", "memory", "ephemeral-storage"};
   for (const auto& [name, amount] : requests) order.push_back(name);

@@ -99,8 +99,7 @@ Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container)
                       {"ready", state.ready},
                       {"started", state.started},
                       {"restartCount", state.restarts},
-                      {"state", now},
-                      {"lastState", Value::EmptyObject()}});
+                      {"state", now}});
   if (!container.VolumeMounts().empty()) status = status.With("volumeMounts", MountStatuses(container));
   if (!state.id.empty()) {
     const bool resizes = state.phase == Phase::kRunning && state.actual_resources;

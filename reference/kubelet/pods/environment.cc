@@ -56,8 +56,8 @@ std::string Expand(std::string_view text, const Variables& variables, std::set<s
       expanded += '$';
       continue;
     }
-    const size_t end = text.find(')');
-    if (text.starts_with("$(") && end != std::string_view::npos) {
+    const size_t end = text.starts_with("$(") ? text.find(')') : std::string_view::npos;
+    if (end != std::string_view::npos) {
       const std::string_view name = text.substr(2, end - 2);
       auto found = variables.find(name);
       expanded += found != variables.end() ? found->second : std::string(text.substr(0, end + 1));

@@ -104,7 +104,10 @@ class Conditions {
       : before_(before), generation_(generation), now_(now) {}
 
   void Put(std::string_view type, const Verdict& verdict) {
-    Value condition = Obj({{"type", type}, {"status", verdict.holds ? "True" : "False"}, {"lastProbeTime", Value()}});
+    const auto same_type = [type](const Value& old) { return old["type"].AsString() == type; };
+    const Value* last = std::ranges::find_if(before_, same_type);
+    if (last != before_.end() && IsUpToDate(*last, verdict)) return own_.push_back(*last);
+    Value condition = Obj({{"type", type}, {"status", verdict.holds ? "True" : "False"}});
     if (!verdict.reason.empty()) condition = condition.With("reason", verdict.reason);
     if (!verdict.message.empty()) condition = condition.With("message", verdict.message);
     if (generation_ > 0) condition = condition.With("observedGeneration", generation_);
@@ -118,16 +121,26 @@ class Conditions {
   Value All() {
     const size_t count = own_.size();
     for (const Value& old : before_) {
+      if (std::ranges::any_of(own_, [&old](const Value& each) { return each.SameNode(old); })) continue;
       const auto own = own_.begin() + static_cast<ptrdiff_t>(count);
       // Somebody else may have said before that the pod has to go.
       const bool replaced =
           std::any_of(own_.begin(), own, [&old](const Value& each) { return each["type"] == old["type"]; });
       if (!replaced && !IsOwnCondition(old)) own_.push_back(old);
     }
-    return Value::Array(std::move(own_));
+    return api::Deduplicate(Value::Array(std::move(own_)));
   }
 
  private:
+  // Most conditions stay as Put has made them before.
+  bool IsUpToDate(const Value& old, const Verdict& verdict) const {
+    const size_t fields = size_t{3} + !verdict.reason.empty() + !verdict.message.empty() + (generation_ > 0);
+    return old.size() == fields && old.Has("lastTransitionTime") &&
+           old["status"].AsString() == (verdict.holds ? "True" : "False") &&
+           old["reason"].AsString() == verdict.reason && old["message"].AsString() == verdict.message &&
+           old["observedGeneration"].AsInt() == generation_;
+  }
+
   api::View<Value> before_;
   int64_t generation_;
   WallTime now_;

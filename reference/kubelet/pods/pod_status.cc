@@ -129,7 +129,7 @@ Value PodStatusPatch(const Value& status, const Value& served) {
   for (Value condition : status["conditions"].items()) {
     if (!IsOwnCondition(condition)) continue;
     // A merge keeps what is not named.
-    for (std::string_view field : {"reason", "message"}) {
+    for (std::string_view field : {"lastProbeTime", "reason", "message"}) {
       if (!condition.Has(field)) condition = condition.With(field, Value());
     }
     conditions.push_back(condition);
@@ -152,6 +152,7 @@ Value WithConditionsOfOthers(const Value& status, const Value& served) {
   for (const Value& condition : served["conditions"].items()) {
     if (!IsOwnCondition(condition)) conditions.push_back(condition);
   }
+  if (std::ranges::equal(conditions, status["conditions"].items()) && status.Has("conditions")) return status;
   return status.With("conditions", Value::Array(std::move(conditions)));
 }
 

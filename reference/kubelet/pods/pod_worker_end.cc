@@ -55,6 +55,8 @@ void PodWorker::Reject(const std::string& reason, const std::string& message) {
 }
 
 bool PodWorker::IsTerminal() const {
+  const auto has_exited = [](const auto& entry) { return entry.second.phase == Phase::kExited; };
+  if (!state_.containers.empty() && std::ranges::none_of(state_.containers, has_exited)) return false;
   for (const Value& spec : pod_.InitContainers()) {
     const ContainerState& state = At(ContainerView(spec).Name());
     if (state.phase == Phase::kExited && state.exit->exit_code != 0 && !WillRestart(spec, state)) return true;

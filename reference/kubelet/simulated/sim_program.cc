@@ -133,6 +133,12 @@ std::string AskedHost(const ContainerConfig& config) {
   return words[1] == "get" ? words[2] : words[1] == "send" ? std::string(kDatagram) + words[2] : "";
 }
 
+bool UsesFiles(const ContainerConfig& config) {
+  constexpr std::string_view kPrograms[] = {"tell", "await", "write", "hold", "changed", "mark"};
+  const Words words = WordsOf(config);
+  return !words.empty() && std::ranges::find(kPrograms, words[0]) != std::end(kPrograms);
+}
+
 std::string SoughtWord(const ContainerConfig& config) {
   const Words words = WordsOf(config);
   return words.size() == 2 && words[0] == "meet" ? words[1] : "";

@@ -33,6 +33,9 @@ std::string AskedHost(const ContainerConfig& config);
 // N of `tell repeat N get ...`, otherwise 1.
 int Repetitions(const ContainerConfig& config);
 
+// Whether RunSimProgram may read or write anything for this container.
+bool UsesFiles(const ContainerConfig& config);
+
 // The word of `meet`; "" for other commands.
 std::string SoughtWord(const ContainerConfig& config);
 bool HasWord(const ContainerConfig& config, std::string_view word);

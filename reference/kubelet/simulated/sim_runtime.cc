@@ -1,6 +1,8 @@
 #include "reference/kubelet/simulated/sim_runtime.h"
 
 #include <algorithm>
+#include <array>
+#include <tuple>
 
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
@@ -77,6 +79,22 @@ Script ScriptOf(const ContainerConfig& config) {
     script.reason = "OOMKilled";
   }
   return script;
+}
+
+// The part of a config that is read while a container without files runs. Replicas share it.
+std::shared_ptr<const ContainerConfig> Reduced(const ContainerConfig& config) {
+  const auto part = [](auto& c) {
+    return std::tie(c.name, c.image, c.command, c.args, c.beside, c.message_path, c.message_from_log,
+                    c.resources.memory_bytes, c.resources.cpu_quota_micros);
+  };
+  static std::array<std::shared_ptr<const ContainerConfig>, 16> recent;
+  static size_t next = 0;
+  for (const auto& known : recent) {
+    if (known != nullptr && part(*known) == part(config)) return known;
+  }
+  const auto reduced = std::make_shared<ContainerConfig>();
+  part(*reduced) = part(config);
+  return recent[next++ % recent.size()] = reduced;
 }
 
 // As a container's log is on disk: see server/log_text.h.
@@ -198,14 +216,12 @@ void SimRuntime::RunSandbox(const SandboxConfig& config, Completion<Result<Sandb
   }
   bool host = config.host_network;
   files_.Write(SimPathOf(config.uid, kEtc, {}) + "/resolv.conf", config.resolv_conf);
-  files_.Write(SimPathOf(config.uid, kEtc, {}) + "/hostname", config.hostname + "\n");
-  files_.Write(SimPathOf(config.uid, kKernel, {}) + "/kernel/hostname", config.hostname + "\n");
   for (const auto& [name, value] : config.sysctls) {
     std::string path = name;
     std::ranges::replace(path, '.', '/');
     files_.Write(SimPathOf(config.uid, kKernel, {}) + "/" + path, value + "\n");
   }
-  const Pod pod{"", config.uid, config.ns, config.name, config.processes, config.host_ipc};
+  const Pod pod{"", config.uid, config.ns, config.name, config.processes, config.host_ipc, config.hostname};
   env_.After(kSandboxTime, alive_.Wrap([this, host, pod, done = std::move(done)] {
     const Result<std::string> address = host ? node_ip_ : addresses_.Take();
     if (!address.ok()) return done(address.status());
@@ -249,8 +265,28 @@ void SimRuntime::PullImage(const std::string& image, const std::vector<std::stri
 
 void SimRuntime::RemoveUnused(std::function<void()> done) {
   std::set<std::string> used;
-  for (const auto& [id, container] : containers_) used.insert(container.config.image);
+  for (const auto& [id, container] : containers_) used.insert(container.config->image);
   images_.RemoveUnused(used, std::move(done));
+}
+
+ContainerConfig SimRuntime::WithFiles(const Pod& pod, ContainerConfig config) {
+  files_.Write(SimPathOf(pod.uid, kEtc, {}) + "/hostname", pod.hostname + "\n");
+  files_.Write(SimPathOf(pod.uid, kKernel, {}) + "/kernel/hostname", pod.hostname + "\n");
+  config.mounts.reserve(config.mounts.size() + 4);
+  for (Mount& mount : config.mounts) {
+    const auto shown = folders_->find(mount.place.path);
+    if (mount.place.kind == VolumePlace::Kind::kMounted && shown != folders_->end()) mount.place.path = shown->second;
+  }
+  config.mounts.push_back({.volume = kEtc, .container_path = "/etc"});
+  config.mounts.push_back({.volume = kKernel, .container_path = "/proc/sys"});
+  config.mounts.push_back({.volume = kOwnProcess + config.name, .container_path = "/proc/self"});
+  files_.Write(SimPathOf(pod.uid, kOwnProcess + config.name, {}) + "/oom_score_adj",
+               std::to_string(config.resources.oom_score_adjustment) + "\n");
+  files_.Write(SimPathOf(pod.uid, kOwnProcess + config.name, {}) + "/status", ProcessStatus(config.security));
+  VolumePlace memory;
+  if (pod.host_ipc) memory = {VolumePlace::Kind::kHost, "/dev/shm", "", false};
+  config.mounts.push_back({kSharedMemory, memory, "/dev/shm", "", false});
+  return config;
 }
 
 void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result<std::string>> done) {
@@ -270,24 +306,14 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
     Container& container = containers_[id];
     container.sandbox_id = config.sandbox_id;
     container.started_at = env_.Now();
-    container.config = config;
-    container.config.mounts.reserve(config.mounts.size() + 4);
-    for (Mount& mount : container.config.mounts) {
-      const auto shown = folders_->find(mount.place.path);
-      if (mount.place.kind == VolumePlace::Kind::kMounted && shown != folders_->end()) mount.place.path = shown->second;
-    }
+
     files_.Remove(SimLayerOf(sandbox->second.uid, config.name));  // of the run before
-    container.config.mounts.push_back({.volume = kEtc, .container_path = "/etc"});
-    container.config.mounts.push_back({.volume = kKernel, .container_path = "/proc/sys"});
-    container.config.mounts.push_back({.volume = kOwnProcess + config.name, .container_path = "/proc/self"});
-    files_.Write(SimPathOf(sandbox->second.uid, kOwnProcess + config.name, {}) + "/oom_score_adj",
-                 std::to_string(config.resources.oom_score_adjustment) + "\n");
-    files_.Write(SimPathOf(sandbox->second.uid, kOwnProcess + config.name, {}) + "/status",
-                 ProcessStatus(config.security));
-    VolumePlace memory;
-    if (sandbox->second.host_ipc) memory = {VolumePlace::Kind::kHost, "/dev/shm", "", false};
-    container.config.mounts.push_back({kSharedMemory, memory, "/dev/shm", "", false});
+    container.uses_files = UsesFiles(config);
+    container.config = container.uses_files
+                           ? std::make_shared<const ContainerConfig>(WithFiles(sandbox->second, config))
+                           : Reduced(config);
     container.sought = SoughtWord(config);
+    has_had_lookers_ |= container.uses_files || !container.sought.empty();
     container.script = ScriptOf(config);
     container.plan = plan;
     if (!plan.nano_cpus) container.plan.nano_cpus = container.script.nano_cpus;
@@ -313,7 +339,9 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
     if (!faults_->all().empty()) ApplyFaults();
     done(id);
     // Somebody may have waited for it.
-    if (std::ranges::any_of(containers_, [](const auto& entry) { return !entry.second.sought.empty(); })) LookAgain();
+    if (has_had_lookers_ &&
+        std::ranges::any_of(containers_, [](const auto& entry) { return !entry.second.sought.empty(); }))
+      LookAgain();
     auto started = containers_.find(id);
     if (started == containers_.end() || !started->second.script.ends_after) return;
     env_.After(*started->second.script.ends_after, alive_.Wrap([this, id] {
@@ -326,7 +354,7 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
 // Images have no content here: their names stand for it.
 std::string SimRuntime::ImageOf(const std::string& id) const {
   const auto container = containers_.find(id);
-  return container == containers_.end() ? "" : "sha256:" + HexEncode(Sha256(container->second.config.image));
+  return container == containers_.end() ? "" : "sha256:" + HexEncode(Sha256(container->second.config->image));
 }
 
 // Whether another program that the container sees has the word in its command line.
@@ -334,16 +362,16 @@ bool SimRuntime::Sees(const Container& container, std::string_view word) const {
   const Processes seen = sandboxes_.at(container.sandbox_id).processes;
   return std::ranges::any_of(containers_, [&](const auto& entry) {
     const auto& [id, other] = entry;
-    const bool near = seen == Processes::kNode || id == container.config.beside ||
+    const bool near = seen == Processes::kNode || id == container.config->beside ||
                       (seen == Processes::kPod && other.sandbox_id == container.sandbox_id);
-    return near && &other != &container && HasWord(other.config, word);
+    return near && &other != &container && HasWord(*other.config, word);
   });
 }
 
 // A program that waits for something may be at its end with the world as it is now.
 void SimRuntime::Look(const std::string& id) {
   Container& container = containers_.at(id);
-  auto outcome = RunSimProgram(container.config, sandboxes_.at(container.sandbox_id).uid, files_, container.memory);
+  auto outcome = RunSimProgram(*container.config, sandboxes_.at(container.sandbox_id).uid, files_, container.memory);
   if (!container.sought.empty() && Sees(container, container.sought)) outcome = SimOutcome{0, ""};
   if (!outcome) return;
   container.script.ends_after = Duration(0);
@@ -352,8 +380,10 @@ void SimRuntime::Look(const std::string& id) {
 }
 
 void SimRuntime::LookAgain() {
+  if (!has_had_lookers_) return;
   std::vector<std::string> ended;
   for (auto& [id, container] : containers_) {
+    if (!container.uses_files && container.sought.empty()) continue;
     if (container.script.ends_after || !sandboxes_.contains(container.sandbox_id)) continue;
     Look(id);
     if (container.script.ends_after) ended.push_back(id);
@@ -380,7 +410,7 @@ void SimRuntime::StopContainer(const std::string& id, Duration grace) {
 
 std::string SimRuntime::LastWordsOf(const Container& container, int code) const {
   if (!container.message.empty()) return container.message;
-  const ContainerConfig& config = container.config;
+  const ContainerConfig& config = *container.config;
   const auto pod = sandboxes_.find(container.sandbox_id);
   const std::string* file =
       pod == sandboxes_.end() ? nullptr : files_.Read(SimLayerOf(pod->second.uid, config.name) + config.message_path);
@@ -414,7 +444,7 @@ void SimRuntime::Probe(const std::string& id, const api::Value& probe, Completio
       Duration limit = std::chrono::seconds(probe["timeoutSeconds"].AsInt(1));
       if (script.exit_code == 0 && script.ends_after.value_or(Duration(0)) <= limit) result = {};
     } else if (at->second.script.serves && ListensTo(at->second.script, probe)) {
-      result = IsTestImage(at->second.config.image) ? AskSimPage(probe["httpGet"]["path"].AsString()) : ProbeResult();
+      result = IsTestImage(at->second.config->image) ? AskSimPage(probe["httpGet"]["path"].AsString()) : ProbeResult();
     }
   }
   if (result.status.ok() && !faults_->all().empty()) {

@@ -105,7 +105,8 @@ class SimRuntime : public ContainerRuntime,
   struct Pod;
   struct Container {
     std::string sandbox_id;
-    ContainerConfig config;
+    std::shared_ptr<const ContainerConfig> config;
+    bool uses_files = false;  // else it shares a reduced config with similar containers, which saves 3 kB
     Script script;
     SimPlan plan;
     std::shared_ptr<LoadShare> share;   // of the plan's load
@@ -121,6 +122,8 @@ class SimRuntime : public ContainerRuntime,
   };
 
   std::string LogFile(const std::string& pod_uid, const std::string& container, int64_t attempt) const;
+  // Gives the container its mounts, and the files that a kernel and a runtime provide.
+  ContainerConfig WithFiles(const Pod& pod, ContainerConfig config);
   void Look(const std::string& id);
   void LookAgain();
   bool Sees(const Container& container, std::string_view word) const;
@@ -154,6 +157,7 @@ class SimRuntime : public ContainerRuntime,
     std::string name;
     Processes processes = Processes::kOwn;
     bool host_ipc = false;
+    std::string hostname = {};
     std::string second_address = {};
   };
   std::map<std::string, Pod> sandboxes_;  // by id
@@ -165,6 +169,7 @@ class SimRuntime : public ContainerRuntime,
   std::unique_ptr<SimVisits> visits_;        // null: pods have no network
   std::map<std::string, std::string> logs_;  // by path, of those that have said something
   std::map<std::string, Container> containers_;
+  bool has_had_lookers_ = false;  // containers that look at files or at other containers
   SimImages images_{env_};
   std::function<void(const ContainerExit&)> on_exit_;
   Alive alive_;

@@ -28,7 +28,7 @@ void SimRuntime::ApplyFaults() {
     const PodFaults::List loads = faults_->In(id, Kind::kMemory);
     for (const auto& load : loads) container.taken_bytes += static_cast<uint64_t>(load->size);
     // With control groups of version 2, memory that runs out ends all programs of a container.
-    const auto limit = static_cast<uint64_t>(container.config.resources.memory_bytes);
+    const auto limit = static_cast<uint64_t>(container.config->resources.memory_bytes);
     if (loads.empty() || limit == 0 || MemoryOf(container) <= limit) continue;
     env_.Post(alive_.Wrap([this, id = id] { Exit(id, kExitOfSigkill, "OOMKilled"); }));
   }
@@ -37,7 +37,7 @@ void SimRuntime::ApplyFaults() {
 void SimRuntime::Apply(const std::shared_ptr<PodFault>& fault) {
   const auto key_of = [this](const Container& container) {
     const auto sandbox = sandboxes_.find(container.sandbox_id);
-    return sandbox == sandboxes_.end() ? "" : sandbox->second.uid + "/" + container.config.name;
+    return sandbox == sandboxes_.end() ? "" : sandbox->second.uid + "/" + container.config->name;
   };
   const size_t applied = std::exchange(fault->is_applied, true) ? fault->containers.size() : 0;
   for (const auto& [id, container] : containers_) {
@@ -54,7 +54,7 @@ void SimRuntime::Apply(const std::shared_ptr<PodFault>& fault) {
     fault->found.insert(fault->layer == PodFault::Layer::kProgram ? id : sandbox);
     if (fault->kind == Kind::kPause) ++fault->effect;
     if (fault->kind == Kind::kMemory) {
-      const int64_t limit = container->second.config.resources.memory_bytes;
+      const int64_t limit = container->second.config->resources.memory_bytes;
       fault->effect += static_cast<uint64_t>(limit > 0 ? std::min(fault->size, limit) : fault->size);
     }
     if (fault->kind != Kind::kKill && fault->kind != Kind::kOomKill) continue;
@@ -68,7 +68,7 @@ void SimRuntime::Apply(const std::shared_ptr<PodFault>& fault) {
 void SimRuntime::CountBusyCpus(const std::string& id, Container& container) {
   const int64_t micros = (env_.Now() - container.busy_until) / 1us;
   container.busy_until = env_.Now();
-  const int64_t quota = container.config.resources.cpu_quota_micros;
+  const int64_t quota = container.config->resources.cpu_quota_micros;
   int64_t millicores_left = (quota > 0 ? quota / 100 : kNodeMillicores) -
                             static_cast<int64_t>(container.plan.nano_cpus.value_or(0) / 1'000'000);
   for (const auto& load : faults_->In(id, Kind::kCpu)) {

@@ -7,7 +7,7 @@
 namespace kp::kubelet {
 
 void SimRuntime::Browse(const std::string& id, const Pod& pod, const std::string& host) {
-  const int times = Repetitions(containers_.at(id).config);
+  const int times = Repetitions(*containers_.at(id).config);
   const auto left = std::make_shared<int>(times);
   const auto all = std::make_shared<SimOutcome>(SimOutcome{0, ""});
   const Completion<SimOutcome> end = alive_.Wrap([this, id, left, all](const SimOutcome& page) {
