@@ -128,22 +128,24 @@ std::vector<api::Value> ClusterState::AttachmentsTo(const std::string& node) con
 }
 
 void ClusterState::AddPod(std::shared_ptr<const PodInfo> pod, const std::string& node) {
-  RemovePod(pod->key);
+  Placed& placed = pods_[pod->key];
+  if (placed.pod != nullptr) Uncount(placed);
   NodeInfo& info = At(node);
   info.AddPod(pod);
   info.verdict = {};
   groups_.Count(*pod, info.groups, info.labels(), 1);
   if (pod->neighbours != nullptr) demands_.Count(*pod->neighbours, info.labels(), 1);
   ++priorities_[pod->priority];
-  std::string key = pod->key;
-  pods_[std::move(key)] = {std::move(pod), &info};
+  placed = {std::move(pod), &info};
 }
 
 void ClusterState::RemovePod(const std::string& key) {
   auto found = pods_.find(key);
   if (found == pods_.end()) return;
-  const Placed placed = std::move(found->second);
-  pods_.erase(found);
+  Uncount(pods_.extract(found).mapped());
+}
+
+void ClusterState::Uncount(const Placed& placed) {
   const PodInfo& pod = *placed.pod;
   NodeInfo& info = *placed.node;
   info.RemovePod(pod);

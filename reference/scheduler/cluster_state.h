@@ -75,6 +75,7 @@ class ClusterState {
   };
   NodeInfo& At(const std::string& name);
   void Drop(NodeInfo& info);
+  void Uncount(const Placed& placed);
   void ChangeLabels(const NodeInfo& info, const api::Value& now);
   void ChangeImages(const NodeInfo& node, const api::Value& old, const api::Value& now);
 

@@ -26,7 +26,8 @@ class DefaultSpread : public ScoreState {
     // Nodes without a zone are one domain more.
     std::vector<std::string_view> zones;
     for (const NodeInfo* node : feasible) {
-      if (std::ranges::find(zones, node->zone) == zones.end()) zones.emplace_back(node->zone);
+      const std::string_view zone = node->has_zone ? node->zone : std::string_view();
+      if (std::ranges::find(zones, zone) == zones.end()) zones.push_back(zone);
     }
     zone_weight_ = SpreadWeight(zones.size());
     if (zones.size() > 1 || !zones[0].empty()) CountZones(pod, cluster);
@@ -34,8 +35,8 @@ class DefaultSpread : public ScoreState {
 
   int64_t Score(const NodeInfo& node) const override {
     double cost = 0;
-    if (node.has_hostname) cost += SpreadCost(CountOn(node, groups_), kHostSkew, host_weight_);
-    if (!node.zone.empty()) {
+    if (node.has_hostname) cost += SpreadCost(PodsOn(node), kHostSkew, host_weight_);
+    if (node.has_zone) {
       const auto zone = in_zone_.find(node.zone);
       cost += SpreadCost(zone == in_zone_.end() ? 0 : zone->second, kZoneSkew, zone_weight_);
     }
@@ -44,6 +45,12 @@ class DefaultSpread : public ScoreState {
   void Normalize(std::vector<int64_t>& scores) const override { NormalizeSpread(scores); }
 
  private:
+  int64_t PodsOn(const NodeInfo& node) const {
+    if (groups_.size() != 1) return groups_.empty() ? 0 : CountOn(node, groups_);
+    const auto found = groups_[0]->on_nodes.find(&node.groups);
+    return found == groups_[0]->on_nodes.end() ? 0 : found->second;
+  }
+
   // Only on nodes that the pod may go to by its selector and node affinity.
   void CountZones(const PodInfo& pod, const ClusterState& cluster) {
     const api::PodView view(pod.pod);

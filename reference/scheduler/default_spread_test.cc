@@ -58,6 +58,17 @@ TEST(DefaultSpread, PodsOfAServiceGoToDifferentNodes) {
   EXPECT_EQ(Scores(Web("p"), Holding(nodes, {Web("x", "a")})), "") << "without the Service";
 }
 
+TEST(DefaultSpread, FollowsGroupsThatAppearAndDisappear) {
+  ClusterState cluster = With({Host("a"), Host("b"), Host("c")}, {}, WebService());
+  EXPECT_EQ(Scores(Web("p"), cluster), "a=100 b=100 c=100 ");
+  cluster.AddPod(std::make_shared<const PodInfo>(Web("x", "a")), "a");
+  EXPECT_EQ(Scores(Web("p"), cluster), "a=50 b=100 c=100 ");
+  cluster.AddPod(std::make_shared<const PodInfo>(Web("y", "b").With({"metadata", "labels", "tier"}, "1")), "b");
+  EXPECT_EQ(Scores(Web("p"), cluster), "a=50 b=50 c=100 ");
+  cluster.RemovePod("default/x");
+  EXPECT_EQ(Scores(Web("p"), cluster), "a=100 b=50 c=100 ");
+}
+
 TEST(DefaultSpread, ZonesCountToo) {
   const std::vector<Value> nodes = {Host("a", "1"), Host("b", "1"), Host("c", "2")};
   // a: ln 5 + 2 + ln 4 + 4 = 9, b: 2 + ln 4 + 4 = 7, c: 2 + 4 = 6.

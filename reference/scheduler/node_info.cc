@@ -12,6 +12,7 @@ void NodeInfo::SetNode(const api::Value& object) {
   node = object;
   node_labels = object["metadata"]["labels"];
   zone = view.Zone();
+  has_zone = !zone.empty();
   has_hostname = !Label("kubernetes.io/hostname").is_null();
   taints = view.Spec()["taints"];
   repels = discourages = false;

@@ -23,6 +23,7 @@ struct NodeInfo {
   bool discourages = false;  // one of them is PreferNoSchedule
   bool unschedulable = false;
   bool has_hostname = false;  // as a label
+  bool has_zone = false;
   // No pod on the node is less important; all may be more so once some have left.
   int64_t least_priority = std::numeric_limits<int64_t>::max();
   Verdict verdict;

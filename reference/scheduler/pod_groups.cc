@@ -32,7 +32,12 @@ void PodGroups::Count(const PodInfo& pod, GroupCounts& of_node, const api::Value
   auto there = std::ranges::find(of_node, &group, &GroupCounts::value_type::first);
   if (there == of_node.end()) there = of_node.insert(there, {&group, 0});
   there->second += by;
-  if (there->second == 0) of_node.erase(there);
+  group.on_nodes[&of_node] = there->second;
+  if (there->second == 0) {
+    group.on_nodes.erase(&of_node);
+    of_node.erase(there);
+  }
+  if (fresh || group.pods == 0) selected_.clear();
   if (group.pods == 0) groups.erase(at);
 }
 
@@ -67,7 +72,12 @@ void PodGroups::CountNode(size_t place, const GroupCounts& of_node, const api::V
 }
 
 std::vector<const PodGroup*> PodGroups::Selected(const std::string& ns, const api::Selector& selector) const {
-  std::vector<const PodGroup*> selected;
+  constexpr size_t kMostRemembered = 1024;
+  if (selector.selects_nothing()) return {};
+  if (selected_.size() >= kMostRemembered) selected_.clear();
+  const auto [known, is_new] = selected_.try_emplace({ns, selector.ToString()});
+  std::vector<const PodGroup*>& selected = known->second;
+  if (!is_new) return selected;
   VisitGroups(ns, [&](const PodGroup& group) {
     if (group.stays && selector.Matches(group.labels)) selected.push_back(&group);
   });

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "reference/api/selectors/selector.h"
@@ -16,16 +17,19 @@
 
 namespace kp::scheduler {
 
+struct PodGroup;
+// Of a node, by group.
+using GroupCounts = std::vector<std::pair<PodGroup*, int64_t>>;
+
 // Pods of one namespace that have the same labels and are on some node. A selector takes all of them or none.
 struct PodGroup {
   api::Value labels;
   bool stays = true;  // false: they are being deleted
   int64_t pods = 0;
+  // The same counts as the nodes have. Scoring reads them here, where they are close together.
+  std::unordered_map<const GroupCounts*, int64_t> on_nodes;
   std::vector<std::unique_ptr<DomainPods>> domains;  // by the topology keys that are counted, in their order
 };
-
-// Of a node, by group.
-using GroupCounts = std::vector<std::pair<PodGroup*, int64_t>>;
 
 class PodGroups {
  public:
@@ -54,7 +58,9 @@ class PodGroups {
   static void Extend(PodGroup& group, size_t keys);
 
   std::map<std::string, std::map<std::string, PodGroup>> groups_;  // by namespace and labels
-  std::vector<std::string> keys_;                                  // that pods are counted by
+  // Results of Selected since a group last appeared or disappeared, by namespace and selector.
+  mutable std::map<std::pair<std::string, std::string>, std::vector<const PodGroup*>> selected_;
+  std::vector<std::string> keys_;  // that pods are counted by
 };
 
 }  // namespace kp::scheduler
