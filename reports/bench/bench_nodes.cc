@@ -95,7 +95,10 @@ Result<Measures> BenchNodes(const BenchOptions& options) {
 Result<Measures> BenchScale(const BenchOptions& options) {
   BenchOptions alone = options;
   alone.stock = {};
-  return Measured(alone, options.quick ? kQuick : Load{5000, 600, 250}, 2000, 4000);
+  const int pods = options.pods > 0 ? static_cast<int>(options.pods) : 150'000;
+  const Load load = {
+      .nodes = std::max(pods / 30, kQuick.nodes), .deployments = (pods + 249) / 250, .pods_of_each = 250};
+  return Measured(alone, options.quick ? kQuick : load, 2520, 2500);
 }
 
 }  // namespace kp::cli
