@@ -16,7 +16,7 @@ uint64_t ShallowHash(const Value& value) {
 Value Deduplicate(Value object) {
   constexpr int kBits = 11;
   constexpr size_t kMostMembers = 32;
-  if (object.size() == 0 || object.size() > kMostMembers) return object;
+  if (!(object.is_object() || object.is_array()) || object.size() > kMostMembers) return object;
   uint64_t hash = 0;
   for (const Member& member : object.members()) {
     hash = ((hash >> 29) + hash + NameHash(member.key.text()) + ShallowHash(member.value)) * 0x9e3779b97f4a7c15ULL;

@@ -203,7 +203,7 @@ TEST_F(GarbageCollectorTest, WakesWhomAnEndConcerns) {
   const Value owned = Named("leaf", Arr({OwnerTo("owner")}));
   Put(kSecrets, Named("below", Arr({OwnerTo("leaf", "Secret")})));
   EXPECT_THAT(Woken(Value(), owned), ElementsAre("leaf"));
-  EXPECT_THAT(Woken(owned, owned.With("data", 1)), ElementsAre("leaf")) << "the owner has nothing to do";
+  EXPECT_TRUE(Woken(owned, owned.With("data", 1)).empty()) << "its owners are the same";
   EXPECT_THAT(Woken(Value(), Named("free")), IsEmpty());
   EXPECT_THAT(Woken(owned, Named("leaf")), ElementsAre("owner")) << "which may wait until nothing needs it";
   EXPECT_THAT(Woken(owned, Going(owned, Arr({"x"}))), UnorderedElementsAre("leaf", "below", "owner"));

@@ -57,8 +57,11 @@ class PlainMultiplexer final : public Multiplexer {
 
   void Pull(size_t, std::string* out) override {
     // As in HTTP/2, a stream is closed when its last frame leaves. A handler may submit more.
-    for (size_t i = 0; i < closing_.size(); ++i)
-      Close(closing_[i].first, closing_[i].second);  // NOLINT(modernize-loop-convert)
+    size_t closed = 0;
+    while (closed < closing_.size()) {
+      const auto [id, error_code] = closing_[closed++];
+      Close(id, error_code);
+    }
     closing_.clear();
     out->append(out_);
     out_.clear();

@@ -42,7 +42,8 @@ void AppendField(JsonText& out, const Field& field, const Value& value) {
 
 // Writes a member's value as a delta. Returns false if it has to be written in full.
 bool AppendDelta(JsonText& out, const Message& message, const Member& member, const Value& previous) {
-  const bool is_short = member.value.size() == 0 && member.value.AsString().size() < 16;
+  const bool is_short =
+      member.value.members().empty() && member.value.items().empty() && member.value.AsString().size() < 16;
   if (is_short) return false;
   if (member.value == previous) {
     out += '=';

@@ -151,10 +151,12 @@ static const KindHooks& FindHooks(const api::Kind& kind) {
 
 // A request asks for the same kind dozens of times.
 const KindHooks& HooksOf(const api::Kind& kind) {
-  static std::array<std::pair<const api::Message*, const KindHooks*>, 32> recent;
-  if (kind.message == nullptr || !kind.message->built_in) return FindHooks(kind);
-  auto& entry = recent[(reinterpret_cast<uintptr_t>(kind.message) * 0x9e3779b97f4a7c15ULL) >> 59];
-  if (entry.first != kind.message) entry = {kind.message, &FindHooks(kind)};
+  static std::array<std::pair<const api::Kind*, const KindHooks*>, 32> recent;
+  auto& entry = recent[(reinterpret_cast<uintptr_t>(&kind) * 0x9e3779b97f4a7c15ULL) >> 59];
+  if (entry.first == &kind) return *entry.second;
+  // Only the built-in kinds keep their addresses.
+  if (api::BuiltinRegistry().FindKind(kind.gvk) != &kind) return FindHooks(kind);
+  entry = {&kind, &FindHooks(kind)};
   return *entry.second;
 }
 

@@ -330,11 +330,11 @@ bool Storage::AddCache(const api::Kind& kind, runtime::Task done) {
 }
 
 WatchCache& Storage::Cache(const api::Kind& kind) {
-  auto& found = found_caches_[(reinterpret_cast<uintptr_t>(kind.message) * 0x9e3779b97f4a7c15ULL) >> 58];
-  if (found.first == kind.message && found.second != nullptr) return *found.second;
+  auto& found = found_caches_[(reinterpret_cast<uintptr_t>(&kind) * 0x9e3779b97f4a7c15ULL) >> 58];
+  if (found.first == &kind) return *found.second;
   const auto it = caches_.find(kind.storage);
   CHECK(it != caches_.end()) << kind.gvk.kind << " is not stored";
-  if (kind.message != nullptr && kind.message->built_in) found = {kind.message, it->second.get()};
+  if (api::BuiltinRegistry().FindKind(kind.gvk) == &kind) found = {&kind, it->second.get()};
   return *it->second;
 }
 

@@ -116,7 +116,7 @@ class Storage {
   // Created in the order of the registry; two kinds that share their storage share the cache.
   std::map<std::string, std::unique_ptr<WatchCache>> caches_;
   // Recent ones of built-in kinds, because admission asks for dozens in each request.
-  std::array<std::pair<const api::Message*, WatchCache*>, 64> found_caches_{};
+  std::array<std::pair<const api::Kind*, WatchCache*>, 64> found_caches_{};
   std::set<std::string> added_;  // later, by AddCache
   std::map<api::GroupVersionKind, Allocator*> allocators_;
   std::unique_ptr<QuotaLedger> ledger_;
