@@ -62,7 +62,8 @@ Call Memory::Resolve(const Request& request) const {
             .content_type = request.content_type,
             .accept = request.accept.empty() ? "application/json" : request.accept,
             .body = {}};
-  for (std::string_view part : Split(Replace(request.path), '/')) {
+  const std::string path = Replace(request.path);
+  for (std::string_view part : Split(path, '/')) {
     if (!part.empty()) call.target += "/" + PercentEncode(part);
   }
   char separator = '?';
