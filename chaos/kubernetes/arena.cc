@@ -12,6 +12,7 @@
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
+#include "reference/containers/kernel/interruption.h"
 
 namespace kp::hunt {
 namespace {
@@ -45,8 +46,20 @@ const std::vector<client::Resource>& WatchedResources() {
                                                    kResourceQuotas,
                                                    kPersistentVolumeClaims,
                                                    kPersistentVolumes,
+                                                   kHorizontalPodAutoscalers,
+                                                   kResourceClaims,
+                                                   kVolumeAttachments,
+                                                   kSecrets,
                                                    kEvents};
   return kResources;
+}
+
+std::string NamespaceOfTrial(const Value& object) {
+  const Value& metadata = object["metadata"];
+  if (metadata.Has("namespace")) return metadata["namespace"].str();
+  if (metadata["labels"].Has(kOwnerLabel)) return metadata["labels"][kOwnerLabel].str();
+  const std::string_view node = object["spec"]["nodeName"].AsString();  // of a VolumeAttachment
+  return std::string(node.substr(0, node.find("-node")));
 }
 
 Value ParseStatus(std::string_view body) {
@@ -103,7 +116,10 @@ Result<std::unique_ptr<Arena>> Arena::Start(const ArenaOptions& options) {
   if (Status started = arena->StartCluster(); !started.ok()) return started;
   arena->calls_ = std::make_unique<Calls>(arena->cluster());
   if (Status discovered = arena->calls_->Discover(); !discovered.ok()) return discovered;
-  arena->kubelets_ = std::make_unique<PlayedKubelets>(arena->cluster().env(), *arena->calls_);
+  // Simulated heartbeats are never late, so they can be rare.
+  arena->kubelets_ =
+      std::make_unique<PlayedKubelets>(arena->cluster().env(), *arena->calls_, options.simulated ? 30s : 10s);
+  arena->spares_ = std::make_unique<Spares>(arena->cluster(), *arena->routing_);
   arena->SetWatching(true);
   return arena;
 }
@@ -112,18 +128,26 @@ void Arena::SetWatching(bool watches) {
   watches_.clear();
   if (!watches) return;
   for (const client::Resource& resource : WatchedResources()) {
-    watches_.push_back(std::make_unique<KindWatch>(*this, resource));
+    if (calls_->Serves(resource)) watches_.push_back(std::make_unique<KindWatch>(*this, resource));
   }
 }
 
 Status Arena::StartCluster() {
   const ArenaOptions& options = options_;
   const fixtures::WayToApi way =
-      chaos::ThroughDoors(broken_, /*guarded=*/!options.simulated,
-                          [this](const auto& process, const auto& request) { return Intercept(process, request); });
+      ThroughBalancer(routing_, broken_, /*guarded=*/!options.simulated,
+                      [this](const auto& process, const auto& request) { return Intercept(process, request); });
   if (options.simulated) {
-    auto simulated = std::make_unique<fixtures::SimCluster>(
-        fixtures::SimClusterOptions{.seed = options.seed, .nodes = 0, .release = options.release, .way_to_api = way});
+    const int instances = options.has_spares ? 2 : 1;
+    auto simulated = std::make_unique<fixtures::SimCluster>(fixtures::SimClusterOptions{.seed = options.seed,
+                                                                                        .apiservers = instances,
+                                                                                        .nodes = 0,
+                                                                                        .managers = instances,
+                                                                                        .release = options.release,
+                                                                                        .way_to_api = way});
+    for (const char* spare : {"apiserver-1", "controller-manager-1", "scheduler-1"}) {
+      if (options.has_spares) (void)simulated->faults()->Kill(spare);
+    }
     const bool ready = simulated->AwaitReady();
     cluster_ = std::move(simulated);
     return ready ? Status::Ok() : Status(Code::kUnavailable, "the simulated cluster did not become ready");
@@ -163,8 +187,39 @@ std::string Arena::OpenNamespace(const Trial& trial) {
   return ns;
 }
 
-void Arena::MarkStep() {
-  for (auto& [ns, seen] : observations_) seen.changes_before_step.push_back(seen.changes.size());
+const fixtures::WebhookServer* Arena::Webhooks() {
+  if (webhooks_ != nullptr) return webhooks_.get();
+  auto started = fixtures::WebhookServer::Start(*cluster_, AnswerReview);
+  if (started.ok()) {
+    webhooks_ = std::move(*started);
+  } else {
+    trouble_ = "the webhooks could not be served: " + started.status().message();
+  }
+  // A CRD that cannot be converted is never deleted, and would hinder the garbage collector.
+  Retire();
+  return webhooks_.get();
+}
+
+void Arena::ServeMetrics() {
+  if (metrics_ != nullptr) return;
+  metrics_ = std::make_unique<PlayedMetrics>(*cluster_, *calls_, [this](const std::string& ns) {
+    return observations_.contains(ns) ? seen(ns).OfKind("Pod") : std::vector<Value>();
+  });
+  if (Status status = metrics_->Register(); !status.ok()) trouble_ = "metrics could not be served: " + status.message();
+  // In the simulator, only a bug can delay this, which the trials then show.
+  if (!options_.simulated) AwaitUntil("the metrics are served", [this] { return metrics_->IsServed(); });
+  Retire();
+}
+
+void Arena::MarkStep(const std::string& ns) {
+  Observation& seen = observations_.at(ns);
+  seen.changes_before_step.push_back(seen.changes.size());
+}
+
+void Arena::AwaitSecond(Duration second) {
+  runtime::Env& env = cluster_->env();
+  const Duration wait = 1min - (env.Wall().time_since_epoch() - second) % 1min;
+  cluster_->Pump([this] { return IsBroken() || containers::IsInterrupted(); }, wait);
 }
 
 void Arena::CloseNamespace(const std::string& ns) {
@@ -186,6 +241,7 @@ void Arena::Settle(Duration quiet) {
     trouble_ = FindExcess({}, directory_);
     budget_checked_ = env.Now();
   }
+  for (const auto& [process, how] : spares_->Exits()) OnExit(process, how);
   last_change_ = env.Now();
   const Time deadline = env.Now() + quiet + kLongestSettling;
   while (!IsBroken() && env.Now() < std::min(last_change_ + quiet, deadline)) {
@@ -236,14 +292,10 @@ void Arena::OnEvent(const Value& event) {
 
 void Arena::OnObject(const Value& object, bool deleted) {
   if (object["kind"].AsString() == "Event") return OnEvent(object);
-  const bool is_node = object["kind"].AsString() == "Node";
-  const Value& metadata = object["metadata"];
-  const Value& ns = is_node                     ? metadata["name"]
-                    : metadata.Has("namespace") ? metadata["namespace"]
-                                                : metadata["labels"][kOwnerLabel];
-  const auto seen = observations_.find(ns.str());
+  const auto seen = observations_.find(NamespaceOfTrial(object));
   if (seen == observations_.end()) return;
-  if (is_node) {
+  if (object["kind"].AsString() == "Node") {
+    if (object["metadata"]["name"].AsString() != seen->first) return;
     seen->second.node_is_unreachable = api::HasCondition(object, "Ready", "Unknown");
     return;
   }
@@ -266,12 +318,12 @@ void Arena::OnExit(const std::string& process, const std::string& how) {
   crash_ = {"alive/" + process.substr(0, process.rfind('-')) + " " + Gist(why), process + " crashed: " + why};
 }
 
-bool Arena::IsWornOut() const { return std::max<int64_t>(namespaces_, nodes_) > kMostNamespaces || is_upgraded_; }
+bool Arena::IsWornOut() const { return std::max<int64_t>(namespaces_, nodes_) > kMostNamespaces || is_retired_; }
 
 std::map<std::string, std::string> Arena::Logs() const {
   std::map<std::string, std::string> logs;
-  for (const std::string name :
-       {"apiserver-0.log", "controller-manager-0.log", "scheduler-0.log", "kubelet-node-1.log"}) {
+  for (const std::string name : {"apiserver-0.log", "controller-manager-0.log", "scheduler-0.log", "apiserver-1.log",
+                                 "controller-manager-1.log", "scheduler-1.log", "kubelet-node-1.log"}) {
     if (directory_.empty()) break;
     const Result<std::string> log = cluster_->env().disk().ReadAll(directory_ + "/" + name);
     if (!log.ok()) continue;

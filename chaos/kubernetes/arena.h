@@ -12,6 +12,8 @@
 #include "chaos/kubernetes/calls.h"
 #include "chaos/kubernetes/observation.h"
 #include "chaos/kubernetes/played_kubelets.h"
+#include "chaos/kubernetes/played_servers.h"
+#include "chaos/kubernetes/spares.h"
 #include "chaos/kubernetes/symptom.h"
 #include "chaos/kubernetes/trial.h"
 #include "fixtures/stock/stock_options.h"
@@ -28,6 +30,7 @@ struct ArenaOptions {
   // Without proxies, there are no faults, but the cluster also works while this process does something else.
   bool has_proxies = true;
   int release = kNewestRelease;  // of the bundled control plane
+  bool has_spares = false;       // a simulated cluster must know this from its start
 };
 
 class Arena {
@@ -39,12 +42,15 @@ class Arena {
   fixtures::Cluster& cluster() { return *cluster_; }
   Calls& calls() { return *calls_; }
   PlayedKubelets& kubelets() { return *kubelets_; }
+  // These start their servers at the first call. The first returns null after a failure, which is a trouble.
+  const fixtures::WebhookServer* Webhooks();
+  void ServeMetrics();
 
   // Starts to create a namespace, with its ServiceAccount and the trial's nodes, and returns its name.
   std::string OpenNamespace(const Trial& trial);
   const Observation& seen(const std::string& ns) const { return observations_.at(ns); }
-  // Notes in each observation that the next step begins.
-  void MarkStep();
+  // Notes in its observation that the next step begins.
+  void MarkStep(const std::string& ns);
   // Starts to delete its objects and its nodes. The namespace stays, because deleting it costs more than a trial.
   void CloseNamespace(const std::string& ns);
 
@@ -52,11 +58,16 @@ class Arena {
   // changing.
   void Settle(Duration quiet);
 
+  // Waits until the clock next shows this second of a minute.
+  void AwaitSecond(Duration second);
+
   void SilenceNode(const std::string& ns);
   // Waits until all silent nodes are reported as unreachable, or until an ordered crash has happened.
   void AwaitSilentNodes();
 
   void BeginFault(const Conditions& conditions);
+  // Is called after the first step of the fault.
+  void DeepenFault();
   // Returns whether the fault had an effect.
   bool EndFault();
 
@@ -66,6 +77,8 @@ class Arena {
   const std::string& trouble() const { return trouble_; }
   bool IsBroken() const { return crash_ || !trouble_.empty(); }
   bool IsWornOut() const;
+  // The next round needs a new cluster.
+  void Retire() { is_retired_ = true; }
   // The relevant end of each component's log, by file name.
   std::map<std::string, std::string> Logs() const;
 
@@ -80,6 +93,10 @@ class Arena {
   void AwaitUntil(const std::string& what, const std::function<bool()>& holds);
   void Kill(const std::string& process);
   void StartLeaders(const std::vector<std::string>& components);
+  void AwaitControllers();
+  std::string LeaderOf(const std::string& component);
+  void StartSpare();
+  bool RestartOnStaleServer();
   void RestartControlPlane();
   void RestartKubelet();
 
@@ -90,14 +107,16 @@ class Arena {
 
   const ArenaOptions options_;
   std::shared_ptr<chaos::BrokenApi> broken_ = std::make_shared<chaos::BrokenApi>();
+  std::shared_ptr<Routing> routing_ = std::make_shared<Routing>();
   std::map<std::string, Observation> observations_;  // by namespace
   int namespaces_ = 0;
   int64_t nodes_ = 0;
-  bool is_upgraded_ = false;
+  bool is_retired_ = false;
   Time last_change_{};
   Time budget_checked_{};
   Conditions fault_ = {};
   uint64_t api_fault_ = 0;
+  std::string old_leader_;
   enum class Crash : unsigned char { kNone, kArmed, kDue, kDone } ordered_crash_ = Crash::kNone;
   std::optional<Symptom> crash_;
   std::string trouble_;
@@ -105,7 +124,10 @@ class Arena {
   // The cluster calls back into the members above, and those below use it.
   std::unique_ptr<fixtures::Cluster> cluster_;
   std::unique_ptr<Calls> calls_;
+  std::unique_ptr<Spares> spares_;
   std::unique_ptr<PlayedKubelets> kubelets_;
+  std::unique_ptr<fixtures::WebhookServer> webhooks_;
+  std::unique_ptr<PlayedMetrics> metrics_;
   std::vector<std::unique_ptr<KindWatch>> watches_;
 };
 

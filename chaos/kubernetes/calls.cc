@@ -24,6 +24,19 @@ void Calls::Send(Request request, std::function<void(const Response&)> done) {
   SendWaiting();
 }
 
+client::KubeClient& Calls::ClientOf(const Value& user) {
+  if (user.is_null()) return cluster_.client();
+  std::unique_ptr<client::KubeClient>& known = users_[api::ToJson(user)];
+  if (known != nullptr) return *known;
+  fixtures::Identity identity{
+      .user = user["name"].str(), .bearer_token = user["token"].str(), .acts_as = user["as"].str()};
+  for (const Value& group : user["groups"].items()) identity.groups.push_back(group.str());
+  auto made = cluster_.ClientAs(identity);
+  CHECK(made.ok()) << made.status().message();
+  known = std::move(*made);
+  return *known;
+}
+
 void Calls::SendWaiting() {
   for (; next_ < waiting_.size() && in_flight_ < kMostInFlight; ++in_flight_) {
     const Waiting call = std::move(waiting_[next_++]);
@@ -42,9 +55,10 @@ void Calls::SendWaiting() {
       SendWaiting();
     };
     const bool has_body = !request.body.is_null();
-    cluster_.client().Raw(request.method, request.target, has_body ? request.content_type : "", request.accept,
-                          has_body && !request.body.is_string() ? api::ToJson(request.body) : request.body.str(),
-                          alive_.Wrap(receive));
+    ClientOf(request.user)
+        .Raw(request.method, request.target, has_body ? request.content_type : "", request.accept,
+             has_body && !request.body.is_string() ? api::ToJson(request.body) : request.body.str(),
+             alive_.Wrap(receive));
   }
   if (next_ < waiting_.size()) return;
   waiting_.clear();
@@ -92,6 +106,10 @@ std::optional<std::string> Calls::CollectionOf(const Value& object, const std::s
   const auto found = resources_.find({object["apiVersion"].str(), kind.kind});
   if (found == resources_.end()) return std::nullopt;
   return client::PathOf({found->second, found->second.namespaced ? ns : ""});
+}
+
+bool Calls::Serves(const client::Resource& resource) const {
+  return std::ranges::any_of(resources_, [&resource](const auto& entry) { return entry.second == resource; });
 }
 
 std::vector<std::string> Calls::VersionsOf(const Value& object) const {

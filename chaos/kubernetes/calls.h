@@ -18,6 +18,7 @@ struct Request {
   api::Value body = {};  // a string is sent as it is, and all else as JSON
   std::string content_type = "application/json";
   std::string accept = "application/json";
+  api::Value user = {};  // as in a Step
 };
 
 inline constexpr char kMergePatch[] = "application/merge-patch+json";
@@ -39,6 +40,8 @@ class Calls {
   void Send(Request request, std::function<void(const Response&)> done = nullptr);
   void Finish();
   Response Ask(Request request);
+  // Closes the connections of other users than the admin. No request may be in flight.
+  void ForgetUsers() { users_.clear(); }
   bool idle() const { return in_flight_ == 0; }
 
   // Reads the discovery documents of the built-in groups.
@@ -46,6 +49,7 @@ class Calls {
   // The path of the collection to which the object belongs, or nothing if the server lacks its kind. A kind of a group
   // under .test is a custom one, which is namespaced and whose plural ends in "s".
   std::optional<std::string> CollectionOf(const api::Value& object, const std::string& ns) const;
+  bool Serves(const client::Resource& resource) const;
   bool IsNamespaced(const api::Value& object) const { return CollectionOf(object, "x") != CollectionOf(object, "y"); }
   // All values of apiVersion in which the object's kind is served.
   std::vector<std::string> VersionsOf(const api::Value& object) const;
@@ -54,6 +58,7 @@ class Calls {
 
  private:
   void SendWaiting();
+  client::KubeClient& ClientOf(const api::Value& user);
 
   struct Waiting {
     Request request;
@@ -66,6 +71,7 @@ class Calls {
   size_t in_flight_ = 0;
   std::map<std::pair<std::string, std::string>, client::Resource> resources_;  // by apiVersion and kind
   std::map<std::string, api::Value> documents_;
+  std::map<std::string, std::unique_ptr<client::KubeClient>> users_;  // by their JSON
   Alive alive_;
 };
 

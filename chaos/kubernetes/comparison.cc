@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "chaos/kubernetes/played_servers.h"
 #include "chaos/kubernetes/states.h"
 #include "properties/requests/difference.h"
 #include "properties/requests/fields/comparable.h"
@@ -23,8 +24,8 @@ std::string SubjectOf(const Value& object, const std::set<std::string>& ever_own
   const std::string kind = object["kind"].str();
   const Value& labels = object["metadata"]["labels"];
   if (labels.Has(kOwnerLabel)) return Replaced(Named(object), labels[kOwnerLabel].str(), kOwnNamespace).str();
-  const bool is_generated =
-      object["metadata"].Has("generateName") || labels.Has("pod-template-hash") || kind == "ControllerRevision";
+  const bool is_generated = object["metadata"].Has("generateName") || labels.Has("pod-template-hash") ||
+                            kind == "ControllerRevision" || kind == "VolumeAttachment";
   if (!is_generated && (kind != "Pod" || !ever_owned.contains(object["metadata"]["uid"].str()))) return Named(object);
   const Value& owner = object["metadata"]["ownerReferences"][0]["kind"];
   return "the " + kind + "s " + (owner.is_null() ? "without an owner" : "of a " + owner.str());
@@ -85,14 +86,22 @@ std::optional<Difference> CompareStatusCodes(const Reply& reply, const Reply& ot
 }
 
 Value ComparableContent(const Reply& reply) {
-  if (reply.ns.empty()) return api::Obj({{"", reply.content}, {"warning", reply.warns}});
+  if (reply.ns.empty())
+    return api::Obj(
+        {{"", reply.content}, {"warning", reply.warnings["count"]}, {"webhook calls", reply.warnings["echoes"]}});
   requests::Answer answer{.status = reply.status, .body = api::ToJson(reply.content)};
   answer.headers.Set("content-type", "application/json");
-  return ComparableContent({.content = requests::ComparableAnswer(answer, reply.ns, {})["body"], .warns = reply.warns});
+  return ComparableContent(
+      {.content = requests::ComparableAnswer(answer, reply.ns, {})["body"], .warnings = reply.warnings});
 }
 
 std::optional<Difference> CompareContents(const Reply& reply, const Reply& other) {
-  if (reply.content == other.content && reply.warns == other.warns) return std::nullopt;
+  if (reply.headers != other.headers) {
+    return Difference{"headers of " + std::to_string(reply.status),
+                      "In the response to the " + reply.request + ", the set of headers is " + reply.headers,
+                      other.headers};
+  }
+  if (reply.content == other.content && reply.warnings == other.warnings) return std::nullopt;
   const auto differences = requests::Compare(ComparableContent(reply), ComparableContent(other));
   if (differences.empty()) return std::nullopt;
   const auto& [at, values] = differences.front();
@@ -149,22 +158,81 @@ std::optional<Difference> CompareTopics(Facts::Topics actual, Facts::Topics expe
   return std::nullopt;
 }
 
+Value WarningsOf(const Response& response, const std::string& ns) {
+  std::set<std::string> echoes;  // validating webhooks are called in parallel
+  size_t count = 0;
+  for (const std::string_view warning : response.raw.headers.All("warning")) {
+    const size_t echo = warning.find(kWebhookEcho);
+    if (echo == std::string_view::npos) {
+      ++count;
+    } else {
+      echoes.emplace(warning.substr(echo, warning.rfind('"') - echo));
+    }
+  }
+  if (count == 0 && echoes.empty()) return {};
+  return Replaced(api::Obj({{"count", count}, {"echoes", Join({echoes.begin(), echoes.end()}, "; ")}}), ns,
+                  kOwnNamespace);
+}
+
+// Controllers write the status and most of the metadata of a stored object, sooner or later.
+Value ContentOf(const Response& response) {
+  const Value& body = response.body;
+  if (body.Has("rows")) return api::Obj({{"rows", body["rows"].size()}, {"columns", body["columnDefinitions"].size()}});
+  if (body.Has("items")) return api::Obj({{"items", body["items"].size()}});
+  Value metadata = api::Obj({{"labels", body["metadata"]["labels"].Without("kubernetes.io/legacy-token-last-used")}});
+  const std::string_view kind = body["kind"].AsString();
+  Value content = kind == "Secret" && body["data"].Has("ca.crt") ? body.Without("data") : body;
+  for (const char* own : {"token", "podCIDR", "podCIDRs"}) content = content.Without({"spec", own});
+  content = content.Without({"spec", "claimRef", "resourceVersion"});
+  // The hunt does not watch these, so only a response shows what their controllers have done.
+  const bool is_unwatched = body["apiVersion"].AsString().find(".test/") != std::string_view::npos ||
+                            (!body["metadata"].Has("namespace") && kind != "Node" && kind != "PersistentVolume");
+  if (response.status != 201 && kind != "Scale" && !is_unwatched)
+    return content.Without("status").With("metadata", metadata);
+  Value conditions;
+  for (const Value& each : body["status"]["conditions"].items()) {
+    conditions = conditions.With(each["type"].AsString(), each["status"].str() + " " + each["reason"].str());
+  }
+  if (!conditions.is_null()) content = content.With({"status", "conditions"}, conditions);
+  if (body["status"].Has("certificate")) content = content.With({"status", "certificate"}, "issued");
+  for (const char* field : {"annotations", "finalizers", "generation", "deletionTimestamp"}) {
+    metadata = metadata.With(field, body["metadata"][field]);
+  }
+  for (const char* own : {"reason", "error", "evaluationError", "token"}) content = content.Without({"status", own});
+  const Value extra = body["status"]["userInfo"]["extra"].Without("authentication.kubernetes.io/credential-id");
+  if (body["status"].Has("userInfo")) content = content.With({"status", "userInfo", "extra"}, extra.size());
+  return content.With("metadata", metadata);
+}
+
 }  // namespace
 
 Reply ReplyOf(const std::string& request, const Response& response, const std::string& ns) {
   const Value& body = response.body;
   Reply reply{request, response.status, body["details"]["causes"][0]["field"].str()};
-  if (!response.ok()) reply.message = Replaced(body["message"], ns, kOwnNamespace).str();
-  for (const Value& cause : body["details"]["causes"].items()) {
-    reply.content = reply.content.With({"causes", Gist(cause["field"].AsString())}, true);
+  if (!response.ok()) {
+    reply.message = body["message"].str();
+    ReplaceIn(reply.message, ns, kOwnNamespace);
+    reply.content = api::Obj({{"reason", body["reason"]}});
   }
-  if (!response.ok() || request.starts_with("DELETE")) return reply;
-  // Controllers write the status and most of the metadata, sooner or later.
-  const bool is_review = body["kind"].AsString().ends_with("Review");
-  reply.content = (is_review ? body.With("status", body["status"].Without("reason")) : body.Without("status"))
-                      .With("metadata", api::Obj({{"labels", body["metadata"]["labels"]}}));
+  std::map<std::string, std::set<std::string>> reasons;  // by field
+  for (const Value& cause : body["details"]["causes"].items()) {
+    std::string field = cause["field"].str();
+    ReplaceIn(field, ns, kOwnNamespace);
+    reasons[field].insert(cause["reason"].str());
+  }
+  for (const auto& [field, all] : reasons) {
+    reply.content = reply.content.With({"causes", field}, Join({all.begin(), all.end()}, ", "));
+  }
+  reply.headers = response.raw.headers.Get("content-type");
+  for (const std::string name : {"audit-id", "cache-control", "retry-after"}) {
+    if (response.raw.headers.Has(name)) reply.headers += ", " + name;
+  }
+  if (!response.ok()) return reply;
+  reply.warnings = WarningsOf(response, ns);
+  reply.content = request.starts_with("DELETE")
+                      ? api::Obj({{"kind", body["kind"]}, {"finalizers", body["metadata"]["finalizers"].size()}})
+                      : ContentOf(response);
   reply.ns = ns;
-  reply.warns = !response.warning.empty();
   return reply;
 }
 
@@ -206,16 +274,21 @@ Facts FactsOf(const Observation& seen) {
 }
 
 bool IsComparable(const Trial& trial) {
-  if (trial.OnlyAsks()) return trial.conditions.fault.empty();
+  if (trial.OnlyAsks() || trial.conditions.pace == Pace::kClock) return trial.conditions.fault.empty();
   for (const Subject& subject : trial.objects) {
     const std::string_view kind = subject.manifest["kind"].AsString();
     if (kind == "CronJob" || kind == "HorizontalPodAutoscaler") return false;
+    if (HasRacingTimer(subject.Edited(), trial.conditions.pause)) return false;
   }
-  if (HasRacingTimer(ToValue(trial), trial.conditions.pause)) return false;
+  const auto races = [&trial](const Step& step) {
+    return !step.IsDryRun() && HasRacingTimer(step.body, trial.conditions.pause);
+  };
+  if (std::ranges::any_of(trial.steps, races)) return false;
   if (trial.Has(Verb::kSilenceNode)) return false;
   const Conditions& conditions = trial.conditions;
   if (conditions.pause < kPauseUntilRest) return false;
   if (conditions.fault.empty()) return true;
+  if (conditions.fault == "stale-server") return false;  // a controller acts on the past once more
   const auto first = trial.steps.begin() + static_cast<ptrdiff_t>(std::min(conditions.from, trial.steps.size()));
   return std::count_if(first, trial.steps.end(), [](const Step& step) { return step.verb != Verb::kWait; }) <= 1;
 }
@@ -241,6 +314,7 @@ Symptoms FindDifferences(const Trial& trial, const Facts& facts, const Facts& ba
     if (has_diverged && !changes_nothing) return symptoms;
   }
   for (const StateDifference& each : CompareStates(facts.states, baseline.states)) add(Described(each), each.step);
+  std::ranges::stable_sort(symptoms, {}, &Symptom::step);
   if (facts.is_unfinished || baseline.is_unfinished) return symptoms;
   const bool is_backing_off = facts.is_backing_off || baseline.is_backing_off;
   if (add(CompareTopics(facts.end_state, baseline.end_state, is_backing_off))) return symptoms;

@@ -26,8 +26,9 @@ struct Reply {
   std::string message = {};
   // The object without its status and most of its metadata, or the fields that a refusal names.
   api::Value content = {};
-  std::string ns = {};  // that the content still has to lose, with all else that a cluster chooses; "" if it has
-  bool warns = false;
+  std::string ns = {};       // that the content still has to lose, with all else that a cluster chooses; "" if it has
+  api::Value warnings = {};  // their number, and what webhooks were asked
+  std::string headers = {};  // the content type, and the names of a few others
 };
 
 Reply ReplyOf(const std::string& request, const Response& response, const std::string& ns);

@@ -134,8 +134,9 @@ TEST(Comparison, ASuspectEndsWithTheStepThatDiffers) {
 
 TEST(Comparison, EveryScenarioGivesFeatureTrialsThatAFindingCanStore) {
   for (const std::string& name : ScenarioNames()) {
-    const std::vector<Trial> trials = Generator(1, {name}).DrawFeatureRound(8);
-    EXPECT_EQ(trials.empty(), name == kSamples || name == "cronjob" || name == "autoscaler") << name;
+    std::vector<Trial> trials = Generator(1, {name}).DrawFeatureRound(4);
+    std::ranges::copy(Generator(1, {name}).DrawFeatureRound(2, Pace::kClock), std::back_inserter(trials));
+    EXPECT_EQ(trials.empty(), name == kSamples || name == "cronjob" || name == "autoscaler" || name == "crd") << name;
     for (const Trial& trial : trials) {
       const Result<Trial> parsed = ParseTrial(ToValue(trial));
       ASSERT_TRUE(parsed.ok()) << name << ": " << parsed.status().message();

@@ -60,10 +60,27 @@ features:
     - {spec: {hostname: own, subdomain: web}}
     - {spec: {serviceAccountName: missing}}
     - {spec: {automountServiceAccountToken: false, volumes: [{name: scratch, emptyDir: {}}]}}
-    - {spec: {volumes: [{name: own, ephemeral: {volumeClaimTemplate: {spec: *claim}}}]}}
+    - {spec: {volumes: [{name: scratch, emptyDir: {}}, {name: own, ephemeral: {volumeClaimTemplate: {spec: *claim}}}]}}
     - {spec: {securityContext: {runAsUser: 0}, hostPID: true}}
+    - {metadata: {finalizers: [example.test/hold]}}
+    - {spec: {resources: {requests: {cpu: "3"}}}}
+    - {spec: {resources: {limits: {cpu: "1"}}, containers: [{<<: *main, resources: *big}]}}
+    - {spec: {containers: [{<<: *main, resources: {requests: {ephemeral-storage: 4Gi}}}]}}
+    - {spec: {containers: [{<<: *main, resources: {limits: {example.test/device: "2"}}}]}}
+    - {spec: {containers: [{<<: *main, resources: {requests: {cpu: 10m}, limits: {cpu: 900m}}}]}}
+    - {spec: {hostNetwork: true, terminationGracePeriodSeconds: 0}}
+    - {spec: {priority: 7}}
+    - {spec: {activeDeadlineSeconds: 3600}}
 
   RunningPod:
+    - {status: {containerStatuses: [{name: main, image: main, imageID: "", ready: true, restartCount: 3, state: {running: {}}}]}}
+    - {metadata: {labels: {app: other}}}
+    - {spec: {activeDeadlineSeconds: 3600}}
+    - spec:
+        tolerations:
+          - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 3600}
+          - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 3600}
+          - {<<: *taint, operator: Exists}
     - *tier
     - {metadata: {annotations: {controller.kubernetes.io/pod-deletion-cost: "-10"}}}
     - {metadata: {labels: {statefulset.kubernetes.io/pod-name: other}}}
@@ -72,6 +89,7 @@ features:
     - {spec: {containers: [{<<: *main, image: "example.test/main:2"}]}}
 
   Node:
+    - {status: {conditions: [{type: MemoryPressure, status: "True"}]}}
     - {spec: {unschedulable: true}}
     - {spec: {taints: [{<<: *taint, effect: NoSchedule}]}}
     - {spec: {taints: [{<<: *taint, effect: PreferNoSchedule}]}}
@@ -106,8 +124,6 @@ features:
     - {spec: {ordinals: {start: 1}}}
     - {spec: {minReadySeconds: 3600}}
     - {spec: {revisionHistoryLimit: 0}}
-    - {spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Retain}}}
-    - {spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Delete}}}
 
   DaemonSet:
     - {spec: {updateStrategy: {type: OnDelete, rollingUpdate: null}}}
@@ -126,21 +142,37 @@ features:
     - {spec: {ttlSecondsAfterFinished: 0}}
     - {spec: {podReplacementPolicy: Failed}}
     - {spec: {managedBy: example.test/queue}}
-    - {spec: {completionMode: Indexed, backoffLimit: null, backoffLimitPerIndex: 0}}
-    - {spec: {completionMode: Indexed, backoffLimit: null, backoffLimitPerIndex: 0, maxFailedIndexes: 0}}
-    - {spec: {completionMode: Indexed, successPolicy: {rules: [{succeededCount: 1}]}}}
-    - {spec: {completionMode: Indexed, completions: 3, successPolicy: {rules: [{succeededIndexes: 1-2, succeededCount: 1}]}}}
+    - {spec: {template: {spec: {restartPolicy: OnFailure}}, backoffLimit: 2}}
     - {spec: {podFailurePolicy: {rules: [{action: FailJob, onExitCodes: {operator: In, values: [1]}}]}}}
     - {spec: {podFailurePolicy: {rules: [{action: Ignore, onExitCodes: {operator: NotIn, values: [2]}}]}}}
     - {spec: {podFailurePolicy: {rules: [{action: FailJob, onPodConditions: [{type: Ready, status: "True"}]}]}}}
     - {spec: {podFailurePolicy: {rules: [{action: Ignore, onPodConditions: [{type: DisruptionTarget}]}]}}}
-    - spec:
-        completionMode: Indexed
-        backoffLimit: null
-        backoffLimitPerIndex: 1
-        podFailurePolicy: {rules: [{action: FailIndex, onExitCodes: {operator: In, values: [1]}}]}
+
+  CronJob:
+    - {spec: {concurrencyPolicy: Forbid}}
+    - {spec: {concurrencyPolicy: Replace}}
+    - {spec: {suspend: true}}
+    - {spec: {schedule: 0 0 29 2 *}}
+    - {spec: {startingDeadlineSeconds: 20}}
+    - {spec: {successfulJobsHistoryLimit: 1, failedJobsHistoryLimit: 0}}
+    - {spec: {jobTemplate: {spec: {activeDeadlineSeconds: 10, ttlSecondsAfterFinished: 70}}}}
+
+  HorizontalPodAutoscaler:
+    - {spec: {minReplicas: 3, maxReplicas: 4}}
+    - {spec: {metrics: [&average {type: Resource, resource: {name: cpu, target: {type: AverageValue, averageValue: 400m}}}]}}
+    - {spec: {metrics: [{type: ContainerResource, containerResource: {name: cpu, container: main, target: {type: Utilization, averageUtilization: 60}}}]}}
+    - {spec: {metrics: [{type: Pods, pods: {metric: {name: requests}, target: {type: AverageValue, averageValue: 90m}}}]}}
+    - {spec: {metrics: [*average, {type: External, external: {metric: {name: value-30}, target: {type: AverageValue, averageValue: "5"}}}]}}
+    - {spec: {metrics: [*average, {type: External, external: {metric: {name: missing}, target: {type: Value, value: "5"}}}]}}
+    - {spec: {metrics: [{type: Object, object: {describedObject: {apiVersion: v1, kind: Service, name: web}, metric: {name: value-30}, target: {type: Value, value: "5"}}}]}}
+    - {spec: {behavior: {scaleDown: {stabilizationWindowSeconds: 0}}}}
+    - {spec: {behavior: {scaleUp: {selectPolicy: Min, policies: [{type: Pods, value: 1, periodSeconds: 80}, {type: Percent, value: 100, periodSeconds: 80}]}}}}
+    - {spec: {behavior: {scaleUp: {stabilizationWindowSeconds: 80}, scaleDown: {selectPolicy: Disabled}}}}
 
   Service:
+    - {spec: {type: LoadBalancer, loadBalancerClass: example.test/own, externalTrafficPolicy: Local}}
+    - {spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false}}
+    - {spec: {type: ClusterIP}}
     - *tier
     - {spec: {clusterIP: None}}
     - {spec: {type: NodePort}}
@@ -168,6 +200,9 @@ features:
     - {spec: {selector: {matchLabels: {tier: front}}}}
 
   ResourceQuota:
+    - {spec: {hard: {pods: "5", requests.example.test/device: "0", requests.ephemeral-storage: 2Gi}}}
+    - {spec: {hard: {services.nodeports: "3", services.loadbalancers: "1", limits.cpu: "2"}}}
+    - {spec: {scopes: [NotTerminating]}}
     - {spec: {hard: {pods: "1"}}}
     - {spec: {hard: {pods: null, count/configmaps: "5"}}}
     - {spec: {hard: {requests.cpu: "2"}}}
@@ -191,12 +226,14 @@ features:
     - {spec: {resources: {requests: {storage: 3Gi}}}}
     - {spec: {accessModes: [ReadWriteOncePod]}}
     - {spec: {volumeMode: Block}}
+    - {spec: {accessModes: [ReadWriteMany]}}
     - {spec: {volumeName: hunt-namespace-large}}
     - {spec: {selector: {matchLabels: {tier: front}}}}
 
   PersistentVolume:
     - *tier
     - {spec: {accessModes: [ReadOnlyMany]}}
+    - {spec: {accessModes: [ReadWriteOncePod]}}
     - {spec: {persistentVolumeReclaimPolicy: Delete}}
     - {spec: {claimRef: {namespace: hunt-namespace, name: data}}}
     - {spec: {nodeAffinity: {required: {nodeSelectorTerms: [*west]}}}}
@@ -206,25 +243,37 @@ features:
     - {volumeBindingMode: WaitForFirstConsumer}
     - {allowVolumeExpansion: true}
 
-  Role:
-    - {rules: [{apiGroups: [""], resources: [pods/log], verbs: [get]}]}
-    - {rules: [{apiGroups: [""], resources: [pods], resourceNames: [other], verbs: [get]}]}
-    - {rules: [{apiGroups: ["*"], resources: ["*"], verbs: [list]}]}
-    - {rules: [{apiGroups: [apps], resources: [pods, "*/scale"], verbs: ["*"]}]}
+  Secret:
+    - *tier
+    - {data: {key: AAE=}}
+    - {immutable: true}
 
-  RoleBinding:
-    - {subjects: [{kind: Group, name: readers}]}
-    - {subjects: [{kind: ServiceAccount, name: default}]}
-    - {roleRef: {kind: ClusterRole, name: view}}
+  ServiceAccount:
+    - {automountServiceAccountToken: false}
+    - {imagePullSecrets: [{name: other}]}
 
-  ValidatingAdmissionPolicy:
-    - {spec: {failurePolicy: Ignore, validations: [{expression: object.missing.field}]}}
-    - {spec: {validations: [{expression: object.missing.field}]}}
-    - {spec: {validations: [{expression: "false", reason: Forbidden}]}}
-    - {spec: {matchConditions: [{name: updates, expression: oldObject != null}]}}
-    - {spec: {variables: [{name: dry, expression: request.dryRun}], validations: [{expression: "!variables.dry"}]}}
-    - {spec: {matchConstraints: {objectSelector: {matchLabels: {tier: front}}}}}
+  PriorityClass:
+    - {preemptionPolicy: Never}
+    - {value: -5}
+    - {value: 1000}
 
-  ValidatingAdmissionPolicyBinding:
-    - {spec: {validationActions: [Warn]}}
-    - {spec: {validationActions: [Audit]}}
+# Requests to subresources, and others that only one kind has. hunt-object stands for the name of the object.
+probes:
+  Pod:
+    - {method: POST, path: /hunt-object/eviction, body: {apiVersion: policy/v1, kind: Eviction, metadata: &named {name: hunt-object}}}
+    - {method: POST, path: /hunt-object/binding, body: {metadata: *named, target: {kind: Node, name: hunt-namespace}}}
+    - {method: POST, path: /hunt-object/binding, body: {metadata: *named, target: {kind: Pod, name: hunt-namespace}}}
+    - &patch {method: PATCH, type: application/strategic-merge-patch+json, path: /hunt-object/status, body: {<<: *tier, spec: {hostname: other}, status: {reason: Probed}}}
+    - {<<: *patch, path: /hunt-object/resize, body: {spec: {containers: [{name: main, resources: {requests: {cpu: 200m}}}]}}}
+    - {<<: *patch, path: /hunt-object/resize, body: {spec: {containers: [{name: main, image: other, resources: {limits: {cpu: "5"}}}]}}}
+    - {<<: *patch, path: /hunt-object/ephemeralcontainers, body: {spec: {ephemeralContainers: [{name: debug, image: debug}]}}}
+    - {<<: *patch, path: /hunt-object/ephemeralcontainers, body: {spec: {ephemeralContainers: [{<<: *main, name: debug}]}}}
+    - {method: GET, query: {fieldSelector: "status.phase=Running,spec.nodeName!="}}
+  Deployment:
+    - &scale {method: PATCH, type: application/merge-patch+json, path: /hunt-object/scale, body: {spec: {replicas: 3}}}
+    - &negative {<<: *scale, body: {spec: {replicas: -1}}}
+  Widget: [*scale, *negative, {method: GET, query: {fieldSelector: spec.mode=slow}}]
+  ServiceAccount:
+    - {method: POST, path: /hunt-object/token, body: {spec: {expirationSeconds: 60}}}
+    - {method: POST, path: /hunt-object/token, body: {spec: {boundObjectRef: {apiVersion: v1, kind: Pod, name: web}}}}
+    - {method: POST, path: /hunt-object/token, body: {spec: {boundObjectRef: {apiVersion: v1, kind: Pod, name: web, uid: other}}}}

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "chaos/kubernetes/played_servers.h"
 #include "chaos/kubernetes/real_node.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
@@ -25,7 +26,8 @@ std::string AsCommand(const Step& step) {
   const std::string file = " -f " + ManifestFile(step.target);
   const std::string body = api::ToJson(step.body);
   const std::string pod = " \"$(pod " + std::to_string(step.target) + ")\"";
-  const std::string patch = " --type merge --patch " + reports::ShellWord(body);
+  const std::string patch = std::string(step.body.Has("status") ? " --subresource status" : " --type merge") +
+                            " --patch " + reports::ShellWord(body);
   const std::string policy = step.body["propagationPolicy"].str();
   switch (step.verb) {
     case Verb::kWait: return ":";
@@ -35,7 +37,11 @@ std::string AsCommand(const Step& step) {
       if (step.body.size() != 1 || policy.empty()) return "# DELETE " + ManifestFile(step.target) + " with " + body;
       return "k delete" + file + " --wait=false --cascade=" + Lower(policy);
     case Verb::kWriteBack: return "k get" + file + " -o json | k replace --dry-run=server -f -  # in each version";
-    case Verb::kRequest: return "# Send this to the collection of " + ManifestFile(step.target) + ": " + body;
+    case Verb::kRequest:
+    case Verb::kProbe:
+      return "# Send this to the collection of " + ManifestFile(step.target) +
+             (step.IsDryRun() ? " as a dry run" : "") +
+             (step.user.is_null() ? "" : ", as the user " + api::ToJson(step.user)) + ": " + body;
     case Verb::kList: return "# List the kind of " + ManifestFile(step.target) + " with `kubectl get --raw`.";
     case Verb::kReportPod: return "# The kubelet reports" + pod + " as " + step.body.str() + ".";
     case Verb::kPatchPod: return "k patch" + pod + patch;
@@ -76,14 +82,22 @@ std::string AsScript(const Trial& trial) {
   if (api::ToJson(ToValue(trial)).find(kUidOf) != std::string::npos) {
     script += "# Replace " + std::string(kUidOf) + "N in the manifests with the UID of object-N.\n";
   }
+  if (api::ToJson(ToValue(trial)).find(kWebhookAddress) != std::string::npos) {
+    script += "# The trial needs the webhook server of the hunt, which only --replay starts.\n";
+  }
   for (size_t i = 0; i < trial.steps.size(); ++i) {
     const bool has_fault = !conditions.fault.empty();
-    if (has_fault && i == conditions.from && !conditions.Restarts()) {
+    const bool is_stale = conditions.fault == "stale-server";
+    if (is_stale && i == conditions.from) {
+      script += "# Cut a second API server off from etcd after the next step, before a controller reacts.\n";
+    } else if (has_fault && i == conditions.from && !conditions.Restarts()) {
       script += "# Inject " + conditions.fault + " for the " + conditions.resource + " of the " + conditions.component +
                 ".\n";
     }
     if (trial.steps[i].verb != Verb::kWait) script += AsCommand(trial.steps[i]) + "\n";
+    if (conditions.pace == Pace::kClock) script += "sleep 57\n";
     if (!has_fault || i != conditions.until) continue;
+    if (is_stale) script += "# Restart the " + conditions.component + ", and let that server answer its informers.\n";
     const std::string component = conditions.component == "kubelet" ? "kubelet" : "control plane";
     const std::string action = conditions.fault == "upgrade" ? "Upgrade" : "Restart";
     script += conditions.Restarts() ? "# " + action + " the " + component + ".\n" : "# End the fault.\n";

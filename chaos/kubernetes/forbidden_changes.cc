@@ -79,7 +79,8 @@ Symptoms RepeatedRefusals(const Observation& seen, int times) {
     const std::string field = refusal.status["details"]["causes"][0]["field"].str();
     const bool is_template = refusal.request.starts_with("POST ") && field.starts_with("spec.") &&
                              field != "spec.hostname" && !field.starts_with("spec.template.");
-    if (refusal.count < times || is_template) continue;
+    // A patch names the UID as a precondition, and is refused if the object has been replaced.
+    if (refusal.count < times || is_template || field == "metadata.uid") continue;
     symptoms.push_back(
         {"refused/" + refusal.request + " " + Gist(field),
          "The API server keeps refusing a controller's " + refusal.request + ": " + refusal.status["message"].str()});

@@ -24,6 +24,7 @@ void Generator::Reseed(uint64_t seed) {
   if (std::exchange(sample_, seed / kSeedsPerSample) != seed / kSeedsPerSample) edits_.clear();
   random_ = Random(seed);
   corpus_.clear();
+  decks_.clear();
 }
 
 std::vector<Trial> Generator::DrawRound(Arena& arena, size_t count, bool with_faults) {
@@ -31,13 +32,13 @@ std::vector<Trial> Generator::DrawRound(Arena& arena, size_t count, bool with_fa
   while (trials.size() < count) {
     trials.push_back(!corpus_.empty() && random_.Chance(0.3) ? Vary(Pick(corpus_)) : DrawTrial(arena));
   }
-  Conditions conditions = with_faults && random_.Chance(0.5) ? DrawConditions(trials) : Conditions{};
+  Conditions conditions = with_faults && random_.Chance(0.5) ? DrawConditions(trials, arena.options()) : Conditions{};
   if (random_.Chance(0.4)) conditions.pause = 1200ms;  // timestamps have whole seconds
   for (Trial& trial : trials) trial.conditions = conditions;
   return trials;
 }
 
-Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
+Conditions Generator::DrawConditions(const std::vector<Trial>& trials, const ArenaOptions& arena) {
   // The resources that this round's controllers read or write.
   std::vector<std::string> resources = {"pods", "pods"};
   for (const Subject& subject : Pick(trials).objects) {
@@ -47,8 +48,10 @@ Conditions Generator::DrawConditions(const std::vector<Trial>& trials) {
     if (kind == "CronJob") resources.emplace_back("jobs");
     resources.push_back(ResourceOfKind(kind));
   }
-  Conditions conditions{.fault = Pick<std::string>({"stale-reads", "stale-reads", "stale-reads", "stale-reads",
-                                                    "missed-events", "lost-answer", "conflict", "crash"})};
+  Conditions conditions{
+      .fault = Pick<std::string>({"stale-reads", "stale-reads", "stale-reads", "stale-reads", "missed-events",
+                                  "lost-answer", "conflict", "crash", "failover", "stale-server"})};
+  if (arena.real_containers && conditions.NeedsSpare()) conditions.fault = "crash";
   conditions.resource = Pick(resources);
   conditions.component = conditions.resource == "pods" && random_.Chance(0.25) ? "scheduler" : "controller-manager";
   conditions.from = random_.Below(kStepsPerTrial - 2);

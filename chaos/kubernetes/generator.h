@@ -24,7 +24,7 @@ class Generator {
   // The trials share their conditions.
   std::vector<Trial> DrawRound(Arena& arena, size_t count, bool with_faults);
   // The trials have no fault, and their outcomes can be compared. Returns none if no scenario has such trials.
-  std::vector<Trial> DrawFeatureRound(size_t count);
+  std::vector<Trial> DrawFeatureRound(size_t count, Pace pace = Pace::kQuiet);
   void Learn(const Trial& trial, const Observation& seen);
   // Never makes the edits of this trial again, because they crash a component.
   void Avoid(const Trial& trial);
@@ -40,16 +40,22 @@ class Generator {
   Trial DrawTrial(Arena& arena);
   Trial DrawFromSamples(Arena& arena);
   Trial Vary(Trial trial);
-  Conditions DrawConditions(const std::vector<Trial>& trials);
+  Conditions DrawConditions(const std::vector<Trial>& trials, const ArenaOptions& arena);
   // `undo` collects the steps that take earlier changes back.
   Step DrawStep(const Trial& trial, std::vector<Step>& undo);
   Step DrawPatch(const Trial& trial, std::vector<Step>& undo);
   Step DrawDeletion(size_t target);
   std::optional<Edit> DrawEdit(const api::Value& manifest);
   // These are in generator_features.cc.
-  Trial DrawFeatureTrial(const std::string& scenario);
-  Step DrawFeatureStep(const Trial& trial, std::vector<Step>& undo);
-  std::optional<Edit> DrawFeature(const api::Value& manifest);
+  Trial DrawFeatureTrial(const Scenario& scenario, Pace pace);
+  std::vector<Step> DrawActions(const Scenario& scenario, const Trial& trial, std::vector<Step>& undo);
+  Step DrawAction(const Scenario& scenario, const Trial& trial, std::vector<Step>& undo);
+  // Completes the step with a feature of `subject`, which is a manifest or the name of a kind.
+  Step DrawToggle(const Scenario& scenario, Step step, const api::Value& subject, std::vector<Step>& undo);
+  Step DrawProbe(const Scenario& scenario, const Trial& trial);
+  std::optional<Edit> DrawFeature(const Scenario& scenario, const api::Value& manifest);
+  // Returns each number below `size` once before it repeats any, so that a short hunt misses no choice.
+  size_t Deal(const std::string& deck, size_t size);
   template <typename T>
   const T& Pick(const std::vector<T>& choices) {
     return choices[random_.Below(choices.size())];
@@ -62,6 +68,7 @@ class Generator {
   std::set<std::string> avoided_;       // the JSON of patches
   std::set<std::string> states_;
   std::vector<Trial> corpus_;
+  std::map<std::pair<std::string, size_t>, std::vector<size_t>> decks_;
 };
 
 }  // namespace kp::hunt

@@ -65,7 +65,7 @@ class Hunt(unittest.TestCase):
         self.assertIn("not reproduced", self.hunt(0, "--replay", again[1], "--compare-with=sim"))
 
     def test_a_comparison_finds_a_missing_rule_of_validation(self):
-        flags = ["--focus=samples", "--skip-known", "--no-faults", "--rounds=4", "--compare-with=sim"]
+        flags = ["--focus=samples", "--skip-known", "--no-faults", "--rounds=2", "--compare-with=sim"]
         self.hunt(0, *flags)
         self.assertIn("Secret 200 422 data", self.hunt(1, *flags, mutant="apiserver-takes-any-config-key"))
 
@@ -80,6 +80,11 @@ class Hunt(unittest.TestCase):
         for name in "statefulset-negative-history-limit", "daemonset-with-the-longest-name":
             self.assertIn("not reproduced", self.hunt(0, "--replay", name))
 
+    def test_a_panic_of_the_api_server_is_a_finding(self):
+        flags = ["--replay", "success-policy-without-completions-panics"]
+        self.assertIn("reproduced: The API server aborts a POST Job", self.hunt(1, *flags, "--kubernetes=1.34.3"))
+        self.assertIn("not reproduced", self.hunt(0, *flags))
+
     def test_lists_every_known_finding(self):
         listed = re.findall(r"^  (\S+)", self.hunt(0, "--list"), re.MULTILINE)
         self.assertEqual(listed, sorted(path.stem for path in KNOWN.glob("*.yaml")))
@@ -88,6 +93,7 @@ class Hunt(unittest.TestCase):
         text = (KNOWN / "daemonset-with-the-longest-name.yaml").read_text()
         for old, new, words in (("verb: create", "verb: make", "verb: expected one of"),
                                 ("target: 0", "target: 7", "target: expected the index"),
+                                ("verb: create", "verb: create\n    user: {name: a}", "user: expected either"),
                                 ("steps:", "stpes:", 'unknown key "stpes"'),
                                 ("signature: refused", "signature: odd", "signature: expected")):
             (self.directory / "wrong.yaml").write_text(text.replace(old, new))

@@ -9,7 +9,6 @@ using api::Arr;
 using api::Obj;
 using api::Value;
 
-constexpr Duration kHeartbeatPeriod = 10s;
 constexpr char kNodeLeases[] = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
 
 Value ContainerStatus(const Value& container, bool runs, bool ready, int exit_code, const std::string& now) {
@@ -51,6 +50,8 @@ void PlayedKubelets::AddNodes(const std::string& ns, const Trial& trial) {
     if (trial.nodes > 1) labels = labels.With("topology.kubernetes.io/zone", i < 2 ? "east" : "west");
     const Value resources = Obj({{"cpu", std::to_string(4000 - 1100 * i) + "m"},
                                  {"memory", std::to_string(8 - 2 * i) + "Gi"},
+                                 {"ephemeral-storage", "3Gi"},
+                                 {"example.test/device", std::to_string(1 - i % 2)},
                                  {"pods", std::to_string(trial.node_capacity)}});
     AddNode(NodeName(ns, i), labels, resources);
   }
@@ -61,9 +62,10 @@ void PlayedKubelets::AddNode(const std::string& name, const Value& labels, const
   const std::string now = FormatRfc3339(env_.Wall());
   const Value ready = Obj({{"type", "Ready"}, {"status", "True"}, {"lastHeartbeatTime", now}});
   const Value status = Obj({{"capacity", resources}, {"allocatable", resources}, {"conditions", Arr({ready})}});
+  const Value annotations = Obj({{"volumes.kubernetes.io/controller-managed-attach-detach", "true"}});
   const Value node = Obj({{"apiVersion", "v1"},
                           {"kind", "Node"},
-                          {"metadata", Obj({{"name", name}, {"labels", labels}})},
+                          {"metadata", Obj({{"name", name}, {"labels", labels}, {"annotations", annotations}})},
                           {"status", status}});
   // A new node is tainted as not ready, until the controller manager has looked at it.
   calls_.Send({"POST", "/api/v1/nodes", node}, [this, name](const Response&) {
@@ -89,7 +91,7 @@ void PlayedKubelets::Beat() {
                              {"spec", spec}});
     calls_.Send({"PATCH", kNodeLeases + node + "?fieldManager=hunt", lease, "application/apply-patch+yaml"});
   }
-  heartbeat_.Start(kHeartbeatPeriod, [this] { Beat(); });
+  heartbeat_.Start(heartbeat_period_, [this] { Beat(); });
 }
 
 void PlayedKubelets::Sync(const Value& object) {

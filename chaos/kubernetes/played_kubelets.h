@@ -13,7 +13,10 @@ namespace kp::hunt {
 
 class PlayedKubelets {
  public:
-  PlayedKubelets(runtime::Env& env, Calls& calls) : env_(env), calls_(calls), heartbeat_(env) { Beat(); }
+  PlayedKubelets(runtime::Env& env, Calls& calls, Duration heartbeat_period)
+      : env_(env), calls_(calls), heartbeat_period_(heartbeat_period), heartbeat_(env) {
+    Beat();
+  }
 
   // Adds the nodes of a trial. Several nodes differ in size, so that the scheduler has few ties to break.
   void AddNodes(const std::string& ns, const Trial& trial);
@@ -37,6 +40,7 @@ class PlayedKubelets {
 
   runtime::Env& env_;
   Calls& calls_;
+  const Duration heartbeat_period_;
   runtime::Timer heartbeat_;
   std::set<std::string> nodes_;
   std::map<std::string, size_t> counts_;           // of nodes, by namespace

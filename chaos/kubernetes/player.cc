@@ -15,6 +15,7 @@ using api::Obj;
 using api::Value;
 
 constexpr int kRepeatedRefusals = 3;
+constexpr Duration kPromptly = 10s;
 constexpr char kDefinition[] = "CustomResourceDefinition";
 constexpr const char* kExpectedWarnings[] = {"deprecated", "unknown field", "ValidatingAdmissionPolicy"};
 
@@ -25,15 +26,48 @@ std::string FirstFieldOf(const Value& patch) {
   return std::string(patch.members()[0].key.text()) + (rest.empty() ? "" : "." + rest);
 }
 
+// The conditions of a built-in kind are merged with those that it has.
+Request PatchOf(const std::string& path, const Value& patch) {
+  if (!patch.Has("status")) return {"PATCH", path, patch, kMergePatch};
+  const bool is_custom = path.find(".test/") != std::string::npos;
+  return {"PATCH", path + "/status", patch, is_custom ? kMergePatch : "application/strategic-merge-patch+json"};
+}
+
+void MakeDryRun(requests::Request& request) {
+  if (request.method == "GET") return;
+  request.query.emplace_back("dryRun", "All");
+  request.query.emplace_back("fieldManager", "probe");
+  if (request.method == "DELETE") request.body = {};  // its options would replace those of the query
+}
+
 }  // namespace
 
-Player::Player(Arena& arena, const Trial& trial) : arena_(arena), trial_(trial), ns_(arena.OpenNamespace(trial)) {}
+Player::Player(Arena& arena, const Trial& trial) : arena_(arena), trial_(trial), ns_(arena.OpenNamespace(trial)) {
+  const auto calls_webhook = [](const Value& value) {
+    return api::ToJson(value).find(kWebhookAddress) != std::string::npos;
+  };
+  for (const Subject& subject : trial.objects) {
+    if (calls_webhook(subject.Edited())) webhooks_ = arena.Webhooks();
+    const bool is_autoscaler = subject.manifest["kind"].AsString() == "HorizontalPodAutoscaler";
+    if (is_autoscaler && trial.conditions.pace == Pace::kClock) arena.ServeMetrics();
+  }
+  for (const Step& step : trial.steps) {
+    if (step.verb == Verb::kPatch && calls_webhook(step.body)) webhooks_ = arena.Webhooks();
+  }
+}
 
 Value Player::Resolved(const Value& value) const {
-  Value resolved = Replaced(value, kOwnNamespace, ns_);
-  for (const auto& [index, object] : created_) {
-    resolved = Replaced(resolved, std::string(kUidOf) + std::to_string(index), MetadataView(object).Uid());
+  std::string text = api::ToJson(value);
+  bool is_changed = ReplaceIn(text, kOwnNamespace, ns_);
+  is_changed |= ReplaceIn(text, kLastToken, token_);
+  for (auto each = created_.rbegin(); each != created_.rend() && text.find(kUidOf) != std::string::npos; ++each) {
+    is_changed |= ReplaceIn(text, std::string(kUidOf) + std::to_string(each->first), MetadataView(each->second).Uid());
   }
+  if (webhooks_ != nullptr && ReplaceIn(text, kWebhookAddress, webhooks_->Address())) {
+    ReplaceIn(text, kWebhookAuthority, webhooks_->CaBundle());
+    is_changed = true;
+  }
+  const Value resolved = is_changed ? *api::ParseJson(text) : value;
   return arena_.options().real_containers ? ForRealNode(resolved) : resolved;
 }
 
@@ -51,19 +85,36 @@ void Player::Send(const Request& request, const std::function<void(const Respons
 }
 
 std::function<void(const Response&)> Player::Recording(const std::string& request) {
-  return [this, request, step = step_](const Response& response) { replies_[step] = ReplyOf(request, response, ns_); };
+  return [this, request, step = step_](const Response& response) { Record(step, request, response); };
 }
 
-void Player::Perform(size_t index) {
-  if (index >= trial_.steps.size()) return;
-  const Step& step = trial_.steps[index];
-  step_ = index;
+void Player::Record(size_t step, const std::string& request, const Response& response) {
+  Value& content = (replies_[step] = ReplyOf(request, response, ns_)).content;
+  if (webhooks_ == nullptr || (!content.Has("webhooks") && !content["spec"].Has("conversion"))) return;
+  content =
+      Replaced(Replaced(content, webhooks_->Address(), kWebhookAddress), webhooks_->CaBundle(), kWebhookAuthority);
+}
+
+bool Player::PerformStep() {
+  arena_.MarkStep(ns_);
+  if (!HasSteps()) return false;
+  step_ = next_++;
+  const Step& step = trial_.steps[step_];
+  Perform(step);
+  return step.verb != Verb::kWait && !step.IsDryRun();
+}
+
+void Player::PerformDryRuns() {
+  while (HasSteps() && trial_.steps[next_].IsDryRun()) PerformStep();
+}
+
+void Player::Perform(const Step& step) {
   if (step.verb == Verb::kWait) return;
   if (step.verb == Verb::kSilenceNode) return arena_.SilenceNode(ns_);
   if (step.verb == Verb::kSyncPods) return SyncPods();
   if (step.verb == Verb::kPatchNode) {
     const size_t node = step.target % static_cast<size_t>(std::max<int64_t>(trial_.nodes, 1));
-    return Send({"PATCH", "/api/v1/nodes/" + NodeName(ns_, node), step.body, kMergePatch});
+    return Send(PatchOf("/api/v1/nodes/" + NodeName(ns_, node), Resolved(step.body)));
   }
   step.NamesObject() ? ActOnObject(step) : ActOnPod(step);
 }
@@ -72,7 +123,8 @@ void Player::SyncPods() {
   for (const Value& pod : seen().OfKind("Pod")) arena_.kubelets().Sync(pod);
 }
 
-void Player::HurryKubelets() {
+void Player::EndSteps() {
+  arena_.MarkStep(ns_);
   if (!trial_.slow_kubelets) return;
   arena_.kubelets().Hurry(ns_);
   SyncPods();
@@ -84,17 +136,31 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
   const requests::Subject subject{kind.group, kind.version, collection.substr(collection.rfind('/') + 1), kind.kind,
                                   ns_};
   Dialogue& dialogue = dialogues_.try_emplace(step.target, Dialogue{subject}).first->second;
-  const requests::Request request = *requests::RequestOf(Resolved(step.body));
-  if (!step.IsDryRun() && request.method != "GET" && !arena_.calls().IsNamespaced(object)) return;
+  requests::Request request = *requests::RequestOf(Resolved(step.body));
+  const bool is_shared = collection.find("/namespaces/") == std::string::npos;
+  if (step.verb == Verb::kProbe) {
+    MakeDryRun(request);
+    if (is_shared && request.path.empty())
+      request.query.emplace_back("labelSelector", std::string(kOwnerLabel) + "=" + ns_);
+  }
+  const bool is_own = !is_shared || (request.path + "/").starts_with("/" + ns_ + "/");
+  if (!step.IsDryRun() && request.method != "GET" && !is_own) return;
   const requests::Call call = dialogue.memory.Resolve(request);
-  const Request sent{call.method, collection + call.target.substr(subject.Collection().size()),
-                     request.body.is_null() ? Value() : Value(call.body), call.content_type, call.accept};
+  const Request sent{call.method,
+                     collection + call.target.substr(subject.Collection().size()),
+                     request.body.is_null() ? Value() : Value(call.body),
+                     call.content_type,
+                     call.accept,
+                     Resolved(step.user)};
   const size_t slash = request.path.find('/', 1);
   const std::string what =
       request.method + " " + kind.kind + (slash == std::string::npos ? "" : request.path.substr(slash));
-  const bool is_plain = step.IsDryRun() || !trial_.OnlyAsks();
-  arena_.calls().Send(sent, [=, this, &dialogue, index = step_](const Response& response) {
-    Reply& reply = replies_[index] = ReplyOf(what, response, ns_);
+  const bool is_plain = step.IsDryRun() || has_probes_ || !trial_.OnlyAsks();
+  arena_.calls().Send(sent, [=, this, &dialogue, &step, index = step_](const Response& response) {
+    Record(index, what, response);
+    Reply& reply = replies_[index];
+    if (response.status == 0 && step.IsDryRun()) AskAgain(sent, what, index);
+    if (!step.IsDryRun() && response.body["status"].Has("token")) token_ = response.body["status"]["token"].str();
     if (is_plain || !response.ok()) return;
     const Value parsed = requests::Parse(response.raw);
     dialogue.memory.Learn(request, parsed);
@@ -105,13 +171,29 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
   });
 }
 
+// kube-apiserver survives a panic in a handler, and only resets the stream. A request that merely took too long, or met
+// a server that was down, says nothing.
+void Player::AskAgain(const Request& request, const std::string& what, size_t step) {
+  runtime::Env& env = arena_.cluster().env();
+  arena_.calls().Send(request, [=, this, &env, sent = env.Now()](const Response& again) {
+    if (again.status != 0 || env.Now() - sent > kPromptly) return;
+    arena_.calls().Send({"GET", "/version"}, [=, this](const Response& other) {
+      if (!other.ok()) return;
+      unanswered_.push_back({"answers/" + what, "The API server aborts a " + what + " without a response.", step});
+    });
+  });
+}
+
 void Player::ActOnObject(const Step& step) {
-  const Value edited = trial_.objects[step.target].Edited();
-  const Value object = step.verb == Verb::kRequest ? edited : Resolved(edited);
+  const Subject& subject = trial_.objects[step.target];
+  const bool is_request = step.verb == Verb::kRequest || step.verb == Verb::kProbe;
+  const Value object =
+      Resolved(is_request ? Obj({{"apiVersion", subject.manifest["apiVersion"]}, {"kind", subject.manifest["kind"]}})
+                          : subject.Edited());
   const std::optional<std::string> collection = arena_.calls().CollectionOf(object, ns_);
   if (!collection) return;
   if (step.verb == Verb::kCreate) return Create(step.target, object, *collection);
-  if (step.verb == Verb::kRequest) return SendOwnRequest(step, object, *collection);
+  if (is_request) return SendOwnRequest(step, object, *collection);
   if (step.verb == Verb::kList) {
     return Send({"GET", *collection}, [this, kind = object["kind"].str()](const Response& list) {
       if (!list.ok() || list.body["items"].is_array()) return;
@@ -124,10 +206,13 @@ void Player::ActOnObject(const Step& step) {
   const std::string uid(MetadataView(created->second).Uid());
   const std::string path = *collection + "/" + object["metadata"]["name"].str();
   if (step.verb == Verb::kPatch) {
-    if (step.body["metadata"].Has("finalizers")) ReleaseDependents(uid);  // it may replace the finalizer `orphan`
-    return Send({"PATCH", path, Resolved(step.body), kMergePatch}, Recording("PATCH " + object["kind"].str()));
+    if (step.body["metadata"].Has("ownerReferences")) protected_.erase(uid);
+    if (step.body["metadata"].Has("finalizers") || step.body["metadata"].Has("ownerReferences"))
+      ReleaseDependents(uid);  // it may replace the finalizer `orphan`
+    return Send(PatchOf(path, Resolved(step.body)), Recording("PATCH " + object["kind"].str()));
   }
   protected_.erase(uid);
+  is_namespace_deleted_ |= object["kind"].AsString() == "Namespace";
   if (step.body["propagationPolicy"].AsString() != "Orphan") ReleaseDependents(uid);
   Send({"DELETE", path, step.body}, Recording("DELETE " + object["kind"].str()));
 }
@@ -137,7 +222,7 @@ void Player::ActOnPod(const Step& step) {
   if (pods.empty()) return;
   const Value& pod = pods[step.target % pods.size()];
   if (step.verb == Verb::kReportPod) return arena_.kubelets().Report(pod, step.body.AsString());
-  if (step.verb == Verb::kPatchPod) return Send({"PATCH", PathOfPod(pod), step.body, kMergePatch});
+  if (step.verb == Verb::kPatchPod) return Send(PatchOf(PathOfPod(pod), step.body));
   if (step.verb == Verb::kDeletePod) return Send({"DELETE", PathOfPod(pod), step.body});
   const Value metadata = Obj({{"name", pod["metadata"]["name"]}});
   Send({"POST", PathOfPod(pod) + "/eviction",
@@ -148,7 +233,11 @@ void Player::ActOnPod(const Step& step) {
 void Player::Create(size_t index, const Value& object, const std::string& collection) {
   const std::string kind = object["kind"].str();
   const std::string path = collection + "/" + object["metadata"]["name"].str();
-  // Other cluster-scoped objects, such as webhooks, would affect all trials.
+  if (path == "/api/v1/namespaces/" + ns_) {  // it exists already
+    created_[index] = object;
+    return Send(PatchOf(path, object), Recording("PATCH " + kind));
+  }
+  // Other cluster-scoped objects would affect all trials.
   const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition ||
                        object["metadata"]["labels"][kOwnerLabel].AsString() == ns_;
   const auto record = Recording("POST " + kind);
@@ -189,10 +278,11 @@ void Player::OnCreated(size_t index, const Value& object) {
   const bool has_lost_owner = std::ranges::any_of(owners, [this](const api::OwnerReference& owner) {
     return !protected_.contains(owner.uid) || MetadataView(protected_.at(owner.uid)).Name() != owner.name;
   });
-  // Controllers may delete pods, finished Jobs, endpoints and released volumes.
+  // Controllers may delete pods, finished Jobs, endpoints, tokens and released volumes.
   const bool may_go = view.Kind() == "Pod" || view.Kind() == "Job" || view.Kind().starts_with("Endpoint") ||
                       view.Kind() == "ReplicaSet" || view.Kind() == "ControllerRevision" ||
-                      view.Kind().starts_with("PersistentVolume");
+                      view.Kind().starts_with("PersistentVolume") ||
+                      object["type"].AsString() == "kubernetes.io/service-account-token";
   if (!has_lost_owner && !may_go) protected_[std::string(view.Uid())] = object;
 }
 
@@ -251,13 +341,16 @@ void Player::CopyPendingPod() {
 }
 
 Symptoms Player::Certain() const {
+  // Its own webhooks and policies may cause any warning, change or status code.
+  if (has_probes_ && trial_.OnlyAsks()) return unanswered_;
   Symptoms symptoms = symptoms_;
+  std::ranges::copy(unanswered_, std::back_inserter(symptoms));
   if (trial_.OnlyAsks()) return symptoms;
   std::ranges::copy(ForbiddenChanges(seen()), std::back_inserter(symptoms));
   std::ranges::copy(RepeatedRefusals(seen(), kRepeatedRefusals), std::back_inserter(symptoms));
   for (const Change& change : seen().changes) {
     const bool is_deleted = change.after.is_null() || MetadataView(change.after).IsBeingDeleted();
-    if (!is_deleted || !protected_.contains(change.before["metadata"]["uid"].str())) continue;
+    if (!is_deleted || is_namespace_deleted_ || !protected_.contains(change.before["metadata"]["uid"].str())) continue;
     symptoms.push_back({"bystander/" + change.before["kind"].str(),
                         Named(change.before) + " was deleted, although no request asked for that."});
   }
@@ -265,7 +358,7 @@ Symptoms Player::Certain() const {
 }
 
 Symptoms Player::Unfinished() const {
-  if (trial_.OnlyAsks()) return {};
+  if (trial_.OnlyAsks() || is_namespace_deleted_) return {};
   Symptoms symptoms = UnfinishedWork(seen());
   const auto& objects = seen().objects;
   if (objects.contains(copied_) && objects.contains(copy_) && objects.at(copy_)["spec"].Has("nodeName") &&
@@ -277,14 +370,14 @@ Symptoms Player::Unfinished() const {
 }
 
 Facts Player::facts() const {
-  Facts facts = trial_.OnlyAsks() ? Facts() : FactsOf(seen());
+  Facts facts = trial_.OnlyAsks() || trial_.conditions.pace == Pace::kClock ? Facts() : FactsOf(seen());
   facts.replies = replies_;
   facts.is_unfinished = !Unfinished().empty();
   return facts;
 }
 
 std::vector<Value> Player::States() const {
-  return trial_.OnlyAsks() ? std::vector<Value>() : StatesOf(seen(), ns_, trial_.steps.size());
+  return trial_.OnlyAsks() ? std::vector<Value>() : StatesOf(seen(), ns_, trial_.steps.size(), trial_.conditions.pace);
 }
 
 void Player::Close() {

@@ -15,11 +15,15 @@ class Player {
  public:
   Player(Arena& arena, const Trial& trial);
 
-  // These only send requests.
-  void Perform(size_t step);
+  bool HasSteps() const { return next_ < trial_.steps.size(); }
+
+  // These only send requests. The first returns whether its step may have changed anything.
+  bool PerformStep();
+  // Performs the dry runs that come next, all at once.
+  void PerformDryRuns();
   // Creates a copy of a pod that the scheduler has rejected. If the copy gets a node, the pod was overlooked.
   void CopyPendingPod();
-  void HurryKubelets();
+  void EndSteps();
   void Close();
 
   bool HasPendingPod() const { return !PendingPod().is_null(); }
@@ -38,8 +42,11 @@ class Player {
   void Send(const Request& request, const std::function<void(const Response&)>& done = nullptr);
   // Returns a callback that keeps the response as the reply to the current step.
   std::function<void(const Response&)> Recording(const std::string& request);
+  void Record(size_t step, const std::string& request, const Response& response);
+  void Perform(const Step& step);
   void ActOnObject(const Step& step);
   void SendOwnRequest(const Step& step, const api::Value& object, const std::string& collection);
+  void AskAgain(const Request& request, const std::string& what, size_t step);
   void SyncPods();
   void ActOnPod(const Step& step);
   void Create(size_t index, const api::Value& object, const std::string& collection);
@@ -55,7 +62,13 @@ class Player {
   std::map<std::string, api::Value> protected_;  // by UID: nobody has asked for their deletion, or for their owner's
   std::string copied_, copy_;                    // UIDs of pods
   Symptoms symptoms_;
+  Symptoms unanswered_;
   size_t step_ = 0;
+  size_t next_ = 0;
+  const bool has_probes_ = trial_.Has(Verb::kProbe);
+  const fixtures::WebhookServer* webhooks_ = nullptr;  // if the trial uses them
+  std::string token_ = "none";
+  bool is_namespace_deleted_ = false;
   std::map<size_t, Reply> replies_;
   // What the responses to the steps kRequest have shown, by the index of the object.
   struct Dialogue {

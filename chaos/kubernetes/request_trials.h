@@ -10,22 +10,23 @@
 
 namespace kp::hunt {
 
-// Each trial sends one built-in sample many times as a dry run, with another field changed each time: as a new object,
-// as an update, or as an update of its status.
+// Each trial sends one built-in sample many times as a dry run, with other fields changed each time: as a new object,
+// as an update, or as an update of its status. One more trial tries the other verbs and the field selectors.
 class FieldTrials {
  public:
   FieldTrials(Calls& calls, uint64_t seed);
 
-  // Counting on from `first`, the numbers cover every change of every sample, and then begin again.
+  // Counting on from `first`, the numbers cover the changes of all samples, and then begin again.
   std::vector<Trial> Take(size_t first, size_t count) const;
 
  private:
-  enum class Phase : unsigned char { kCreate, kUpdate, kStatus };
+  enum class Phase : unsigned char { kCreate, kUpdate, kStatus, kVerbs };
   struct Batch {
     api::Value sample;
     Phase phase = Phase::kCreate;
     std::vector<requests::FieldChange> changes = {};
-    size_t rank = 0;  // among the batches of its sample and phase
+    size_t together = 1;  // changes in one request
+    size_t rank = 0;      // among the batches of its sample and phase
   };
 
   void Add(const api::Value& sample, Phase phase, std::vector<requests::FieldChange> changes, Random& random);

@@ -17,6 +17,10 @@ constexpr int kRoundAttempts = 3;
 // The Job controller collects events for a second before it acts.
 constexpr Duration kFinalQuiet = 1300ms;
 constexpr Duration kJudgingPeriod = 300ms;
+// Steps by the clock avoid the full minute of schedules. Each is a little earlier in its minute, so that it does not
+// race with a periodic timer that an earlier step has started.
+constexpr Duration kFirstSecond = 50s;
+constexpr Duration kDrift = 700ms;
 constexpr Duration kTurn = 5ms;
 constexpr size_t kMostKnownFacts = 2000;
 
@@ -30,12 +34,12 @@ class Round {
   RoundResult Play() {
     RoundResult result;
     arena_.calls().Finish();
+    const bool only_asks = std::ranges::all_of(trials_, &Trial::OnlyAsks);
     // Otherwise a scheduler that does not know the new nodes yet reports events that the other one does not.
-    if (keeps_states_ && !trials_.front().OnlyAsks()) arena_.Settle(kFinalQuiet);
+    if (keeps_states_ && !only_asks) arena_.Settle(kFinalQuiet);
     result.fault_had_effect = PerformSteps();
-    arena_.MarkStep();
-    for (Player& player : players_) player.HurryKubelets();
-    const bool is_patient = options_.compares && options_.is_thorough && !trials_.front().OnlyAsks();
+    for (Player& player : players_) player.EndSteps();
+    const bool is_patient = options_.compares && options_.is_thorough && !only_asks;
     arena_.Settle(is_patient ? options_.patience : kFinalQuiet);
     std::vector<Symptoms> unfinished = AwaitWork();
     // The copy of a pending pod is no part of the trial.
@@ -50,9 +54,10 @@ class Round {
       Symptoms symptoms = players_[i].Certain();
       std::ranges::copy(unfinished[i], std::back_inserter(symptoms));
       result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : symptoms, players_[i].seen(), facts[i]});
-      players_[i].Close();
+      if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
+    arena_.calls().ForgetUsers();
     return result;
   }
 
@@ -63,19 +68,21 @@ class Round {
   bool PerformSteps() {
     const Conditions& conditions = trials_.front().conditions;
     const bool has_fault = !conditions.fault.empty();
-    size_t steps = 0;
-    for (const Trial& trial : trials_) steps = std::max(steps, trial.steps.size());
+    const bool by_clock = conditions.pace == Pace::kClock;
+    if (by_clock) arena_.AwaitSecond(kFirstSecond);
     bool had_effect = false;
-    for (size_t step = 0; step < steps && GoesOn(); ++step) {
+    for (size_t step = 0; std::ranges::any_of(players_, &Player::HasSteps) && GoesOn(); ++step) {
       if (has_fault && step == conditions.from) arena_.BeginFault(conditions);
-      arena_.MarkStep();
-      for (Player& player : players_) player.Perform(step);
-      arena_.AwaitSilentNodes();
-      const bool only_waits = std::ranges::all_of(trials_, [step](const Trial& trial) {
-        return step >= trial.steps.size() || trial.steps[step].verb == Verb::kWait || trial.steps[step].IsDryRun();
-      });
+      // A fault needs all trials to be at the same step.
+      if (!has_fault) std::ranges::for_each(players_, &Player::PerformDryRuns);
       arena_.calls().Finish();
-      if (!only_waits || (has_fault && step == conditions.until)) arena_.Settle(conditions.pause);
+      bool has_acted = false;
+      for (Player& player : players_) has_acted |= player.PerformStep();
+      if (!by_clock) arena_.AwaitSilentNodes();
+      arena_.calls().Finish();
+      if (has_acted || (has_fault && step == conditions.until)) arena_.Settle(conditions.pause);
+      if (by_clock) arena_.AwaitSecond(kFirstSecond - kDrift * static_cast<int>(step + 1));
+      if (has_fault && step == conditions.from) arena_.DeepenFault();
       if (has_fault && step == conditions.until) had_effect = arena_.EndFault();
     }
     return had_effect;
@@ -128,6 +135,10 @@ class Round {
   std::deque<Player> players_;
 };
 
+bool IsUsable(const std::unique_ptr<Arena>& arena) {
+  return arena != nullptr && !arena->IsBroken() && !arena->IsWornOut();
+}
+
 std::string KeyOf(const Trial& trial) { return api::ToJson(ToValue(trial)); }
 
 // A difference counts only if all copies of the trial show it with the same values, and if no other oracle explains it.
@@ -179,7 +190,7 @@ Result<Arena*> Rounds::arena() {
   if (peer_ != nullptr && peer_->arena_ == nullptr && !peer_->options_.simulated) {
     if (const Result<Arena*> other = peer_->arena(); !other.ok()) return other;
   }
-  if (arena_ != nullptr && !arena_->IsBroken() && !arena_->IsWornOut()) return arena_.get();
+  if (IsUsable(arena_)) return arena_.get();
   arena_.reset();
   auto started = Arena::Start(options_);
   if (!started.ok()) return Status(Code::kUnavailable, started.status().message());
@@ -203,8 +214,13 @@ void Rounds::Renew() {
 
 Result<RoundResult> Rounds::PlayOnce(const std::vector<Trial>& trials, const RoundOptions& options) {
   for (int attempt = 1;; ++attempt) {
+    options_.has_spares = options_.simulated && trials.front().conditions.NeedsSpare();
+    if (options_.has_spares) arena_.reset();
     const Result<Arena*> working = arena();
+    options_.has_spares = false;
     if (!working.ok()) return working.status();
+    // Starting a simulated cluster costs less than deleting the objects of a round.
+    if (options_.simulated && is_compared_) (*working)->Retire();
     runtime::Timer timer((*working)->cluster().env());
     const std::function<void()> take_turn = [&] {
       meanwhile_();
@@ -221,9 +237,15 @@ Result<RoundResult> Rounds::PlayOnce(const std::vector<Trial>& trials, const Rou
 }
 
 Result<RoundResult> Rounds::PlayOnPeer(const std::vector<Trial>& trials, const RoundOptions& options) {
+  // With the same seed, two simulated clusters break most ties in the same way.
+  if (options_.simulated && peer_->options_.simulated) {
+    if (const Result<Arena*> own = arena(); !own.ok()) return own.status();
+    peer_->options_.seed = arena_->options().seed;
+  }
   // A mutant stands for a patch, which the peer does not have.
   const std::string mutant = ActiveMutant();
   SetActiveMutant("");
+  if (!peer_->options_.simulated && !IsUsable(peer_->arena_)) arena_.reset();
   // The proxies of this cluster must go on, or its components lose their Leases.
   if (arena_ != nullptr && !options_.simulated) {
     peer_->meanwhile_ = [this] { arena_->cluster().Pump([] { return false; }, kTurn); };
@@ -268,7 +290,7 @@ Result<RoundResult> Rounds::Play(const std::vector<Trial>& trials, const RoundOp
     AddDifferences(trials, *baselines, peer_ == nullptr ? "" : peer_->server(), result->outcomes);
   }
   for (size_t i = 0; i < trials.size() && !has_fault && known_.size() < kMostKnownFacts; ++i) {
-    if (!IsComparable(trials[i]) || trials[i].OnlyAsks()) continue;
+    if (!IsComparable(trials[i]) || trials[i].OnlyAsks() || trials[i].Has(Verb::kProbe)) continue;
     Facts& known = known_[KeyOf(trials[i])] = result->outcomes[i].facts;
     known.states.clear();
   }

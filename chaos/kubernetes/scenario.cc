@@ -14,14 +14,27 @@ namespace {
 
 using api::Value;
 
-Value Scenarios() {
-  static thread_local const Value kScenarios = (*api::ParseYaml(EmbeddedHuntScenarios()[0].second))["scenarios"];
+Value ParseEmbedded(const std::pair<std::string_view, std::string_view>& file) {
+  const Result<Value> parsed = api::ParseYaml(file.second);
+  CHECK(parsed.ok()) << file.first << ": " << parsed.status().message();
+  return *parsed;
+}
+
+const Value& Scenarios() {
+  static thread_local const Value kScenarios = [] {
+    Value all;
+    for (const auto& file : EmbeddedHuntScenarios()) {
+      const Value parsed = ParseEmbedded(file);
+      for (const api::Member& each : parsed["scenarios"].members()) all = all.With(each.key.text(), each.value);
+    }
+    return all;
+  }();
   return kScenarios;
 }
 
-const Value& Features(std::string_view kind) {
-  static thread_local const Value kFeatures = (*api::ParseYaml(EmbeddedHuntFeatures()[0].second))["features"];
-  return kFeatures[kind];
+const Value& Features() {
+  static thread_local const Value kFeatures = ParseEmbedded(EmbeddedHuntFeatures()[0]);
+  return kFeatures;
 }
 
 // Returns the merge patch that takes `patch` back.
@@ -60,15 +73,39 @@ std::vector<std::string> PlainScenarios(std::vector<std::string> names) {
   return names;
 }
 
-std::vector<Step> StepsOfScenario(const std::string& name) {
-  const Value scenario = Scenarios()[name];
-  std::vector<Step> steps;
-  for (const Value& entry : scenario["steps"].items()) {
-    const Result<Step> step = ParseStep(entry, name, scenario["objects"].size());
-    CHECK(step.ok()) << step.status().message();
-    steps.push_back(*step);
+std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names, Pace pace) {
+  std::vector<std::string> weighted;
+  for (const std::string& name : names) {
+    const Value& scenario = Scenarios()[name];
+    const int64_t weight = pace == Pace::kClock ? scenario["clockWeight"].AsInt() : scenario["weight"].AsInt(1);
+    if (name != kSamples) weighted.insert(weighted.end(), static_cast<size_t>(weight), name);
   }
-  return steps;
+  return weighted;
+}
+
+Scenario ScenarioOf(const std::string& name) {
+  const Value scenario = Scenarios()[name];
+  std::vector<std::vector<Step>> stories;
+  for (const Value& entry : scenario["steps"].items()) {
+    stories.emplace_back();
+    const Value story = entry.is_array() ? entry : api::Arr({entry});
+    for (const Value& each : story.items()) {
+      const Result<Step> step = ParseStep(each, name, scenario["objects"].size() + scenario["probed"].size());
+      CHECK(step.ok()) << step.status().message();
+      stories.back().push_back(*step);
+    }
+  }
+  return {.name = name,
+          .stories = stories,
+          .features = scenario["features"],
+          .probed = scenario["probed"],
+          .users = scenario["users"],
+          .probes = scenario["probes"].AsInt(),
+          .first_probed = static_cast<size_t>(scenario["firstProbed"].AsInt()),
+          .spoiled_probes = scenario["spoiledProbes"].AsDouble(),
+          .other_objects = scenario["otherObjects"].AsDouble(1),
+          .is_ordered = scenario["ordered"].AsBool(),
+          .has_fixed_nodes = scenario.Has("nodes")};
 }
 
 const std::vector<Value>& Samples() {
@@ -80,24 +117,11 @@ const std::vector<Value>& Samples() {
   return kAll;
 }
 
-std::vector<Edit> FeaturesOf(const Value& manifest) {
-  std::vector<Edit> edits;
-  for (const Value& patch : Features(manifest["kind"].AsString()).items()) {
-    edits.push_back({patch, InverseOf(patch, manifest)});
-  }
-  return edits;
-}
+const Value& FeaturesOf(std::string_view kind) { return Features()["features"][kind]; }
 
-std::vector<Edit> PodFeaturesOf(const Value& manifest) {
-  const bool is_pod = manifest["kind"].AsString() == "Pod";
-  std::vector<Edit> edits;
-  if (!is_pod && !manifest["spec"].Has("template")) return edits;
-  for (const Value& feature : Features("Pod").items()) {
-    const Value patch = is_pod ? feature : SpecPatch("template", feature);
-    edits.push_back({patch, InverseOf(patch, manifest)});
-  }
-  return edits;
-}
+const Value& ProbesOf(std::string_view kind) { return Features()["probes"][kind]; }
+
+Edit EditOf(const Value& patch, const Value& manifest) { return {patch, InverseOf(patch, manifest)}; }
 
 std::string ResourceOfKind(std::string_view kind) { return Lower(kind) + (kind.ends_with('s') ? "" : "s"); }
 

@@ -19,14 +19,32 @@ std::vector<std::string> ScenarioNames();
 Trial TrialOfScenario(const std::string& name);
 // Returns the names of those that also serve the sweep and the rounds with faults.
 std::vector<std::string> PlainScenarios(std::vector<std::string> names);
-// The steps that make sense only in this scenario.
-std::vector<Step> StepsOfScenario(const std::string& name);
+// Returns each name as often as its scenario is to be drawn for trials of features at this pace.
+std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names, Pace pace);
+
+// The settings for the trials of features, which scenarios.yaml explains.
+struct Scenario {
+  std::string name;
+  std::vector<std::vector<Step>> stories;
+  api::Value features;
+  api::Value probed;
+  api::Value users;
+  int64_t probes = 0;
+  size_t first_probed = 0;
+  double spoiled_probes = 0;
+  double other_objects = 1;
+  bool is_ordered = false;
+  bool has_fixed_nodes = false;
+};
+Scenario ScenarioOf(const std::string& name);
+
 // The objects of the scenario kSamples.
 const std::vector<api::Value>& Samples();
 
-// The optional features in features.yaml of the object's kind, and those of its pods.
-std::vector<Edit> FeaturesOf(const api::Value& manifest);
-std::vector<Edit> PodFeaturesOf(const api::Value& manifest);
+// These return the lists of features.yaml for a kind.
+const api::Value& FeaturesOf(std::string_view kind);
+const api::Value& ProbesOf(std::string_view kind);
+Edit EditOf(const api::Value& patch, const api::Value& manifest);
 
 std::string ResourceOfKind(std::string_view kind);
 api::Value SpecPatch(std::string_view field, const api::Value& value);

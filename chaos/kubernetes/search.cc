@@ -20,13 +20,19 @@ constexpr Duration kSearchPatience = 6s;
 // A signature that never shows again is mostly impatience, and must not use up the time.
 constexpr int kMostAttempts = 3;
 
-enum class RoundKind : unsigned char { kEvents, kFeatures, kFields, kSequences };
+enum class RoundKind : unsigned char { kEvents, kFeatures, kFields, kSequences, kClock };
 
 // Beside another release, most rounds are of the kinds that only a comparison can judge in full.
-constexpr RoundKind kComparingRounds[] = {RoundKind::kFeatures,  RoundKind::kFields,   RoundKind::kFeatures,
-                                          RoundKind::kSequences, RoundKind::kFeatures, RoundKind::kFields,
-                                          RoundKind::kFeatures,  RoundKind::kEvents};
+constexpr RoundKind kComparingRounds[] = {RoundKind::kFeatures, RoundKind::kFields,   RoundKind::kSequences,
+                                          RoundKind::kFields,   RoundKind::kFeatures, RoundKind::kClock,
+                                          RoundKind::kFields,   RoundKind::kFeatures, RoundKind::kSequences,
+                                          RoundKind::kFields,   RoundKind::kFeatures, RoundKind::kEvents};
+// Without another release, these take turns in the rounds that the sweep leaves.
+constexpr RoundKind kRandomRounds[] = {RoundKind::kEvents, RoundKind::kFeatures, RoundKind::kFields};
+// Trials of dry runs cost far less than the others.
+constexpr size_t kFieldTrialsPerRound = 64;
 constexpr size_t kCycle = std::size(kComparingRounds);
+static_assert(kCycle == kRandomEvery * std::size(kRandomRounds));
 
 class Searcher {
  public:
@@ -55,6 +61,10 @@ class Searcher {
 
  private:
   bool IsWanted(const Symptom& symptom) {
+    // Two implementations word the refusal of an object with several mistakes differently in countless ways.
+    const bool is_mixed = options_.peer && options_.peer->stock.any() != options_.arena.stock.any();
+    if (is_mixed && symptom.signature.starts_with("differs/") && symptom.signature.find(" causes") != std::string::npos)
+      return false;
     const std::string group = GroupOf(symptom);
     return !found_.contains(group) && !options_.ignored.contains(group) && attempts_[group] < kMostAttempts;
   }
@@ -84,11 +94,21 @@ class Searcher {
 
   RoundKind KindOfRound(uint64_t number) const {
     if (options_.arena.real_containers) return RoundKind::kEvents;
-    const RoundKind other = number % kCycle == kRandomEvery ? RoundKind::kFeatures : RoundKind::kEvents;
+    const RoundKind other = number % kRandomEvery == 0 ? kRandomRounds[number / kRandomEvery % std::size(kRandomRounds)]
+                                                       : RoundKind::kEvents;
     const RoundKind kind = options_.peer ? kComparingRounds[number % kCycle] : other;
-    const bool is_possible =
-        kind == RoundKind::kEvents ? !PlainScenarios(scenarios_).empty() : std::ranges::count(scenarios_, kSamples) > 0;
-    return is_possible ? kind : RoundKind::kFeatures;
+    // With real processes, a round by the clock takes a quarter of an hour.
+    const bool is_simulated = options_.arena.simulated && (!options_.peer || options_.peer->simulated);
+    if (HasTrials(kind) && (kind != RoundKind::kClock || is_simulated)) return kind;
+    if (HasTrials(RoundKind::kFeatures)) return RoundKind::kFeatures;
+    return HasTrials(RoundKind::kEvents) ? RoundKind::kEvents : RoundKind::kClock;
+  }
+
+  bool HasTrials(RoundKind kind) const {
+    if (kind == RoundKind::kEvents) return !PlainScenarios(scenarios_).empty();
+    if (kind == RoundKind::kFeatures) return !WeightedScenarios(scenarios_, Pace::kQuiet).empty();
+    if (kind == RoundKind::kClock) return !WeightedScenarios(scenarios_, Pace::kClock).empty();
+    return std::ranges::count(scenarios_, kSamples) > 0;
   }
 
   // Returns no trials for a round of events.
@@ -96,10 +116,16 @@ class Searcher {
     const uint64_t number = options_.independent_rounds ? seed : static_cast<uint64_t>(progress_.rounds);
     const RoundKind kind = KindOfRound(number);
     if (kind == RoundKind::kFeatures) return generator_.DrawFeatureRound(RoundSize());
+    if (kind == RoundKind::kClock) return generator_.DrawFeatureRound(RoundSize() / 2, Pace::kClock);
     if (kind == RoundKind::kFields) {
       if (!fields_) fields_.emplace(arena.calls(), options_.independent_rounds ? 0 : options_.arena.seed);
-      const auto per_cycle = static_cast<size_t>(std::ranges::count(kComparingRounds, kind));
-      return fields_->Take(number * per_cycle / kCycle * RoundSize(), RoundSize());
+      const auto among_first = [this](uint64_t rounds) {
+        size_t count = 0;
+        while (rounds-- > 0) count += KindOfRound(rounds) == RoundKind::kFields ? 1 : 0;
+        return count;
+      };
+      const size_t earlier = number / kCycle * among_first(kCycle) + among_first(number % kCycle);
+      return fields_->Take(earlier * kFieldTrialsPerRound, kFieldTrialsPerRound);
     }
     std::vector<Trial> trials;
     while (kind == RoundKind::kSequences && trials.size() < RoundSize()) {

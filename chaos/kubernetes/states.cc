@@ -9,6 +9,7 @@
 #include "properties/requests/difference.h"
 #include "properties/requests/normal_form.h"
 #include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
 
 namespace kp::hunt {
 namespace {
@@ -28,16 +29,29 @@ Value SortedByText(std::vector<Value> items) {
   return Value::Array(std::move(items));
 }
 
+// The name of a CronJob's Job ends with the minute for which it was scheduled.
+int64_t MinutesLate(const Value& metadata) {
+  const Result<WallTime> created = ParseRfc3339(metadata["creationTimestamp"].AsString());
+  const std::optional<int64_t> scheduled = ParseInt(LastWord(metadata["name"].AsString()));
+  return created.ok() && scheduled ? created->time_since_epoch() / 1min - *scheduled : 0;
+}
+
 // Hides what each cluster chooses for itself.
 class Masks {
  public:
   Masks(const Observation& seen, std::string ns) : ns_(std::move(ns)) {
     int hashes = 0;
+    int runs = 0;
     for (const Change& change : seen.changes) {
       if (!change.before.is_null()) continue;
       const Value& metadata = change.after["metadata"];
       if (metadata.Has("generateName") && !metadata["labels"].Has("statefulset.kubernetes.io/pod-name")) {
         words_.emplace(LastWord(metadata["name"].AsString()), "*");
+      }
+      const std::string_view suffix = LastWord(metadata["name"].AsString());
+      if (change.after["kind"].AsString() == "VolumeAttachment") words_.emplace(suffix, "*");
+      if (metadata["ownerReferences"][0]["kind"].AsString() == "CronJob") {
+        words_.emplace(suffix, "run" + std::to_string(++runs) + "late" + std::to_string(MinutesLate(metadata)));
       }
       // Pods get their hashes from these kinds, but are seen through another watch.
       if (!IsOneOf(change.after["kind"].AsString(), {"ReplicaSet", "ControllerRevision"})) continue;
@@ -131,7 +145,9 @@ class StateBuilder {
     changed_.insert(name);
   }
 
-  void AddEvent(const std::string& reason) { state_ = state_.With({"Event", reason}, true); }
+  void AddEvent(const std::string& reason) {
+    if (!state_["Event"].Has(reason)) state_ = state_.With({"Event", reason}, true);
+  }
 
   Value State() {
     for (const Name& name : std::exchange(changed_, {})) {
@@ -151,6 +167,7 @@ class StateBuilder {
   // Each release encodes a revision in its own way, and one write of a slice may cover several changes of pods.
   static Value WithoutIncidentals(const Value& object) {
     const std::string_view kind = object["kind"].AsString();
+    if (kind == "Secret") return object.With("data", object["data"].size());
     if (kind == "ControllerRevision") return object.Without("data");
     return kind == "EndpointSlice" ? object.Without({"metadata", "generation"}) : object;
   }
@@ -194,17 +211,18 @@ void CompareKind(size_t step, const std::string& kind, const Value& actual, cons
 
 }  // namespace
 
-std::vector<Value> StatesOf(const Observation& seen, const std::string& ns, size_t steps) {
+std::vector<Value> StatesOf(const Observation& seen, const std::string& ns, size_t steps, Pace pace) {
   StateBuilder builder(seen, ns);
   std::vector<Value> states;
   size_t next = 0;
   for (size_t step = 0; step <= steps; ++step) {
     const bool is_last = step == steps || step + 1 >= seen.changes_before_step.size();
+    if (is_last && pace == Pace::kClock) break;
     bool backs_off = false;
     for (; next < (is_last ? seen.changes.size() : seen.changes_before_step[step + 1]); ++next) {
       if (IsAdoption(seen.changes[next])) return states;
       builder.Apply(seen.changes[next]);
-      backs_off |= BeginsBackoff(seen.changes[next]);
+      backs_off |= pace == Pace::kQuiet && BeginsBackoff(seen.changes[next]);
     }
     for (const auto& [reason, begun_steps] : seen.events) {
       if (is_last || begun_steps <= step + 1) builder.AddEvent(reason);
@@ -220,7 +238,10 @@ std::vector<StateDifference> CompareStates(const std::vector<Value>& actual, con
   std::set<std::string> diverged;
   for (size_t step = 0; step < std::min(actual.size(), expected.size()); ++step) {
     for (const std::string& kind : KeysOf(actual[step], expected[step])) {
-      if (diverged.contains(kind)) continue;
+      const auto is_unchanged = [&](const std::vector<Value>& side) {
+        return step > 0 && side[step][kind].SameNode(side[step - 1][kind]);
+      };
+      if (diverged.contains(kind) || (is_unchanged(actual) && is_unchanged(expected))) continue;
       const size_t before = differences.size();
       CompareKind(step, kind, actual[step][kind], expected[step][kind], differences);
       if (differences.size() > before) diverged.insert(kind);

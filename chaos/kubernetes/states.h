@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "chaos/kubernetes/observation.h"
+#include "chaos/kubernetes/trial.h"
 
 namespace kp::hunt {
 
@@ -13,8 +14,9 @@ namespace kp::hunt {
 //
 // The list ends early with the step in which a controller begins to back off, because the later states depend on time.
 // It ends before a step in which a ReplicaSet adopts a pod. Otherwise, its last entry is the state at the end of the
-// round.
-std::vector<api::Value> StatesOf(const Observation& seen, const std::string& ns, size_t steps);
+// round. Steps by the clock go on during a backoff, and have no such last entry.
+std::vector<api::Value> StatesOf(const Observation& seen, const std::string& ns, size_t steps,
+                                 Pace pace = Pace::kQuiet);
 
 struct StateDifference {
   size_t step = 0;

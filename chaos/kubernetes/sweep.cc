@@ -28,7 +28,8 @@ bool HasPods(const Trial& scenario) {
 }
 
 Trial WithFault(Trial trial, const std::string& fault, const std::string& resource) {
-  trial.conditions = {fault, "controller-manager", resource, kBefore, kAfter, kEventPause};
+  trial.conditions = {fault,  "controller-manager", resource, fault == "stale-server" ? kEvent : kBefore,
+                      kAfter, kEventPause};
   return trial;
 }
 
@@ -143,6 +144,10 @@ void Sweep::Learn(const Trial& trial, const Observation& seen) {
   const std::string order = trial.steps[kBefore].verb == Verb::kWait ? "" : " after a creation";
   if (!courses_.insert(api::ToJson(ToValue(event)) + order + Join({effects.begin(), effects.end()}, ",")).second)
     return;
+  if (!options_.real_containers) {
+    AddFaulty(WithFault(trial, "stale-server", ""));
+    if (resources.contains("pods")) AddFaulty(WithFault(trial, "failover", "pods"));
+  }
   for (const std::string& resource : resources) {
     AddFaulty(WithFault(trial, "stale-reads", resource));
     for (const char* fault : {"crash", "lost-answer"}) {
@@ -158,7 +163,7 @@ void Sweep::AddFaulty(const Trial& trial) {
 }
 
 // Events come first, because the trials with faults follow from them. Then comes the fault with the fewest trials, so
-// that a short hunt reaches many of them. Crashes and lost responses during an event are many, and come last.
+// that a short hunt reaches many of them. Crashes, lost responses and second instances take long, and come last.
 std::vector<Trial>& Sweep::NextQueue() {
   const bool prefers_pairs = ++rounds_ % 3 == 0 && !pairs_.empty();
   if (prefers_pairs || (events_.empty() && faulty_.empty())) return pairs_;
@@ -166,7 +171,8 @@ std::vector<Trial>& Sweep::NextQueue() {
   const auto rank = [](const auto& entry) {
     const Trial& first = entry.second.front();
     const std::string& fault = first.conditions.fault;
-    const bool is_last = (fault == "crash" || fault == "lost-answer") && !first.Has(Verb::kSilenceNode);
+    const bool is_last =
+        (first.conditions.NeedsSpare() || fault == "crash" || fault == "lost-answer") && !first.Has(Verb::kSilenceNode);
     return std::pair(is_last, entry.second.size());
   };
   return std::ranges::min_element(faulty_, {}, rank)->second;

@@ -39,10 +39,12 @@ TEST(Sweep, PlaysEachEventAgainWhileTheWatchOfWhatItChangedLags) {
     const std::multiset<std::string> played = PlayedRounds(sweep, 100);
     EXPECT_EQ(sweep.size(), 0U);
     EXPECT_EQ(CountWith(played, "stale-reads"), with_faults ? events : 0);
+    EXPECT_EQ(CountWith(played, "stale-server"), with_faults ? events : 0);
+    EXPECT_EQ(CountWith(played, "failover"), with_faults ? events : 0);
     // Three deletions of the Job and the two ends of its pod are not undone.
     const size_t single_events = with_faults ? 5 : 0;
     EXPECT_EQ(CountWith(played, "lost-answer"), single_events);
-    EXPECT_EQ(played.size(), events + disruptions + CountWith(played, "stale-reads") + 2 * single_events);
+    EXPECT_EQ(played.size(), events + disruptions + 3 * CountWith(played, "stale-reads") + 2 * single_events);
   }
 }
 

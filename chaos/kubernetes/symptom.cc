@@ -22,6 +22,7 @@ std::string GroupOf(const Symptom& symptom) {
 std::string_view PromiseOf(std::string_view signature) {
   static const std::map<std::string_view, std::string_view> kPromises = {
       {"alive", "No object that the API server has accepted makes a component exit."},
+      {"answers", "The API server responds to every request, also to an invalid one."},
       {"converges", "When the changes and faults end, controllers bring the cluster to the desired state."},
       {"recovers", "After a fault, a restart or an upgrade, the cluster reaches the same state as without it."},
       {"differs", "Two releases give the same responses to the same requests, and reach the same state."},

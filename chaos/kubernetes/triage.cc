@@ -70,7 +70,9 @@ Trial Compacted(const Trial& trial) {
     const bool has_fault = !trial.conditions.fault.empty();
     if (has_fault && i == trial.conditions.from) compact.conditions.from = compact.steps.size();
     if (has_fault && i == trial.conditions.until) compact.conditions.until = compact.steps.size();
-    if (step.verb == Verb::kWait && !(has_fault && i == trial.conditions.until)) continue;
+    if (step.verb == Verb::kWait && trial.conditions.pace == Pace::kQuiet &&
+        !(has_fault && i == trial.conditions.until))
+      continue;
     if (step.NamesObject()) {
       const auto [place, is_new] = places.emplace(step.target, compact.objects.size());
       if (is_new) compact.objects.push_back(trial.objects[step.target]);
@@ -78,13 +80,18 @@ Trial Compacted(const Trial& trial) {
     }
     compact.steps.push_back(step);
   }
-  for (Subject& subject : compact.objects) {
+  const auto renumber = [&places](api::Value& value) {
     for (const auto& [before, after] : places) {
-      subject.manifest = Replaced(subject.manifest, std::string(kUidOf) + std::to_string(before) + "\"",
-                                  "new-uid-" + std::to_string(after) + "\"");
+      value = Replaced(value, std::string(kUidOf) + std::to_string(before) + "\"",
+                       "new-uid-" + std::to_string(after) + "\"");
     }
-    subject.manifest = Replaced(subject.manifest, "new-uid-", kUidOf);
+    value = Replaced(value, "new-uid-", kUidOf);
+  };
+  for (Subject& subject : compact.objects) {
+    renumber(subject.manifest);
+    std::ranges::for_each(subject.edits, renumber);
   }
+  for (Step& step : compact.steps) renumber(step.body);
   return compact;
 }
 

@@ -16,9 +16,9 @@ using api::Value;
 constexpr int64_t kMostNodes = 4;
 
 // In the order of Verb.
-const std::vector<std::string> kVerbNames = {"wait",      "create",     "patch",        "delete",    "write-back",
-                                             "request",   "list",       "report-pod",   "patch-pod", "delete-pod",
-                                             "evict-pod", "patch-node", "silence-node", "sync-pods"};
+const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",       "write-back",
+                                             "request",    "probe",     "list",       "report-pod",   "patch-pod",
+                                             "delete-pod", "evict-pod", "patch-node", "silence-node", "sync-pods"};
 const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed"};
 
 Status Malformed(const std::string& message) { return {Code::kInvalidArgument, message}; }
@@ -42,9 +42,11 @@ Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
   conditions.resource = value["resource"].str();
   conditions.from = static_cast<size_t>(value["from"].AsInt());
   conditions.until = static_cast<size_t>(value["until"].AsInt());
-  if (conditions.fault != "crash" && !conditions.Restarts() &&
+  if (!conditions.Crashes() && !conditions.NeedsSpare() && !conditions.Restarts() &&
       FindFault(conditions.fault, fixtures::Scope::kApi) == nullptr) {
-    return Malformed("trial.fault.name: expected crash, restart, upgrade or a fault of the API, such as stale-reads");
+    return Malformed(
+        "trial.fault.name: expected crash, failover, stale-server, restart, upgrade or a fault of the API, such as "
+        "stale-reads");
   }
   std::vector<std::string> components = {"controller-manager", "scheduler"};
   if (conditions.Restarts()) components = {"control-plane"};
@@ -62,18 +64,25 @@ Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
 }  // namespace
 
 Result<Step> ParseStep(const Value& value, const std::string& path, size_t objects) {
-  if (Status keys = CheckKeys(value, path, {"verb", "target", "body"}); !keys.ok()) return keys;
+  if (Status keys = CheckKeys(value, path, {"verb", "target", "body", "user"}); !keys.ok()) return keys;
   const auto name = std::ranges::find(kVerbNames, value["verb"].AsString());
   if (name == kVerbNames.end()) return Malformed(path + ".verb: expected one of " + Join(kVerbNames, ", "));
   const Step step{static_cast<Verb>(name - kVerbNames.begin()), static_cast<size_t>(value["target"].AsInt()),
-                  value["body"]};
+                  value["body"], value["user"]};
   if (!IsIndex(value["target"]) || (step.NamesObject() && step.target >= objects)) {
     return Malformed(path + ".target: expected the index of an object or a pod, counted from 0");
   }
   if (step.verb == Verb::kReportPod && std::ranges::find(kPodReports, step.body.AsString()) == kPodReports.end()) {
     return Malformed(path + ".body: expected one of " + Join(kPodReports, ", "));
   }
-  if (step.verb != Verb::kRequest) return step;
+  const bool is_request = step.verb == Verb::kRequest || step.verb == Verb::kProbe;
+  if (value.Has("user")) {
+    if (Status keys = CheckKeys(step.user, path + ".user", {"name", "groups", "as", "token"}); !keys.ok()) return keys;
+    if (!is_request || step.user["name"].AsString().empty() == step.user["token"].AsString().empty()) {
+      return Malformed(path + ".user: expected either a name or a token, in a request or a probe");
+    }
+  }
+  if (!is_request) return step;
   const Result<requests::Request> request = requests::RequestOf(step.body);
   return request.ok() ? Result<Step>(step) : Malformed(path + ".body: " + request.status().message());
 }
@@ -91,14 +100,15 @@ Value Subject::Edited() const {
 bool Trial::Has(Verb verb) const { return std::ranges::count(steps, verb, &Step::verb) > 0; }
 
 bool Trial::OnlyAsks() const {
-  return Has(Verb::kRequest) && nodes == 0 && std::ranges::all_of(steps, [](const Step& step) {
+  if (nodes == 0 && Has(Verb::kProbe)) return true;
+  return nodes == 0 && Has(Verb::kRequest) && std::ranges::all_of(steps, [](const Step& step) {
            return step.verb == Verb::kRequest || step.verb <= Verb::kCreate;
          });
 }
 
 Trial Trial::WithoutFault() const {
   Trial calm = *this;
-  calm.conditions = {.fault = "", .pause = conditions.pause};
+  calm.conditions = {.fault = "", .pause = conditions.pause, .pace = conditions.pace};
   return calm;
 }
 
@@ -113,6 +123,7 @@ Value ToValue(const Trial& trial) {
     Value entry = api::Obj({{"verb", kVerbNames[static_cast<size_t>(step.verb)]}});
     if (step.target > 0 || (step.verb != Verb::kWait && step.verb < Verb::kPatchNode))
       entry = entry.With("target", step.target);
+    if (!step.user.is_null()) entry = entry.With("user", step.user);
     steps = steps.Append(step.body.is_null() ? entry : entry.With("body", step.body));
   }
   const Conditions& conditions = trial.conditions;
@@ -123,6 +134,7 @@ Value ToValue(const Trial& trial) {
   if (trial.real_containers) value = value.With("realContainers", true);
   if (trial.nodes != 1) value = value.With("nodes", trial.nodes);
   if (trial.slow_kubelets) value = value.With("slowKubelets", true);
+  if (conditions.pace == Pace::kClock) value = value.With("byClock", true);
   if (conditions.fault.empty()) return value;
   return value.With("fault", api::Obj({{"name", conditions.fault},
                                        {"component", conditions.component},
@@ -132,9 +144,9 @@ Value ToValue(const Trial& trial) {
 }
 
 Result<Trial> ParseTrial(const Value& value) {
-  const Status keys =
-      CheckKeys(value, "trial",
-                {"objects", "steps", "pause", "nodeCapacity", "nodes", "realContainers", "slowKubelets", "fault"});
+  const Status keys = CheckKeys(
+      value, "trial",
+      {"objects", "steps", "pause", "nodeCapacity", "nodes", "realContainers", "slowKubelets", "byClock", "fault"});
   if (!keys.ok()) return keys;
   Trial trial;
   for (const Value& entry : value["objects"].items()) {
@@ -165,21 +177,26 @@ Result<Trial> ParseTrial(const Value& value) {
   if (!IsIndex(value["nodes"]) || trial.nodes > kMostNodes) {
     return Malformed("trial.nodes: expected a number from 0 to " + std::to_string(kMostNodes));
   }
-  for (const std::string key : {"realContainers", "slowKubelets"}) {
+  for (const std::string key : {"realContainers", "slowKubelets", "byClock"}) {
     if (value.Has(key) && !value[key].is_bool()) return Malformed("trial." + key + ": expected true or false");
   }
+  if (value["byClock"].AsBool()) trial.conditions.pace = Pace::kClock;
   trial.slow_kubelets = value["slowKubelets"].AsBool();
   trial.real_containers = value["realContainers"].AsBool();
   const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();
   return fault.ok() ? Result<Trial>(trial) : fault;
 }
 
+bool ReplaceIn(std::string& text, std::string_view from, std::string_view to) {
+  size_t place = text.find(from);
+  if (place == std::string::npos) return false;
+  for (; place != std::string::npos; place = text.find(from, place + to.size())) text.replace(place, from.size(), to);
+  return true;
+}
+
 Value Replaced(const Value& value, std::string_view from, std::string_view to) {
   std::string text = api::ToJson(value);
-  size_t place = text.find(from);
-  if (place == std::string::npos) return value;
-  for (; place != std::string::npos; place = text.find(from, place + to.size())) text.replace(place, from.size(), to);
-  return *api::ParseJson(text);
+  return ReplaceIn(text, from, to) ? *api::ParseJson(text) : value;
 }
 
 }  // namespace kp::hunt

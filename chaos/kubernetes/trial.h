@@ -16,6 +16,8 @@ namespace kp::hunt {
 inline constexpr std::string_view kOwnNamespace = "hunt-namespace";
 // Followed by an index, this stands for the UID of one of the trial's objects.
 inline constexpr std::string_view kUidOf = "uid-of-";
+// This stands for the last token that a request of the trial has got.
+inline constexpr std::string_view kLastToken = "hunt-token";
 // A cluster-scoped object other than a CRD is only stored if this label has the name of the trial's namespace. It must
 // have no effect on other trials.
 inline constexpr std::string_view kOwnerLabel = "hunt";
@@ -32,10 +34,11 @@ struct Subject {
 enum class Verb : unsigned char {
   kWait,
   kCreate,
-  kPatch,      // the body is a JSON merge patch
+  kPatch,      // the body is a JSON merge patch, which goes to the subresource if it has a status
   kDelete,     // the body is a DeleteOptions
   kWriteBack,  // reads the object in each version, and writes it back as a dry run
   kRequest,    // to the collection of the object's kind; the body is a request as in properties/requests/request.h
+  kProbe,      // like kRequest, but a write is always a dry run, and a collection has only the trial's objects
   kList,       // lists the object's kind
   kReportPod,  // as its kubelet; the body is "Ready", "Unready", "Succeeded" or "Failed"
   kPatchPod,
@@ -51,22 +54,35 @@ struct Step {
   // The index of an object, or of a node or a pod in the order of creation, modulo their number.
   size_t target = 0;
   api::Value body = {};
+  // The sender of a kRequest or kProbe: {name, groups, as}, where `as` is impersonated, or {token}. Null is the admin.
+  api::Value user = {};
 
   bool NamesObject() const { return verb >= Verb::kCreate && verb <= Verb::kList; }
-  bool IsDryRun() const { return verb == Verb::kRequest && body["query"]["dryRun"].AsString() == "All"; }
+  bool IsDryRun() const {
+    return verb == Verb::kProbe || (verb == Verb::kRequest && body["query"]["dryRun"].AsString() == "All");
+  }
+};
+
+enum class Pace : unsigned char {
+  kQuiet,  // the next step begins when nothing has changed for the length of the pause
+  kClock,  // there is one step in each minute of the clock, so schedules, backoffs and timeouts can be compared
 };
 
 // Trials can share a round only if these are equal, because a fault hits all namespaces.
 struct Conditions {
   // A fault of the API; "crash", right after a write of the resource; "restart" or "upgrade", after the step `until`;
-  // or "" for none.
+  // "failover", a crash after which a standby takes over; "stale-server", where the component restarts after the step
+  // `until` and reads from an API server whose cache has stood still since `from`; or "" for none.
   std::string fault;
   std::string component = {};
   std::string resource = {};
   size_t from = 0;         // the fault begins before this step
   size_t until = 0;        // and ends after this one
   Duration pause = 150ms;  // the next step begins when nothing has changed for so long
+  Pace pace = Pace::kQuiet;
 
+  bool Crashes() const { return fault == "crash" || fault == "failover"; }
+  bool NeedsSpare() const { return fault == "failover" || fault == "stale-server"; }
   bool Restarts() const { return fault == "restart" || fault == "upgrade"; }
 };
 
@@ -82,7 +98,7 @@ struct Trial {
   bool slow_kubelets = false;
 
   bool Has(Verb verb) const;
-  // Whether it only sends requests of its own, after creating their objects. Then only the responses are judged.
+  // Whether it has no nodes, and is about requests or probes of its own. Then only the responses are judged.
   bool OnlyAsks() const;
   Trial WithoutFault() const;
 };
@@ -95,6 +111,8 @@ Result<Step> ParseStep(const api::Value& value, const std::string& path, size_t 
 // The names of the nodes of the namespace `ns`.
 std::string NodeName(const std::string& ns, size_t index);
 
+// Returns whether `from` occurred.
+bool ReplaceIn(std::string& text, std::string_view from, std::string_view to);
 api::Value Replaced(const api::Value& value, std::string_view from, std::string_view to);
 
 }  // namespace kp::hunt

@@ -44,6 +44,8 @@ class WorkCheck {
     });
     held_ = std::ranges::any_of(seen.objects,
                                 [](const auto& entry) { return MetadataView(entry.second).HasFinalizer(kHold); });
+    held_ |= seen.node_is_silent &&
+             std::ranges::any_of(pods_, [](const Value& pod) { return PodView(pod).IsBeingDeleted(); });
     lost_pods_ = std::ranges::any_of(seen.changes, [](const Change& change) {
       return change.before["kind"].AsString() == "Pod" &&
              (change.after.is_null() || PodView(change.after).Phase() == "Failed");
@@ -108,7 +110,8 @@ class WorkCheck {
       symptoms_.push_back({"converges/garbage", Named(object_) + " is not deleted, although its owner is gone."});
     }
     // Claims and volumes stay as long as they are in use.
-    if (view.IsBeingDeleted() && !held_ && !view.Finalizers().empty() && !view.Kind().starts_with("PersistentVolume")) {
+    if (view.IsBeingDeleted() && !held_ && !view.Finalizers().empty() && !view.Kind().starts_with("PersistentVolume") &&
+        view.Kind() != "ResourceClaim") {
       Report("finalizer", "is never deleted, because it keeps the finalizers " + Join(view.Finalizers(), ", "));
     }
   }
