@@ -67,7 +67,8 @@ class Hunt(unittest.TestCase):
     def test_a_comparison_finds_a_missing_rule_of_validation(self):
         flags = ["--focus=samples", "--skip-known", "--no-faults", "--rounds=2", "--compare-with=sim"]
         self.hunt(0, *flags)
-        self.assertIn("Secret 200 422 data", self.hunt(1, *flags, mutant="apiserver-takes-any-config-key"))
+        output = self.hunt(1, *flags, mutant="apiserver-takes-any-config-key")
+        self.assertIn("POST ConfigMap, causes.data[Not valid!] is null", output)
 
     def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
         flags = ["--focus=job", "--skip-known", "--rounds=2"]
