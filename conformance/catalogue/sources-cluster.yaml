@@ -35,3 +35,33 @@
 - id: "CL-ADMISSION"
   words: "If the named node does not have the resources to accommodate the Pod, the Pod will fail and its reason will indicate why."
   page: "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#nodename; https://github.com/kubernetes/kubernetes/blob/v1.35.0/pkg/kubelet/lifecycle/predicate.go (Admit)"
+
+# The cloud controller manager.
+- id: "RM-1.2-10"
+  words: A Service of type LoadBalancer gets an address from the cloud provider, and releases it.
+  page: "roadmap 1.2"
+- id: "RM-1.5-01"
+  words: A separate component, the cloud controller manager, connects the cluster to a cloud provider.
+  page: "roadmap 1.5"
+- id: "UP:CLOUD-NODE"
+  words: New nodes are initialized with information from the cloud provider.
+  page: "https://kubernetes.io/docs/concepts/architecture/cloud-controller/#node-controller"
+- id: "UP:CLOUD-NODE-LIFECYCLE"
+  words: Unresponsive nodes are deleted when their cloud instances no longer exist.
+  page: "https://kubernetes.io/docs/concepts/architecture/cloud-controller/#node-controller"
+- id: "UP:CLOUD-SERVICE"
+  words: Cloud provider load balancers.
+  page: "https://kubernetes.io/docs/concepts/architecture/cloud-controller/#service-controller"
+
+- id: "RM-9-01"
+  words: "Prometheus scrapes every component."
+  page: "roadmap 9"
+- id: "UP:METRICS"
+  words: "The names and labels of the components' metrics."
+  page: "https://github.com/kubernetes/kubernetes/tree/v1.37.0 (pkg/scheduler/metrics, cmd/kubelet/app/server.go; in staging: apiserver/pkg/endpoints/metrics, component-base/metrics/prometheus)"
+- id: "UP:METRICS-ACCESS"
+  words: Components delegate the authentication and authorization of metrics requests to the API server.
+  page: "https://github.com/kubernetes/kubernetes/tree/v1.37.0 (pkg/kubelet/server/auth.go; in staging: apiserver/pkg/server/options)"
+- id: "UP:COREDNS-METRICS"
+  words: "The metrics of CoreDNS."
+  page: "https://coredns.io/plugins/metrics"
