@@ -215,6 +215,8 @@ class Libraries:
         """The directory of a file's library, or the .proto file of a generated header."""
         if path.endswith(".pb.h"):
             return path.removesuffix(".pb.h") + ".proto"
+        if os.path.isabs(path):
+            return ""
         while path and path not in self.options:
             path = os.path.dirname(path)
         return path
