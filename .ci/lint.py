@@ -21,7 +21,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "81f334c1607e93936a880053eeb3380701f485db"
+CLEAN = "c906696aa7b67c9e52952be08144d894d761ba05"
 CLANG_TIDY = "clang-tidy-14"
 
 
