@@ -1,17 +1,17 @@
 #include "conformance/catalogue.h"
 
-#include <yaml-cpp/yaml.h>
-
 #include <algorithm>
 #include <array>
 #include <optional>
 #include <set>
 
+#include "reference/api/codecs/json.h"
+#include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
 
-// Generated from conformance/catalogue/*.yaml (kp_embed).
+// Generated from conformance/catalogue/*.yaml, as JSON (kp_embed).
 std::vector<CatalogueFile> EmbeddedCatalogue();
 
 namespace {
@@ -27,21 +27,20 @@ class FileReader {
 
   template <typename ReadItem>
   void ForEach(ReadItem read) {
-    YAML::Node root;
-    try {
-      root = YAML::Load(std::string(text_));
-    } catch (const YAML::Exception& error) {
-      return Problem(error.what());
-    }
-    if (root.IsNull()) return;
-    if (!root.IsSequence()) return Problem("must be a list");
-    for (const YAML::Node& item : root) {
-      if (!item.IsMap()) {
-        Problem("line " + std::to_string(item.Mark().line + 1) + ": must be a mapping");
+    std::vector<std::string> repeated;
+    Result<api::Value> root = api::ParseJson(text_, {.duplicate_keys = &repeated});
+    if (!root.ok()) root = api::ParseYaml(text_, {.duplicate_keys = &repeated});
+    if (!root.ok()) return Problem(root.error().message());
+    for (const std::string& key : repeated) Problem("key '" + key + "' occurs twice");
+    if (root->is_null()) return;
+    if (!root->is_array()) return Problem("must be a list");
+    for (size_t i = 0; i < root->size(); ++i) {
+      item_ = (*root)[i];
+      id_ = item_["id"].is_string() ? item_["id"].str() : "item " + std::to_string(i + 1);
+      if (!item_.is_object()) {
+        Problem(id_ + ": must be a mapping");
         continue;
       }
-      item_ = item;
-      id_ = item["id"] && item["id"].IsScalar() ? item["id"].Scalar() : "line " + std::to_string(item.Mark().line + 1);
       known_.clear();
       read();
       CheckKeys();
@@ -50,28 +49,28 @@ class FileReader {
 
   std::string Text(const char* key, bool required) {
     known_.insert(key);
-    const YAML::Node value = item_[key];
-    if (!value || value.IsNull()) {
+    const api::Value& value = item_[key];
+    if (value.is_null()) {
       if (required) Problem(id_ + ": " + key + " is missing");
       return "";
     }
-    if (!value.IsScalar() || Trim(value.Scalar()).empty()) {
+    if (!value.is_string() || Trim(value.AsString()).empty()) {
       Problem(id_ + ": " + key + " must be a string");
       return "";
     }
-    return std::string(Trim(value.Scalar()));
+    return std::string(Trim(value.AsString()));
   }
 
   std::vector<std::string> List(const char* key, bool required) {
     known_.insert(key);
-    const YAML::Node value = item_[key];
+    const api::Value& value = item_[key];
     std::vector<std::string> list;
-    if (value && !value.IsSequence()) {
+    if (item_.Has(key) && !value.is_array()) {
       Problem(id_ + ": " + key + " must be a list");
-    } else if (value) {
-      for (const YAML::Node& element : value) {
-        if (element.IsScalar()) {
-          list.push_back(element.Scalar());
+    } else {
+      for (const api::Value& element : value.items()) {
+        if (element.is_string()) {
+          list.push_back(element.str());
         } else {
           Problem(id_ + ": " + key + " must be a list of strings");
         }
@@ -87,18 +86,16 @@ class FileReader {
  private:
   // An unknown key is most often a misspelt known one, whose rule would then silently not hold.
   void CheckKeys() {
-    std::set<std::string> seen;
-    for (const auto& pair : item_) {
-      const std::string key = pair.first.IsScalar() ? pair.first.Scalar() : "";
+    for (const auto& member : item_.members()) {
+      const std::string key(member.key.text());
       if (!known_.contains(key)) Problem(id_ + ": unknown key '" + key + "'");
-      if (!seen.insert(key).second) Problem(id_ + ": key '" + key + "' occurs twice");
     }
   }
 
   std::string_view name_;
   std::string_view text_;
   std::vector<std::string>& problems_;
-  YAML::Node item_;
+  api::Value item_;
   std::string id_;
   std::set<std::string> known_;
 };

@@ -3,10 +3,17 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <fstream>
 #include <set>
 #include <string>
 
+#include "reference/api/codecs/json.h"
+#include "reference/api/codecs/yaml.h"
+
 namespace kp::conformance {
+
+std::vector<CatalogueFile> EmbeddedCatalogue();
+
 namespace {
 
 using testing::ElementsAre;
@@ -69,7 +76,7 @@ TEST(Catalogue, NamesWhatIsWrongWithAnEntry) {
   EXPECT_THAT(Problems(WithReplaced("process]", "cloud]")), HasSubstr("runs_on 'cloud' is not"));
   EXPECT_THAT(Problems(WithReplaced("apps/", "Apps/")), HasSubstr("an id must be area/topic/fact"));
   EXPECT_THAT(Problems(WithReplaced("apps/", "pods/")), HasSubstr("belongs in the file of its area"));
-  EXPECT_THAT(Problems(WithLine("when: again")), HasSubstr("'when' occurs twice"));
+  EXPECT_THAT(Problems(WithLine("when: again")), HasSubstr("'[0].when' occurs twice"));
   EXPECT_THAT(Problems(std::string(kAdopts) + std::string(kAdopts)), HasSubstr("the id occurs twice"));
   EXPECT_THAT(Problems("- id: [\n"), HasSubstr("catalogue/apps.yaml: "));
 }
@@ -105,6 +112,17 @@ TEST(Catalogue, ReadsWhatOfficialTestsNeed) {
 }
 
 TEST(Catalogue, TheBuiltinOneIsValid) { EXPECT_NO_FATAL_FAILURE(BuiltinCatalogue()); }
+
+TEST(Catalogue, TheConversionToJsonLosesNothing) {
+  ASSERT_FALSE(EmbeddedCatalogue().empty());
+  for (const auto& [name, json] : EmbeddedCatalogue()) {
+    std::ifstream file{std::string(name)};
+    const std::string yaml(std::istreambuf_iterator<char>(file), {});
+    std::vector<std::string> repeated;
+    EXPECT_TRUE(api::ParseYaml(yaml, {.duplicate_keys = &repeated}).value() == api::ParseJson(json).value()) << name;
+    EXPECT_THAT(repeated, testing::IsEmpty()) << name;
+  }
+}
 
 TEST(Catalogue, EachOfficialTestIsCoveredOrNeedsSomething) {
   const Catalogue& catalogue = BuiltinCatalogue();

@@ -23,20 +23,22 @@ endfunction()
 
 # kp_embed(conformance kp::conformance CatalogueFiles PATTERN...) adds a function to the library of a directory:
 # `std::vector<std::pair<std::string_view, std::string_view>> CatalogueFiles()`. It returns the name and the text of
-# each file, in the order of the names.
+# each file, in the order of the names. AS_JSON converts YAML files to JSON, which the program reads much faster.
 function(kp_embed folder namespace function)
-  list(TRANSFORM ARGN PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
+  cmake_parse_arguments(ARG "AS_JSON" "" "" ${ARGN})
+  list(TRANSFORM ARG_UNPARSED_ARGUMENTS PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
   file(GLOB files CONFIGURE_DEPENDS LIST_DIRECTORIES false ${patterns})
   list(SORT files)
   string(REPLACE "${CMAKE_SOURCE_DIR}/" "" names "${files}")
-  string(REPLACE ";" "|" names "${names}")
+  if(ARG_AS_JSON)
+    list(APPEND names --as-json)
+  endif()
   set(output ${CMAKE_BINARY_DIR}/generated/embedded/${function}.cc)
   add_custom_command(
     OUTPUT ${output}
-    COMMAND ${CMAKE_COMMAND} -D OUTPUT=${output} -D NAMESPACE=${namespace} -D FUNCTION=${function} -D FILES=${names}
-            -P ${CMAKE_SOURCE_DIR}/.ci/cmake/embed.cmake
+    COMMAND /usr/bin/python3 -B .ci/embed.py ${output} ${namespace} ${function} ${names}
     WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
-    DEPENDS ${files} ${CMAKE_SOURCE_DIR}/.ci/cmake/embed.cmake
+    DEPENDS ${files} ${CMAKE_SOURCE_DIR}/.ci/embed.py
     COMMENT "Embedding ${function}"
     VERBATIM)
   kp_libraries(library ${folder})
