@@ -1148,3 +1148,9 @@
   in: reference/apiserver/server.cc
   replace: NoSuchResource(info)
   with: ApiStatus::PathNotFound()
+- name: init-containers-get-no-token
+  breaks: the token volume is not mounted in init containers
+  by: [pods/admission/gives-each-container-the-files-of-its-account]
+  in: reference/apiserver/kinds/core/pod/pod.cc
+  replace: if (!lacks(container)) continue;
+  with: if (!lacks(container) || list == "initContainers") continue;

@@ -624,3 +624,9 @@
   in: reference/kubelet/pod_watch.cc
   after: polls_ = !connected;
   insert: 'if (!connected) { for (const auto& [key, pod] : informer_.objects()) events_.on_pod(pod, pod.With({"spec", "activeDeadlineSeconds"}, 1)); }'
+- name: kubelet-ignores-enable-service-links
+  breaks: containers get the variables of Services although enableServiceLinks is false
+  by: [pods/environment/names-services]
+  in: reference/kubelet/pods/service_environment.cc
+  replace: pod.Spec()["enableServiceLinks"].AsBool(true)
+  with: "true"

@@ -45,7 +45,9 @@ struct Context {
   NodeFacts node;  // as pods see it
 
   Clock Now() const { return {env.Now(), env.Wall()}; }
-  Tokens TokensToRead() const { return runtime.NeedsTokens() ? Tokens::kRead : Tokens::kLeaveOut; }
+  Tokens TokensToRead(const api::Value& pod) const {
+    return runtime.NeedsTokensFor(pod) ? Tokens::kRead : Tokens::kLeaveOut;
+  }
   void Log(runtime::Severity severity, const std::string& message) const { env.Log(severity, "kubelet", message); }
 };
 

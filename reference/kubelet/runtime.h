@@ -26,6 +26,8 @@ class ContainerRuntime {
   virtual std::string Version() const = 0;  // "simulated://0.1.0"
   // Whether programs can do anything with the token of their service account.
   virtual bool NeedsTokens() const = 0;
+  // Whether the programs of this pod can see their token and the variables of Services, which cost API requests.
+  virtual bool NeedsTokensFor(const api::Value& /*pod*/) const { return NeedsTokens(); }
   virtual NodeRoom MeasureNode(const NodeSize& size) const = 0;
   // The subnet that sandboxes get addresses of, or one of each family with a comma between them.
   virtual void SetPodCidr(const std::string& cidr) = 0;

@@ -96,7 +96,6 @@ BEHAVIOUR("pods/environment/shows-where-a-pod-runs") {
 }
 
 BEHAVIOUR("pods/environment/names-services") {
-  if (t.cluster().Has("simulated-runtime")) t.NotApplicable("simulated programs do not hear of Services");
   const Value ports = Arr({Obj({{"port", 8765}, {"targetPort", 8080}, {"protocol", "TCP"}})});
   const Value service =
       t.MustCreate(client::kServices, Service("my-db", Obj({{"no", "pod"}})).With({"spec", "ports"}, ports));
@@ -147,7 +146,6 @@ BEHAVIOUR("pods/admission/takes-over-from-its-account") {
 }
 
 BEHAVIOUR("pods/admission/gives-each-container-the-files-of-its-account") {
-  if (t.cluster().Has("simulated-runtime")) t.NotApplicable("simulated programs have no use for these files");
   t.KeepContainersAlive();
   const std::string folder = "/var/run/secrets/kubernetes.io/serviceaccount/";
   const std::vector<std::string> command = {"tell", "cat", folder + "namespace", folder + "ca.crt"};

@@ -30,7 +30,7 @@ std::string ExplainConfig(const Value& pod, const std::string& container, const 
 
 void ContainerStarter::Pull(const std::string& container) {
   const Value& pod = pod_.worker.pod();
-  const Tokens tokens = pod_.kubelet.TokensToRead();
+  const Tokens tokens = pod_.kubelet.TokensToRead(pod);
   // A static pod may be the apiserver that would be asked.
   if (IsStatic(pod) || !HasSources(pod, tokens)) return OnSources(container, PodSources());
   ReadSources(pod_.kubelet.client, pod, tokens, alive_.Wrap([this, container](const Result<PodSources>& sources) {

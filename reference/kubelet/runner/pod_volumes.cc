@@ -31,7 +31,8 @@ Status SetUpFailed(const std::string& volume, const Status& why) {
 }  // namespace
 
 bool PodVolumes::IsNeeded(const Value& volume) const {
-  return (!IsTokenVolume(volume) || pod_.kubelet.runtime.NeedsTokens()) && IsMounted(pod_.worker.pod(), volume);
+  return (!IsTokenVolume(volume) || pod_.kubelet.runtime.NeedsTokensFor(pod_.worker.pod())) &&
+         IsMounted(pod_.worker.pod(), volume);
 }
 
 void PodVolumes::BeginCertificates() {
@@ -150,7 +151,7 @@ void PodVolumes::KeepFresh(const PodSources& sources) {
   const Value& pod = pod_.worker.pod();
   metered_ = MeteredVolumesOf(pod, sources, pod_.kubelet.options.csi.root);
   pod_.kubelet.source_watch.Follow(pod_.uid, pod, sources);
-  if (const auto life = TokenLife(pod, pod_.kubelet.TokensToRead())) {
+  if (const auto life = TokenLife(pod, pod_.kubelet.TokensToRead(pod))) {
     const Duration use = std::chrono::seconds(std::min(*life * 8 / 10, kMostTokenUse));
     rotate_.Start(use, [this] { Refresh(); });
   }
@@ -163,7 +164,7 @@ void PodVolumes::Refresh() {
     return;
   }
   reading_ = Reading::kReading;
-  ReadSources(pod_.kubelet.client, pod_.worker.pod(), pod_.kubelet.TokensToRead(),
+  ReadSources(pod_.kubelet.client, pod_.worker.pod(), pod_.kubelet.TokensToRead(pod_.worker.pod()),
               alive_.Wrap([this](const Result<PodSources>& sources) { OnSources(sources); }));
 }
 

@@ -139,6 +139,23 @@ bool UsesFiles(const ContainerConfig& config) {
   return !words.empty() && std::ranges::find(kPrograms, words[0]) != std::end(kPrograms);
 }
 
+bool PrintsVariablesOrFiles(const api::Value& pod) {
+  const auto prints = [](const api::Value& container) {
+    std::string_view previous;
+    for (std::string_view list : {"command", "args"}) {
+      for (const api::Value& each : container[list].items()) {
+        const std::string_view word = each.AsString();
+        if (previous == "tell") return word == "env" || word == "cat";
+        previous = word;
+      }
+    }
+    return false;
+  };
+  const api::Value& spec = pod["spec"];
+  return std::ranges::any_of(spec["containers"].items(), prints) ||
+         std::ranges::any_of(spec["initContainers"].items(), prints);
+}
+
 std::string SoughtWord(const ContainerConfig& config) {
   const Words words = WordsOf(config);
   return words.size() == 2 && words[0] == "meet" ? words[1] : "";

@@ -35,6 +35,8 @@ int Repetitions(const ContainerConfig& config);
 
 // Whether RunSimProgram may read or write anything for this container.
 bool UsesFiles(const ContainerConfig& config);
+// Whether a container of the pod runs `tell env` or `tell cat`.
+bool PrintsVariablesOrFiles(const api::Value& pod);
 
 // The word of `meet`; "" for other commands.
 std::string SoughtWord(const ContainerConfig& config);

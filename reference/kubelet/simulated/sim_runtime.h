@@ -79,6 +79,7 @@ class SimRuntime : public ContainerRuntime,
   void RunHook(const std::string& id, const api::Value& handler, Completion<Status> done) override;
   void OnExit(std::function<void(const ContainerExit&)> on_exit) override { on_exit_ = std::move(on_exit); }
   bool NeedsTokens() const override { return false; }
+  bool NeedsTokensFor(const api::Value& pod) const override { return NeedsTokens() || PrintsVariablesOrFiles(pod); }
   Status SetUpVolume(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) override;
   void MeasureDisk(const DiskParts& parts, Completion<DiskUse> done) override;
   Result<VolumeUse> RoomOf(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) override;
