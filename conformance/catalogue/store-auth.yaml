@@ -39,7 +39,7 @@
 - id: store/auth/passwords-keep-nobody-waiting
   level: should
   source: [UP:ETCD-AUTH]
-  given: ten Authenticate requests that are in progress at the same time
+  given: at least ten Authenticate requests that are in progress at the same time
   when: a key is written
   then: the write completes without waiting for all of the password checks
   needs: [store, alone]

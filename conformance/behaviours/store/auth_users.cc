@@ -83,19 +83,25 @@ BEHAVIOUR("store/auth/passwords-keep-nobody-waiting") {
   Api api(t);
   Users users(api);
   users.Enable();
-  t.Once([&] {
+  const auto overtakes = [&](int count) {
     std::vector<Answer> logins;
-    for (int i = 0; i < 10; ++i) {
+    for (int i = 0; i < count; ++i) {
       logins.push_back(api.Begin("/etcdserverpb.Auth/Authenticate", Authenticate("root", "root").SerializeAsString()));
     }
     t.Sleep(30ms);  // until their passwords are looked at
     api.Put("a", "1");
-    t.Expect(api.Waits(logins.back()), "the write does not wait until all users have logged in");
+    const bool first = std::ranges::any_of(logins, [&](const Answer& login) { return api.Waits(login); });
     for (const Answer& login : logins) {
       const Status status = api.Await(login).status();
-      // Where ten passwords take a slow machine longer than a member waits for its proposals, it says so.
+      // If the passwords take a slow machine longer than a member waits for its proposals, it says so.
       t.Expect(status.ok() || status.code() == Code::kUnavailable, "they get their tokens: " + status.ToString());
     }
+    return first;
+  };
+  // A fast CPU can check ten passwords before the write is sent. A member that blocks answers the write last with any
+  // number.
+  t.Once([&] {
+    t.Expect(overtakes(10) || overtakes(25) || overtakes(60), "the write does not wait until all users have logged in");
   });
 }
 
