@@ -28,7 +28,7 @@ def run(*command: str, cwd: str = DIST, **environment: str) -> str:
 
 
 def make() -> str:
-    run(ROOT + "/.ci/dist", cwd=ROOT, KUBEPROOF_PROGRAM=program)
+    run(ROOT + "/.ci/dist", cwd=ROOT, KUBEPROOF_PROGRAM=program, KUBEPROOF_DEB_COMPRESSION="zstd")
     with open(DIST + "/SHA256SUMS", encoding="utf-8") as file:
         return file.read()
 
@@ -56,18 +56,14 @@ class Dist(unittest.TestCase):
         for ending in ("-linux-", ".deb\n", ".whl\n"):
             self.assertIn(ending, self.sums)
         run("sha256sum", "--check", "--strict", "SHA256SUMS")
-        # Compression takes nearly all of the time, so the second package has none.
         folder = tempfile.mkdtemp(prefix="dist-")
         self.addCleanup(shutil.rmtree, folder)
         [first] = glob.glob(f"{ROOT}/build/release/kubeproof_*.deb")
         date = str(int(dates_in(first)[0]))
-        run("cpack", "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=none", "-B", folder, cwd=ROOT + "/build/release",
+        run("cpack", "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=zstd", "-B", folder, cwd=ROOT + "/build/release",
             SOURCE_DATE_EPOCH=date)
         second = f"{folder}/{os.path.basename(first)}"
-        self.assertEqual(dates_in(second), dates_in(first))
-        for part in ("--ctrl-tarfile", "--fsys-tarfile"):
-            sums = [run("sh", "-c", f'dpkg-deb {part} "$0" | sha256sum', package) for package in (first, second)]
-            self.assertEqual(*sums)
+        run("cmp", first, second)
         for binary in glob.glob(f"{DIST}/kubeproof-*-linux-*"):
             run(program, "python", "-m", "kubeproof.wheel", folder, binary, SOURCE_DATE_EPOCH=date)
         for line in run("sh", "-c", "sha256sum -- *.whl", cwd=folder).splitlines():
