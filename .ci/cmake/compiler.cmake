@@ -27,7 +27,7 @@ include_directories(${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR}/generated)
 # The flags of the speeds that kp_optimize explains.
 set(KP_LIGHT -O1)
 set(KP_COLD -Og)
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT KP_FUZZ)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   # Most of the optimizer's time goes into copies of the standard library that it has inlined.
   set(KP_LIGHT -O1 "SHELL:-mllvm -inline-threshold=25" "SHELL:-mllvm -inlinehint-threshold=50")
   set(KP_COLD -O0)
@@ -52,6 +52,7 @@ endif()
 
 if(KP_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
+  list(APPEND KP_COLD -g0 -fno-sanitize=all)
 endif()
 
 # Clones share what was compiled: no object tells where its sources were.

@@ -18,7 +18,8 @@ function(kp_proto proto)
   add_library(${target} STATIC ${stem}.cc ${stem}.h)
   target_compile_options(${target} PRIVATE -w)
   target_link_libraries(${target} PUBLIC ${imports} ${KP_PROTOBUF})
-  kp_optimize(${target} ${ARG_SPEED})
+  kp_speed(speed ${proto} ${ARG_SPEED})
+  kp_optimize(${target} ${speed})
 endfunction()
 
 # kp_embed(conformance kp::conformance CatalogueFiles PATTERN...) adds a function to the library of a directory:

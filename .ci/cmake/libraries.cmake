@@ -125,6 +125,20 @@ function(kp_optimize target)
   endif()
 endfunction()
 
+# The speed at which a library is built in this preset. The fuzz preset instruments the libraries that have a fuzz
+# target and those that decode input for them. All others are COLD, which there also means without sanitizers.
+function(kp_speed result folder)
+  set(decoders reference/base reference/custom chaos/agent chaos/faults)
+  kp_libraries(library ${folder})
+  if(NOT KP_FUZZ)
+    set(${result} "${ARGN}" PARENT_SCOPE)
+  elseif(${library}_FUZZERS OR folder IN_LIST decoders)
+    set(${result} LIGHT PARENT_SCOPE)
+  else()
+    set(${result} COLD PARENT_SCOPE)
+  endif()
+endfunction()
+
 # The libraries so far that are optimized, the fastest first. Where libraries have copies of one template, the linker
 # takes the first, so a program names these before the others.
 function(kp_optimized_libraries result)
@@ -144,6 +158,7 @@ endfunction()
 function(kp_folder folder)
   cmake_parse_arguments(ARG "NO_EXCEPTIONS;WHOLE;SEPARATE" "SPEED" "LIBS;TEST_DEPENDS" ${ARGN})
   kp_libraries(library ${folder})
+  kp_speed(ARG_SPEED ${folder} ${ARG_SPEED})
   kp_libraries(dependencies ${${library}_DEPENDS})
   kp_libraries(test_dependencies ${${library}_test_DEPENDS} ${ARG_TEST_DEPENDS})
   if(${library}_SOURCES)
