@@ -21,7 +21,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "c906696aa7b67c9e52952be08144d894d761ba05"
+CLEAN = "58a51ac3d868f3aea1c511c24c71998bd24379cf"
 CLANG_TIDY = "clang-tidy-14"
 
 
