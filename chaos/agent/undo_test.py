@@ -92,9 +92,14 @@ class Victim:
                 file.write(str(self.pid))
         if not wait_until(lambda: len(os.listdir(f"/proc/{self.pid}/task")) == 4, 30):
             raise RuntimeError("the victim does not start")
+        # A mount that the victim inherited from another test disappears when that test removes its directory.
+        self.inherited = {line for line in self.mounts() if line.split()[4] not in ("/", "/mnt")}
         self.network = subprocess.Popen(
             ["nsenter", f"--net=/proc/{self.pid}/ns/net", sys.executable, os.path.abspath(__file__), "--tables"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, preexec_fn=die_with_parent)
+
+    def mounts(self) -> set[str]:
+        return set(read(f"/proc/{self.pid}/mountinfo").splitlines())
 
     def look(self) -> dict[str, Any]:
         """Whatever a fault may change."""
@@ -108,7 +113,7 @@ class Victim:
         limits = {group + "/" + name: read(group + "/" + name) for group in self.groups for name in os.listdir(group)
                   if name in ("cgroup.procs", "io.max") or name.endswith("_bps_device")}
         return {"threads": len(states), "stopped": [state for state in states if state in "tTX"],
-                "mounts": read(at + "/mountinfo"), "free": disk.f_bavail, "files": os.listdir(at + "/root/mnt"),
+                "mounts": self.mounts() - self.inherited, "free": disk.f_bavail, "files": os.listdir(at + "/root/mnt"),
                 "tables": tables, "limits": limits, "clock": self.clock(),
                 "tracer": read(at + "/status").partition("TracerPid:")[2].split()[0]}
 
