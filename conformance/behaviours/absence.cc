@@ -1,10 +1,20 @@
 #include "conformance/behaviours/absence.h"
 
+#include <algorithm>
+
 #include "fixtures/faults/fault_port.h"
+#include "reference/client/resources.h"
 
 namespace kp::conformance {
 
 void WhileAway(Context& t, const std::string& process, const std::function<void()>& meanwhile) {
+  if (process == kControllers) {
+    // A new node can be ready before it has a subnet, and could then start no pod until the controllers are back.
+    t.Eventually("every node has a pod subnet", [&] {
+      return std::ranges::all_of(t.MustList(client::kNodes),
+                                 [](const api::Value& node) { return node["spec"].Has("podCIDR"); });
+    });
+  }
   fixtures::FaultPort& faults = *t.cluster().faults();
   t.Expect(faults.Kill(process).ok(), process + " is killed");
   meanwhile();
