@@ -90,7 +90,7 @@ BEHAVIOUR("store/auth/passwords-keep-nobody-waiting") {
     }
     t.Sleep(30ms);  // until their passwords are looked at
     api.Put("a", "1");
-    const bool first = std::ranges::any_of(logins, [&](const Answer& login) { return api.Waits(login); });
+    const bool first = api.Waits(logins.back());
     for (const Answer& login : logins) {
       const Status status = api.Await(login).status();
       // If the passwords take a slow machine longer than a member waits for its proposals, it says so.
