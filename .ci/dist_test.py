@@ -33,16 +33,10 @@ def make() -> str:
         return file.read()
 
 
-def dates_in(package: str) -> list[bytes]:
-    """The modification times of the members of an ar archive."""
-    dates = []
+def date_of(package: str) -> str:
+    """The modification time of the first member of an ar archive."""
     with open(package, "rb") as file:
-        file.seek(8)
-        while header := file.read(60):
-            dates.append(header[16:28])
-            size = int(header[48:58])
-            file.seek(size + size % 2, os.SEEK_CUR)
-    return dates
+        return file.read(36)[24:].decode().strip()
 
 
 class Dist(unittest.TestCase):
@@ -59,7 +53,7 @@ class Dist(unittest.TestCase):
         folder = tempfile.mkdtemp(prefix="dist-")
         self.addCleanup(shutil.rmtree, folder)
         [first] = glob.glob(f"{ROOT}/build/release/kubeproof_*.deb")
-        date = str(int(dates_in(first)[0]))
+        date = date_of(first)
         run("cpack", "-D", "CPACK_DEBIAN_COMPRESSION_TYPE=zstd", "-B", folder, cwd=ROOT + "/build/release",
             SOURCE_DATE_EPOCH=date)
         second = f"{folder}/{os.path.basename(first)}"
