@@ -183,3 +183,50 @@
   in: reference/controllers/endpointslice.cc
   replace: IsOurs(orphan) &&
   with: '!IsOurs(orphan) &&'
+- name: binder-ignores-the-attributes-class
+  breaks: a claim is bound to a volume with another VolumeAttributesClass
+  by: [storage/claim/needs-the-same-attributes-class]
+  in: reference/api/policy/volume_match.cc
+  replace: 'asked["volumeAttributesClassName"]'
+  with: 'offered["volumeAttributesClassName"]'
+- name: reserved-volume-needs-the-same-class
+  breaks: a reserved volume is not bound to a claim with another StorageClass
+  by: [storage/claim/takes-a-reserved-volume-of-another-class]
+  in: reference/api/policy/volume_match.cc
+  replace: 'MismatchOf(offer, claim)'
+  with: 'MismatchOf(volume, claim)'
+- name: collection-deletion-names-each-object
+  breaks: admission sees a name in the deletion of a collection
+  by: [api/policy/sees-no-name-when-a-collection-is-deleted]
+  in: reference/apiserver/admission/request_match.cc
+  replace: 'context.request->verb == "deletecollection"'
+  with: 'false'
+- name: scale-has-an-empty-selector
+  breaks: the scale subresource has an empty selector instead of none
+  by: [api/custom/scale-omits-an-empty-selector]
+  in: reference/apiserver/endpoints/scale.cc
+  replace: '&& !selector->empty()'
+- name: windows-pods-are-resized
+  breaks: a resize of a Windows pod is accepted
+  by: [pods/resize/is-refused-for-windows]
+  in: reference/apiserver/kinds/core/pod/pod_resize.cc
+  replace: 'old["spec"]["os"]["name"].AsString() == "windows"'
+  with: 'false'
+- name: shared-selectable-fields-need-one-schema
+  breaks: a CRD is refused if its versions share selectableFields but not their schema
+  by: [api/custom/versions-may-share-selectable-fields]
+  in: reference/apiserver/custom/defined_versions.cc
+  replace: 'has_own_schema || IsCommon(spec, "selectableFields")'
+  with: 'has_own_schema != IsCommon(spec, "selectableFields")'
+- name: success-policy-excuses-missing-completions
+  breaks: an Indexed Job with a successPolicy needs no completions
+  by: [batch/job/success-policy-needs-completions]
+  in: reference/apiserver/kinds/batch/job_spec.cc
+  before: completions.Required("when completion mode is Indexed");
+  insert: if (!spec["successPolicy"].is_set())
+- name: daemonset-ignores-changes-of-nodes
+  breaks: the status of a DaemonSet does not follow a change of a node
+  by: [apps/daemonset/status-follows-a-new-taint]
+  in: reference/controllers/daemonset.cc
+  replace: '{kNodes, WakeByNode}'
+  with: '{kNodes, [](const Change&, const ClusterView&, Keys&) {}}'

@@ -9,7 +9,7 @@
   breaks: a Scale does not say which pods it is about
   by: [apps/scale/each-workload-has-one]
   in: reference/apiserver/endpoints/scale.cc
-  replace: if (const auto selector = SelectorOf(kind, places, object)) status = status.With("selector", *selector);
+  replace: if (const auto selector = SelectorOf(kind, places, object); selector && !selector->empty()) status = status.With("selector", *selector);
 - name: job-tries-each-index-once
   breaks: backoffLimitPerIndex counts as 0
   by: [batch/job/tries-each-index-as-often-as-it-may]

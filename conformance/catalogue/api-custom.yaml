@@ -299,3 +299,20 @@
   when: each is watched with a field selector on metadata.name
   then: each watch delivers the ADDED and DELETED events of its own object only
   runs_on: [sim, process, remote]
+
+- id: api/custom/scale-omits-an-empty-selector
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/api/autoscaling/v1/types.go"]
+  given: a custom resource that has no value at the labelSelectorPath of its CRD
+  when: its scale subresource is read
+  then: the status has no selector
+  runs_on: [sim, process, remote]
+
+- id: api/custom/versions-may-share-selectable-fields
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/issues/140689"]
+  since: "1.31"
+  given: a CRD whose two versions have different schemas and the same selectableFields
+  when: it is created
+  then: it is accepted
+  runs_on: [sim, process, remote]

@@ -136,3 +136,12 @@
   then: the policy gets status.typeChecking, without a warning
   needs: [alone, disruption]  # it crashes the controller manager of some releases
   runs_on: [sim, process]
+
+- id: api/policy/sees-no-name-when-a-collection-is-deleted
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/apiserver/pkg/endpoints/handlers/delete.go"]
+  since: "1.30"
+  given: a ValidatingAdmissionPolicy that denies the deletion of one ConfigMap by resourceNames
+  when: that ConfigMap is deleted as part of a collection
+  then: the policy does not match, because the request has no name
+  runs_on: [sim, process, remote]

@@ -84,3 +84,12 @@
   when: a StatefulSet with the retention policy whenDeleted Delete uses both
   then: the StatefulSet becomes an owner only of the claim without a controller
   runs_on: [sim, process, remote]
+
+- id: apps/daemonset/status-follows-a-new-taint
+  level: should
+  source: ["UP:DS-09", "UP:DS-12"]
+  given: a DaemonSet with a pod for one node
+  when: that node gets a NoSchedule taint, and nothing else changes
+  then: the status counts the pod as misscheduled
+  needs: [disruption]
+  runs_on: [sim, process, remote]

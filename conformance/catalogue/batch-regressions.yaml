@@ -41,3 +41,12 @@
   when: its status is reset so that it no longer records that run
   then: the status lists the Job as active again, and lastScheduleTime advances
   runs_on: [sim, process, remote]
+
+- id: batch/job/success-policy-needs-completions
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/apis/batch/validation/validation.go"]
+  since: "1.31"
+  given: an Indexed Job with a successPolicy and parallelism, but without completions
+  when: it is created
+  then: the request is rejected with 422
+  runs_on: [sim, process]

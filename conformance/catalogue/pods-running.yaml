@@ -39,3 +39,22 @@
   then: metadata.generation is incremented for each spec change but not for metadata changes, and status.observedGeneration catches up with it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/resize/is-refused-for-windows
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/apis/core/validation/validation.go"]
+  since: "1.33"
+  given: a pod whose os.name is windows
+  when: a container is resized
+  then: the request is rejected with 422
+  runs_on: [sim, process]
+
+- id: pods/resize/is-refused-with-pod-level-resources
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/apis/core/validation/validation.go"]
+  since: "1.34"
+  until: "1.35"
+  given: a pod with pod-level resources
+  when: a container is resized
+  then: the request is rejected with 422
+  runs_on: [sim, process]

@@ -17,3 +17,20 @@
   then: the volume's phase stays Released, and does not become Failed
   needs: [disruption]
   runs_on: [sim, process, remote]
+
+- id: storage/claim/needs-the-same-attributes-class
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go"]
+  since: "1.34"
+  given: a small PersistentVolume with a VolumeAttributesClass, and a large one without
+  when: a claim without that class is created, and then one with it
+  then: each is bound to the volume with the same volumeAttributesClassName
+  runs_on: [sim, process, remote]
+
+- id: storage/claim/takes-a-reserved-volume-of-another-class
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go"]
+  given: a PersistentVolume whose claimRef names a claim
+  when: that claim is created with another StorageClass and without a volumeName
+  then: the two are bound
+  runs_on: [sim, process, remote]

@@ -257,3 +257,15 @@
   reason: "an autoscaler with an average target on an object metric cannot be written back through autoscaling/v1"
   link: https://github.com/kubernetes/kubernetes/pull/137856
   expires: "2027-12-31"
+- id: batch/job/success-policy-needs-completions
+  target: "1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.34.3"
+  reason: "the validation dereferences the missing completions, so the request is aborted"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/apis/batch/validation/validation.go
+  expires: "2027-12-31"
+- id: api/custom/versions-may-share-selectable-fields
+  target: "1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.34.3"
+  reason: "selectableFields that all versions share are only accepted with a shared schema"
+  link: https://github.com/kubernetes/kubernetes/issues/140689
+  expires: "2027-12-31"

@@ -162,3 +162,8 @@
   reason: "the garbage collector orphans only the dependents that it has seen, and later deletes the others"
   link: https://github.com/kubernetes/kubernetes/issues/26120
   expires: "2027-12-31"
+- id: apps/daemonset/status-follows-a-new-taint
+  target: "1.33, 1.34, 1.35, 1.36, 1.37"
+  reason: "a new NoSchedule taint causes no sync, although a new node of another test can hide this"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/daemon/daemon_controller.go
+  expires: "2027-12-31"

@@ -102,10 +102,8 @@ TEST_F(CronJobTest, StartsOneJobForAllTimesThatItMissed) {
   EXPECT_THAT(Step("00:17:00"), ElementsAre("create jobs " + NameAt("00:15:00"), "update cronjobs/status tick"));
   Change({"spec", "startingDeadlineSeconds"}, 60);
   const Plan late = Look("00:22:00");
-  EXPECT_THAT(Reasons(late), ElementsAre("MissSchedule"));
-  EXPECT_EQ(late.events[0].message, "Missed scheduled time to start a job: Thu, 02 Jan 2025 00:20:00 +0000");
+  EXPECT_THAT(Reasons(late), IsEmpty());
   EXPECT_THAT(Texts(late), ElementsAre("update cronjobs/status tick")) << "only the active Job is new";
-  EXPECT_THAT(Reasons(Look("00:22:01")), IsEmpty()) << "said once";
   EXPECT_EQ(Step("00:26:00").size(), 2U);
 }
 

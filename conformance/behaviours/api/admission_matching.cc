@@ -363,4 +363,14 @@ BEHAVIOUR("api/policy/checks-every-selected-parameter") {
   AwaitDenied(t, "{foreign: x}", "failed expression");
 }
 
+BEHAVIOUR("api/policy/sees-no-name-when-a-collection-is-deleted") {
+  t.MustCreate(kConfigMaps, CheckedMap("{}"));
+  const Value rules = ServiceRules("{operations: [DELETE], resources: [configmaps], resourceNames: [probe]}");
+  Enforce(t, LocalPolicy(t, kDenyAll).With({"matchConstraints", "resourceRules"}, rules));
+  t.Eventually("the deletion by name is denied",
+               [&] { return Send(t, "DELETE", PathTo(t, kConfigMaps, "probe") + "?dryRun=All").status == 422; });
+  t.Once([&] { MustSend(t, "DELETE", PathTo(t, kConfigMaps) + "?labelSelector=checked", 200); });
+  t.EventuallyGone(kConfigMaps, "probe");
+}
+
 }  // namespace kp::conformance

@@ -157,4 +157,13 @@ BEHAVIOUR("api/custom/watches-end-when-the-definition-changes") {
   });
 }
 
+BEHAVIOUR("api/custom/versions-may-share-selectable-fields") {
+  const auto version = [](const std::string& properties) {
+    return things::VersionWith("{type: object, properties: {" + properties + "}}")
+        .With("selectableFields", things::Parsed("[{jsonPath: .spec.mode}]"));
+  };
+  const Value second = version("mode: {type: string}, size: {type: integer}").With("name", "v2").With("storage", false);
+  things::Define(t, Arr({version("mode: {type: string}"), second}));
+}
+
 }  // namespace kp::conformance

@@ -65,4 +65,14 @@ BEHAVIOUR("api/custom/applying-the-status-owns-no-metadata") {
            "the manager owns only the status: " + api::ToJson(owned));
 }
 
+BEHAVIOUR("api/custom/scale-omits-an-empty-selector") {
+  const Value version = things::VersionWith("{type: object, properties: {size: {type: integer}}}");
+  const Value scale =
+      Parsed("{specReplicasPath: .spec.size, statusReplicasPath: .status.size, labelSelectorPath: .status.selector}");
+  const OwnKind kind = things::Define(t, Arr({version.With({"subresources", "scale"}, scale)}));
+  t.MustCreate(kind.resource, kind.Object("a", "{size: 1}"));
+  t.ExpectEq(t.Must(t.Get(kind.resource, "a", "scale"), "read the scale")["status"], Obj({{"replicas", 0}}),
+             "its status");
+}
+
 }  // namespace kp::conformance

@@ -395,4 +395,15 @@ BEHAVIOUR("apps/daemonset/a-surge-waits-for-available-pods") {
   AwaitStalledRollout(t, "new new new old");
 }
 
+BEHAVIOUR("apps/daemonset/status-follows-a-new-taint") {
+  StartWorkload(t, kDaemonSets, "web", 1);
+  const std::string node = NameOf(t.MustList(kNodes, {.label_selector = "test=" + t.ns()}).at(0));
+  AwaitStatus(t, kDaemonSets, "web", "currentNumberScheduled: 1");
+  t.Always(
+      "the pod is not misscheduled",
+      [&] { return t.MustGet(kDaemonSets, "web")["status"]["numberMisscheduled"].AsInt() == 0; }, 1s);
+  AddTaint(t, node, Fields("key: hard, effect: NoSchedule"));
+  AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 0, numberMisscheduled: 1");
+}
+
 }  // namespace kp::conformance::scenario

@@ -81,4 +81,16 @@ BEHAVIOUR("pods/resize/replaces-the-resources-alone") {
                 "Pod QOS Class may not change");
 }
 
+BEHAVIOUR("pods/resize/is-refused-for-windows") {
+  const Value pod = IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")}));
+  t.MustCreate(kPods, pod.With({"spec", "os", "name"}, "windows"));
+  t.ExpectError(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), 422, "Invalid", "windows pods cannot be resized");
+}
+
+BEHAVIOUR("pods/resize/is-refused-with-pod-level-resources") {
+  const Value pod = IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")}));
+  t.MustCreate(kPods, pod.With({"spec", "resources", "requests", "cpu"}, "100m"));
+  t.ExpectError(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), 422, "Invalid", "pods with pod-level resources");
+}
+
 }  // namespace kp::conformance

@@ -47,4 +47,29 @@ BEHAVIOUR("storage/claim/names-the-pod-that-it-waits-for") {
   });
 }
 
+BEHAVIOUR("storage/claim/needs-the-same-attributes-class") {
+  const std::string name = t.UniqueName("volume");
+  const auto with_class = [&](const Value& object) { return object.With({"spec", "volumeAttributesClassName"}, name); };
+  const Value small = HostVolume(name + "-small", name, "1Gi")
+                          .Without({"spec", "hostPath"})
+                          .With({"spec", "csi"}, Obj({{"driver", "absent.example.com"}, {"volumeHandle", name}}));
+  for (const Value& volume : {with_class(small), HostVolume(name + "-large", name, "2Gi")}) {
+    t.MustCreate(kPersistentVolumes, volume);
+    t.EventuallyObject(kPersistentVolumes, NameOf(volume), "it is available",
+                       [](const Value& now) { return HasPhase(now, "Available"); });
+  }
+  t.MustCreate(kPersistentVolumeClaims, Claim("plain", name, "1Gi"));
+  t.ExpectEq(AwaitBinding(t, "plain"), name + "-large", "the volume of the claim without the class");
+  t.MustCreate(kPersistentVolumeClaims, with_class(Claim("tuned", name, "1Gi")));
+  t.ExpectEq(AwaitBinding(t, "tuned"), name + "-small", "the volume of the claim with the class");
+}
+
+BEHAVIOUR("storage/claim/takes-a-reserved-volume-of-another-class") {
+  const std::string name = t.UniqueName("volume");
+  const Value reference = Obj({{"namespace", t.ns()}, {"name", "data"}});
+  t.MustCreate(kPersistentVolumes, HostVolume(name, name, "1Gi").With({"spec", "claimRef"}, reference));
+  t.MustCreate(kPersistentVolumeClaims, Claim("data", name + "-other", "1Gi"));
+  t.ExpectEq(AwaitBinding(t, "data"), name, "the volume of the claim");
+}
+
 }  // namespace kp::conformance

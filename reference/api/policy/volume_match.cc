@@ -53,6 +53,8 @@ std::string MismatchOf(const Value& volume, const Value& claim) {
   if (SizeOf(volume) < Quantity::OrZero(asked["resources"]["requests"]["storage"])) return "requested PV is too small";
   if (offered["storageClassName"].AsString() != asked["storageClassName"].AsString())
     return "storageClassName does not match";
+  if (offered["volumeAttributesClassName"].AsString() != asked["volumeAttributesClassName"].AsString())
+    return "volumeAttributesClassName does not match";
   if (offered["volumeMode"].AsString("Filesystem") != asked["volumeMode"].AsString("Filesystem"))
     return "incompatible volumeMode";
   if (!OffersModes(volume, claim)) return "incompatible accessMode";
@@ -62,7 +64,11 @@ std::string MismatchOf(const Value& volume, const Value& claim) {
 Value BestVolume(const std::vector<Value>& volumes, const Value& claim, const Value& node) {
   Value best;
   for (const Value& volume : volumes) {
-    if (!MismatchOf(volume, claim).empty()) continue;
+    // A volume that is reserved for the claim may have any StorageClass.
+    const Value offer = IsReservedFor(volume, claim)
+                            ? volume.With({"spec", "storageClassName"}, claim["spec"]["storageClassName"])
+                            : volume;
+    if (!MismatchOf(offer, claim).empty()) continue;
     if (IsReservedFor(volume, claim)) return volume;
     if (volume["spec"].Has("claimRef") || volume["status"]["phase"].AsString() != "Available") continue;
     if (!HasLabelsFor(volume, claim) || !IsReachable(volume, node)) continue;

@@ -57,7 +57,7 @@ bool HasRule(const Value& rules, bool exact, const AdmissionRequest& request) {
     return HasOperation(rule, request, request.kind) &&
            (Lists(rule["apiVersions"], request.kind.gvk.version) ||
             (!exact && ListsEquivalentVersion(rule["apiVersions"], request.kind))) &&
-           (names.empty() || Lists(names, request.subject()["metadata"]["name"].AsString()));
+           (names.empty() || Lists(names, request.Name()));
   });
 }
 
@@ -94,6 +94,7 @@ Value AdmissionRequest::Namespace() const {
 }
 
 std::string AdmissionRequest::Name() const {
+  if (context.request != nullptr && context.request->verb == "deletecollection") return "";
   const Value& name = subject()["metadata"]["name"];
   if (!name.empty() || context.request == nullptr) return name.str();
   return context.request->name;

@@ -63,7 +63,8 @@ Value ScaleOf(const api::Kind& kind, const Value& object) {
   const Value managers = ManagersOfScale(kind, object["metadata"]["managedFields"]);
   if (!managers.is_null()) meta = meta.With("managedFields", managers);
   Value status = api::Obj({{"replicas", api::AtDottedPath(object, places.status_replicas).AsInt()}});
-  if (const auto selector = SelectorOf(kind, places, object)) status = status.With("selector", *selector);
+  if (const auto selector = SelectorOf(kind, places, object); selector && !selector->empty())
+    status = status.With("selector", *selector);
   const int64_t replicas = api::AtDottedPath(object, places.replicas).AsInt();
   return api::Obj({{"apiVersion", "autoscaling/v1"},
                    {"kind", "Scale"},

@@ -35,18 +35,6 @@ std::string FormatIn(const TimeZone& zone, WallTime time) {
   return text + two_digits(std::abs(offset) / 60) + ":" + two_digits(std::abs(offset) % 60);
 }
 
-// "Thu, 02 Jan 2025 00:20:00 +0000": Go's time.RFC1123Z, in UTC.
-std::string FormatRfc1123(WallTime time) {
-  constexpr std::string_view kDays = "SunMonTueWedThuFriSat";
-  constexpr std::string_view kMonths = "JanFebMarAprMayJunJulAugSepOctNovDec";
-  const std::string text = FormatRfc3339(time);
-  const std::chrono::sys_days day(std::chrono::floor<std::chrono::days>(time.time_since_epoch()));
-  const size_t month = static_cast<unsigned>(std::chrono::year_month_day(day).month());
-  return std::string(kDays.substr(3 * std::chrono::weekday(day).c_encoding(), 3)) + ", " + text.substr(8, 2) + " " +
-         std::string(kMonths.substr(3 * (month - 1), 3)) + " " + text.substr(0, 4) + " " + text.substr(11, 8) +
-         " +0000";
-}
-
 // By the time between the first two, as if the others were as far apart. Source: mostRecentScheduleTime in
 // pkg/controller/cronjob/utils.go.
 bool HasMissedMany(const CronSchedule& schedule, const TimeZone& zone, WallTime since, WallTime now) {
@@ -122,10 +110,8 @@ std::optional<WallTime> CronJobSync::DueTime(const CronSchedule& schedule, const
   if (!due) return std::nullopt;
   if (const auto deadline = cron_.StartingDeadlineSeconds()) {
     since = std::max(since, now_ - std::chrono::seconds(*deadline));
-    if (*due < since) {
-      ReportOnce(*due, "Warning", "MissSchedule", "Missed scheduled time to start a job: " + FormatRfc1123(*due));
-      return std::nullopt;
-    }
+    // Upstream has a MissSchedule event, but only searches the times within the deadline, and so does not report it.
+    if (*due < since) return std::nullopt;
   }
   if (HasMissedMany(schedule, zone, since, now_)) {
     ReportOnce(*due, "Warning", "TooManyMissedTimes",

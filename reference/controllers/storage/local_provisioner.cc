@@ -85,13 +85,16 @@ void ProvisionLocally(const ClusterView& view, const api::PersistentVolumeClaimV
                                {"name", claim.Name()},
                                {"namespace", claim.Namespace()},
                                {"uid", claim.Uid()}});
-  const Value spec = Obj({{"capacity", Obj({{"storage", claim.RequestedStorage()}})},
-                          {"accessModes", claim.Spec()["accessModes"]},
-                          {"persistentVolumeReclaimPolicy", storage_class.ReclaimPolicy()},
-                          {"storageClassName", storage_class.Name()},
-                          {"claimRef", reference},
-                          {"csi", Obj({{"driver", client::kLocalStorage}, {"volumeHandle", name}})},
-                          {"nodeAffinity", AffinityTo(hostname)}});
+  Value spec = Obj({{"capacity", Obj({{"storage", claim.RequestedStorage()}})},
+                    {"accessModes", claim.Spec()["accessModes"]},
+                    {"persistentVolumeReclaimPolicy", storage_class.ReclaimPolicy()},
+                    {"storageClassName", storage_class.Name()},
+                    {"claimRef", reference},
+                    {"csi", Obj({{"driver", client::kLocalStorage}, {"volumeHandle", name}})},
+                    {"nodeAffinity", AffinityTo(hostname)}});
+  if (const Value& attributes = claim.Spec()["volumeAttributesClassName"]; !attributes.empty()) {
+    spec = spec.With("volumeAttributesClassName", attributes);
+  }
   const Value volume =
       Obj({{"apiVersion", "v1"},
            {"kind", "PersistentVolume"},

@@ -73,6 +73,13 @@ Value WithResourcesOf(const Value& pod, const Value& other) {
 }
 
 api::ApiStatus AdmitResize(const HookContext& context, const Value& pod) {
+  // InPlacePodLevelResourcesVerticalScaling is enabled by default since this release.
+  constexpr int kFirstToResizeWithPodResources = 36;
+  const Value& shared = pod["spec"]["resources"];
+  if (context.release < kFirstToResizeWithPodResources && shared["requests"].size() + shared["limits"].size() > 0) {
+    return api::ApiStatus::Invalid("", "Pod", pod["metadata"]["name"].AsString(),
+                                   {api::ForbiddenCause("[]", "pods with pod-level resources cannot be resized")});
+  }
   return CheckLimits(LimitRangesIn(context, pod), "pods", pod);
 }
 
@@ -83,6 +90,8 @@ FieldCauses CheckResize(const Value& pod, const Value& old) {
     spec.Forbidden("static pods cannot be resized");
     return causes;
   }
+  if (old["spec"]["os"]["name"].AsString() == "windows")
+    return {api::ForbiddenCause("[]", "windows pods cannot be resized")};
   const Value qos(api::QosClassOf(pod["spec"]));
   if (qos != Value(api::QosClassOf(old["spec"])))
     spec.Holding(qos).Invalid("Pod QOS Class may not change as a result of resizing");
