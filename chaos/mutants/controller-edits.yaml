@@ -117,6 +117,11 @@
   in: reference/controllers/daemonset.cc
   replace: before.Labels() == after.Labels()
   with: before.Labels().size() == after.Labels().size()
+- name: refused-daemonset-deletes-no-pods
+  breaks: a DaemonSet deletes no pods while a new one is refused
+  by: [apps/daemonset/deletes-pods-while-new-ones-are-refused]
+  in: reference/controllers/daemonset.cc
+  replace: 'CleanUpIfRefused(plan);'
 - name: daemonset-rounds-unavailable-down
   breaks: a percentage in maxUnavailable is rounded down
   by: [apps/daemonset/rounds-max-unavailable-up]
@@ -134,6 +139,11 @@
   by: [batch/job/follows-edits-of-its-parallelism]
   in: reference/controllers/job/sync.cc
   replace: std::ranges::reverse(ordered);
+- name: refused-job-counts-no-pods
+  breaks: a Job does not count finished pods while new ones are refused
+  by: [batch/job/counts-pods-while-new-ones-are-refused]
+  in: reference/controllers/job/sync.cc
+  replace: 'CleanUpIfRefused(plan_);'
 - name: job-keeps-removed-indexes
   breaks: a range of completed indexes is not cut at the new size
   by: [batch/job/forgets-indexes-beyond-its-new-size]
@@ -192,6 +202,11 @@
   in: reference/controllers/cronjob/sync.cc
   replace: last = cron_.LastSuccessfulTime();
   with: last = "";
+- name: refused-cronjob-keeps-its-history
+  breaks: a CronJob deletes no old Jobs while a new one is refused
+  by: [batch/cronjob/cleans-up-while-new-jobs-are-refused]
+  in: reference/controllers/cronjob/sync.cc
+  replace: 'CleanUpIfRefused(plan_);'
 - name: cronjob-orphans-pods
   breaks: the pods of a Job that a CronJob deletes stay
   by: [batch/cronjob/starts-an-overdue-job-once-an-edit-allows-it]

@@ -160,6 +160,14 @@
   then: it has pods on exactly the matching nodes
   runs_on: [sim, process, remote]
 
+- id: apps/daemonset/deletes-pods-while-new-ones-are-refused
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/daemon/daemon_controller.go"]
+  given: a DaemonSet for two nodes, one of which has no pod because a ResourceQuota rejects it
+  when: the pod of the other node fails
+  then: the failed pod is deleted
+  runs_on: [sim, process, remote]
+
 - id: apps/daemonset/rounds-max-unavailable-up
   level: must
   source: ["UP:DS-06"]

@@ -9,6 +9,15 @@
   then: the ready pod is deleted last, no pod counts as failed, and only the missing completions get pods
   runs_on: [sim, process, remote]
 
+- id: batch/job/counts-pods-while-new-ones-are-refused
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/job/job_controller.go"]
+  since: "1.31"
+  given: a Job that needs two completions and has one pod, and a ResourceQuota that allows no further pods
+  when: the pod succeeds
+  then: the Job counts the pod and removes its finalizer
+  runs_on: [sim, process, remote]
+
 - id: batch/job/forgets-indexes-beyond-its-new-size
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
@@ -105,6 +114,15 @@
   given: CronJobs with two active Jobs, whose next Job is held back by Forbid, suspend or a starting deadline
   when: that setting is changed
   then: the Job starts; Replace also deletes both active Jobs and their pods
+  runs_on: [sim, process, remote]
+
+- id: batch/cronjob/cleans-up-while-new-jobs-are-refused
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/cronjob/cronjob_controllerv2.go"]
+  since: "1.31"
+  given: a CronJob with one Job, whose next Job is due but is rejected by a ResourceQuota
+  when: the first Job completes, and successfulJobsHistoryLimit is then set to 0
+  then: the CronJob sets lastSuccessfulTime and deletes that Job
   runs_on: [sim, process, remote]
 
 - id: batch/cronjob/does-not-repeat-a-deleted-job

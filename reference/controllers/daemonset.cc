@@ -13,6 +13,7 @@
 #include "reference/controllers/daemonset/failed_pods.h"
 #include "reference/controllers/daemonset/sync.h"
 #include "reference/controllers/framework/ownership.h"
+#include "reference/controllers/framework/pod_control.h"
 #include "reference/controllers/framework/revisions.h"
 #include "reference/controllers/framework/template_hash.h"
 
@@ -70,6 +71,7 @@ class DaemonSetController : public Controller {
     plan.SetStatus(kDaemonSets, set.object(), sync.Status());
     // The status counts existing pods, so it also holds if a new one is refused.
     if (plan.writes.size() > writes) plan.if_refused = RefusalReport{plan.writes.back(), ""};
+    CleanUpIfRefused(plan);
     return plan;
   }
 

@@ -1,5 +1,6 @@
 // Edits of Jobs and CronJobs, and policies with several rules.
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/config/bounds.h"
 #include "conformance/behaviours/controllers/scenario.h"
 #include "conformance/behaviours/nodes/nodes.h"
 #include "reference/base/strings.h"
@@ -89,6 +90,14 @@ BEHAVIOUR("batch/job/follows-edits-of-its-parallelism") {
   AwaitFields(t, kJobs, "task", "status: {active: 0, ready: 0, conditions: null}");
   Edit(t, kJobs, "task", "spec: {parallelism: 9}");
   AwaitFields(t, kJobs, "task", "status: {active: 3, succeeded: 1, failed: 0}");
+}
+
+BEHAVIOUR("batch/job/counts-pods-while-new-ones-are-refused") {
+  const std::string pod = StartWorkload(t, kJobs, "task", 1, "completions: 2")[0];
+  LimitUse(t, "none", Fields("pods: '0'"));
+  EditStatus(t, kPods, pod, "phase: Succeeded");
+  AwaitFields(t, kJobs, "task", "status: {succeeded: 1}");
+  AwaitFields(t, kPods, pod, "metadata: {finalizers: null}");
 }
 
 BEHAVIOUR("batch/job/forgets-indexes-beyond-its-new-size") {
@@ -298,6 +307,19 @@ BEHAVIOUR("batch/cronjob/starts-an-overdue-job-once-an-edit-allows-it") {
   }
   t.Step("the pods of the replaced Jobs are deleted as well");
   AwaitActivePods(t, "app=replace", 1);
+}
+
+BEHAVIOUR("batch/cronjob/cleans-up-while-new-jobs-are-refused") {
+  const Value cron = CreateYearly(t, "yearly");
+  t.MustCreate(kJobs, JobOf(t, cron, "old"));
+  const std::string pod = AwaitActivePods(t, "app=yearly", 1)[0];
+  LimitUse(t, "none", Fields("count/jobs.batch: '0'"));
+  MakeOverdue(t, "yearly");
+  EditStatus(t, kPods, pod, "phase: Succeeded");
+  t.EventuallyObject(kCronJobs, "yearly", "it has a lastSuccessfulTime",
+                     [](const Value& now) { return now["status"].Has("lastSuccessfulTime"); });
+  Edit(t, kCronJobs, "yearly", "spec: {successfulJobsHistoryLimit: 0}");
+  t.EventuallyGone(kJobs, "old");
 }
 
 BEHAVIOUR("batch/cronjob/does-not-repeat-a-deleted-job") {

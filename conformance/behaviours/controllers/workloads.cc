@@ -3,6 +3,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/apps/revisions.h"
+#include "conformance/behaviours/config/bounds.h"
 #include "conformance/behaviours/controllers/scenario.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
@@ -367,6 +368,16 @@ BEHAVIOUR("apps/daemonset/follows-edits-of-its-node-affinity") {
   }
   Edit(t, kNodes, NameOf(nodes[0]), "metadata: {labels: {disk: slow}}");
   AwaitStatus(t, kDaemonSets, "web", "currentNumberScheduled: 2");
+}
+
+BEHAVIOUR("apps/daemonset/deletes-pods-while-new-ones-are-refused") {
+  const Words pods = StartWorkload(t, kDaemonSets, "web", 2);
+  AwaitStatus(t, kDaemonSets, "web", "currentNumberScheduled: 2");
+  LimitUse(t, "none", Fields("pods: '0'"));
+  t.MustDelete(kPods, pods[0]);
+  t.EventuallyGone(kPods, pods[0]);
+  t.Once([&] { EditStatus(t, kPods, pods[1], "phase: Failed"); });
+  t.EventuallyGone(kPods, pods[1]);
 }
 
 BEHAVIOUR("apps/daemonset/rounds-max-unavailable-up") {

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "reference/client/resources.h"
+#include "reference/controllers/framework/pod_control.h"
 
 namespace kp::controllers {
 
@@ -72,6 +73,13 @@ void CronJobSync::Run() {
   if (!last_schedule_.empty()) status = status.With("lastScheduleTime", last_schedule_);
   if (const std::string success = LastSuccess(); !success.empty()) status = status.With("lastSuccessfulTime", success);
   if (!status.empty() || !cron_.CronJobStatus().empty()) plan_.SetStatus(kCronJobs, cron_.object(), status);
+  // If the new Job is refused, its time remains due, and the rest of the status still applies.
+  const std::string_view before = cron_.LastScheduleTime();
+  const Value unstarted = before.empty() ? status.Without("lastScheduleTime") : status.With("lastScheduleTime", before);
+  if (unstarted != cron_.CronJobStatus() && !(unstarted.empty() && cron_.CronJobStatus().empty())) {
+    plan_.if_refused = RefusalReport{Write::UpdateStatus(kCronJobs, cron_.object(), unstarted), ""};
+  }
+  CleanUpIfRefused(plan_);
 }
 
 void CronJobSync::ReportStranger(const JobView& job) {

@@ -38,6 +38,14 @@ Write DeletePod(const Value& owner, const PodView& pod) {
   return write;
 }
 
+void CleanUpIfRefused(Plan& plan) {
+  if (plan.if_refused) return;
+  const auto first = std::ranges::find_if(plan.writes, [](const Write& write) {
+    return write.verb == Write::Verb::kDelete || write.verb == Write::Verb::kPatch;
+  });
+  if (first != plan.writes.end()) plan.if_refused = RefusalReport{*first, ""};
+}
+
 std::optional<Duration> TimeUntilAvailable(const PodView& pod, int64_t min_ready_seconds, WallTime now) {
   if (!pod.IsReady()) return std::nullopt;
   if (min_ready_seconds == 0) return Duration(0);

@@ -18,6 +18,10 @@ api::Value PodFromTemplate(const api::WorkloadView& owner);
 Write CreatePod(const api::Value& owner, const api::Value& pod);
 Write DeletePod(const api::Value& owner, const api::PodView& pod);
 
+// Keeps a refused create from blocking the deletions and patches of a finished plan. Unless the plan already has a
+// status for that case, the first of them is sent after the refusal. Its effect wakes the owner for the next one.
+void CleanUpIfRefused(Plan& plan);
+
 // How long until a pod has been ready for `min_ready_seconds`: zero when it is available, nothing when it is not ready.
 std::optional<Duration> TimeUntilAvailable(const api::PodView& pod, int64_t min_ready_seconds, WallTime now);
 

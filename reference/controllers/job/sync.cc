@@ -91,6 +91,7 @@ void JobSync::Run(Retries& retries) {
     }
   }
   WriteStatus(outcome);
+  CleanUpIfRefused(plan_);
 }
 
 void JobSync::ManagePods() {
