@@ -144,6 +144,12 @@
   by: [batch/job/counts-pods-while-new-ones-are-refused]
   in: reference/controllers/job/sync.cc
   replace: 'CleanUpIfRefused(plan_);'
+- name: job-ranks-pods-like-a-replicaset
+  breaks: a Job chooses surplus pods by their deletion cost and approximate age
+  by: [batch/job/keeps-the-pod-that-was-ready-first]
+  in: reference/controllers/job/sync.cc
+  replace: 'InJobDeletionOrder(active_, now_)'
+  with: 'InDeletionOrder(active_, {}, now_)'
 - name: job-keeps-removed-indexes
   breaks: a range of completed indexes is not cut at the new size
   by: [batch/job/forgets-indexes-beyond-its-new-size]

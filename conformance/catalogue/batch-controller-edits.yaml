@@ -18,6 +18,15 @@
   then: the Job counts the pod and removes its finalizer
   runs_on: [sim, process, remote]
 
+- id: batch/job/keeps-the-pod-that-was-ready-first
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/controller_utils.go"]
+  since: "1.24"
+  given: a Job with three pods that became ready within minutes of each other, the first of which has the lowest pod-deletion-cost
+  when: parallelism is lowered to 1
+  then: the pod that was ready first remains
+  runs_on: [sim, process, remote]
+
 - id: batch/job/forgets-indexes-beyond-its-new-size
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]

@@ -100,6 +100,17 @@ BEHAVIOUR("batch/job/counts-pods-while-new-ones-are-refused") {
   AwaitFields(t, kPods, pod, "metadata: {finalizers: null}");
 }
 
+BEHAVIOUR("batch/job/keeps-the-pod-that-was-ready-first") {
+  const Words pods = StartWorkload(t, kJobs, "task", 3);
+  Edit(t, kPods, pods[0], "metadata: {annotations: {controller.kubernetes.io/pod-deletion-cost: '-1'}}");
+  ReportReady(t, pods[0], 3h + 1min);
+  ReportReady(t, pods[1], 3h);
+  ReportReady(t, pods[2], 3h);
+  AwaitFields(t, kJobs, "task", "status: {ready: 3}");
+  Edit(t, kJobs, "task", "spec: {parallelism: 1}");
+  t.ExpectEq(AwaitActivePods(t, "app=task", 1)[0], pods[0], "the remaining pod");
+}
+
 BEHAVIOUR("batch/job/forgets-indexes-beyond-its-new-size") {
   const Words pods = StartWorkload(t, kJobs, "task", 6, "completionMode: Indexed");
   for (const size_t index : {0U, 2U, 3U, 4U}) EditStatus(t, kPods, pods[index], "phase: Succeeded");

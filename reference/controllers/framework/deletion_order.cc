@@ -74,4 +74,21 @@ std::vector<PodView> InDeletionOrder(const std::vector<PodView>& pods, const std
   return ordered;
 }
 
+std::vector<PodView> InJobDeletionOrder(const std::vector<PodView>& pods, WallTime now) {
+  const auto age = [&](const std::optional<WallTime>& since) {
+    return since ? Duration(now - *since) : Duration::min();
+  };
+  const auto rank = [&](const PodView& pod) {
+    const auto [ordinary, sidecar] = RestartsOf(pod);
+    return std::tuple(!pod.NodeName().empty(), PhaseRank(pod.Phase()), pod.IsReady(),
+                      pod.IsReady() ? age(ReadySince(pod)) : Duration(0), -ordinary, -sidecar,
+                      age(pod.CreationTimestamp()), pod.Uid());
+  };
+  std::multimap<decltype(rank(pods[0])), PodView> by_rank;
+  for (const PodView& pod : pods) by_rank.emplace(rank(pod), pod);
+  std::vector<PodView> ordered;
+  for (const auto& entry : by_rank) ordered.push_back(entry.second);
+  return ordered;
+}
+
 }  // namespace kp::controllers

@@ -15,4 +15,8 @@ namespace kp::controllers {
 std::vector<api::PodView> InDeletionOrder(const std::vector<api::PodView>& pods,
                                           const std::vector<api::PodView>& related, WallTime now);
 
+// The order for the pods of a Job. It compares exact times, and ignores the deletion cost and other pods on the node.
+// Source: ActivePods in the same file.
+std::vector<api::PodView> InJobDeletionOrder(const std::vector<api::PodView>& pods, WallTime now);
+
 }  // namespace kp::controllers

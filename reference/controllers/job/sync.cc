@@ -118,7 +118,7 @@ int64_t JobSync::WantedPods() const {
 
 // At least `count` pods, and all with an index that another pod has or that is not needed.
 std::vector<PodView> JobSync::Surplus(int64_t count) const {
-  std::vector<PodView> ordered = InDeletionOrder(active_, {}, now_);
+  std::vector<PodView> ordered = InJobDeletionOrder(active_, now_);
   std::ranges::reverse(ordered);
   std::vector<PodView> surplus;
   std::vector<PodView> others;  // those to be deleted first at the end
