@@ -70,6 +70,21 @@
   in: reference/controllers/deployment/status.cc
   replace: SumReplicas(all) - available
   with: deployment.Replicas() - available
+- name: deployment-hides-a-refused-replicaset
+  breaks: a Deployment does not report that its ReplicaSet was refused
+  by: [apps/deployment/reports-a-refused-replicaset]
+  in: reference/controllers/deployment/rollout.cc
+  replace: 'ReportRefusedSet(deployment_, write, now_, plan_);'
+- name: deployment-always-tracks-progress
+  breaks: the largest progressDeadlineSeconds does not disable the Progressing condition
+  by: [apps/deployment/the-largest-deadline-disables-progressing]
+  in: reference/controllers/deployment/status.cc
+  replace: '&& deployment.ProgressDeadlineSeconds() != INT32_MAX'
+- name: recreate-numbers-a-rollback-late
+  breaks: a rollback with the strategy Recreate gets its revision only after the old pods have ended
+  by: [apps/deployment/recreate-numbers-a-rollback-at-once]
+  in: reference/controllers/deployment/rollout.cc
+  replace: 'if (!SyncRevisions(false)) return;'
 - name: deployment-never-counts-collisions
   breaks: a hash collision blocks a Deployment
   by: [apps/deployment/avoids-a-hash-collision]

@@ -91,6 +91,30 @@
   then: the ReplicaSets, the counts and the Available condition follow each step
   runs_on: [sim, process, remote]
 
+- id: apps/deployment/reports-a-refused-replicaset
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/deployment/sync.go"]
+  given: a ResourceQuota that allows no ReplicaSets
+  when: a Deployment is created, and the quota is deleted later
+  then: Progressing is False with the reason ReplicaSetCreateError, and then becomes True
+  runs_on: [sim, process, remote]
+
+- id: apps/deployment/the-largest-deadline-disables-progressing
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/deployment/progress.go"]
+  given: a Deployment with a Progressing condition
+  when: progressDeadlineSeconds is set to 2147483647
+  then: the condition is removed
+  runs_on: [sim, process, remote]
+
+- id: apps/deployment/recreate-numbers-a-rollback-at-once
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/deployment/recreate.go"]
+  given: a Deployment with the strategy Recreate and one pod
+  when: it is rolled back to an earlier template
+  then: the ReplicaSet of that template has the next revision while the pod is still terminating
+  runs_on: [sim, process, remote]
+
 - id: apps/deployment/avoids-a-hash-collision
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"]

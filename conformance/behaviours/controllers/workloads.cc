@@ -264,6 +264,45 @@ BEHAVIOUR("apps/deployment/follows-strategy-edits-during-a-rollout") {
   t.Expect(HasCondition(now, "Available", "False"), "it is no longer available");
 }
 
+BEHAVIOUR("apps/deployment/reports-a-refused-replicaset") {
+  LimitUse(t, "none", Fields("count/replicasets.apps: '0'"));
+  t.MustCreate(kDeployments, IdleWorkload(t, kDeployments, "web", 0));
+  t.EventuallyObject(kDeployments, "web", "it reports the refusal", [](const Value& now) {
+    return HasFields(ConditionOf(now, "Progressing"), "status: 'False', reason: ReplicaSetCreateError");
+  });
+  t.MustDelete(client::kResourceQuotas, "none");
+  int edits = 0;
+  t.Eventually("it has a ReplicaSet", [&] {
+    // An edit makes the controller retry without waiting for its backoff.
+    Edit(t, kDeployments, "web", "metadata: {labels: {retry: r" + std::to_string(++edits) + "}}");
+    return !t.MustList(kReplicaSets).empty();
+  });
+  t.EventuallyObject(kDeployments, "web", "it is progressing",
+                     [](const Value& now) { return HasCondition(now, "Progressing", "True"); });
+}
+
+BEHAVIOUR("apps/deployment/the-largest-deadline-disables-progressing") {
+  StartWorkload(t, kDeployments, "web", 0);
+  t.EventuallyObject(kDeployments, "web", "it is progressing",
+                     [](const Value& now) { return HasCondition(now, "Progressing", "True"); });
+  Edit(t, kDeployments, "web", "spec: {progressDeadlineSeconds: 2147483647}");
+  t.EventuallyObject(kDeployments, "web", "it has no Progressing condition",
+                     [](const Value& now) { return ConditionOf(now, "Progressing").is_null(); });
+}
+
+BEHAVIOUR("apps/deployment/recreate-numbers-a-rollback-at-once") {
+  StartWorkload(t, kDeployments, "web", 0, "strategy: {type: Recreate}");
+  RollThrough(t, {"a", "b"});
+  Edit(t, kDeployments, "web", "spec: {replicas: 1}");
+  const std::string pod = AwaitActivePods(t, "app=web", 1)[0];
+  Edit(t, kPods, pod, "metadata: {finalizers: [kubeproof.test/hold]}");
+  Restart(t, kDeployments, "web", "a");
+  t.EventuallyObject(kPods, pod, "it is terminating", [](const Value& now) { return IsTerminating(now); });
+  const std::vector<Value> sets = t.MustList(kReplicaSets);
+  RemoveFinalizers(t, kPods, pod);
+  t.Expect(std::ranges::count(sets, "4", SetRevision) == 1, "one ReplicaSet has revision 4");
+}
+
 BEHAVIOUR("apps/deployment/avoids-a-hash-collision") {
   StartWorkload(t, kDeployments, "web", 0);
   AwaitSets(t, "1:0");

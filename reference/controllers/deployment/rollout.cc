@@ -133,6 +133,7 @@ bool DeploymentRollout::ScaleDownOld() {
 
 // The strategy Recreate: no new pod before the last old one has ended.
 void DeploymentRollout::Recreate() {
+  if (!SyncRevisions(false)) return;
   bool scaled = false;
   bool running = false;
   for (const WorkloadView& set : OldSets()) {
@@ -196,6 +197,7 @@ void DeploymentRollout::CreateNewSet(int64_t revision) {
         EventNote{deployment_.object(), "Normal", "ScalingReplicaSet",
                   "Scaled up replica set " + std::string(set.Name()) + " from 0 to " + std::to_string(set.Replicas())};
   }
+  ReportRefusedSet(deployment_, write, now_, plan_);
   plan_.writes.push_back(std::move(write));
   new_set_ = set;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reference/base/strings.h"
+#include "reference/client/resources.h"
 #include "reference/controllers/framework/conditions.h"
 
 namespace kp::controllers {
@@ -14,6 +15,8 @@ using api::Value;
 using api::WorkloadView;
 
 namespace {
+
+constexpr char kCreateError[] = "ReplicaSetCreateError";
 
 // Those of a Deployment have a second time: that of the last update, from which the progress deadline is counted.
 Value Condition(std::string_view type, std::string_view status, std::string_view reason, std::string message,
@@ -29,6 +32,11 @@ Value WithChanged(const Value& conditions, const Value& condition) {
     return old.Type() == next.Type() && old.Status() == next.Status() && old.Reason() == next.Reason();
   });
   return is_known ? conditions : WithCondition(conditions, condition);
+}
+
+// The largest value of the field disables the deadline, and with it the Progressing condition.
+bool TracksProgress(const DeploymentView& deployment) {
+  return deployment.HasProgressDeadline() && deployment.ProgressDeadlineSeconds() != INT32_MAX;
 }
 
 bool MadeProgress(const DeploymentView& before, const DeploymentView& now) {
@@ -70,7 +78,8 @@ Value WithProgress(const DeploymentView& deployment, const DeploymentView& next,
     return WithChanged(conditions,
                        Condition("Progressing", "Unknown", "DeploymentResumed", "Deployment is resumed", now));
   }
-  const bool is_new_set = !new_set.IsAbsent() && IsAboutAnother(progressing, new_set.Name());
+  const bool is_new_set =
+      !new_set.IsAbsent() && (reason == kCreateError || IsAboutAnother(progressing, new_set.Name()));
   // A roll-out that was completed stays so: pods that are replaced later are not a roll-out.
   const bool only_new_pods = next.CurrentReplicas() == next.UpdatedReplicas();
   if (only_new_pods && reason == "NewReplicaSetAvailable" && !is_new_set) return conditions;
@@ -159,11 +168,25 @@ Value DeploymentStatus(const DeploymentView& deployment, const ReplicaSetList& a
   const DeploymentView next(deployment.object().With("status", counts));
   Value conditions = deployment.WorkloadStatus()["conditions"];
   conditions = WithAvailability(next, conditions, now);
-  if (deployment.HasProgressDeadline() && !deployment.IsBeingDeleted()) {
+  if (!TracksProgress(deployment)) {
+    if (!deployment.Paused()) conditions = WithoutCondition(conditions, "Progressing");
+  } else if (!deployment.IsBeingDeleted()) {
     conditions = WithProgress(deployment, next, new_set, conditions, now, plan);
   }
   conditions = WithReplicaFailure(all, new_set, conditions, now);
   return counts.With("conditions", conditions);
+}
+
+void ReportRefusedSet(const DeploymentView& deployment, Write& create, WallTime now, Plan& plan) {
+  const std::string message = "Failed to create new replica set " + Quote(WorkloadView(create.body).Name()) + ": {why}";
+  create.refusal = EventNote{deployment.object(), "Warning", kCreateError, message};
+  if (!TracksProgress(deployment)) return;
+  const Value& status = deployment.WorkloadStatus();
+  const Value failed = status.With(
+      "conditions", WithChanged(status["conditions"], Condition("Progressing", "False", kCreateError, message, now)));
+  if (failed == status) return;
+  plan.if_refused =
+      RefusalReport{Write::UpdateStatus(client::kDeployments, deployment.object(), failed), "Progressing"};
 }
 
 }  // namespace kp::controllers

@@ -11,6 +11,9 @@ namespace kp::controllers {
 api::Value DeploymentStatus(const api::DeploymentView& deployment, const ReplicaSetList& all,
                             const api::WorkloadView& new_set, WallTime now, Plan& plan);
 
+// Adds the event and the Progressing condition for the case that the server refuses to create the new ReplicaSet.
+void ReportRefusedSet(const api::DeploymentView& deployment, Write& create, WallTime now, Plan& plan);
+
 // Whether its status says that spec.replicas are updated and available, and no other pod is left.
 bool IsComplete(const api::DeploymentView& deployment);
 
