@@ -352,6 +352,18 @@
   in: reference/controllers/volume_binder.cc
   replace: const bool is_reserved = IsReservedFor(volume.object(), claim.object());
   with: const bool is_reserved = volume.ClaimRef()["name"].AsString() == claim.Name();
+- name: storage-finalizers-are-not-restored
+  breaks: a claim or volume whose finalizer was removed stays unprotected
+  by: [storage/claim/and-volume-regain-their-finalizers]
+  in: reference/controllers/storage_protection.cc
+  replace: '!object.HasFinalizer(finalizer)'
+  with: '!object.HasFinalizer(finalizer) && false'
+- name: stopped-pod-holds-its-ephemeral-claim
+  breaks: a pod that is deleted in the foreground and its ephemeral claim wait for each other
+  by: [storage/claim/ephemeral-does-not-block-a-foreground-deletion]
+  in: reference/controllers/storage_protection.cc
+  replace: 'pod.DeletionGracePeriodSeconds() == 0'
+  with: 'false'
 - name: terminating-pod-releases-its-claims
   breaks: a claim is removed while its pod is still terminating
   by: [storage/claim/is-protected-until-its-last-pod-is-gone]

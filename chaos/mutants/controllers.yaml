@@ -630,7 +630,7 @@
   breaks: a claim vanishes under its pod
   by: [storage/claim/stays-while-a-pod-uses-it]
   in: reference/controllers/storage_protection.cc
-  replace: if (IsUsed(pods, name)) return plan;
+  replace: if (IsUsed(pods, claim)) return plan;
 - name: quota-frees-nothing
   breaks: what is gone stays charged
   by: [config/quota/has-room-again-for-what-is-gone, config/quota/pods-that-ended-hold-nothing]

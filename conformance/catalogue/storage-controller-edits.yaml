@@ -34,3 +34,20 @@
   when: the claim of the last one is deleted
   then: it is created again with the template's metadata and the pod as its controller
   runs_on: [sim, process, remote]
+
+- id: storage/claim/and-volume-regain-their-finalizers
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/volume/pvcprotection/pvc_protection_controller.go"]
+  given: a claim and a PersistentVolume that are not being deleted
+  when: a client removes their finalizers
+  then: the finalizers kubernetes.io/pvc-protection and kubernetes.io/pv-protection are restored
+  runs_on: [sim, process, remote]
+
+- id: storage/claim/ephemeral-does-not-block-a-foreground-deletion
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/volume/pvcprotection/pvc_protection_controller.go"]
+  given: a pod on a node, and the claim of its ephemeral volume
+  when: the pod is deleted in the foreground without a grace period
+  then: both are removed
+  needs: [disruption]
+  runs_on: [sim, process, remote]

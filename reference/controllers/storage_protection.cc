@@ -26,43 +26,71 @@ bool NamesClaim(const PodView& pod, std::string_view claim) {
                              [&](const Value& volume) { return api::ClaimOf(pod.object(), volume) == claim; });
 }
 
+// A pod that only waits for its finalizers releases its ephemeral volumes. In a foreground deletion, the pod and the
+// claim would otherwise wait for each other.
+bool HoldsClaim(const PodView& pod, const api::MetadataView& claim) {
+  const bool has_stopped = pod.IsBeingDeleted() && pod.DeletionGracePeriodSeconds() == 0;
+  return std::ranges::any_of(pod.Volumes(), [&](const Value& volume) {
+    if (api::ClaimOf(pod.object(), volume) != claim.Name()) return false;
+    return !volume.Has("ephemeral") || (!has_stopped && api::WhyNotMadeFor(pod.object(), claim.object()).empty());
+  });
+}
+
 // A pod uses its claims from when it has a node until it is deleted, whether its containers run or not. Without a node
 // it cannot start any more, since its claim is being deleted.
 // Source: kubernetes pkg/controller/volume/pvcprotection, podUsesPVC.
-bool IsUsed(const std::vector<PodView>& pods, std::string_view claim) {
+bool IsUsed(const std::vector<PodView>& pods, const api::MetadataView& claim) {
   return std::ranges::any_of(pods,
-                             [&](const PodView& pod) { return !pod.NodeName().empty() && NamesClaim(pod, claim); });
+                             [&](const PodView& pod) { return !pod.NodeName().empty() && HoldsClaim(pod, claim); });
 }
 
-// The server must confirm that there are no other pods, and that those with the claim still have no node.
+// The server must confirm that there are no other pods, and that those with the claim have not changed.
 Guard NoOthers(const std::vector<PodView>& pods, const std::string& ns, std::string_view claim) {
   std::set<std::string> known;
   for (const PodView& pod : pods) known.emplace(NamesClaim(pod, claim) ? pod.ResourceVersion() : pod.Uid());
   return HoldsOnly{{kPods, ns, "", ""}, std::move(known)};
 }
 
+bool IsUnprotected(const api::MetadataView& object, std::string_view finalizer) {
+  return !object.IsAbsent() && !object.IsBeingDeleted() && !object.HasFinalizer(finalizer);
+}
+
+Write Protect(const client::Resource& resource, const api::MetadataView& object, std::string_view finalizer) {
+  Value finalizers = Value::EmptyArray();
+  for (const std::string& other : object.Finalizers()) finalizers = finalizers.Append(other);
+  const Value next = object.object().With({"metadata", "finalizers"}, finalizers.Append(finalizer));
+  return Write::Update(client::RefTo(resource, next), next);
+}
+
+Wake WakeEndingOrWithout(std::string_view finalizer) {
+  return [finalizer](const Change& change, const ClusterView& view, Keys& keys) {
+    const api::MetadataView object(change.now);
+    if (object.IsBeingDeleted() || IsUnprotected(object, finalizer)) WakeItself(change, view, keys);
+  };
+}
+
 class ClaimProtection : public Controller {
  public:
   std::string_view name() const override { return "persistentvolumeclaim-protection"; }
-  std::vector<Watch> watches() const override { return {{kPersistentVolumeClaims, WakeEnding}, {kPods, WakeClaims}}; }
+  std::vector<Watch> watches() const override {
+    return {{kPersistentVolumeClaims, WakeEndingOrWithout(kClaimFinalizer)}, {kPods, WakeClaims}};
+  }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
     Plan plan;
     const api::PersistentVolumeClaimView claim(view.Get(kPersistentVolumeClaims, key));
+    if (IsUnprotected(claim, kClaimFinalizer))
+      plan.writes.push_back(Protect(kPersistentVolumeClaims, claim, kClaimFinalizer));
     if (!claim.IsBeingDeleted() || !claim.HasFinalizer(kClaimFinalizer)) return plan;
     const auto [ns, name] = client::SplitKey(key);
     const std::vector<PodView> pods = view.List<PodView>(kPods, ns);
-    if (IsUsed(pods, name)) return plan;
+    if (IsUsed(pods, claim)) return plan;
     plan.guards = {NoOthers(pods, ns, name)};
     plan.writes.push_back(RemoveFinalizer(kPersistentVolumeClaims, claim.object(), kClaimFinalizer));
     return plan;
   }
 
  private:
-  static void WakeEnding(const Change& change, const ClusterView& view, Keys& keys) {
-    if (api::MetadataView(change.object()).IsBeingDeleted()) WakeItself(change, view, keys);
-  }
-
   static void WakeClaims(const Change& change, const ClusterView&, Keys& keys) {
     const PodView pod(change.object());
     for (const Value& volume : pod.Volumes()) {
@@ -75,20 +103,17 @@ class ClaimProtection : public Controller {
 class VolumeProtection : public Controller {
  public:
   std::string_view name() const override { return "persistentvolume-protection"; }
-  std::vector<Watch> watches() const override { return {{kPersistentVolumes, WakeEnding}}; }
+  std::vector<Watch> watches() const override { return {{kPersistentVolumes, WakeEndingOrWithout(kVolumeFinalizer)}}; }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
     Plan plan;
     const api::PersistentVolumeView volume(view.Get(kPersistentVolumes, key));
+    if (IsUnprotected(volume, kVolumeFinalizer))
+      plan.writes.push_back(Protect(kPersistentVolumes, volume, kVolumeFinalizer));
     if (volume.IsBeingDeleted() && volume.HasFinalizer(kVolumeFinalizer) && volume.Phase() != "Bound") {
       plan.writes.push_back(RemoveFinalizer(kPersistentVolumes, volume.object(), kVolumeFinalizer));
     }
     return plan;
-  }
-
- private:
-  static void WakeEnding(const Change& change, const ClusterView& view, Keys& keys) {
-    if (api::MetadataView(change.now).IsBeingDeleted()) WakeItself(change, view, keys);
   }
 };
 

@@ -242,4 +242,29 @@ BEHAVIOUR("storage/claim/of-each-ephemeral-volume-is-restored") {
   ExpectFields(t, restored, "metadata: {annotations: {note: b}, ownerReferences: [{name: pod, controller: true}]}");
 }
 
+BEHAVIOUR("storage/claim/and-volume-regain-their-finalizers") {
+  const std::string name = t.UniqueName("volume");
+  const auto expect_restored = [&](const client::Resource& resource, const Value& object, const Value& finalizer) {
+    t.MustCreate(resource, object);
+    Edit(t, resource, NameOf(object), "metadata: {finalizers: null}");
+    t.EventuallyObject(resource, NameOf(object), "it has the finalizer " + finalizer.str(), [&](const Value& now) {
+      return std::ranges::count(now["metadata"]["finalizers"].items(), finalizer) == 1;
+    });
+  };
+  expect_restored(kPersistentVolumeClaims, Claim("data", name + "-other", "1Gi"), "kubernetes.io/pvc-protection");
+  expect_restored(kPersistentVolumes, HostVolume(name, name, "1Gi"), "kubernetes.io/pv-protection");
+}
+
+BEHAVIOUR("storage/claim/ephemeral-does-not-block-a-foreground-deletion") {
+  const std::string node = BareNode(t);
+  const Value claim = Claim("", t.UniqueName("class"), "1Gi").With("metadata", Fields("labels: {use: a}"));
+  const Value volume = Fields("name: data").With({"ephemeral", "volumeClaimTemplate"}, claim);
+  const Value pod = Merged(Pod("pod"), "spec: {terminationGracePeriodSeconds: 0, nodeName: " + node + "}");
+  t.MustCreate(kPods, pod.With({"spec", "volumes"}, Arr({volume})));
+  AwaitNames(t, kPersistentVolumeClaims, "use=a", "pod-data");
+  t.MustDelete(kPods, "pod", {.propagation = client::Propagation::kForeground});
+  t.EventuallyGone(kPods, "pod");
+  t.EventuallyGone(kPersistentVolumeClaims, "pod-data");
+}
+
 }  // namespace kp::conformance::scenario
