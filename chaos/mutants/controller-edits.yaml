@@ -346,6 +346,24 @@
   in: reference/controllers/volume_binder.cc
   replace: VolumeView(change.now).Phase() == "Available"
   with: VolumeView(change.now).Phase() == "Available" && VolumeView(change.old).Phase() != "Available"
+- name: surplus-volume-stays-taken
+  breaks: a volume stays taken by a claim that is bound to another volume
+  by: [storage/volume/is-freed-if-its-claim-has-another]
+  in: reference/controllers/volume_binder.cc
+  replace: 'if (claim.VolumeName().empty()) return;'
+  with: 'if (claim.VolumeName() != volume.Name()) return;'
+- name: copied-claim-looks-for-a-volume
+  breaks: a claim that is marked as bound but names no volume is treated as a new claim
+  by: [storage/claim/copied-without-its-volume-name-is-lost]
+  in: reference/controllers/volume_binder.cc
+  replace: 'name.empty() && !was_bound'
+  with: 'name.empty()'
+- name: binder-wastes-access-modes
+  breaks: a claim gets the smallest volume, although another has fewer access modes
+  by: [storage/claim/prefers-fewer-access-modes-to-a-smaller-size]
+  in: reference/api/policy/volume_match.cc
+  replace: 'return modes < best_modes;'
+  with: '{}'
 - name: released-volume-binds-by-name
   breaks: a released volume is bound to a new claim with the old name
   by: [storage/volume/is-not-inherited-by-a-claim-of-the-same-name]

@@ -51,3 +51,27 @@
   then: both are removed
   needs: [disruption]
   runs_on: [sim, process, remote]
+
+- id: storage/volume/is-freed-if-its-claim-has-another
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/volume/persistentvolume/pv_controller.go"]
+  given: a bound claim
+  when: more PersistentVolumes are created whose claimRef has the UID of that claim
+  then: a volume that the controller bound loses its claimRef, one that a user bound loses the UID, and a provisioned one with the policy Delete is Released
+  runs_on: [sim, process, remote]
+
+- id: storage/claim/copied-without-its-volume-name-is-lost
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/volume/persistentvolume/pv_controller.go"]
+  given: a claim that has the annotation pv.kubernetes.io/bind-completed but no volumeName
+  when: it is created
+  then: its phase becomes Lost
+  runs_on: [sim, process, remote]
+
+- id: storage/claim/prefers-fewer-access-modes-to-a-smaller-size
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/volume/persistentvolume/index.go"]
+  given: a small PersistentVolume with two access modes, and a large one with only ReadWriteOnce
+  when: a claim for ReadWriteOnce is created that fits both
+  then: it is bound to the large volume
+  runs_on: [sim, process, remote]

@@ -188,9 +188,9 @@ void ReconcileUnnamed(const ClusterView& view, const ClaimView& claim, Plan& pla
 void ReconcileClaim(const ClusterView& view, const ClaimView& claim, Plan& plan) {
   const std::string_view name = claim.VolumeName();
   if (name.empty() && claim.IsBeingDeleted()) return;
-  if (name.empty()) return ReconcileUnnamed(view, claim, plan);
-  const VolumeView volume(view.Get(kPersistentVolumes, name));
   const bool was_bound = claim.Annotations().Has(kBindCompleted);
+  if (name.empty() && !was_bound) return ReconcileUnnamed(view, claim, plan);
+  const VolumeView volume(view.Get(kPersistentVolumes, name));
   const bool is_reserved = IsReservedFor(volume.object(), claim.object());
   const bool is_taken = !volume.ClaimRef().is_null() && !is_reserved;
   if (volume.IsAbsent() || (was_bound && is_taken)) {
@@ -236,15 +236,25 @@ void Reclaim(const VolumeView& volume, WallTime now, Plan& plan) {
   plan.Record(volume.object(), "Warning", policy == "Recycle" ? "VolumeFailedRecycle" : "VolumeFailedDelete", message);
 }
 
+// Frees a volume whose claim names another volume. A reservation that a user made stays, without the UID.
+void Unbind(const VolumeView& volume, WallTime now, Plan& plan) {
+  if (volume.Annotations().Has(kProvisionedBy) && volume.ReclaimPolicy() == "Delete") return Reclaim(volume, now, plan);
+  Value freed = volume.object().Without({"spec", "claimRef", "uid"});
+  if (volume.Annotations().Has(kBoundByController)) {
+    freed = freed.Without({"spec", "claimRef"}).Without({"metadata", "annotations", kBoundByController});
+  }
+  plan.writes.push_back(Write::Update(client::RefTo(kPersistentVolumes, freed), freed));
+}
+
 void ReconcileVolume(const ClusterView& view, const VolumeView& volume, WallTime now, Plan& plan) {
   const auto reference = api::ClaimReference::Of(volume.ClaimRef());
   if (reference.uid.empty()) return SetVolumePhase(volume, "Available", now, plan);
   const ClaimView claim(view.Get(kPersistentVolumeClaims, reference.ns, reference.name));
   const bool is_there = claim.Uid() == reference.uid;
   if (is_there) {
-    // Binding is under way until the claim names the volume.
-    if (claim.VolumeName() != volume.Name()) return;
-    SetVolumePhase(volume, "Bound", now, plan);
+    // Binding is under way until the claim names a volume.
+    if (claim.VolumeName().empty()) return;
+    claim.VolumeName() == volume.Name() ? SetVolumePhase(volume, "Bound", now, plan) : Unbind(volume, now, plan);
   } else {
     Reclaim(volume, now, plan);
   }
@@ -287,7 +297,8 @@ class VolumeBinder : public Controller {
     const ClaimView claim(change.object());
     keys.insert(client::KeyOf(claim.object()));
     if (!claim.VolumeName().empty()) keys.emplace(claim.VolumeName());
-    if (!change.now.is_null()) return;
+    const bool has_chosen = !change.old.is_null() && ClaimView(change.old).VolumeName() != claim.VolumeName();
+    if (!change.now.is_null() && !has_chosen) return;
     // Volumes that were reserved for it before it named one.
     for (const Value& volume : view.List(kPersistentVolumes, "")) {
       if (IsReservedFor(volume, claim.object())) keys.insert(client::KeyOf(volume));

@@ -267,4 +267,43 @@ BEHAVIOUR("storage/claim/ephemeral-does-not-block-a-foreground-deletion") {
   t.EventuallyGone(kPersistentVolumeClaims, "pod-data");
 }
 
+BEHAVIOUR("storage/volume/is-freed-if-its-claim-has-another") {
+  MakeStaticClaim(t, "data");
+  const std::string uid = UidOf(t.MustGet(kPersistentVolumeClaims, "data"));
+  const Value reference = Obj({{"namespace", t.ns()}, {"name", "data"}, {"uid", uid}});
+  const auto expect = [&](std::string_view fields, std::string_view outcome) {
+    const std::string name = t.UniqueName("volume");
+    t.MustCreate(kPersistentVolumes,
+                 Merged(HostVolume(name, name, "1Gi"), fields).With({"spec", "claimRef"}, reference));
+    AwaitFields(t, kPersistentVolumes, name, outcome);
+  };
+  expect("metadata: {annotations: {pv.kubernetes.io/bound-by-controller: 'yes'}}",
+         "spec: {claimRef: null}, status: {phase: Available}");
+  expect("spec: {persistentVolumeReclaimPolicy: Retain}",
+         "spec: {claimRef: {name: data, uid: null}}, status: {phase: Available}");
+  expect(
+      "metadata: {annotations: {pv.kubernetes.io/provisioned-by: absent.example.com}}, "
+      "spec: {persistentVolumeReclaimPolicy: Delete}",
+      "status: {phase: Released}");
+}
+
+BEHAVIOUR("storage/claim/copied-without-its-volume-name-is-lost") {
+  const Value claim = Claim("copy", t.UniqueName("class"), "1Gi");
+  t.MustCreate(kPersistentVolumeClaims,
+               claim.With({"metadata", "annotations", "pv.kubernetes.io/bind-completed"}, "yes"));
+  AwaitFields(t, kPersistentVolumeClaims, "copy", "status: {phase: Lost}");
+}
+
+BEHAVIOUR("storage/claim/prefers-fewer-access-modes-to-a-smaller-size") {
+  const std::string name = t.UniqueName("volume");
+  const Value small =
+      Merged(HostVolume(name + "-small", name, "1Gi"), "spec: {accessModes: [ReadWriteOnce, ReadWriteMany]}");
+  for (const Value& volume : {HostVolume(name + "-large", name, "2Gi"), small}) {
+    t.MustCreate(kPersistentVolumes, volume);
+    AwaitFields(t, kPersistentVolumes, NameOf(volume), "status: {phase: Available}");
+  }
+  t.MustCreate(kPersistentVolumeClaims, Claim("data", name, "1Gi"));
+  t.ExpectEq(AwaitBinding(t, "data"), name + "-large", "the volume of the claim");
+}
+
 }  // namespace kp::conformance::scenario

@@ -32,6 +32,14 @@ bool IsReachable(const Value& volume, const Value& node) {
   return node.is_null() || required.is_null() || MatchesNodeSelector(required, node);
 }
 
+// For a node, the scheduler chooses, and it only compares sizes.
+bool IsBetter(const Value& volume, const Value& best, const Value& node) {
+  const size_t modes = volume["spec"]["accessModes"].size();
+  const size_t best_modes = best["spec"]["accessModes"].size();
+  if (node.is_null() && modes != best_modes) return modes < best_modes;
+  return SizeOf(volume) < SizeOf(best);
+}
+
 }  // namespace
 
 bool IsReservedFor(const Value& volume, const Value& claim) {
@@ -72,7 +80,7 @@ Value BestVolume(const std::vector<Value>& volumes, const Value& claim, const Va
     if (IsReservedFor(volume, claim)) return volume;
     if (volume["spec"].Has("claimRef") || volume["status"]["phase"].AsString() != "Available") continue;
     if (!HasLabelsFor(volume, claim) || !IsReachable(volume, node)) continue;
-    if (best.is_null() || SizeOf(volume) < SizeOf(best)) best = volume;
+    if (best.is_null() || IsBetter(volume, best, node)) best = volume;
   }
   return best;
 }

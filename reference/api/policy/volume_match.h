@@ -17,7 +17,7 @@ bool IsBoundTo(const Value& volume, const Value& claim);
 std::string MismatchOf(const Value& volume, const Value& claim);
 
 // The one that is reserved for the claim, or the smallest available one that fits. With a `node` it must be reachable
-// from there. Null when there is none.
+// from there. Without one, fewer access modes count before the size. Null when there is none.
 Value BestVolume(const std::vector<Value>& volumes, const Value& claim, const Value& node);
 
 }  // namespace kp::api
