@@ -292,6 +292,22 @@
   in: reference/controllers/endpoints/slice_planner.cc
   replace: api::Arr({owner})
   with: Value::EmptyArray()
+- name: slices-of-a-terminating-service-freeze
+  breaks: the EndpointSlices of a terminating Service keep pods that are gone
+  by: [services/slices/follow-the-pods-of-a-terminating-service]
+  in: reference/controllers/endpointslice.cc
+  replace: 'service.IsAbsent()'
+  with: 'service.IsAbsent() || service.IsBeingDeleted()'
+- name: endpoints-of-a-terminating-service-freeze
+  breaks: the Endpoints of a terminating Service keep pods that are gone
+  by: [services/slices/follow-the-pods-of-a-terminating-service]
+  in: reference/controllers/endpoints.cc
+  replace: '&& endpoints.IsAbsent()'
+- name: endpoints-repeat-a-port
+  breaks: the addresses of one port are spread over several subsets
+  by: [services/endpoints/list-each-port-in-one-subset]
+  in: reference/controllers/endpoints.cc
+  replace: 'if (subsets.size() > 1) return GroupedByPort(subsets);'
 - name: endpoints-hide-unready
   breaks: addresses that are not ready are left out
   by: [services/endpoints/list-ready-and-unready-pods]

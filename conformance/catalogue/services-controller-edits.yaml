@@ -90,3 +90,21 @@
   then: its Endpoints list only the pod with that port
   needs: [disruption]
   runs_on: [sim, process, remote]
+
+- id: services/slices/follow-the-pods-of-a-terminating-service
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/endpointslice/endpointslice_controller.go"]
+  given: a deleted Service that a finalizer holds
+  when: its pod is removed
+  then: the address is removed from its EndpointSlices and Endpoints
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: services/endpoints/list-each-port-in-one-subset
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/api/v1/endpoints/util.go"]
+  given: two ready pods, only one of which has a port named metrics
+  when: a Service with a numeric targetPort and the targetPort metrics selects both
+  then: its Endpoints have one subset with the first port and both pods, and one with the second port and one pod
+  needs: [disruption]
+  runs_on: [sim, process, remote]

@@ -46,6 +46,32 @@ struct Subset {
   }
 };
 
+// Regroups subsets so that each port occurs once. Ports share a subset if they have the same addresses.
+std::vector<Subset> GroupedByPort(const std::vector<Subset>& subsets) {
+  std::vector<Subset> single_ports;
+  for (const Subset& subset : subsets) {
+    for (const Value& port : subset.ports.items()) {
+      const Value ports = api::Arr({port});
+      auto same = std::ranges::find(single_ports, ports, &Subset::ports);
+      if (same == single_ports.end()) same = single_ports.insert(same, Subset{ports, {}, {}});
+      same->ready.insert(subset.ready.begin(), subset.ready.end());
+      same->not_ready.insert(subset.not_ready.begin(), subset.not_ready.end());
+    }
+  }
+  std::vector<Subset> groups;
+  for (Subset& single : single_ports) {
+    const auto same = std::ranges::find_if(groups, [&](const Subset& group) {
+      return group.ready == single.ready && group.not_ready == single.not_ready;
+    });
+    if (same == groups.end()) {
+      groups.push_back(std::move(single));
+    } else {
+      same->ports = same->ports.Append(single.ports[0]);
+    }
+  }
+  return groups;
+}
+
 // Endpoints only hold the primary family of their Service.
 std::vector<Subset> SubsetsOf(const ServiceView& service, const std::vector<ServicePod>& pods) {
   const api::IpFamily family = FamiliesOf(service)[0];
@@ -59,6 +85,7 @@ std::vector<Subset> SubsetsOf(const ServiceView& service, const std::vector<Serv
     if (same == subsets.end()) same = subsets.insert(subsets.end(), Subset{entry.ports, {}, {}});
     (entry.ready ? same->ready : same->not_ready).emplace(ip, EndpointAddressOf(entry, ip));
   }
+  if (subsets.size() > 1) return GroupedByPort(subsets);
   return subsets;
 }
 
@@ -125,7 +152,7 @@ class EndpointsController : public Controller {
       return plan;
     }
     const auto pods = PodsOf(view, service);
-    if (!pods || service.IsBeingDeleted()) return plan;
+    if (!pods || (service.IsBeingDeleted() && endpoints.IsAbsent())) return plan;
     const std::string time = ChangeTime(service, *pods, ToldIn(endpoints.object()));
     const Value next = Wanted(service, *pods, endpoints.object());
     if (endpoints.IsAbsent()) {

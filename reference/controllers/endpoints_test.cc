@@ -149,6 +149,7 @@ TEST(Endpoints, ThoseOfAServiceThatIsGoneGoUnlessSomebodyElseMadeThem) {
   EXPECT_TRUE(world.Reconcile(*kController).empty());
   world.Put(kServices, ServiceOfWeb().With({"metadata", "deletionTimestamp"}, kLater));
   world.Put(kPods, PodOfWeb());
+  world.Remove(kEndpoints, "default/s");
   EXPECT_TRUE(world.Reconcile(*kController).empty()) << "nor are those of a Service that goes made anew";
 }
 

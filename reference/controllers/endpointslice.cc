@@ -112,7 +112,7 @@ class EndpointSliceController : public Controller {
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
     Plan plan;
     const ServiceView service(view.Get(kServices, key));
-    if (service.IsAbsent() || service.IsBeingDeleted()) return plan;
+    if (service.IsAbsent()) return plan;
     auto pods = PodsOf(view, service);
     if (!pods) return plan;
     if (!service.PublishNotReadyAddresses()) LeaveOutWithoutNode(view, *pods, plan);
@@ -122,7 +122,7 @@ class EndpointSliceController : public Controller {
     // An earlier Service of this name has left them behind, and proxies would go on using them.
     for (const Value& object : view.Uncontrolled(kEndpointSlices, service.Namespace())) {
       const EndpointSliceView orphan(object);
-      if (IsOurs(orphan) && orphan.ServiceName() == service.Name()) {
+      if (IsOurs(orphan) && orphan.ServiceName() == service.Name() && !service.IsBeingDeleted()) {
         plan.writes.push_back(Write::DeleteThis(kEndpointSlices, object));
       }
     }
@@ -142,6 +142,10 @@ class EndpointSliceController : public Controller {
     }
     for (const api::IpFamily family : families) {
       PlanFamily(service, family, GroupsOf(view, *pods, family, hints), slices[family], plan);
+    }
+    // New slices would keep a foreground deletion from ending.
+    if (service.IsBeingDeleted()) {
+      std::erase_if(plan.writes, [](const Write& write) { return write.verb == Write::Verb::kCreate; });
     }
     const std::string time = ChangeTime(service, *pods, told);
     for (Write& write : plan.writes) {

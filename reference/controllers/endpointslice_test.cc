@@ -206,12 +206,18 @@ TEST(EndpointSlice, LeavesWhatIsNotItsOwn) {
   world.Put(kEndpointSlices, others);
   EXPECT_TRUE(world.Reconcile(*kSlices).empty());
   world.Put(kPods, PodOfWeb("q"));
-  const Value going = ServiceOfWeb().With({"metadata", "deletionTimestamp"}, "2025-01-01T00:00:00Z");
   for (const Value& service :
-       {going, ServiceOfWeb().Without({"spec", "selector"}), ServiceOfWeb().With({"spec", "type"}, "ExternalName")}) {
+       {ServiceOfWeb().Without({"spec", "selector"}), ServiceOfWeb().With({"spec", "type"}, "ExternalName")}) {
     world.Put(kServices, service);
     EXPECT_TRUE(world.Reconcile(*kSlices).empty());
   }
+}
+
+TEST(EndpointSlice, ATerminatingServiceGetsNoNewSlice) {
+  ServiceWorld world;
+  world.Put(kPods, PodOfWeb());
+  world.Put(kServices, ServiceOfWeb().With({"metadata", "deletionTimestamp"}, "2025-01-01T00:00:00Z"));
+  EXPECT_TRUE(world.Reconcile(*kSlices).writes.empty());
 }
 
 TEST(EndpointSlice, ZonesShareEndpointsWhereTheServiceAsksForIt) {

@@ -1,4 +1,6 @@
 // What endpoints say about themselves: when their pods changed, and that there are too many.
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/services/families.h"
@@ -126,6 +128,56 @@ BEHAVIOUR("services/endpoints/leave-out-a-pod-without-the-named-port") {
   });
   // No kubelet would end them, and the namespace would stay.
   for (const char* name : {"without", "with"}) t.MustDelete(kPods, name, {.grace_period_seconds = 0});
+}
+
+BEHAVIOUR("services/slices/follow-the-pods-of-a-terminating-service") {
+  const Value labels = Obj({{"app", "web"}});
+  const auto await_addresses = [&](const std::string& what, size_t count) {
+    t.Eventually("the EndpointSlices " + what, [&] {
+      size_t found = 0;
+      for (const Value& slice : t.MustList(kEndpointSlices, {.label_selector = "kubernetes.io/service-name=s"})) {
+        found += slice["endpoints"].size();
+      }
+      return found == count;
+    });
+    t.EventuallyObject(kEndpoints, "s", "the Endpoints " + what,
+                       [&](const Value& now) { return now["subsets"].size() == count; });
+  };
+  t.MustCreate(kPods, WithLabels(PodFor("p", BareNode(t)), labels));
+  AwaitBound(t, "p");
+  Report(t, "p", DocumentationAddress(t, 7), "2025-01-01T00:00:00Z");
+  t.MustCreate(kServices, Service("s", labels).With({"metadata", "finalizers"}, Arr({"kubeproof.test/hold"})));
+  await_addresses("list the pod", 1);
+  t.MustDelete(kServices, "s");
+  await_addresses("still list the pod", 1);
+  t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+  await_addresses("are empty", 0);
+  const Value release = Obj({{"$deleteFromPrimitiveList/finalizers", Arr({"kubeproof.test/hold"})}});
+  (void)t.Patch(kServices, "s", PatchType::kStrategic, Obj({{"metadata", release}}));
+}
+
+BEHAVIOUR("services/endpoints/list-each-port-in-one-subset") {
+  const Value labels = Obj({{"app", "web"}});
+  const std::string node = BareNode(t);
+  int number = 7;
+  for (const char* name : {"metrics", "other"}) {
+    const Value pod = WithLabels(PodFor(name, node), labels);
+    const Value exposed = Arr({Obj({{"name", name}, {"containerPort", 9090}})});
+    t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({pod["spec"]["containers"][0].With("ports", exposed)})));
+    AwaitBound(t, name);
+    Report(t, name, DocumentationAddress(t, number++), "2025-01-01T00:00:00Z");
+  }
+  const Value ports =
+      Arr({Obj({{"name", "web"}, {"port", 80}}), Obj({{"name", "metrics"}, {"port", 81}, {"targetPort", "metrics"}})});
+  t.MustCreate(kServices, Service("s", labels).With({"spec", "ports"}, ports));
+  const auto has_one_port_and_its_pods = [](const Value& subset) {
+    const size_t pods = subset["ports"][0]["name"] == Value("web") ? 2 : 1;
+    return subset["ports"].size() == 1 && subset["addresses"].size() == pods;
+  };
+  t.EventuallyObject(kEndpoints, "s", "each port has one subset with all its pods", [&](const Value& now) {
+    return now["subsets"].size() == 2 && std::ranges::all_of(now["subsets"].items(), has_one_port_and_its_pods);
+  });
+  for (const char* name : {"metrics", "other"}) t.MustDelete(kPods, name, {.grace_period_seconds = 0});
 }
 
 }  // namespace kp::conformance
