@@ -495,6 +495,11 @@
       owners.solid = true;
       continue;
     }
+- name: namespace-lacks-the-parsing-condition
+  breaks: a terminating namespace has only four of its five conditions
+  by: [namespaces/delete/reports-five-conditions]
+  in: reference/controllers/namespace.cc
+  replace: 'conditions = WithCondition(conditions, ParsingCondition(now));'
 - name: namespace-names-no-finalizer
   breaks: conditions of an ending namespace do not tell what holds it
   by: [namespaces/delete/foreign-finalizer-holds-it]

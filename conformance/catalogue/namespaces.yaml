@@ -95,3 +95,11 @@
   when: the namespace is deleted
   then: the custom resource is marked for deletion, and the namespace remains until the finalizer is removed
   runs_on: [sim, process, remote]
+
+- id: namespaces/delete/reports-five-conditions
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/namespace/deletion/status_condition_utils.go"]
+  given: a namespace with an object that has a finalizer
+  when: the namespace is deleted
+  then: it gets conditions for discovery, the parsing of group versions, the deletion of content, remaining content and remaining finalizers
+  runs_on: [sim, process, remote]

@@ -84,6 +84,12 @@ Value DiscoveryCondition(const std::vector<std::string>& failing, WallTime now) 
                       now);
 }
 
+// Groups and versions come from validated objects, so this condition never reports a failure.
+Value ParsingCondition(WallTime now) {
+  return NewCondition("NamespaceDeletionGroupVersionParsingFailure", "False", "ParsedGroupVersions",
+                      "All group versions are valid", now);
+}
+
 Value ContentCondition(const std::vector<std::string>& errors, WallTime now) {
   constexpr char kType[] = "NamespaceDeletionContentFailure";
   if (errors.empty()) {
@@ -173,8 +179,10 @@ class NamespaceController : public Controller {
     if (is_first) plan.writes.push_back(DeleteAll(client::kEvents, name));
     const Value& status = ns.NamespaceStatus();
     const Value discovery = DiscoveryCondition(remains.undiscovered, now);
-    const Value conditions = WithCondition(WithRemains(status["conditions"], remains, now), discovery);
-    const Value next = status.With("conditions", WithCondition(conditions, ContentCondition(remains.unlisted, now)));
+    Value conditions = WithCondition(status["conditions"], discovery);
+    conditions = WithCondition(conditions, ParsingCondition(now));
+    conditions = WithCondition(conditions, ContentCondition(remains.unlisted, now));
+    const Value next = status.With("conditions", WithRemains(conditions, remains, now));
     if (next != status) {
       plan.writes.push_back(Write::UpdateStatus(kNamespaces, ns.object(), next));
       return plan;

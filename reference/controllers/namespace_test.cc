@@ -100,14 +100,14 @@ TEST_F(NamespaceEnd, DeletesWhatIsLeftAndCountsIt) {
   const Plan plan = Look();
   EXPECT_EQ(Swept(plan), (std::set<std::string>{"/api/v1/namespaces/a/events", "/api/v1/namespaces/a/pods"}));
   const Value conditions = plan.writes.back().body["status"]["conditions"];
-  EXPECT_EQ(conditions[0], Obj({{"type", "NamespaceContentRemaining"},
+  EXPECT_EQ(conditions[3], Obj({{"type", "NamespaceContentRemaining"},
                                 {"status", "True"},
                                 {"reason", "SomeResourcesRemain"},
                                 {"message",
                                  "Some resources are remaining: deployments.apps has 1 resource instances, "
                                  "pods. has 2 resource instances"},
                                 {"lastTransitionTime", kLater}}));
-  EXPECT_EQ(conditions[1]["message"],
+  EXPECT_EQ(conditions[4]["message"],
             Value("Some content in the namespace has finalizers remaining: example.com/keep in 2 resource instances, "
                   "other in 1 resource instances"));
   namespaces_["a"] = plan.writes.back().body;

@@ -197,4 +197,18 @@ BEHAVIOUR("namespaces/delete/takes-nothing-new") {
   ExpectGone(t, ns);
 }
 
+BEHAVIOUR("namespaces/delete/reports-five-conditions") {
+  const std::string ns = NewNamespace(t);
+  Made(t, {kConfigMaps, ns, "", ""}, HeldMap());
+  t.MustDelete(kNamespaces, ns);
+  const Value object = t.EventuallyObject(
+      kNamespaces, ns, "it has the condition NamespaceContentRemaining",
+      [](const Value& now) { return !ConditionOf(now, "NamespaceContentRemaining").is_null(); }, 60s);
+  Release(t, ns);
+  for (const std::string type : {"NamespaceDeletionDiscoveryFailure", "NamespaceDeletionGroupVersionParsingFailure",
+                                 "NamespaceDeletionContentFailure", "NamespaceFinalizersRemaining"}) {
+    t.Expect(!ConditionOf(object, type).is_null(), "it has the condition " + type);
+  }
+}
+
 }  // namespace kp::conformance
