@@ -303,6 +303,13 @@
   replace: entry.second.Sign() <= 0
   with: entry.second.Sign() == 0
 
+- name: limits-check-only-growing-claims
+  breaks: a claim that violates a LimitRange can be updated
+  by: [config/limits/apply-to-every-update-of-a-claim]
+  in: reference/apiserver/kinds/core/persistent_volume_claim.cc
+  replace: 'old["metadata"]["deletionTimestamp"].empty()'
+  with: 'Asked(object) > Asked(old)'
+
 - name: limits-default-first-container
   breaks: only the first container gets defaults
   by: [config/quota/charges-defaults-and-overhead]

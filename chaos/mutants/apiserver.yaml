@@ -519,6 +519,18 @@
   in: reference/apiserver/kinds/core/pod/pod.cc
   replace: if (!lacks(container)) continue;
   with: if (!lacks(container) || used) continue;
+- name: pod-gets-a-second-token-volume
+  breaks: a pod that has a token volume gets another one
+  by: [pods/admission/reuses-an-existing-token-volume]
+  in: reference/apiserver/kinds/core/pod/pod.cc
+  replace: 'TokenVolumeNameOf(spec)'
+  with: 'std::string()'
+- name: pod-mounts-unlisted-secrets
+  breaks: the annotation enforce-mountable-secrets has no effect
+  by: [pods/admission/enforces-mountable-secrets]
+  in: reference/apiserver/kinds/core/pod/pod.cc
+  replace: '!EnforcesMountableSecrets(account)'
+  with: 'true'
 - name: pod-mounts-no-token
   breaks: no token is mounted in pods
   by: [pods/admission/mounts-a-token-of-its-account]
@@ -1025,8 +1037,26 @@
   breaks: a quota for pods of one priority counts all pods
   by: [config/quota/selects-pods-by-their-priority]
   in: reference/api/policy/quota_use.cc
-  replace: if (scope == "PriorityClass") return HasPriority(spec, requirement);
+  replace: if (scope == "PriorityClass") return SelectsClass(requirement, spec["priorityClassName"]);
   with: if (scope == "PriorityClass") return true;
+- name: quota-ignores-pending-resizes
+  breaks: a resize releases quota before the container has shrunk
+  by: [config/quota/counts-a-shrinking-pod-by-its-status]
+  in: reference/api/policy/quota_use.cc
+  replace: 'SpecWithHeldResources(object)'
+  with: 'object["spec"]'
+- name: quota-ignores-allocated-storage
+  breaks: a claim releases quota when its request is lowered during an expansion
+  by: [config/quota/counts-the-allocated-size-of-a-claim]
+  in: reference/api/policy/quota_use.cc
+  replace: 'claim["status"]["allocatedResources"]["storage"]'
+  with: 'Value()'
+- name: quota-scopes-select-no-claims
+  breaks: a quota with the scope VolumeAttributesClass has no effect
+  by: [config/quota/selects-claims-by-their-attributes-class]
+  in: reference/api/policy/quota_use.cc
+  replace: 'HoldsForClaim(requirement, object)'
+  with: 'false'
 - name: quota-counts-no-storage-by-class
   breaks: a quota for the storage of one class is never used up
   by: [config/quota/counts-storage-by-its-class]

@@ -56,6 +56,12 @@
   by: [pods/last-words/are-the-end-of-the-log-after-a-failure]
   in: reference/kubelet/pods/container_config.cc
   replace: 'config.message_from_log = container["terminationMessagePolicy"].AsString() == "FallbackToLogsOnError";'
+- name: resize-ignores-a-new-policy
+  breaks: a resize that changes the resizePolicy succeeds without changing it
+  by: [pods/resize/cannot-change-the-resize-policy]
+  in: reference/apiserver/kinds/core/pod/pod_resize.cc
+  replace: 'wanted[i][field] == before[i][field]'
+  with: 'wanted[i][field] == before[i][field] || field == std::string_view("resizePolicy")'
 - name: resize-may-change-the-class
   breaks: a resize can make another class of service of a pod
   by: [pods/resize/replaces-the-resources-alone]

@@ -49,3 +49,38 @@
   when: a pod that violates both is created in the other namespace
   then: it is accepted
   runs_on: [sim, process, remote]
+
+- id: config/quota/counts-a-shrinking-pod-by-its-status
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/quota/v1/evaluator/core/pods.go"]
+  since: "1.33"
+  given: a container whose status reports more CPU than its spec requests, as during a resize
+  when: a quota is counted
+  then: the larger amount is used until the status reports the smaller one
+  runs_on: [sim, process, remote]
+
+- id: config/quota/counts-the-allocated-size-of-a-claim
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/quota/v1/evaluator/core/persistent_volume_claims.go"]
+  since: "1.32"
+  given: a claim whose status.allocatedResources exceeds its request, as after a failed expansion
+  when: a quota is counted
+  then: the allocated size is used
+  runs_on: [sim, process, remote]
+
+- id: config/quota/selects-claims-by-their-attributes-class
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/quota/v1/evaluator/core/persistent_volume_claims.go"]
+  since: "1.34"
+  given: a quota for no claims whose scope selects one VolumeAttributesClass
+  when: claims are created with that class, with another one, and with none
+  then: only the first is rejected with 403
+  runs_on: [sim, process, remote]
+
+- id: config/limits/apply-to-every-update-of-a-claim
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/plugin/pkg/admission/limitranger/admission.go"]
+  given: a claim that exceeds the maximum of a newer LimitRange
+  when: it is labelled, and then deleted
+  then: the update is rejected, but the deletion completes
+  runs_on: [sim, process, remote]

@@ -67,3 +67,20 @@
   when: it is created with a maxExpirationSeconds of more than 91 days or less than one hour
   then: the request is rejected with 422, and the message states the limit
   runs_on: [sim, process, remote]
+
+- id: pods/admission/reuses-an-existing-token-volume
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/plugin/pkg/admission/serviceaccount/admission.go"]
+  given: a pod with a volume whose name begins with kube-api-access-, and a container that does not mount it
+  when: it is created
+  then: the container mounts that volume at the path of the token, and no second token volume is added
+  runs_on: [sim, process, remote]
+
+- id: pods/admission/enforces-mountable-secrets
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/plugin/pkg/admission/serviceaccount/admission.go"]
+  since: "1.31"
+  given: a ServiceAccount with the annotation kubernetes.io/enforce-mountable-secrets
+  when: its pods use Secrets in volumes, environment variables, imagePullSecrets and ephemeral containers
+  then: a request is rejected with 403 unless the ServiceAccount lists the Secret
+  runs_on: [sim, process, remote]

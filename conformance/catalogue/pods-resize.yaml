@@ -49,3 +49,12 @@
   then: only the resize increments metadata.generation, and status.observedGeneration catches up with it
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/resize/cannot-change-the-resize-policy
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/apis/core/validation/validation.go"]
+  since: "1.33"
+  given: a container without a resizePolicy
+  when: one is added through the resize subresource
+  then: the request is rejected with 422
+  runs_on: [sim, process, remote]

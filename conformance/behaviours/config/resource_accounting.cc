@@ -2,11 +2,15 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/custom.h"
 #include "conformance/behaviours/config/bounds.h"
+#include "conformance/behaviours/controllers/scenario.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/storage/storage.h"
+#include "reference/api/quantity.h"
 
 namespace kp::conformance {
 
 using client::kLimitRanges;
+using client::kPersistentVolumeClaims;
 using client::kPods;
 using client::kResourceQuotas;
 using client::kServices;
@@ -33,6 +37,20 @@ void AwaitPodDenial(Context& t, const Value& pod, const std::string& denial) {
   t.Eventually("a pod is rejected with: " + denial, [&] {
     const auto result = t.Create(kPods, pod, {.dry_run = true});
     return !result.ok() && result.error().message().find(denial) != std::string::npos;
+  });
+}
+
+// Waits for the usage of the quota "q". Kubernetes may count from a stale cache, and then not again for minutes, so
+// this raises the limit after each count with another result.
+void AwaitRecount(Context& t, const std::string& resource, const std::string& expected) {
+  t.Eventually("the usage of " + resource + " is " + expected, [&] {
+    const Value quota = t.MustGet(kResourceQuotas, "q");
+    if (quota["status"]["used"][resource] == Value(expected)) return true;
+    const Value& hard = quota["spec"]["hard"];
+    if (quota["status"]["hard"] != hard) return false;
+    const api::Quantity raised = api::Quantity::OrZero(hard[resource]) + api::Quantity::FromInt(1);
+    t.MustPatch(kResourceQuotas, "q", PatchType::kMerge, Obj({}).With({"spec", "hard", resource}, raised.ToString()));
+    return false;
   });
 }
 
@@ -162,6 +180,45 @@ BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
   await_denial(pod, "maximum cpu usage");
   await_denial(IdlePodWith("{}"), "exceeded quota");
   t.MustCreate(kPods, pod);
+}
+
+BEHAVIOUR("config/quota/counts-a-shrinking-pod-by-its-status") {
+  const Value container = Container("c").With({"resources", "requests", "cpu"}, "100m");
+  t.MustCreate(kPods, scenario::UnscheduledPod("a").With({"spec", "containers"}, Arr({container})));
+  t.MustCreate(kResourceQuotas, Named("q").With({"spec", "hard", "requests.cpu"}, "1"));
+  for (const std::string cpu : {"300m", "100m"}) {
+    scenario::EditStatus(t, kPods, "a", "containerStatuses: [{name: c, resources: {requests: {cpu: " + cpu + "}}}]");
+    AwaitRecount(t, "requests.cpu", cpu);
+  }
+}
+
+BEHAVIOUR("config/quota/counts-the-allocated-size-of-a-claim") {
+  t.MustCreate(kPersistentVolumeClaims, Claim("a", t.UniqueName("absent"), "1Gi"));
+  scenario::EditStatus(t, kPersistentVolumeClaims, "a", "allocatedResources: {storage: 3Gi}");
+  t.MustCreate(kResourceQuotas, Named("q").With({"spec", "hard", "requests.storage"}, "5Gi"));
+  AwaitRecount(t, "requests.storage", "3Gi");
+}
+
+BEHAVIOUR("config/quota/selects-claims-by-their-attributes-class") {
+  LimitUse(t, "q", Parsed("{persistentvolumeclaims: '0'}"), Parsed(R"({scopeSelector: {matchExpressions: [
+      {scopeName: VolumeAttributesClass, operator: In, values: [gold]}]}})"));
+  const Value claim = Claim("a", t.UniqueName("absent"), "1Gi");
+  const auto create = [&](const Value& object) { return t.Create(kPersistentVolumeClaims, object, {.dry_run = true}); };
+  ExpectAdmission(t, create(claim.With({"spec", "volumeAttributesClassName"}, "gold")), "exceeded quota: q");
+  ExpectAdmission(t, create(claim.With({"spec", "volumeAttributesClassName"}, "silver")), "");
+  ExpectAdmission(t, create(claim), "");
+}
+
+BEHAVIOUR("config/limits/apply-to-every-update-of-a-claim") {
+  t.MustCreate(kPersistentVolumeClaims, Claim("a", t.UniqueName("absent"), "3Gi"));
+  t.MustCreate(kLimitRanges, RangeOf("[{type: PersistentVolumeClaim, max: {storage: 2Gi}}]"));
+  const Value patch = Parsed("{metadata: {labels: {a: b}}}");
+  t.Eventually("a new label is rejected", [&] {
+    const auto result = t.Patch(kPersistentVolumeClaims, "a", PatchType::kMerge, patch, "", {.dry_run = true});
+    return !result.ok() && result.error().message().find("maximum storage usage") != std::string::npos;
+  });
+  t.MustDelete(kPersistentVolumeClaims, "a");
+  t.EventuallyGone(kPersistentVolumeClaims, "a");
 }
 
 }  // namespace kp::conformance

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/controllers/scenario.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "reference/client/resources.h"
 
@@ -269,6 +270,46 @@ BEHAVIOUR("pods/update/gates-may-only-go") {
   t.ExpectError(change(gates({"b"})), 422, "Invalid", "only deletion is allowed");
   t.ExpectError(change(Obj({{"nodeSelector", Obj({{"other", "label"}})}})), 422, "Invalid",
                 "pod updates may not change fields");
+}
+
+BEHAVIOUR("pods/admission/reuses-an-existing-token-volume") {
+  const Value pod = scenario::Merged(
+      IdlePod("p"), "spec: {automountServiceAccountToken: true, volumes: [{name: kube-api-access-own, emptyDir: {}}]}");
+  const Value spec = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create the pod")["spec"];
+  t.ExpectEq(TokenMountOf(spec["containers"][0]), "kube-api-access-own", "the volume at the path of the token");
+  const auto is_token = [](const Value& volume) { return volume["name"].AsString().starts_with("kube-api-access-"); };
+  t.Expect(std::ranges::count_if(spec["volumes"].items(), is_token) == 1, "no second token volume is added");
+}
+
+BEHAVIOUR("pods/admission/enforces-mountable-secrets") {
+  using scenario::Merged;
+  t.MustCreate(client::kServiceAccounts,
+               Merged(Named("robot"), "secrets: [{name: listed}], imagePullSecrets: [{name: listed}]")
+                   .With({"metadata", "annotations", "kubernetes.io/enforce-mountable-secrets"}, "true"));
+  const Value pod = IdlePod("p").Without({"spec", "imagePullSecrets"}).With({"spec", "serviceAccountName"}, "robot");
+  const auto with_container = [&](const std::string& fields) {
+    return pod.With({"spec", "containers"}, Arr({Merged(Container("c"), fields)}));
+  };
+  const auto pods_using = [&](const std::string& secret) {
+    return std::vector<Value>{
+        Merged(pod, "spec: {volumes: [{name: v, secret: {secretName: " + secret + "}}]}"),
+        Merged(pod, "spec: {imagePullSecrets: [{name: " + secret + "}]}"),
+        with_container("env: [{name: A, valueFrom: {secretKeyRef: {key: k, name: " + secret + "}}}]"),
+        with_container("envFrom: [{secretRef: {name: " + secret + "}}]")};
+  };
+  for (const Value& each : pods_using("listed"))
+    t.Must(t.Create(kPods, each, {.dry_run = true}), "use a listed Secret");
+  for (const Value& each : pods_using("other")) {
+    t.ExpectError(t.Create(kPods, each, {.dry_run = true}), 403, "Forbidden", "does not reference");
+  }
+  t.MustCreate(kPods, pod);
+  const Value debugger =
+      Merged(Obj({{"image", Container("c")["image"]}}), "name: debugger, envFrom: [{secretRef: {name: other}}]");
+  const Value patch = Obj({}).With({"spec", "ephemeralContainers"}, Arr({debugger}));
+  t.Eventually("an ephemeral container cannot use the other Secret", [&] {
+    const auto result = t.Patch(kPods, "p", client::PatchType::kMerge, patch, "ephemeralcontainers", {.dry_run = true});
+    return !result.ok() && result.error().message().find("does not reference") != std::string::npos;
+  });
 }
 
 }  // namespace kp::conformance

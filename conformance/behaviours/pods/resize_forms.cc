@@ -93,4 +93,11 @@ BEHAVIOUR("pods/resize/is-refused-with-pod-level-resources") {
   t.ExpectError(ResizeOf(t, "c", R"({"requests": {"cpu": "30m"}})"), 422, "Invalid", "pods with pod-level resources");
 }
 
+BEHAVIOUR("pods/resize/cannot-change-the-resize-policy") {
+  t.MustCreate(kPods, IdlePod("p").With({"spec", "containers"}, Arr({Sized("c", R"({"requests": {"cpu": "20m"}})")})));
+  const Value patch = Json(R"({"spec": {"containers": [
+      {"name": "c", "resizePolicy": [{"resourceName": "cpu", "restartPolicy": "RestartContainer"}]}]}})");
+  t.ExpectError(t.Patch(kPods, "p", PatchType::kStrategic, patch, "resize"), 422, "Invalid", "only cpu and memory");
+}
+
 }  // namespace kp::conformance

@@ -39,6 +39,34 @@ QuotaUse SumOf(const Value& spec, std::string_view part) {
   return sum;
 }
 
+Value RaisedToStatus(Value container, const Value& status) {
+  const auto raise = [&](std::string_view part, const Value& amounts) {
+    for (const Member& amount : amounts.members()) {
+      const std::string_view name = amount.key.text();
+      if (Quantity::OrZero(amount.value) <= Quantity::OrZero(container["resources"][part][name])) continue;
+      container = container.With({"resources", part, name}, amount.value);
+    }
+  };
+  raise("requests", status["allocatedResources"]);
+  for (const char* part : {"requests", "limits"}) raise(part, status["resources"][part]);
+  return container;
+}
+
+// A container that is being resized holds its old resources until its status reports the new ones.
+Value SpecWithHeldResources(const Value& pod) {
+  Value spec = pod["spec"];
+  for (const auto& [list, statuses] :
+       {std::pair("containers", "containerStatuses"), {"initContainers", "initContainerStatuses"}}) {
+    for (const Value& status : pod["status"][statuses].items()) {
+      for (size_t i = 0; i < spec[list].size(); ++i) {
+        if (spec[list][i]["name"] != status["name"]) continue;
+        spec = spec.With(list, spec[list].WithItem(i, RaisedToStatus(spec[list][i], status)));
+      }
+    }
+  }
+  return spec;
+}
+
 void AddCompute(const Value& spec, QuotaUse& use) {
   for (const auto& [name, amount] : SumOf(spec, "requests")) {
     if (IsOneOf(kComputed, name) || name.starts_with("hugepages-")) use[name] = amount;
@@ -74,8 +102,7 @@ bool LooksAtOtherNamespaces(const Value& affinity) {
   return false;
 }
 
-bool HasPriority(const Value& spec, const Value& requirement) {
-  const Value& name = spec["priorityClassName"];
+bool SelectsClass(const Value& requirement, const Value& name) {
   const std::string_view wanted = requirement["operator"].AsString("Exists");
   if (wanted == "Exists") return !name.empty();
   if (wanted == "DoesNotExist") return name.empty();
@@ -91,7 +118,7 @@ bool Holds(const Value& requirement, const Value& spec) {
   if (scope == "NotTerminating") return !ends;
   if (scope == "BestEffort") return QosClassOf(spec) == "BestEffort";
   if (scope == "NotBestEffort") return QosClassOf(spec) != "BestEffort";
-  if (scope == "PriorityClass") return HasPriority(spec, requirement);
+  if (scope == "PriorityClass") return SelectsClass(requirement, spec["priorityClassName"]);
   return scope == "CrossNamespacePodAffinity" && LooksAtOtherNamespaces(spec["affinity"]);
 }
 
@@ -110,8 +137,18 @@ void AddPorts(const Value& spec, QuotaUse& use) {
   use["services.loadbalancers"] = Quantity::FromInt(balanced ? 1 : 0);
 }
 
-void AddStorage(const Value& spec, QuotaUse& use) {
-  const Quantity asked = Quantity::OrZero(spec["resources"]["requests"]["storage"]);
+bool HoldsForClaim(const Value& requirement, const Value& claim) {
+  if (requirement["scopeName"].AsString() != "VolumeAttributesClass") return false;
+  const std::set<std::string> classes = AttributesClassesOf(claim);
+  if (classes.empty()) return SelectsClass(requirement, Value());
+  return std::ranges::any_of(classes, [&](const std::string& name) { return SelectsClass(requirement, Value(name)); });
+}
+
+// An expansion may still succeed after the request was lowered, so the allocated size counts if it is larger.
+void AddStorage(const Value& claim, QuotaUse& use) {
+  const Value& spec = claim["spec"];
+  const Quantity allocated = Quantity::OrZero(claim["status"]["allocatedResources"]["storage"]);
+  const Quantity asked = std::max(Quantity::OrZero(spec["resources"]["requests"]["storage"]), allocated);
   use["requests.storage"] = asked;
   const std::string name = spec["storageClassName"].str();
   if (name.empty()) return;
@@ -156,10 +193,10 @@ QuotaUse QuotaUseOf(std::string_view resource, const Value& object, WallTime now
   QuotaUse use = {{"count/" + std::string(resource), one}};
   if (IsOneOf(kOldCounts, resource)) use[std::string(resource)] = one;
   if (resource == "services") AddPorts(object["spec"], use);
-  if (resource == "persistentvolumeclaims") AddStorage(object["spec"], use);
+  if (resource == "persistentvolumeclaims") AddStorage(object, use);
   if (resource == "pods" && !HasEnded(object, now)) {
     use["pods"] = one;
-    AddCompute(object["spec"], use);
+    AddCompute(SpecWithHeldResources(object), use);
   }
   return use;
 }
@@ -173,13 +210,25 @@ bool IsLimitOf(std::string_view limit, std::string_view resource) {
   return limit == "pods" || !IsOneOf(kOldCounts, limit) ? resource == "pods" : limit == resource;
 }
 
+std::set<std::string> AttributesClassesOf(const Value& claim) {
+  const Value& status = claim["status"];
+  std::set<std::string> names = {claim["spec"]["volumeAttributesClassName"].str(),
+                                 status["currentVolumeAttributesClassName"].str(),
+                                 status["modifyVolumeStatus"]["targetVolumeAttributesClassName"].str()};
+  names.erase("");
+  return names;
+}
+
 bool IsInScope(const Value& quota, std::string_view resource, const Value& object) {
   const Value& spec = quota["spec"];
   const auto& scopes = spec["scopes"].items();
   const auto& more = spec["scopeSelector"]["matchExpressions"].items();
   if (scopes.empty() && more.empty()) return true;
-  const auto holds = [&](const Value& requirement) { return Holds(requirement, object["spec"]); };
-  return resource == "pods" && std::all_of(more.begin(), more.end(), holds) &&
+  const auto holds = [&](const Value& requirement) {
+    if (resource == "persistentvolumeclaims") return HoldsForClaim(requirement, object);
+    return resource == "pods" && Holds(requirement, object["spec"]);
+  };
+  return std::all_of(more.begin(), more.end(), holds) &&
          std::all_of(scopes.begin(), scopes.end(), [&](const Value& scope) {
            return holds(Obj({{"scopeName", scope}}));
          });

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -27,6 +28,8 @@ QuotaUse ContainersUse(const Value& spec, std::string_view part);
 QuotaUse PodUse(const Value& spec, std::string_view part);
 // Whether objects of `resource` may use what `limit` is about.
 bool IsLimitOf(std::string_view limit, std::string_view resource);
+// The VolumeAttributesClasses that a claim requests, has, or is changing to.
+std::set<std::string> AttributesClassesOf(const Value& claim);
 // Whether the quota's scopes take the object in.
 bool IsInScope(const Value& quota, std::string_view resource, const Value& object);
 // Containers must say what they need of some limits: "limits.cpu for: a,b; limits.memory for: b", or "".

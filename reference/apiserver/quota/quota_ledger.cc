@@ -32,8 +32,9 @@ bool IsCounted(const api::Kind& kind, const Value& old, const Value& now) {
   return is_new || kind.gvk.kind == "Service" || kind.gvk.kind == "PersistentVolumeClaim";
 }
 
-// A pod gets into the scope of other quotas when it gets a deadline.
+// A pod gets into the scope of other quotas when it gets a deadline, and a claim when its attributes class changes.
 bool ChangesScope(const api::Kind& kind, const Value& old, const Value& now) {
+  if (kind.gvk.kind == "PersistentVolumeClaim") return api::AttributesClassesOf(old) != api::AttributesClassesOf(now);
   constexpr std::string_view kDeadline = "activeDeadlineSeconds";
   return kind.gvk.kind == "Pod" && !old.is_null() && old["spec"].Has(kDeadline) != now["spec"].Has(kDeadline);
 }

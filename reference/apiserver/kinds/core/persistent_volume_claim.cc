@@ -73,11 +73,14 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
 
 Quantity Asked(const Value& object) { return Quantity::OrZero(object["spec"]["resources"]["requests"]["storage"]); }
 
-// PersistentVolumeClaimResize.
+// LimitRanger and PersistentVolumeClaimResize. LimitRanges exempt a terminating claim, so that it can lose its
+// finalizers.
 ApiResult<Value> AdmitUpdate(const HookContext& context, const Value& object, const Value& old) {
+  if (old["metadata"]["deletionTimestamp"].empty()) {
+    const ApiStatus limited = CheckLimits(LimitRangesIn(context, object), "persistentvolumeclaims", object);
+    if (!limited.ok()) return limited;
+  }
   if (Asked(object) <= Asked(old)) return object;
-  const ApiStatus limited = CheckLimits(LimitRangesIn(context, object), "persistentvolumeclaims", object);
-  if (!limited.ok()) return limited;
   if (old["status"]["phase"].AsString() != "Bound") return object;
   const WatchCache::Entry* found = Classes(context).Find(old["spec"]["storageClassName"].AsString());
   if (found != nullptr && found->object["allowVolumeExpansion"].AsBool()) return object;

@@ -35,6 +35,7 @@ using api::Value;
 
 namespace {
 
+constexpr const char* kTokenVolumePrefix = "kube-api-access-";
 constexpr std::string_view kTokenPath = "/var/run/secrets/kubernetes.io/serviceaccount";
 
 // Pods of one Deployment come with the same nodes in their spec (RecentParts), which then stay the same.
@@ -141,13 +142,22 @@ Value TokenVolume(const std::string& name) {
   return api::Obj({{"name", name}, {"projected", kSources}});
 }
 
+// A pod already has a token volume if it is a copy of another pod, or if it is admitted again after a webhook.
+std::string TokenVolumeNameOf(const Value& spec) {
+  for (const Value& volume : spec["volumes"].items()) {
+    if (volume["name"].AsString().starts_with(kTokenVolumePrefix)) return volume["name"].str();
+  }
+  return "";
+}
+
 Value WithTokenMounted(const HookContext& context, const Value& spec) {
   const auto lacks = [](const Value& container) {
     const auto mounts = container["volumeMounts"].items();
     return std::none_of(mounts.begin(), mounts.end(),
                         [](const Value& mount) { return mount["mountPath"].AsString() == kTokenPath; });
   };
-  const std::string name = "kube-api-access-" + context.random->NameSuffix(5);
+  const std::string existing = TokenVolumeNameOf(spec);
+  const std::string name = existing.empty() ? kTokenVolumePrefix + context.random->NameSuffix(5) : existing;
   const Value mount = api::Obj({{"name", name}, {"readOnly", true}, {"mountPath", kTokenPath}});
   Value out = spec;
   bool used = false;
@@ -160,7 +170,7 @@ Value WithTokenMounted(const HookContext& context, const Value& spec) {
                      out[list].WithItem(i, container.With("volumeMounts", container["volumeMounts"].Append(mount))));
     }
   }
-  return used ? out.With("volumes", out["volumes"].Append(TokenVolume(name))) : spec;
+  return used && existing.empty() ? out.With("volumes", out["volumes"].Append(TokenVolume(name))) : out;
 }
 
 const api::Kind& ServiceAccountKind() {
@@ -188,6 +198,47 @@ std::string_view NameAtAdmission(const Value& object) {
   return generated ? prefix : name;
 }
 
+bool AdmitsAccounts(const HookContext& context) {
+  return context.admission == nullptr || context.admission->Runs("ServiceAccount");
+}
+
+bool EnforcesMountableSecrets(const Value& account) {
+  constexpr std::string_view kTrue[] = {"1", "t", "T", "true", "True", "TRUE"};
+  const Value& annotation = account["metadata"]["annotations"]["kubernetes.io/enforce-mountable-secrets"];
+  return std::ranges::count(kTrue, annotation.AsString()) > 0;
+}
+
+// Checks the Secrets that `spec`, which may be a part of the pod's spec, refers to. Projected volumes are exempt.
+// Source: kubernetes plugin/pkg/admission/serviceaccount.
+ApiStatus CheckMountableSecrets(const Value& account, const Value& pod, const Value& spec) {
+  if (!EnforcesMountableSecrets(account)) return {};
+  std::vector<std::string> unlisted;
+  const auto check = [&](std::string_view list, const Value& name) {
+    const auto matches = [&](const Value& reference) { return reference["name"] == name; };
+    if (!name.is_null() && std::ranges::none_of(account[list].items(), matches)) unlisted.push_back(name.str());
+  };
+  for (const Value& volume : spec["volumes"].items()) check("secrets", volume["secret"]["secretName"]);
+  for (std::string_view list : {"initContainers", "containers", "ephemeralContainers"}) {
+    for (const Value& container : spec[list].items()) {
+      for (const Value& each : container["env"].items()) check("secrets", each["valueFrom"]["secretKeyRef"]["name"]);
+      for (const Value& each : container["envFrom"].items()) check("secrets", each["secretRef"]["name"]);
+    }
+  }
+  for (const Value& secret : spec["imagePullSecrets"].items()) check("imagePullSecrets", secret["name"]);
+  if (unlisted.empty()) return {};
+  return ApiStatus::Forbidden("", "pods", NameAtAdmission(pod),
+                              "service account " + account["metadata"]["name"].str() +
+                                  " does not reference the secret " + Quote(unlisted.front()));
+}
+
+ApiStatus AdmitEphemeralContainers(const HookContext& context, const Value& pod) {
+  if (!AdmitsAccounts(context)) return {};
+  const Value& spec = pod["spec"];
+  const Value account =
+      context.Find({&ServiceAccountKind(), pod["metadata"]["namespace"].str(), spec["serviceAccountName"].str()});
+  return CheckMountableSecrets(account, pod, api::Obj({{"ephemeralContainers", spec["ephemeralContainers"]}}));
+}
+
 ApiResult<Value> WithServiceAccount(const HookContext& context, const Value& object) {
   const Value& meta = object["metadata"];
   Value spec = object["spec"];
@@ -200,6 +251,7 @@ ApiResult<Value> WithServiceAccount(const HookContext& context, const Value& obj
                                 "error looking up service account " + meta["namespace"].str() + "/" + name +
                                     ": serviceaccount \"" + name + "\" not found");
   }
+  if (ApiStatus status = CheckMountableSecrets(account, object, spec); !status.ok()) return status;
   const Value& pod_says = spec["automountServiceAccountToken"];
   const bool mount = pod_says.is_bool() ? pod_says.AsBool() : account["automountServiceAccountToken"].AsBool(true);
   if (mount) spec = WithTokenMounted(context, spec);
@@ -216,7 +268,7 @@ ApiResult<Value> AdmitCreate(const HookContext& context, const Value& object) {
   }
   // A kubelet's static pod runs whatever is written here.
   const bool mirrors = object["metadata"]["annotations"].Has("kubernetes.io/config.mirror");
-  const bool has_account = !mirrors && (context.admission == nullptr || context.admission->Runs("ServiceAccount"));
+  const bool has_account = !mirrors && AdmitsAccounts(context);
   ApiResult<Value> spec = has_account ? WithServiceAccount(context, object) : ApiResult<Value>(object["spec"]);
   if (spec.ok()) spec = WithPriority(context, NameAtAdmission(object), *spec);
   if (spec.ok()) spec = WithRuntimeClass(context, NameAtAdmission(object), WithTolerations(*spec));
@@ -298,6 +350,7 @@ KindHooks PodHooks() {
           .warn = WarnOfPod,
           .parts = {{.subresource = "ephemeralcontainers",
                      .take = WithEphemeralContainersOf,
+                     .admit = AdmitEphemeralContainers,
                      .validate = CheckEphemeralContainers},
                     {.subresource = "resize", .take = WithResourcesOf, .admit = AdmitResize, .validate = CheckResize}},
           .grace_seconds = GraceSeconds,

@@ -64,9 +64,10 @@ Value WithResourcesOf(const Value& pod, const Value& other) {
       continue;
     }
     for (size_t i = 0; i < before.size(); ++i) {
-      const Value& resources = wanted[i]["resources"];
-      if (resources == before[i]["resources"]) continue;
-      spec = spec.With(list, spec[list].WithItem(i, before[i].With("resources", resources)));
+      for (const char* field : {"resources", "resizePolicy"}) {
+        if (wanted[i][field] == before[i][field]) continue;
+        spec = spec.With(list, spec[list].WithItem(i, spec[list][i].With(field, wanted[i][field])));
+      }
     }
   }
   return pod.With("spec", spec);
@@ -100,6 +101,11 @@ FieldCauses CheckResize(const Value& pod, const Value& old) {
     for (size_t i = 0; i < old["spec"][list].size(); ++i) {
       const Value& before = old["spec"][list][i]["resources"];
       const Checked resources = spec[list].Item(i)["resources"];
+      if (!std::ranges::equal(pod["spec"][list][i]["resizePolicy"].items(),
+                              old["spec"][list][i]["resizePolicy"].items())) {
+        spec.Forbidden("only cpu and memory resources are mutable");
+        continue;
+      }
       if (list == kLists[0] && old["spec"][list][i]["restartPolicy"].AsString() != "Always") {
         const bool changed =
             std::ranges::any_of(kParts, [&](const char* part) { return resources.value()[part] != before[part]; });

@@ -6,7 +6,7 @@
 
 namespace kp::apiserver {
 
-// `pod` with what `other` says of the resources of its containers.
+// Copies the resources of the containers from `other`, and their resizePolicy so that CheckResize can reject a change.
 api::Value WithResourcesOf(const api::Value& pod, const api::Value& other);
 // The LimitRanges of its namespace hold for it as for a new one.
 api::ApiStatus AdmitResize(const HookContext& context, const api::Value& pod);
