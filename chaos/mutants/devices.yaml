@@ -4,6 +4,12 @@
   by: [scheduling/devices/are-for-one-claim-at-a-time]
   in: reference/scheduler/devices/device_claims.cc
   replace: offer.taken.merge(DevicesOf(claim["status"]["allocation"]));
+- name: scheduler-attempts-pods-without-their-claims
+  breaks: a pod whose ResourceClaim is missing is reported as unschedulable
+  by: [scheduling/devices/a-missing-claim-delays-the-first-attempt]
+  in: reference/scheduler/scheduler.cc
+  replace: 'pod.devices->lacks_claim'
+  with: 'false'
 - name: devices-do-not-bind-pods-to-nodes
   breaks: a pod may run where its devices are not
   by: [scheduling/devices/decide-where-a-pod-runs]

@@ -55,6 +55,23 @@
   by: [scheduling/fit/counts-further-resources]
   in: reference/scheduler/node_resources.cc
   replace: check(amount, node.allocatable.Scalar(name), node.requested.Scalar(name), name);
+- name: scheduler-resets-the-transition-time
+  breaks: each new reason or message changes the lastTransitionTime of PodScheduled
+  by: [scheduling/explain/a-new-reason-keeps-the-transition-time]
+  in: reference/scheduler/scheduler_writes.cc
+  replace: 'if (known.Status() != "False")'
+- name: scheduler-counts-only-the-spec-of-resized-pods
+  breaks: resources are given away before a resize has released them
+  by: [scheduling/fit/counts-old-requests-until-a-resize-is-done]
+  in: reference/scheduler/pod_info.cc
+  replace: 'status["resources"].is_null()'
+  with: 'true'
+- name: scheduler-counts-infeasible-resizes
+  breaks: an infeasible resize keeps other pods off the node
+  by: [scheduling/fit/ignores-an-infeasible-resize]
+  in: reference/scheduler/pod_info.cc
+  replace: '"Infeasible"'
+  with: '"Never"'
 - name: scheduler-ignores-preferred-taints
   breaks: PreferNoSchedule has no effect
   by: [scheduling/taints/a-wish-decides-among-nodes]

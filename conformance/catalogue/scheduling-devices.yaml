@@ -49,3 +49,13 @@
   then: the pod is unschedulable until the NoSchedule taint is removed, and is evicted because of the NoExecute taint
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: scheduling/devices/a-missing-claim-delays-the-first-attempt
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/scheduler/framework/plugins/dynamicresources/dynamicresources.go"]
+  since: "1.34"
+  given: a pod whose ResourceClaim does not exist
+  when: the claim is created later
+  then: the pod gets the condition PodScheduled only after that
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

@@ -437,3 +437,32 @@
   when: the scheduler tries it
   then: its condition PodScheduled has the pod's generation as observedGeneration
   runs_on: [sim, process, remote]
+
+- id: scheduling/explain/a-new-reason-keeps-the-transition-time
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/scheduler/schedule_one.go"]
+  since: "1.27"
+  given: a pod with a scheduling gate that fits no node
+  when: the gate is removed
+  then: the reason of the condition PodScheduled changes to Unschedulable, and its lastTransitionTime stays the same
+  runs_on: [sim, process, remote]
+
+- id: scheduling/fit/counts-old-requests-until-a-resize-is-done
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/component-helpers/resource/helpers.go"]
+  since: "1.33"
+  given: a pod whose CPU request was lowered in place, and whose status still has the old request
+  when: another pod needs the difference
+  then: that pod is unschedulable until the status has the new request
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: scheduling/fit/ignores-an-infeasible-resize
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/component-helpers/resource/helpers.go"]
+  since: "1.33"
+  given: a pod whose spec requests more CPU than its status reports, and whose resize is infeasible
+  when: another pod needs the difference
+  then: that pod is scheduled to the node
+  needs: [disruption]
+  runs_on: [sim, process, remote]

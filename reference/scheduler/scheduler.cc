@@ -26,6 +26,13 @@ constexpr int kMostUnansweredBindings = 256;
 
 constexpr std::string_view kExtender = "Extender";
 
+// A pod is not attempted, and so reports no failure, until its ResourceClaims exist.
+// Source: kubernetes pkg/scheduler/framework/plugins/dynamicresources, PreEnqueue.
+bool AwaitsClaim(const PodInfo& pod, const Profile& profile) {
+  return pod.devices != nullptr && pod.devices->lacks_claim &&
+         std::ranges::any_of(profile.filters, [](const auto& filter) { return filter->name() == "DynamicResources"; });
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Scheduler>> Scheduler::Create(runtime::Env& env, const SchedulerOptions& options) {
@@ -123,6 +130,7 @@ void Scheduler::Decide(const Pod& pod) {
   pod->attempted_at = env_.Now();
   if (awaiting_volumes_.erase(pod->key) > 0) cluster_.RemovePod(pod->key);
   const Profile& profile = DeskOf(*pod).profile;
+  if (AwaitsClaim(*pod, profile)) return queue_.AddUnschedulable(pod, {}, false, env_.Now());
   Feasible feasible = cycle_.Filter(*pod, cluster_, profile);
   if (feasible.nodes.empty()) return FindRoom(pod, Cycle::Failure(std::move(feasible), cluster_));
   const bool asks = std::ranges::any_of(extenders_, [&](const auto& extender) {

@@ -91,16 +91,17 @@ void Scheduler::OnPlacedPod(const Value& old, const Value& now) {
   assumed_.erase(pod->key);
   told_.erase(pod->key);
   queue_.Remove(pod->key);
+  const auto known = cluster_.FindPod(pod->key);
+  const bool shrinks = known != nullptr && !Within(known->requests, pod->requests);
   cluster_.AddPod(pod, pod->node);
+  // A resize gives resources back when the status reports it.
+  if (shrinks) return Changed({Change::Kind::kPod, old, now});
   // Other pods may wait for one like this near them, or for it to leave.
   const bool was_there = OccupiesNode(old);
   const bool same_labels = PodView(old).Labels() == PodView(now).Labels();
   const bool same_stay = PodView(old).IsBeingDeleted() == PodView(now).IsBeingDeleted();
   if (was_there && same_labels && same_stay && PodView(old).Spec() == PodView(now).Spec()) return;
-  Change change{Change::Kind::kPod, was_there ? old : Value(), now};
-  // A pod can give resources back while it runs.
-  if (was_there && !Within(PodInfo(old).requests, pod->requests)) return Changed(std::move(change));
-  arrivals_.push_back(std::move(change));
+  arrivals_.push_back({Change::Kind::kPod, was_there ? old : Value(), now});
   Wake();
 }
 

@@ -131,12 +131,12 @@ void Scheduler::Report(const PodInfo& pod, std::string_view reason, const std::s
   const bool same = known.Status() == "False" && known.Reason() == reason && known.Message() == message &&
                     (observed.is_null() || observed.AsInt() == current.Generation());
   if (same && current.NominatedNodeName() == nomination.value_or(std::string(current.NominatedNodeName()))) return;
-  const Value condition = Obj({{"type", "PodScheduled"},
-                               {"status", "False"},
-                               {"reason", reason},
-                               {"message", message},
-                               {"observedGeneration", current.Generation()},
-                               {"lastTransitionTime", FormatRfc3339(env_.Wall())}});
+  Value condition = Obj({{"type", "PodScheduled"},
+                         {"status", "False"},
+                         {"reason", reason},
+                         {"message", message},
+                         {"observedGeneration", current.Generation()}});
+  if (known.Status() != "False") condition = condition.With("lastTransitionTime", FormatRfc3339(env_.Wall()));
   Value status = Obj({{"conditions", api::Arr({condition})}});
   if (nomination) status = status.With("nominatedNodeName", nomination->empty() ? Value() : Value(*nomination));
   PatchStatus(pod, status);

@@ -160,4 +160,15 @@ BEHAVIOUR("scheduling/devices/rules-taint-them") {
   RemoveFinalizers(t, kPods, "p");
 }
 
+BEHAVIOUR("scheduling/devices/a-missing-claim-delays-the-first-attempt") {
+  const auto is_attempted = [](const Value& pod) { return HasCondition(pod, "PodScheduled", "False"); };
+  t.MustCreate(kPods, Claiming("p", "resourceClaimName", "a"));
+  t.MustCreate(kPods, IdlePod("witness"));
+  t.EventuallyObject(kPods, "witness", "the scheduler has attempted a later pod", is_attempted);
+  t.Always(
+      "the pod without its claim has no condition", [&] { return !is_attempted(t.MustGet(kPods, "p")); }, 1s);
+  t.MustCreate(kResourceClaims, Named("a").With("spec", ClaimSpec({.device_class = t.UniqueName("absent")})));
+  t.EventuallyObject(kPods, "p", "the scheduler has attempted it", is_attempted);
+}
+
 }  // namespace kp::conformance

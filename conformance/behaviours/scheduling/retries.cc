@@ -95,4 +95,20 @@ BEHAVIOUR("scheduling/retry/the-condition-names-the-generation-that-was-tried") 
       [](const Value& pod) { return ConditionOf(pod, "PodScheduled")["observedGeneration"].AsInt() == 1; });
 }
 
+BEHAVIOUR("scheduling/explain/a-new-reason-keeps-the-transition-time") {
+  t.MustCreate(client::kPods,
+               IdlePod("p").With({"spec", "schedulingGates"}, Arr({Obj({{"name", "example.com/hold"}})})));
+  const Value condition =
+      Obj({{"type", "PodScheduled"}, {"status", "False"}, {"lastTransitionTime", "2020-01-01T00:00:00Z"}});
+  t.Must(t.Patch(client::kPods, "p", client::PatchType::kStrategic,
+                 Obj({{"status", Obj({{"conditions", Arr({condition})}})}}), "status"),
+         "backdate the condition");
+  t.MustPatch(client::kPods, "p", client::PatchType::kMerge,
+              Obj({{"spec", Obj({{"schedulingGates", Value::Array({})}})}}));
+  AwaitUnschedulable(t, "p");
+  const Value pod = t.MustGet(client::kPods, "p");
+  t.ExpectEq(ConditionOf(pod, "PodScheduled")["lastTransitionTime"], condition["lastTransitionTime"],
+             "lastTransitionTime");
+}
+
 }  // namespace kp::conformance

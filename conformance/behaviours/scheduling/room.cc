@@ -67,4 +67,46 @@ BEHAVIOUR("scheduling/retry/when-a-pod-ends") {
   t.ExpectEq(AwaitBound(t, "second"), node, "the node that has room again");
 }
 
+namespace {
+
+// Writes the CPU request that the pod's container has on its node, as a kubelet does.
+void ReportCpuRequest(Context& t, const std::string& pod, std::string_view cpu) {
+  const Value requests = Obj({{"cpu", cpu}});
+  const Value container =
+      Obj({{"name", "c"}, {"allocatedResources", requests}, {"resources", Obj({{"requests", requests}})}});
+  t.Must(t.Patch(kPods, pod, client::PatchType::kMerge,
+                 Obj({{"status", Obj({{"containerStatuses", Arr({container})}})}}), "status"),
+         "report the resources of the container");
+}
+
+}  // namespace
+
+BEHAVIOUR("scheduling/fit/counts-old-requests-until-a-resize-is-done") {
+  const std::string node = BareNode(t, {.cpu = "4"});
+  t.MustCreate(kPods, WithRequest(PodFor("first", node), "cpu", "3"));
+  AwaitBound(t, "first");
+  ReportCpuRequest(t, "first", "3");
+  const Value smaller = Obj({{"name", "c"}}).With({"resources", "requests", "cpu"}, "1");
+  t.Must(t.Patch(kPods, "first", client::PatchType::kStrategic, Obj({{"spec", Obj({{"containers", Arr({smaller})}})}}),
+                 "resize"),
+         "lower the request");
+  t.MustCreate(kPods, WithRequest(PodFor("second", node), "cpu", "2"));
+  AwaitUnschedulable(t, "second", "Insufficient cpu");
+  ReportCpuRequest(t, "first", "1");
+  AwaitBound(t, "second");
+}
+
+BEHAVIOUR("scheduling/fit/ignores-an-infeasible-resize") {
+  const std::string node = BareNode(t, {.cpu = "4"});
+  t.MustCreate(kPods, WithRequest(PodFor("first", node), "cpu", "3"));
+  AwaitBound(t, "first");
+  ReportCpuRequest(t, "first", "1");
+  const Value condition = Obj({{"type", "PodResizePending"}, {"status", "True"}, {"reason", "Infeasible"}});
+  t.Must(t.Patch(kPods, "first", client::PatchType::kStrategic,
+                 Obj({{"status", Obj({{"conditions", Arr({condition})}})}}), "status"),
+         "report the resize as infeasible");
+  t.MustCreate(kPods, WithRequest(PodFor("second", node), "cpu", "2"));
+  AwaitBound(t, "second");
+}
+
 }  // namespace kp::conformance

@@ -78,6 +78,7 @@ std::shared_ptr<const PodDevices> DeviceClaims::Of(const Value& object) const {
     const std::string name = NameOf(pod, wanted);
     const MetadataView claim(claims_.Get(client::MakeKey(pod.Namespace(), name)));
     devices->problem = ProblemOf(pod, wanted, name, claim);
+    devices->lacks_claim = !devices->problem.empty();
     if (devices->problem.empty() && pending_.contains(std::string(claim.Uid())))
       devices->problem = "resource claim " + claim.NamespacedName() + " is in the process of being allocated";
     if (!devices->problem.empty()) return devices;

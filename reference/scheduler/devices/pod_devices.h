@@ -11,6 +11,7 @@ namespace kp::scheduler {
 
 struct PodDevices {
   std::string problem;              // why no node at all can take the pod now
+  bool lacks_claim = false;         // a claim is missing, terminating or owned by another pod
   std::vector<api::Value> places;   // NodeSelectors of claims that have their devices already
   std::vector<api::Value> waiting;  // claims that have none yet
   std::vector<api::Value> all;
