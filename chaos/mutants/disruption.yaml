@@ -17,6 +17,18 @@
   in: reference/controllers/disruption/expected_pods.cc
   after: expected.has_unmanaged = true;
   insert: ++expected.count;
+- name: budget-warns-only-with-a-new-status
+  breaks: UnmanagedPods is reported only if the status changes
+  by: [pods/budget/warns-of-a-new-pod-without-controller]
+  in: reference/controllers/disruption.cc
+  replace: 'if (demand.has_unmanaged)'
+  with: 'if (demand.has_unmanaged && !plan.writes.empty())'
+- name: budget-reads-no-custom-scale
+  breaks: a budget cannot count the pods of a custom resource
+  by: [pods/budget/reads-the-scale-of-a-custom-resource]
+  in: reference/controllers/disruption/expected_pods.cc
+  replace: 'if (is_custom)'
+  with: 'if (is_custom && false)'
 - name: budget-waits-too-long-for-a-deletion
   breaks: a pod that was not deleted counts again after twenty minutes, not two
   by: [pods/budget/gets-back-what-was-not-used]

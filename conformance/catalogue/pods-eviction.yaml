@@ -132,3 +132,20 @@
   then: the request succeeds, the pod is not deleted, and the budget's status does not change
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/budget/warns-of-a-new-pod-without-controller
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/disruption/disruption.go"]
+  since: "1.27"
+  given: a PodDisruptionBudget with maxUnavailable and no pods
+  when: a pending pod without a controller is created, which leaves the status unchanged
+  then: the budget gets the event UnmanagedPods
+  runs_on: [sim, process, remote]
+
+- id: pods/budget/reads-the-scale-of-a-custom-resource
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/disruption/disruption.go"]
+  given: a pod whose controller is a custom resource with a scale subresource
+  when: a PodDisruptionBudget with maxUnavailable selects the pod
+  then: expectedPods and desiredHealthy follow from the replicas of that scale
+  runs_on: [sim, process, remote]

@@ -32,6 +32,8 @@ using client::kPods;
 
 // A pod whose eviction was allowed should be on its way out by then.
 constexpr Duration kDeletionTimeout = 2min;
+// The delay before the scales of custom resources are read again, after a failed request.
+constexpr Duration kScaleRetry = 5s;
 
 void WakeBudgetsOf(const Value& labels, std::string_view ns, const ClusterView& view, Keys& keys) {
   for (const Value& budget : view.List(kPodDisruptionBudgets, ns)) {
@@ -77,12 +79,13 @@ struct Demand {
   bool has_unmanaged = false;
 };
 
-Result<Demand> DemandOf(const ClusterView& view, const DisruptionBudgetView& budget, const std::vector<PodView>& pods) {
+Result<Demand> DemandOf(const ClusterView& view, const DisruptionBudgetView& budget, const std::vector<PodView>& pods,
+                        Questions& questions) {
   const Value& least = budget.MinAvailable();
   const Value& most_missing = budget.MaxUnavailable();
   if (least.is_int()) return Demand{.expected = static_cast<int64_t>(pods.size()), .healthy = least.AsInt()};
   if (least.is_null() && most_missing.is_null()) return Demand{};
-  const Result<ExpectedPods> expected = ExpectedPodsOf(view, pods);
+  const Result<ExpectedPods> expected = ExpectedPodsOf(view, pods, questions);
   if (!expected.ok()) return expected.status();
   const int64_t healthy =
       most_missing.is_null()
@@ -116,7 +119,8 @@ class DisruptionController : public Controller {
   std::string reporter() const override { return "controllermanager"; }
 
   std::vector<Watch> watches() const override {
-    std::vector<Watch> watches = {{kPodDisruptionBudgets, WakeItself}, {kPods, WakeForPod}};
+    std::vector<Watch> watches = {
+        {kPodDisruptionBudgets, WakeItself}, {kPods, WakeForPod}, {client::kCustomResourceDefinitions}};
     for (const client::Resource& resource : ScalableResources()) watches.push_back({resource, WakeForScale});
     return watches;
   }
@@ -126,8 +130,15 @@ class DisruptionController : public Controller {
     const DisruptionBudgetView budget(view.Get(kPodDisruptionBudgets, key));
     if (budget.IsAbsent()) return {};
     const std::vector<PodView> pods = PodsOf(view, budget);
-    const Result<Demand> demand = DemandOf(view, budget, pods);
-    return demand.ok() ? Count(budget, pods, *demand, now) : ReportFailure(budget, demand.status().message(), now);
+    Plan asking;
+    Questions questions(view, asking);
+    const Result<Demand> demand = DemandOf(view, budget, pods, questions);
+    // Pods of further owners can appear during each round of questions. Their arrival wakes the budget again.
+    if (questions.IsWaiting()) return view.answers().empty() ? asking : Plan();
+    if (demand.ok()) return Count(budget, pods, *demand, now);
+    Plan plan = ReportFailure(budget, demand.status().message(), now);
+    if (demand.status().code() == Code::kUnavailable) plan.RequeueAfter(kScaleRetry);
+    return plan;
   }
 
  private:
@@ -147,7 +158,6 @@ class DisruptionController : public Controller {
     const Value& conditions = budget.BudgetStatus()["conditions"];
     if (!conditions.empty()) status = status.With("conditions", conditions);
     plan.SetStatus(kPodDisruptionBudgets, budget.object(), api::WithDisruptionsAllowed(status, allowed, now));
-    if (plan.writes.empty()) return plan;
     if (pods.empty()) plan.Record(budget.object(), "Normal", "NoPods", "No matching pods found");
     if (demand.has_unmanaged) {
       plan.Record(budget.object(), "Warning", "UnmanagedPods",

@@ -66,7 +66,7 @@ class DisruptionTest : public testing::Test {
   }
 
   TestView view_{{kPodDisruptionBudgets, kPods, kDeployments, kReplicaSets, client::kReplicationControllers,
-                  client::kStatefulSets, client::kJobs}};
+                  client::kStatefulSets, client::kJobs, client::kCustomResourceDefinitions}};
   std::unique_ptr<Controller> controller_ = MakeDisruptionController({});
 };
 

@@ -6,10 +6,11 @@
 
 #include "reference/api/views/pod.h"
 #include "reference/controllers/framework/cluster_view.h"
+#include "reference/controllers/framework/questions.h"
 
 namespace kp::controllers {
 
-// The kinds of controllers that say how many pods they want: those with a subresource `scale`.
+// The built-in kinds of controllers that say how many pods they want: those with a subresource `scale`.
 const std::vector<client::Resource>& ScalableResources();
 
 struct ExpectedPods {
@@ -18,6 +19,8 @@ struct ExpectedPods {
 };
 
 // Of all controllers of these pods. An error if one of them is gone, or has no scale.
-Result<ExpectedPods> ExpectedPodsOf(const ClusterView& view, const std::vector<api::PodView>& pods);
+// The scales of custom resources are read from the server, so the result is incomplete while `questions` is waiting.
+Result<ExpectedPods> ExpectedPodsOf(const ClusterView& view, const std::vector<api::PodView>& pods,
+                                    Questions& questions);
 
 }  // namespace kp::controllers
