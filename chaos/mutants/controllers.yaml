@@ -205,13 +205,30 @@
   breaks: NoExecute taints evict nothing
   by: [nodes/taints/no-execute-evicts-at-once]
   in: reference/controllers/taint_eviction.cc
-  replace: if (!pod.IsAbsent() && !pod.IsBeingDeleted()) time = ToleratedTime(pod, node);
+  replace: if (!pod.IsAbsent()) time = ToleratedTime(pod, node);
 - name: taint-eviction-marks-nothing
   breaks: evicted pods do not say why they go
   by: [nodes/taints/evicted-pod-tells-of-its-disruption]
   in: reference/controllers/taint_eviction.cc
   function: IsMarked
   insert: return true;
+- name: taint-eviction-skips-terminating-pods
+  breaks: a terminating pod is not marked as disrupted by a taint
+  by: [nodes/taints/terminating-pods-are-marked-too]
+  in: reference/controllers/taint_eviction.cc
+  replace: 'if (!IsMarked(pod))'
+  with: 'if (!IsMarked(pod) && !pod.IsBeingDeleted())'
+- name: taint-eviction-keeps-an-earlier-reason
+  breaks: the condition DisruptionTarget keeps the reason of an earlier disruption
+  by: [nodes/taints/terminating-pods-are-marked-too]
+  in: reference/controllers/taint_eviction.cc
+  replace: '&& condition.Reason() == "DeletionByTaintManager"'
+- name: taint-eviction-cancels-silently
+  breaks: no event reports a cancelled eviction
+  by: [nodes/taints/a-cancelled-eviction-is-reported]
+  in: reference/controllers/taint_eviction.cc
+  replace: 'if (is_spared)'
+  with: 'if (is_spared && false)'
 - name: taint-eviction-minds-every-effect
   breaks: NoSchedule taints evict pods
   by: [nodes/taints/no-schedule-leaves-pods-alone]

@@ -287,3 +287,22 @@
   then: the pod is not deleted
   needs: [disruption, fast-time]
   runs_on: [sim, process, remote]
+
+- id: nodes/taints/terminating-pods-are-marked-too
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/tainteviction/taint_eviction.go"]
+  since: "1.26"
+  given: a terminating pod that has the condition DisruptionTarget for another reason
+  when: its node gets a NoExecute taint that it does not tolerate
+  then: the reason of the condition changes to DeletionByTaintManager
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: nodes/taints/a-cancelled-eviction-is-reported
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/tainteviction/taint_eviction.go"]
+  given: a pod that tolerates a NoExecute taint of its node for an hour
+  when: the taint is removed
+  then: the pod stays, and an event TaintManagerEviction reports the cancellation
+  needs: [disruption]
+  runs_on: [sim, process, remote]

@@ -46,7 +46,10 @@ std::optional<Duration> ToleratedTime(const PodView& pod, const NodeView& node) 
   return shortest;
 }
 
-bool IsMarked(const PodView& pod) { return api::HasCondition(pod.object(), "DisruptionTarget", "True"); }
+bool IsMarked(const PodView& pod) {
+  const api::ConditionView condition = pod.Condition("DisruptionTarget");
+  return condition.IsTrue() && condition.Reason() == "DeletionByTaintManager";
+}
 
 class TaintEvictionController : public Controller {
  public:
@@ -60,9 +63,11 @@ class TaintEvictionController : public Controller {
     const PodView pod(view.Get(kPods, key));
     const NodeView node(view.Get(kNodes, pod.NodeName()));
     std::optional<Duration> time;
-    if (!pod.IsAbsent() && !pod.IsBeingDeleted()) time = ToleratedTime(pod, node);
+    if (!pod.IsAbsent()) time = ToleratedTime(pod, node);
     if (!time) {
-      tainted_since_.erase(key);
+      const auto pending = tainted_since_.extract(key);
+      const bool is_spared = pending && pending.mapped().uid == pod.Uid() && !pod.IsBeingDeleted() && !node.IsAbsent();
+      if (is_spared) plan.Record(pod.object(), "Normal", "TaintManagerEviction", "Cancelling deletion of Pod " + key);
       return plan;
     }
     Since& since = tainted_since_[key];
@@ -82,6 +87,7 @@ class TaintEvictionController : public Controller {
       plan.requeue_after = Duration(1ms);
       return plan;
     }
+    if (pod.IsBeingDeleted()) return plan;
     Write write = Write::DeleteThis(kPods, pod.object());
     write.event = EventNote{pod.object(), "Normal", "TaintManagerEviction", "Marking for deletion Pod " + key};
     plan.writes.push_back(WithinStrictBudgets(view, pod, std::move(write)));

@@ -1,4 +1,6 @@
 // Taints and what they do to pods that are there already. On nodes of the test's own.
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/nodes/nodes.h"
@@ -167,6 +169,38 @@ BEHAVIOUR("nodes/failure/an-out-of-service-node-loses-its-pods") {
   AddTaint(t, node, Obj({{"key", "node.kubernetes.io/out-of-service"}, {"effect", "NoExecute"}}));
   // Where a cloud's controller deletes the node first, the pod goes as those of deleted nodes do.
   t.EventuallyGone(kPods, "p", 110s);
+}
+
+BEHAVIOUR("nodes/taints/terminating-pods-are-marked-too") {
+  const std::string node = BareNode(t);
+  Place(t, "p", node);
+  const Value condition = Obj({{"type", "DisruptionTarget"}, {"status", "True"}, {"reason", "EvictionByEvictionAPI"}});
+  t.MustDelete(kPods, "p", {.grace_period_seconds = 30});
+  t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, Obj({{"status", Obj({{"conditions", Arr({condition})}})}}),
+                 "status"),
+         "mark the pod as evicted");
+  AddTaint(t, node, Broken());
+  t.EventuallyObject(kPods, "p", "the taint is the reason of its disruption", [](const Value& pod) {
+    return ConditionOf(pod, "DisruptionTarget")["reason"].AsString() == "DeletionByTaintManager";
+  });
+}
+
+BEHAVIOUR("nodes/taints/a-cancelled-eviction-is-reported") {
+  const std::string node = BareNode(t);
+  Place(t, "p", node, {Broken().With("tolerationSeconds", 3600)});
+  Place(t, "witness", node);
+  t.InTime([&] {
+    AddTaint(t, node, Broken());
+    t.Eventually("the controller has seen the taint", [&] { return IsGoing(t, "witness"); });
+    RemoveTaint(t, node, "broken");
+    // In Kubernetes, this event does not have the pod's uid.
+    t.Eventually("an event reports the cancellation", [&] {
+      return std::ranges::any_of(
+          t.MustList(client::kEvents, {.field_selector = "involvedObject.name=p"}),
+          [](const Value& event) { return event["reason"].AsString() == "TaintManagerEviction"; });
+    });
+  });
+  t.Expect(!IsGoing(t, "p"), "the pod stays");
 }
 
 }  // namespace kp::conformance
