@@ -179,6 +179,7 @@ Value DeploymentStatus(const DeploymentView& deployment, const ReplicaSetList& a
 
 void ReportRefusedSet(const DeploymentView& deployment, Write& create, WallTime now, Plan& plan) {
   const std::string message = "Failed to create new replica set " + Quote(WorkloadView(create.body).Name()) + ": {why}";
+  create.may_be_overtaken = true;
   create.refusal = EventNote{deployment.object(), "Warning", kCreateError, message};
   if (!TracksProgress(deployment)) return;
   const Value& status = deployment.WorkloadStatus();

@@ -33,7 +33,7 @@ bool GoesFirst(const Write& write) {
 
 // In a namespace that is being deleted, a refused create is nothing to report.
 bool IsRefusal(const Write& write, const api::ApiStatus& status) {
-  if (write.may_be_overtaken && (status.IsNotFound() || status.IsConflict())) return false;
+  if (write.may_be_overtaken && (status.IsNotFound() || status.IsConflict() || status.IsAlreadyExists())) return false;
   return GoesFirst(write) && status.code() < 500 && !status.HasCause("NamespaceTerminating");
 }
 
