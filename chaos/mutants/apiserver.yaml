@@ -1043,8 +1043,8 @@
   breaks: a resize releases quota before the container has shrunk
   by: [config/quota/counts-a-shrinking-pod-by-its-status]
   in: reference/api/policy/quota_use.cc
-  replace: 'SpecWithHeldResources(object)'
-  with: 'object["spec"]'
+  replace: WithHeldResources(object)
+  with: object
 - name: quota-ignores-allocated-storage
   breaks: a claim releases quota when its request is lowered during an expansion
   by: [config/quota/counts-the-allocated-size-of-a-claim]

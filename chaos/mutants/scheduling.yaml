@@ -64,12 +64,12 @@
   breaks: resources are given away before a resize has released them
   by: [scheduling/fit/counts-old-requests-until-a-resize-is-done]
   in: reference/scheduler/pod_info.cc
-  replace: 'status["resources"].is_null()'
-  with: 'true'
+  replace: api::WithHeldResources(pod)
+  with: pod
 - name: scheduler-counts-infeasible-resizes
   breaks: an infeasible resize keeps other pods off the node
   by: [scheduling/fit/ignores-an-infeasible-resize]
-  in: reference/scheduler/pod_info.cc
+  in: reference/api/policy/quota_use.cc
   replace: '"Infeasible"'
   with: '"Never"'
 - name: scheduler-ignores-preferred-taints

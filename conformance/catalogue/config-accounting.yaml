@@ -56,7 +56,7 @@
   since: "1.33"
   given: a container whose status reports more CPU than its spec requests, as during a resize
   when: a quota is counted
-  then: the larger amount is used until the status reports the smaller one
+  then: the larger amount is used until the status reports the smaller one, and an infeasible request is not counted
   runs_on: [sim, process, remote]
 
 - id: config/quota/counts-the-allocated-size-of-a-claim

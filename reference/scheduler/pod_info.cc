@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/policy/quota_use.h"
 #include "reference/api/policy/volume_claim.h"
-#include "reference/api/quantity.h"
 #include "reference/api/views/pod.h"
 #include "reference/client/object_key.h"
 
@@ -21,38 +21,13 @@ struct Requests {
   Resources scored;  // with defaults for what it does not ask for
 };
 
-// During a resize, a container counts with the larger of its old and new requests. The new ones do not count if the
-// kubelet has found them infeasible. Source: k8s.io/component-helpers/resource, PodRequests.
-Value WithHeldRequests(Value list, const api::PodView& pod, const Value& status) {
-  if (status["resources"].is_null()) return list;
-  if (api::ConditionView(pod.Condition("PodResizePending")).Reason() == "Infeasible") list = Value::EmptyObject();
-  for (const Value& held : {status["resources"]["requests"], status["allocatedResources"]}) {
-    if (held == list) continue;
-    for (const api::Member& amount : held.members()) {
-      const std::string_view name = amount.key.text();
-      if (api::Quantity::OrZero(list[name]) < api::Quantity::OrZero(amount.value)) list = list.With(name, amount.value);
-    }
-  }
-  return list;
-}
-
-Value ContainerStatusOf(const api::PodView& pod, std::string_view name) {
-  for (const auto& statuses : {pod.ContainerStatuses(), pod.InitContainerStatuses()}) {
-    for (const Value& status : statuses) {
-      if (status["name"].AsString() == name) return status;
-    }
-  }
-  return {};
-}
-
 // Of a container; a limit without a request is the request.
-Requests RequestsOf(const api::PodView& pod, const api::ContainerView& container) {
+Requests RequestsOf(const api::ContainerView& container) {
   Value list = container.Requests();
   if (list.is_null()) list = Value::EmptyObject();
   for (const api::Member& limit : container.Limits().members()) {
     if (!list.Has(limit.key.text())) list = list.With(limit.key.text(), limit.value);
   }
-  list = WithHeldRequests(std::move(list), pod, ContainerStatusOf(pod, container.Name()));
   Requests requests{ResourcesOf(list), {}};
   requests.scored = requests.asked;
   if (!list.Has("cpu")) requests.scored.milli_cpu = kDefaultMilliCpu;
@@ -114,13 +89,14 @@ PodInfo::PodInfo(Value object) : pod(std::move(object)) {
   PodSum asked;
   PodSum scored;
   host_ports = api::HostPortsOf(pod);
-  for (const api::ContainerView container : view.Containers()) {
-    const Requests own = RequestsOf(view, container);
+  const api::PodView held(api::WithHeldResources(pod));
+  for (const api::ContainerView container : held.Containers()) {
+    const Requests own = RequestsOf(container);
     asked.Add(own.asked);
     scored.Add(own.scored);
   }
-  for (const api::ContainerView container : view.InitContainers()) {
-    const Requests own = RequestsOf(view, container);
+  for (const api::ContainerView container : held.InitContainers()) {
+    const Requests own = RequestsOf(container);
     asked.AddInit(own.asked, container.IsSidecar());
     scored.AddInit(own.scored, container.IsSidecar());
   }

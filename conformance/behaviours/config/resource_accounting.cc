@@ -190,6 +190,10 @@ BEHAVIOUR("config/quota/counts-a-shrinking-pod-by-its-status") {
     scenario::EditStatus(t, kPods, "a", "containerStatuses: [{name: c, resources: {requests: {cpu: " + cpu + "}}}]");
     AwaitRecount(t, "requests.cpu", cpu);
   }
+  scenario::EditStatus(t, kPods, "a",
+                       "containerStatuses: [{name: c, resources: {requests: {cpu: 50m}}}], "
+                       "conditions: [{type: PodResizePending, status: 'True', reason: Infeasible}]");
+  AwaitRecount(t, "requests.cpu", "50m");
 }
 
 BEHAVIOUR("config/quota/counts-the-allocated-size-of-a-claim") {

@@ -39,32 +39,23 @@ QuotaUse SumOf(const Value& spec, std::string_view part) {
   return sum;
 }
 
-Value RaisedToStatus(Value container, const Value& status) {
-  const auto raise = [&](std::string_view part, const Value& amounts) {
-    for (const Member& amount : amounts.members()) {
-      const std::string_view name = amount.key.text();
-      if (Quantity::OrZero(amount.value) <= Quantity::OrZero(container["resources"][part][name])) continue;
-      container = container.With({"resources", part, name}, amount.value);
-    }
-  };
-  raise("requests", status["allocatedResources"]);
-  for (const char* part : {"requests", "limits"}) raise(part, status["resources"][part]);
-  return container;
+Value RaisedTo(Value amounts, const Value& others) {
+  if (amounts.empty()) return others;
+  if (amounts == others) return amounts;
+  for (const Member& other : others.members()) {
+    const std::string_view name = other.key.text();
+    if (Quantity::OrZero(amounts[name]) < Quantity::OrZero(other.value)) amounts = amounts.With(name, other.value);
+  }
+  return amounts;
 }
 
-// A container that is being resized holds its old resources until its status reports the new ones.
-Value SpecWithHeldResources(const Value& pod) {
-  Value spec = pod["spec"];
-  for (const auto& [list, statuses] :
-       {std::pair("containers", "containerStatuses"), {"initContainers", "initContainerStatuses"}}) {
-    for (const Value& status : pod["status"][statuses].items()) {
-      for (size_t i = 0; i < spec[list].size(); ++i) {
-        if (spec[list][i]["name"] != status["name"]) continue;
-        spec = spec.With(list, spec[list].WithItem(i, RaisedToStatus(spec[list][i], status)));
-      }
-    }
+Value HeldContainer(Value container, const Value& status, bool is_infeasible) {
+  for (const std::string_view part : {"requests", "limits"}) {
+    Value held = RaisedTo(is_infeasible ? Value() : container["resources"][part], status["resources"][part]);
+    if (part == "requests") held = RaisedTo(std::move(held), status["allocatedResources"]);
+    if (held != container["resources"][part]) container = container.With({"resources", part}, std::move(held));
   }
-  return spec;
+  return container;
 }
 
 void AddCompute(const Value& spec, QuotaUse& use) {
@@ -196,7 +187,7 @@ QuotaUse QuotaUseOf(std::string_view resource, const Value& object, WallTime now
   if (resource == "persistentvolumeclaims") AddStorage(object, use);
   if (resource == "pods" && !HasEnded(object, now)) {
     use["pods"] = one;
-    AddCompute(SpecWithHeldResources(object), use);
+    AddCompute(WithHeldResources(object)["spec"], use);
   }
   return use;
 }
@@ -208,6 +199,27 @@ bool IsLimitOf(std::string_view limit, std::string_view resource) {
   }
   if (limit.starts_with("services.")) return resource == "services";
   return limit == "pods" || !IsOneOf(kOldCounts, limit) ? resource == "pods" : limit == resource;
+}
+
+// Source: k8s.io/component-helpers/resource, PodRequests and PodLimits.
+Value WithHeldResources(const Value& pod) {
+  const bool is_infeasible = std::ranges::any_of(pod["status"]["conditions"].items(), [](const Value& condition) {
+    return condition["type"].AsString() == "PodResizePending" && condition["reason"].AsString() == "Infeasible";
+  });
+  Value result = pod;
+  for (const auto& [list, statuses] :
+       {std::pair("containers", "containerStatuses"), {"initContainers", "initContainerStatuses"}}) {
+    const Value& containers = pod["spec"][list];
+    for (const Value& status : pod["status"][statuses].items()) {
+      if (status["resources"].is_null()) continue;
+      for (size_t i = 0; i < containers.size(); ++i) {
+        if (containers[i]["name"] != status["name"]) continue;
+        const Value held = HeldContainer(containers[i], status, is_infeasible);
+        if (held != containers[i]) result = result.With({"spec", list}, result["spec"][list].WithItem(i, held));
+      }
+    }
+  }
+  return result;
 }
 
 std::set<std::string> AttributesClassesOf(const Value& claim) {
