@@ -7,14 +7,15 @@
 
 namespace kp::conformance {
 
+void AwaitPodSubnets(Context& t) {
+  t.Eventually("every node has a pod subnet", [&] {
+    return std::ranges::all_of(t.MustList(client::kNodes),
+                               [](const api::Value& node) { return node["spec"].Has("podCIDR"); });
+  });
+}
+
 void WhileAway(Context& t, const std::string& process, const std::function<void()>& meanwhile) {
-  if (process == kControllers) {
-    // A new node can be ready before it has a subnet, and could then start no pod until the controllers are back.
-    t.Eventually("every node has a pod subnet", [&] {
-      return std::ranges::all_of(t.MustList(client::kNodes),
-                                 [](const api::Value& node) { return node["spec"].Has("podCIDR"); });
-    });
-  }
+  if (process == kControllers) AwaitPodSubnets(t);
   fixtures::FaultPort& faults = *t.cluster().faults();
   t.Expect(faults.Kill(process).ok(), process + " is killed");
   meanwhile();

@@ -3,6 +3,7 @@
 #include <memory>
 #include <optional>
 
+#include "conformance/behaviours/absence.h"
 #include "conformance/behaviours/objects.h"
 #include "fixtures/faults/fault_port.h"
 #include "reference/base/strings.h"
@@ -33,6 +34,7 @@ void ForgetThePast(Context& t) {
 
 void WhilePaused(Context& t, const std::string& process, const std::function<void()>& meanwhile) {
   fixtures::FaultPort& faults = *t.cluster().faults();
+  if (process == kControllers) AwaitPodSubnets(t);
   t.Sleep(1s);  // the process receives what was changed so far
   t.Expect(faults.Pause(process).ok(), process + " is paused");
   meanwhile();
