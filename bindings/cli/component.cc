@@ -6,7 +6,6 @@
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
-#include "fixtures/user/kubeconfig_files.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
@@ -44,13 +43,6 @@ void TakeAllDescriptors() {
   if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
   limit.rlim_cur = limit.rlim_max;
   (void)setrlimit(RLIMIT_NOFILE, &limit);
-}
-
-Result<client::KubeClientOptions> ReadKubeconfig(runtime::Disk& disk, const std::string& path,
-                                                 const std::string& context) {
-  Result<std::string> text = api::PlainText(disk.ReadAll(path), path);
-  if (!text.ok()) return text.status();
-  return client::ParseKubeconfig(*text, FilesOfKubeconfig(disk, path), context);
 }
 
 void Announce(int ready_fd, int port) {

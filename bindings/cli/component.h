@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "fixtures/options/flags.h"
+#include "fixtures/user/kubeconfig_files.h"
 #include "reference/client/kube.h"
 #include "reference/runtime/actor.h"
 #include "reference/runtime/posix/posix_env.h"
@@ -36,10 +37,6 @@ runtime::posix::PosixOptions PosixOptionsOf(const ProcessFlags& flags);
 // Raises the limit of open files to the maximum; shells start with 1024. Not for processes that start containers,
 // because these would inherit it.
 void TakeAllDescriptors();
-
-// Reads a kubeconfig and the files that it refers to.
-Result<client::KubeClientOptions> ReadKubeconfig(runtime::Disk& disk, const std::string& path,
-                                                 const std::string& context = "");
 
 // Makes the component on an Env and serves until SIGTERM or SIGINT. With --ready-fd, one JSON line
 // {"pid": ..., "port": ...} once `port` answers; components without a port are ready when they are made.

@@ -1,9 +1,11 @@
 // `kubeproof up` as a user meets it: from exec until a client sees a Ready node, and the memory of all its processes.
 
-#include "bindings/cli/component.h"
 #include "fixtures/processes/process_child.h"
+#include "fixtures/user/kubeconfig_files.h"
 #include "reference/base/strings.h"
+#include "reference/client/kube.h"
 #include "reference/client/resources.h"
+#include "reference/runtime/posix/posix_env.h"
 #include "reports/bench/bench.h"
 #include "reports/bench/cluster_cost.h"
 

@@ -4,7 +4,6 @@
 #include <optional>
 
 #include "bindings/cli/envtest/assets_folder.h"
-#include "bindings/cli/envtest/upstream_help.h"
 #include "fixtures/processes/process_cluster.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"

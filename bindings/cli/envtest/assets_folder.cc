@@ -4,7 +4,6 @@
 
 #include <filesystem>
 
-#include "bindings/cli/envtest/upstream_help.h"
 #include "reference/base/architecture.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"

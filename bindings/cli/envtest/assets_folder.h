@@ -10,6 +10,11 @@
 
 namespace kp::cli {
 
+// The names by which upstream's programs are started.
+inline constexpr std::string_view kEtcd = "etcd";
+inline constexpr std::string_view kKubeApiserver = "kube-apiserver";
+inline constexpr std::string_view kKubectl = "kubectl";
+
 struct Assets {
   std::string program;             // see LastingPath
   std::string kubectl;             // that of this machine; "": there is none

@@ -5,14 +5,10 @@
 #include <string>
 #include <string_view>
 
+#include "bindings/cli/envtest/assets_folder.h"
 #include "fixtures/options/flags.h"
 
 namespace kp::cli {
-
-// The names by which upstream's programs are started.
-inline constexpr std::string_view kEtcd = "etcd";
-inline constexpr std::string_view kKubeApiserver = "kube-apiserver";
-inline constexpr std::string_view kKubectl = "kubectl";
 
 // --help or -h, anywhere.
 bool WantsHelp(int argc, char** argv);
