@@ -1,6 +1,5 @@
 # The command line, the Python package, and the recipes for CI systems.
 kp_folder(bindings/cli SPEED COLD TEST_DEPENDS conformance/behaviours)
-kp_embed(bindings/cli kp::cli EmbeddedScenarios fixtures/scenarios/*.yaml)
 kp_embed(bindings/cli kp::cli EmbeddedUpgrades chaos/experiments/upgrade/bundled.yaml chaos/experiments/upgrade/watched.yaml)
 set(monitoring alerts.yml dashboard.json pods/prometheus.yaml pods/rsyslog.yaml prometheus-files.yml prometheus.yml rsyslog.conf)
 list(TRANSFORM monitoring PREPEND fixtures/monitoring/)

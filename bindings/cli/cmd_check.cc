@@ -6,7 +6,6 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/history_size.h"
 #include "bindings/cli/memory_bound.h"
 #include "properties/checkers/linearizable.h"
 #include "properties/checkers/ties.h"
@@ -14,6 +13,7 @@
 #include "properties/history/lint.h"
 #include "properties/linearizability/drawing.h"
 #include "reference/api/codecs/json.h"
+#include "reports/runs/history_size.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {

@@ -8,10 +8,10 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/image_export.h"
 #include "chaos/experiments/install/agent_image.h"
 #include "fixtures/options/command_table.h"
 #include "fixtures/rootless/own_root.h"
+#include "fixtures/user/image_export.h"
 #include "fixtures/user/image_folder.h"
 #include "fixtures/user/user_network.h"
 #include "reference/api/codecs/json.h"

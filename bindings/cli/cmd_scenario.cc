@@ -5,8 +5,8 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/scenario.h"
 #include "bindings/cli/up/rootless.h"
+#include "fixtures/scenarios/scenario.h"
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"
 

@@ -6,7 +6,6 @@
 #include <cstdio>
 
 #include "bindings/cli/commands.h"
-#include "reference/api/codecs/plain_text.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
 

@@ -1,4 +1,4 @@
-#include "bindings/cli/envtest/assets_folder.h"
+#include "fixtures/user/assets_folder.h"
 
 #include <gtest/gtest.h>
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "bindings/cli/envtest/assets_folder.h"
 #include "fixtures/options/flags.h"
+#include "fixtures/user/assets_folder.h"
 
 namespace kp::cli {
 

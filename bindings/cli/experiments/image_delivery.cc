@@ -6,10 +6,10 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/image_export.h"
 #include "chaos/experiments/install/agent_image.h"
 #include "fixtures/disks/guarded_folder.h"
 #include "fixtures/rootless/own_root.h"
+#include "fixtures/user/image_export.h"
 #include "fixtures/user/own_process.h"
 #include "fixtures/user/program_output.h"
 #include "reference/base/architecture.h"

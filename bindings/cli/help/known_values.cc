@@ -4,7 +4,6 @@
 
 #include "bindings/cli/bench/benchmark_names.h"
 #include "bindings/cli/help/completion.h"
-#include "bindings/cli/scenario.h"
 #include "chaos/experiments/runner/experiment_library.h"
 #include "chaos/faults/fault_spec.h"
 #include "chaos/faults/random_faults.h"
@@ -12,6 +11,7 @@
 #include "conformance/catalogue.h"
 #include "fixtures/faults/fault.h"
 #include "fixtures/faults/fault_table.h"
+#include "fixtures/scenarios/scenario.h"
 #include "properties/checkers/checker.h"
 #include "properties/linearizability/model.h"
 #include "properties/property.h"

@@ -13,8 +13,8 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/stock/node_cgroups.h"
-#include "bindings/cli/stock/node_root.h"
+#include "fixtures/host/node_cgroups.h"
+#include "fixtures/host/node_root.h"
 #include "reference/containers/kernel/files.h"
 
 namespace kp::cli {

@@ -1,10 +1,10 @@
 // Custom kinds: how fast definitions are installed and objects created, and what that costs the API server.
 #include <functional>
 
-#include "bindings/cli/bench/control_plane.h"
 #include "reference/client/resources.h"
 #include "reports/bench/bench.h"
 #include "reports/bench/cluster_cost.h"
+#include "reports/bench/control_plane.h"
 #include "reports/bench/store_usage.h"
 
 namespace kp::cli {

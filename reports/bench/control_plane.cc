@@ -1,10 +1,10 @@
-#include "bindings/cli/bench/control_plane.h"
+#include "reports/bench/control_plane.h"
 
 #include <filesystem>
 #include <optional>
 
-#include "bindings/cli/envtest/assets_folder.h"
 #include "fixtures/processes/process_cluster.h"
+#include "fixtures/user/assets_folder.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/wire/certificates.h"

@@ -1,9 +1,9 @@
 // The API server with its store under common requests for pods, optionally beside kube-apiserver on etcd.
-#include "bindings/cli/bench/control_plane.h"
 #include "reference/api/codecs/json.h"
 #include "reports/bench/api_load.h"
 #include "reports/bench/bench.h"
 #include "reports/bench/cluster_cost.h"
+#include "reports/bench/control_plane.h"
 #include "reports/bench/store_usage.h"
 
 namespace kp::cli {

@@ -1,4 +1,4 @@
-#include "bindings/cli/history_size.h"
+#include "reports/runs/history_size.h"
 
 #include <gtest/gtest.h>
 #include <stdlib.h>

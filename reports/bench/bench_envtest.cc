@@ -1,7 +1,7 @@
 // How soon a test suite that uses envtest can begin.
-#include "bindings/cli/bench/control_plane.h"
 #include "reports/bench/bench.h"
 #include "reports/bench/cluster_cost.h"
+#include "reports/bench/control_plane.h"
 
 namespace kp::cli {
 
