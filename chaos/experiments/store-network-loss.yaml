@@ -2,7 +2,7 @@ apiVersion: chaos.kubeproof/v1
 kind: Experiment
 metadata: {name: store-network-loss}
 spec:
-  about: The store tolerates 10% packet loss between its members.
+  about: The store tolerates 2% packet loss on the links of its members.
   runsOn: [sim, process, stock]
   objects:
   - apiVersion: apps/v1
@@ -31,5 +31,7 @@ spec:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
+  # TCP doubles its timeout after each loss, so five losses of one packet stall a connection for 6 s. At a probability of 0.1,
+  # that happens often enough to fail a sound cluster.
   faults:
-  - {fault: loss, target: all, probability: 0.1, at: 1s, for: 15s}
+  - {fault: loss, target: all, probability: 0.02, at: 1s, for: 15s}
