@@ -917,8 +917,8 @@
   function: void CheckSubPaths(
   insert: return;
 - name: storage-is-not-protected
-  breaks: claims and volumes have no finalizer
-  by: [storage/claim/stays-while-a-pod-uses-it]
+  breaks: claims and volumes are created without a finalizer
+  by: [storage/claim/and-volume-regain-their-finalizers]
   in: reference/apiserver/kinds/core/persistent_volume.cc
   function: WithFinalizer
   insert: return object;

@@ -112,7 +112,7 @@
   source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/deployment/recreate.go"]
   given: a Deployment with the strategy Recreate and one pod
   when: it is rolled back to an earlier template
-  then: the ReplicaSet of that template has the next revision while the pod is still terminating
+  then: the ReplicaSet of that template gets the next revision before the current one is scaled down
   runs_on: [sim, process, remote]
 
 - id: apps/deployment/avoids-a-hash-collision

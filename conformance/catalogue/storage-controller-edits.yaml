@@ -40,7 +40,7 @@
   source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/volume/pvcprotection/pvc_protection_controller.go"]
   given: a claim and a PersistentVolume that are not being deleted
   when: a client removes their finalizers
-  then: the finalizers kubernetes.io/pvc-protection and kubernetes.io/pv-protection are restored
+  then: the finalizers kubernetes.io/pvc-protection and kubernetes.io/pv-protection, with which they were created, are restored
   runs_on: [sim, process, remote]
 
 - id: storage/claim/ephemeral-does-not-block-a-foreground-deletion

@@ -245,7 +245,9 @@ BEHAVIOUR("storage/claim/of-each-ephemeral-volume-is-restored") {
 BEHAVIOUR("storage/claim/and-volume-regain-their-finalizers") {
   const std::string name = t.UniqueName("volume");
   const auto expect_restored = [&](const client::Resource& resource, const Value& object, const Value& finalizer) {
-    t.MustCreate(resource, object);
+    const Value created = t.MustCreate(resource, object);
+    t.Expect(std::ranges::count(created["metadata"]["finalizers"].items(), finalizer) == 1,
+             "it is created with the finalizer " + finalizer.str());
     Edit(t, resource, NameOf(object), "metadata: {finalizers: null}");
     t.EventuallyObject(resource, NameOf(object), "it has the finalizer " + finalizer.str(), [&](const Value& now) {
       return std::ranges::count(now["metadata"]["finalizers"].items(), finalizer) == 1;

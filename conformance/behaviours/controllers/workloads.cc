@@ -294,13 +294,19 @@ BEHAVIOUR("apps/deployment/recreate-numbers-a-rollback-at-once") {
   StartWorkload(t, kDeployments, "web", 0, "strategy: {type: Recreate}");
   RollThrough(t, {"a", "b"});
   Edit(t, kDeployments, "web", "spec: {replicas: 1}");
-  const std::string pod = AwaitActivePods(t, "app=web", 1)[0];
-  Edit(t, kPods, pod, "metadata: {finalizers: [kubeproof.test/hold]}");
+  AwaitSets(t, "1:0 2:0 3:1");
+  const Value list = t.Must(t.List(kReplicaSets), "list the ReplicaSets");
+  const auto sets = t.Watch(kReplicaSets, {.resource_version = list["metadata"]["resourceVersion"].str()});
   Restart(t, kDeployments, "web", "a");
-  t.EventuallyObject(kPods, pod, "it is terminating", [](const Value& now) { return IsTerminating(now); });
-  const std::vector<Value> sets = t.MustList(kReplicaSets);
-  RemoveFinalizers(t, kPods, pod);
-  t.Expect(std::ranges::count(sets, "4", SetRevision) == 1, "one ReplicaSet has revision 4");
+  const auto first_change = [&]() -> std::string {
+    for (const WatchRecord& event : sets->events()) {
+      if (SetRevision(event.object) == "4") return "revision 4 is assigned";
+      if (SetRevision(event.object) == "3" && event.object["spec"]["replicas"] == Value(0)) return "a scale-down";
+    }
+    return "";
+  };
+  t.Eventually("the rollback begins", [&] { return !first_change().empty(); });
+  t.ExpectEq(first_change(), "revision 4 is assigned", "the first change");
 }
 
 BEHAVIOUR("apps/deployment/avoids-a-hash-collision") {
