@@ -27,6 +27,11 @@ std::unique_ptr<SimPages> SimPages::Serve(runtime::Env& env, const std::string& 
   return pages->server_->http().Listen(address).ok() ? std::move(pages) : nullptr;
 }
 
+std::string SimPages::Resolve(const std::string& path) const {
+  const auto told = told_.find(path);
+  return told == told_.end() ? path : "/status/" + std::to_string(told->second);
+}
+
 int SimPages::StatusOf(const std::string& path) {
   std::string_view rest = path;
   if (ConsumePrefix(rest, "/status/")) return static_cast<int>(ParseInt(rest).value_or(404));

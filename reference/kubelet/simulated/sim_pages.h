@@ -22,6 +22,9 @@ class SimPages {
   static std::unique_ptr<SimPages> Serve(runtime::Env& env, const std::string& address, std::string hostname,
                                          const PodFaults& faults, const PodPort& port);
 
+  // Returns "/status/N" if /set has given the path the status N, and otherwise the path itself.
+  std::string Resolve(const std::string& path) const;
+
  private:
   explicit SimPages(std::string hostname) : hostname_(std::move(hostname)) {}
   transport::HttpResponse Answer(const transport::HttpRequest& request);

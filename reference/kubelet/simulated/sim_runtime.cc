@@ -444,7 +444,9 @@ void SimRuntime::Probe(const std::string& id, const api::Value& probe, Completio
       Duration limit = std::chrono::seconds(probe["timeoutSeconds"].AsInt(1));
       if (script.exit_code == 0 && script.ends_after.value_or(Duration(0)) <= limit) result = {};
     } else if (at->second.script.serves && ListensTo(at->second.script, probe)) {
-      result = IsTestImage(at->second.config->image) ? AskSimPage(probe["httpGet"]["path"].AsString()) : ProbeResult();
+      std::string path = probe["httpGet"]["path"].str();
+      if (at->second.pages) path = at->second.pages->Resolve(path);
+      result = IsTestImage(at->second.config->image) ? AskSimPage(path) : ProbeResult();
     }
   }
   if (result.status.ok() && !faults_->all().empty()) {
