@@ -349,3 +349,31 @@
   by: [services/load-balancer/updates-keep-or-drop-its-fields]
   in: reference/apiserver/kinds/core/service_update.cc
   replace: fields.Drop("loadBalancerClass", was_balanced, is_balanced);
+- name: limits-apply-only-the-last-defaults
+  breaks: only the defaults of the last LimitRange are applied
+  by: [config/limits/combine-the-defaults-of-several-ranges]
+  in: reference/apiserver/kinds/core/limits.cc
+  replace: WithDefaultsOf(item, out, told)
+  with: WithDefaultsOf(item, pod, told)
+- name: rbac-keeps-the-last-subject
+  breaks: a binding still grants its role after its last subject is removed
+  by: [auth/rbac/a-binding-without-subjects-grants-nothing]
+  in: reference/apiserver/auth/rbac_policy.cc
+  replace: bindings_[key] = std::move(binding);
+  with: if (!binding.subjects.empty()) bindings_[key] = std::move(binding);
+- name: spread-excludes-nodes-with-tolerated-taints
+  breaks: nodeTaintsPolicy Honor also excludes nodes whose taints the pod tolerates
+  by: [scheduling/spread/counts-nodes-with-tolerated-taints]
+  in: reference/scheduler/pod_topology_spread.cc
+  replace: '|| api::Tolerated(pod.Spec()["tolerations"], taint)'
+- name: preemption-honors-budgets-of-other-namespaces
+  breaks: preemption spares pods because of a budget in another namespace
+  by: [scheduling/preemption/ignores-unrelated-budgets]
+  in: reference/scheduler/preemption.cc
+  replace: budget.Namespace() != pod.ns ||
+- name: preemption-resolves-only-the-first-anti-affinity-term
+  breaks: preemption finds no victim for an anti-affinity term other than the first
+  by: [scheduling/preemption/resolves-each-anti-affinity-term]
+  in: reference/scheduler/inter_pod_affinity.cc
+  replace: unwanted_[i].Add(node, by);
+  with: unwanted_.front().Add(node, by);

@@ -196,3 +196,9 @@
   by: [autoscaling/object/average-of-an-object-metric-survives-v1]
   in: reference/api/autoscaler_form.cc
   replace: if (target.Has("averageValue") && Quantity::OrZero(target["value"]).IsZero()) target = target.Without("value");
+- name: custom-status-accepts-duplicates
+  breaks: the status subresource accepts duplicates in lists of type set or map
+  by: [api/custom/status-lists-reject-duplicates]
+  in: reference/apiserver/custom/object_rules.cc
+  replace: if (!duplicates.empty() &&
+  with: if (!of_status && !duplicates.empty() &&

@@ -203,3 +203,9 @@
   in: reference/controllers/autoscaler/usage_history.cc
   replace: newest - kAveragedTime
   with: newest - 1s
+- name: autoscaler-forgets-removals-early
+  breaks: a scale-down policy counts removals only for the default stabilization window
+  by: [autoscaling/rates/count-removals-for-a-long-period]
+  in: reference/controllers/autoscaler/scaling_limits.cc
+  replace: drop(removed, kLongestPeriod);
+  with: drop(removed, longest);

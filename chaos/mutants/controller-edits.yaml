@@ -394,3 +394,15 @@
   in: reference/controllers/ephemeral_volume.cc
   replace: if (!volume.Has("ephemeral")) continue;
   with: if (!volume.Has("ephemeral")) break;
+- name: daemonset-keeps-unscheduled-pods-of-deleted-nodes
+  breaks: the unscheduled pod of a DaemonSet remains after its node is deleted
+  by: [apps/daemonset/deletes-the-unscheduled-pod-of-a-deleted-node]
+  in: reference/controllers/daemonset/sync.cc
+  replace: nodes_[TargetNode(pod)].pods.push_back(pod);
+  with: if (nodes_.contains(TargetNode(pod))) nodes_[TargetNode(pod)].pods.push_back(pod);
+- name: statefulset-keeps-claims-below-its-first-ordinal
+  breaks: whenScaled Delete does not apply to pods below ordinals.start
+  by: [apps/statefulset/deletes-claims-outside-its-ordinals]
+  in: reference/controllers/statefulset/claims.cc
+  replace: set.FirstOrdinal() <= ordinal && ordinal < set.EndOrdinal()
+  with: ordinal < set.EndOrdinal()

@@ -95,3 +95,15 @@
       with: slice.size() < 1000
     - replace: rest.size() < kMaxPerSlice
       with: rest.size() < 1000
+- name: downward-api-ignores-init-containers
+  breaks: a resourceFieldRef does not find the init container or sidecar that it names
+  by: [pods/environment/shows-resources-of-other-containers]
+  in: reference/kubelet/pods/downward_api.cc
+  replace: '{"containers", "initContainers"}'
+  with: '{"containers"}'
+- name: probe-successes-add-up-across-failures
+  breaks: the successes of a readiness probe add up across failures
+  by: [pods/probes/a-failure-resets-the-count-of-successes]
+  in: reference/kubelet/pods/container_probes.cc
+  replace: 'ok ? run.successes + 1 : 0'
+  with: 'ok ? run.successes + 1 : (run.passed ? 0 : run.successes)'

@@ -197,3 +197,11 @@
   when: a patch changes its apiVersion or its kind
   then: a JSON patch and a JSON merge patch are rejected with 422 Invalid, and a strategic merge patch has no effect on the type
   runs_on: [sim, process, remote]
+
+- id: api/custom/status-lists-reject-duplicates
+  level: must
+  source: ["UP:CRD-08"]
+  given: a CRD whose status has lists of the types set, map and atomic
+  when: duplicates are written through the status subresource
+  then: the request is rejected with 422 for the set and the map, and accepted for the atomic list
+  runs_on: [sim, process, remote]

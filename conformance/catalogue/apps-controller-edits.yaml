@@ -208,3 +208,21 @@
   when: its template changes
   then: two new pods start, and the rollout continues only when they are available
   runs_on: [sim, process, remote]
+
+- id: apps/daemonset/deletes-the-unscheduled-pod-of-a-deleted-node
+  level: must
+  source: ["UP:DS-02"]
+  given: a DaemonSet whose pod for a node is not yet scheduled
+  when: that node is deleted and another node joins
+  then: the pod is deleted, and the new node gets a pod
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: apps/statefulset/deletes-claims-outside-its-ordinals
+  level: must
+  source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  since: "1.27"
+  given: a StatefulSet with three pods and the claim retention policy whenScaled Delete
+  when: ordinals.start and replicas change so that only the middle pod remains
+  then: the claims of the first and the last pod are deleted, and those of the middle pod remain
+  runs_on: [sim, process, remote]

@@ -31,3 +31,11 @@
   when: the user changes their rules, subjects or metadata
   then: the update needs the verb escalate or bind on that Role, unless it only changes fields of the garbage collector
   runs_on: [sim, process, remote]
+
+- id: auth/rbac/a-binding-without-subjects-grants-nothing
+  level: must
+  source: ["UP:RBAC-02", "UP:RBAC-10"]
+  given: a RoleBinding or ClusterRoleBinding with one subject
+  when: the subject is removed and then added again
+  then: the user loses the permissions of the role and then regains them
+  runs_on: [sim, process, remote]

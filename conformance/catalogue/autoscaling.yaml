@@ -360,3 +360,13 @@
   when: it is read through autoscaling/v1 and written back
   then: the update is accepted, and the metric is unchanged
   runs_on: [sim, process, remote]
+
+- id: autoscaling/rates/count-removals-for-a-long-period
+  level: must
+  source: ["UP:HPA-09"]
+  since: "1.23"
+  given: a Deployment with three replicas, and a scale-down policy of one pod per 30 minutes
+  when: a metric requires one replica
+  then: two replicas remain for longer than the default stabilization window, until the period is shortened
+  needs: [nodes>=1, fast-time, disruption]
+  runs_on: [sim, process]

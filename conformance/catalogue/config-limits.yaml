@@ -91,3 +91,11 @@
   when: LimitRanges with contradictory values or unknown names are created
   then: each is rejected with 422 and a cause that names the field
   runs_on: [sim, process, remote]
+
+- id: config/limits/combine-the-defaults-of-several-ranges
+  level: must
+  source: ["UP:LR-02", "UP:LR-08"]
+  given: LimitRanges with defaults for different resources, and one without defaults
+  when: a pod without requests and limits is created
+  then: its containers and init containers get the defaults of all ranges
+  runs_on: [sim, process, remote]

@@ -317,3 +317,13 @@
   then: both find the pod's namespace and the cluster's CA certificate, and the mounted token authenticates as the pod's ServiceAccount
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/environment/shows-resources-of-other-containers
+  level: must
+  source: ["UP:POD-25", "UP:KUBELET-ENV"]
+  since: "1.29"
+  given: environment variables whose resourceFieldRef names an init container, a sidecar and another container
+  when: the container starts
+  then: each variable contains the request of the named container
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

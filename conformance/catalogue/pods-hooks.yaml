@@ -1,4 +1,4 @@
-# Lifecycle hooks, gRPC probes, the hosts file and inline CSI volumes.
+# Lifecycle hooks, probes, the hosts file and inline CSI volumes.
 
 - id: pods/hooks/run-after-the-start-and-before-the-end
   level: must
@@ -45,4 +45,13 @@
   given: a pod manifest with inline CSI volumes
   when: the pod is created, read, listed, patched and deleted
   then: every request succeeds, and the CSI volumes are returned unchanged
+  runs_on: [sim, process, remote]
+
+- id: pods/probes/a-failure-resets-the-count-of-successes
+  level: must
+  source: ["UP:POD-17", "UP:KUBELET-PROBE"]
+  given: a readiness probe with a period of one second and a successThreshold of 30
+  when: the probe succeeds about 20 times, fails, and then succeeds again
+  then: the pod is not ready after 15 more successes, and becomes ready later
+  needs: [nodes>=1, fast-time]
   runs_on: [sim, process, remote]

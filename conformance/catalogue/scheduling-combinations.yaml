@@ -146,3 +146,33 @@
   then: the scheduler preempts as few pods as possible, and among equals the one that started last
   needs: [disruption]
   runs_on: [sim, process, remote]
+
+- id: scheduling/spread/counts-nodes-with-tolerated-taints
+  level: must
+  source: ["UP:SCH-04", "UP:SCH-SPREAD"]
+  since: "1.26"
+  given: a domain with one matching pod, and an empty domain whose node is too small and has NoSchedule and
+    PreferNoSchedule taints
+  when: pods with nodeTaintsPolicy Honor are created
+  then: the empty domain counts for the skew only if the pod tolerates the NoSchedule taint
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: scheduling/preemption/ignores-unrelated-budgets
+  level: must
+  source: ["UP:SCH-05", "UP:SCH-PICK"]
+  given: two full nodes, a PodDisruptionBudget for other labels, and one in another namespace for the labels of the pod
+    with the lowest priority
+  when: a pod of high priority fits on neither node
+  then: the pod with the lowest priority is preempted
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
+- id: scheduling/preemption/resolves-each-anti-affinity-term
+  level: must
+  source: ["UP:SCH-PREEMPT"]
+  given: a node with free resources and several pods of low priority
+  when: a pod of high priority conflicts with one of them by two anti-affinity terms with different topology keys
+  then: only that pod is preempted
+  needs: [disruption]
+  runs_on: [sim, process, remote]

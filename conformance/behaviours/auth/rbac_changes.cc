@@ -140,4 +140,22 @@ BEHAVIOUR("auth/rbac/escalation-is-checked-in-updates") {
   });
 }
 
+BEHAVIOUR("auth/rbac/a-binding-without-subjects-grants-nothing") {
+  const std::string name = t.UniqueName("role");
+  t.MustCreate(client::kClusterRoles, Role("ClusterRole", name, Arr({GetRule("a")})));
+  for (const auto& [resource, kind] :
+       {std::pair(kRoleBindings, "RoleBinding"), {client::kClusterRoleBindings, "ClusterRoleBinding"}}) {
+    const std::string user = NewUser(t);
+    const Value subjects = Arr({UserSubject(user)});
+    t.MustCreate(resource, Binding(kind, name, "ClusterRole", name, subjects));
+    AwaitReadable(t, user, "a");
+    t.Step(std::string("remove the only subject of the ") + kind);
+    t.MustPatch(resource, name, PatchType::kMerge, Parsed("{subjects: []}"));
+    AwaitReadable(t, user, "");
+    t.Step("add it again");
+    t.MustPatch(resource, name, PatchType::kMerge, Obj({{"subjects", subjects}}));
+    AwaitReadable(t, user, "a");
+  }
+}
+
 }  // namespace kp::conformance

@@ -92,4 +92,23 @@ BEHAVIOUR("autoscaling/rates/wait-for-a-window") {
   AwaitReplicas(t, 1, 120s);
 }
 
+BEHAVIOUR("autoscaling/rates/count-removals-for-a-long-period") {
+  ServeMetrics(t, "queue", {"jobs=10"});
+  MakeWeb(t, 3);
+  const auto with_period = [](const Value& object, int seconds) {
+    return object.With({"spec", "behavior", "scaleDown"}, Rules({Policy("Pods", 1, seconds)}));
+  };
+  // A controller that is restarted has forgotten what it removed.
+  t.Once([&] {
+    t.MustCreate(kHorizontalPodAutoscalers,
+                 with_period(Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}), 1800));
+    AwaitReplicas(t, 2);
+    t.Always(
+        "no more are removed", [&] { return ReplicasOf(t) == 2; }, 330s);
+  });
+  t.Step("shorten the period");
+  t.MustPatch(kHorizontalPodAutoscalers, "web", client::PatchType::kMerge, with_period(Obj({}), 60));
+  AwaitReplicas(t, 1);
+}
+
 }  // namespace kp::conformance

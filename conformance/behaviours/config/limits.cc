@@ -166,4 +166,17 @@ BEHAVIOUR("config/limits/must-make-sense") {
   refused(Obj({{"type", "PersistentVolumeClaim"}}), "limits", "FieldValueRequired");
 }
 
+BEHAVIOUR("config/limits/combine-the-defaults-of-several-ranges") {
+  Limit(t, "cpu", ForContainers(Obj({{"default", Obj({{"cpu", "200m"}})}})));
+  Limit(t, "memory", ForContainers(Obj({{"defaultRequest", Obj({{"memory", "32Mi"}})}})));
+  Limit(t, "none", ForContainers(Obj({})));
+  const Value pod =
+      Pod("a").With({"spec", "initContainers"}, Arr({Pod("a")["spec"]["containers"][0].With("name", "first")}));
+  const Value expected = Needing(Obj({{"cpu", "200m"}, {"memory", "32Mi"}}), Obj({{"cpu", "200m"}}));
+  t.Eventually("both containers of a new pod get the defaults for CPU and memory", [&] {
+    const Value spec = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create a pod")["spec"];
+    return spec["containers"][0]["resources"] == expected && spec["initContainers"][0]["resources"] == expected;
+  });
+}
+
 }  // namespace kp::conformance

@@ -308,4 +308,22 @@ BEHAVIOUR("storage/claim/prefers-fewer-access-modes-to-a-smaller-size") {
   t.ExpectEq(AwaitBinding(t, "data"), name + "-large", "the volume of the claim");
 }
 
+BEHAVIOUR("apps/statefulset/deletes-claims-outside-its-ordinals") {
+  t.MustCreate(kStatefulSets, SetWithTwoClaims(t, 3));
+  AwaitActivePods(t, "app=db", 3);
+  Edit(t, kStatefulSets, "db",
+       "spec: {persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete, whenScaled: Delete}}");
+  // Kubernetes skips claims that are not yet in its cache, and reads them again only in the next sync.
+  int syncs = 0;
+  t.Eventually("the StatefulSet owns all claims", [&] {
+    t.MustPatch(kPods, "db-1", client::PatchType::kMerge,
+                WithLabels(Obj({}), Obj({{"sync", std::to_string(++syncs)}})));
+    const auto is_owned = [](const Value& claim) { return !claim["metadata"]["ownerReferences"].empty(); };
+    return std::ranges::count_if(t.MustList(kPersistentVolumeClaims), is_owned) == 6;
+  });
+  Edit(t, kStatefulSets, "db", "spec: {replicas: 1, ordinals: {start: 1}}");
+  AwaitNames(t, kPods, "app=db", "db-1");
+  AwaitNames(t, kPersistentVolumeClaims, "app=db", "data-db-1 logs-db-1");
+}
+
 }  // namespace kp::conformance::scenario

@@ -462,4 +462,14 @@ BEHAVIOUR("apps/daemonset/status-follows-a-new-taint") {
   AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 0, numberMisscheduled: 1");
 }
 
+BEHAVIOUR("apps/daemonset/deletes-the-unscheduled-pod-of-a-deleted-node") {
+  const std::string pod = StartWorkload(t, kDaemonSets, "web", 1)[0];
+  t.MustDelete(kNodes, NameOf(t.MustList(kNodes, {.label_selector = "test=" + t.ns()}).at(0)));
+  // In Kubernetes, the deletion of a node causes no sync, but a new node does.
+  BareNode(t, {.labels = Obj({{"test", t.ns()}})});
+  t.EventuallyGone(kPods, pod);
+  AwaitActivePods(t, "app=web", 1);
+  AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 1, currentNumberScheduled: 1, numberMisscheduled: 0");
+}
+
 }  // namespace kp::conformance::scenario

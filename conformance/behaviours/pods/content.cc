@@ -141,4 +141,20 @@ BEHAVIOUR("pods/volumes/project-several-sources") {
              "map\nteller\n");
 }
 
+BEHAVIOUR("pods/environment/shows-resources-of-other-containers") {
+  const auto requesting = [](const Value& container, const char* cpu) {
+    return container.With({"resources", "requests", "cpu"}, cpu);
+  };
+  Value variables = Arr({});
+  for (const char* name : {"init", "side", "other"}) {
+    const Value reference = Obj({{"containerName", name}, {"resource", "requests.cpu"}, {"divisor", "1m"}});
+    variables = variables.Append(VariableFrom(name, "resourceFieldRef", reference));
+  }
+  const Value pod = Teller({"env", "init", "side", "other"}, Obj({{"env", variables}}));
+  const Value init = Arr({requesting(Container("init", {"exit", "0"}), "10m"),
+                          requesting(Container("side").With("restartPolicy", "Always"), "20m")});
+  const Value containers = pod["spec"]["containers"].Append(requesting(Container("other", {"exit", "0"}), "30m"));
+  ExpectTold(t, pod.With({"spec", "initContainers"}, init).With({"spec", "containers"}, containers), "10\n20\n30\n");
+}
+
 }  // namespace kp::conformance

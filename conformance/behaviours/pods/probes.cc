@@ -1,6 +1,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/pods/proxied.h"
 #include "conformance/test_image.h"
 
 namespace kp::conformance {
@@ -164,6 +165,36 @@ BEHAVIOUR("pods/probes/grpc-asks-for-health") {
   if (end["exitCode"].AsInt() == 2) t.NotApplicable(TestImage() + " is of an earlier release: it has no grpc");
   t.Sleep(3s);
   t.ExpectEq(RestartsOf(AwaitReadyPod(t, "serving"), "c"), int64_t{0}, "restarts of the server that is healthy");
+}
+
+BEHAVIOUR("pods/probes/a-failure-resets-the-count-of-successes") {
+  NeedPodNetwork(t);
+  t.KeepContainersAlive();
+  const Value probe = Obj({{"httpGet", Obj({{"port", 8080}, {"path", "/readyz"}})},
+                           {"periodSeconds", 1},
+                           {"timeoutSeconds", 10},
+                           {"successThreshold", 30},
+                           {"failureThreshold", 1}});
+  t.Once([&] {
+    const Value pod =
+        t.MustCreate(kPods, PodOf("p", {Container("c", {"http", "--port=8080"}).With("readinessProbe", probe)}));
+    AwaitPhase(t, "p", "Running");
+    t.Sleep(20s);
+    t.Step("make the probe fail");
+    AwaitPage(t, kPods, "p:8080", "/set/readyz/503");
+    AwaitEvent(t, pod, "Unhealthy", "statuscode: 503");
+    t.EventuallyObject(kPods, "p", "it is not ready", [](const Value& now) { return !IsReady(now); });
+    t.Step("make the probe succeed again");
+    const Time start = t.cluster().env().Now();
+    AwaitPage(t, kPods, "p:8080", "/set/readyz/200");
+    t.Sleep(15s);
+    const bool ready = IsReady(t.MustGet(kPods, "p"));
+    // The margin allows for the extra probes that the kubelet runs when it syncs an unready pod.
+    if (ready && t.cluster().env().Now() - start > 20s)
+      t.Inconclusive("the requests were too slow to count the probes");
+    t.Expect(!ready, "the successes before the failure do not count");
+  });
+  t.EventuallyObject(kPods, "p", "it is ready", IsReady, 120s);
 }
 
 }  // namespace kp::conformance

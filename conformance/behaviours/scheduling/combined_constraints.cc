@@ -422,4 +422,47 @@ BEHAVIOUR("scheduling/preemption/prefers-fewer-and-younger-victims") {
   ExpectOnlyVictim(t, InClass(WithRequest(PodFor("small", third), "cpu", "2"), high), "small-young");
 }
 
+BEHAVIOUR("scheduling/spread/counts-nodes-with-tolerated-taints") {
+  const std::string used = RackNode(t, "a");
+  const std::string small = RackNode(t, "b", "1");
+  AddTaint(t, small, Parsed("{key: hard, effect: NoSchedule}"));
+  AddTaint(t, small, Parsed("{key: soft, effect: PreferNoSchedule}"));
+  AwaitNodeSeen(t, small);
+  Schedule(t, InApp(PodFor("first", used), "web"));
+  const Value pod = SpreadPod(t, "", Arr({WebSpread(kRack).With("nodeTaintsPolicy", "Honor")}));
+  for (const FitCase& each :
+       {FitCase{"{key: hard, operator: Exists}", false}, {"{key: soft, operator: Exists}", true}}) {
+    const Value tolerations = pod["spec"]["tolerations"].Append(Parsed(each.yaml));
+    CheckFit(t, each, pod.With({"spec", "tolerations"}, tolerations), "didn't match pod topology spread constraints");
+  }
+}
+
+BEHAVIOUR("scheduling/preemption/ignores-unrelated-budgets") {
+  const auto budget = [](const char* app) {
+    return Named(app).With("spec", Obj({{"minAvailable", 1}, {"selector", AppTerm(app)["labelSelector"]}}));
+  };
+  const std::string other = NameOf(t.MustCreate(client::kNamespaces, Named(t.UniqueName("kp-other"))));
+  t.Must(t.CreateAt({client::kPodDisruptionBudgets, other, "", ""}, budget("db")),
+         "create a budget in another namespace");
+  t.MustCreate(client::kPodDisruptionBudgets, budget("web"));
+  const auto large = [&](const char* name, int priority) {
+    const std::string priority_class = MustCreatePriorityClass(t, priority);
+    return InClass(WithRequest(PodForLabel(name, "test", t.ns()), "cpu", "4"), priority_class);
+  };
+  for (const char* rack : {"a", "b"}) RackNode(t, rack);
+  Schedule(t, InApp(large("low", 5), "db"));
+  Schedule(t, large("medium", 10));
+  ExpectOnlyVictim(t, large("high", 1000), "low");
+}
+
+BEHAVIOUR("scheduling/preemption/resolves-each-anti-affinity-term") {
+  const std::string node = RackNode(t, "a");
+  const std::string high = MustCreatePriorityClass(t, 1000);
+  for (const char* app : {"bystander", "db"}) Schedule(t, InApp(PodFor(app, node), app));
+  // Kubernetes 1.34 retries the preemptor promptly only if the deleted pod matches all terms.
+  const Value terms = Arr({AppTerm("db"), AppTerm("db", kRack)});
+  const Value pod = PodFor("high", node).With({"spec", "affinity", "podAntiAffinity", kRequiredTerms}, terms);
+  ExpectOnlyVictim(t, InClass(pod, high), "db");
+}
+
 }  // namespace kp::conformance
