@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <poll.h>
+#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -11,6 +12,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -312,6 +314,35 @@ bool JobPool::Run(const Next& next, const Work& work, const OnEnd& on_end) {
   }
   running_.clear();
   return false;
+}
+
+int Cores() {
+  cpu_set_t set;
+  CPU_ZERO(&set);
+  return sched_getaffinity(0, sizeof(set), &set) == 0 ? std::max(CPU_COUNT(&set), 1) : 2;
+}
+
+size_t RunUntilFailure(size_t count, const JobPool::Work& work,
+                       const std::function<void(const std::string&)>& on_result) {
+  constexpr size_t kLargestBatch = 25;
+  const size_t batch = std::clamp<size_t>(count / static_cast<size_t>(Cores()), 1, kLargestBatch);
+  runtime::posix::PosixEnv env({.name = "jobs"});
+  JobPool pool(env, {.workers = Cores(), .deadline = 24h, .compute = true, .batch = batch});
+  size_t started = 0;
+  size_t delivered = 0;
+  size_t first_failed = count;
+  std::map<size_t, std::string> waiting;
+  const auto next = [&] { return started < first_failed ? std::optional(started++) : std::nullopt; };
+  pool.Run(next, work, [&](size_t index, JobEnd end) {
+    if (end.kind == JobEnd::Kind::kDone && !end.output.empty()) {
+      waiting[index] = std::move(end.output);
+    } else {
+      first_failed = std::min(first_failed, index);
+    }
+    while (waiting.contains(delivered)) on_result(waiting.extract(delivered++).mapped());
+    if (delivered == first_failed) pool.Stop();
+  });
+  return delivered;
 }
 
 }  // namespace kp::cli

@@ -163,5 +163,20 @@ TEST_F(JobPoolTest, WaitsForJobsThatMayNotStartYet) {
   EXPECT_EQ(output, "done");
 }
 
+TEST(RunUntilFailure, DeliversTheResultsBeforeTheFirstFailureInOrder) {
+  // Job 26 is early in the second batch, so it usually fails before job 20 does.
+  for (const auto& [empty, crashing] : {std::pair<size_t, size_t>{20, 26}, {26, 20}, {0, 1}, {99, 100}, {100, 100}}) {
+    const auto work = [empty = empty, crashing = crashing](size_t job) {
+      if (job == crashing) raise(SIGKILL);
+      return job == empty ? "" : std::to_string(job);
+    };
+    size_t results = 0;
+    const size_t passed =
+        RunUntilFailure(100, work, [&](const std::string& text) { EXPECT_EQ(text, std::to_string(results++)); });
+    EXPECT_EQ(passed, std::min(empty, crashing));
+    EXPECT_EQ(results, passed);
+  }
+}
+
 }  // namespace
 }  // namespace kp::cli

@@ -1,5 +1,4 @@
 // kubeproof conform: checks the catalogued behaviours and writes down what it found.
-#include <sched.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -172,12 +171,6 @@ class ConformRun {
   }
 
  private:
-  static int Cores() {
-    cpu_set_t set;
-    CPU_ZERO(&set);
-    return sched_getaffinity(0, sizeof(set), &set) == 0 ? std::max(CPU_COUNT(&set), 1) : 2;
-  }
-
   // Simulated time is all work; in real time a test mostly waits.
   int Workers(BackendHost& host) const {
     if (host.OneAtATime()) return 1;

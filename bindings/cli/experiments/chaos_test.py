@@ -105,6 +105,16 @@ class Chaos(ChaosCase):
             results = json.load(file)["results"]
         self.assertEqual([(int(each["seed"]), each["outcome"]) for each in results], [(1, "pass"), (2, "pass")])
 
+    def test_a_seed_gives_the_same_run_alone_and_after_others(self) -> None:
+        def last_result(*flags: str) -> tuple[object, ...]:
+            code, said = self.chaos("run", "store-leader-loss", "--output=out", *flags)
+            self.assertEqual(code, 0, said)
+            with open(self.folder + "/out/results.json", encoding="utf-8") as file:
+                result = json.load(file)["results"][-1]
+            return result["seed"], result["steps"], result["timeline"]
+
+        self.assertEqual(last_result("--seed=1", "--seeds=6"), last_result("--seed=6"))
+
     def test_the_library_on_processes(self) -> None:
         with ThreadPoolExecutor(AT_ONCE) as threads:
             list(threads.map(lambda name: self.passes(name, "--backend=process"), ON_PROCESSES))

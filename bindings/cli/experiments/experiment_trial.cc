@@ -16,12 +16,14 @@
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/shrink/reduce.h"
+#include "conformance/engine/job_pool.h"
 #include "fixtures/user/own_process.h"
 #include "fixtures/user/user_kubeconfig.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
+#include "reports/render.h"
 #include "reports/replay_command.h"
 #include "reports/runs/run_folder.h"
 
@@ -74,25 +76,55 @@ int WriteReport(const reports::RunRecord& record, const std::string& directory) 
   return written.ok() ? kPass : Complain("chaos", written.message(), kEnvironment);
 }
 
-// Each seed runs in its own process, which leaves its result in the directory.
-Status CollectResult(const std::string& directory, reports::RunRecord& all) {
-  const auto latest = ReadRun(directory);
-  if (!latest.ok()) return latest.status();
+void AddResult(const reports::RunRecord& latest, reports::RunRecord& all) {
   if (all.results.empty()) {
-    all = *latest;
+    all = latest;
   } else {
-    all.duration += latest->duration;
-    all.results.push_back(latest->results.front());
+    all.duration += latest.duration;
+    all.results.push_back(latest.results.front());
   }
-  return Status::Ok();
 }
 
 class Trial {
  public:
   Trial(const Experiment& experiment, const TrialOptions& options) : experiment_(experiment), options_(options) {}
 
-  // A quiet run that passes writes its report only to `handover`, if there is one.
-  int Once(uint64_t seed, bool quiet, const std::string& handover = "") {
+  // Takes the record of a run, and returns an exit code.
+  using OnRecord = std::function<int(const reports::RunRecord&)>;
+
+  // With `on_pass`, a run that passes prints nothing and writes no report.
+  int Once(uint64_t seed, const OnRecord& on_pass = nullptr) const {
+    const bool quiet = on_pass != nullptr;
+    return Run(seed, quiet, [&](const reports::RunRecord& record) {
+      return quiet && record.results.front().outcome == Outcome::kPass ? on_pass(record) : Report(record, quiet);
+    });
+  }
+
+  // Runs the seeds on all cores, and returns how many passed before the first one that did not. Their results are
+  // collected only for --out.
+  int CountPassingSeeds(reports::RunRecord& passed) const {
+    const bool collects = !options_.output.empty();
+    const auto work = [&](size_t index) {
+      std::string text;
+      Run(options_.seed + index, /*quiet=*/true, [&](const reports::RunRecord& record) {
+        if (record.results.front().outcome == Outcome::kPass) text = collects ? reports::RenderJson(record) : "pass";
+        return kPass;
+      });
+      return text;
+    };
+    return static_cast<int>(RunUntilFailure(static_cast<size_t>(options_.seeds), work, [&](const std::string& text) {
+      if (!collects) return;
+      const auto record = reports::ParseJson(text);
+      CHECK(record.ok()) << record.status().message();
+      AddResult(*record, passed);
+    }));
+  }
+
+  bool Simulated() const { return !options_.ground.foreign() && options_.ground.backend == "sim"; }
+  std::string Again(uint64_t seed) const { return Again(options_.source, seed); }
+
+ private:
+  int Run(uint64_t seed, bool quiet, const OnRecord& on_record) const {
     runtime::posix::PosixEnv clock({.name = "chaos"});
     reports::RunRecord record{.tool = "kubeproof " + std::string(Version()),
                               .started = clock.Wall(),
@@ -116,10 +148,13 @@ class Trial {
     made->agents.clear();
     made->cluster.reset();
     record.duration = clock.Now() - begun;
-    record = WithResult(std::move(record), result);
-    if (quiet && result.outcome == Outcome::kPass) return handover.empty() ? kPass : WriteReport(record, handover);
-    if (quiet) {
-      std::printf("seed %s:\n", std::to_string(seed).c_str());
+    return on_record(WithResult(std::move(record), result));
+  }
+
+  int Report(const reports::RunRecord& record, bool with_steps) const {
+    const reports::TestResult& result = record.results.front();
+    if (with_steps) {
+      std::printf("seed %s:\n", std::to_string(record.seed).c_str());
       for (const reports::Step& step : result.steps) Print(step);
     }
     std::printf("%s%s\n", std::string(reports::OutcomeName(result.outcome)).c_str(),
@@ -129,9 +164,6 @@ class Trial {
     return result.outcome == Outcome::kPass ? kPass : result.outcome == Outcome::kFail ? kFailures : kAborted;
   }
 
-  std::string Again(uint64_t seed) const { return Again(options_.source, seed); }
-
- private:
   // On somebody else's cluster all is undone, whatever becomes of this process.
   ExperimentResult Play(const GroundCluster& ground, uint64_t seed, bool quiet) const {
     const bool foreign = options_.ground.foreign();
@@ -196,8 +228,6 @@ class Trial {
     return Status::Ok();
   }
 
-  bool Simulated() const { return !options_.ground.foreign() && options_.ground.backend == "sim"; }
-
   std::string Again(const ExperimentSource& source, uint64_t seed) const {
     if (options_.disruption) return reports::ReplayCommand(options_.arguments, seed);
     std::vector<std::string> words = {"chaos", "run", source.name};
@@ -243,21 +273,31 @@ class Trial {
 int TryExperiment(const Experiment& experiment, const TrialOptions& options) {
   std::printf("%s: %s\n", experiment.name.c_str(), experiment.about.c_str());
   const LocalRun run(experiment.name);
-  Trial trial(experiment, options);
-  if (options.seeds == 1) return trial.Once(options.seed, false);
+  const Trial trial(experiment, options);
+  if (options.seeds == 1) return trial.Once(options.seed);
   const auto scratch = options.output.empty() ? std::unique_ptr<fixtures::GuardedFolder>()
                                               : fixtures::GuardedFolder::Make("/proc/self/exe");
   if (!scratch.ok()) return Complain("chaos", scratch.status().message(), kEnvironment);
   const std::string handover = *scratch ? (*scratch)->path() : "";
   reports::RunRecord passed;
-  for (int i = 0; i < options.seeds; ++i) {
+  const auto hand_over = [&](const reports::RunRecord& record) {
+    return handover.empty() ? kPass : WriteReport(record, handover);
+  };
+  // The first simulated seed that does not pass is repeated here, to report and reduce it.
+  for (int i = trial.Simulated() ? trial.CountPassingSeeds(passed) : 0; i < options.seeds; ++i) {
     const uint64_t seed = options.seed + static_cast<uint64_t>(i);
     // A simulated component that crashes takes its process with it.
-    const ProcessEnd end = InOwnProcess([&] { return trial.Once(seed, true, handover); });
+    const ProcessEnd end = InOwnProcess([&] { return trial.Once(seed, hand_over); });
     const bool is_stopped = !LocalRun::StoppedBy().empty();
     if (end.signal.empty() && end.code == kPass && !is_stopped) {
-      const Status collected = handover.empty() ? Status::Ok() : CollectResult(handover, passed);
-      if (!collected.ok()) return Complain("chaos", collected.message(), kEnvironment);
+      if (trial.Simulated()) {
+        const std::string problem = " passed only when it was repeated; its first process may have been killed";
+        return Complain("chaos", "seed " + std::to_string(seed) + problem, kAborted);
+      }
+      if (handover.empty()) continue;
+      const auto latest = ReadRun(handover);
+      if (!latest.ok()) return Complain("chaos", latest.status().message(), kEnvironment);
+      AddResult(*latest, passed);
       continue;
     }
     if (is_stopped && end.code != kFailures) return kAborted;
