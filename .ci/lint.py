@@ -21,7 +21,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "58a51ac3d868f3aea1c511c24c71998bd24379cf"
+CLEAN = "926c39ebf7bd34d30b464dfc6e543103299be488"
 CLANG_TIDY = "clang-tidy-14"
 
 
