@@ -27,6 +27,28 @@
   in: reference/controllers/deployment/rollout.cc
   replace: "return !std::ranges::all_of(pods, [](const Value& pod) { return api::PodView(pod).HasEnded(); });"
   with: return false;
+- name: quota-trusts-its-cached-status
+  breaks: a charge that the controller's cache shows late is never taken back
+  faults: true
+  seed: 1006
+  by: [config/quota/has-room-again-for-what-is-gone]
+  in: reference/controllers/resource_quota.cc
+  replace: 'plan.guards = {HoldsOnly{{kResourceQuotas, std::string(quota.Namespace()), "", ""}, VersionsOf(view, quota)}};'
+  with: plan.guards.clear();
+- name: namespace-trusts-its-cached-pods
+  breaks: a ConfigMap is deleted before a pod that the controller's cache does not show yet
+  faults: true
+  seed: 6
+  by: [namespaces/delete/takes-pods-first]
+  in: reference/controllers/namespace.cc
+  replace: if (!has_pods && !plan.writes.empty())
+  with: if (false)
+- name: node-lifecycle-leaves-pods-ready
+  breaks: the pods of a lost node stay ready
+  by: [nodes/failure/pods-become-unready-after-a-controller-restart]
+  in: reference/controllers/node_lifecycle.cc
+  replace: if (!pod.IsReady()) continue;
+  with: continue;
 - name: gc-trusts-its-copies
   breaks: an owner goes before a dependent that was just made
   faults: true

@@ -249,6 +249,15 @@
   then: the Node has the taint node.kubernetes.io/not-ready with the effect NoSchedule
   runs_on: [sim, process, remote]
 
+- id: nodes/failure/pods-become-unready-after-a-controller-restart
+  level: should
+  source: [UP:NODE-HEALTH, "https://github.com/kubernetes/kubernetes/issues/135205"]
+  given: a ready pod on a node that has the unreachable taint, and whose Ready condition is Unknown
+  when: the controller manager starts
+  then: the pod is marked as not ready
+  needs: [alone, faults]
+  runs_on: [sim, process]
+
 - id: nodes/taints/evict-also-while-their-controller-was-away
   level: must
   source: [UP:POD-34, UP:NODE-EVICTION]

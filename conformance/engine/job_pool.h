@@ -72,8 +72,8 @@ class JobPool {
 // The number of cores that this process may use.
 int Cores();
 
-// Runs the jobs from 0 to `count - 1` on all cores, until one crashes or returns an empty text. Returns the index of the
-// first such job, or `count`. `on_result` gets the texts of all earlier jobs, in their order.
+// Runs the jobs from 0 to `count - 1` on all cores, until one crashes or returns an empty text. Returns the index of
+// the first such job, or `count`. `on_result` gets the texts of all earlier jobs, in their order.
 size_t RunUntilFailure(size_t count, const JobPool::Work& work,
                        const std::function<void(const std::string&)>& on_result);
 

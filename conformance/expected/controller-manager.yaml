@@ -167,3 +167,9 @@
   reason: "a new NoSchedule taint causes no sync, although a new node of another test can hide this"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/daemon/daemon_controller.go
   expires: "2027-12-31"
+- id: nodes/failure/pods-become-unready-after-a-controller-restart
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34"
+  seen: "1.29.4, 1.34.3"
+  reason: "a restarted controller skips the pods of a node that is already not ready"
+  link: https://github.com/kubernetes/kubernetes/issues/135205
+  expires: "2027-12-31"

@@ -3,6 +3,7 @@
 #include "conformance/behaviours/absence.h"
 #include "conformance/behaviours/forgotten_past.h"
 #include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/pods/reported_status.h"
 
 namespace kp::conformance {
 
@@ -65,6 +66,23 @@ BEHAVIOUR("apps/deployment/recreated-while-the-watch-was-lost") {
       const std::vector<Value> sets = t.MustList(kReplicaSets);
       return sets.size() == 1 && ControllerOf(sets[0])["uid"].AsString() == uid && ActivePods(t, "app=web").size() == 1;
     });
+  });
+}
+
+BEHAVIOUR("nodes/failure/pods-become-unready-after-a-controller-restart") {
+  const std::string node = BareNode(t);
+  t.MustCreate(kPods, PodFor("p", node));
+  AwaitBound(t, "p");
+  ReportReady(t, "p");
+  const Value unknown = Obj({{"type", "Ready"}, {"status", "Unknown"}, {"reason", "NodeStatusUnknown"}});
+  const Value patch = Obj({{"status", Obj({{"conditions", Arr({unknown})}})}});
+  t.Once([&] {
+    // This is the state that a controller leaves if it crashes before it has updated the pods.
+    WhileAway(t, kControllers, [&] {
+      t.Must(t.Patch(client::kNodes, node, client::PatchType::kStrategic, patch, "status"), "mark the node as lost");
+      AddTaint(t, node, Obj({{"key", "node.kubernetes.io/unreachable"}, {"effect", "NoExecute"}}));
+    });
+    t.EventuallyObject(kPods, "p", "it is not ready", [](const Value& pod) { return !IsReady(pod); });
   });
 }
 
