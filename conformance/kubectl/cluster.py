@@ -3,6 +3,7 @@
 import base64
 import glob
 import json
+import math
 import os
 import re
 import shutil
@@ -92,16 +93,25 @@ class Cluster:
         """Ends it as a user does. Returns what it left behind, as lines."""
         if self.process.poll() is None:
             self.process.send_signal(with_signal)
-        try:
-            self.process.wait(20)
-        except subprocess.TimeoutExpired:
+        if not self.await_exit():
+            state = [f"killed, because its cleanup made no progress: {self.process.args!r}", *self.left(), self.words()]
             self.process.kill()
             self.process.wait()
-            return ["the process had to be killed"]
+            return state
         wait_until(lambda: not self.left(), 10)
         left = self.left()
         shutil.rmtree(self.folder, ignore_errors=True)
         return left
+
+    def await_exit(self) -> bool:
+        """Waits as long as it keeps removing processes and files. A cluster that ran 90 pods has 7,000 files."""
+        remaining = math.inf
+        while not wait_until(lambda: self.process.poll() is not None, 20):
+            now = len(self.processes()) + sum(1 + len(files) for _, _, files in os.walk(self.temporary))
+            if now >= remaining:
+                return False
+            remaining = now
+        return True
 
     def left(self):
         return ([f"process {pid}: {line}" for pid, line in self.processes().items()]
