@@ -29,5 +29,5 @@ spec:
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
   faults:
-  # The disks stop syncing for `amount` before the cut. It must be long enough for a write to arrive.
+  # The disks stop syncing for `amount` before the cut.
   - {fault: power-cut, target: all, at: 2s, for: 3s, amount: 400ms}

@@ -15,13 +15,20 @@ namespace {
 constexpr Duration kDown = 100ms;
 constexpr Duration kUp = 400ms;
 constexpr int64_t kKeptRevisions = 10;
+// Before a power cut of real processes: how long to wait for a write that it can lose, and how often to check.
+constexpr Duration kWriteTimeout = 3s;
+constexpr Duration kWritePoll = 10ms;
 
 int NumberOf(const std::string& member) { return std::stoi(member.substr(member.rfind('-') + 1)); }
 
 }  // namespace
 
 Injector::Injector(fixtures::Cluster& cluster, uint64_t seed)
-    : port_(cluster.faults()), admin_(cluster), random_(Random(seed).Fork("injector")), step_(cluster.env()) {}
+    : cluster_(cluster),
+      port_(cluster.faults()),
+      admin_(cluster),
+      random_(Random(seed).Fork("injector")),
+      step_(cluster.env()) {}
 
 Injector::~Injector() { HealAll(); }
 
@@ -63,10 +70,34 @@ void Injector::Begin(const ResolvedFault& fault, Completion<Result<ResolvedFault
   const bool cuts_power = fault.kind == FaultKind::kPowerCut || fault.kind == FaultKind::kVanish;
   if (!cuts_power || fault.amount == Duration(0)) return BeginNow(fault, done);
   // What is lost is what no sync had reached. Disks that are busy are behind, those that are idle lose next to nothing.
+  const uint64_t stalled_before = fixtures::CountEffects(*port_, FaultKind::kStallDisk);
+  const bool is_real = cluster_.backend() != fixtures::Backend::kSim;
+  const Duration longest = fault.amount + (is_real ? kWriteTimeout : 0s);
+  const bool awaits_write = StallDisks(fault, 2 * longest) && is_real;
+  const Time deadline = cluster_.env().Now() + longest;
+  step_.Start(fault.amount, [=, this, done = std::move(done)] {
+    awaits_write ? CutAfterWrite(fault, stalled_before, deadline, done) : BeginNow(fault, done);
+  });
+}
+
+// Returns whether any of the disks can be stalled.
+bool Injector::StallDisks(const ResolvedFault& fault, Duration time) {
+  bool any = false;
   for (const std::string& process : fault.processes) {
-    (void)port_->Begin({.kind = FaultKind::kStallDisk, .process = process, .amount = 2 * fault.amount});
+    any |= port_->Begin({.kind = FaultKind::kStallDisk, .process = process, .amount = time}).ok();
   }
-  step_.Start(fault.amount, [this, fault, done = std::move(done)] { BeginNow(fault, done); });
+  return any;
+}
+
+void Injector::CutAfterWrite(const ResolvedFault& fault, uint64_t stalled_before, Time deadline,
+                             const Completion<Result<ResolvedFault>>& done) {
+  if (fixtures::CountEffects(*port_, FaultKind::kStallDisk) == stalled_before && cluster_.env().Now() < deadline) {
+    return step_.Start(kWritePoll, [=, this] { CutAfterWrite(fault, stalled_before, deadline, done); });
+  }
+  BeginNow(fault, [&](const Result<ResolvedFault>& begun) {
+    StallDisks(fault, 0s);
+    done(begun);
+  });
 }
 
 void Injector::BeginNow(const ResolvedFault& fault, const Completion<Result<ResolvedFault>>& done) {

@@ -38,11 +38,15 @@ class Injector {
 
  private:
   std::vector<std::string> ProcessesFor(FaultKind kind);
+  bool StallDisks(const ResolvedFault& fault, Duration time);
+  void CutAfterWrite(const ResolvedFault& fault, uint64_t stalled_before, Time deadline,
+                     const Completion<Result<ResolvedFault>>& done);
   void BeginNow(const ResolvedFault& fault, const Completion<Result<ResolvedFault>>& done);
   void Administer(const ResolvedFault& fault, Completion<Status> done);
   void RestartNext(std::vector<std::string> left, Completion<Status> done);
   bool HadEffect(const ActiveFault& fault) const;
 
+  fixtures::Cluster& cluster_;
   fixtures::FaultPort* port_;  // null where only the store's own API is there
   StoreAdmin admin_;
   Random random_;

@@ -119,6 +119,13 @@ class Chaos(ChaosCase):
         with ThreadPoolExecutor(AT_ONCE) as threads:
             list(threads.map(lambda name: self.passes(name, "--backend=process"), ON_PROCESSES))
 
+    def test_a_power_cut_waits_for_a_write_that_it_can_lose(self) -> None:
+        with open(ROOT + "/chaos/experiments/store-power-loss.yaml", encoding="utf-8") as file:
+            spec = yaml.safe_load(file)["spec"]
+        spec["faults"][0]["amount"] = "1ms"
+        code, said = self.chaos("run", self.write("own", **spec), "--backend=process")
+        self.assertEqual(code, 0, said)
+
     def test_a_runner_that_has_missed_the_faults_gives_no_verdict(self) -> None:
         with open(self.folder + "/own.yaml", "w", encoding="utf-8") as file:
             file.write("{apiVersion: chaos.kubeproof/v1, kind: Experiment, metadata: {name: own}, spec: {"
