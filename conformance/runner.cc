@@ -44,11 +44,14 @@ void FailBy(const testing::TestPartResultArray& parts, TestResult& result) {
 }
 
 // The body as GoogleTest sees it, without a test of its own around.
-void RunBody(const Job& job, Context& context, TestResult& result) {
+void RunBody(const Job& job, const Disturbance& disturbance, Context& context, TestResult& result) {
   testing::TestPartResultArray parts;
   const testing::ScopedFakeTestPartResultReporter reporter(
       testing::ScopedFakeTestPartResultReporter::INTERCEPT_ALL_THREADS, &parts);
   try {
+    if (disturbance.begins_after_setup && context.cluster().Has("apiserver")) (void)context.ns();
+    context.SetFaultGate(disturbance.gate);
+    if (disturbance.begin) disturbance.begin();
     job.behaviour.body(context);
     FailBy(parts, result);
   } catch (const TestEnd& end) {
@@ -95,11 +98,9 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   TestResult result = ResultOf(job);
   const Time started = cluster.env().Now();
   Context context(cluster, job.behaviour.name(), job.seed ^ job.salt);
-  context.SetFaultGate(disturbance.gate);
   context.KeepToOwn(job.mark, job.namespace_labels);
   result.outcome = Outcome::kPass;
-  if (disturbance.begin) disturbance.begin();
-  RunBody(job, context, result);
+  RunBody(job, disturbance, context, result);
   Explain(context, result);
   LookAround(job, context, result);
   if (disturbance.end && !disturbance.end()) Fail(result, "the cluster did not recover after the last fault");

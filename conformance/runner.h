@@ -38,6 +38,8 @@ struct Disturbance {
   std::function<void()> begin;
   std::function<bool()> end;  // heals the cluster; false if it did not recover
   std::function<std::vector<reports::TimelineEntry>()> log;
+  // For a limited number of rounds or steps: none is used up by the wait for the test's namespace.
+  bool begins_after_setup = false;
 };
 
 // A result without verdict: id, back end, seed and recipe of the job.

@@ -30,6 +30,7 @@ reports::TestResult RunUnderExperiment(const chaos::Experiment& experiment, fixt
   disturbance.gate.spare = [](std::string_view) {};
   disturbance.gate.overlapped = [&](Time since) { return rounds.Overlapped(since); };
   disturbance.gate.resume = [&] { rounds.Start(); };
+  disturbance.begins_after_setup = true;
   disturbance.begin = [&] { rounds.Start(); };
   disturbance.end = [&] { return rounds.Settle(); };
   disturbance.log = [&] { return rounds.log(); };

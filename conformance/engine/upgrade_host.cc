@@ -26,6 +26,7 @@ conformance::Disturbance DisturbanceOf(chaos::UpgradeRounds& rounds) {
   disturbance.gate.spare = [&](std::string_view) { rounds.SpareKubelets(); };
   disturbance.gate.overlapped = [&](Time since) { return rounds.Overlapped(since); };
   disturbance.gate.resume = [&] { rounds.Start(); };
+  disturbance.begins_after_setup = true;
   disturbance.begin = [&] { rounds.Start(); };
   disturbance.end = [&] { return rounds.End(); };
   disturbance.log = [&] { return rounds.TakeLog(); };

@@ -255,6 +255,15 @@ class Chaos(ChaosCase):
             held = [result["id"] for result in json.load(results)["results"] if result["outcome"] == "pass"]
         self.assertTrue(held, said)
 
+    def test_the_first_round_of_faults_reaches_the_objects_of_a_behaviour(self) -> None:
+        subprocess.run([program, "conform", "--backend=sim", "--id=batch/job/gets-no-pod-after-it-is-complete",
+                        f"--experiment={ROOT}/conformance/releases/jobs-arrive-late.yaml", "--out=out"],
+                       cwd=self.folder, capture_output=True, check=True)
+        with open(self.folder + "/out/results.json", encoding="utf-8") as results:
+            timeline = json.load(results)["results"][0]["timeline"]
+        events = [each["event"] for each in timeline if each["object"].startswith(("fault ", "Job "))]
+        self.assertEqual(events[:3], ["begins", "seen", "ends"])
+
     def test_checks_behaviours_meanwhile_on_processes(self) -> None:
         path = self.write("killed", steadyState=[{"name": "the API answers", "path": "/version"}],
                           faults=[{"fault": "kill", "target": "apiserver", "for": "100ms"}])
