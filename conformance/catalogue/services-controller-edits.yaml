@@ -100,6 +100,15 @@
   needs: [disruption]
   runs_on: [sim, process, remote]
 
+- id: services/endpoints/follow-a-change-that-is-undone
+  level: should
+  source: ["UP:ENDPOINTS-SYNC", "https://github.com/kubernetes/kubernetes/issues/125638"]
+  given: a Service whose Endpoints list a ready pod
+  when: the pod loses its label, and gets it back as soon as the Endpoints have dropped it
+  then: the Endpoints list the pod again
+  needs: [disruption]
+  runs_on: [sim, process, remote]
+
 - id: services/endpoints/list-each-port-in-one-subset
   level: should
   source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/api/v1/endpoints/util.go"]

@@ -156,6 +156,30 @@ BEHAVIOUR("services/slices/follow-the-pods-of-a-terminating-service") {
   (void)t.Patch(kServices, "s", PatchType::kStrategic, Obj({{"metadata", release}}));
 }
 
+BEHAVIOUR("services/endpoints/follow-a-change-that-is-undone") {
+  const Value labels = Obj({{"app", "web"}});
+  const auto lists_pod = [](const Value& now) { return now["subsets"][0]["addresses"].size() == 1; };
+  const auto is_listed = [&] { return lists_pod(t.MustGet(kEndpoints, "s")); };
+  const auto set_label = [&](const char* value) {
+    t.MustPatch(kPods, "p", PatchType::kMerge, Obj({{"metadata", Obj({{"labels", Obj({{"app", value}})}})}}));
+  };
+  t.Once([&] {
+    t.MustCreate(kPods, WithLabels(PodFor("p", BareNode(t)), labels));
+    AwaitBound(t, "p");
+    Report(t, "p", DocumentationAddress(t, 7), "2025-01-01T00:00:00Z");
+    t.MustCreate(kServices, Service("s", labels));
+    t.EventuallyObject(kEndpoints, "s", "the pod is listed", lists_pod);
+    t.Always("it stays listed", is_listed);
+  });
+  set_label("other");
+  // Eventually would end a fault that delays the controller's watch.
+  for (int i = 0; i < 100 && is_listed(); ++i) t.Sleep(20ms);
+  if (is_listed()) t.Eventually("the pod is not listed", [&] { return !is_listed(); });
+  set_label("web");
+  t.EventuallyObject(kEndpoints, "s", "the pod is listed again", lists_pod);
+  t.MustDelete(kPods, "p", {.grace_period_seconds = 0});
+}
+
 BEHAVIOUR("services/endpoints/list-each-port-in-one-subset") {
   const Value labels = Obj({{"app", "web"}});
   const std::string node = BareNode(t);
