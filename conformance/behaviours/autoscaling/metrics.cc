@@ -1,10 +1,10 @@
 // Where the metrics of autoscalers come from.
 #include <algorithm>
-#include <cstdlib>
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/autoscaling/scaling.h"
 #include "conformance/behaviours/exchange.h"
+#include "reference/api/quantity.h"
 
 namespace kp::conformance {
 
@@ -98,10 +98,11 @@ BEHAVIOUR("autoscaling/metrics/rates-of-counters") {
   ServeMetrics(t, "web", {"requests_total=1000+20"});
   const std::string path = "/apis/custom.metrics.k8s.io/v1beta2/namespaces/" + t.ns() + "/pods/web/requests_per_second";
   t.Step("the first look has nothing to compare with");
-  const Value found = AwaitMetrics(t, path);
-  const double rate =
-      std::atof(found[0]["value"].str().c_str()) / (found[0]["value"].AsString().ends_with('m') ? 1000 : 1);
-  t.Expect(rate > 15 && rate < 25, "it grows by 20 in a second, not " + found[0]["value"].str());
+  // Each rate comes from two samples that are a second apart, so a delay of either one distorts it.
+  t.Eventually("the rate is between 19 and 21 per second", [&] {
+    const double rate = api::Quantity::OrZero(AwaitMetrics(t, path)[0]["value"]).AsDouble();
+    return rate > 19 && rate < 21;
+  });
 }
 
 }  // namespace kp::conformance

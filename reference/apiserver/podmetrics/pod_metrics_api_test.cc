@@ -41,6 +41,16 @@ TEST(PodMetricsApi, SaysWhichMetricIsMissing) {
   EXPECT_EQ(t.Do("DELETE", custom + "pods/*/jobs")->status, 405);
 }
 
+TEST(PodPages, AreAtLeastASecondApart) {
+  PodPages pages;
+  pages.Add({Time(2ms), {}, {}});
+  EXPECT_FALSE(pages.has_before);
+  pages.Add({Time(1s), {}, {}});
+  pages.Add({Time(1002ms), {}, {}});
+  EXPECT_TRUE(pages.has_before);
+  EXPECT_EQ(pages.last.at - pages.before.at, 1s);
+}
+
 TEST(PodPages, AreServedByPodsThatAskForIt) {
   const auto serves = [](const std::string& annotations, const std::string& status) {
     return ServesMetrics(FromYaml("{metadata: {annotations: {" + annotations + "}}, status: {" + status + "}}"));

@@ -52,6 +52,12 @@ bool IsPath(std::string_view text) {
 
 }  // namespace
 
+void PodPages::Add(PodPage page) {
+  if (page.at - last.at < kShortestAge) return;
+  before = std::exchange(last, std::move(page));
+  has_before = true;
+}
+
 bool ServesMetrics(const Value& object) {
   const PodView pod(object);
   return Setting(pod, "scrape") == "true" && pod.Phase() == "Running" && !pod.PodIp().empty();
@@ -201,13 +207,10 @@ void PodMetricsReader::OnRead(uint64_t id) {
 }
 
 void PodMetricsReader::Keep(const Value& pod, std::vector<Sample> samples) {
+  PodPage page{env_.Now(), env_.Wall(), std::move(samples)};
   const auto [at, is_new] = pages_.try_emplace(pod["metadata"]["uid"].str());
-  PodPages& pages = at->second;
-  if (!is_new) {
-    pages.before = std::move(pages.last);
-    pages.has_before = true;
-  }
-  pages.last = {env_.Now(), env_.Wall(), std::move(samples)};
+  if (!is_new) return at->second.Add(std::move(page));
+  at->second.last = std::move(page);
 }
 
 const PodPages* PodMetricsReader::PagesOf(const Value& pod) const {

@@ -31,6 +31,9 @@ struct PodPages {
   PodPage last;
   PodPage before;
   bool has_before = false;
+
+  // Ignores a page that follows the last one too closely to give a rate, as those of concurrent requests do.
+  void Add(PodPage page);
 };
 
 bool ServesMetrics(const api::Value& pod);
