@@ -7,12 +7,13 @@ set(KP_NICE nice -n 5)
 # kp_test(NAME [options] COMMAND WORD...) runs in the build directory.
 #   TIMEOUT S   in seconds; 300 by default
 #   BUSY        it counts as two tests, because it keeps more than one core busy
+#   ALONE       no other test runs at the same time
 #   BACKGROUND  it only computes, so one such test at a time uses the CPU time that the others leave
 #   COST S      the seconds that it takes; long ones start first
 #   PEERS       it is of the second tier, which `./kubeproof test --all` adds
 #   NOT_RUN N   the exit code by which it says "not run"; 77 by default
 function(kp_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "BACKGROUND;BUSY;PEERS" "COST;TIMEOUT;NOT_RUN" "COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "ALONE;BACKGROUND;BUSY;PEERS" "COST;TIMEOUT;NOT_RUN" "COMMAND")
   if(ARG_BACKGROUND)
     list(PREPEND ARG_COMMAND ${KP_NICE})
   endif()
@@ -32,6 +33,9 @@ function(kp_test name)
   endif()
   if(ARG_BUSY)
     set_tests_properties(${name} PROPERTIES PROCESSORS 2)
+  endif()
+  if(ARG_ALONE)
+    set_tests_properties(${name} PROPERTIES RUN_SERIAL TRUE)
   endif()
   if(ARG_PEERS)
     set_tests_properties(${name} PROPERTIES LABELS peers)
