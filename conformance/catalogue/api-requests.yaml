@@ -46,7 +46,7 @@
   source: [REQ-03]
   given: an applied configuration with a field that the kind does not have
   when: it is sent with server-side apply
-  then: the request fails with 500 and a message that names the field, and nothing is stored
+  then: the request fails with 400, 422 or 500 and a message that names the field, and nothing is stored
   runs_on: [sim, process, remote]
 
 - id: api/apply/keys-may-not-stand-twice
@@ -54,7 +54,7 @@
   source: [REQ-03]
   given: a Service with two ports that have the same number and protocol
   when: it is sent with server-side apply
-  then: the request fails with 500 and a message that names the list and the duplicate key
+  then: the request fails with 400, 422 or 500 and a message that names the list and the duplicate key
   runs_on: [sim, process, remote]
 
 - id: api/apply/of-a-scale-owns-the-replicas

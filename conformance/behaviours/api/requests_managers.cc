@@ -34,6 +34,13 @@ api::ApiResult<Value> Apply(Context& t, const client::Resource& resource, const 
                  {.field_manager = std::string(manager), .force = force});
 }
 
+// Kubernetes answers with 500, which is a known bug (kubernetes/kubernetes#139253). A server that corrects it passes
+// too.
+void ExpectMalformed(Context& t, const api::ApiResult<Value>& result, std::string_view text) {
+  const int code = result.ok() ? 0 : result.error().code();
+  t.ExpectError(result, code == 400 || code == 422 ? code : 500, "", text);
+}
+
 }  // namespace
 
 BEHAVIOUR("api/managers/of-a-new-object-is-who-made-it") {
@@ -99,20 +106,19 @@ BEHAVIOUR("api/managers/an-apply-meets-who-made-the-object") {
 BEHAVIOUR("api/apply/unknown-fields-are-refused") {
   const Value config = ConfigMap("a").With("apiVersion", "v1").With("kind", "ConfigMap");
   t.Once([&] {
-    t.ExpectError(Apply(t, kConfigMaps, config.With("colour", "red"), "ann"), 500, "",
-                  ".colour: field not declared in schema");
+    ExpectMalformed(t, Apply(t, kConfigMaps, config.With("colour", "red"), "ann"),
+                    ".colour: field not declared in schema");
   });
   t.ExpectError(t.Get(kConfigMaps, "a"), 404, "NotFound");
   t.Must(Apply(t, kConfigMaps, config, "ann"), "the same without it");
   t.Once([&] {
-    t.ExpectError(Apply(t, kConfigMaps, config.With({"metadata", "colour"}, "red"), "ann"), 500, "",
-                  ".metadata.colour: field not declared in schema");
+    ExpectMalformed(t, Apply(t, kConfigMaps, config.With({"metadata", "colour"}, "red"), "ann"),
+                    ".metadata.colour: field not declared in schema");
   });
   t.MustCreate(kServices, Service("a", Obj({{"app", "web"}})));
   t.Once([&] {
     const Value status = Json(R"({"apiVersion":"v1","kind":"Service","metadata":{"name":"a"},"status":{"colour":1}})");
-    t.ExpectError(Apply(t, kServices, status, "ann", "status"), 500, "",
-                  ".status.colour: field not declared in schema");
+    ExpectMalformed(t, Apply(t, kServices, status, "ann", "status"), ".status.colour: field not declared in schema");
   });
 }
 
@@ -123,7 +129,7 @@ BEHAVIOUR("api/apply/keys-may-not-stand-twice") {
   const Value service = Service("a", Obj({{"app", "web"}})).With("apiVersion", "v1").With("kind", "Service");
   const Value twice = service.With({"spec", "ports"}, Arr({port("one", 80), port("two", 80)}));
   t.Once([&] {
-    t.ExpectError(Apply(t, kServices, twice, "ann"), 500, "", R"(duplicate entries for key [port=80,protocol="TCP"])");
+    ExpectMalformed(t, Apply(t, kServices, twice, "ann"), R"(duplicate entries for key [port=80,protocol="TCP"])");
   });
   t.Must(Apply(t, kServices, service.With({"spec", "ports"}, Arr({port("one", 80), port("two", 81)})), "ann"),
          "two ports");
