@@ -377,3 +377,15 @@
   in: reference/scheduler/inter_pod_affinity.cc
   replace: unwanted_[i].Add(node, by);
   with: unwanted_.front().Add(node, by);
+- name: volume-limit-counts-other-drivers
+  breaks: volumes of other CSI drivers count against a driver's limit on a node
+  by: [scheduling/volumes/limits-apply-to-each-driver]
+  in: reference/scheduler/volume_limits.cc
+  replace: 'std::erase_if(there, is_other);'
+  with: 'std::erase_if(wanted, is_other);'
+- name: last-gate-removal-skips-narrowing
+  breaks: the update that removes a pod's last scheduling gate may also change or drop its node selector
+  by: [pods/update/removing-the-last-gate-may-only-narrow]
+  in: reference/apiserver/kinds/core/pod/pod_gates.cc
+  replace: 'if (before.empty()) return causes;'
+  with: 'if (before.empty() || spec["schedulingGates"].empty()) return causes;'

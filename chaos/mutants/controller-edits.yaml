@@ -406,3 +406,21 @@
   in: reference/controllers/statefulset/claims.cc
   replace: set.FirstOrdinal() <= ordinal && ordinal < set.EndOrdinal()
   with: ordinal < set.EndOrdinal()
+- name: daemonset-surge-ignores-noschedule
+  breaks: a DaemonSet with maxSurge creates pods for nodes whose NoSchedule taint it does not tolerate
+  by: [apps/daemonset/a-surge-avoids-tainted-nodes]
+  in: reference/controllers/daemonset/sync.cc
+  replace: 'running.empty() && node.wanted && AllowsSurge()'
+  with: 'running.empty() && node.keeps && AllowsSurge()'
+- name: binder-marks-user-reservation
+  breaks: a volume that a user reserved is marked as bound by the controller
+  by: [storage/volume/records-who-reserved-it]
+  in: reference/controllers/volume_binder.cc
+  replace: 'if (volume.ClaimRef().is_null()) taken ='
+  with: 'if (volume.ClaimRef()["uid"].empty()) taken ='
+- name: job-resume-with-placement-refused
+  breaks: a suspended Job's node selector cannot be changed in the update that resumes it
+  by: [batch/job/may-be-placed-as-it-is-resumed]
+  in: reference/apiserver/kinds/batch/job.cc
+  replace: 'const Value allowed = HasNoPods(old) ?'
+  with: 'const Value allowed = HasNoPods(old) && HasNoPods(object) ?'

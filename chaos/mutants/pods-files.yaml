@@ -107,3 +107,15 @@
   in: reference/kubelet/pods/container_probes.cc
   replace: 'ok ? run.successes + 1 : 0'
   with: 'ok ? run.successes + 1 : (run.passed ? 0 : run.successes)'
+- name: readiness-gate-unknown-passes
+  breaks: a readiness gate whose condition is Unknown counts as open
+  by: [pods/probes/a-readiness-gate-can-close-again]
+  in: reference/kubelet/pods/pod_conditions.cc
+  replace: '} else if (status != "True") {'
+  with: '} else if (status == "False") {'
+- name: startup-success-skips-readiness
+  breaks: a container is ready as soon as its startup probe passes, before its readiness probe has run
+  by: [pods/probes/startup-success-is-not-readiness]
+  in: reference/kubelet/pods/container_probes.cc
+  replace: 'state.ready = container.ReadinessProbe().is_null();'
+  with: 'state.ready = true;'

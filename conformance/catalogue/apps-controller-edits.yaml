@@ -226,3 +226,12 @@
   when: ordinals.start and replicas change so that only the middle pod remains
   then: the claims of the first and the last pod are deleted, and those of the middle pod remain
   runs_on: [sim, process, remote]
+
+- id: apps/daemonset/a-surge-avoids-tainted-nodes
+  level: must
+  source: ["UP:DS-06"]
+  since: "1.22"
+  given: a DaemonSet with maxSurge
+  when: it starts to select a node with a NoSchedule taint that it does not tolerate, and a node without one
+  then: only the node without the taint gets a pod
+  runs_on: [sim, process, remote]

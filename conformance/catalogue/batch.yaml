@@ -218,3 +218,12 @@
   then: a second Job is created, and both Jobs exist
   needs: [fast-time]
   runs_on: [sim, process, remote]
+
+- id: batch/job/may-be-placed-as-it-is-resumed
+  level: must
+  source: [UP:JOB-18]
+  since: "1.27"
+  given: a Job that was created suspended
+  when: one update resumes it and sets a nodeSelector in its template
+  then: its pod has that nodeSelector, which can no longer be changed
+  runs_on: [sim, process, remote]

@@ -902,3 +902,30 @@
   then: it is terminated with the reason OOMKilled and exit code 137, and the other container keeps running
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: pods/update/removing-the-last-gate-may-only-narrow
+  level: must
+  source: [UP:POD-06, UP:POD-UPDATE]
+  since: "1.27"
+  given: a pod with one scheduling gate and a nodeSelector
+  when: one update removes the gate and changes the nodeSelector
+  then: the update is accepted only if it keeps all entries of the nodeSelector
+  runs_on: [sim, process, remote]
+
+- id: pods/probes/a-readiness-gate-can-close-again
+  level: must
+  source: [UP:POD-17, UP:KUBELET-READY]
+  given: a ready pod with a readiness gate
+  when: the gate's condition becomes Unknown or False
+  then: the pod is no longer ready
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
+- id: pods/probes/startup-success-is-not-readiness
+  level: must
+  source: [UP:POD-16, UP:KUBELET-PROBE]
+  given: a container with a startup probe, and a readiness probe with a long initial delay
+  when: the startup probe succeeds
+  then: the container is reported as started, but not as ready
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

@@ -177,3 +177,12 @@
   then: the two lowest-priority pods are each preempted once, and their replacements do not preempt any pod
   needs: [registered-nodes>=1, disruption]
   runs_on: [sim, process, remote]
+
+- id: scheduling/volumes/limits-apply-to-each-driver
+  level: must
+  source: [UP:SCH-VOLUME-LIMIT]
+  given: a node whose CSINode limits each of two drivers to one volume
+  when: pods with volumes of these drivers are created for the node
+  then: one pod for each driver is scheduled, and a third pod is unschedulable
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process, remote]

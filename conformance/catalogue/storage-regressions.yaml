@@ -34,3 +34,11 @@
   when: that claim is created with another StorageClass and without a volumeName
   then: the two are bound
   runs_on: [sim, process, remote]
+
+- id: storage/volume/records-who-reserved-it
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go"]
+  given: a PersistentVolume whose claimRef names a claim, and one without a claimRef
+  when: both are bound
+  then: only the second has the annotation pv.kubernetes.io/bound-by-controller
+  runs_on: [sim, process, remote]

@@ -347,4 +347,12 @@ BEHAVIOUR("batch/cronjob/does-not-repeat-a-deleted-job") {
       "no Job starts", [&] { return t.MustList(kJobs).empty(); }, kBriefly);
 }
 
+BEHAVIOUR("batch/job/may-be-placed-as-it-is-resumed") {
+  t.MustCreate(kJobs, Merged(IdleWorkload(t, kJobs, "task", 1), "spec: {suspend: true}"));
+  Edit(t, kJobs, "task", "spec: {suspend: false, template: {spec: {nodeSelector: {rack: a}}}}");
+  ExpectFields(t, t.MustGet(kPods, AwaitActivePods(t, "app=task", 1)[0]), "spec: {nodeSelector: {rack: a}}");
+  const Value move = Fields("spec: {template: {spec: {nodeSelector: {rack: b}}}}");
+  t.ExpectError(t.Patch(kJobs, "task", client::PatchType::kMerge, move), 422, "Invalid", "field is immutable");
+}
+
 }  // namespace kp::conformance::scenario

@@ -472,4 +472,16 @@ BEHAVIOUR("apps/daemonset/deletes-the-unscheduled-pod-of-a-deleted-node") {
   AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 1, currentNumberScheduled: 1, numberMisscheduled: 0");
 }
 
+BEHAVIOUR("apps/daemonset/a-surge-avoids-tainted-nodes") {
+  StartWorkload(t, kDaemonSets, "web", 1, "updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}");
+  const Value labels = Obj({{"test", t.ns()}});
+  const std::string tainted = BareNode(t);
+  AddTaint(t, tainted, Fields("key: hard, effect: NoSchedule"));
+  t.MustPatch(kNodes, tainted, client::PatchType::kMerge, WithLabels(Obj({}), labels));
+  // The controller sees this node after the tainted one.
+  BareNode(t, {.labels = labels});
+  AwaitStatus(t, kDaemonSets, "web", "desiredNumberScheduled: 2, currentNumberScheduled: 2, numberMisscheduled: 0");
+  AwaitActivePods(t, "app=web", 2);
+}
+
 }  // namespace kp::conformance::scenario

@@ -312,4 +312,18 @@ BEHAVIOUR("pods/admission/enforces-mountable-secrets") {
   });
 }
 
+BEHAVIOUR("pods/update/removing-the-last-gate-may-only-narrow") {
+  t.MustCreate(kPods, scenario::Merged(scenario::UnscheduledPod("p"),
+                                       "spec: {schedulingGates: [{name: a}], nodeSelector: {disk: ssd}}"));
+  const auto release = [&](const std::string& selector) {
+    return t.Patch(kPods, "p", client::PatchType::kMerge,
+                   scenario::Fields("spec: {schedulingGates: null, nodeSelector: {" + selector + "}}"));
+  };
+  for (const char* selector : {"disk: hdd", "disk: null"}) {
+    t.ExpectError(release(selector), 422, "Invalid", "only additions to spec.nodeSelector");
+  }
+  scenario::ExpectFields(t, t.Must(release("rack: a"), "remove the gate and add an entry"),
+                         "spec: {schedulingGates: null, nodeSelector: {disk: ssd, rack: a}}");
+}
+
 }  // namespace kp::conformance

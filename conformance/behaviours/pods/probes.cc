@@ -197,4 +197,37 @@ BEHAVIOUR("pods/probes/a-failure-resets-the-count-of-successes") {
   t.EventuallyObject(kPods, "p", "it is ready", IsReady, 120s);
 }
 
+BEHAVIOUR("pods/probes/a-readiness-gate-can-close-again") {
+  t.KeepContainersAlive();
+  t.MustCreate(kPods,
+               Pod("p").With({"spec", "readinessGates"}, Arr({Obj({{"conditionType", "kubeproof.test/gate"}})})));
+  t.EventuallyObject(kPods, "p", "its containers are ready",
+                     [](const Value& now) { return HasCondition(now, "ContainersReady", "True"); });
+  const auto set_gate = [&](const std::string& status) {
+    const Value conditions = Arr({Obj({{"type", "kubeproof.test/gate"}, {"status", status}})});
+    t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, Obj({}).With({"status", "conditions"}, conditions),
+                   "status"),
+           "set the gate's condition to " + status);
+  };
+  for (const char* status : {"Unknown", "False"}) {
+    set_gate("True");
+    AwaitReadyPod(t, "p");
+    set_gate(status);
+    t.EventuallyObject(kPods, "p", "the gate keeps it unready", [](const Value& now) {
+      return !IsReady(now) && ConditionOf(now, "Ready")["reason"] == "ReadinessGatesNotReady";
+    });
+  }
+}
+
+BEHAVIOUR("pods/probes/startup-success-is-not-readiness") {
+  t.KeepContainersAlive();
+  const Value pod = WithProbe(WithProbe(Pod("p"), "startupProbe", "true", 1000), "readinessProbe", "false", 1);
+  const Value delayed = pod["spec"]["containers"][0].With({"readinessProbe", "initialDelaySeconds"}, 3600);
+  t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({delayed})));
+  t.EventuallyObject(kPods, "p", "the container has started",
+                     [](const Value& now) { return StatusOf(now, "c")["started"].AsBool(); });
+  t.Always(
+      "the container is not ready", [&] { return !StatusOf(t.MustGet(kPods, "p"), "c")["ready"].AsBool(); }, 2s);
+}
+
 }  // namespace kp::conformance

@@ -77,4 +77,23 @@ BEHAVIOUR("scheduling/volumes/wait-for-room-in-the-storage") {
   });
 }
 
+BEHAVIOUR("scheduling/volumes/limits-apply-to-each-driver") {
+  const std::string node = BareNode(t);
+  const auto limited = [&](const char* driver) {
+    return Obj({{"name", driver}, {"nodeID", node}, {"allocatable", Obj({{"count", 1}})}});
+  };
+  const Value drivers = Arr({limited("one.kubeproof.test"), limited("two.kubeproof.test")});
+  t.MustCreate(client::kCSINodes, Named(node).With({"spec", "drivers"}, drivers));
+  const auto create = [&](const char* pod, const char* driver) {
+    const auto of_driver = [&](const Value& volume) { return volume.With({"spec", "csi", "driver"}, driver); };
+    t.MustCreate(kPods, Using(PodFor(pod, node), BoundClaim(t, pod, of_driver)));
+  };
+  create("a", "one.kubeproof.test");
+  AwaitBound(t, "a");
+  create("b", "two.kubeproof.test");
+  AwaitBound(t, "b");
+  create("c", "two.kubeproof.test");
+  AwaitUnschedulable(t, "c", "1 node(s) exceed max volume count");
+}
+
 }  // namespace kp::conformance

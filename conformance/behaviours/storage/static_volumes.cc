@@ -72,4 +72,20 @@ BEHAVIOUR("storage/claim/takes-a-reserved-volume-of-another-class") {
   t.ExpectEq(AwaitBinding(t, "data"), name, "the volume of the claim");
 }
 
+BEHAVIOUR("storage/volume/records-who-reserved-it") {
+  for (const bool reserved : {true, false}) {
+    const std::string name = t.UniqueName(reserved ? "reserved" : "free");
+    const Value volume = HostVolume(name, name, "1Gi");
+    const Value reference = Obj({{"namespace", t.ns()}, {"name", name}});
+    t.MustCreate(kPersistentVolumes, reserved ? volume.With({"spec", "claimRef"}, reference) : volume);
+    t.EventuallyObject(kPersistentVolumes, name, "it is available",
+                       [](const Value& now) { return HasPhase(now, "Available"); });
+    t.MustCreate(kPersistentVolumeClaims, Claim(name, name, "1Gi"));
+    AwaitBinding(t, name);
+    const Value annotations = t.MustGet(kPersistentVolumes, name)["metadata"]["annotations"];
+    t.ExpectEq(annotations["pv.kubernetes.io/bound-by-controller"].str(), reserved ? "" : "yes",
+               "the annotation bound-by-controller of " + name);
+  }
+}
+
 }  // namespace kp::conformance
