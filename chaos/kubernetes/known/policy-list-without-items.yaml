@@ -1,5 +1,6 @@
 sentence: A list of the kind ValidatingAdmissionPolicy has no field items.
 signature: response/list of ValidatingAdmissionPolicy
+otherSignatures: [response/list of ValidatingAdmissionPolicyBinding]
 trial:
   nodeCapacity: 30
   objects:
