@@ -230,3 +230,9 @@
   in: reference/controllers/daemonset.cc
   replace: '{kNodes, WakeByNode}'
   with: '{kNodes, [](const Change&, const ClusterView&, Keys&) {}}'
+- name: service-may-become-headless
+  breaks: the cluster IP of a Service can be changed to None
+  by: [services/address/cannot-become-none]
+  in: reference/apiserver/kinds/core/service_update.cc
+  replace: both_headless = IsHeadless(service) && IsHeadless(old);
+  with: both_headless = IsHeadless(service);

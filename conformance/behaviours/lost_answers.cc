@@ -28,6 +28,16 @@ void AwaitEvent(Context& t, const Value& object, std::string_view reason, std::s
   }
 }
 
+Context::ApiResult SendAbortable(Context& t, const std::function<void(std::function<void(Context::ApiResult)>)>& send) {
+  const auto result = std::make_shared<std::optional<Context::ApiResult>>();
+  t.Once([&] {
+    send([result](Context::ApiResult response) { *result = std::move(response); });
+    t.Eventually("the request ends", [&] { return result->has_value(); });
+    t.MustList(client::kConfigMaps);  // This shows whether there is an outage.
+  });
+  return **result;
+}
+
 void Unheard(Context& t, const std::string& component, const std::function<void()>& cause) {
   fixtures::FaultPort* faults = t.cluster().faults();
   const Status cut = faults->Partition(component, "apiserver-0");

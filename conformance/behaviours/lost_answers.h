@@ -15,6 +15,10 @@ void RemoveFinalizers(Context& t, const client::Resource& resource, const std::s
 // component that is killed takes those with it that it has not written, so under faults a missing one is no verdict.
 void AwaitEvent(Context& t, const Value& object, std::string_view reason, std::string_view words = "");
 
+// Sends a request that may make a handler of the API server panic, which the calls of Context would take for an outage.
+// A test that uses this must not run on users' clusters.
+Context::ApiResult SendAbortable(Context& t, const std::function<void(std::function<void(Context::ApiResult)>)>& send);
+
 // `component` hears what `cause` does, and nobody hears what it says to that.
 void Unheard(Context& t, const std::string& component, const std::function<void()>& cause);
 

@@ -25,3 +25,11 @@
   then: the old EndpointSlice is deleted, so that its endpoints get no more traffic
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: services/address/cannot-become-none
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go"]
+  given: a Service with a cluster IP, the policy PreferDualStack and no selector
+  when: its clusterIP is set to None
+  then: the request is rejected with 422
+  runs_on: [sim, process]

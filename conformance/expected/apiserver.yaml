@@ -269,3 +269,9 @@
   reason: "selectableFields that all versions share are only accepted with a shared schema"
   link: https://github.com/kubernetes/kubernetes/issues/140689
   expires: "2027-12-31"
+- id: services/address/cannot-become-none
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.34.3"
+  reason: "a single-stack cluster dereferences the missing allocator of the second IP family, so the request is aborted"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
+  expires: "2027-12-31"

@@ -82,21 +82,15 @@ BEHAVIOUR("batch/cronjob/records-a-job-that-already-exists") {
 }
 
 BEHAVIOUR("batch/job/success-policy-needs-completions") {
-  // This does not run on users' clusters, because it makes a handler of the API server panic.
   const Value job = TaskJob()
                         .With({"spec", "completionMode"}, "Indexed")
                         .With({"spec", "parallelism"}, 2)
                         .With({"spec", "successPolicy", "rules"}, Arr({Obj({{"succeededIndexes", "0"}})}));
   const client::ObjectRef jobs = {client::kJobs, t.ns(), "", ""};
-  t.Once([&] {
-    // t.Create would take an aborted request for an outage of the server. The list shows whether there is one.
-    const auto result = std::make_shared<std::optional<Context::ApiResult>>();
-    t.cluster().client().Create(jobs, job.With("apiVersion", "batch/v1").With("kind", "Job"), {},
-                                [result](Context::ApiResult response) { *result = std::move(response); });
-    t.Eventually("the request ends", [&] { return result->has_value(); });
-    t.MustList(client::kJobs);
-    t.ExpectError(**result, 422, "Invalid", "spec.completions");
+  const auto result = SendAbortable(t, [&](const auto& done) {
+    t.cluster().client().Create(jobs, job.With("apiVersion", "batch/v1").With("kind", "Job"), {}, done);
   });
+  t.ExpectError(result, 422, "Invalid", "spec.completions");
 }
 
 }  // namespace kp::conformance

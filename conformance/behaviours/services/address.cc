@@ -2,6 +2,7 @@
 #include <set>
 
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/families.h"
 #include "reference/base/strings.h"
@@ -267,6 +268,16 @@ BEHAVIOUR("services/default/leads-to-the-apiserver") {
     return !endpoints["subsets"][0]["addresses"].empty();
   });
   t.ExpectEq(endpoints["subsets"][0]["ports"][0]["name"], "https", "name of their port");
+}
+
+BEHAVIOUR("services/address/cannot-become-none") {
+  t.MustCreate(kServices,
+               Service("s", Web()).Without({"spec", "selector"}).With({"spec", "ipFamilyPolicy"}, "PreferDualStack"));
+  const auto result = SendAbortable(t, [&](const auto& done) {
+    t.cluster().client().Patch({kServices, t.ns(), "s", ""}, client::PatchType::kMerge,
+                               Obj({}).With({"spec", "clusterIP"}, "None"), {}, done);
+  });
+  t.ExpectError(result, 422, "Invalid", "spec.clusterIP");
 }
 
 }  // namespace kp::conformance
