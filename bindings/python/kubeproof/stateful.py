@@ -29,7 +29,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from hypothesis import HealthCheck, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, precondition, rule
 
@@ -45,11 +44,6 @@ class ClusterMachine(RuleBasedStateMachine):
     """
 
     shape: dict[str, Any] = {}
-
-    def __init_subclass__(cls, **arguments: Any):
-        super().__init_subclass__(**arguments)
-        # Real time says nothing about a simulated cluster.
-        cls.TestCase.settings = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 
     def __init__(self) -> None:
         super().__init__()
