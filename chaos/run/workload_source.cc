@@ -21,7 +21,7 @@ WorkloadSource::WorkloadSource(const workloads::Workload& workload, const Worklo
   for (const FaultSpec& fault : options.faults) {
     FaultInterval interval(fault, Random(seed).Fork("load/" + fault.ToString()));
     const Duration first = interval.Next();
-    faults_.push_back({fault, std::move(interval), first});
+    faults_.push_back({fault, std::move(interval), first, fault.ToString()});
   }
 }
 
@@ -38,7 +38,7 @@ Proposal WorkloadSource::NextFault() const {
   Proposal proposal{.kind = Proposal::Kind::kOperation, .thread = kNemesisThread, .at = next->at};
   const bool lasts = InfoOf(next->spec.kind, Scope::kProcess).Has(fixtures::kLasts);
   proposal.event.function = (next->interval.on() ? "stop-" : lasts ? "start-" : "") + next->spec.name();
-  proposal.event.value = next->spec.ToString();
+  proposal.event.value = next->text;
   return proposal;
 }
 

@@ -30,6 +30,7 @@ class WorkloadSource final : public Source {
     FaultSpec spec;
     FaultInterval interval;
     Duration at{};  // of its next beginning or end
+    api::Value text;
   };
   int64_t DrawClient(std::span<const int64_t> idle, Duration now);
   Proposal NextFault() const;
