@@ -197,6 +197,19 @@ class Conform(unittest.TestCase):
                 self.assertRegex(run.stdout.read(), r"(?m)^interrupted .* of ")
                 self.assertEqual(run.wait(), 4, arguments)
 
+    def test_seeds_of_a_run_have_the_same_result_on_any_number_of_cores(self):
+        command = [PROGRAM, "--mutant", "store-serves-stale-linearizable-read", "run", "--seeds", "100",
+                   "--duration", "2s", "--rate", "20", "--shrink=false"]
+        outputs = []
+        for prefix in (["taskset", "--cpu-list", str(min(os.sched_getaffinity(0)))], []):
+            directory = tempfile.mkdtemp(dir=self.folder)
+            run = subprocess.run([*prefix, *command], cwd=directory, capture_output=True, text=True, timeout=120)
+            self.assertEqual(run.returncode, 1, run.stdout + run.stderr)
+            self.assertEqual(len(set(os.listdir(os.path.join(directory, "runs"))) - {"latest"}), 1)
+            outputs.append(run.stdout.partition("history and results:")[0])
+        self.assertIn("seed 2:", outputs[0])
+        self.assertEqual(*outputs)
+
     def test_the_simulator_is_deterministic(self):
         run = self.run_it("conform", "--backend", "sim", "--id", SAMPLE[2], "--faults", "--check-determinism")
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)

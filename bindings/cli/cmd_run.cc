@@ -8,6 +8,7 @@
 #include "chaos/run/run.h"
 #include "chaos/shrink/shrink.h"
 #include "chaos/shrink/transcript.h"
+#include "conformance/engine/job_pool.h"
 #include "fixtures/faults/fault_table.h"
 #include "fixtures/options/etcd_access.h"
 #include "fixtures/options/flags.h"
@@ -253,7 +254,7 @@ Status Keep(std::string& folder, const RunFlags& flags, const history::Recording
   return WriteRecordedRun(folder, recording, {reports::JudgementOf(flags.workload, *verdict)});
 }
 
-int RunAndJudge(RunFlags flags, chaos::RunOptions options) {
+int RunAndJudge(RunFlags flags, chaos::RunOptions options, bool keeps_failure) {
   auto cluster = MakeCluster(flags, options.workload.on_api);
   if (!cluster.ok()) return Complain("run", cluster.status().message(), kEnvironment);
   const bool simulated = (*cluster)->backend() == fixtures::Backend::kSim;
@@ -274,7 +275,7 @@ int RunAndJudge(RunFlags flags, chaos::RunOptions options) {
   if (!verdict.ok()) return Complain("run", verdict.status().message(), kAborted);
   const checkers::Valid valid = verdict->valid;
   const int code = valid == checkers::Valid::kTrue && !result->recovered ? kFailures : CodeOf(valid);
-  if (flags.seeds > 1 && code == kPass) return code;
+  if (flags.seeds > 1 && (code == kPass || !keeps_failure)) return code;
   Print(*verdict);
   if (written.ok()) written = Keep(folder, flags, recording, *result, &*verdict);
   if (written.ok() && valid == checkers::Valid::kFalse && flags.shrink && simulated) {
@@ -314,16 +315,33 @@ Status ChooseBackend(const std::string& given, const workloads::Workload& worklo
                                       Join(names, ", ")};
 }
 
-// The seeds one after the other, as long as all is well.
+// Simulated runs use all cores. They are deterministic, so the first that is not valid can be run again to be kept.
+PassedJobs RunValidSeeds(const RunFlags& flags, const chaos::RunOptions& options) {
+  const bool simulated = flags.backend == "sim" && flags.etcd.empty() && !flags.store.given();
+  if (!simulated || flags.seeds < 2 || Cores() == 1) return {};
+  return PrintUntilFailure(static_cast<size_t>(flags.seeds), [&](size_t index) {
+    RunFlags own = flags;
+    own.seed += static_cast<int>(index);
+    return RunAndJudge(own, options, /*keeps_failure=*/false) == kPass;
+  });
+}
+
+int ReportInterruption(const RunFlags& flags, int left) {
+  std::printf("interrupted during seed %d: %d of %d runs were valid, and the others have no verdict\n", flags.seed,
+              flags.seeds - left, flags.seeds);
+  return kAborted;
+}
+
+// Runs the seeds until one is not valid.
 int RunSeeds(RunFlags flags, const chaos::RunOptions& options) {
+  const PassedJobs valid = RunValidSeeds(flags, options);
+  flags.seed += static_cast<int>(valid.count);
+  int left = flags.seeds - static_cast<int>(valid.count);
+  if (valid.interrupted && left > 0) return ReportInterruption(flags, left);
   int code = kPass;
-  for (int left = flags.seeds; left > 0 && code == kPass; --left, ++flags.seed) {
-    const ProcessEnd end = InInterruptibleProcess([&] { return RunAndJudge(flags, options); });
-    if (end.interrupted) {
-      std::printf("interrupted during seed %d: %d of %d runs were valid, and the others have no verdict\n", flags.seed,
-                  flags.seeds - left, flags.seeds);
-      return kAborted;
-    }
+  for (; left > 0 && code == kPass; --left, ++flags.seed) {
+    const ProcessEnd end = InInterruptibleProcess([&] { return RunAndJudge(flags, options, /*keeps_failure=*/true); });
+    if (end.interrupted) return ReportInterruption(flags, left);
     code = end.code;
     if (end.signal.empty()) continue;
     std::printf("seed %d: the run crashed (%s): this is a bug in the cluster or in kubeproof; see the output above\n",

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <sched.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -322,12 +323,10 @@ int Cores() {
   return sched_getaffinity(0, sizeof(set), &set) == 0 ? std::max(CPU_COUNT(&set), 1) : 2;
 }
 
-size_t RunUntilFailure(size_t count, const JobPool::Work& work,
-                       const std::function<void(const std::string&)>& on_result) {
-  constexpr size_t kLargestBatch = 25;
-  const size_t batch = std::clamp<size_t>(count / static_cast<size_t>(Cores()), 1, kLargestBatch);
-  runtime::posix::PosixEnv env({.name = "jobs"});
-  JobPool pool(env, {.workers = Cores(), .deadline = 24h, .compute = true, .batch = batch});
+namespace {
+
+size_t DeliverUntilFailure(JobPool& pool, size_t count, const JobPool::Work& work,
+                           const std::function<void(const std::string&)>& on_result) {
   size_t started = 0;
   size_t delivered = 0;
   size_t first_failed = count;
@@ -343,6 +342,41 @@ size_t RunUntilFailure(size_t count, const JobPool::Work& work,
     if (delivered == first_failed) pool.Stop();
   });
   return delivered;
+}
+
+// Runs in a worker. Returns what the job printed, or "" if it failed.
+std::string OutputIfPasses(const std::function<bool(size_t)>& passes, size_t job) {
+  const int file = memfd_create("output", MFD_CLOEXEC);
+  if (file < 0 || dup2(file, STDOUT_FILENO) < 0 || !passes(job) || std::fflush(stdout) != 0) return "";
+  std::string text(static_cast<size_t>(lseek(file, 0, SEEK_END)), '\0');
+  return pread(file, text.data(), text.size(), 0) == std::ssize(text) ? text : "";
+}
+
+}  // namespace
+
+size_t RunUntilFailure(size_t count, const JobPool::Work& work,
+                       const std::function<void(const std::string&)>& on_result) {
+  constexpr size_t kLargestBatch = 25;
+  const size_t batch = std::clamp<size_t>(count / static_cast<size_t>(Cores()), 1, kLargestBatch);
+  runtime::posix::PosixEnv env({.name = "jobs"});
+  JobPool pool(env, {.workers = Cores(), .deadline = 24h, .compute = true, .batch = batch});
+  return DeliverUntilFailure(pool, count, work, on_result);
+}
+
+PassedJobs PrintUntilFailure(size_t count, const std::function<bool(size_t)>& passes) {
+  runtime::posix::PosixEnv env({.name = "jobs"});
+  JobPool pool(env, {.workers = Cores(), .deadline = 24h, .compute = true});
+  PassedJobs passed;
+  env.HandleSignals([&](int) {
+    passed.interrupted = true;
+    pool.Stop();
+  });
+  const auto print = [](const std::string& text) {
+    std::fputs(text.c_str(), stdout);
+    std::fflush(stdout);
+  };
+  passed.count = DeliverUntilFailure(pool, count, std::bind_front(OutputIfPasses, passes), print);
+  return passed;
 }
 
 }  // namespace kp::cli

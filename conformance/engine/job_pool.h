@@ -77,4 +77,12 @@ int Cores();
 size_t RunUntilFailure(size_t count, const JobPool::Work& work,
                        const std::function<void(const std::string&)>& on_result);
 
+struct PassedJobs {
+  size_t count = 0;
+  bool interrupted = false;  // by SIGINT or SIGTERM
+};
+// The same for jobs that print their results, and return whether they passed. Each runs in a new process. The output of
+// the jobs before the first failure is printed in their order.
+PassedJobs PrintUntilFailure(size_t count, const std::function<bool(size_t)>& passes);
+
 }  // namespace kp::cli
