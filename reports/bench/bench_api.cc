@@ -1,4 +1,5 @@
 // The API server with its store under common requests for pods, optionally beside kube-apiserver on etcd.
+#include "conformance/engine/job_pool.h"
 #include "reference/api/codecs/json.h"
 #include "reports/bench/api_load.h"
 #include "reports/bench/bench.h"
@@ -142,8 +143,9 @@ class ApiRound {
     const auto count = static_cast<double>(*done);
     rates_.push_back({what, "/s", Target::kNone, 0, {count / Seconds(plane_.env().Now() - begin)}});
     const double bytes = static_cast<double>(load_.received_bytes() - bytes_before) / count;
-    rates_.back().limit =
+    const double plain =
         in_flight.writes ? limits_.OfWrites(in_flight.count, bytes) : limits_.OfReads(in_flight.count, bytes);
+    rates_.back().limit = std::min(plain, limits_.OfTls(Cores(), bytes));
     costs_.push_back({"CPU time: " + what, "us", Target::kNone, 0, {1e6 * (cpu() - cpu_before) / count}});
   }
 

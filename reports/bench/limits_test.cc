@@ -13,5 +13,11 @@ TEST(MachineLimits, TheTightestOneApplies) {
   EXPECT_DOUBLE_EQ(limits.OfWrites(2, 1e5), 10);
 }
 
+TEST(MachineLimits, TlsCostsBothEndsTheirShareOfTheCores) {
+  const MachineLimits limits{.sent_bytes_per_second = 500, .encrypted_bytes_per_second = 1000};
+  EXPECT_DOUBLE_EQ(limits.OfTls(1, 250), 1);
+  EXPECT_DOUBLE_EQ(limits.OfTls(2, 25), 20);
+}
+
 }  // namespace
 }  // namespace kp::cli

@@ -69,9 +69,12 @@ double LoadAverage() {
 void PrintHeading(const MachineLimits& limits) {
   if (!IsOptimised()) std::printf("This build is not optimised: do not compare its figures with the targets.\n");
   std::printf("Load average at the start: %.1f\n", LoadAverage());
-  std::printf("Limits: a synced write takes %s us and a loopback round trip %s us; memory is copied at %s GB/s\n",
-              Figure(1e6 * limits.sync_seconds).c_str(), Figure(1e6 * limits.round_trip_seconds).c_str(),
-              Figure(limits.copied_bytes_per_second / 1e9).c_str());
+  std::printf(
+      "Limits: a synced write takes %s us and a loopback round trip %s us; memory is copied at %s GB/s, sent at %s "
+      "GB/s and encrypted at %s GB/s\n",
+      Figure(1e6 * limits.sync_seconds).c_str(), Figure(1e6 * limits.round_trip_seconds).c_str(),
+      Figure(limits.copied_bytes_per_second / 1e9).c_str(), Figure(limits.sent_bytes_per_second / 1e9).c_str(),
+      Figure(limits.encrypted_bytes_per_second / 1e9).c_str());
 }
 
 std::string TargetText(const Measure& measure) {
