@@ -210,6 +210,16 @@ class Conform(unittest.TestCase):
         self.assertIn("seed 2:", outputs[0])
         self.assertEqual(*outputs)
 
+    def test_a_seed_that_crashes_once_is_not_a_pass(self):
+        with subprocess.Popen([PROGRAM, "run", "--seeds", "2"], cwd=self.folder, stdout=subprocess.PIPE, text=True) as run:
+            workers = []
+            while not workers and run.poll() is None:
+                with open(f"/proc/{run.pid}/task/{run.pid}/children", encoding="utf-8") as children:
+                    workers = children.read().split()
+            os.kill(int(workers[0]), signal.SIGKILL)
+            self.assertIn("crashed", run.stdout.read())
+            self.assertEqual(run.wait(), 1)
+
     def test_the_simulator_is_deterministic(self):
         run = self.run_it("conform", "--backend", "sim", "--id", SAMPLE[2], "--faults", "--check-determinism")
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)

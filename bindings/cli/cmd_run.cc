@@ -343,6 +343,13 @@ int RunSeeds(RunFlags flags, const chaos::RunOptions& options) {
     const ProcessEnd end = InInterruptibleProcess([&] { return RunAndJudge(flags, options, /*keeps_failure=*/true); });
     if (end.interrupted) return ReportInterruption(flags, left);
     code = end.code;
+    if (valid.next_failed && code == kPass && end.signal.empty()) {
+      std::printf(
+          "seed %d: the run crashed or was not valid, but passed when it was repeated: it was killed, or this is a bug "
+          "in kubeproof\n",
+          flags.seed);
+      return kFailures;
+    }
     if (end.signal.empty()) continue;
     std::printf("seed %d: the run crashed (%s): this is a bug in the cluster or in kubeproof; see the output above\n",
                 flags.seed, end.signal.c_str());

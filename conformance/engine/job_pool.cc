@@ -376,6 +376,7 @@ PassedJobs PrintUntilFailure(size_t count, const std::function<bool(size_t)>& pa
     std::fflush(stdout);
   };
   passed.count = DeliverUntilFailure(pool, count, std::bind_front(OutputIfPasses, passes), print);
+  passed.next_failed = passed.count < count && !passed.interrupted;
   return passed;
 }
 

@@ -79,6 +79,7 @@ size_t RunUntilFailure(size_t count, const JobPool::Work& work,
 
 struct PassedJobs {
   size_t count = 0;
+  bool next_failed = false;
   bool interrupted = false;  // by SIGINT or SIGTERM
 };
 // The same for jobs that print their results, and return whether they passed. Each runs in a new process. The output of
