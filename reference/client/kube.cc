@@ -328,8 +328,8 @@ class HttpKubeClient : public KubeClient, public StreamingClient, public transpo
     request.target = base_ + target;
     request.body = std::move(body);
     request.timeout = timeout_;
-    if (!accept.empty()) request.headers.Add("accept", std::string(accept));
-    if (!content_type.empty()) request.headers.Add("content-type", std::string(content_type));
+    if (!accept.empty()) request.headers.Add("accept", accept);
+    if (!content_type.empty()) request.headers.Add("content-type", content_type);
     for (const auto& [name, value] : identity_) request.headers.Add(name, value);
     return request;
   }

@@ -58,7 +58,8 @@ class Http2Server : public testing::Test {
   std::string AnswerOf(int32_t id) {
     Exchange();
     std::string text = std::to_string(client.heads[id].status);
-    for (const auto& [name, value] : client.heads[id].headers.fields()) text += " " + name + "=" + value;
+    for (const auto& [name, value] : client.heads[id].headers.fields())
+      text.append(" ").append(name).append("=") += value;
     return text + ": " + client.bodies[id] + (client.ended[id] ? "" : " (cut)");
   }
 

@@ -162,19 +162,20 @@ Status StatusOfReset(uint32_t http2_error) {
 }
 
 Headers DecodeMetadata(Headers headers) {
-  for (auto& [name, value] : headers.fields()) {
+  for (size_t i = 0; i < headers.fields().size(); ++i) {
+    const auto [name, value] = headers.fields()[i];
     if (!name.ends_with("-bin")) continue;
     // Senders may leave the padding out.
-    std::string padded = value;
+    std::string padded(value);
     while (padded.size() % 4 != 0) padded.push_back('=');
-    if (auto bytes = Base64Decode(padded)) value = std::move(*bytes);
+    if (auto bytes = Base64Decode(padded)) headers.SetValue(i, *bytes);
   }
   return headers;
 }
 
 void AddMetadata(const Headers& metadata, Headers* headers) {
   for (const auto& [name, value] : metadata.fields()) {
-    headers->Add(name, name.ends_with("-bin") ? Base64Encode(value) : value);
+    name.ends_with("-bin") ? headers->Add(name, Base64Encode(value)) : headers->Add(name, value);
   }
 }
 

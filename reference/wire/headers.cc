@@ -19,14 +19,53 @@ std::string JoinParts(const std::vector<SharedBytes>& parts) {
   return whole;
 }
 
-void Headers::Add(std::string name, std::string value) {
-  fields_.reserve(8);
-  fields_.emplace_back(std::move(name), std::move(value));
+// Its bytes follow.
+struct Headers::Block {
+  Block* earlier;
+  size_t size;
+  size_t used;
+};
+
+void Headers::FreeBlocks::operator()(Block* block) const {
+  while (block != nullptr) {
+    const Block gone = *block;
+    std::allocator<char>().deallocate(reinterpret_cast<char*>(block), sizeof(Block) + gone.size);
+    block = gone.earlier;
+  }
 }
 
-void Headers::Set(std::string_view name, std::string value) {
+std::string_view Headers::Keep(std::string_view text) {
+  constexpr size_t kUsualSize = 320 - sizeof(Block);
+  if (last_block_ == nullptr || last_block_->size - last_block_->used < text.size()) {
+    const size_t size = std::max(text.size(), kUsualSize);
+    last_block_.reset(new (std::allocator<char>().allocate(sizeof(Block) + size))
+                          Block{last_block_.release(), size, 0});
+  }
+  char* const to = reinterpret_cast<char*>(last_block_.get() + 1) + last_block_->used;
+  last_block_->used += text.copy(to, text.size());
+  return {to, text.size()};
+}
+
+Headers::Headers(std::initializer_list<Field> fields) {
+  for (const auto& [name, value] : fields) Add(name, value);
+}
+
+Headers::Headers(const Headers& other) {
+  for (const auto& [name, value] : other.fields_) Add(name, value);
+}
+
+void Headers::Add(std::string_view name, std::string_view value) {
+  if (fields_.empty()) fields_.reserve(8);
+  fields_.emplace_back(Keep(name), Keep(value));
+}
+
+void Headers::Insert(size_t place, std::string_view name, std::string_view value) {
+  fields_.emplace(fields_.begin() + static_cast<std::ptrdiff_t>(place), Keep(name), Keep(value));
+}
+
+void Headers::Set(std::string_view name, std::string_view value) {
   Remove(name);
-  fields_.emplace_back(std::string(name), std::move(value));
+  Add(name, value);
 }
 
 void Headers::Remove(std::string_view name) {

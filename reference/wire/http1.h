@@ -81,6 +81,7 @@ class Http1Parser {
   void OnRequestLine(std::string_view line);
   void OnStatusLine(std::string_view line);
   void OnField(std::string_view line);
+  void Unfold();
   void OnChunkSize(std::string_view line);
   void FinishHead();
   void EndMessage();
@@ -95,7 +96,8 @@ class Http1Parser {
   bool no_body_ = false;
   bool in_message_ = false;
   Http1Head head_;
-  std::string line_;  // the beginning of one that is not complete yet
+  std::string line_;    // the beginning of one that is not complete yet
+  std::string folded_;  // the lines that continue the last field
   size_t header_bytes_ = 0;
   uint64_t body_bytes_ = 0;  // of the message so far
   uint64_t left_ = 0;        // of the body or the chunk

@@ -211,22 +211,30 @@ void Http1Parser::OnStatusLine(std::string_view line) {
 }
 
 void Http1Parser::OnField(std::string_view line) {
-  auto& fields = head_.headers.fields();
   if (line[0] == ' ' || line[0] == '\t') {  // continues the line before
-    if (fields.empty()) return Stop(Http1Error::kMalformed);
-    if (CountHeaderBytes(line.size())) fields.back().second.append(" ").append(Trim(line));
+    if (head_.headers.fields().empty()) return Stop(Http1Error::kMalformed);
+    if (CountHeaderBytes(line.size())) folded_.append(" ").append(Trim(line));
     return;
   }
+  Unfold();
   const size_t colon = line.find(':');
   const std::string_view name = line.substr(0, colon);
   if (colon == std::string_view::npos || !IsToken(name)) return Stop(Http1Error::kMalformed);
   const std::string_view value = Trim(line.substr(colon + 1));
   // 4: ": " and the line break, so that very many empty fields count too.
   if (!CountHeaderBytes(name.size() + value.size() + 4)) return;
-  head_.headers.Add(Lower(name), std::string(value));
+  head_.headers.Add(Lower(name), value);
+}
+
+// Once for all lines of a field, because Headers keeps the memory of values that are replaced.
+void Http1Parser::Unfold() {
+  if (folded_.empty()) return;
+  const auto& fields = head_.headers.fields();
+  head_.headers.SetValue(fields.size() - 1, std::string(fields.back().second) + std::exchange(folded_, {}));
 }
 
 void Http1Parser::FinishHead() {
+  Unfold();
   const Framing framing = ReadFraming(head_.headers);
   const bool request = role_ == Role::kServer;
   if (framing.malformed || (request && !head_.http10 && !framing.has_host)) return Stop(Http1Error::kMalformed);

@@ -147,6 +147,15 @@ TEST(Http1, ReadsBareLineFeedsAndContinuedLines) {
   EXPECT_TRUE(seen.messages[1].complete);
 }
 
+TEST(Http1, JoinsTheContinuedLinesOfEachHeader) {
+  Collector seen;
+  Http1Parser parser(Http1Parser::Role::kClient, {}, &seen);
+  FeedAll(parser, "HTTP/1.1 204\nA: b\n c\n d\nE: f\nG: h\n i\n\nHTTP/1.1 204\nJ: k\n\n", 5);
+  ASSERT_EQ(seen.messages.size(), 2u);
+  EXPECT_EQ(seen.messages[0].head.headers.fields(), Headers({{"a", "b c d"}, {"e", "f"}, {"g", "h i"}}).fields());
+  EXPECT_EQ(seen.messages[1].head.headers.fields(), Headers({{"j", "k"}}).fields());
+}
+
 TEST(Http1, TrailersAreNoHeadersOfTheNextRequest) {
   Collector seen;
   Http1Parser parser(Http1Parser::Role::kServer, {}, &seen);
@@ -155,7 +164,7 @@ TEST(Http1, TrailersAreNoHeadersOfTheNextRequest) {
           "GET / HTTP/1.1\r\nHost: h\r\n\r\n",
           1000);
   ASSERT_EQ(seen.messages.size(), 2u);
-  const std::vector<std::pair<std::string, std::string>> fields = {{"host", "h"}};
+  const std::vector<Headers::Field> fields = {{"host", "h"}};
   EXPECT_EQ(seen.messages[1].head.headers.fields(), fields);
 }
 
@@ -276,6 +285,28 @@ TEST(Headers, MayStandSeveralTimes) {
   EXPECT_EQ(headers.All("a"), std::vector<std::string_view>{"4"});
   headers.Remove("b");
   EXPECT_EQ(headers.fields().size(), 1u);
+}
+
+TEST(Headers, ValuesStayValidWhileOthersChange) {
+  Headers headers{{"a", "first"}};
+  const std::string_view first = headers.Get("a");
+  for (size_t size = 0; size < 700; size += 7) headers.Add("b", std::string(size, 'x'));
+  headers.Set("a", first.substr(1));
+  headers.Insert(0, "c", headers.Get("a"));
+  const Headers moved = std::move(headers);
+  EXPECT_EQ(first, "first");
+  EXPECT_EQ(moved.fields().front(), Headers::Field("c", "irst"));
+  EXPECT_EQ(moved.All("b").back(), std::string(693, 'x'));
+}
+
+TEST(Headers, ACopyHasItsOwnTexts) {
+  Headers original{{"a", "1"}};
+  Headers copy;
+  copy = original;
+  EXPECT_NE(copy.Get("a").data(), original.Get("a").data());
+  original.SetValue(0, "2");
+  EXPECT_EQ(original.Get("a"), "2");
+  EXPECT_EQ(copy.Get("a"), "1");
 }
 
 TEST(ParseTarget, DecodesPathAndQuery) {

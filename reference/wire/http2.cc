@@ -94,7 +94,6 @@ struct Http2Session::Callbacks {
     const auto [place, added] = Self(user).streams.try_emplace(frame->hd.stream_id);
     Stream& stream = place->second;
     if (!added) stream.head = {};
-    stream.head.headers.fields().reserve(8);
     stream.header_bytes = 0;
     return 0;
   }
@@ -151,7 +150,7 @@ struct Http2Session::Callbacks {
       return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
     }
     if (key[0] != ':') {
-      head.headers.fields().emplace_back(key, text);
+      head.headers.Add(key, text);
     } else if (std::string* place = PlaceOf(head, key)) {
       place->assign(text);
     } else if (key == ":status") {

@@ -29,10 +29,9 @@ std::string_view TakeText(std::string_view& payload) {
 
 Headers ReadFields(std::string_view payload) {
   Headers headers;
-  if (!payload.empty()) headers.fields().reserve(8);
   while (!payload.empty()) {
     const std::string_view name = TakeText(payload);
-    headers.fields().emplace_back(name, TakeText(payload));
+    headers.Add(name, TakeText(payload));
   }
   return headers;
 }

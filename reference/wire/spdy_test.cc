@@ -23,7 +23,7 @@ std::vector<std::string> All(Spdy& spdy) {
   SpdyEvent event;
   while (spdy.Next(event)) {
     std::string line = kKinds[static_cast<int>(event.kind)] + (" " + std::to_string(event.stream));
-    for (const auto& [name, value] : event.headers.fields()) line += " " + name + "=" + value;
+    for (const auto& [name, value] : event.headers.fields()) line.append(" ").append(name).append("=") += value;
     if (event.kind == Kind::kData) line += " " + (event.bytes.empty() ? "-" : event.bytes);
     lines.push_back(line + (event.last ? " last" : ""));
   }

@@ -49,7 +49,7 @@ void HeaderChanges::ApplyTo(wire::Headers& headers) const {
     const auto old = std::ranges::find(headers.fields(), name, [](const auto& field) { return field.first; });
     const auto place = old - headers.fields().begin();
     headers.Remove(name);
-    headers.fields().emplace(headers.fields().begin() + place, name, value);
+    headers.Insert(static_cast<size_t>(place), name, value);
   }
   for (const auto& [name, value] : add.fields()) headers.Add(name, value);
 }

@@ -148,10 +148,10 @@ bool IsHopByHop(std::string_view name) {
 
 void PrepareResponse(wire::Headers& headers, std::string_view date) {
   const std::vector<std::string> options = ConnectionOptions(headers);
-  std::erase_if(headers.fields(), [&options](const auto& field) {
+  headers.RemoveIf([&options](const auto& field) {
     return IsHopByHop(field.first) || std::ranges::find(options, field.first) != options.end();
   });
-  if (!headers.Has("date")) headers.Add("date", std::string(date));
+  if (!headers.Has("date")) headers.Add("date", date);
   if (!headers.Has("server")) headers.Add("server", "kubeproof");
 }
 

@@ -193,7 +193,7 @@ User WantedUser(const transport::Headers& headers) {
   for (const auto& [name, value] : headers.fields()) {
     std::string_view key = name;
     if (!ConsumePrefix(key, "impersonate-extra-")) continue;
-    wanted.extra[PercentDecode(key, false).value_or(std::string(key))].push_back(value);
+    wanted.extra[PercentDecode(key, false).value_or(std::string(key))].emplace_back(value);
   }
   return wanted;
 }
@@ -227,8 +227,7 @@ ApiStatus Impersonation::Apply(Call& call) {
     call.user = std::move(*user);
     if (call.audit != nullptr) call.audit->SetImpersonated(call.user, mode.name);
     // Whoever is asked in the user's name must not be told to act as somebody else.
-    std::erase_if(call.request.headers.fields(),
-                  [](const auto& field) { return field.first.starts_with("impersonate-"); });
+    call.request.headers.RemoveIf([](const auto& field) { return field.first.starts_with("impersonate-"); });
     return {};
   }
   return refusal;

@@ -23,7 +23,7 @@ std::string FirstOf(const transport::Headers& all, const std::vector<std::string
   return "";
 }
 
-bool IsAmong(const std::string& header, const std::vector<std::string>& names) {
+bool IsAmong(std::string_view header, const std::vector<std::string>& names) {
   return std::ranges::any_of(
       names, [&](const std::string& name) { return header.size() == name.size() && header == Lower(name); });
 }
@@ -45,7 +45,7 @@ std::optional<User> UserBehindProxy(const transport::HttpRequest& request, const
     for (const auto& [name, value] : request.headers.fields()) {
       std::string_view key = name;
       if (!ConsumePrefix(key, Lower(prefix))) continue;
-      user.extra[PercentDecode(key, false).value_or(std::string(key))].push_back(value);
+      user.extra[PercentDecode(key, false).value_or(std::string(key))].emplace_back(value);
     }
   }
   const bool is_complete =
@@ -55,15 +55,15 @@ std::optional<User> UserBehindProxy(const transport::HttpRequest& request, const
 }
 
 void ForgetIdentity(transport::Headers& request, const ProxyHeaders& headers) {
-  const auto says_who = [&headers](const std::pair<std::string, std::string>& field) {
-    const std::string& name = field.first;
+  const auto says_who = [&headers](const transport::Headers::Field& field) {
+    const std::string_view name = field.first;
     return name == "authorization" || name == kUserHeader || name == kUidHeader || name == kGroupHeader ||
            name.starts_with(kExtraPrefix) || IsAmong(name, headers.user) || IsAmong(name, headers.uid) ||
            IsAmong(name, headers.groups) || std::ranges::any_of(headers.extra_prefixes, [&](const std::string& prefix) {
              return name.size() >= prefix.size() && name.starts_with(Lower(prefix));
            });
   };
-  std::erase_if(request.fields(), says_who);
+  request.RemoveIf(says_who);
 }
 
 void SpeakFor(const User& user, transport::Headers& headers) {

@@ -85,16 +85,15 @@ std::string WarningHeader(std::string_view text) {
   return out + "\"";
 }
 
-transport::Headers Call::StandardHeaders(std::string content_type) const {
+transport::Headers Call::StandardHeaders(std::string_view content_type) const {
   transport::Headers headers;
-  headers.Add("content-type", std::move(content_type));
+  headers.Add("content-type", content_type);
   headers.Add("cache-control", "no-cache, private");
   AddWarnings(kind == nullptr ? std::string_view() : DeprecationOf(*kind), warnings, headers);
   return headers;
 }
 
-transport::Headers Call::OwnHeaders() const {
-  transport::Headers headers;
+transport::Headers Call::OwnHeaders(transport::Headers headers) const {
   headers.Add("audit-id", audit_id);
   if (flow_schema.empty()) return headers;
   headers.Add("x-kubernetes-pf-flowschema-uid", flow_schema);
@@ -107,8 +106,7 @@ void Call::AnswerBytes(int code, transport::Headers headers, std::string body) {
 }
 
 void Call::AnswerParts(int code, transport::Headers headers, std::vector<wire::SharedBytes> body) {
-  transport::Headers own = OwnHeaders();
-  for (auto& [name, value] : own.fields()) headers.Add(std::move(name), std::move(value));
+  headers = OwnHeaders(std::move(headers));
   if (audit == nullptr) {
     responder->SendParts(code, std::move(headers), std::move(body));
   } else {
@@ -174,7 +172,7 @@ void Call::Answer(const api::ApiStatus& status) {
 }
 
 void Call::AnswerText(int code, std::string_view content_type, std::string body) {
-  transport::Headers headers = StandardHeaders(std::string(content_type));
+  transport::Headers headers = StandardHeaders(content_type);
   headers.Add("x-content-type-options", "nosniff");
   AnswerBytes(code, std::move(headers), std::move(body));
 }

@@ -69,12 +69,12 @@ class Call {
   void Begin(int code);
 
   bool dry_run() const;
-  // What each answer tells of the request itself.
-  transport::Headers OwnHeaders() const;
+  // Adds what each answer tells of the request itself.
+  transport::Headers OwnHeaders(transport::Headers headers = {}) const;
   std::string Where() const { return request.method + " " + request.target; }
 
  private:
-  transport::Headers StandardHeaders(std::string content_type) const;
+  transport::Headers StandardHeaders(std::string_view content_type) const;
 };
 
 using SharedCall = std::shared_ptr<Call>;

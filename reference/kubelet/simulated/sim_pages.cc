@@ -13,7 +13,7 @@ constexpr char kLinks[] = "<a href=\"/rewriteme\">test</a>";
 
 std::string HeadOf(const transport::HttpRequest& request) {
   std::string head = request.method + " " + request.target + " HTTP/1.1\r\n";
-  for (const auto& [name, value] : request.headers.fields()) head += name + ": " + value + "\r\n";
+  for (const auto& [name, value] : request.headers.fields()) head.append(name).append(": ").append(value) += "\r\n";
   return head;
 }
 
