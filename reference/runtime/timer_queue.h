@@ -1,5 +1,8 @@
 // Pending work in order of (time, order of adding), with O(log n) adding, removing and popping: an
 // indexed binary heap over reused slots. Both Envs stand on it.
+//
+// Most items are due at once, or are timeouts that will be removed. There is one heap for each sort, so that the former
+// do not have to pass hundreds of the latter on their way in and out.
 #pragma once
 
 #include <cstdint>
@@ -39,20 +42,21 @@ class TimerQueue {
   bool Remove(TimerId id) {
     uint32_t slot;
     if (!Find(id, slot)) return false;
-    if (slots_[slot].position != kParked) Erase(slots_[slot].position);
+    if (slots_[slot].position != kParked) Erase(slot);
     Release(slot);
     return true;
   }
 
-  bool empty() const { return heap_.empty(); }
-  size_t size() const { return heap_.size(); }
-  Time NextTime() const { return heap_.front().when; }
-  const Payload& Next() const { return slots_[heap_.front().slot].payload; }
+  bool empty() const { return heaps_[kSoon].empty() && heaps_[kLater].empty(); }
+  size_t size() const { return heaps_[kSoon].size() + heaps_[kLater].size(); }
+  Time NextTime() const { return First().when; }
+  const Payload& Next() const { return slots_[First().slot].payload; }
 
   Item Pop() {
-    CHECK(!heap_.empty());
-    Node node = heap_.front();
-    Erase(0);
+    CHECK(!empty());
+    Node node = First();
+    Erase(node.slot);
+    last_popped_ = node.when;
     Item item{node.when, node.sequence, std::move(slots_[node.slot].payload)};
     Release(node.slot);
     return item;
@@ -61,8 +65,8 @@ class TimerQueue {
   // Sets the next item aside; its id stays good for Remove. Unpark brings it back, last among its
   // equals in time, and is false when it was removed meanwhile.
   TimerId ParkNext() {
-    uint32_t slot = heap_.front().slot;
-    Erase(0);
+    uint32_t slot = First().slot;
+    Erase(slot);
     slots_[slot].position = kParked;
     return IdOf(slot);
   }
@@ -88,6 +92,9 @@ class TimerQueue {
  private:
   static constexpr uint32_t kFree = UINT32_MAX;
   static constexpr uint32_t kParked = UINT32_MAX - 1;
+  static constexpr uint8_t kSoon = 0;
+  static constexpr uint8_t kLater = 1;
+  static constexpr Duration kHorizon = std::chrono::milliseconds(150);
 
   struct Node {
     Time when;
@@ -100,8 +107,16 @@ class TimerQueue {
   struct Slot {
     Payload payload{};
     uint32_t generation = 0;
-    uint32_t position = kFree;  // in heap_
+    uint32_t position = kFree;  // in its heap
+    uint8_t heap = kSoon;
   };
+  using Heap = std::vector<Node>;
+
+  const Node& First() const {
+    const Heap& soon = heaps_[kSoon];
+    const Heap& later = heaps_[kLater];
+    return later.empty() || (!soon.empty() && soon.front() < later.front()) ? soon.front() : later.front();
+  }
 
   TimerId IdOf(uint32_t slot) const { return {(uint64_t{slots_[slot].generation} << 32) | (uint64_t{slot} + 1)}; }
 
@@ -121,50 +136,51 @@ class TimerQueue {
   }
 
   void Push(Time when, uint32_t slot) {
-    heap_.push_back({when, ++sequence_, slot});
-    slots_[slot].position = static_cast<uint32_t>(heap_.size() - 1);
-    Up(heap_.size() - 1);
+    slots_[slot].heap = when - last_popped_ < kHorizon ? kSoon : kLater;
+    Heap& heap = heaps_[slots_[slot].heap];
+    heap.emplace_back();
+    Up(heap, heap.size() - 1, {when, ++sequence_, slot});
   }
 
-  void Place(size_t position, Node node) {
-    heap_[position] = node;
+  void Place(Heap& heap, size_t position, const Node& node) {
+    heap[position] = node;
     slots_[node.slot].position = static_cast<uint32_t>(position);
   }
 
-  void Up(size_t position) {
-    Node node = heap_[position];
+  // These two fill the gap at `position`, and put `node` where it belongs.
+  void Up(Heap& heap, size_t position, const Node& node) {
     while (position > 0) {
       size_t parent = (position - 1) / 2;
-      if (!(node < heap_[parent])) break;
-      Place(position, heap_[parent]);
+      if (!(node < heap[parent])) break;
+      Place(heap, position, heap[parent]);
       position = parent;
     }
-    Place(position, node);
+    Place(heap, position, node);
   }
 
-  void Down(size_t position) {
-    Node node = heap_[position];
+  void Down(Heap& heap, size_t position, const Node& node) {
     for (;;) {
       size_t child = 2 * position + 1;
-      if (child >= heap_.size()) break;
-      if (child + 1 < heap_.size() && heap_[child + 1] < heap_[child]) ++child;
-      if (!(heap_[child] < node)) break;
-      Place(position, heap_[child]);
+      if (child >= heap.size()) break;
+      if (child + 1 < heap.size() && heap[child + 1] < heap[child]) ++child;
+      if (!(heap[child] < node)) break;
+      Place(heap, position, heap[child]);
       position = child;
     }
-    Place(position, node);
+    Place(heap, position, node);
   }
 
-  void Erase(size_t position) {
-    Node last = heap_.back();
-    heap_.pop_back();
-    if (position == heap_.size()) return;
-    Place(position, last);
-    Up(position);
-    Down(slots_[last.slot].position);
+  void Erase(uint32_t slot) {
+    Heap& heap = heaps_[slots_[slot].heap];
+    const size_t position = slots_[slot].position;
+    const Node last = heap.back();
+    heap.pop_back();
+    if (position == heap.size()) return;
+    last < heap[position] ? Up(heap, position, last) : Down(heap, position, last);
   }
 
-  std::vector<Node> heap_;
+  Heap heaps_[2];
+  Time last_popped_{};
   std::vector<Slot> slots_;
   std::vector<uint32_t> free_;
   uint64_t sequence_ = 0;

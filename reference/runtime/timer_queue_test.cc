@@ -17,7 +17,8 @@ TEST(TimerQueue, AgreesWithAnOrderedMapUnderRandomUse) {
   for (int i = 0; i < 20000; ++i) {
     uint64_t choice = random.Below(10);
     if (choice < 5) {
-      Time when = Time(Duration(static_cast<int64_t>(random.Below(50))));
+      // Some are due soon after the last item that was popped, and others much later.
+      Time when = Time(static_cast<int64_t>(random.Below(50)) * 10ms);
       model[{when, i}] = queue.Add(when, i);
     } else if (choice < 7 && !model.empty()) {
       auto victim = std::next(model.begin(), static_cast<long>(random.Below(model.size())));
@@ -25,6 +26,7 @@ TEST(TimerQueue, AgreesWithAnOrderedMapUnderRandomUse) {
       ASSERT_FALSE(queue.Remove(victim->second));
       model.erase(victim);
     } else if (!model.empty()) {
+      ASSERT_EQ(queue.NextTime(), model.begin()->first.first);
       auto item = queue.Pop();
       ASSERT_EQ(item.payload, model.begin()->first.second);
       ASSERT_EQ(item.when, model.begin()->first.first);

@@ -107,11 +107,8 @@ void Connection::Send(int end, ChunkKind kind, std::string_view bytes) {
 void Connection::ScheduleArrival(int end) {
   Side& side = sides_[end];
   side.arrival_pending = true;
-  // By id, not by pointer: small enough for std::function to keep without allocating, and safe
-  // when the connection is gone by then.
-  auto task = [fabric = &fabric_, key = (id_ << 1) | static_cast<uint64_t>(end)] {
-    if (auto self = fabric->Find(key >> 1)) self->Arrive(static_cast<int>(key & 1));
-  };
+  // The connection outlives the task, because an end that closes cancels it.
+  auto task = [this, end] { shared_from_this()->Arrive(end); };
   side.arrival = scheduler_.At(side.inbound.front().arrival, side.process, EventKind::kNetwork, std::move(task));
 }
 
