@@ -55,6 +55,32 @@ uint32_t AddByte(uint32_t crc, unsigned char byte) {
 }
 #endif
 
+uint64_t WordAt(const char* data) {
+  uint64_t word;
+  std::memcpy(&word, data, 8);
+  return word;
+}
+
+// The instruction takes three cycles, and one can begin in each. Three stripes of this size are summed side by side.
+constexpr size_t kStripe = 128;
+
+// What kStripe zeros make of each byte of a sum. The function is linear, so it follows from that of each bit.
+constexpr auto kShifted = [] {
+  std::array<std::array<uint32_t, 256>, 4> table{};
+  for (unsigned bit = 0; bit < 32; ++bit) {
+    uint32_t crc = 1U << bit;
+    for (size_t i = 0; i < kStripe; ++i) crc = (crc >> 8) ^ kTable[crc & 0xff];
+    const unsigned mask = 1U << bit % 8;
+    for (unsigned lower = 0; lower < mask; ++lower) table[bit / 8][mask | lower] = table[bit / 8][lower] ^ crc;
+  }
+  return table;
+}();
+
+uint32_t Shifted(uint32_t crc) {
+  return kShifted[0][crc & 0xff] ^ kShifted[1][crc >> 8 & 0xff] ^ kShifted[2][crc >> 16 & 0xff] ^
+         kShifted[3][crc >> 24];
+}
+
 }  // namespace
 
 uint32_t Crc32c(std::string_view bytes, uint32_t seed) {
@@ -62,11 +88,17 @@ uint32_t Crc32c(std::string_view bytes, uint32_t seed) {
   uint32_t crc = ~seed;
   const char* data = bytes.data();
   size_t left = bytes.size();
-  for (; left >= 8; left -= 8, data += 8) {
-    uint64_t word;
-    std::memcpy(&word, data, 8);
-    crc = AddWord(crc, word);
+  for (; left >= 3 * kStripe; left -= 3 * kStripe, data += 3 * kStripe) {
+    uint32_t second = 0;
+    uint32_t third = 0;
+    for (size_t at = 0; at < kStripe; at += 8) {
+      crc = AddWord(crc, WordAt(data + at));
+      second = AddWord(second, WordAt(data + kStripe + at));
+      third = AddWord(third, WordAt(data + 2 * kStripe + at));
+    }
+    crc = Shifted(Shifted(crc) ^ second) ^ third;
   }
+  for (; left >= 8; left -= 8, data += 8) crc = AddWord(crc, WordAt(data));
   for (; left > 0; --left, ++data) crc = AddByte(crc, static_cast<unsigned char>(*data));
   return ~crc;
 }

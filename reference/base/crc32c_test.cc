@@ -18,7 +18,7 @@ TEST(Crc32c, KnownAnswers) {
 
 TEST(Crc32c, InstructionAndTableAgreeAndChain) {
   Random random(7);
-  for (size_t size = 0; size < 70; ++size) {
+  for (size_t size = 0; size < 1200; ++size) {
     const std::string a = random.Bytes(size);
     const std::string b = random.Bytes(size / 2);
     EXPECT_EQ(Crc32c(a), Crc32cPortable(a));

@@ -1,5 +1,6 @@
 #include "reference/base/strings.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 
@@ -148,12 +149,13 @@ std::optional<std::string> Base64UrlDecode(std::string_view text) { return Decod
 
 std::string PercentEncode(std::string_view text) {
   static constexpr char kHex[] = "0123456789ABCDEF";
-  std::string out;
-  out.reserve(text.size());
-  for (unsigned char c : text) {
-    bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '-' || c == '_' ||
-                 c == '.' || c == '~';
-    if (plain) {
+  const auto is_plain = [](unsigned char c) {
+    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || (c >= 'A' && c <= 'Z') || c == '_' ||
+           c == '.' || c == '~';
+  };
+  std::string out(text.begin(), std::ranges::find_if_not(text, is_plain));
+  for (unsigned char c : text.substr(out.size())) {
+    if (is_plain(c)) {
       out += static_cast<char>(c);
     } else {
       out += '%';
