@@ -291,11 +291,11 @@
   breaks: a range takes its end in
   by: [store/range/ends-before-its-end]
   in: reference/store/state/mvcc_range.cc
-  replace: ForRange(KeyRange::From(request.key, request.range_end),
+  replace: ForRange(request.key, request.range_end,
   with: |-
-    KeyRange range = KeyRange::From(request.key, request.range_end);
-    if (!request.range_end.empty()) range.end.push_back('\0');
-    ForRange(range,
+    std::string end = request.range_end;
+    if (!end.empty() && end != std::string(1, '\0')) end.push_back('\0');
+    ForRange(request.key, end,
 - name: store-counts-what-changes-nothing
   breaks: what changes nothing is a revision too
   by: [store/revision/counts-each-write-and-nothing-else, store/revision/what-changes-nothing-is-none]
@@ -1577,14 +1577,14 @@
   breaks: a compare of a range without end looks at its first key alone
   by: [store/compare/a-range-may-be-without-end]
   in: reference/store/state/mvcc_txn.cc
-  replace: KeyRange::From(compare.key, compare.range_end)
-  with: 'KeyRange::From(compare.key, compare.range_end.size() == 1 ? "" : compare.range_end)'
+  replace: ForRange(compare.key, compare.range_end,
+  with: 'ForRange(compare.key, compare.range_end.size() == 1 ? "" : compare.range_end,'
 - name: store-delete-without-end-is-of-one-key
   breaks: a deletion of a range without end deletes its first key alone
   by: [store/delete/from-a-key-on]
   in: reference/store/state/mvcc.cc
-  replace: KeyRange::From(request.key, request.range_end)
-  with: 'KeyRange::From(request.key, request.range_end.size() == 1 ? "" : request.range_end)'
+  replace: ForRange(request.key, request.range_end,
+  with: 'ForRange(request.key, request.range_end.size() == 1 ? "" : request.range_end,'
 - name: watch-filters-the-present-only
   breaks: the filters of a watch do not hold for the past
   by: [store/watch/leaves-out-what-is-past-too]

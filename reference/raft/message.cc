@@ -86,14 +86,15 @@ std::string EncodeMessage(const Message& message) {
   for (const Entry& entry : message.entries) size += entry.size() + 16;
   if (message.snapshot && message.snapshot->data) size += message.snapshot->data->size();
   out.reserve(size);
-  out.push_back(static_cast<char>(message.type));
-  out.push_back(static_cast<char>((message.reject ? kReject : 0) | (message.forced ? kForced : 0) |
-                                  (message.snapshot ? kHasSnapshot : 0)));
-  for (const uint64_t number : {message.from, message.to, message.term, message.index, message.log_term, message.hint,
-                                message.commit, message.context}) {
-    AppendVarint(out, number);
-  }
-  AppendVarint(out, message.entries.size());
+  const uint64_t numbers[] = {message.from, message.to,     message.term,    message.index,         message.log_term,
+                              message.hint, message.commit, message.context, message.entries.size()};
+  char head[2 + std::size(numbers) * kLongestVarint];
+  char* end = head;
+  *end++ = static_cast<char>(message.type);
+  *end++ = static_cast<char>((message.reject ? kReject : 0) | (message.forced ? kForced : 0) |
+                             (message.snapshot ? kHasSnapshot : 0));
+  for (const uint64_t number : numbers) end = WriteVarint(end, number);
+  out.append(head, static_cast<size_t>(end - head));
   for (const Entry& entry : message.entries) {
     AppendVarint(out, entry.term);
     out.push_back(static_cast<char>(entry.type));

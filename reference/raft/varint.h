@@ -8,12 +8,19 @@
 
 namespace kp::raft {
 
+inline constexpr size_t kLongestVarint = 10;
+
+// Returns the end of what it wrote.
+inline char* WriteVarint(char* out, uint64_t value) {
+  for (; value >= 0x80; value >>= 7) *out++ = static_cast<char>(value | 0x80);
+  *out++ = static_cast<char>(value);
+  return out;
+}
+
 inline void AppendVarint(std::string& out, uint64_t value) {
-  while (value >= 0x80) {
-    out.push_back(static_cast<char>(value | 0x80));
-    value >>= 7;
-  }
-  out.push_back(static_cast<char>(value));
+  if (value < 0x80) return out.push_back(static_cast<char>(value));
+  char bytes[kLongestVarint];
+  out.append(bytes, static_cast<size_t>(WriteVarint(bytes, value) - bytes));
 }
 
 // Nothing when cut short, longer than ten bytes, or beyond 64 bits.

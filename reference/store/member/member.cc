@@ -248,6 +248,7 @@ void Member::PumpWatches() {
   std::optional<Time> wake = hub_.NextProgress();
   if (outcome == WatchHub::Outcome::kBlocked) wake = env_.Now() + kBlockedWatchRetry;
   if (!wake) return watch_timer_.Stop();
+  if (std::exchange(watch_wake_, *wake) == *wake && watch_timer_.pending()) return;
   watch_timer_.Start(std::max(*wake - env_.Now(), Duration(0)), [this] { ScheduleTurn(); });
 }
 

@@ -195,6 +195,7 @@ class Member : private PeerHandler {
   bool publishing_ = false;
   runtime::Timer tick_;
   runtime::Timer watch_timer_;
+  Time watch_wake_{};  // when it is due
   Alive alive_;
 };
 

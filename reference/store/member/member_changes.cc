@@ -148,6 +148,10 @@ void MemberChanges::OnRemoved() {
 std::optional<MemberChange> MemberChanges::ToPublish() const {
   const MemberDescription* self = membership_.Find(options_.self);
   if (self == nullptr) return std::nullopt;
+  // This is asked at each tick.
+  if (self->name == options_.name && self->client_urls.size() == 1 && self->client_urls[0] == options_.client_urls) {
+    return std::nullopt;
+  }
   MemberChange change{MemberChange::Type::kPublish, *self};
   change.member.name = options_.name;
   change.member.client_urls.clear();

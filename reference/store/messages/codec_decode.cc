@@ -18,7 +18,7 @@ bool WalkFields(std::string_view bytes, OnNumber on_number, OnBytes on_bytes) {
   while (!bytes.empty()) {
     const auto tag = static_cast<unsigned char>(bytes.front());
     bytes.remove_prefix(1);
-    bool known = tag < 0x80;
+    bool known = tag >= 8 && tag < 0x80;  // there is no field 0
     if ((tag & 7) == 0) {
       const auto value = raft::ConsumeVarint(bytes);
       known = known && value && on_number(tag >> 3, static_cast<int64_t>(*value));
@@ -33,7 +33,7 @@ bool WalkFields(std::string_view bytes, OnNumber on_number, OnBytes on_bytes) {
   return true;
 }
 
-// The two requests that come most are read without a message object in between: that halves their cost.
+// The requests that come most are read without a message object in between: that halves their cost.
 bool ReadQuickly(std::string_view bytes, PutRequest& put) {
   return WalkFields(
       bytes,
@@ -70,6 +70,52 @@ bool ReadQuickly(std::string_view bytes, RangeRequest& range) {
         if (field > 2) return false;
         (field == 1 ? range.key : range.range_end).assign(value);
         return true;
+      });
+}
+
+// Only of revisions and versions.
+bool ReadQuickly(std::string_view bytes, Compare& compare) {
+  constexpr int kFieldOfVersion = 4;  // those of the other numeric targets follow in their order
+  int field_of_number = kFieldOfVersion;
+  const bool known = WalkFields(
+      bytes,
+      [&](int field, int64_t value) {
+        switch (field) {
+          case 1: compare.result = static_cast<Compare::Result>(value); return true;
+          case 2: compare.target = static_cast<Compare::Target>(value); return true;
+          case 4:
+          case 5:
+          case 6:
+            field_of_number = field;
+            compare.number = value;
+            return true;
+          default: return false;
+        }
+      },
+      [&compare](int field, std::string_view value) {
+        if (field == 3) compare.key.assign(value);
+        return field == 3;
+      });
+  return known && field_of_number - kFieldOfVersion == static_cast<int>(compare.target);
+}
+
+// Only a single range or put.
+bool ReadQuickly(std::string_view bytes, RequestOp& op) {
+  return WalkFields(
+      bytes, [](int, int64_t) { return false; },
+      [&op](int field, std::string_view value) {
+        if (op.index() != 0) return false;
+        if (field == 1) return ReadQuickly(value, op.emplace<RangeRequest>());
+        return field == 2 && ReadQuickly(value, op.emplace<PutRequest>());
+      });
+}
+
+bool ReadQuickly(std::string_view bytes, TxnRequest& txn) {
+  return WalkFields(
+      bytes, [](int, int64_t) { return false; },
+      [&txn](int field, std::string_view value) {
+        if (field == 1) return ReadQuickly(value, txn.compares.emplace_back());
+        return field <= 3 && ReadQuickly(value, (field == 2 ? txn.success : txn.failure).emplace_back());
       });
 }
 
@@ -217,6 +263,7 @@ Result<DeleteRangeRequest> Decode(std::string_view bytes) {
 }
 template <>
 Result<TxnRequest> Decode(std::string_view bytes) {
+  if (TxnRequest txn; ReadQuickly(bytes, txn)) return txn;
   return DecodeAs<pb::TxnRequest>(bytes);
 }
 template <>

@@ -206,6 +206,9 @@ std::shared_ptr<const std::string> EncodeEvents(const EventBatch& batch, bool pr
   std::shared_ptr<const std::string>& encoded = batch.encoded[prev_kv ? 1 : 0];
   if (!encoded) {
     ProtoWriter out;
+    size_t size = 0;
+    for (const Event& event : batch.events) size += ProtoWriter::PairSize(*event.kv) + 8;
+    out.Reserve(size);
     for (const Event& event : batch.events) WriteEvent(out, event, prev_kv);
     encoded = std::make_shared<const std::string>(out.Take());
   }

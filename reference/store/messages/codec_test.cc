@@ -277,6 +277,26 @@ TEST(Codec, AComparedNumberIsThatOfItsTarget) {
   }
 }
 
+// An unknown field leaves the whole request to protobuf.
+TEST(Codec, ADamagedTransactionIsReadAsProtobufReadsIt) {
+  const std::string whole = EncodeRequest(TxnRequest{
+      .compares = {{.result = Compare::Result::kLess, .target = Compare::Target::kMod, .key = "k", .number = 300}},
+      .success = {PutRequest{.key = "k", .value = "v", .lease = 9}},
+      .failure = {RangeRequest{.key = "k"}}});
+  const std::string unknown_field = "\x78\x01";
+  for (size_t at = 0; at < whole.size(); ++at) {
+    for (int byte = 0; byte < 256; ++byte) {
+      std::string bytes = whole;
+      bytes[at] = static_cast<char>(byte);
+      const auto read = Decode<TxnRequest>(bytes);
+      const auto expected = Decode<TxnRequest>(unknown_field + bytes);
+      ASSERT_EQ(read.ok(), expected.ok()) << byte << " at " << at;
+      if (!read.ok()) continue;
+      ASSERT_EQ(EncodeRequest(*read), EncodeRequest(*expected)) << byte << " at " << at;
+    }
+  }
+}
+
 TEST(Codec, AChangeOfUsersIsReadAsItWasWritten) {
   const AuthCommand command{.verb = AuthCommand::Verb::kRoleRevokePermission,
                             .user = "u",

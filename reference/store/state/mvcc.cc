@@ -66,7 +66,7 @@ void Mvcc::Writer::Delete(const std::string& key) {
 
 DeleteRangeResponse Mvcc::Writer::DeleteRange(const DeleteRangeRequest& request) {
   std::vector<KeyValuePtr> found;
-  store_.ForRange(KeyRange::From(request.key, request.range_end), revision_,
+  store_.ForRange(request.key, request.range_end, revision_,
                   [&](const KeyValuePtr& kv) { found.push_back(request.prev_kv ? store_.Whole(kv) : kv); });
   for (const KeyValuePtr& kv : found) Delete(std::string(kv->key()));
   DeleteRangeResponse response{visible(), static_cast<int64_t>(found.size()), {}};
@@ -175,8 +175,12 @@ void Mvcc::TrimHistory(const std::string& key, Revision revision) {
 }
 
 size_t Mvcc::EventsFrom(Revision from) const {
-  auto found = std::lower_bound(events_.begin(), events_.end(), from,
-                                [](const Event& event, Revision r) { return event.revision() < r; });
+  // Mostly few events follow, and older ones have left the CPU's caches.
+  size_t back = 1;
+  while (back < events_.size() && events_[events_.size() - back].revision() >= from) back *= 4;
+  const auto first = events_.end() - static_cast<std::ptrdiff_t>(std::min(back, events_.size()));
+  auto found =
+      std::lower_bound(first, events_.end(), from, [](const Event& event, Revision r) { return event.revision() < r; });
   return static_cast<size_t>(found - events_.begin());
 }
 

@@ -152,7 +152,7 @@ class Mvcc {
   static KeyValuePtr Previous(const History& history, size_t version, Revision revision);
   const KeyValuePtr* Latest(std::string_view key) const;
   template <typename Visit>
-  void ForRange(const KeyRange& range, Revision revision, Visit visit) const;
+  void ForRange(std::string_view key, std::string_view range_end, Revision revision, Visit visit) const;
   Status CheckRevision(Revision revision) const;
   RangeResponse DoRange(const RangeRequest& request) const;
 

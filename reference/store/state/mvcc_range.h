@@ -22,15 +22,14 @@ inline const KeyValuePtr* Mvcc::VersionAt(const History& history, Revision revis
 
 // Calls visit(KeyValuePtr) for every key of the range that was there at `revision`, in key order.
 template <typename Visit>
-void Mvcc::ForRange(const KeyRange& range, Revision revision, Visit visit) const {
-  if (range.empty()) return;
-  const bool is_one_key = !range.unbounded && range.end.size() == range.begin.size() + 1 && range.end.back() == '\0' &&
-                          range.end.starts_with(range.begin);
-  if (is_one_key) {
-    const History* history = index_cache_.Find(index_, range.begin);
+void Mvcc::ForRange(std::string_view key, std::string_view range_end, Revision revision, Visit visit) const {
+  if (range_end.empty()) {
+    const History* history = index_cache_.Find(index_, key);
     if (const KeyValuePtr* kv = history != nullptr ? VersionAt(*history, revision) : nullptr) visit(*kv);
     return;
   }
+  const KeyRange range = KeyRange::From(key, range_end);
+  if (range.empty()) return;
   for (auto entry = index_.lower_bound(range.begin); entry != index_.end(); ++entry) {
     if (!range.unbounded && entry->first >= range.end) break;
     if (const KeyValuePtr* kv = VersionAt(entry->second, revision)) visit(*kv);

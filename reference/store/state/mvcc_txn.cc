@@ -40,7 +40,7 @@ bool Satisfies(const KeyValue& kv, const Compare& compare) {
 bool Mvcc::Holds(const Compare& compare) const {
   bool any = false;
   bool all = true;
-  ForRange(KeyRange::From(compare.key, compare.range_end), revision_ + 1, [&](const KeyValuePtr& held) {
+  ForRange(compare.key, compare.range_end, revision_ + 1, [&](const KeyValuePtr& held) {
     const KeyValuePtr kv = compare.target == Compare::Target::kValue ? Whole(held) : held;
     any = true;
     all = all && Satisfies(*kv, compare);

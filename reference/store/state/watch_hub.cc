@@ -116,6 +116,7 @@ void WatchHub::Remove(Serial serial) {
 
 void WatchHub::MarkSynced(Serial serial, Watcher& watcher) {
   unsynced_.erase(serial);
+  if (!watcher.single) sorted_ranges_.clear();
   Group& group = watcher.single ? synced_single_[watcher.range.begin] : synced_ranges_[Bounds(watcher.range)];
   group.emplace(serial, &watcher);
 }
@@ -129,6 +130,7 @@ void WatchHub::Unlink(Serial serial, const Watcher& watcher) {
     if (entry->second.empty()) groups.erase(entry);
   };
   if (watcher.single) return leave(synced_single_, watcher.range.begin);
+  sorted_ranges_.clear();
   leave(synced_ranges_, Bounds(watcher.range));
 }
 

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -100,7 +101,10 @@ class WatchHub {
   void Unlink(Serial serial, const Watcher& watcher);
   // Synced watchers of one range, and what of the new events lies in it, gathered and encoded once for all of them.
   using Group = std::map<Serial, Watcher*>;
+  using Ranges = std::map<std::pair<std::string, std::optional<std::string>>, Group>;  // no end: unbounded
   class Offer;
+  // The synced ranges that may contain an event from that place on, in their order.
+  std::span<const Ranges::value_type* const> RangesNear(size_t first_event);
   void DispatchNew(Time now);
   bool CatchUp(Serial serial, Time now, size_t& budget);
   Outcome CatchUpAll(Time now);
@@ -127,7 +131,9 @@ class WatchHub {
 
   Revision position_ = 0;  // synced watchers have all events up to it
   std::map<std::string, Group, std::less<>> synced_single_;
-  std::map<std::pair<std::string, std::optional<std::string>>, Group> synced_ranges_;  // no end: unbounded
+  Ranges synced_ranges_;
+  std::vector<const Ranges::value_type*> sorted_ranges_;    // the same, or empty after a change
+  std::vector<const std::optional<std::string>*> reaches_;  // for each of those, the greatest end so far
   std::set<Serial> unsynced_;
   Serial caught_up_last_ = 0;  // where the catching up of this turn ended
   std::set<std::pair<Time, Serial>> progress_;

@@ -54,6 +54,7 @@ WatchHub::Outcome WatchHub::Pump(Time now) {
 // In turn, a bounded number of events in one turn of the loop: a thousand watchers that begin at an old revision must
 // not hold up everything else.
 WatchHub::Outcome WatchHub::CatchUpAll(Time now) {
+  if (unsynced_.empty()) return Outcome::kIdle;
   bool more = false;
   bool blocked = false;
   size_t budget = options_.turn_events;
@@ -73,6 +74,32 @@ WatchHub::Outcome WatchHub::CatchUpAll(Time now) {
     more |= CatchUp(serial, now, budget);
   }
   return more ? Outcome::kMore : blocked ? Outcome::kBlocked : Outcome::kIdle;
+}
+
+// An API server watches a range for each resource, and a change is in one of them.
+std::span<const WatchHub::Ranges::value_type* const> WatchHub::RangesNear(size_t first_event) {
+  if (sorted_ranges_.empty()) {
+    reaches_.clear();
+    for (const Ranges::value_type& range : synced_ranges_) {
+      const std::optional<std::string>* reach = &range.first.second;
+      if (!reaches_.empty() && *reach && (!*reaches_.back() || *reaches_.back() > *reach)) reach = reaches_.back();
+      sorted_ranges_.push_back(&range);
+      reaches_.push_back(reach);
+    }
+  }
+  const auto& events = store_.events();
+  if (sorted_ranges_.empty() || first_event == events.size()) return {};
+  std::string_view least = events[first_event].kv->key();
+  std::string_view most = least;
+  for (size_t i = first_event + 1; i < events.size(); ++i) {
+    least = std::min(least, events[i].kv->key());
+    most = std::max(most, events[i].kv->key());
+  }
+  const auto end =
+      std::ranges::partition_point(sorted_ranges_, [most](const auto* range) { return range->first.first <= most; });
+  auto begin = static_cast<size_t>(end - sorted_ranges_.begin());
+  while (begin > 0 && (!*reaches_[begin - 1] || least < **reaches_[begin - 1])) --begin;
+  return {sorted_ranges_.begin() + static_cast<std::ptrdiff_t>(begin), end};
 }
 
 // What is new to the synced watchers. A revision is never split.
@@ -96,7 +123,8 @@ void WatchHub::DispatchNew(Time now) {
     }
   };
   std::vector<size_t> picked;
-  for (const auto& [bounds, group] : synced_ranges_) {
+  for (const Ranges::value_type* range : RangesNear(first)) {
+    const auto& [bounds, group] = *range;
     picked.clear();
     for (size_t i = first; i < events.size(); ++i) {
       const std::string_view key = events[i].kv->key();

@@ -5,6 +5,7 @@
 #include <functional>
 #include <set>
 
+#include "reference/base/random.h"
 #include "reference/base/strings.h"
 
 namespace kp::store {
@@ -70,6 +71,41 @@ TEST_F(WatchHubTest, CreatedComesFirstAndNothingOlderThanNow) {
   Put("b");
   Pump();
   EXPECT_EQ(sink_.Take(), (Lines{"0:created", "0:[3+a]@4"}));
+}
+
+TEST_F(WatchHubTest, AnEventReachesAllRangesThatContainItHoweverTheyOverlap) {
+  Random random(3);
+  const auto letter = [&random] { return std::string(1, static_cast<char>('a' + random.Below(12))); };
+  std::map<WatchId, KeyRange> ranges;
+  for (WatchId id = 1; id <= 400; ++id) {
+    const std::string key = letter();
+    const std::string end = random.Below(8) == 0 ? std::string(1, '\0') : letter();
+    if (end == std::string(1, '\0') || key < end) {
+      Watch({.key = key, .range_end = end, .watch_id = id});
+      ranges.emplace(id, KeyRange::From(key, end));
+    }
+    if (ranges.size() > 6) {
+      const auto gone = std::next(ranges.begin(), static_cast<long>(random.Below(ranges.size())));
+      hub_.Handle(stream_, WatchCancel{gone->first}, kStart);
+      ranges.erase(gone);
+    }
+    Pump();
+    sink_.replies.clear();
+    std::multiset<std::pair<WatchId, std::string>> expected;
+    for (uint64_t puts = 1 + random.Below(2); puts > 0; --puts) {
+      const std::string changed = letter();
+      Put(changed);
+      for (const auto& [watch, range] : ranges) {
+        if (range.Contains(changed)) expected.emplace(watch, changed);
+      }
+    }
+    Pump();
+    std::multiset<std::pair<WatchId, std::string>> seen;
+    for (const WatchReply& reply : sink_.replies) {
+      for (const Event& event : reply.events()) seen.emplace(reply.watch_id, event.kv->key());
+    }
+    ASSERT_EQ(seen, expected) << id;
+  }
 }
 
 TEST_F(WatchHubTest, StartRevisionIsInclusive) {
