@@ -140,7 +140,7 @@ class Canonicalizer {
   // What `walk` makes of `value`. Results are cached only where there was nothing to report.
   template <typename Walk>
   std::optional<Value> Remembered(const void* rule, const Value& value, const Walk& walk) {
-    if (recent_ == nullptr || value.size() == 0) return walk();
+    if (recent_ == nullptr || !RecentResults<>::IsWorthKeeping(value)) return walk();
     if (const Value* known = recent_->Find(rule, value)) return *known;
     const size_t reported = report_.unknown_fields.size() + report_.type_errors.size();
     std::optional<Value> made = walk();

@@ -49,7 +49,7 @@ class Defaulter {
  private:
   // Fields() of a part of an object, which many objects may share.
   Value Part(const Message& message, const Value& value) const {
-    if (recent_ == nullptr || value.size() == 0) return Fields(message, value);
+    if (recent_ == nullptr || !RecentResults<>::IsWorthKeeping(value)) return Fields(message, value);
     if (const Value* known = recent_->Find(&message, value)) return *known;
     Value made = Fields(message, value);
     recent_->Keep(&message, value, made);

@@ -66,6 +66,7 @@ struct Line {
       description = Trim(text.substr(colon + 3));
       text = text.substr(0, colon);
     }
+    words.reserve(8);
     size_t at = 0;
     while (at < text.size()) {
       size_t end = std::min(text.find(' ', at), text.size());
@@ -91,6 +92,7 @@ class Parser {
         return Status(Code::kInvalidArgument, Text(source.first) + ":" + std::to_string(number) + ": " + problem);
       }
     }
+    EndMessage();
     return Status::Ok();
   }
 
@@ -162,7 +164,15 @@ class Parser {
     return {};
   }
 
+  // Fields are large, and every process has all of them, so no message keeps room for more.
+  void EndMessage() {
+    if (message_ != nullptr)
+      message_->fields.assign(std::move_iterator(fields_.begin()), std::move_iterator(fields_.end()));
+    fields_.clear();
+  }
+
   void NewMessage(std::string_view name, std::string_view description) {
+    EndMessage();
     auto message = std::make_unique<Message>();
     message->name = name;
     message->openapi_name = prefix_ + "." + Text(name);
@@ -306,7 +316,7 @@ class Parser {
       field.type = scalar->second;
     } else {
       field.type = FieldType::kMessage;
-      references_.push_back({message_, message_->fields.size(), prefix_, Text(type)});
+      references_.push_back({message_, fields_.size(), prefix_, Text(type)});
     }
     for (size_t i = 3; i < line.words.size(); ++i) {
       if (std::string problem = Attribute(field, line.words[i]); !problem.empty()) return problem;
@@ -322,7 +332,7 @@ class Parser {
     if (field.type == FieldType::kRawExtension) field.keep_zero = true;
     InternKey(field.name);
     InternKey("f:" + field.name);  // as metadata.managedFields has it
-    message_->fields.push_back(std::move(field));
+    fields_.push_back(std::move(field));
     return {};
   }
 
@@ -460,6 +470,7 @@ class Parser {
   std::vector<Kind*> kinds_;
   Kind* kind_ = nullptr;
   Message* message_ = nullptr;
+  std::vector<Field> fields_;  // of that message so far
 };
 
 }  // namespace

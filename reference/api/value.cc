@@ -329,16 +329,19 @@ Value Value::Without(Path path) const {
 }
 
 Value Value::Append(Value item) const {
-  std::vector<Value> items(this->items().begin(), this->items().end());
-  items.push_back(std::move(item));
-  return Array(std::move(items));
+  const View<Value> old = items();
+  Node* node = NewNode(old.size() + 1, sizeof(Value));
+  new (std::uninitialized_copy(old.begin(), old.end(), node->Content<Value>())) Value(std::move(item));
+  return OfNode(kTagArray, node);
 }
 
 Value Value::WithItem(size_t index, Value item) const {
-  CHECK_LT(index, size());
-  std::vector<Value> items(this->items().begin(), this->items().end());
-  items[index] = std::move(item);
-  return Array(std::move(items));
+  const View<Value> old = items();
+  CHECK_LT(index, old.size());
+  Node* node = NewNode(old.size(), sizeof(Value));
+  std::uninitialized_copy(old.begin(), old.end(), node->Content<Value>());
+  node->Content<Value>()[index] = std::move(item);
+  return OfNode(kTagArray, node);
 }
 
 bool operator==(const Value& a, const Value& b) {

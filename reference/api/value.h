@@ -206,6 +206,8 @@ class Value {
   bool SameNode(const Value& other) const {
     return tag_ == other.tag_ && tag_ >= kTagStringNode && u_.node == other.u_.node;
   }
+  // An object or array that something else refers to as well.
+  bool IsShared() const { return tag_ > kTagStringNode && u_.node->references > 1; }
   // An object or array with content that many others have as well: it is worth keeping what was worked out about it.
   bool IsWidelyShared() const {
     return tag_ > kTagStringNode && u_.node->references > kWidely && !u_.node->is_immortal();

@@ -137,7 +137,8 @@ bool JsonParser::ParsePart(Value& out, size_t depth, std::string_view name) {
   const size_t start = at_;
   if (!(text_[at_] == '{' ? ParseObject(out, depth) : ParseArray(out, depth, name))) return false;
   // So whatever is found there has no key twice.
-  if (shared && !has_duplicates_) recent_.Keep(name, text_.substr(start, at_ - start), out);
+  const std::string_view text = text_.substr(start, at_ - start);
+  if (shared && !has_duplicates_ && recent_.IsRepeated(text)) recent_.Keep(name, text, out);
   return true;
 }
 

@@ -134,6 +134,8 @@ TEST(Json, NoDuplicatesIsNoFinding) {
 
 TEST(Json, PartsThatComeAgainAreShared) {
   const std::string labels = R"({"app":"web","pod-template-hash":"5d9f"})";
+  const Value first = *ParseJson(R"({"metadata":{"labels":)" + labels + R"(,"name":"web-0"}})");
+  EXPECT_FALSE(first["metadata"]["labels"].IsShared()) << "most parts never come again";
   const Value one = *ParseJson(R"({"metadata":{"labels":)" + labels + R"(,"name":"web-1"}})");
   const Value two = *ParseJson(R"({"metadata":{"labels":)" + labels + R"(,"name":"web-2"}})");
   EXPECT_TRUE(one["metadata"]["labels"].SameNode(two["metadata"]["labels"]));
@@ -161,6 +163,7 @@ TEST(Json, PartsAreSharedWhereKeysThatStandTwiceAreListed) {
   const std::string spec = R"({"containers":[{"image":"web","name":"main"}]})";
   std::vector<std::string> duplicates;
   const JsonOptions options{.duplicate_keys = &duplicates};
+  ASSERT_TRUE(ParseJson(R"({"name":"first","spec":)" + spec + "}", options).ok());
   const Value one = *ParseJson(R"({"name":"a","spec":)" + spec + "}", options);
   const Value two = *ParseJson(R"({"name":"b","spec":)" + spec + "}", options);
   EXPECT_TRUE(one["spec"].SameNode(two["spec"]));
@@ -170,7 +173,7 @@ TEST(Json, PartsAreSharedWhereKeysThatStandTwiceAreListed) {
 TEST(Json, AKeyThatStandsTwiceIsListedEachTime) {
   constexpr std::string_view kText = R"({"spec":{"replicas":1,"paused":true,"replicas":2}})";
   EXPECT_TRUE(ParseJson(kText).ok());
-  for (int i = 0; i < 2; ++i) {
+  for (int i = 0; i < 3; ++i) {
     std::vector<std::string> duplicates;
     EXPECT_EQ((*ParseJson(kText, {.duplicate_keys = &duplicates}))["spec"]["replicas"], Value(2));
     EXPECT_EQ(duplicates, std::vector<std::string>{"spec.replicas"});

@@ -8,10 +8,12 @@
 #include <cstring>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "reference/api/name_hash.h"
 #include "reference/api/value.h"
+#include "reference/base/crc32c.h"
 
 namespace kp::api {
 
@@ -41,6 +43,14 @@ class RecentParts {
     return nullptr;
   }
 
+  // Whether this text was probably given here a short while ago. Most parts that were not never come again.
+  bool IsRepeated(std::string_view text) {
+    if (text.size() < kShortest || text.size() > kLongest) return false;
+    const uint32_t sum = Crc32c(text);
+    const auto mark = static_cast<uint16_t>(sum >> 16);
+    return std::exchange(seen_[sum % seen_.size()], mark) == mark;
+  }
+
   void Keep(std::string_view name, std::string_view text, const Value& value, const void* rule = nullptr) {
     if (text.size() < kShortest || text.size() > kLongest) return;
     Place& place = places_[Hash(name)];
@@ -62,6 +72,7 @@ class RecentParts {
   static size_t Hash(std::string_view name) { return NameHash(name) >> 56; }
 
   std::vector<Place> places_ = std::vector<Place>(kPlaces);
+  std::array<uint16_t, 2048> seen_ = {};
 };
 
 }  // namespace kp::api

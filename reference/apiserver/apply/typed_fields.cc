@@ -127,8 +127,9 @@ class Comparison {
 
   // What differs below one node. The pods of one Deployment share most parts, which are walked once.
   FieldChanges Of(const Place& place, Side old, Side now) const {
-    const bool is_new = (old == nullptr || old->is_null()) && now != nullptr && now->size() > 0;
-    if (!is_new || recent_ == nullptr || place.form == Form::kWhole) return Compared(place, old, now);
+    const bool is_new = (old == nullptr || old->is_null()) && now != nullptr;
+    const bool is_cached = is_new && recent_ != nullptr && api::RecentResults<>::IsWorthKeeping(*now);
+    if (!is_cached || place.form == Form::kWhole) return Compared(place, old, now);
     auto& recent = (*recent_)[old == nullptr ? 0 : 1];
     const void* rule = place.form == Form::kStruct ? static_cast<const void*>(place.message) : place.field;
     if (const Value* known = recent.Find(rule, *now)) return {.written = *known, .removed = {}};

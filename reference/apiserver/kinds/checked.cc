@@ -1,5 +1,7 @@
 #include "reference/apiserver/kinds/checked.h"
 
+#include <cstring>
+
 #include "reference/base/check.h"
 
 namespace kp::apiserver {
@@ -11,18 +13,18 @@ Checked::Checked(const Value& value, std::string_view path, api::FieldCauses& ca
   if (!path.empty()) nodes_[depth_++] = {path.data(), static_cast<uint32_t>(path.size()), Kind::kField};
 }
 
-Checked Checked::Step(Kind kind, std::string_view text, const Value& value) const {
-  CHECK(depth_ < kMaxDepth) << path();
-  Checked next = *this;
-  next.value_ = &value;
-  next.nodes_[next.depth_++] = {text.data(), static_cast<uint32_t>(text.size()), kind};
-  return next;
+Checked::Checked(const Checked& parent, const Node& step, const Value& value)
+    : value_(&value), causes_(parent.causes_), depth_(parent.depth_ + 1) {
+  CHECK(parent.depth_ < kMaxDepth) << parent.path();
+  // Nearly all paths are short, and a copy of a constant size needs no call.
+  constexpr size_t kShort = 4;
+  std::memcpy(nodes_.data(), parent.nodes_.data(), kShort * sizeof(Node));
+  if (parent.depth_ > kShort) nodes_ = parent.nodes_;
+  nodes_[parent.depth_] = step;
 }
 
 Checked Checked::Item(size_t index) const {
-  Checked next = Step(Kind::kIndex, {}, (*value_)[index]);
-  next.nodes_[depth_].size = static_cast<uint32_t>(index);
-  return next;
+  return {*this, {"", static_cast<uint32_t>(index), Kind::kIndex}, (*value_)[index]};
 }
 
 Checked Checked::Holding(const Value& value) const {

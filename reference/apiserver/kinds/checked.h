@@ -35,7 +35,10 @@ class Checked {
   bool flag(bool otherwise = false) const { return value_->AsBool(otherwise); }
 
   Checked operator[](std::string_view field) const { return Step(Kind::kField, field, (*value_)[field]); }
-  Checked operator[](const char* field) const { return (*this)[std::string_view(field)]; }
+  // Inlined, so that the length of a literal is known.
+  [[gnu::always_inline]] Checked operator[](const char* field) const {
+    return (*this)[std::string_view(field, __builtin_strlen(field))];
+  }
   // Of a list, and of a map.
   Checked Item(size_t index) const;
   Checked Entry(std::string_view key) const { return Step(Kind::kKey, key, (*value_)[key]); }
@@ -59,19 +62,22 @@ class Checked {
  private:
   enum class Kind : unsigned char { kField, kIndex, kKey };
   struct Node {
-    const char* text = nullptr;
-    uint32_t size = 0;  // or the index
-    Kind kind = Kind::kField;
+    const char* text;
+    uint32_t size;  // or the index
+    Kind kind;
   };
   // A value of a pod's affinity is 12 steps below the root of a workload.
   static constexpr size_t kMaxDepth = 16;
 
-  Checked Step(Kind kind, std::string_view text, const api::Value& value) const;
+  Checked(const Checked& parent, const Node& step, const api::Value& value);
+  Checked Step(Kind kind, std::string_view text, const api::Value& value) const {
+    return {*this, {text.data(), static_cast<uint32_t>(text.size()), kind}, value};
+  }
 
   const api::Value* value_;
   api::FieldCauses* causes_;
   size_t depth_ = 0;
-  std::array<Node, kMaxDepth> nodes_;
+  std::array<Node, kMaxDepth> nodes_;  // set up to depth_
 };
 
 class Checked::Iterator {

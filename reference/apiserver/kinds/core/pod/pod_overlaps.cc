@@ -79,7 +79,7 @@ void WarnOfOverlaps(const std::vector<File>& files, const std::string& volume, W
 
 void WarnOfPorts(const Checked& spec, Warnings& out) {
   std::vector<Checked> ports;
-  std::map<std::string_view, std::string> names;
+  std::map<std::string_view, size_t> names;
   for (const char* list : {"initContainers", "containers", "ephemeralContainers"}) {
     for (const Checked& container : spec[list]) {
       for (const Checked& port : container["ports"]) ports.push_back(port);
@@ -99,10 +99,11 @@ void WarnOfPorts(const Checked& spec, Warnings& out) {
     }
     const std::string_view name = port["name"].text();
     if (name.empty()) continue;
-    const auto [first, is_new] = names.emplace(name, port.path());
+    const auto [first, is_new] = names.emplace(name, i);
     if (is_new) continue;
-    out.Say(port, "duplicate port name " + Quote(name) + " with " + first->second +
-                      ", services and probes that select ports by name will use " + first->second);
+    const std::string other = ports[first->second].path();
+    out.Say(port, "duplicate port name " + Quote(name) + " with " + other +
+                      ", services and probes that select ports by name will use " + other);
   }
 }
 
