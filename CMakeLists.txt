@@ -16,11 +16,13 @@ option(KP_BATCHES "Compile the files of a library together, in a third of the ti
 option(KP_GRPC_PEER "Build tests that use gRPC++ as an independent client" OFF)
 option(KP_FUZZ "Build the *_fuzz.cc with libFuzzer, as the target `fuzzers` (needs clang)" OFF)
 option(KP_OPTIMISED "The flags optimise" OFF)
+set(KP_PROFILE "" CACHE STRING "`use` or `record` a profile for the optimizer (needs clang 19)")
 set(KP_DRAWN "" CACHE FILEPATH "More mutants, as chaos/mutants/generate.py draws them")
 set(KP_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize takes them")
 set(KP_FUZZ_STEPS 200000 CACHE STRING "Inputs of each fuzz target in the tests")
 
 include(.ci/cmake/compiler.cmake)
+include(.ci/cmake/profile.cmake)
 include(.ci/cmake/packages.cmake)
 include(.ci/cmake/mutants.cmake)
 include(.ci/cmake/libraries.cmake)

@@ -15,8 +15,16 @@ if(NOT KP_SANITIZE)
 endif()
 # Objects come and go all the time. With this allocator a simulated cluster takes two thirds of the processor time that
 # it takes with glibc's, and a put of the store as well, for some megabytes more in each process.
+find_library(KP_STATIC_TCMALLOC NAMES libtcmalloc_minimal.a)
 find_library(KP_TCMALLOC NAMES libtcmalloc_minimal.so.4)
-if(KP_TCMALLOC AND NOT KP_SANITIZE)
+if(KP_STATIC_TCMALLOC AND NOT KP_SANITIZE)
+  target_link_libraries(kubeproof PRIVATE ${KP_STATIC_TCMALLOC})
+  # Calls of the C++ library are cheaper too if it is static. A shared library in C++ would load a second copy of it.
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libstdc++.a OUTPUT_VARIABLE archive)
+  if(archive MATCHES "^/" AND NOT "${KP_PROTOBUF} ${KP_RE2} ${KP_YAML}" MATCHES "\\.so")
+    target_link_options(kubeproof PRIVATE -static-libstdc++)
+  endif()
+elseif(KP_TCMALLOC AND NOT KP_SANITIZE)
   target_link_libraries(kubeproof PRIVATE ${KP_TCMALLOC})
 endif()
 add_subdirectory(python)

@@ -84,6 +84,7 @@ endif()
 find_program(KP_MOLD mold)
 if(KP_MOLD AND NOT CMAKE_CROSSCOMPILING)
   add_link_options(-fuse-ld=mold)
+  add_link_options("LINKER:-z,keep-text-section-prefix")  # hot code lies together, and so does that of the start
   # The linker keeps the first copy of each template. Those of the libraries are optimized, and those of tests are not.
   string(REGEX REPLACE "<OBJECTS>(.*)" "\\1 <OBJECTS>" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
 endif()

@@ -117,6 +117,9 @@ endfunction()
 #   LIGHT     -O1 with little inlining, for code whose time is spread over many functions
 #   COLD      no optimization (-Og with g++), for code that mostly waits
 function(kp_optimize target)
+  if(NOT "${ARGN}" STREQUAL COLD)
+    target_compile_options(${target} PRIVATE ${KP_PROFILE_FLAGS})
+  endif()
   if(NOT ARGN)
     set_property(GLOBAL APPEND PROPERTY KP_HOT ${target})
   elseif(KP_OPTIMISED)

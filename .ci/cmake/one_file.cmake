@@ -9,7 +9,6 @@ if(shared OR KP_SANITIZE OR KP_FUZZ)
   return()
 endif()
 kp_main_program(kubeproof-static)
-find_library(KP_STATIC_TCMALLOC NAMES libtcmalloc_minimal.a)
 if(KP_STATIC_TCMALLOC)  # as the other program has it
   target_link_libraries(kubeproof-static PRIVATE ${KP_STATIC_TCMALLOC})
 endif()

@@ -16,7 +16,9 @@ set(KP_PYTHON_DIR lib/python3/dist-packages CACHE STRING "Where the Python packa
 install(DIRECTORY ${package}/kubeproof ${package}/_kubeproof ${site}/${info} DESTINATION ${KP_PYTHON_DIR}
         PATTERN __pycache__ EXCLUDE)
 
-add_subdirectory(extension)
+if(NOT KP_PROFILE STREQUAL record)  # mold cannot link its counters
+  add_subdirectory(extension)
+endif()
 if(SKBUILD)
   include(wheel.cmake)
 endif()
