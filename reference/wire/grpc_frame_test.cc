@@ -127,7 +127,7 @@ TEST(GrpcMetadata, BinaryValuesAreBase64OnTheWire) {
   EXPECT_EQ(headers.Get("token"), "t");
   EXPECT_EQ(DecodeMetadata({{"x-bin", "AP8"}}).Get("x-bin"), std::string("\0\xff", 2));
   EXPECT_EQ(DecodeMetadata({{"x-bin", "?"}, {"x", "AP8="}}).fields(),
-            (std::vector<std::pair<std::string, std::string>>{{"x-bin", "?"}, {"x", "AP8="}}));
+            (std::vector<Headers::Field>{{"x-bin", "?"}, {"x", "AP8="}}));
 }
 
 }  // namespace
