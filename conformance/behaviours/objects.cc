@@ -73,7 +73,7 @@ std::string UidOf(const Value& object) { return object.At({"metadata", "uid"}).s
 std::string VersionOf(const Value& object) { return object.At({"metadata", "resourceVersion"}).str(); }
 bool IsTerminating(const Value& object) { return !object.At({"metadata", "deletionTimestamp"}).is_null(); }
 
-const Value& ControllerOf(const Value& object) {
+const Value& ControllerOf(const Value& object KP_BORROWED) {
   for (const Value& owner : object.At({"metadata", "ownerReferences"}).items()) {
     if (owner["controller"].AsBool()) return owner;
   }

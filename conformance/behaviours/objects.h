@@ -41,7 +41,7 @@ std::string UidOf(const Value& object);
 std::string VersionOf(const Value& object);
 bool IsTerminating(const Value& object);
 // The owner reference with controller: true; null when there is none.
-const Value& ControllerOf(const Value& object);
+const Value& ControllerOf(const Value& object KP_BORROWED);
 bool IsReady(const Value& pod);
 
 // Pods of the test's namespace that match a selector and are not being deleted.

@@ -61,6 +61,6 @@ std::map<std::string, std::string> SelectableFields(const Kind& kind, const Valu
 bool IsSelectable(const Kind& kind, std::string_view label);
 
 // ".spec.replicas", "status.conditions[0].type" -> the value there, or null.
-const Value& AtDottedPath(const Value& value, std::string_view path);
+const Value& AtDottedPath(const Value& value KP_BORROWED, std::string_view path);
 
 }  // namespace kp::api

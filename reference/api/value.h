@@ -17,6 +17,8 @@
 #include <utility>
 #include <vector>
 
+#include "reference/base/check.h"
+
 namespace kp::api {
 
 class Value;
@@ -168,28 +170,28 @@ class Value {
   bool AsBool(bool otherwise = false) const { return tag_ == kTagBool ? u_.integer != 0 : otherwise; }
   int64_t AsInt(int64_t otherwise = 0) const;
   double AsDouble(double otherwise = 0) const;
-  std::string_view AsString(std::string_view otherwise = {}) const {
+  std::string_view AsString(std::string_view otherwise = {}) const KP_BORROWED {
     if (tag_ <= kMaxInline) return {text(), tag_};
     return tag_ == kTagStringNode ? u_.node->text() : otherwise;
   }
   std::string str() const { return std::string(AsString()); }
 
   // Items of an array or members of an object; empty for all else.
-  View<Value> items() const;
-  View<Member> members() const;
+  View<Value> items() const KP_BORROWED;
+  View<Member> members() const KP_BORROWED;
   size_t size() const { return tag_ > kTagStringNode ? u_.node->size : 0; }
 
   // Null (a static one) when this is no object or has no such member.
-  const Value& operator[](std::string_view key) const;
+  const Value& operator[](std::string_view key) const KP_BORROWED;
   // Inlined even where the compiler finds it too much: the length of a literal key is then known.
-  [[gnu::always_inline]] const Value& operator[](const char* key) const {
+  [[gnu::always_inline]] const Value& operator[](const char* key) const KP_BORROWED {
     return (*this)[std::string_view(key, __builtin_strlen(key))];
   }
-  const Value& Get(const Key& key) const;
-  const Value& operator[](size_t index) const;
-  const Value& operator[](int index) const { return (*this)[static_cast<size_t>(index)]; }
+  const Value& Get(const Key& key) const KP_BORROWED;
+  const Value& operator[](size_t index) const KP_BORROWED;
+  const Value& operator[](int index) const KP_BORROWED { return (*this)[static_cast<size_t>(index)]; }
   bool Has(std::string_view key) const { return Find(key) != nullptr; }
-  const Value& At(Path path) const;
+  const Value& At(Path path) const KP_BORROWED;
 
   // Copies with one change. Objects on the way are made where missing (a null or other value on
   // the way is replaced).

@@ -8,6 +8,14 @@
 #include <sstream>
 #include <string>
 
+// Marks a parameter, or after a method its object, into which the result points. clang then rejects a reference into a
+// temporary, such as `const Value& status = Fetch()["status"];`.
+#ifdef __clang__
+#define KP_BORROWED [[clang::lifetimebound]]
+#else
+#define KP_BORROWED
+#endif
+
 namespace kp {
 
 // Collects the message of a failed CHECK; its destructor ends the process.

@@ -98,20 +98,20 @@ class [[nodiscard]] Result {
   bool ok() const { return ok_; }
   explicit operator bool() const { return ok(); }
 
-  const T& value() const& {
+  const T& value() const& KP_BORROWED {
     if (!ok_) internal::AbortWithoutValue(error_);
     return value_;
   }
-  T& value() & {
+  T& value() & KP_BORROWED {
     if (!ok_) internal::AbortWithoutValue(error_);
     return value_;
   }
-  T&& value() && { return std::move(value()); }
-  const T& operator*() const& { return value(); }
-  T& operator*() & { return value(); }
-  T&& operator*() && { return std::move(value()); }
-  const T* operator->() const { return &value(); }
-  T* operator->() { return &value(); }
+  T&& value() && KP_BORROWED { return std::move(value()); }
+  const T& operator*() const& KP_BORROWED { return value(); }
+  T& operator*() & KP_BORROWED { return value(); }
+  T&& operator*() && KP_BORROWED { return std::move(value()); }
+  const T* operator->() const KP_BORROWED { return &value(); }
+  T* operator->() KP_BORROWED { return &value(); }
 
   // The error; an OK error when there is a value.
   E status() const { return ok_ ? E() : error_; }

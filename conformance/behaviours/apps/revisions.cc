@@ -13,7 +13,7 @@ void Restart(Context& t, const client::Resource& resource, const std::string& na
               Obj({{"spec", Obj({{"template", Obj({{"metadata", Obj({{"annotations", annotations}})}})}})}}));
 }
 
-std::string_view RevisionOf(const Value& pod) {
+std::string_view RevisionOf(const Value& pod KP_BORROWED) {
   return pod["metadata"]["labels"]["controller-revision-hash"].AsString();
 }
 

@@ -12,7 +12,7 @@ namespace kp::conformance {
 
 // A new template: the annotation that `kubectl rollout restart` sets.
 void Restart(Context& t, const client::Resource& resource, const std::string& name, std::string_view mark = "1");
-std::string_view RevisionOf(const Value& pod);
+std::string_view RevisionOf(const Value& pod KP_BORROWED);
 // Watches the pods with this label from now on.
 std::unique_ptr<Watcher> WatchPods(Context& t, const std::string& selector);
 // The names of those that were created meanwhile, in this order.

@@ -12,7 +12,7 @@ using client::kPods;
 
 namespace {
 
-const Value& WaitingOf(const Value& pod) { return StatusOf(pod, "c")["state"]["waiting"]; }
+const Value& WaitingOf(const Value& pod KP_BORROWED) { return StatusOf(pod, "c")["state"]["waiting"]; }
 
 // A pod with this policy, on a node that has run its image already.
 void CreateWhereTheImageIs(Context& t, const std::string& policy) {

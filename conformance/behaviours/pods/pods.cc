@@ -33,7 +33,7 @@ Value WithProbe(const Value& pod, std::string_view kind, std::string_view comman
   return pod.With({"spec", "containers"}, Arr({pod["spec"]["containers"][0].With(kind, probe)}));
 }
 
-const Value& StatusOf(const Value& pod, std::string_view container) {
+const Value& StatusOf(const Value& pod KP_BORROWED, std::string_view container) {
   for (std::string_view list : {"initContainerStatuses", "containerStatuses"}) {
     for (const Value& status : pod["status"][list].items()) {
       if (status["name"].AsString() == container) return status;

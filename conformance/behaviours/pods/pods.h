@@ -19,7 +19,7 @@ Value WithPolicy(const Value& pod, std::string_view restart_policy);
 Value WithProbe(const Value& pod, std::string_view kind, std::string_view command, int failure_threshold);
 
 // Of containers and init containers; null when there is none yet.
-const Value& StatusOf(const Value& pod, std::string_view container);
+const Value& StatusOf(const Value& pod KP_BORROWED, std::string_view container);
 int64_t RestartsOf(const Value& pod, std::string_view container);
 bool HasPhase(const Value& pod, std::string_view phase);
 Value AwaitPhase(Context& t, std::string_view name, std::string_view phase);

@@ -39,7 +39,7 @@ class Manifest {
 // In the API.
 std::string MirrorName(std::string_view name) { return std::string(name) + "-" + std::string(kNode); }
 
-const Value& IdOf(const Value& pod) { return StatusOf(pod, "c")["containerID"]; }
+const Value& IdOf(const Value& pod KP_BORROWED) { return StatusOf(pod, "c")["containerID"]; }
 
 bool Complains(Context& t, const std::string& file, std::string_view words) {
   const auto events = t.ListAt({client::kEvents, "", "", ""}, {.field_selector = "reason=InvalidManifest"});

@@ -112,7 +112,7 @@ BEHAVIOUR("pods/volumes/show-an-image") {
   const Value reader = Mounting("c", {"tell", "cat", "/v/etc/passwd"});
   const Value image = Obj({{"reference", reader["image"]}, {"pullPolicy", "IfNotPresent"}});
   t.MustCreate(kPods, WithVolume(Once(reader), "image", image));
-  const Value& ended = StatusOf(AwaitPhase(t, "p", "Succeeded"), "c")["state"]["terminated"];
+  const Value ended = StatusOf(AwaitPhase(t, "p", "Succeeded"), "c")["state"]["terminated"];
   t.Expect(ended["message"].AsString().starts_with("root:"), "the program finds a file of the image");
   t.MustDelete(kPods, "p");
   t.EventuallyGone(kPods, "p");

@@ -15,7 +15,7 @@ using client::PatchType;
 
 namespace {
 
-const Value& TimeOf(const Value& endpoints) {
+const Value& TimeOf(const Value& endpoints KP_BORROWED) {
   return endpoints["metadata"]["annotations"]["endpoints.kubernetes.io/last-change-trigger-time"];
 }
 

@@ -17,7 +17,7 @@ Value Asking(std::string_view size) {
   return Obj({{"spec", Obj({{"resources", Obj({{"requests", Obj({{"storage", size}})}})}})}});
 }
 
-const Value& SizeOf(const Value& claim) { return claim["status"]["capacity"]["storage"]; }
+const Value& SizeOf(const Value& claim KP_BORROWED) { return claim["status"]["capacity"]["storage"]; }
 
 }  // namespace
 

@@ -19,6 +19,6 @@ std::string PointerText(const PointerTokens& tokens);
 std::optional<size_t> PointerIndex(std::string_view token, size_t limit);
 
 // Null when there is nothing; `nullptr`, as a null value may be there.
-const Value* FindPointer(const Value& root, const PointerTokens& tokens);
+const Value* FindPointer(const Value& root KP_BORROWED, const PointerTokens& tokens);
 
 }  // namespace kp::api

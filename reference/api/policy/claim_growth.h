@@ -17,7 +17,7 @@ bool WantsToGrow(const Value& claim);
 // "ControllerResizeInProgress", "NodeResizePending" and so on; "" when nothing is under way.
 std::string_view GrowthStateOf(const Value& claim);
 // The size that the storage was asked for last; null before.
-const Value& AllocatedSizeOf(const Value& claim);
+const Value& AllocatedSizeOf(const Value& claim KP_BORROWED);
 
 // The claim's status from then on.
 Value GrowthBegins(const Value& claim, const Value& size, WallTime now);

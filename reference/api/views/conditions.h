@@ -23,10 +23,10 @@ class ConditionView : public PartView {
   std::string_view LastHeartbeatTime() const { return Text("lastHeartbeatTime"); }
 };
 
-inline View<Value> ConditionsOf(const Value& object) { return object["status"]["conditions"].items(); }
+inline View<Value> ConditionsOf(const Value& object KP_BORROWED) { return object["status"]["conditions"].items(); }
 
 // The condition of this type; null when the object has none.
-const Value& ConditionOf(const Value& object, std::string_view type);
+const Value& ConditionOf(const Value& object KP_BORROWED, std::string_view type);
 
 // Whether it has a condition of this type with this status ("True", "False" or "Unknown").
 bool HasCondition(const Value& object, std::string_view type, std::string_view status);

@@ -34,7 +34,7 @@ class DeploymentProgress : public testing::Test {
     if (!old_set.is_null()) sets.push_back(old_set);
     plan_ = {};
     const Value status = StatusOf(deployment_, sets, new_set_.is_null() ? new_set_ : sets[0], plan_);
-    const Value& progressing = api::ConditionOf(Obj({{"status", status}}), "Progressing");
+    const Value progressing = api::ConditionOf(Obj({{"status", status}}), "Progressing");
     return progressing["status"].str() + " " + progressing["reason"].str() + ": " + progressing["message"].str();
   }
   void Before(const Value& status, std::string_view reason = "ReplicaSetUpdated", Duration ago = 1min,

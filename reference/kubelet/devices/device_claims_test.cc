@@ -130,7 +130,7 @@ TEST_F(DeviceClaimsTest, ThePodWaitsForItsDriver) {
   EXPECT_THAT(container.environment, Contains(Pair("GPU", "a")));
   EXPECT_EQ(container.mounts.back().container_path, "/dev/gpu0");
   EXPECT_TRUE(container.mounts.back().place.device);
-  const Value& devices = stage_.Get(kPods, "p")["status"]["containerStatuses"][0]["allocatedResourcesStatus"];
+  const Value devices = stage_.Get(kPods, "p")["status"]["containerStatuses"][0]["allocatedResourcesStatus"];
   EXPECT_EQ(devices,
             Arr({Obj({{"name", "claim:gpu"},
                       {"resources", Arr({Obj({{"health", "Unknown"}, {"resourceID", "example.com/gpu=a"}})})}})}));
