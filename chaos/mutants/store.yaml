@@ -269,9 +269,9 @@
 - name: store-watch-includes-the-end
   breaks: a watch of a range tells of its end too
   by: [store/watch/keeps-to-its-range]
-  in: reference/store/state/watch_hub_pump.cc
-  replace: key < *bounds.second
-  with: key <= *bounds.second
+  in: reference/store/state/watch_hub.cc
+  replace: std::optional(range.end)
+  with: std::optional(range.end + '\0')
 - name: wal-forgets-what-it-wrote-last
   breaks: the last entries of the log are lost in a restart
   by: [store/members/all-killed-at-once-lose-nothing, store/lease/survives-a-restart]
@@ -372,9 +372,9 @@
 - name: store-one-key-means-its-prefix
   breaks: a range of one key takes the keys that begin with it
   by: [store/range/of-a-missing-key-is-empty, store/delete/one-key-only-without-an-end]
-  in: reference/store/messages/requests.h
-  replace: std::string(key) + '\0'
-  with: std::string(key) + '\x7f'
+  in: reference/store/state/mvcc_range.h
+  before: if (range_end.empty()) {
+  insert: if (range_end.empty()) return ForRange(key, std::string(key) + '\x7f', revision, visit);
 - name: store-ranges-have-an-end
   breaks: a range without end ends all the same
   by:
