@@ -21,7 +21,15 @@ kp_script_test(readme readme_test.py BUSY TIMEOUT 2400 COST 340 ARGUMENTS ${KP_P
 if(KP_MUTANTS)
   add_library(kp_other_date MODULE other_date.cc)
   target_link_libraries(kp_other_date PRIVATE ${CMAKE_DL_LIBS})
-  kp_script_test(conform conform_test.py BUSY TIMEOUT 600 COST 50 ARGUMENTS ${KP_PROGRAM} $<TARGET_FILE:kp_other_date>)
+  # Nothing can fill the memory of a program that contains its allocator, so this one uses that of the C library.
+  kp_main_program(kubeproof-libc-heap)
+  kp_script_test(conform conform_test.py BUSY TIMEOUT 600 COST 50
+                 ARGUMENTS ${KP_PROGRAM} $<TARGET_FILE:kp_other_date> $<TARGET_FILE:kubeproof-libc-heap>)
+  # No verdict may depend on what new or freed memory contains.
+  kp_test(conform/overwritten-heap PEERS TIMEOUT 2400
+          COMMAND kubeproof-libc-heap conform --out ${CMAKE_BINARY_DIR}/overwritten-heap)
+  set_property(TEST conform/overwritten-heap APPEND
+               PROPERTY ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.perturb=165:glibc.malloc.tcache_count=0)
 else()
   kp_script_test(mutants/absent no_mutants.py ARGUMENTS ${KP_PROGRAM})
 endif()

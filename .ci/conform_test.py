@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 """Runs `kubeproof conform` as a user does, in the simulator: exit codes, files, what it prints.
 
-    conform_test.py PROGRAM OTHER_DATE
+    conform_test.py PROGRAM OTHER_DATE LIBC_HEAP
 
-OTHER_DATE is a library that shows a program it is preloaded into another date.
+OTHER_DATE is a library that shows a program it is preloaded into another date. LIBC_HEAP is PROGRAM without an
+allocator of its own.
 """
 
 import datetime
@@ -19,6 +20,7 @@ import xml.etree.ElementTree
 
 PROGRAM = ""
 OTHER_DATE = ""
+LIBC_HEAP = ""
 KEPT_WORLDS = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "fixtures/seeds/faulted")
 SAMPLE = ["apps/replicaset/makes-the-asked-number-of-pods", "apps/replicaset/adopts-matching-orphan",
           "apps/deployment/rolls-out-a-new-template"]
@@ -244,7 +246,7 @@ class Conform(unittest.TestCase):
             return subprocess.run(["setarch", "--addr-no-randomize", *command], cwd="/", env=environment,
                                   capture_output=True, text=True, timeout=120)
         self.assertGreater(int(elsewhere("date", "+%Y").stdout), datetime.date.today().year + 2)
-        self.assertEqual(elsewhere(PROGRAM, *arguments).stdout, plain.stdout)
+        self.assertEqual(elsewhere(LIBC_HEAP, *arguments).stdout, plain.stdout)
 
     def test_transcripts_of_worlds_with_tls_are_repeatable(self):
         arguments = ["conform", "--backend", "sim", "--id", SAMPLE[0], "--faults", "--seeds", "3", "--tls", "always",
@@ -255,5 +257,5 @@ class Conform(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    PROGRAM, OTHER_DATE = (os.path.abspath(sys.argv.pop(1)) for _ in range(2))
+    PROGRAM, OTHER_DATE, LIBC_HEAP = (os.path.abspath(sys.argv.pop(1)) for _ in range(3))
     unittest.main()
