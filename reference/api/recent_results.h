@@ -16,7 +16,7 @@ class RecentResults {
  public:
   // A part that only its parent has is not known, and seldom comes again. It would replace a useful entry, and be freed
   // only after it has left the CPU's caches.
-  static bool IsWorthKeeping(const Value& part) { return part.IsShared() && part.size() > 0; }
+  static bool IsWorthKeeping(const Value& part) { return part.IsShared() && !part.empty(); }
 
   // Null when there is no result. `rule` stands for the function and must never be freed: a message or a field. `part`
   // is an object or an array that is not empty.
