@@ -9,6 +9,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/components/node_rules.h"
 #include "bindings/cli/components/scheduler_config.h"
+#include "bindings/cli/dispatch.h"
 #include "bindings/cli/store/up_store.h"
 #include "bindings/cli/up/chaos_control.h"
 #include "bindings/cli/up/monitoring_folder.h"
@@ -27,6 +28,7 @@
 #include "fixtures/user/image_folder.h"
 #include "fixtures/user/kubeconfig_entry.h"
 #include "fixtures/user/watched_definitions.h"
+#include "reference/api/schema.h"
 #include "reference/apiserver/audit_flags.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/mutant.h"
@@ -34,6 +36,8 @@
 #include "reference/containers/host_features.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
+#include "reference/runtime/subprocess/forked_start.h"
+#include "reference/wire/tls.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -327,6 +331,15 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::Process
   return ingress;
 }
 
+// Forks the components from this process, after doing once what each of them would do at its start. A component that
+// is restarted later is executed as usual.
+Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(const fixtures::ProcessClusterOptions& options) {
+  api::RegistryOf(options.stock.any() ? kNewestRelease : options.release);
+  (void)wire::TlsConfig::Client({});  // OpenSSL looks up all of its algorithms
+  const runtime::ForkedStarts forked(Dispatch);
+  return fixtures::ProcessCluster::Start(options);
+}
+
 // `outside`: of a cluster in namespaces of its own, see rootless.h.
 int RunCluster(const UpOptions& up, const std::string& outside, Duration budget) {
   fixtures::ProcessClusterOptions options = up.cluster;
@@ -337,7 +350,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   }
   const auto api = std::make_shared<chaos::BrokenApi>();
   if (up.api_faults) options.way_to_api = chaos::ThroughDoors(api, /*guarded=*/true);
-  auto cluster = fixtures::ProcessCluster::Start(options);
+  auto cluster = StartForked(options);
   if (!cluster.ok()) return Complain("up", cluster.status().message(), kEnvironment);
   const bool reaches_nodes = OpenToMachine(**cluster, options);
   std::unique_ptr<OpenedCluster> opened;

@@ -16,6 +16,7 @@
 
 #include "reference/base/check.h"
 #include "reference/base/strings.h"
+#include "reference/runtime/subprocess/forked_start.h"
 
 #if __has_include(<boost/process/v1/child.hpp>)
 #include <boost/process/v1/args.hpp>
@@ -97,9 +98,11 @@ Result<Subprocess> Subprocess::Start(const std::vector<std::string>& command, co
   if (const int error = changes_namespace ? SetNamespaceOfChildren(options.pid_namespace) : 0; error != 0) {
     return Status(Code::kUnavailable, std::strerror(error));
   }
+  const bool only_forks = options.environment.empty() && !changes_namespace && ForkedStarts::AppliesTo(command);
   const auto prepare = [&, parent = getpid()](auto& executor) {
     executor.env = environment.data();
     PrepareChild(options, parent);
+    if (only_forks) ForkedStarts::Become(command);  // it may allocate, because no other thread held a lock
   };
   pid_t failed = -1;
   const auto note_failure = [&failed](auto& executor, const std::error_code&) { failed = executor.pid; };
