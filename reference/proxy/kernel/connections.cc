@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reference/containers/kernel/files.h"
 #include "reference/containers/kernel/netlink_socket.h"
 #include "reference/containers/network/network_visit.h"
 
@@ -74,6 +75,9 @@ class ForgettingBackend : public Backend {
   Status Forget(const Served& served) const {
     const NetworkVisit visit(network_);
     if (!visit.status().ok()) return visit.status();
+    // A dump walks the table of the whole machine, which takes about 10 ms even if it is empty.
+    const Result<std::string> count = containers::ReadFile("/proc/sys/net/netfilter/nf_conntrack_count");
+    if (count.ok() && *count == "0\n") return Status::Ok();
     auto socket = NetlinkSocket::Open(NETLINK_NETFILTER);
     if (!socket.ok()) return socket.status();
     auto found = Find(*socket, served);

@@ -26,6 +26,7 @@ Status RemoveChains(const std::string& network, IpFamily family) {
 
 // The kernel refuses where it has no such tables, and where the table belongs to a process that still runs.
 void RemoveTable(const std::string& network, IpFamily family) {
+  if (!MayHaveNftTables(network, family)) return;
   auto socket = NftSocket::Open(network);
   if (socket.ok()) (void)socket->Send(NftTable::Remove(family));
 }

@@ -129,8 +129,10 @@ class Successor : public Backend {
       : env_(env), backend_(std::move(backend)), network_(std::move(network)), modes_(std::move(modes)) {}
 
   void Replace(const Rules& rules, Completion<Status> done) override {
+    // A family without Services need not wait, and the kernel is slower to answer right after a change of the rules.
+    CleanUp([](const std::string& mode) { return mode.empty(); });
     backend_->Replace(rules, alive_.Wrap([this, done = std::move(done)](const Status& replaced) {
-      if (replaced.ok()) CleanUp();
+      if (replaced.ok()) CleanUp([](const std::string&) { return true; });
       done(replaced);
     }));
   }
@@ -139,8 +141,10 @@ class Successor : public Backend {
   }
 
  private:
-  void CleanUp() {
-    for (const auto& [family, mode] : std::exchange(modes_, {})) {
+  void CleanUp(bool (*is_due)(const std::string& mode)) {
+    for (const auto& [family, mode] : std::map(modes_)) {
+      if (!is_due(mode)) continue;
+      modes_.erase(family);
       const Status removed = RemoveLeftovers(network_, family, mode);
       if (!removed.ok()) env_.Log(runtime::Severity::kError, "proxy", "rules of another mode: " + removed.message());
     }

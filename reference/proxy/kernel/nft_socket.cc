@@ -1,10 +1,14 @@
 #include "reference/proxy/kernel/nft_socket.h"
 
+#include <linux/netfilter.h>
+#include <linux/netfilter/nf_tables.h>
+#include <linux/netfilter/nfnetlink.h>
 #include <linux/netlink.h>
 #include <sys/socket.h>
 
 #include <cerrno>
 
+#include "reference/containers/kernel/netlink_socket.h"
 #include "reference/containers/network/network_visit.h"
 
 namespace kp::proxy {
@@ -60,6 +64,17 @@ Status NftSocket::ReadAnswers() {
   }
   if (!answered) return {Code::kUnavailable, "nf_tables did not answer"};
   return first;
+}
+
+bool MayHaveNftTables(const std::string& network, api::IpFamily family) {
+  const NetworkVisit visit(network);
+  auto socket = containers::NetlinkSocket::Open(NETLINK_NETFILTER);
+  if (!visit.status().ok() || !socket.ok()) return true;
+  const uint8_t number = family == api::IpFamily::kIpv6 ? NFPROTO_IPV6 : NFPROTO_IPV4;
+  containers::NetlinkRequest request(NFNL_SUBSYS_NFTABLES << 8 | NFT_MSG_GETTABLE, NLM_F_DUMP,
+                                     nfgenmsg{number, NFNETLINK_V0, 0});
+  bool found = false;
+  return !socket->Ask(request, "list tables", [&found](int, std::string_view) { found = true; }).ok() || found;
 }
 
 }  // namespace kp::proxy

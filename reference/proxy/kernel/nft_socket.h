@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "reference/api/cidr.h"
 #include "reference/containers/kernel/files.h"
 
 namespace kp::proxy {
@@ -20,5 +21,9 @@ class NftSocket {
 
   containers::Fd socket_;
 };
+
+// False if the kernel lists no table of this family. Ask before removing one that may not exist: after a
+// transaction, closing a netfilter socket of that network blocks for about 10 ms.
+bool MayHaveNftTables(const std::string& network, api::IpFamily family);
 
 }  // namespace kp::proxy
