@@ -125,6 +125,7 @@ void Informer::Apply(const std::string& key, Value now) {
   if (old.is_null() && now.is_null()) return;
   // No component reads them, and an update without them leaves them as they are.
   now = now.Without({"metadata", "managedFields"});
+  if (options_.trim != nullptr && !now.is_null()) now = options_.trim(now);
   if (now.is_null()) {
     objects_.erase(places_.extract(known).mapped());
   } else if (known != places_.end()) {

@@ -23,6 +23,9 @@ struct InformerOptions {
   std::string field_selector;
   Duration min_backoff = 100ms;
   Duration max_backoff = 10s;
+  // Removes from each object what its reader never needs, like a TransformFunc of client-go. It may get an object of
+  // which some parts are trimmed already. Null keeps everything.
+  api::Value (*trim)(const api::Value& object) = nullptr;
 };
 
 class Informer : private KubeWatchHandler {

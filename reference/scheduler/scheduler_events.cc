@@ -23,7 +23,7 @@ bool SameForScheduling(const Value& a, const Value& b) {
 }  // namespace
 
 void Scheduler::Lead() {
-  watches_ = std::make_unique<Watches>(env_, *client_);
+  watches_ = std::make_unique<Watches>(env_, *client_, /*whole_pods=*/!extenders_.empty());
   cluster_.SetCopies({.claims = &watches_->claims.objects(),
                       .volumes = &watches_->volumes.objects(),
                       .classes = &watches_->classes.objects(),

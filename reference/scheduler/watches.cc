@@ -3,13 +3,60 @@
 #include <algorithm>
 #include <string>
 
+#include "reference/api/deduplicate.h"
 #include "reference/api/schema.h"
 #include "reference/client/resources.h"
 
 namespace kp::scheduler {
+namespace {
 
-Watches::Watches(runtime::Env& env, client::KubeClient& client)
-    : pods(env, client, client::kPods),
+using api::Value;
+
+// Applies `trim` to the items of a list in `parent`, and drops those for which it returns null.
+Value WithTrimmedItems(const Value& parent, std::string_view list, Value (*trim)(const Value&)) {
+  std::vector<Value> kept;
+  bool changed = false;
+  for (const Value& item : parent[list].items()) {
+    Value trimmed = trim(item);
+    changed |= !trimmed.SameNode(item);
+    if (!trimmed.is_null()) kept.push_back(std::move(trimmed));
+  }
+  if (!changed) return parent;
+  return kept.empty() ? parent.Without(list) : parent.With(list, api::Deduplicate(Value::Array(std::move(kept))));
+}
+
+Value TrimContainer(const Value& container) {
+  return container.Has("volumeMounts") ? api::Deduplicate(container.Without("volumeMounts")) : container;
+}
+
+Value TrimVolume(const Value& volume) { return volume.Has("projected") ? Value() : volume; }
+
+// Keeps what WithHeldResources reads.
+Value TrimContainerStatus(const Value& status) {
+  std::vector<api::Member> kept;
+  for (const api::Member& member : status.members()) {
+    const std::string_view name = member.key.text();
+    if (name == "name" || name == "resources" || name == "allocatedResources") kept.push_back(member);
+  }
+  return kept.size() == status.size() ? status : api::Deduplicate(Value::Object(std::move(kept)));
+}
+
+}  // namespace
+
+Value TrimBoundPod(const Value& pod) {
+  if (pod["spec"]["nodeName"].empty()) return pod;
+  Value spec = WithTrimmedItems(pod["spec"], "volumes", TrimVolume);
+  for (const char* list : {"containers", "initContainers"}) spec = WithTrimmedItems(spec, list, TrimContainer);
+  if (!pod.Has("status")) return pod.With("spec", std::move(spec));
+  Value status = pod["status"].Without("hostIP").Without("hostIPs").Without("podIP").Without("podIPs");
+  for (const char* list : {"containerStatuses", "initContainerStatuses"}) {
+    status = WithTrimmedItems(status, list, TrimContainerStatus);
+  }
+  return pod.With("spec", std::move(spec)).With("status", api::Deduplicate(std::move(status)));
+}
+
+Watches::Watches(runtime::Env& env, client::KubeClient& client, bool whole_pods)
+    : pods(env, client, client::kPods, {.trim = whole_pods ? nullptr : TrimBoundPod}),
       nodes(env, client, client::kNodes),
       namespaces(env, client, client::kNamespaces),
       claims(env, client, client::kPersistentVolumeClaims),

@@ -11,8 +11,13 @@
 
 namespace kp::scheduler {
 
+// Returns a bound pod without the addresses, container states and mounts, which no decision reads. They differ between
+// replicas, so they take a third of a scheduler's memory. A pod without a node is returned unchanged.
+api::Value TrimBoundPod(const api::Value& pod);
+
 struct Watches {
-  Watches(runtime::Env& env, client::KubeClient& client);
+  // Extenders need `whole_pods`, because they receive the victims of a preemption.
+  Watches(runtime::Env& env, client::KubeClient& client, bool whole_pods);
   // Call it when all handlers are added. `on_progress` runs after each list and each event.
   void Start(const std::function<void()>& on_progress);
   // All lists have been read.
