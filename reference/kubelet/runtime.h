@@ -28,6 +28,8 @@ class ContainerRuntime {
   virtual bool NeedsTokens() const = 0;
   // Whether the programs of this pod can see their token and the variables of Services, which cost API requests.
   virtual bool NeedsTokensFor(const api::Value& /*pod*/) const { return NeedsTokens(); }
+  // Whether the program of this container can read files, such as /etc/hosts.
+  virtual bool ReadsFiles(const ContainerConfig& /*config*/) const { return true; }
   virtual NodeRoom MeasureNode(const NodeSize& size) const = 0;
   // The subnet that sandboxes get addresses of, or one of each family with a comma between them.
   virtual void SetPodCidr(const std::string& cidr) = 0;

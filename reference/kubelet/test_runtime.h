@@ -46,6 +46,7 @@ class NotingRuntime final : public SimRuntime {
   NotingRuntime(runtime::Env& env, const std::string& node_ip, RuntimeNotes& notes)
       : SimRuntime(env, node_ip), env_(env), notes_(notes) {}
 
+  bool ReadsFiles(const ContainerConfig&) const override { return true; }  // as in real runtimes
   void Recover(Completion<std::vector<FoundPod>> done) override {
     env_.Post([done = std::move(done), found = notes_.found] { done(found); });
   }

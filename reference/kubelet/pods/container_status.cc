@@ -109,7 +109,7 @@ Value ContainerStatusOf(const PodWorker& worker, const ContainerView& container)
     if (!container.Requests().empty()) status = status.With("allocatedResources", container.Requests());
   }
   if (!state.devices.is_null()) status = status.With("allocatedResourcesStatus", state.devices);
-  const std::optional<Termination>& last = now.Has("waiting") && state.exit ? state.exit : state.last;
+  const Boxed<Termination>& last = now.Has("waiting") && state.exit ? state.exit : state.last;
   if (last) status = status.With("lastState", Obj({{"terminated", TerminatedValue(worker, *last)}}));
   return status;
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reference/api/value.h"
+#include "reference/base/boxed.h"
 #include "reference/base/time.h"
 
 namespace kp::kubelet {
@@ -54,9 +55,9 @@ struct ContainerState {
   std::string started_image;
   WallTime started_at{};
   int64_t restarts = 0;
-  std::optional<Termination> exit;  // of this run
-  std::optional<Termination> last;  // of the run before
-  std::string waiting_reason;       // "": what the phase says
+  Boxed<Termination> exit;     // of this run
+  Boxed<Termination> last;     // of the run before
+  std::string waiting_reason;  // "": what the phase says
   std::string waiting_message;
   // The wait before the next restart or pull, and when that is.
   Duration backoff{};

@@ -117,6 +117,7 @@ Status PodVolumes::AddHosts(ContainerConfig& config) {
   const auto is_hosts = [](const Mount& mount) { return mount.container_path == "/etc/hosts"; };
   if (std::ranges::any_of(config.mounts, is_hosts)) return {};
   const Context& kubelet = pod_.kubelet;
+  if (!kubelet.runtime.ReadsFiles(config)) return {};
   const Value& pod = pod_.worker.pod();
   std::string node_file;
   if (pod_.worker.view().HostNetwork()) {

@@ -48,6 +48,8 @@ struct Script {
   uint64_t processes = 1;
   bool hides_disk = false;  // in a file that has no name any more
   std::map<std::string, SimMetric> metrics;
+
+  bool operator==(const Script&) const = default;
 };
 
 Script ReadScript(const std::vector<std::string>& command, const std::vector<std::string>& args);

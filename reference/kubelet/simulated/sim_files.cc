@@ -1,24 +1,10 @@
 #include "reference/kubelet/simulated/sim_files.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace kp::kubelet {
 namespace {
-
-using Text = std::shared_ptr<const std::string>;
-
-// All pods of a cluster have the same certificate, name servers and settings in their files: thousands of nodes in one
-// process keep such a text once.
-Text Shared(std::string content) {
-  static std::array<Text, 16> recent;
-  static size_t next = 0;
-  for (const Text& text : recent) {
-    if (text != nullptr && *text == content) return text;
-  }
-  return recent[next++ % recent.size()] = std::make_shared<const std::string>(std::move(content));
-}
 
 // What lies below `folder`, in a container that is ordered by paths.
 template <typename Paths>

@@ -1,6 +1,7 @@
 // The files of a simulated node, by path. They are gone when its process is.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -12,6 +13,18 @@
 #include "reference/kubelet/runtime/volumes.h"
 
 namespace kp::kubelet {
+
+// Returns a shared copy of `value`, and reuses a recent one if that is equal. Replicas have the same files and
+// programs, so thousands of nodes in one process keep those once.
+template <typename T>
+std::shared_ptr<const T> Shared(T value) {
+  static std::array<std::shared_ptr<const T>, 16> recent;
+  static size_t next = 0;
+  for (const auto& known : recent) {
+    if (known != nullptr && *known == value) return known;
+  }
+  return recent[next++ % recent.size()] = std::make_shared<const T>(std::move(value));
+}
 
 class SimFiles {
  public:

@@ -44,6 +44,8 @@ struct SimPlan {
   std::optional<uint64_t> memory_bytes;
   std::shared_ptr<SharedLoad> load;  // null: it has work of its own
   std::map<std::string, SimMetric> metrics;
+
+  bool operator==(const SimPlan&) const = default;
 };
 
 class SimRules {

@@ -146,14 +146,14 @@ void SimRuntime::MeasureDisk(const DiskParts& parts, Completion<DiskUse> done) {
     use.containers[name] = files_.BytesIn(SimLayerOf(parts.pod_uid, name));
     const auto container = containers_.find(id);
     const bool fills =
-        container != containers_.end() && IsUsing(container->second) && !container->second.script.hides_disk;
-    if (fills) use.containers[name] += static_cast<int64_t>(container->second.script.disk_bytes);
+        container != containers_.end() && IsUsing(container->second) && !container->second.script().hides_disk;
+    if (fills) use.containers[name] += static_cast<int64_t>(container->second.script().disk_bytes);
   }
   env_.Post(alive_.Wrap([use = std::move(use), done = std::move(done)] { done(use); }));
 }
 
 bool SimRuntime::IsUsing(const Container& container) const {
-  return env_.Now() - container.started_at >= container.script.starts_using;
+  return env_.Now() - container.started_at >= container.script().starts_using;
 }
 
 NodeRoom SimRuntime::MeasureNode(const NodeSize& size) const {
@@ -161,7 +161,7 @@ NodeRoom SimRuntime::MeasureNode(const NodeSize& size) const {
   int64_t disk = images_.Bytes();
   int64_t processes = kOwnProcesses;
   for (const auto& [id, container] : containers_) {
-    const Script& script = container.script;
+    const Script& script = container.script();
     const bool uses = IsUsing(container);
     memory += static_cast<int64_t>(MemoryOf(container));
     disk += uses ? static_cast<int64_t>(script.disk_bytes) : 0;
@@ -215,21 +215,21 @@ void SimRuntime::RunSandbox(const SandboxConfig& config, Completion<Result<Sandb
     return env_.Post(alive_.Wrap([able, done = std::move(done)] { done(able); }));
   }
   bool host = config.host_network;
-  files_.Write(SimPathOf(config.uid, kEtc, {}) + "/resolv.conf", config.resolv_conf);
   for (const auto& [name, value] : config.sysctls) {
     std::string path = name;
     std::ranges::replace(path, '.', '/');
     files_.Write(SimPathOf(config.uid, kKernel, {}) + "/" + path, value + "\n");
   }
-  const Pod pod{"", config.uid, config.ns, config.name, config.processes, config.host_ipc, config.hostname};
+  Pod pod{"", config.uid, config.ns, config.name, config.processes, config.host_ipc, config.hostname};
+  pod.resolv_conf = Shared(config.resolv_conf);
   env_.After(kSandboxTime, alive_.Wrap([this, host, pod, done = std::move(done)] {
     const Result<std::string> address = host ? node_ip_ : addresses_.Take();
     if (!address.ok()) return done(address.status());
     const Sandbox sandbox{HexEncode(random_.Bytes(32)), *address,
                           host ? second_node_ip_ : addresses_.SecondOf(*address)};
-    sandboxes_[sandbox.id] = pod;
-    sandboxes_[sandbox.id].address = sandbox.ip;
-    sandboxes_[sandbox.id].second_address = sandbox.second_ip;
+    Pod& started = sandboxes_[sandbox.id] = pod;
+    started.address = sandbox.ip;
+    started.second_address = sandbox.second_ip;
     done(sandbox);
   }));
 }
@@ -269,7 +269,21 @@ void SimRuntime::RemoveUnused(std::function<void()> done) {
   images_.RemoveUnused(used, std::move(done));
 }
 
-ContainerConfig SimRuntime::WithFiles(const Pod& pod, ContainerConfig config) {
+std::shared_ptr<const SimRuntime::Conduct> SimRuntime::ConductOf(const ContainerConfig& config, const SimPlan& plan) {
+  Conduct conduct{ScriptOf(config), plan, SoughtWord(config)};
+  if (!plan.nano_cpus) conduct.plan.nano_cpus = conduct.script.nano_cpus;
+  if (plan.metrics.empty()) conduct.plan.metrics = conduct.script.metrics;
+  if (plan.end) conduct.script = Script{.ends_after = plan.end, .exit_code = plan.exit_code, .serves = true};
+  if (!AskedHost(config).empty()) conduct.script.ends_after = std::nullopt;
+  // A load must not outlive its simulation, as a shared value would.
+  return plan.load == nullptr ? Shared(std::move(conduct)) : std::make_shared<const Conduct>(std::move(conduct));
+}
+
+ContainerConfig SimRuntime::WithFiles(Pod& pod, ContainerConfig config) {
+  // Once for each sandbox, because a container may change the file.
+  if (const auto text = std::exchange(pod.resolv_conf, nullptr)) {
+    files_.Write(SimPathOf(pod.uid, kEtc, {}) + "/resolv.conf", *text);
+  }
   files_.Write(SimPathOf(pod.uid, kEtc, {}) + "/hostname", pod.hostname + "\n");
   files_.Write(SimPathOf(pod.uid, kKernel, {}) + "/kernel/hostname", pod.hostname + "\n");
   config.mounts.reserve(config.mounts.size() + 4);
@@ -312,41 +326,31 @@ void SimRuntime::StartContainer(const ContainerConfig& config, Completion<Result
     container.config = container.uses_files
                            ? std::make_shared<const ContainerConfig>(WithFiles(sandbox->second, config))
                            : Reduced(config);
-    container.sought = SoughtWord(config);
-    has_had_lookers_ |= container.uses_files || !container.sought.empty();
-    container.script = ScriptOf(config);
-    container.plan = plan;
-    if (!plan.nano_cpus) container.plan.nano_cpus = container.script.nano_cpus;
-    if (plan.metrics.empty()) container.plan.metrics = container.script.metrics;
+    container.conduct = ConductOf(config, plan);
+    has_had_lookers_ |= container.uses_files || !container.sought().empty();
     if (plan.load != nullptr) container.share = std::make_shared<LoadShare>(env_, plan.load);
-    if (plan.end) container.script = Script{.ends_after = plan.end, .exit_code = plan.exit_code, .serves = true};
-    if (!log_folder_.empty() && !container.script.output.empty()) {
-      logs_[LogFile(sandbox->second.uid, config.name, config.attempt)] = LogOf(container.script.output, env_.Wall());
+    if (!log_folder_.empty() && !container.script().output.empty()) {
+      logs_[LogFile(sandbox->second.uid, config.name, config.attempt)] = LogOf(container.script().output, env_.Wall());
     }
-    if (visits_ && container.script.web) {
-      const std::string address = sandbox->second.address + ":" + std::to_string(container.script.port);
+    if (visits_ && container.script().web) {
+      const std::string address = sandbox->second.address + ":" + std::to_string(container.script().port);
       container.pages = SimPages::Serve(env_, address, sandbox->second.name, *faults_,
-                                        {id, config.sandbox_id, container.script.port});
+                                        {id, config.sandbox_id, container.script().port});
     }
     const std::string host = AskedHost(config);
-    if (host.empty()) {
-      Look(id);
-    } else {
-      container.script.ends_after = std::nullopt;
-      Browse(id, sandbox->second, host);
-    }
+    host.empty() ? Look(id) : Browse(id, sandbox->second, host);
     // Told first: the exit of a program that ends at once comes after its start.
     if (!faults_->all().empty()) ApplyFaults();
     done(id);
     // Somebody may have waited for it.
     if (has_had_lookers_ &&
-        std::ranges::any_of(containers_, [](const auto& entry) { return !entry.second.sought.empty(); }))
+        std::ranges::any_of(containers_, [](const auto& entry) { return !entry.second.sought().empty(); }))
       LookAgain();
     auto started = containers_.find(id);
-    if (started == containers_.end() || !started->second.script.ends_after) return;
-    env_.After(*started->second.script.ends_after, alive_.Wrap([this, id] {
+    if (started == containers_.end() || !started->second.script().ends_after) return;
+    env_.After(*started->second.script().ends_after, alive_.Wrap([this, id] {
       auto at = containers_.find(id);
-      if (at != containers_.end()) Exit(id, at->second.script.exit_code, at->second.script.reason);
+      if (at != containers_.end()) Exit(id, at->second.script().exit_code, at->second.script().reason);
     }));
   }));
 }
@@ -372,10 +376,12 @@ bool SimRuntime::Sees(const Container& container, std::string_view word) const {
 void SimRuntime::Look(const std::string& id) {
   Container& container = containers_.at(id);
   auto outcome = RunSimProgram(*container.config, sandboxes_.at(container.sandbox_id).uid, files_, container.memory);
-  if (!container.sought.empty() && Sees(container, container.sought)) outcome = SimOutcome{0, ""};
+  if (!container.sought().empty() && Sees(container, container.sought())) outcome = SimOutcome{0, ""};
   if (!outcome) return;
-  container.script.ends_after = Duration(0);
-  container.script.exit_code = outcome->exit_code;
+  Conduct ending = *container.conduct;
+  ending.script.ends_after = Duration(0);
+  ending.script.exit_code = outcome->exit_code;
+  container.conduct = std::make_shared<const Conduct>(std::move(ending));
   container.message = std::move(outcome->words);
 }
 
@@ -383,15 +389,15 @@ void SimRuntime::LookAgain() {
   if (!has_had_lookers_) return;
   std::vector<std::string> ended;
   for (auto& [id, container] : containers_) {
-    if (!container.uses_files && container.sought.empty()) continue;
-    if (container.script.ends_after || !sandboxes_.contains(container.sandbox_id)) continue;
+    if (!container.uses_files && container.sought().empty()) continue;
+    if (container.script().ends_after || !sandboxes_.contains(container.sandbox_id)) continue;
     Look(id);
-    if (container.script.ends_after) ended.push_back(id);
+    if (container.script().ends_after) ended.push_back(id);
   }
   for (const std::string& id : ended) {
     env_.Post(alive_.Wrap([this, id] {
       auto at = containers_.find(id);
-      if (at != containers_.end()) Exit(id, at->second.script.exit_code, "");
+      if (at != containers_.end()) Exit(id, at->second.script().exit_code, "");
     }));
   }
 }
@@ -400,7 +406,7 @@ void SimRuntime::StopContainer(const std::string& id, Duration grace) {
   auto at = containers_.find(id);
   if (at == containers_.end()) return;
   auto kill = alive_.Wrap([this, id] { Exit(id, 137, "Error"); });
-  if (grace <= Duration(0) || at->second.script.ignores_sigterm) {
+  if (grace <= Duration(0) || at->second.script().ignores_sigterm) {
     env_.After(std::max(grace, Duration(0)), kill);
     return;
   }
@@ -415,7 +421,7 @@ std::string SimRuntime::LastWordsOf(const Container& container, int code) const 
   const std::string* file =
       pod == sandboxes_.end() ? nullptr : files_.Read(SimLayerOf(pod->second.uid, config.name) + config.message_path);
   if (file != nullptr && !file->empty()) return *file;
-  return config.message_from_log && code != 0 ? container.script.output : "";
+  return config.message_from_log && code != 0 ? container.script().output : "";
 }
 
 void SimRuntime::Exit(const std::string& id, int code, std::string reason) {
@@ -435,7 +441,7 @@ void SimRuntime::Exit(const std::string& id, int code, std::string reason) {
 void SimRuntime::Probe(const std::string& id, const api::Value& probe, Completion<ProbeResult> done) {
   auto at = containers_.find(id);
   ProbeResult result{Status(Code::kUnavailable, "connection refused")};
-  const std::optional<Duration> ready = at == containers_.end() ? std::nullopt : at->second.plan.ready;
+  const std::optional<Duration> ready = at == containers_.end() ? std::nullopt : at->second.plan().ready;
   if (ready) {
     if (env_.Now() - at->second.started_at >= *ready) result = {};
   } else if (at != containers_.end()) {
@@ -443,7 +449,7 @@ void SimRuntime::Probe(const std::string& id, const api::Value& probe, Completio
       Script script = ReadScript(Words(probe["exec"]["command"]), {});
       Duration limit = std::chrono::seconds(probe["timeoutSeconds"].AsInt(1));
       if (script.exit_code == 0 && script.ends_after.value_or(Duration(0)) <= limit) result = {};
-    } else if (at->second.script.serves && ListensTo(at->second.script, probe)) {
+    } else if (at->second.script().serves && ListensTo(at->second.script(), probe)) {
       std::string path = probe["httpGet"]["path"].str();
       if (at->second.pages) path = at->second.pages->Resolve(path);
       result = IsTestImage(at->second.config->image) ? AskSimPage(path) : ProbeResult();
@@ -501,7 +507,7 @@ std::unique_ptr<Program> SimRuntime::Attach(const std::string&, const ProgramCon
 // A server sends back what it gets.
 std::unique_ptr<Program> SimRuntime::Forward(const std::string& sandbox, int port, ProgramHandler& handler) {
   for (auto& [id, container] : containers_) {
-    if (container.sandbox_id == sandbox && container.script.serves) {
+    if (container.sandbox_id == sandbox && container.script().serves) {
       return RunIn(container, {.command = {"cat"}, .terminal = false, .input = true}, handler);
     }
   }
@@ -512,7 +518,7 @@ Result<ContainerUsage> SimRuntime::Usage(const std::string& id) {
   const auto at = containers_.find(id);
   if (at == containers_.end()) return Status(Code::kNotFound, "container not running");
   const auto age = static_cast<uint64_t>((env_.Now() - at->second.started_at).count());
-  const SimPlan& plan = at->second.plan;
+  const SimPlan& plan = at->second.plan();
   // Nanoseconds of a processor, of which it has a billionth as often as the plan says.
   const uint64_t used =
       plan.nano_cpus ? static_cast<uint64_t>(static_cast<double>(age) * 1e-9 * static_cast<double>(*plan.nano_cpus))
@@ -521,12 +527,12 @@ Result<ContainerUsage> SimRuntime::Usage(const std::string& id) {
   CountBusyCpus(id, at->second);
   return ContainerUsage{.cpu_nanos = (share == nullptr ? used : share->Nanos()) + at->second.busy_nanos,
                         .memory_bytes = MemoryOf(at->second),
-                        .processes = IsUsing(at->second) ? at->second.script.processes : 1};
+                        .processes = IsUsing(at->second) ? at->second.script().processes : 1};
 }
 
 uint64_t SimRuntime::MemoryOf(const Container& container) const {
-  if (container.plan.memory_bytes) return *container.plan.memory_bytes + container.taken_bytes;
-  return (IsUsing(container) ? container.script.memory_bytes.value_or(kMemory) : kMemory) + container.taken_bytes;
+  if (container.plan().memory_bytes) return *container.plan().memory_bytes + container.taken_bytes;
+  return (IsUsing(container) ? container.script().memory_bytes.value_or(kMemory) : kMemory) + container.taken_bytes;
 }
 
 std::map<std::string, double> SimRuntime::MetricsOf(const std::string& container_id) const {
@@ -534,7 +540,7 @@ std::map<std::string, double> SimRuntime::MetricsOf(const std::string& container
   const auto at = containers_.find(container_id);
   if (at == containers_.end()) return metrics;
   const Duration age = env_.Now() - at->second.started_at;
-  for (const auto& [name, metric] : at->second.plan.metrics) metrics[name] = metric.At(age);
+  for (const auto& [name, metric] : at->second.plan().metrics) metrics[name] = metric.At(age);
   return metrics;
 }
 

@@ -80,6 +80,7 @@ class SimRuntime : public ContainerRuntime,
   void OnExit(std::function<void(const ContainerExit&)> on_exit) override { on_exit_ = std::move(on_exit); }
   bool NeedsTokens() const override { return false; }
   bool NeedsTokensFor(const api::Value& pod) const override { return NeedsTokens() || PrintsVariablesOrFiles(pod); }
+  bool ReadsFiles(const ContainerConfig& config) const override { return UsesFiles(config); }
   Status SetUpVolume(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) override;
   void MeasureDisk(const DiskParts& parts, Completion<DiskUse> done) override;
   Result<VolumeUse> RoomOf(const std::string& pod_uid, const std::string& volume, const VolumePlace& place) override;
@@ -104,14 +105,24 @@ class SimRuntime : public ContainerRuntime,
 
  private:
   struct Pod;
+  // What a container's program does.
+  struct Conduct {
+    Script script;
+    SimPlan plan;
+    std::string sought;  // it waits for a program whose command line has this word
+
+    bool operator==(const Conduct&) const = default;
+  };
   struct Container {
+    const Script& script() const { return conduct->script; }
+    const SimPlan& plan() const { return conduct->plan; }
+    const std::string& sought() const { return conduct->sought; }
+
     std::string sandbox_id;
     std::shared_ptr<const ContainerConfig> config;
     bool uses_files = false;  // else it shares a reduced config with similar containers, which saves 3 kB
-    Script script;
-    SimPlan plan;
+    std::shared_ptr<const Conduct> conduct;
     std::shared_ptr<LoadShare> share;   // of the plan's load
-    std::string sought;                 // the word that a program must have for which it waits
     std::optional<std::string> memory;  // of a program that compares files
     std::string message;
     std::unique_ptr<SimPages> pages;
@@ -123,8 +134,9 @@ class SimRuntime : public ContainerRuntime,
   };
 
   std::string LogFile(const std::string& pod_uid, const std::string& container, int64_t attempt) const;
+  static std::shared_ptr<const Conduct> ConductOf(const ContainerConfig& config, const SimPlan& plan);
   // Gives the container its mounts, and the files that a kernel and a runtime provide.
-  ContainerConfig WithFiles(const Pod& pod, ContainerConfig config);
+  ContainerConfig WithFiles(Pod& pod, ContainerConfig config);
   void Look(const std::string& id);
   void LookAgain();
   bool Sees(const Container& container, std::string_view word) const;
@@ -160,6 +172,7 @@ class SimRuntime : public ContainerRuntime,
     bool host_ipc = false;
     std::string hostname = {};
     std::string second_address = {};
+    std::shared_ptr<const std::string> resolv_conf = {};  // until a container needs the file
   };
   std::map<std::string, Pod> sandboxes_;  // by id
   SimFiles files_;

@@ -70,7 +70,7 @@ void SimRuntime::CountBusyCpus(const std::string& id, Container& container) {
   container.busy_until = env_.Now();
   const int64_t quota = container.config->resources.cpu_quota_micros;
   int64_t millicores_left = (quota > 0 ? quota / 100 : kNodeMillicores) -
-                            static_cast<int64_t>(container.plan.nano_cpus.value_or(0) / 1'000'000);
+                            static_cast<int64_t>(container.plan().nano_cpus.value_or(0) / 1'000'000);
   for (const auto& load : faults_->In(id, Kind::kCpu)) {
     const int64_t wanted = load->size == 0 ? kNodeMillicores : load->size * 1000;
     const int64_t millicores = std::max<int64_t>(std::min(wanted, millicores_left), 0);
