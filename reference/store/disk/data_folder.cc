@@ -56,7 +56,7 @@ Result<std::string> FindLogDirectory(runtime::Disk& disk, const std::string& dir
 
 std::string SegmentName(uint64_t number) { return HexName(number) + std::string(kSegmentSuffix); }
 
-Result<DataFolder> ReadDataFolder(runtime::Disk& disk, const std::string& directory, const std::string& log_directory) {
+Result<DataFolder> ListDataFolder(runtime::Disk& disk, const std::string& directory, const std::string& log_directory) {
   auto names = disk.List(directory);
   if (!names.ok()) return names.error();
   DataFolder folder;
@@ -72,16 +72,23 @@ Result<DataFolder> ReadDataFolder(runtime::Disk& disk, const std::string& direct
   if (!names.ok()) return names.error();
   for (const std::string& name : *names) {
     if (name == kSpareName) folder.leftovers.push_back(log_directory + "/" + name);
-    const auto number = SegmentNumber(name);
-    if (!number) continue;
-    auto bytes = disk.ReadAll(log_directory + "/" + name);
-    if (!bytes.ok()) return bytes.error();
-    folder.segments.push_back({name, *number, std::move(*bytes)});
+    if (const auto number = SegmentNumber(name)) folder.segments.push_back({name, *number, ""});
   }
   if (newest == 0) return folder;
   auto bytes = disk.ReadAll(directory + "/" + folder.snapshot_name);
   if (!bytes.ok()) return bytes.error();
   folder.snapshot_bytes = std::move(*bytes);
+  return folder;
+}
+
+Result<DataFolder> ReadDataFolder(runtime::Disk& disk, const std::string& directory, const std::string& log_directory) {
+  Result<DataFolder> folder = ListDataFolder(disk, directory, log_directory);
+  if (!folder.ok()) return folder;
+  for (SegmentFile& segment : folder->segments) {
+    auto bytes = disk.ReadAll(log_directory + "/" + segment.name);
+    if (!bytes.ok()) return bytes.error();
+    segment.bytes = std::move(*bytes);
+  }
   return folder;
 }
 

@@ -25,7 +25,8 @@ struct DataFolder {
 // kFailedPrecondition when it is elsewhere, or gone.
 Result<std::string> FindLogDirectory(runtime::Disk& disk, const std::string& directory, const std::string& wanted);
 
-// `log_directory` holds the segments; it may be the same.
+// `log_directory` holds the segments; it may be the same. ListDataFolder leaves their bytes empty.
+Result<DataFolder> ListDataFolder(runtime::Disk& disk, const std::string& directory, const std::string& log_directory);
 Result<DataFolder> ReadDataFolder(runtime::Disk& disk, const std::string& directory, const std::string& log_directory);
 // Its newest snapshot, if there is one. kDataLoss "wal: FILE: what".
 Result<std::optional<raft::Snapshot>> SnapshotOf(const DataFolder& folder);

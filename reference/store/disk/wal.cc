@@ -33,7 +33,7 @@ Result<WalContents> Wal::Recover() {
     if (Status status = env_.disk().MakeDirectories(directory); !status.ok()) return status;
   }
   place_known_ = options_.log_directory == options_.directory || env_.disk().Exists(Path(kLogPlaceName));
-  auto folder = ReadDataFolder(env_.disk(), options_.directory, options_.log_directory);
+  auto folder = ListDataFolder(env_.disk(), options_.directory, options_.log_directory);
   if (!folder.ok()) return folder.error();
   for (const std::string& path : folder->leftovers) {
     if (Status status = env_.disk().Remove(path); !status.ok()) return status;
@@ -42,7 +42,8 @@ Result<WalContents> Wal::Recover() {
   if (!snapshot.ok()) return snapshot.error();
   folder->snapshot_bytes.clear();
   folder->snapshot_bytes.shrink_to_fit();
-  auto contents = RecoverWal(std::move(folder->segments), std::move(*snapshot));
+  auto contents = RecoverWal(std::move(folder->segments), std::move(*snapshot),
+                             [this](const SegmentFile& segment) { return env_.disk().ReadAll(LogPath(segment.name)); });
   if (!contents.ok()) return contents;
   position_ = contents->position;
   places_ = std::move(contents->places);

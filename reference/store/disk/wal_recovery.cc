@@ -109,12 +109,16 @@ size_t FirstConnected(const std::vector<SegmentFile>& segments) {
 
 class Recovery {
  public:
-  explicit Recovery(std::vector<SegmentFile> segments) : segments_(std::move(segments)) {}
+  Recovery(std::vector<SegmentFile> segments, SegmentReader read)
+      : segments_(std::move(segments)), read_(std::move(read)) {}
 
   Result<WalContents> Run(std::optional<raft::Snapshot> snapshot) {
     const size_t first = FirstConnected(segments_);
     for (size_t i = 0; i < first; ++i) contents_.segments.push_back({segments_[i].number, 0});
+    loaded_ = first;
     for (size_t i = first; i < segments_.size(); ++i) {
+      // The next header says where this segment ends.
+      if (Status status = LoadUpTo(i + 1); !status.ok()) return status;
       if (Status status = ReadSegment(i, i == first); !status.ok()) return status;
       // The entries take as much again.
       segments_[i].bytes.clear();
@@ -134,6 +138,15 @@ class Recovery {
 
  private:
   WalPosition& position() { return contents_.position; }
+
+  Status LoadUpTo(size_t last) {
+    for (; read_ && loaded_ <= last && loaded_ < segments_.size(); ++loaded_) {
+      Result<std::string> bytes = read_(segments_[loaded_]);
+      if (!bytes.ok()) return bytes.error();
+      segments_[loaded_].bytes = std::move(*bytes);
+    }
+    return Status::Ok();
+  }
 
   Status ReadSegment(size_t i, bool first) {
     const SegmentFile& file = segments_[i];
@@ -199,6 +212,7 @@ class Recovery {
   }
 
   Status AdmitTornTail(const SegmentFile& file, std::string_view bytes, size_t offset, size_t i, const Status& what) {
+    if (Status status = LoadUpTo(segments_.size()); !status.ok()) return status;
     // Later batches, here or in a later segment that has any, prove that this one was durable.
     bool later = HoldsLaterBatch(bytes.substr(offset + 1), position().next_sequence);
     for (size_t j = i + 1; j < segments_.size(); ++j) {
@@ -219,6 +233,8 @@ class Recovery {
   }
 
   std::vector<SegmentFile> segments_;
+  SegmentReader read_;
+  size_t loaded_ = 0;  // the first segment that `read_` has not been called for
   WalContents contents_;
   Replay replay_;
   bool any_batch_ = false;
@@ -240,8 +256,9 @@ ValuePlace EntryPlaces::Take(const raft::Entry& entry) {
   return place;
 }
 
-Result<WalContents> RecoverWal(std::vector<SegmentFile> segments, std::optional<raft::Snapshot> snapshot) {
-  return Recovery(std::move(segments)).Run(std::move(snapshot));
+Result<WalContents> RecoverWal(std::vector<SegmentFile> segments, std::optional<raft::Snapshot> snapshot,
+                               SegmentReader read) {
+  return Recovery(std::move(segments), std::move(read)).Run(std::move(snapshot));
 }
 
 }  // namespace kp::store

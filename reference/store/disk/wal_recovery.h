@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -60,8 +61,13 @@ struct WalContents {
   std::vector<Segment> segments;
 };
 
+// Reads the bytes of a segment.
+using SegmentReader = std::function<Result<std::string>(const SegmentFile&)>;
+
 // `segments` by number. The end of the last one may be torn: it is left out, and only what no
 // completed sync covered is lost. kDataLoss "wal: FILE offset N: what" for damage anywhere else.
-Result<WalContents> RecoverWal(std::vector<SegmentFile> segments, std::optional<raft::Snapshot> snapshot);
+// With `read`, the segments come without their bytes, and an undamaged log has two in memory at a time.
+Result<WalContents> RecoverWal(std::vector<SegmentFile> segments, std::optional<raft::Snapshot> snapshot,
+                               SegmentReader read = nullptr);
 
 }  // namespace kp::store

@@ -100,9 +100,18 @@ bool Same(const raft::Recovered& a, const raft::Recovered& b) {
   return a.hard_state == b.hard_state && a.entries == b.entries && a.start == b.start;
 }
 
+std::vector<SegmentFile> WithoutBytes(std::vector<SegmentFile> files) {
+  for (SegmentFile& file : files) file.bytes.clear();
+  return files;
+}
+
 // Damage at one byte: an error, or a state that holds every batch before it and none that never was.
 void ExpectSound(const SmallLog& log, const std::vector<SegmentFile>& files, size_t file, size_t offset) {
   const auto contents = RecoverWal(files, std::nullopt);
+  const auto in_turn = RecoverWal(WithoutBytes(files), std::nullopt,
+                                  [&](const SegmentFile& wanted) { return files.at(wanted.number - 1).bytes; });
+  ASSERT_EQ(in_turn.status(), contents.status());
+  EXPECT_TRUE(!contents.ok() || Same(in_turn->raft, contents->raft));
   if (!contents.ok()) {
     EXPECT_EQ(contents.error().code(), Code::kDataLoss);
     EXPECT_NE(contents.error().message().find(log.files[file].name), std::string::npos) << contents.error().message();
@@ -243,6 +252,21 @@ TEST(WalRecovery, TornTailIsLeftOutAndAllBeforeItKept) {
       ASSERT_TRUE(contents.ok()) << contents.error().message();
       EXPECT_TRUE(Same(contents->raft, log.after[4]));
     }
+  }
+}
+
+TEST(WalRecovery, ASegmentThatCannotBeReadIsAnErrorAndNoEndOfTheLog) {
+  SmallLog log;
+  log.files[1].bytes += "KPB1 torn";
+  log.NewSegment();
+  log.Write({.term = 4, .vote = 3, .commit = 6}, {MakeEntry(4, 7, "seven")});
+  const Status broken(Code::kUnavailable, "input/output error");
+  for (uint64_t unreadable = 0; unreadable <= log.files.size(); ++unreadable) {
+    const auto contents = RecoverWal(WithoutBytes(log.files), std::nullopt, [&](const SegmentFile& wanted) {
+      return wanted.number == unreadable ? Result<std::string>(broken) : log.files.at(wanted.number - 1).bytes;
+    });
+    ASSERT_EQ(contents.status(), unreadable == 0 ? Status::Ok() : broken);
+    EXPECT_TRUE(!contents.ok() || Same(contents->raft, log.state));
   }
 }
 
