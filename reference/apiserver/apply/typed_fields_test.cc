@@ -52,9 +52,10 @@ TEST(CompareFields, AMapIsThereForItself) {
 }
 
 TEST(CompareFields, OfAPartThatNewObjectsShareAreShared) {
-  const Value pod = FromYaml("spec: {containers: [{name: c, image: i}], hostNetwork: true}");
-  const FieldChanges one = CompareFields(PodType(), {}, pod);
-  const FieldChanges two = CompareFields(PodType(), {}, pod.With({"metadata", "name"}, "b"));
+  // Only the spec is shared. The result for another shared part could take its place in the cache.
+  const Value spec = FromYaml("{containers: [{name: c, image: i}], hostNetwork: true}");
+  const FieldChanges one = CompareFields(PodType(), {}, api::Obj({{"spec", spec}}));
+  const FieldChanges two = CompareFields(PodType(), {}, api::Obj({{"kind", "Pod"}, {"spec", spec}}));
   EXPECT_TRUE(one.written["f:spec"]["f:containers"][R"(k:{"name":"c"})"].Has("f:image"));
   EXPECT_TRUE(one.written["f:spec"].SameNode(two.written["f:spec"]));
 }
