@@ -5,6 +5,8 @@
 
 #include <limits>
 
+#include "reference/base/proc_stat.h"
+
 namespace kp {
 namespace {
 
@@ -16,6 +18,15 @@ TEST(Strings, SplitAndJoinKeepEmptyParts) {
   EXPECT_THAT(Split("a,", ','), ElementsAre("a", ""));
   EXPECT_EQ(Join({"a", "", "b"}, ", "), "a, , b");
   EXPECT_EQ(Join({}, ", "), "");
+}
+
+TEST(ProcStat, CountsFieldsAfterAnyName) {
+  const ProcStat stat("17 (a) R (b\n) S 4 5\n");
+  EXPECT_EQ(stat.state(), "S");
+  EXPECT_EQ(stat[4], 4U);
+  EXPECT_EQ(stat[5], 5U);
+  EXPECT_EQ(stat[6], 0U);
+  EXPECT_TRUE(ProcStat("").empty());
 }
 
 TEST(Strings, TrimTakesBlanksOfBothEnds) {

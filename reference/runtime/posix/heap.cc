@@ -1,6 +1,5 @@
 #include "reference/runtime/posix/heap.h"
 
-#include <fcntl.h>
 #include <link.h>
 #include <malloc.h>
 #include <sys/mman.h>
@@ -9,7 +8,10 @@
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
+#include <fstream>
 #include <vector>
+
+#include "reference/base/proc_stat.h"
 
 // Of the allocator that the program may be linked with.
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();
@@ -67,15 +69,12 @@ int ReturnZeroPagesOfBss(dl_phdr_info* object, size_t, void*) {
   return 0;
 }
 
-// Field 47 of /proc/self/stat, or 0 if it cannot be read. The second field is a name in parentheses.
+// Returns 0 if it cannot be read.
 uintptr_t HeapBegin() {
-  char text[2048] = {};
-  const int fd = open("/proc/self/stat", O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return 0;
-  const char* at = read(fd, text, sizeof text - 1) > 0 ? std::strrchr(text, ')') : nullptr;
-  close(fd);
-  for (int field = 2; field < 47 && at != nullptr; ++field) at = std::strchr(at + 1, ' ');
-  return at == nullptr ? 0 : std::strtoull(at, nullptr, 10);
+  constexpr size_t kStartBrk = 47;
+  std::string text;
+  std::getline(std::ifstream("/proc/self/stat"), text, '\0');
+  return ProcStat(text)[kStartBrk];
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
 #include <fstream>
 #include <string>
 
+#include "reference/base/proc_stat.h"
+
 namespace kp::runtime::posix {
 
 Duration ProcessorTimeOf(pid_t pid) {
@@ -14,10 +16,9 @@ Duration ProcessorTimeOf(pid_t pid) {
 }
 
 bool IsRunnable(pid_t pid) {
-  std::string stat;  // "PID (NAME) STATE ...", where the name may hold anything
+  std::string stat;
   std::getline(std::ifstream("/proc/" + std::to_string(pid) + "/stat"), stat, '\0');
-  const size_t name_end = stat.rfind(')');
-  return name_end != std::string::npos && stat.compare(name_end, 3, ") R") == 0;
+  return ProcStat(stat).state() == "R";
 }
 
 }  // namespace kp::runtime::posix

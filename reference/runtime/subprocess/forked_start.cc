@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "reference/base/check.h"
+#include "reference/base/proc_stat.h"
 #include "reference/base/strings.h"
 
 namespace kp::runtime {
@@ -18,27 +19,15 @@ namespace {
 
 ForkedStarts::Main forked_main = nullptr;
 
-// The fields of /proc/self/stat, by their numbers in proc(5). Those that cannot be read are 0.
-class OwnStat {
- public:
-  OwnStat() {
-    std::string line;
-    std::getline(std::ifstream("/proc/self/stat"), line);
-    // The second field is a name in parentheses, which may contain spaces.
-    line.erase(0, line.rfind(')') + 1);
-    for (const std::string_view word : Split(Trim(line), ' ')) fields_.push_back(ParseInt(word).value_or(0));
-  }
-  uint64_t operator[](size_t number) const {
-    return number < fields_.size() ? static_cast<uint64_t>(fields_[number]) : 0;
-  }
-
- private:
-  std::vector<int64_t> fields_ = {0, 0, 0};
-};
+ProcStat OwnStat() {
+  std::string text;
+  std::getline(std::ifstream("/proc/self/stat"), text, '\0');
+  return ProcStat(text);
+}
 
 // Setting the whole map needs no privilege, unlike setting single addresses of it.
 bool ShowAsCommandLine(const std::string& words) {
-  const OwnStat stat;
+  const ProcStat stat = OwnStat();
   prctl_mm_map map{};
   map.start_code = stat[26];
   map.end_code = stat[27];
