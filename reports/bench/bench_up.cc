@@ -68,7 +68,7 @@ Result<Round> OneRound(const std::string& folder) {
   env.RunFor(2s);
   round.megabytes = ProportionalSetSize((*up)->pid());
   (*up)->Signal(SIGTERM);
-  (void)env.RunUntil([&] { return !(*up)->Running(); }, 10s);
+  for (const Time end = env.Now() + 10s; (*up)->Running() && env.Now() < end;) env.RunFor(5ms);
   return round;
 }
 
