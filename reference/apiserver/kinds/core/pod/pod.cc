@@ -104,7 +104,7 @@ Value FullTolerations(const Value& own) {
 }
 
 Value WithTolerations(const Value& spec) {
-  static thread_local const Value kUsual = FullTolerations(Value());
+  static const auto& kUsual = *new Value(FullTolerations(Value()));
   const Value& own = spec["tolerations"];
   const Value tolerations = own.empty() ? kUsual : FullTolerations(own);
   return tolerations.empty() ? spec : spec.With("tolerations", tolerations);
@@ -138,7 +138,7 @@ Value TokenSources() {
 }
 
 Value TokenVolume(const std::string& name) {
-  static thread_local const Value kSources = TokenSources();
+  static const auto& kSources = *new Value(TokenSources());
   return api::Obj({{"name", name}, {"projected", kSources}});
 }
 
