@@ -1,6 +1,7 @@
 #include "reference/api/value.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <cstring>
 #include <memory>
@@ -14,6 +15,8 @@
 namespace kp::api {
 namespace {
 
+using internal::key_nodes;
+using internal::KeyNodes;
 using internal::Node;
 
 Node* NewNode(size_t count, size_t item_size) {
@@ -57,53 +60,93 @@ bool SameBytes(const char* a, const char* b, size_t size) {
   return true;
 }
 
-uint16_t FingerprintOf([[maybe_unused]] std::string_view name) {
-#ifdef KP_SANITIZED
-  return 0;  // LeakSanitizer would not recognize an address with other bits on top
-#else
+uint32_t FingerprintOf(std::string_view name) {
   if (name.empty()) return 0;
-  const auto byte = [name](size_t at) -> size_t { return static_cast<unsigned char>(name[at]); };
-  return static_cast<uint16_t>(name.size() + (byte(0) << 5) + (byte(name.size() - 1) << 10));
-#endif
+  const auto byte = [name](size_t at) -> uint32_t { return static_cast<unsigned char>(name[at]); };
+  const uint32_t ends = static_cast<uint32_t>(name.size()) + (byte(0) << 8) + (byte(name.size() - 1) << 16);
+  return ends * 0x9e3779b1U >> (32 - Key::kFingerprintBits);
 }
 
-// Open addressing over the nodes: every key of every parsed object is looked up here.
+// The numbers of the interned keys, with open addressing: every key of every parsed object is looked up here.
 class KeyTable {
  public:
-  Node* Find(std::string_view text) const {
-    for (size_t i = Hash(text) & mask();; i = (i + 1) & mask()) {
-      Node* const node = slots_[i];
-      if (node == nullptr) return nullptr;
-      if (node->size == text.size() && SameBytes(node->Content<char>(), text.data(), text.size())) return node;
+  // Returns 0 if `text` is not interned.
+  uint32_t Find(std::string_view text) const {
+    for (size_t i = Hash(text) & mask(); slots_[i] != 0; i = (i + 1) & mask()) {
+      Node* const node = key_nodes.interned[slots_[i]];
+      if (node->size == text.size() && SameBytes(node->Content<char>(), text.data(), text.size())) return slots_[i];
     }
+    return 0;
   }
-  // `node` is not in the table.
-  void Add(Node* node) {
-    if (2 * ++count_ > slots_.size()) {
-      std::vector<Node*> old(2 * slots_.size(), nullptr);
-      old.swap(slots_);
-      for (Node* each : old) {
-        if (each != nullptr) Place(each);
-      }
-    }
-    Place(node);
+  // `text` is not in the table. A full table leaves it to be counted like other names.
+  void Add(std::string_view text) {
+    if (count_ + 1 == KeyNodes::kMostInterned) return;
+    key_nodes.interned[++count_] = NewString(text);
+    if (2 * count_ <= slots_.size()) return Place(count_);
+    slots_.assign(2 * slots_.size(), 0);
+    for (uint32_t number = 1; number <= count_; ++number) Place(number);
   }
 
  private:
   size_t mask() const { return slots_.size() - 1; }
-  void Place(Node* node) {
-    size_t i = Hash(node->text()) & mask();
-    while (slots_[i] != nullptr) i = (i + 1) & mask();
-    slots_[i] = node;
+  void Place(uint32_t number) {
+    size_t i = Hash(key_nodes.interned[number]->text()) & mask();
+    while (slots_[i] != 0) i = (i + 1) & mask();
+    slots_[i] = static_cast<uint16_t>(number);
   }
   static size_t Hash(std::string_view text) { return NameHash(text) >> 40; }
 
-  std::vector<Node*> slots_ = std::vector<Node*>(4096, nullptr);
-  size_t count_ = 0;
+  std::vector<uint16_t> slots_ = std::vector<uint16_t>(8192);
+  uint32_t count_ = 0;
 };
 
 KeyTable& InternedKeys() {
   static auto* keys = new KeyTable();
+  return *keys;
+}
+
+// Gives out the numbers of the other keys, and reuses those of keys that were freed.
+class CountedKeys {
+ public:
+  // Shares the node of an equal key if that was recently asked for, as those of labels and of records are.
+  uint32_t Take(std::string_view text) {
+    uint32_t& recent = recent_[NameHash(text) >> (64 - kRecentBits)];
+    if (Node* const node = key_nodes[recent]; node != nullptr && node->text() == text) {
+      ++node->references;
+      return recent;
+    }
+    recent = UnusedNumber();
+    key_nodes[recent] = NewString(text);
+    return recent;
+  }
+  void Free(uint32_t number) {
+    FreeNode(std::exchange(key_nodes[number], nullptr), 1);
+    unused_.push_back(number);
+  }
+
+ private:
+  static constexpr int kRecentBits = 10;
+
+  uint32_t UnusedNumber() {
+    if (!unused_.empty()) {
+      const uint32_t number = unused_.back();
+      unused_.pop_back();
+      return number;
+    }
+    const size_t number = KeyNodes::kMostInterned + nodes_.size();
+    CHECK(number >> (32 - Key::kFingerprintBits) == 0) << "the objects in memory have too many different map keys";
+    nodes_.push_back(nullptr);
+    key_nodes.counted = nodes_.data();
+    return static_cast<uint32_t>(number);
+  }
+
+  std::vector<Node*> nodes_;
+  std::vector<uint32_t> unused_;
+  std::array<uint32_t, size_t{1} << kRecentBits> recent_ = {};  // no key has the number 0
+};
+
+CountedKeys& OtherKeys() {
+  static auto* keys = new CountedKeys();
   return *keys;
 }
 
@@ -144,21 +187,19 @@ size_t SortMembers(Member* members, size_t count) {
 
 }  // namespace
 
+constinit KeyNodes internal::key_nodes;
+
 Key::Key(std::string_view text) {
-  const Node* interned = InternedKeys().Find(text);
-  bits_ = interned != nullptr ? reinterpret_cast<uintptr_t>(interned) | kUncounted
-                              : reinterpret_cast<uintptr_t>(NewString(text));
-  bits_ |= uint64_t{FingerprintOf(text)} << kAddressBits;
+  const uint32_t interned = InternedKeys().Find(text);
+  bits_ = (interned != 0 ? interned : OtherKeys().Take(text)) << kFingerprintBits | FingerprintOf(text);
 }
 
 void Key::Drop() {
-  if (--node()->references == 0) FreeNode(node(), 1);
+  if (--node()->references == 0) OtherKeys().Free(number());
 }
 
 void InternKey(std::string_view text) {
-  KeyTable& interned = InternedKeys();
-  if (interned.Find(text) != nullptr) return;
-  interned.Add(NewString(text));
+  if (InternedKeys().Find(text) == 0) InternedKeys().Add(text);
 }
 
 Value::Value(std::string_view text) {
@@ -243,7 +284,7 @@ const Value* Value::Find(std::string_view key) const {
   const Member* last = first + u_.node->size;
   // In a few members, comparing fingerprints finds the key sooner than comparing texts in order.
   if (u_.node->size <= kFewMembers) {
-    const uint16_t fingerprint = FingerprintOf(key);
+    const uint32_t fingerprint = FingerprintOf(key);
     for (const Member* at = first; at != last; ++at) {
       if (at->key.fingerprint() != fingerprint) continue;
       const std::string_view name = at->key.text();

@@ -48,6 +48,19 @@ struct Node {
   std::string_view text() { return {Content<char>(), size}; }
 };
 
+// The nodes of all keys, by their numbers. Interned keys have the numbers below kMostInterned.
+struct KeyNodes {
+  static constexpr uint32_t kMostInterned = 1 << 16;
+
+  Node*& operator[](uint32_t number) {
+    return number < kMostInterned ? interned[number] : counted[number - kMostInterned];
+  }
+
+  Node** counted = nullptr;
+  Node* interned[kMostInterned] = {};
+};
+extern constinit KeyNodes key_nodes;
+
 }  // namespace internal
 
 // A member's name. Names that InternKey() has seen are shared process-wide; others (label and data
@@ -59,7 +72,7 @@ class Key {
   Key(const Key& other) : bits_(other.bits_) {
     if (is_counted()) ++node()->references;
   }
-  Key(Key&& other) noexcept : bits_(std::exchange(other.bits_, kUncounted)) {}
+  Key(Key&& other) noexcept : bits_(std::exchange(other.bits_, 0)) {}
   Key& operator=(Key other) noexcept {
     std::swap(bits_, other.bits_);
     return *this;
@@ -72,24 +85,22 @@ class Key {
   // Both are the same node: a cheap "certainly equal".
   bool SameNode(const Key& other) const { return bits_ == other.bits_; }
   bool operator==(const Key& other) const {
-    return bits_ == other.bits_ || (fingerprint() == other.fingerprint() && text() == other.text());
+    if (bits_ == other.bits_) return true;
+    return fingerprint() == other.fingerprint() && (is_counted() || other.is_counted()) && text() == other.text();
   }
   // Equal names have equal fingerprints, and most others do not.
-  uint16_t fingerprint() const { return static_cast<uint16_t>(bits_ >> kAddressBits); }
+  uint32_t fingerprint() const { return bits_ & ((1U << kFingerprintBits) - 1); }
+  static constexpr int kFingerprintBits = 6;
 
  private:
-  static constexpr uint64_t kUncounted = 1;
-  static constexpr int kAddressBits = 48;
-
-  bool is_counted() const { return (bits_ & kUncounted) == 0; }
-  internal::Node* node() const {
-    return reinterpret_cast<internal::Node*>(bits_ & ((uint64_t{1} << kAddressBits) - 1) & ~kUncounted);
-  }
+  uint32_t number() const { return bits_ >> kFingerprintBits; }
+  bool is_counted() const { return number() >= internal::KeyNodes::kMostInterned; }
+  internal::Node* node() const { return internal::key_nodes[number()]; }
   void Drop();
 
-  // The fingerprint, the node's address and a flag. Searching, copying and destroying an object then need not read the
+  // The number of the node, and the fingerprint. Searching, copying and destroying an object then need not read the
   // nodes of its keys, each of which could be a cache miss.
-  uint64_t bits_;
+  uint32_t bits_;
 };
 
 // Makes `text` a name that all later Keys share. For schema field names; never freed.
@@ -145,6 +156,9 @@ class Value {
   ~Value() {
     if (tag_ >= kTagStringNode && u_.node->Drop()) Destroy();
   }
+
+  // Strings of up to this many bytes need no allocation.
+  static constexpr unsigned char kMaxInline = 11;
 
   static Value Array(std::vector<Value> items);
   // Members in any order; of equal keys the last one stays.
@@ -216,8 +230,7 @@ class Value {
   }
 
  private:
-  // 0..14: a string of that length, kept inline. Tags from kTagStringNode on hold a counted node.
-  static constexpr unsigned char kMaxInline = 14;
+  // A tag up to kMaxInline is the length of an inline string. Tags from kTagStringNode on hold a counted node.
   static constexpr unsigned char kTagNull = 32;
   static constexpr unsigned char kTagBool = 33;
   static constexpr unsigned char kTagInt = 34;
@@ -247,24 +260,30 @@ class Value {
   void Destroy();
   const Value* Find(std::string_view key) const;
 
-  // An inline string lies in the 15 bytes before the tag, over `u_` and `rest_`.
+  // An inline string lies in the bytes before the tag, over `u_` and `rest_`.
   char* text() { return reinterpret_cast<char*>(this); }
   const char* text() const { return reinterpret_cast<const char*>(this); }
 
-  union {
+#ifdef KP_SANITIZED
+  static constexpr size_t kAlignment = 8;  // LeakSanitizer finds only aligned pointers
+#else
+  static constexpr size_t kAlignment = 4;  // so that a Member takes 16 bytes
+#endif
+  union [[gnu::packed, gnu::aligned(kAlignment)]] {
     int64_t integer;
     double real;
     internal::Node* node;  // from kTagStringNode on
-  } u_ = {};
-  char rest_[7] = {};
+  }
+  u_ = {};
+  [[maybe_unused]] char rest_[kAlignment - 1] = {};
   unsigned char tag_;
 };
-static_assert(sizeof(Value) == 16);
 
 struct Member {
   Key key;
   Value value;
 };
+static_assert(sizeof(Member) == 16 || alignof(Value) == 8);
 
 template <typename T>
 const T* View<T>::end() const {

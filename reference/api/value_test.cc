@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 #include <malloc.h>
 
+#include <optional>
+
 namespace kp::api {
 namespace {
 
@@ -46,7 +48,40 @@ TEST(Value, NamesOfFieldsAreKeptOnce) {
     EXPECT_EQ(one[name_of(i)], Value(i));
     EXPECT_EQ(one.members()[0].key.text().data(), two.members()[0].key.text().data());
   }
-  EXPECT_NE(Obj({{"a-label", 1}}).members()[0].key.text().data(), Obj({{"a-label", 1}}).members()[0].key.text().data());
+}
+
+TEST(Value, AnotherKeyIsSharedWhileItLives) {
+  std::optional<Key> first("a-label");
+  std::optional<Key> second("a-label");
+  EXPECT_TRUE(first->SameNode(*second));
+  first.reset();
+  const Key other("b-label");
+  EXPECT_EQ(second->text(), "a-label");
+  second.reset();
+  const Key reusing("c-label");
+  EXPECT_EQ(Key("a-label").text(), "a-label");
+  EXPECT_EQ(reusing.text(), "c-label");
+}
+
+TEST(Value, KeepsItsKeysWhileOthersComeAndGo) {
+  const auto name_of = [](size_t i) { return "label-" + std::to_string(i); };
+  std::vector<Value> kept;
+  for (size_t i = 0; i < 3000; ++i) {
+    const Value both = Obj({{name_of(i), i}, {"dropped-" + name_of(i), true}});
+    kept.push_back(both.Without("dropped-" + name_of(i)));
+  }
+  for (size_t i = 0; i < kept.size(); ++i) EXPECT_EQ(kept[i].members()[0].key.text(), name_of(i));
+}
+
+TEST(Value, AKeyEqualsOneThatWasInternedLater) {
+  const Key before("interned-late");
+  InternKey("interned-late");
+  EXPECT_TRUE(before == Key("interned-late"));
+  EXPECT_TRUE(Key("interned-late") == before);
+  // The same length and the same ends give the same fingerprint.
+  EXPECT_FALSE(before == Key("internal-gate"));
+  InternKey("internal-gate");
+  EXPECT_FALSE(Key("interned-late") == Key("internal-gate"));
 }
 
 TEST(Value, SelfAssignmentOfAPartKeepsThePart) {

@@ -25,7 +25,7 @@ class RecentTexts {
 
  private:
   // In bytes. Shorter ones lie in the Value itself, and longer ones seldom come again.
-  static constexpr size_t kShortest = 15;
+  static constexpr size_t kShortest = Value::kMaxInline + 1;
   static constexpr size_t kLongest = 100;
   static constexpr int kBits = 9;
 
