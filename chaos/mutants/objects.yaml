@@ -48,7 +48,7 @@
     - in: reference/kubelet/sources/source_watch.cc
       replace: if (object["immutable"].AsBool()) return;
     - in: reference/kubelet/runner/pod_volumes.cc
-      replace: if (object["immutable"].AsBool()) known.emplace(name, object);
+      replace: if (object["immutable"].AsBool()) known = known.With(name, object);
 - name: binder-never-calls-a-claim-lost
   breaks: a claim stays Bound when its volume is gone
   by: [storage/claim/is-lost-with-its-volume]

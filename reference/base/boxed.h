@@ -3,6 +3,8 @@
 
 #include <memory>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <utility>
 
 namespace kp {
@@ -29,6 +31,27 @@ class Boxed {
 
  private:
   std::unique_ptr<T> value_;
+};
+
+// A string that takes the room of a pointer while it is empty.
+class BoxedString {
+ public:
+  BoxedString& operator=(std::string_view text) {
+    text_ = text.empty() ? Boxed<std::string>() : std::string(text);
+    return *this;
+  }
+
+  const std::string& str() const {
+    static const auto& none = *new std::string();
+    return text_ ? *text_ : none;
+  }
+  operator const std::string&() const { return str(); }  // NOLINT: implicit
+  bool operator==(std::string_view text) const { return str() == text; }
+  bool empty() const { return !text_; }
+  void clear() { text_.reset(); }
+
+ private:
+  Boxed<std::string> text_;
 };
 
 }  // namespace kp

@@ -98,6 +98,7 @@ Status Kubelet::Serve() {
   auto server = Server::Create(context_.env, options_.server, lookup_);
   if (!server.ok()) return server.status();
   server_ = std::move(*server);
+  options_.server.tls = {};  // the server has its own copy, and a process may have thousands of kubelets
   server_->Delegate(*client_);
   server_->NoteClientCertificate(options_.client.tls.certificate_pem);
   options_.node.port = server_->port();

@@ -156,6 +156,7 @@ Result<std::unique_ptr<HttpServer>> MakeHttpServer(runtime::Env& env, const Http
   complete.tls = Complete(complete.tls);
   auto tls = TlsContext::Server(complete.tls);
   if (!tls) return tls.status();
+  complete.tls = {};  // the context has them
   return std::unique_ptr<HttpServer>(
       std::make_unique<Server>(env, complete, std::move(*tls), std::move(handler), std::move(intercept)));
 }

@@ -50,13 +50,13 @@ Value StateValue(const PodWorker& worker, const ContainerView& spec, const Conta
     case Phase::kExited:
       // Source: kubernetes pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses.
       if (!state.start_error.empty() && worker.WillRestart(spec.value(), state))
-        return Waiting(state.start_error_reason, state.start_error);
+        return Waiting(state.start_error_reason.str(), state.start_error.str());
       // Between two runs it either waits out its back-off or has just ended.
       if (state.waiting_reason == "CrashLoopBackOff" && worker.WillRestart(spec.value(), state))
-        return Waiting(state.waiting_reason, state.waiting_message);
+        return Waiting(state.waiting_reason.str(), state.waiting_message.str());
       return Obj({{"terminated", TerminatedValue(worker, *state.exit)}});
     case Phase::kPullFailed:
-      return Waiting(state.waiting_reason.empty() ? none : state.waiting_reason, state.waiting_message);
+      return Waiting(state.waiting_reason.empty() ? none : state.waiting_reason.str(), state.waiting_message);
     default: return Waiting(none, "");
   }
 }

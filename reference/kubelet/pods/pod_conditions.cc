@@ -92,7 +92,7 @@ std::optional<Verdict> ResizeInProgress(const PodWorker& worker) {
   for (const auto& [name, state] : worker.state().containers) {
     if (state.phase != Phase::kRunning || !state.actual_resources) continue;
     if (!resize || !state.resize_error.empty())
-      resize = Verdict{true, state.resize_error.empty() ? "" : "Error", state.resize_error};
+      resize = Verdict{true, state.resize_error.empty() ? "" : "Error", state.resize_error.str()};
   }
   return resize;
 }
@@ -175,7 +175,7 @@ Value PodConditions(const PodWorker& worker, const std::string& phase, Init init
   if (state.resize_trouble)
     conditions.Put(kResizePending, {true, state.resize_trouble->reason, state.resize_trouble->message});
   if (const auto resize = ResizeInProgress(worker)) conditions.Put(kResizeInProgress, *resize);
-  if (state.disrupted) conditions.Put(kDisrupted, {true, kEndedByKubelet, state.final_message});
+  if (state.disrupted) conditions.Put(kDisrupted, {true, kEndedByKubelet, state.final_message.str()});
   return conditions.All();
 }
 

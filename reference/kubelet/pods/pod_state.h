@@ -47,7 +47,7 @@ struct ContainerState {
     kExited,
   };
   Phase phase = Phase::kNew;
-  std::string prepared_for;  // the sandbox that was there when its volumes and files were made
+  BoxedString prepared_for;  // until it starts: the sandbox for which its volumes and files were made
   std::string id;
   std::string image;  // that it runs from, by its digest; "" when that is not known
   // The image as the pod's spec named it at the last attempt to start it, and at the last start; "" before these.
@@ -57,15 +57,15 @@ struct ContainerState {
   int64_t restarts = 0;
   Boxed<Termination> exit;     // of this run
   Boxed<Termination> last;     // of the run before
-  std::string waiting_reason;  // "": what the phase says
-  std::string waiting_message;
+  BoxedString waiting_reason;  // "": what the phase says
+  BoxedString waiting_message;
   // The wait before the next restart or pull, and when that is.
   Duration backoff{};
   Duration pull_backoff{};
   Duration mount_backoff{};
   Time retry_at{};
-  std::string start_error;  // why it did not start, shown for a while before the wait is
-  std::string start_error_reason;
+  BoxedString start_error;  // why it did not start, shown for a while before the wait is
+  BoxedString start_error_reason;
   Time start_error_until{};
   bool wait_told = false;       // an event says that it waits for its restart
   std::optional<Time> stop_by;  // it is being stopped; SIGKILL at that time
@@ -73,17 +73,17 @@ struct ContainerState {
   bool waits_its_turn = false;  // others have to end before it gets SIGTERM
   bool term_sent = false;
   bool kill_sent = false;
-  std::string unhealthy;         // the probe that failed too often: the container is to be stopped
+  BoxedString unhealthy;         // the probe that failed too often: the container is to be stopped
   bool needs_restart = false;    // to get other resources or another image
   bool post_start_due = false;   // it has just started, and its hook has not
-  std::string post_start_error;  // why that failed: it is to be stopped, too
+  BoxedString post_start_error;  // why that failed: it is to be stopped, too
   bool up = false;               // it runs, and its postStart hook is done
   bool started = false;          // and its startup probe passed
   bool ready = false;
   std::map<std::string, ProbeState> probes;  // "startupProbe", "livenessProbe", "readinessProbe"
   // What it runs with while that is not what its spec says, and why the change has failed; "" while it is under way.
   std::optional<api::Value> actual_resources;
-  std::string resize_error;
+  BoxedString resize_error;
   api::Value devices;  // that it has claimed, as its status says it; null: none
 };
 
@@ -106,11 +106,11 @@ struct PodState {
   bool initialized = false;                                         // in this sandbox: sidecars hold nothing back
   std::map<std::string, ContainerState, std::less<>> containers{};  // by name, init containers too
   std::optional<Time> stop_deadline;                                // when SIGKILL follows
-  std::optional<ResizeTrouble> resize_trouble;
+  Boxed<ResizeTrouble> resize_trouble;
   bool holds_devices = false;  // drivers have to take some back before the pod has ended
   // Decided for good: "Failed" by deadline or eviction, with why.
-  std::string final_reason;
-  std::string final_message;
+  BoxedString final_reason;
+  BoxedString final_message;
   Duration eviction_grace = 1s;  // upstream's immediateEvictionGracePeriodSeconds
   bool disrupted = false;        // evicted for the sake of its node
   bool reported_gone = false;    // the API object's last delete was asked for

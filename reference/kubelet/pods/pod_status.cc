@@ -111,7 +111,7 @@ Value PodStatusOf(const PodWorker& worker, const std::string& host_ip, WallTime 
   if (const int64_t seen = worker.view().Generation(); seen > 0) status = status.With("observedGeneration", seen);
   if (!status.Has("startTime")) status = status.With("startTime", FormatRfc3339(now));
   if (!state.final_reason.empty() && !held) {
-    status = status.With("reason", state.final_reason).With("message", state.final_message);
+    status = status.With("reason", state.final_reason.str()).With("message", state.final_message.str());
   }
   for (size_t i = 0; i < kContainerLists.size(); ++i) {
     const Value statuses = ContainerStatuses(worker, kContainerLists[i]);

@@ -177,7 +177,7 @@ void PodWorker::DrivePull(const ContainerView& spec, ContainerState& state, Turn
     if (turn.clock.now < shown_until) return turn.WakeAt(shown_until);
     const std::string words = "Back-off pulling image " + Quote(spec.Image());
     state.waiting_reason = "ImagePullBackOff";
-    state.waiting_message = words + ": ErrImagePull: " + state.waiting_message;
+    state.waiting_message = words + ": ErrImagePull: " + state.waiting_message.str();
     turn.Do(Action::Normal("BackOff", words));
     turn.Do(Action::Warning("Failed", "Error: ImagePullBackOff"));
   }
@@ -194,6 +194,7 @@ void PodWorker::OnStarted(const std::string& container, const std::string& id, c
   state.pull_backoff = Duration(0);
   state.started_at = clock.wall;
   state.waiting_reason.clear();
+  state.prepared_for.clear();
   state.actual_resources.reset();
   const ContainerView spec = SpecOf(container);
   state.post_start_due = !spec.PostStart().is_null();
@@ -230,7 +231,7 @@ void PodWorker::DriveRunning(const ContainerView& spec, ContainerState& state, T
   state.needs_restart |= RestartsForImage(spec, state);
   const std::string why = WhyToStop(spec, state, pod_.Spec());
   if (why.empty()) return RunProbes(spec, state, turn);
-  const Value& own = spec.value()[state.unhealthy]["terminationGracePeriodSeconds"];
+  const Value& own = spec.value()[state.unhealthy.str()]["terminationGracePeriodSeconds"];
   const Duration grace = own.is_null() ? GraceOf() : Duration(std::chrono::seconds(own.AsInt()));
   StopContainer(spec, state, turn.clock.now + grace, turn, why);
 }

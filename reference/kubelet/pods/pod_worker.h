@@ -68,7 +68,9 @@ class PodWorker {
   void Reject(const std::string& reason, const std::string& message);
 
   // Why its containers do not get the resources that its spec wants; nothing when they do.
-  void SetResizeTrouble(std::optional<ResizeTrouble> trouble) { state_.resize_trouble = std::move(trouble); }
+  void SetResizeTrouble(std::optional<ResizeTrouble> trouble) {
+    state_.resize_trouble = trouble ? Boxed(*std::move(trouble)) : std::nullopt;
+  }
   // A running container has these instead of what its spec says, until OnResized or its next start.
   void SetActualResources(const std::string& container, const api::Value& resources);
   // It gets what its spec says by being started again.

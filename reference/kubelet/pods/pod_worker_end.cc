@@ -125,7 +125,7 @@ bool PodWorker::OnExit(const ContainerExit& exit, const Clock& clock) {
     state.up = state.started = state.ready = state.post_start_due = false;
     state.exit = Termination{exit.exit_code, exit.reason, exit.message, exit.id, state.started_at, clock.wall};
     if (!state.post_start_error.empty()) {
-      state.start_error = std::exchange(state.post_start_error, "");
+      state.start_error = std::exchange(state.post_start_error, BoxedString());
       state.start_error_reason = "PostStartHookError";
       state.start_error_until = clock.now + kStartErrorShown;
     }

@@ -241,7 +241,7 @@ TEST(PodWorker, AFailedPullIsTriedAgain) {
   pod.worker.OnNotCreated("c", "ErrImagePull: not found", pod.clock());
   const ContainerState& state = pod.worker.state().containers.at("c");
   EXPECT_THAT(pod.Step(), IsEmpty());
-  EXPECT_EQ(state.waiting_reason + ": " + state.waiting_message, "ErrImagePull: not found");
+  EXPECT_EQ(state.waiting_reason.str() + ": " + state.waiting_message.str(), "ErrImagePull: not found");
   pod.now += 1s;
   EXPECT_THAT(pod.Step(), ElementsAre("event BackOff", "event Failed"));
   EXPECT_EQ(state.waiting_reason, "ImagePullBackOff");

@@ -23,7 +23,7 @@ class PodSandbox {
   void OnFailure(const std::string& reason, const std::string& why);
 
   const PodContext& pod_;
-  std::string reported_error_;
+  BoxedString reported_error_;
   Alive alive_;
 };
 

@@ -39,7 +39,7 @@ class PodStatusWriter {
   runtime::Timer start_report_;  // when the start is reported, whether or not the containers run by then
   api::Value written_;           // the status that the API has
   int64_t version_ = 0;          // the latest of the object that is known here
-  std::string mirror_uid_;       // of the mirror that the status was written to
+  BoxedString mirror_uid_;       // of the mirror that the status was written to
   Alive alive_;
 };
 

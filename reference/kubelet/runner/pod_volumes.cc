@@ -41,11 +41,10 @@ void PodVolumes::BeginCertificates() {
 }
 
 PodSources PodVolumes::WithKnown(PodSources sources) {
-  const auto keep = [](std::map<std::string, Value>& objects, std::map<std::string, Value>& known) {
+  const auto keep = [](std::map<std::string, Value>& objects, Value& known) {
     for (auto& [name, object] : objects) {
-      if (object["immutable"].AsBool()) known.emplace(name, object);
-      const auto first = known.find(name);
-      if (first != known.end()) object = first->second;
+      if (known.Has(name)) object = known[name];
+      if (object["immutable"].AsBool()) known = known.With(name, object);
     }
   };
   keep(sources.config_maps, immutable_config_maps_);

@@ -53,8 +53,8 @@ class PodVolumes {
   bool IsNeeded(const api::Value& volume) const;
 
   const PodContext& pod_;
-  std::map<std::string, api::Value> immutable_config_maps_;  // by name
-  std::map<std::string, api::Value> immutable_secrets_;
+  api::Value immutable_config_maps_;  // an object, by name
+  api::Value immutable_secrets_;
   std::vector<MeteredVolume> metered_;
   bool grouped_ = false;  // they have been given to the pod's fsGroup
   Reading reading_ = Reading::kIdle;

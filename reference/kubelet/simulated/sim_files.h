@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -16,12 +17,12 @@ namespace kp::kubelet {
 
 // Returns a shared copy of `value`, and reuses a recent one if that is equal. Replicas have the same files and
 // programs, so thousands of nodes in one process keep those once.
-template <typename T>
-std::shared_ptr<const T> Shared(T value) {
+template <typename T, typename Equal = std::equal_to<T>>
+std::shared_ptr<const T> Shared(T value, Equal equal = {}) {
   static std::array<std::shared_ptr<const T>, 16> recent;
   static size_t next = 0;
   for (const auto& known : recent) {
-    if (known != nullptr && *known == value) return known;
+    if (known != nullptr && equal(*known, value)) return known;
   }
   return recent[next++ % recent.size()] = std::make_shared<const T>(std::move(value));
 }

@@ -1,7 +1,6 @@
 #include "reference/kubelet/simulated/sim_runtime.h"
 
 #include <algorithm>
-#include <array>
 #include <tuple>
 
 #include "reference/base/sha.h"
@@ -87,14 +86,9 @@ std::shared_ptr<const ContainerConfig> Reduced(const ContainerConfig& config) {
     return std::tie(c.name, c.image, c.command, c.args, c.beside, c.message_path, c.message_from_log,
                     c.resources.memory_bytes, c.resources.cpu_quota_micros);
   };
-  static std::array<std::shared_ptr<const ContainerConfig>, 16> recent;
-  static size_t next = 0;
-  for (const auto& known : recent) {
-    if (known != nullptr && part(*known) == part(config)) return known;
-  }
-  const auto reduced = std::make_shared<ContainerConfig>();
-  part(*reduced) = part(config);
-  return recent[next++ % recent.size()] = reduced;
+  ContainerConfig reduced;
+  part(reduced) = part(config);
+  return Shared(std::move(reduced), [&part](const auto& a, const auto& b) { return part(a) == part(b); });
 }
 
 // As a container's log is on disk: see server/log_text.h.
@@ -382,7 +376,7 @@ void SimRuntime::Look(const std::string& id) {
   ending.script.ends_after = Duration(0);
   ending.script.exit_code = outcome->exit_code;
   container.conduct = std::make_shared<const Conduct>(std::move(ending));
-  container.message = std::move(outcome->words);
+  container.message = outcome->words;
 }
 
 void SimRuntime::LookAgain() {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "reference/base/boxed.h"
 #include "reference/kubelet/runtime.h"
 #include "reference/kubelet/runtime/pod_addresses.h"
 #include "reference/kubelet/runtime/served_metrics.h"
@@ -124,7 +125,7 @@ class SimRuntime : public ContainerRuntime,
     std::shared_ptr<const Conduct> conduct;
     std::shared_ptr<LoadShare> share;   // of the plan's load
     std::optional<std::string> memory;  // of a program that compares files
-    std::string message;
+    BoxedString message;
     std::unique_ptr<SimPages> pages;
     Time started_at;
     uint64_t taken_bytes = 0;  // by faults
@@ -171,7 +172,7 @@ class SimRuntime : public ContainerRuntime,
     Processes processes = Processes::kOwn;
     bool host_ipc = false;
     std::string hostname = {};
-    std::string second_address = {};
+    BoxedString second_address = {};
     std::shared_ptr<const std::string> resolv_conf = {};  // until a container needs the file
   };
   std::map<std::string, Pod> sandboxes_;  // by id

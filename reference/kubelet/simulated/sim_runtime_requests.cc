@@ -20,7 +20,7 @@ void SimRuntime::Browse(const std::string& id, const Pod& pod, const std::string
   });
   const bool by_ipv6 = host.find('[') != std::string::npos;
   const bool by_primary = by_ipv6 == (pod.address.find(':') != std::string::npos);
-  const std::string from = by_primary ? pod.address : pod.second_address;
+  const std::string from = by_primary ? pod.address : pod.second_address.str();
   for (int i = 0; i < times; ++i) {
     if (browser_ != nullptr) {
       browser_(from, host, end);
