@@ -6,6 +6,15 @@
 #include "reference/base/check.h"
 
 namespace kp::scheduler {
+namespace {
+
+// The namespace and the name.
+std::pair<std::string_view, std::string_view> PartsOf(std::string_view key) {
+  const size_t slash = key.find('/');
+  return {key.substr(0, slash), key.substr(slash + 1)};
+}
+
+}  // namespace
 
 // A pod may be seen before its node: the entry then has no Node object and is not in `order_`.
 NodeInfo& ClusterState::At(const std::string& name) {
@@ -30,8 +39,11 @@ NodeInfo* ClusterState::Find(const std::string& name) const {
 }
 
 std::shared_ptr<const PodInfo> ClusterState::FindPod(const std::string& key) const {
-  const auto found = pods_.find(key);
-  return found == pods_.end() ? nullptr : found->second.pod;
+  const auto [ns, name] = PartsOf(key);
+  const auto pods = pods_.find(ns);
+  if (pods == pods_.end()) return nullptr;
+  const auto found = pods->second.find(name);
+  return found == pods->second.end() ? nullptr : found->second.pod;
 }
 
 void ClusterState::SetNode(const api::Value& node) {
@@ -128,7 +140,8 @@ std::vector<api::Value> ClusterState::AttachmentsTo(const std::string& node) con
 }
 
 void ClusterState::AddPod(std::shared_ptr<const PodInfo> pod, const std::string& node) {
-  Placed& placed = pods_[pod->key];
+  const auto [ns, name] = PartsOf(pod->key);
+  Placed& placed = pods_[std::string(ns)][std::string(name)];
   if (placed.pod != nullptr) Uncount(placed);
   NodeInfo& info = At(node);
   info.AddPod(pod);
@@ -140,9 +153,12 @@ void ClusterState::AddPod(std::shared_ptr<const PodInfo> pod, const std::string&
 }
 
 void ClusterState::RemovePod(const std::string& key) {
-  auto found = pods_.find(key);
-  if (found == pods_.end()) return;
-  Uncount(pods_.extract(found).mapped());
+  const auto [ns, name] = PartsOf(key);
+  const auto pods = pods_.find(ns);
+  if (pods == pods_.end()) return;
+  const auto removed = pods->second.extract(std::string(name));
+  if (pods->second.empty()) pods_.erase(pods);
+  if (removed) Uncount(removed.mapped());
 }
 
 void ClusterState::Uncount(const Placed& placed) {
@@ -187,10 +203,12 @@ const DomainPods& ClusterState::DomainsOf(const PodGroup& group, const std::stri
 
 void ClusterState::CheckInvariants() const {
   std::map<std::string, std::pair<size_t, int64_t>> sums;
-  for (const auto& [key, placed] : pods_) {
-    auto& [count, cpu] = sums[placed.node->name];
-    ++count;
-    cpu += placed.pod->requests.milli_cpu;
+  for (const auto& [ns, pods] : pods_) {
+    for (const auto& [name, placed] : pods) {
+      auto& [count, cpu] = sums[placed.node->name];
+      ++count;
+      cpu += placed.pod->requests.milli_cpu;
+    }
   }
   for (const auto& [name, info] : by_name_) {
     CHECK_EQ(info->pods.size(), sums[name].first) << "pods counted on " << name;

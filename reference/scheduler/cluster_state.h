@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "reference/base/text_hash.h"
 #include "reference/scheduler/copies.h"
 #include "reference/scheduler/demands.h"
 #include "reference/scheduler/node_info.h"
@@ -59,12 +60,12 @@ class ClusterState {
   const api::Value& LabelsOf(const std::string& namespace_name) const;
   bool Matches(const PodTerm& term, const PodInfo& pod) const;
   std::vector<std::string> NamespacesOf(const PodTerm& term) const;
-  // Calls visit(pod) for every pod of this namespace that is on a node.
+  // Calls visit(pod) for every pod of this namespace that is on a node, in no particular order.
   template <typename Visit>
   void VisitPods(const std::string& ns, Visit&& visit) const {
-    const std::string prefix = ns + "/";
-    for (auto it = pods_.lower_bound(prefix); it != pods_.end() && it->first.starts_with(prefix); ++it)
-      visit(*it->second.pod);
+    const auto pods = pods_.find(ns);
+    if (pods == pods_.end()) return;
+    for (const auto& [name, placed] : pods->second) visit(*placed.pod);
   }
   void CheckInvariants() const;
 
@@ -81,9 +82,9 @@ class ClusterState {
 
   mutable Questions questions_;
   NodePool pool_;
-  std::map<std::string, NodeInfo*> by_name_;
+  TextMap<NodeInfo*> by_name_;
   std::vector<NodeInfo*> order_;                  // those with a Node object
-  std::map<std::string, Placed> pods_;            // by "namespace/name"
+  TextMap<TextMap<Placed>> pods_;                 // by namespace and name
   std::map<std::string, NodeInfo*> waiting_;      // nominated pods, by their keys
   std::map<int64_t, size_t> priorities_;          // how many pods have each
   std::map<std::string, api::Value> namespaces_;  // their labels

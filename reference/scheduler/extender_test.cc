@@ -144,6 +144,17 @@ TEST_F(ExtenderTest, CanBindPods) {
   EXPECT_THAT(stage_.events.back(), HasSubstr("FailedScheduling: not today"));
 }
 
+TEST_F(ExtenderTest, GetsWholeVictims) {
+  options_.preempt_verb = "preempt";
+  options_.knows_nodes = false;
+  for (const char* node : {"a", "b"}) {
+    stage_.Put("pods", Pod(std::string("on-") + node, "4", node).With({"status", "podIP"}, "10.1.2.3"));
+  }
+  stage_.Put("pods", Pod("p", "4").With({"spec", "priority"}, 10));
+  Start();
+  EXPECT_EQ(body_["NodeNameToVictims"]["a"]["Pods"][0]["status"]["podIP"], Value("10.1.2.3"));
+}
+
 TEST_F(ExtenderTest, HasASayInWhoLeaves) {
   options_.preempt_verb = "preempt";
   stage_.Put("pods", Pod("on-a", "4", "a"));

@@ -20,7 +20,7 @@ void PodGroups::Extend(PodGroup& group, size_t keys) {
 void PodGroups::Count(const PodInfo& pod, GroupCounts& of_node, const api::Value& node_labels, int64_t by) {
   const bool stays = !api::MetadataView(pod.pod).IsBeingDeleted();
   auto& groups = groups_[pod.ns];
-  const auto [at, fresh] = groups.try_emplace(stays ? pod.labels_text : pod.labels_text + "-");
+  const auto [at, fresh] = groups.try_emplace(pod.labels_text.str() + (stays ? "" : "-"));
   PodGroup& group = at->second;
   if (fresh) {
     group.labels = pod.labels;

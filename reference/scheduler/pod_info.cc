@@ -5,6 +5,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/policy/quota_use.h"
 #include "reference/api/policy/volume_claim.h"
+#include "reference/api/recent_results.h"
 #include "reference/api/views/pod.h"
 #include "reference/client/object_key.h"
 
@@ -67,6 +68,15 @@ class PodSum {
   Resources most_;
 };
 
+// Replicas share their labels, and so the text.
+Value TextOf(const Value& labels) {
+  static auto& recent = *new api::RecentResults<6>();
+  if (const Value* known = recent.Find(&recent, labels)) return *known;
+  const Value text = api::ToJson(labels);
+  recent.Keep(&recent, labels, text);
+  return text;
+}
+
 }  // namespace
 
 PodInfo::PodInfo(Value object) : pod(std::move(object)) {
@@ -74,7 +84,7 @@ PodInfo::PodInfo(Value object) : pod(std::move(object)) {
   key = client::KeyOf(pod);
   ns = view.Namespace();
   labels = view.Labels();
-  if (!labels.empty()) labels_text = api::ToJson(labels);
+  if (!labels.empty()) labels_text = TextOf(labels);
   uid = view.Uid();
   node = view.NodeName();
   priority = static_cast<int32_t>(view.Priority());

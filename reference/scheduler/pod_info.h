@@ -41,7 +41,7 @@ struct PodInfo : PodSummary {
   std::string key;  // "namespace/name"
   std::string ns;
   api::Value labels;
-  std::string labels_text;
+  api::Value labels_text;  // as JSON; null without labels
   std::string uid;
   std::string node;  // spec.nodeName
   Resources requests;

@@ -22,6 +22,11 @@ void ClusterView::Set(const client::Resource& resource, const Objects* objects) 
     resources_.insert(std::ranges::lower_bound(resources_, resource), resource);
 }
 
+void ClusterView::Set(const client::Informer& informer) {
+  Set(informer.resource(), &informer.objects());
+  informers_[informer.resource()] = &informer;
+}
+
 void ClusterView::OnChange(const client::Resource& resource, const Value& old, const Value& now) {
   if (resource == client::kPods) OnPodChange(api::PodView(old), api::PodView(now));
   const MetadataView before(old);
@@ -58,6 +63,7 @@ void ClusterView::OnPodChange(const api::PodView& before, const api::PodView& af
 }
 
 const Value& ClusterView::Get(const client::Resource& resource, std::string_view key) const {
+  if (const auto informer = informers_.find(resource); informer != informers_.end()) return informer->second->Get(key);
   auto copy = copies_.find(resource);
   if (copy == copies_.end()) return Null();
   auto found = copy->second->find(key);

@@ -23,6 +23,8 @@ class ClusterView {
 
   // The copy of a resource; `objects` must outlive the view.
   void Set(const client::Resource& resource, const Objects* objects);
+  // The same for the copy of an informer, whose index finds single objects faster.
+  void Set(const client::Informer& informer);
   // Updates the indexes by owner, by uid and by node. To be called for each change, in order.
   void OnChange(const client::Resource& resource, const api::Value& old, const api::Value& now);
 
@@ -91,6 +93,7 @@ class ClusterView {
   Time steady_{};
   Answers answers_;
   std::unordered_map<client::Resource, const Objects*, ResourceHash> copies_;
+  std::unordered_map<client::Resource, const client::Informer*, ResourceHash> informers_;
   std::vector<client::Resource> resources_;  // their keys, sorted
   TextMap<Place> places_;                    // by uid
   // The uid of an owner -> resource -> keys of the objects that it owns.

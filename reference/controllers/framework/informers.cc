@@ -8,7 +8,7 @@ client::Informer& Informers::For(const client::Resource& resource) {
   auto& slot = informers_[resource];
   if (slot == nullptr) {
     slot = std::make_unique<client::Informer>(env_, client_, resource);
-    view_.Set(resource, &slot->objects());
+    view_.Set(*slot);
     slot->AddHandler(
         [this, resource](const api::Value& old, const api::Value& now) { view_.OnChange(resource, old, now); });
     slot->OnProgress([this] {
