@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "reference/wire/copy_padding.h"
+#include "reference/wire/output_buffer.h"
 
 namespace kp::transport {
 namespace {
@@ -44,14 +44,15 @@ void Http2Pump::OnWritable() {
 void Http2Pump::Flush() {
   if (busy_ || closed_) return;
   busy_ = true;
+  wire::OutputBuffer out;
   while (writable_ && !closed_) {
-    out_.resize(wire::kCopyPadding);
-    session_->Pull(kPullSize, &out_);
-    const std::string_view bytes = std::string_view(out_).substr(wire::kCopyPadding);
-    if (bytes.empty() || closed_) break;
+    out.Clear();
+    session_->Pull(kPullSize, &out.Extend());
+    if (out.bytes().empty() || closed_) break;
     owner_.OnWritten();
-    writable_ = stream_->Write(bytes);
+    writable_ = stream_->Write(out.bytes());
   }
+  out.Clear();
   busy_ = false;
   if (!closed_ && session_->Finished()) owner_.OnFinished();
 }

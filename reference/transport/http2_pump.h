@@ -60,7 +60,6 @@ class Http2Pump {
   bool closed_ = false;
   bool writable_ = true;
   bool flush_posted_ = false;
-  std::string out_;
   Alive alive_;
 };
 

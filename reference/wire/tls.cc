@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
-#include "reference/wire/copy_padding.h"
 #include "reference/wire/openssl.h"
+#include "reference/wire/output_buffer.h"
 
 namespace kp::wire {
 
@@ -243,7 +243,7 @@ Result<std::shared_ptr<const TlsConfig>> TlsConfig::Client(const TlsParameters& 
 struct TlsSession::State {
   std::string in;  // from `taken` on, what the session has not read yet
   size_t taken = 0;
-  std::string out = std::string(kCopyPadding, '\0');
+  OutputBuffer out;
   SslPtr ssl;
 };
 
@@ -268,7 +268,7 @@ class Buffers {
     BIO_METHOD* method = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "buffers");
     CHECK(method != nullptr) << TakeOpensslError();
     BIO_meth_set_write(method, [](BIO* bio, const char* data, int size) {
-      static_cast<State*>(BIO_get_data(bio))->out.append(data, static_cast<size_t>(size));
+      static_cast<State*>(BIO_get_data(bio))->out.Extend().append(data, static_cast<size_t>(size));
       return size;
     });
     BIO_meth_set_read(method, [](BIO* bio, char* data, int size) {
@@ -389,9 +389,9 @@ void TlsSession::SendCloseNotify() {
   ERR_clear_error();
 }
 
-std::string_view TlsSession::Output() const { return std::string_view(state_->out).substr(kCopyPadding); }
+std::string_view TlsSession::Output() const { return state_->out.bytes(); }
 
-void TlsSession::ClearOutput() { state_->out.resize(kCopyPadding); }
+void TlsSession::ClearOutput() { state_->out.Clear(); }
 
 std::string TlsSession::Alpn() const {
   const unsigned char* name = nullptr;
