@@ -218,6 +218,18 @@ class OneVirtualServer : public Ipvs {
   std::string sent;
 };
 
+TEST(Leftovers, AreExpectedWhereverIptablesHasATable) {
+  if (!TestNetwork::Possible()) GTEST_SKIP() << "not run: creating a network namespace needs root";
+  for (const std::string program : {"iptables-nft", "iptables-legacy"}) {
+    const TestNetwork network;
+    EXPECT_FALSE(MayHaveLeftovers(network.PathOf(1), IpFamily::kIpv4));
+    const auto made = RunCommandNow(network.PathOf(1), {program, "-N", "KP-OLD"}, "");
+    if (!made.ok()) GTEST_SKIP() << "not run with " << program << ": " << made.status().message();
+    EXPECT_TRUE(MayHaveLeftovers(network.PathOf(1), IpFamily::kIpv4)) << program;
+    EXPECT_FALSE(MayHaveLeftovers(network.PathOf(1), IpFamily::kIpv6)) << program;
+  }
+}
+
 TEST(Leftovers, VirtualServersGoWithTheLinkThatHeldTheirAddresses) {
   if (!TestNetwork::Possible()) GTEST_SKIP() << "networks of one's own need root";
   const TestNetwork network;

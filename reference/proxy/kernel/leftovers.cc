@@ -1,5 +1,6 @@
 #include "reference/proxy/kernel/leftovers.h"
 
+#include "reference/containers/kernel/files.h"
 #include "reference/containers/kernel/netlink.h"
 #include "reference/containers/network/network_visit.h"
 #include "reference/proxy/iptables.h"
@@ -31,6 +32,14 @@ void RemoveTable(const std::string& network, IpFamily family) {
   if (socket.ok()) (void)socket->Send(NftTable::Remove(family));
 }
 
+// The tables of iptables-legacy. Those of iptables-nft are in nftables. The file is missing until the module is loaded.
+bool MayHaveLegacyTables(const std::string& network, IpFamily family) {
+  const containers::NetworkVisit visit(network);
+  const std::string prefix = family == IpFamily::kIpv6 ? "ip6" : "ip";
+  const Result<std::string> names = containers::ReadFile("/proc/thread-self/net/" + prefix + "_tables_names");
+  return !visit.status().ok() || (names.ok() ? !names->empty() : names.status().code() != Code::kNotFound);
+}
+
 Status RemoveIpvs(const std::string& network) {
   // To ask for IPVS would load its module.
   auto links = LinksOf(network);
@@ -52,6 +61,12 @@ Status RemoveVirtualServers(const std::string& network, Ipvs* ipvs) {
     if (Status sent = ipvs->Send(change); !sent.ok()) return sent;
   }
   return links->Remove(*link);
+}
+
+bool MayHaveLeftovers(const std::string& network, IpFamily family) {
+  auto links = LinksOf(network);
+  return !links.ok() || links->IndexOf(HeldAddresses::kLink).ok() || MayHaveLegacyTables(network, family) ||
+         MayHaveNftTables(network, family);
 }
 
 Status RemoveLeftovers(const std::string& network, IpFamily family, const std::string& mode) {

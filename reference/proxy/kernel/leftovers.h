@@ -8,6 +8,9 @@
 
 namespace kp::proxy {
 
+// False if the kernel has nothing of any mode for this family. That is much faster to ask than RemoveLeftovers is.
+bool MayHaveLeftovers(const std::string& network, IpFamily family);
+
 // Removes the rules of this family that all modes but `mode` make; "" keeps none. Finding nothing is no error, also
 // where the kernel or the machine lacks a mode. `network` is the path of a network namespace; "" is the caller's own.
 Status RemoveLeftovers(const std::string& network, IpFamily family, const std::string& mode);

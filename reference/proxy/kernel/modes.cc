@@ -41,10 +41,14 @@ Status InNewNetwork(const std::function<Status(const std::string&)>& attempt) {
   return network.ok() ? attempt("/proc/self/fd/" + std::to_string(network->get())) : network.status();
 }
 
-Status TryNftables() {
-  return InNewNetwork([](const std::string& network) {
+// Closing the socket right after a transaction blocks for about 10 ms. With `env`, it is closed later.
+Status TryNftables(runtime::Env* env = nullptr) {
+  return InNewNetwork([env](const std::string& network) {
     auto socket = NftSocket::Open(network);
-    return socket.ok() ? socket->Send(NftTable().Replace(Samples())) : socket.status();
+    if (!socket.ok()) return socket.status();
+    const Status sent = socket->Send(NftTable().Replace(Samples()));
+    if (env != nullptr) env->After(1s, [kept = std::make_shared<NftSocket>(std::move(*socket))] {});
+    return sent;
   });
 }
 
@@ -62,6 +66,11 @@ Status TryIptables() {
     return RunCommandNow(network, {"iptables-restore", "--noflush", "--wait"}, IptablesText(Samples(), nothing))
         .status();
   });
+}
+
+std::string BestMode(runtime::Env& env) {
+  if (TryNftables(&env).ok()) return "nftables";
+  return TryIptables().ok() ? "iptables" : "userspace";
 }
 
 Status TryIpvs(const std::string& scheduler) {
@@ -123,7 +132,7 @@ Result<std::unique_ptr<Backend>> MakeInMode(runtime::Env& env, const std::string
 // Removes the rules of other modes after the first ones of its own, so that Services have some at all times.
 class Successor : public Backend {
  public:
-  // `modes` has "" for a family that the node does not serve.
+  // `modes` has the families that may have such rules, with "" for one that the node does not serve.
   Successor(runtime::Env& env, std::unique_ptr<Backend> backend, std::string network,
             std::map<IpFamily, std::string> modes)
       : env_(env), backend_(std::move(backend)), network_(std::move(network)), modes_(std::move(modes)) {}
@@ -170,20 +179,21 @@ Result<std::unique_ptr<Backend>> MakeBackend(runtime::Env& env, const std::strin
     backends[IpFamily::kIpv4] = std::move(*backend);
     return SplitByFamily(std::move(backends));
   }
-  if (mode == "auto") {
-    const char* chosen = TryNftables().ok() ? "nftables" : TryIptables().ok() ? "iptables" : "userspace";
-    return MakeBackend(env, chosen, network, ipvs_scheduler, families);
+  std::map<IpFamily, std::string> modes;
+  for (const IpFamily family : {IpFamily::kIpv4, IpFamily::kIpv6}) {
+    if (MayHaveLeftovers(network, family)) modes[family] = "";
   }
-  std::map<IpFamily, std::string> modes = {{IpFamily::kIpv4, ""}, {IpFamily::kIpv6, ""}};
+  const std::string chosen = mode == "auto" ? BestMode(env) : mode;
   for (const IpFamily family : families) {
-    modes[family] = mode == "ipvs" && family == IpFamily::kIpv6 ? "nftables" : mode;
-    auto backend = MakeInMode(env, modes[family], network, ipvs_scheduler, family);
+    const std::string own = chosen == "ipvs" && family == IpFamily::kIpv6 ? "nftables" : chosen;
+    if (modes.contains(family)) modes[family] = own;
+    auto backend = MakeInMode(env, own, network, ipvs_scheduler, family);
     if (!backend.ok()) return backend;
-    backends[family] = mode == "userspace" ? std::move(*backend) : ForgetFlows(std::move(*backend), network);
+    backends[family] = chosen == "userspace" ? std::move(*backend) : ForgetFlows(std::move(*backend), network);
   }
   std::unique_ptr<Backend> all = SplitByFamily(std::move(backends));
   // The rules that a guest finds are not of an earlier proxy of ours.
-  if (mode == kGuestMode) return all;
+  if (chosen == kGuestMode) return all;
   return std::unique_ptr<Backend>(std::make_unique<Successor>(env, std::move(all), network, std::move(modes)));
 }
 

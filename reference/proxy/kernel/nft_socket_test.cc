@@ -33,6 +33,18 @@ TEST(NftSocket, TellsTheFirstMessageThatTheKernelRefuses) {
   EXPECT_EQ(socket->Send(NftBatch().Finish()).message(), "nf_tables did not answer") << "nothing was asked";
 }
 
+TEST(MayHaveNftTables, IsFalseOnlyWithoutATableOfTheFamily) {
+  EXPECT_TRUE(MayHaveNftTables("/no/network", api::IpFamily::kIpv4)) << "it cannot be known";
+  const auto network = containers::MakeNetwork();
+  if (!network.ok()) GTEST_SKIP() << "not run: creating a network namespace needs root";
+  const std::string path = "/proc/self/fd/" + std::to_string(network->get());
+  EXPECT_FALSE(MayHaveNftTables(path, api::IpFamily::kIpv4));
+  auto socket = NftSocket::Open(path);
+  ASSERT_EQ(socket->Send(NftTable().Replace({})).message(), "");
+  EXPECT_TRUE(MayHaveNftTables(path, api::IpFamily::kIpv4));
+  EXPECT_FALSE(MayHaveNftTables(path, api::IpFamily::kIpv6));
+}
+
 TEST(NftSocket, TakesAServiceOfAnySize) {
   const auto network = containers::MakeNetwork();
   if (!network.ok()) GTEST_SKIP() << "networks of one's own need root";
