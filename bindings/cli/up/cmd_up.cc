@@ -17,6 +17,7 @@
 #include "bindings/cli/up/up_load_balancers.h"
 #include "bindings/cli/up/with_cluster.h"
 #include "chaos/api/component_doors.h"
+#include "fixtures/cluster/bundled_images.h"
 #include "fixtures/cluster/default_storage.h"
 #include "fixtures/control/control.h"
 #include "fixtures/network/way_out.h"
@@ -27,6 +28,7 @@
 #include "fixtures/rootless/traced_cluster.h"
 #include "fixtures/user/image_folder.h"
 #include "fixtures/user/kubeconfig_entry.h"
+#include "fixtures/user/own_process.h"
 #include "fixtures/user/watched_definitions.h"
 #include "reference/api/schema.h"
 #include "reference/apiserver/audit_flags.h"
@@ -331,11 +333,22 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::Process
   return ingress;
 }
 
-// Forks the components from this process, after doing once what each of them would do at its start. A component that
-// is restarted later is executed as usual.
-Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(const fixtures::ProcessClusterOptions& options) {
-  api::RegistryOf(options.stock.any() ? kNewestRelease : options.release);
-  (void)wire::TlsConfig::Client({});  // OpenSSL looks up all of its algorithms
+// Forks the components from this process, after doing once what each of them would do at its start. Another process
+// unpacks the images meanwhile. A component that is restarted later is executed as usual.
+Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(fixtures::ProcessClusterOptions options) {
+  options.prepare = [release = options.stock.any() ? kNewestRelease : options.release](const std::string& images) {
+    std::function<bool()> await_images;
+    if (!images.empty()) {
+      const auto end = InBackgroundProcess([&] { return fixtures::AddBundledImages(images).ok() ? 0 : 1; });
+      await_images = [end] {
+        const ProcessEnd ended = end();
+        return ended.signal.empty() && ended.code == 0;
+      };
+    }
+    api::RegistryOf(release);
+    (void)wire::TlsConfig::Client({});  // OpenSSL looks up all of its algorithms
+    return await_images;
+  };
   const runtime::ForkedStarts forked(Dispatch);
   return fixtures::ProcessCluster::Start(options);
 }
@@ -401,7 +414,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   if (const fixtures::StoreCluster* store = (*cluster)->breakable_store()) ShowStore(*store);
   std::printf("export KUBECONFIG=%s\n", path.c_str());
   std::fflush(stdout);
-  runtime::posix::ReturnFreeHeap();  // the images were built in it
+  runtime::posix::ReturnFreeHeap();  // what the start has needed
   return env.Run();
 }
 
