@@ -28,6 +28,7 @@
 #include "reference/base/strings.h"
 #include "reference/containers/host_features.h"
 #include "reference/containers/registry/reference.h"
+#include "reference/runtime/posix/heap.h"
 #include "reports/runs/run_folder.h"
 
 namespace kp::cli {
@@ -443,6 +444,8 @@ int RunConform(int argc, char** argv) {
   Result<ConformOptions> parsed = ParseConformOptions(argc, argv);
   if (!parsed.ok()) return Complain(kUsage, parsed.error().message());
   ConformOptions& options = *parsed;
+  // Each simulated test forks this process. That takes less time if its heap is in huge pages.
+  if (std::ranges::count(options.backends, Backend::kSim) > 0) runtime::posix::GrowHeapInLargeSteps();
   if (Status chosen = ChooseImage(options.shape); !chosen.ok()) return Complain(kUsage, chosen.message());
   std::vector<KeptWorld> worlds;
   if (!options.worlds.empty()) {
