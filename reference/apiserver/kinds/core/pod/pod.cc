@@ -104,9 +104,9 @@ Value FullTolerations(const Value& own) {
 }
 
 Value WithTolerations(const Value& spec) {
-  static const auto& kUsual = *new Value(FullTolerations(Value()));
+  static const auto& usual = *new Value(FullTolerations(Value()));
   const Value& own = spec["tolerations"];
-  const Value tolerations = own.empty() ? kUsual : FullTolerations(own);
+  const Value tolerations = own.empty() ? usual : FullTolerations(own);
   return tolerations.empty() ? spec : spec.With("tolerations", tolerations);
 }
 
@@ -138,8 +138,8 @@ Value TokenSources() {
 }
 
 Value TokenVolume(const std::string& name) {
-  static const auto& kSources = *new Value(TokenSources());
-  return api::Obj({{"name", name}, {"projected", kSources}});
+  static const auto& sources = *new Value(TokenSources());
+  return api::Obj({{"name", name}, {"projected", sources}});
 }
 
 // A pod already has a token volume if it is a copy of another pod, or if it is admitted again after a webhook.
