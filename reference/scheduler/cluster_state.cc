@@ -4,17 +4,9 @@
 
 #include "reference/api/views/metadata.h"
 #include "reference/base/check.h"
+#include "reference/client/object_key.h"
 
 namespace kp::scheduler {
-namespace {
-
-// The namespace and the name.
-std::pair<std::string_view, std::string_view> PartsOf(std::string_view key) {
-  const size_t slash = key.find('/');
-  return {key.substr(0, slash), key.substr(slash + 1)};
-}
-
-}  // namespace
 
 // A pod may be seen before its node: the entry then has no Node object and is not in `order_`.
 NodeInfo& ClusterState::At(const std::string& name) {
@@ -39,7 +31,7 @@ NodeInfo* ClusterState::Find(const std::string& name) const {
 }
 
 std::shared_ptr<const PodInfo> ClusterState::FindPod(const std::string& key) const {
-  const auto [ns, name] = PartsOf(key);
+  const auto [ns, name] = client::SplitKey(key);
   const auto pods = pods_.find(ns);
   if (pods == pods_.end()) return nullptr;
   const auto found = pods->second.find(name);
@@ -140,8 +132,8 @@ std::vector<api::Value> ClusterState::AttachmentsTo(const std::string& node) con
 }
 
 void ClusterState::AddPod(std::shared_ptr<const PodInfo> pod, const std::string& node) {
-  const auto [ns, name] = PartsOf(pod->key);
-  Placed& placed = pods_[std::string(ns)][std::string(name)];
+  const auto [ns, name] = client::SplitKey(pod->key);
+  Placed& placed = pods_[ns][name];
   if (placed.pod != nullptr) Uncount(placed);
   NodeInfo& info = At(node);
   info.AddPod(pod);
@@ -153,10 +145,10 @@ void ClusterState::AddPod(std::shared_ptr<const PodInfo> pod, const std::string&
 }
 
 void ClusterState::RemovePod(const std::string& key) {
-  const auto [ns, name] = PartsOf(key);
+  const auto [ns, name] = client::SplitKey(key);
   const auto pods = pods_.find(ns);
   if (pods == pods_.end()) return;
-  const auto removed = pods->second.extract(std::string(name));
+  const auto removed = pods->second.extract(name);
   if (pods->second.empty()) pods_.erase(pods);
   if (removed) Uncount(removed.mapped());
 }
