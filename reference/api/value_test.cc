@@ -42,8 +42,11 @@ TEST(Value, StringsOfEveryLengthRoundTrip) {
 TEST(Value, NamesOfFieldsAreKeptOnce) {
   const auto name_of = [](int i) { return "field-of-the-test-" + std::to_string(i); };
   for (int i = 0; i < 5000; ++i) InternKey(name_of(i));
+  // All of them first, because a key that is not interned is also shared with a recent one.
+  std::vector<Value> earlier;
+  for (int i = 0; i < 5000; ++i) earlier.push_back(Obj({{name_of(i), i}}));
   for (int i = 0; i < 5000; ++i) {
-    const Value one = Obj({{name_of(i), i}});
+    const Value& one = earlier[static_cast<size_t>(i)];
     const Value two = Obj({{name_of(i), i}});
     EXPECT_EQ(one[name_of(i)], Value(i));
     EXPECT_EQ(one.members()[0].key.text().data(), two.members()[0].key.text().data());
