@@ -15,7 +15,10 @@ endif()
 # A seed gives the same simulation on every processor: char has a sign, and no multiplication is fused with an addition.
 add_compile_options(-fsigned-char -ffp-contract=off)
 # The Python extension module is linked from the same objects as the program.
-add_compile_options(-fPIC -fno-semantic-interposition -fno-plt)
+add_compile_options(-fPIC -fno-semantic-interposition)
+if(KP_X86_64)  # on ARM64, each function would take an entry of the GOT, and a static C library can reach only 4,096
+  add_compile_options(-fno-plt)
+endif()
 add_compile_options(-fno-omit-frame-pointer)  # for `perf record -g`
 set(woven ${CMAKE_BINARY_DIR}/generated/woven)
 if(KP_MUTANTS)
