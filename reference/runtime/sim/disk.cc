@@ -73,8 +73,7 @@ class SimFile : public File {
 
   Result<std::string> Read(uint64_t offset, size_t size) override {
     if (!process_.runs()) return Dead();
-    if (offset >= file_->data.size()) return std::string();
-    return file_->data.substr(offset, size);
+    return file_->data.Read(offset, size);
   }
 
   Status Write(uint64_t offset, std::string_view bytes) override {
@@ -126,7 +125,7 @@ Result<std::string> SimDisk::ReadAll(const std::string& path) {
   auto file = device_.image_.Open(path, OpenMode::kRead);
   if (!file.ok()) return file.error();
   device_.image_.Close(*file);
-  return (*file)->data;
+  return (*file)->data.Read();
 }
 
 void SimDisk::WriteAtomically(const std::string& path, std::string bytes, Completion<Status> done) {
@@ -141,7 +140,7 @@ void SimDisk::WriteAtomically(const std::string& path, std::string bytes, Comple
                           SimDevice::Replacement replacement = std::move(*found);
                           device.replacing_.erase(found);
                           if (device.TakeFailure()) return done(SyncError(replacement.path));
-                          Status replaced = device.image_.Replace(replacement.path, std::move(replacement.bytes));
+                          Status replaced = device.image_.Replace(replacement.path, replacement.bytes);
                           if (replaced.code() == Code::kResourceExhausted) {
                             ++device.scheduler_.counters().disk_full_writes;
                           }

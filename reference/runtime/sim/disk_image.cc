@@ -67,29 +67,22 @@ Status DiskImage::Reserve(uint64_t growth, const std::string& path) {
 }
 
 Status DiskImage::Write(const File& file, const std::string& path, uint64_t offset, std::string_view bytes) {
-  std::string& data = file->data;
+  FileBytes& data = file->data;
   uint64_t end = offset + bytes.size();
   Status reserved = Reserve(end > data.size() ? end - data.size() : 0, path);
   if (!reserved.ok()) return reserved;
-  PendingWrite write{++sequence_, false, false, offset, data.size(), {}, bytes.size()};
-  if (offset < data.size()) write.before = data.substr(offset, bytes.size());
-  file->pending.push_back(std::move(write));
-  if (offset == data.size()) {
-    data += bytes;
-  } else {
-    if (end > data.size()) data.resize(end, '\0');
-    data.replace(offset, bytes.size(), bytes);
-  }
+  file->pending.push_back(
+      {++sequence_, false, false, offset, data.size(), data.Read(offset, bytes.size()), bytes.size()});
+  data.Write(offset, bytes);
   return Status::Ok();
 }
 
 Status DiskImage::Truncate(const File& file, uint64_t size) {
-  std::string& data = file->data;
-  PendingWrite cut{++sequence_, true, false, size, data.size(), {}, {}};
-  if (size < data.size()) cut.before = data.substr(size);
+  FileBytes& data = file->data;
+  PendingWrite cut{++sequence_, true, false, size, data.size(), data.Read(size), {}};
   used_ = used_ + size - data.size();
   file->pending.push_back(std::move(cut));
-  data.resize(size, '\0');
+  data.Resize(size);
   return Status::Ok();
 }
 
@@ -162,7 +155,7 @@ void DiskImage::CommitNames(const std::string& directory, uint64_t mark) {
                 [&](const NameChange& change) { return change.sequence <= mark && ParentOf(change.path) == name; });
 }
 
-Status DiskImage::Replace(const std::string& path, std::string bytes) {
+Status DiskImage::Replace(const std::string& path, std::string_view bytes) {
   std::string name = Normal(path);
   if (!IsDirectory(ParentOf(name))) return NotFound("create", path);
   File before = Lookup(name);
@@ -171,7 +164,7 @@ Status DiskImage::Replace(const std::string& path, std::string bytes) {
   if (!reserved.ok()) return reserved;
   if (before) DropName(before);
   auto file = std::make_shared<Inode>();
-  file->data = std::move(bytes);
+  file->data.Write(0, bytes);
   names_[name] = file;
   // Older pending changes of this name are durable with it: the directory was synced.
   CommitNames(ParentOf(name), ++sequence_);
@@ -181,7 +174,8 @@ Status DiskImage::Replace(const std::string& path, std::string bytes) {
 bool DiskImage::FlipBit(const std::string& path, uint64_t offset, int bit) {
   File file = Lookup(Normal(path));
   if (!file || offset >= file->data.size()) return false;
-  file->data[offset] = static_cast<char>(file->data[offset] ^ (1 << (bit & 7)));
+  const auto flipped = static_cast<char>(file->data.Read(offset, 1)[0] ^ (1 << (bit & 7)));
+  file->data.Write(offset, {&flipped, 1});
   return true;
 }
 

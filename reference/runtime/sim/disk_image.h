@@ -16,6 +16,7 @@
 
 #include "reference/base/random.h"
 #include "reference/runtime/env.h"
+#include "reference/runtime/sim/file_bytes.h"
 
 namespace kp::runtime::sim {
 
@@ -32,7 +33,7 @@ class DiskImage {
     std::string after = {};  // read back from the file when the write is undone, which is rare
   };
   struct Inode {
-    std::string data;
+    FileBytes data;
     std::deque<PendingWrite> pending;
     int open = 0;  // how often it was opened and not closed yet
   };
@@ -55,7 +56,7 @@ class DiskImage {
   void Doom(const File& file, uint64_t mark);
   void CommitNames(const std::string& directory, uint64_t mark);
   // New content under a name, durable as a whole.
-  Status Replace(const std::string& path, std::string bytes);
+  Status Replace(const std::string& path, std::string_view bytes);
 
   struct CrashLoss {
     uint64_t writes_lost = 0;

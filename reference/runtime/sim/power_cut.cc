@@ -11,25 +11,17 @@ using PendingWrite = DiskImage::PendingWrite;
 
 constexpr uint64_t kSector = 512;
 
-void Undo(std::string& data, PendingWrite& write) {
-  if (write.size > 0) write.after = data.substr(write.offset, write.size);
-  if (write.truncates) {
-    data.resize(std::min<uint64_t>(data.size(), write.offset));
-    data += write.before;
-  } else if (!write.before.empty()) {
-    data.replace(write.offset, write.before.size(), write.before);
-  }
-  data.resize(write.size_before, '\0');
+void Undo(FileBytes& data, PendingWrite& write) {
+  if (write.size > 0) write.after = data.Read(write.offset, write.size);
+  if (write.truncates) data.Resize(std::min(data.size(), write.offset));
+  if (!write.before.empty()) data.Write(std::min(data.size(), write.offset), write.before);
+  data.Resize(write.size_before);
 }
 
 // `length` bytes of it reach the disk.
-void Redo(std::string& data, const PendingWrite& write, uint64_t length) {
-  if (write.truncates) {
-    data.resize(write.offset, '\0');
-    return;
-  }
-  if (write.offset + length > data.size()) data.resize(write.offset + length, '\0');
-  data.replace(write.offset, length, write.after, 0, length);
+void Redo(FileBytes& data, const PendingWrite& write, uint64_t length) {
+  if (write.truncates) return data.Resize(write.offset);
+  data.Write(write.offset, std::string_view(write.after).substr(0, length));
 }
 
 // Disks tear at sectors. A file that grows may also end at any byte behind `size`, which it had.
@@ -69,13 +61,13 @@ std::vector<Fate> DrawFates(size_t count, Random& random) {
 // what they lost was written again.
 void DiskImage::CommitBesideDoomed(Inode& inode, uint64_t mark) {
   std::deque<PendingWrite> later;
-  std::string cached = inode.data;
+  FileBytes cached = inode.data;
   while (!inode.pending.empty() && inode.pending.back().sequence > mark) {
     Undo(cached, inode.pending.back());
     later.push_front(std::move(inode.pending.back()));
     inode.pending.pop_back();
   }
-  std::string durable = cached;
+  FileBytes durable = cached;
   for (auto write = inode.pending.rbegin(); write != inode.pending.rend(); ++write) Undo(durable, *write);
   for (const PendingWrite& write : inode.pending) {
     if (!write.doomed) Redo(durable, write, write.after.size());
@@ -83,13 +75,12 @@ void DiskImage::CommitBesideDoomed(Inode& inode, uint64_t mark) {
   const uint64_t sequence = inode.pending.empty() ? mark : inode.pending.back().sequence;
   inode.pending = std::move(later);
   if (durable == cached) return;
-  const uint64_t size = durable.size();
   inode.pending.push_front({.sequence = sequence,
                             .truncates = true,
                             .doomed = true,
                             .offset = 0,
-                            .size_before = size,
-                            .before = std::move(durable),
+                            .size_before = durable.size(),
+                            .before = durable.Read(),
                             .after = {}});
 }
 
@@ -116,8 +107,8 @@ void DiskImage::CutFile(Inode& inode, Random& random, CrashLoss& loss) {
     if (fate == Fate::kZeroed) {
       // Only the part that grew the file is blank: overwritten bytes keep their old content. A sector is old or new
       // as a whole: where an earlier write ended inside of one, a file that is longer has not got that piece of it.
-      if (write.offset + write.after.size() > size && torn_end == size) inode.data.resize(torn_sector);
-      inode.data.resize(std::max<uint64_t>(size, write.offset + write.after.size()), '\0');
+      if (write.offset + write.after.size() > size && torn_end == size) inode.data.Resize(torn_sector);
+      inode.data.Resize(std::max<uint64_t>(size, write.offset + write.after.size()));
     } else {
       Redo(inode.data, write, TornLength(write, size, random));
       if (inode.data.size() > size) {
