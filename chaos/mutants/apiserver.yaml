@@ -822,8 +822,8 @@
   breaks: a ClusterRoleBinding of a user has no effect
   by: [auth/rbac/cluster-role-binding-grants-everywhere]
   in: reference/apiserver/auth/rbac_policy.cc
-  before: const auto subject = std::ranges::find_if(
-  insert: if (scope.empty() && !attributes.user.name.starts_with("system:")) continue;
+  after: const Binding& binding = it->second;
+  insert: if (scope.empty() && !user.name.starts_with("system:")) continue;
 - name: rbac-role-binding-finds-no-cluster-role
   breaks: a RoleBinding of a ClusterRole has no effect
   by: [auth/rbac/cluster-role-by-role-binding]
@@ -834,8 +834,8 @@
   breaks: a RoleBinding grants in every namespace
   by: [auth/rbac/role-grants-in-its-namespace-only, auth/rbac/cluster-role-by-role-binding]
   in: reference/apiserver/auth/rbac_policy.cc
-  after: if (attributes.is_resource && !attributes.ns.empty()) scopes.push_back(attributes.ns);
-  insert: 'for (const auto& [key, binding] : bindings_) scopes.push_back(key.first);'
+  after: std::set<std::string> scopes = {"", std::string(ns)};
+  insert: 'for (const auto& [name, binding] : bindings_) scopes.insert(name.first);'
 - name: rbac-one-path-is-all-paths
   breaks: who may read one path may read every path
   by: [auth/rbac/paths-are-granted-by-cluster-roles]

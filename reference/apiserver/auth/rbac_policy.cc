@@ -127,7 +127,7 @@ PolicyRules RulesFromValue(const Value& rules) {
 }
 
 bool Subject::Matches(const User& user) const {
-  // Every request asks every subject, and nearly all are of others.
+  // Nearly all subjects are of others.
   if (!user.name.ends_with(name) && !kind.starts_with('G')) return false;
   if (kind == "User") return user.name == name;
   if (kind == "Group") return user.InGroup(name);
@@ -136,6 +136,7 @@ bool Subject::Matches(const User& user) const {
 }
 
 void RbacPolicy::Put(const Value& object) {
+  known_grants_.clear();
   const std::string_view kind = object["kind"].AsString();
   const Value& metadata = object["metadata"];
   NamespacedName key{metadata["namespace"].str(), metadata["name"].str()};
@@ -154,6 +155,7 @@ void RbacPolicy::Put(const Value& object) {
 }
 
 void RbacPolicy::Remove(std::string_view kind, std::string_view ns, std::string_view name) {
+  known_grants_.clear();
   const NamespacedName key{ns, name};
   if (kind == "Role" || kind == "ClusterRole") {
     roles_.erase(key);
@@ -163,6 +165,7 @@ void RbacPolicy::Remove(std::string_view kind, std::string_view ns, std::string_
 }
 
 void RbacPolicy::Clear(std::string_view kind) {
+  known_grants_.clear();
   const bool cluster = kind.starts_with("Cluster");
   const auto of_kind = [cluster](const auto& entry) { return entry.first.first.empty() == cluster; };
   if (kind.ends_with("Role")) {
@@ -177,25 +180,45 @@ const PolicyRules* RbacPolicy::FindRole(const RoleReference& role, std::string_v
   return it == roles_.end() ? nullptr : &it->second;
 }
 
-Verdict RbacPolicy::Authorize(const Attributes& attributes) const {
-  if (attributes.user.InGroup(kMastersGroup)) return {.allowed = true};
-  std::vector<std::string> scopes = {""};
-  // Paths are granted cluster-wide only.
-  if (attributes.is_resource && !attributes.ns.empty()) scopes.push_back(attributes.ns);
-  std::set<std::string> missing;  // roles
+const std::vector<RbacPolicy::Grant>& RbacPolicy::GrantsOf(const User& user, std::string_view ns) const {
+  constexpr size_t kMostKnownBytes = 2 << 20;
+  std::string key;
+  key.reserve(128);
+  const auto add = [&key](std::string_view text) {
+    const size_t size = text.size();
+    key.append(reinterpret_cast<const char*>(&size), sizeof size).append(text);
+  };
+  add(ns);
+  add(user.name);
+  std::ranges::for_each(user.groups, add);
+  if (const auto known = known_grants_.find(key); known != known_grants_.end()) return known->second;
+  if (known_grants_.bytes > kMostKnownBytes) known_grants_.clear();
+  std::vector<Grant>& grants = known_grants_[key];
+  std::set<std::string> scopes = {"", std::string(ns)};
   for (const std::string& scope : scopes) {
     for (auto it = bindings_.lower_bound({scope, ""}); it != bindings_.end() && it->first.first == scope; ++it) {
       const Binding& binding = it->second;
       const auto subject =
-          std::ranges::find_if(binding.subjects, [&](const Subject& each) { return each.Matches(attributes.user); });
-      if (subject == binding.subjects.end()) continue;
-      const PolicyRules* rules = FindRole(binding.role, scope);
-      if (rules == nullptr) {
-        missing.insert(Lower(binding.role.kind) + ".rbac.authorization.k8s.io " + Quote(binding.role.name) +
-                       " not found");
-      } else if (std::ranges::any_of(*rules, [&](const PolicyRule& rule) { return rule.Allows(attributes); })) {
-        return {.allowed = true, .reason = subject->reason};
-      }
+          std::ranges::find_if(binding.subjects, [&](const Subject& each) { return each.Matches(user); });
+      if (subject != binding.subjects.end()) grants.push_back({&binding, &*subject, FindRole(binding.role, scope)});
+    }
+  }
+  known_grants_.bytes += key.size() + sizeof(KnownGrants::value_type) + grants.size() * sizeof(Grant);
+  return grants;
+}
+
+Verdict RbacPolicy::Authorize(const Attributes& attributes) const {
+  if (attributes.user.InGroup(kMastersGroup)) return {.allowed = true};
+  std::string_view ns;
+  // Paths are granted cluster-wide only.
+  if (attributes.is_resource) ns = attributes.ns;
+  std::set<std::string> missing;  // roles
+  for (const auto& [binding, subject, rules] : GrantsOf(attributes.user, ns)) {
+    if (rules == nullptr) {
+      missing.insert(Lower(binding->role.kind) + ".rbac.authorization.k8s.io " + Quote(binding->role.name) +
+                     " not found");
+    } else if (std::ranges::any_of(*rules, [&](const PolicyRule& rule) { return rule.Allows(attributes); })) {
+      return {.allowed = true, .reason = subject->reason};
     }
   }
   const std::string all = Join({missing.begin(), missing.end()}, ", ");
@@ -204,14 +227,8 @@ Verdict RbacPolicy::Authorize(const Attributes& attributes) const {
 
 PolicyRules RbacPolicy::RulesOf(const User& user, std::string_view ns) const {
   PolicyRules out;
-  std::set<std::string> scopes = {"", std::string(ns)};
-  for (const std::string& scope : scopes) {
-    for (auto it = bindings_.lower_bound({scope, ""}); it != bindings_.end() && it->first.first == scope; ++it) {
-      const auto& subjects = it->second.subjects;
-      if (std::none_of(subjects.begin(), subjects.end(), [&](const Subject& s) { return s.Matches(user); })) continue;
-      if (const PolicyRules* rules = FindRole(it->second.role, scope))
-        out.insert(out.end(), rules->begin(), rules->end());
-    }
+  for (const Grant& grant : GrantsOf(user, ns)) {
+    if (grant.rules != nullptr) out.insert(out.end(), grant.rules->begin(), grant.rules->end());
   }
   return out;
 }

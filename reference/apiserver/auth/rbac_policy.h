@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "reference/api/value.h"
@@ -87,7 +88,27 @@ class RbacPolicy {
 
  private:
   using NamespacedName = std::pair<std::string, std::string>;
+  struct Grant {
+    const Binding* binding;
+    const Subject* subject;    // the first one that matches
+    const PolicyRules* rules;  // null if the role does not exist
+  };
+  // By user and namespace. It points into the maps below, so each change of those clears it, and a copy starts empty.
+  struct KnownGrants : std::unordered_map<std::string, std::vector<Grant>> {
+    KnownGrants() = default;
+    KnownGrants(const KnownGrants&) : unordered_map() {}
+    KnownGrants& operator=(const KnownGrants&) = delete;
+    void clear() {
+      unordered_map::clear();
+      bytes = 0;
+    }
+    size_t bytes = 0;  // roughly
+  };
 
+  // Those of the cluster first, then those of `ns`. They are valid until the next call.
+  const std::vector<Grant>& GrantsOf(const User& user, std::string_view ns) const;
+
+  mutable KnownGrants known_grants_;
   std::map<NamespacedName, PolicyRules> roles_;  // cluster roles have namespace ""
   std::map<NamespacedName, Binding> bindings_;   // cluster-wide ones have namespace ""
 };

@@ -153,6 +153,29 @@ TEST(RbacPolicy, MissingRoleGrantsNothingUntilItExists) {
   EXPECT_FALSE(policy.Authorize(asked).allowed);
 }
 
+TEST(RbacPolicy, AnEarlierVerdictDoesNotOutliveItsBindingOrReachOthers) {
+  RbacPolicy policy = DefaultPolicy();
+  const api::Value of_group = Json(R"({"kind":"RoleBinding","metadata":{"name":"b","namespace":"default"},
+    "roleRef":{"kind":"ClusterRole","name":"view"},"subjects":[{"kind":"Group","name":"team"}]})");
+  const auto may = [&](const User& user, const std::string& ns = "default") {
+    return policy.Authorize(Asks(user, "get", "pods", ns)).allowed;
+  };
+  const User member = Named("u", {"team"});
+  EXPECT_FALSE(may(member));
+  policy.Put(of_group);
+  EXPECT_TRUE(may(member));
+  EXPECT_FALSE(may(member, "other"));
+  EXPECT_FALSE(may(Named("u", {})));
+  EXPECT_FALSE(may(Named("u", {"te", "am"})));
+  EXPECT_FALSE(may(Named("uteam", {})));
+  policy.Remove("RoleBinding", "default", "b");
+  EXPECT_FALSE(may(member));
+  policy.Put(of_group);
+  EXPECT_TRUE(may(member));
+  policy.Clear("RoleBinding");
+  EXPECT_FALSE(may(member));
+}
+
 TEST(RbacPolicy, AnAccountWithoutNamespaceIsOneBesideTheBinding) {
   RbacPolicy policy = DefaultPolicy();
   policy.Put(Json(R"({"kind":"RoleBinding","metadata":{"name":"b","namespace":"default"},
