@@ -35,6 +35,30 @@ std::string CertificatePem(X509* certificate) {
   return TakeBio(bio.get());
 }
 
+// The same key in the newer interface, as it would be parsed.
+KeyPtr AsParsed(const EVP_PKEY* key) {
+  KeyPtr copy;
+  const auto import = [](const OSSL_PARAM parameters[], void* to) {
+    const std::unique_ptr<EVP_PKEY_CTX, Freer<EVP_PKEY_CTX_free>> context(
+        EVP_PKEY_CTX_new_from_name(nullptr, "EC", nullptr));
+    EVP_PKEY* made = nullptr;
+    if (EVP_PKEY_fromdata_init(context.get()) != 1) return 0;
+    const int done = EVP_PKEY_fromdata(context.get(), &made, EVP_PKEY_KEYPAIR, const_cast<OSSL_PARAM*>(parameters));
+    static_cast<KeyPtr*>(to)->reset(made);
+    return done;
+  };
+  CHECK(EVP_PKEY_export(key, EVP_PKEY_KEYPAIR, import, &copy) == 1) << TakeOpensslError();
+  return copy;
+}
+
+// Nearly every new certificate is read right away.
+Credential CredentialOf(CertificatePtr certificate, EVP_PKEY* key) {
+  Credential credential{.certificate_pem = CertificatePem(certificate.get()), .key_pem = KeyPem(key)};
+  RememberCertificate(credential.certificate_pem, std::move(certificate));
+  RememberPrivateKey(credential.key_pem, AsParsed(key));
+  return credential;
+}
+
 void AddName(X509_NAME* name, const char* field, const std::string& text) {
   const auto* bytes = reinterpret_cast<const unsigned char*>(text.data());
   CHECK(X509_NAME_add_entry_by_txt(name, field, MBSTRING_UTF8, bytes, static_cast<int>(text.size()), -1, 0) == 1)
@@ -106,6 +130,7 @@ Credential MakeAuthority(const std::string& common_name, WallTime not_before, Wa
   X509_set_issuer_name(certificate.get(), X509_get_subject_name(certificate.get()));
   AddAuthorityUsage(certificate.get());
   CHECK(X509_sign(certificate.get(), key.get(), EVP_sha256()) > 0) << TakeOpensslError();
+  // Not cached: parsing it sets up OpenSSL's decoders, which the forked components of a cluster then share.
   return {.certificate_pem = CertificatePem(certificate.get()), .key_pem = KeyPem(key.get())};
 }
 
@@ -125,7 +150,7 @@ Result<Credential> Issue(const Credential& authority, const CertificateRequest& 
   X509_set_issuer_name(certificate.get(), X509_get_subject_name(issuer->get()));
   add_extensions(certificate.get(), issuer->get(), request);
   CHECK(X509_sign(certificate.get(), issuer_key->get(), EVP_sha256()) > 0) << TakeOpensslError();
-  return Credential{.certificate_pem = CertificatePem(certificate.get()), .key_pem = KeyPem(key.get())};
+  return CredentialOf(std::move(certificate), key.get());
 }
 
 }  // namespace

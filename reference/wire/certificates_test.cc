@@ -14,20 +14,33 @@ time_t Seconds(WallTime time) {
   return std::chrono::duration_cast<std::chrono::seconds>(time.time_since_epoch()).count();
 }
 
+// The same PEM in a text that must be parsed, because no cache has it.
+std::string Unknown(const std::string& pem) { return pem + "\n"; }
+
 class Certificates : public testing::Test {
  protected:
   CertificatePtr Make(CertificateRequest request) const {
     request.common_name = "leaf";
     request.not_before = kStart;
     request.not_after = kEnd;
-    return *ReadCertificate(MakeCertificate(authority_, request)->certificate_pem);
+    return *ReadCertificate(Unknown(MakeCertificate(authority_, request)->certificate_pem));
   }
 
   const Credential authority_ = MakeAuthority("ca", kStart, kEnd);
 };
 
+TEST_F(Certificates, NewOnesAreRememberedAsTheyWouldBeParsed) {
+  const Credential leaf =
+      *MakeCertificate(authority_, {.common_name = "leaf", .not_before = kStart, .not_after = kEnd});
+  const auto& [certificate, key] = leaf;
+  EXPECT_EQ(X509_cmp(ReadCertificate(certificate)->get(), ReadCertificate(Unknown(certificate))->get()), 0);
+  EXPECT_EQ(*PublicKeyOf(key), *PublicKeyOf(Unknown(key)));
+  EXPECT_EQ(TraditionalKey(key), TraditionalKey(Unknown(key)));
+  EXPECT_NE(EVP_PKEY_get0_provider(ReadPrivateKey(key)->get()), nullptr) << "a legacy key lacks some parameters";
+}
+
 TEST_F(Certificates, AreThoseOfAnAuthority) {
-  const CertificatePtr issuer = *ReadCertificate(authority_.certificate_pem);
+  const CertificatePtr issuer = *ReadCertificate(Unknown(authority_.certificate_pem));
   EXPECT_EQ(X509_check_ca(issuer.get()), 1);
   EXPECT_EQ(X509_get_key_usage(issuer.get()), uint32_t{KU_DIGITAL_SIGNATURE | KU_KEY_CERT_SIGN});
   EXPECT_NE(X509_get0_subject_key_id(issuer.get()), nullptr);

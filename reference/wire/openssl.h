@@ -60,6 +60,10 @@ inline std::string TakeOpensslError() {
 KeyPtr RememberedKey(std::string_view text, KeyPtr (*read)(std::string_view));
 Result<KeyPtr> ReadPrivateKey(std::string_view pem);
 
+// These two add an object to the cache, so that neither this process nor its forks have to parse `pem`.
+void RememberPrivateKey(std::string_view pem, KeyPtr key);
+void RememberCertificate(std::string_view pem, CertificatePtr certificate);
+
 // The certificates of a text, up to the first that is unreadable. They are shared: nobody may change them.
 std::vector<CertificatePtr> ReadCertificates(std::string_view pem);
 // The first of them.

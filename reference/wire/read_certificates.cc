@@ -18,17 +18,31 @@ std::vector<CertificatePtr> Parse(std::string_view pem) {
   return certificates;
 }
 
+using KnownCertificates = std::map<std::string, std::vector<CertificatePtr>, std::less<>>;
+
+KnownCertificates& Certificates() {
+  static auto& certificates = *new KnownCertificates();
+  return certificates;
+}
+
+KnownCertificates::iterator KeepCertificates(std::string_view pem, std::vector<CertificatePtr> certificates) {
+  if (Certificates().size() == kMostRemembered) Certificates().clear();
+  return Certificates().emplace(pem, std::move(certificates)).first;
+}
+
 }  // namespace
+
+void RememberCertificate(std::string_view pem, CertificatePtr certificate) {
+  std::vector<CertificatePtr> one;
+  one.push_back(std::move(certificate));
+  KeepCertificates(pem, std::move(one));
+}
 
 // OpenSSL 3.0 takes a third of a millisecond for a certificate, and every connection needs that of its authority.
 std::vector<CertificatePtr> ReadCertificates(std::string_view pem) {
   if (pem.size() > kLongestRemembered) return Parse(pem);
-  static std::map<std::string, std::vector<CertificatePtr>, std::less<>> remembered;
-  auto known = remembered.find(pem);
-  if (known == remembered.end()) {
-    if (remembered.size() == kMostRemembered) remembered.clear();
-    known = remembered.emplace(pem, Parse(pem)).first;
-  }
+  auto known = Certificates().find(pem);
+  if (known == Certificates().end()) known = KeepCertificates(pem, Parse(pem));
   std::vector<CertificatePtr> shared;
   for (const CertificatePtr& certificate : known->second) {
     X509_up_ref(certificate.get());

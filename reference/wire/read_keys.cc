@@ -5,31 +5,49 @@
 #include "reference/wire/openssl.h"
 
 namespace kp::wire {
+namespace {
+
+constexpr size_t kMostKeys = 32;
+constexpr size_t kLongestText = 1024;
+
+struct KnownKey {
+  KeyPtr key;
+  KeyPtr (*read)(std::string_view);
+};
+using KnownKeys = std::map<std::string, KnownKey, std::less<>>;
+
+KnownKeys& Keys() {
+  static auto& keys = *new KnownKeys();
+  return keys;
+}
+
+KnownKeys::iterator KeepKey(std::string_view text, KnownKey known) {
+  if (Keys().size() == kMostKeys) Keys().clear();
+  return Keys().insert_or_assign(std::string(text), std::move(known)).first;
+}
+
+KeyPtr ParsePrivateKey(std::string_view pem) {
+  return KeyPtr(PEM_read_bio_PrivateKey(ReadBio(pem).get(), nullptr, nullptr, nullptr));
+}
+
+}  // namespace
 
 KeyPtr RememberedKey(std::string_view text, KeyPtr (*read)(std::string_view)) {
-  constexpr size_t kMostKeys = 32;
-  constexpr size_t kLongestText = 1024;
-  struct Known {
-    KeyPtr key;
-    KeyPtr (*read)(std::string_view);
-  };
-  static auto& keys = *new std::map<std::string, Known, std::less<>>();
-  auto known = keys.find(text);
-  if (known == keys.end() || known->second.read != read) {
+  auto known = Keys().find(text);
+  if (known == Keys().end() || known->second.read != read) {
     KeyPtr key = read(text);
     // An RSA key keeps random numbers, which would pass from one simulation to the next.
     if (!key || EVP_PKEY_get_bits(key.get()) > 256 || text.size() > kLongestText) return key;
-    if (keys.size() == kMostKeys) keys.clear();
-    known = keys.insert_or_assign(std::string(text), Known{std::move(key), read}).first;
+    known = KeepKey(text, {std::move(key), read});
   }
   EVP_PKEY_up_ref(known->second.key.get());
   return KeyPtr(known->second.key.get());
 }
 
+void RememberPrivateKey(std::string_view pem, KeyPtr key) { KeepKey(pem, {std::move(key), ParsePrivateKey}); }
+
 Result<KeyPtr> ReadPrivateKey(std::string_view pem) {
-  KeyPtr key = RememberedKey(pem, [](std::string_view text) {
-    return KeyPtr(PEM_read_bio_PrivateKey(ReadBio(text).get(), nullptr, nullptr, nullptr));
-  });
+  KeyPtr key = RememberedKey(pem, ParsePrivateKey);
   if (key) return key;
   ERR_clear_error();
   return Status(Code::kInvalidArgument, "key: no readable PEM block");
