@@ -1,6 +1,18 @@
 #include "reference/api/codecs/utf8.h"
 
+#include <cstring>
+
 namespace kp::api {
+namespace {
+
+bool StartsWithEightAscii(std::string_view text) {
+  uint64_t word = 0;
+  if (text.size() < sizeof word) return false;
+  std::memcpy(&word, text.data(), sizeof word);
+  return (word & 0x8080808080808080) == 0;
+}
+
+}  // namespace
 
 size_t FirstInvalidUtf8(std::string_view text) {
   size_t at = 0;
@@ -8,7 +20,7 @@ size_t FirstInvalidUtf8(std::string_view text) {
   while (at < text.size()) {
     uint32_t lead = byte(at);
     if (lead < 0x80) {
-      ++at;
+      at += StartsWithEightAscii(text.substr(at)) ? 8 : 1;
       continue;
     }
     // Table 3-7 of the Unicode standard: only the second byte's range depends on the first.

@@ -21,6 +21,10 @@ TEST(Utf8, FindsWhatIsNotWellFormed) {
   }
 }
 
+TEST(Utf8, FindsABadByteAtEachPlaceOfALongText) {
+  for (size_t at = 0; at < 30; ++at) EXPECT_EQ(FirstInvalidUtf8(std::string(30, 'a').replace(at, 1, "\x80")), at);
+}
+
 TEST(Utf8, LooksAtNothingBehindTheText) {
   EXPECT_EQ(FirstInvalidUtf8(std::string_view("aé").substr(0, 2)), 1u);
   EXPECT_EQ(FirstInvalidUtf8(std::string_view("a\xf0\x9f\x98\x80").substr(0, 4)), 1u);

@@ -93,6 +93,8 @@ std::string ManagerOf(const Call& call) {
   if (!asked.empty()) return std::string(asked);
   const std::string_view agent = call.request.headers.Get("user-agent");
   const std::string_view name = agent.substr(0, agent.find('/'));
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
+  if (std::ranges::all_of(name, is_plain)) return std::string(name.substr(0, kMaxManagerBytes));
   std::string manager;
   for (size_t at = 0; at < name.size();) {
     const Character character = CharacterAt(name, at);

@@ -98,6 +98,7 @@ void MemberChanges::OnForwarded(uint64_t from, const Proposal& proposal, std::st
 }
 
 void MemberChanges::Retry() {
+  if (waiting_.empty()) return;  // a new deque would allocate memory at each tick
   for (const Waiting& waiting : std::exchange(waiting_, {})) {
     if (waiting.deadline <= env_.Now()) continue;
     const Result<Proposal> proposal = DecodeProposal(*waiting.bytes);
