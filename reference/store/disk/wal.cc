@@ -13,6 +13,9 @@ namespace {
 constexpr uint64_t kSpareAfter = 256 << 10;  // more than the start of a cluster writes
 // The first spare is small, because most test clusters end before they have filled it.
 constexpr uint64_t kFirstSpareBytes = 1 << 20;
+// Preallocation doubles the bytes written to save one metadata write per sync. Large batches gain nothing from that.
+constexpr double kLargeBatch = 16 << 10;
+constexpr double kAveragedBatches = 256;
 
 WalOptions Complete(WalOptions options) {
   if (options.log_directory.empty()) options.log_directory = options.directory;
@@ -191,6 +194,7 @@ void Wal::WriteBatch() {
   if (Failed(file_->Write(file_size_, buffer_), "writing " + file_name_)) return;
   file_size_ += buffer_.size();
   written_bytes_ += buffer_.size();
+  usual_batch_ += (static_cast<double>(buffer_.size()) - usual_batch_) / kAveragedBatches;
   position_.previous_end = file_size_;
   ++syncs_;
   file_->Sync(alive_.Wrap([this, append_id, rotate, begun = env_.Now()](const Status& status) {
@@ -243,6 +247,7 @@ void Wal::PrepareSpare() {
   // Not for a log that hardly grows.
   if (!options_.preallocate || failed_ || file_size_ < std::min(kSpareAfter, options_.segment_bytes / 4)) return;
   if (capacity_ < options_.segment_bytes && file_size_ < capacity_ / 2) return;
+  if (usual_batch_ >= kLargeBatch) return;
   std::string recycled;
   if (FirstIsObsolete(snapshot_index_)) {
     recycled = LogPath(SegmentName(segments_.front().number));

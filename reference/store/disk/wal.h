@@ -2,7 +2,7 @@
 // beside them.
 //
 // Segments are files of zeros made ahead of time, of obsolete ones where there are any, unless the disk has not
-// kept up with that; snapshots are written in pieces between the log's own writes.
+// kept up with that or the batches are large; snapshots are written in pieces between the log's own writes.
 //
 // Group commit without a timer: while one sync is in flight, everything appended is gathered, and
 // goes out as one batch the moment it completes.
@@ -114,6 +114,7 @@ class Wal {
   uint64_t capacity_ = 0;       // the size at which it is full
   bool made_ahead_ = false;     // it was a file of zeros
   std::string buffer_;          // of the last batch, for the next one
+  double usual_batch_ = 0;      // a moving average of their bytes
   uint64_t recovered_last_write_ = 0;
   uint64_t recovered_end_ = 0;
   std::string cut_file_;  // the newest segment of the life before, until it is cut to what counts

@@ -117,6 +117,31 @@ TEST_F(WalTest, MakesASegmentAheadOnlyWhereTheDiskHasRoomForTwo) {
   }
 }
 
+TEST_F(WalTest, PreallocatesOnlyWhileBatchesAreSmall) {
+  preallocate_ = true;
+  segment_bytes_ = 1 << 20;
+  free_ = 1 << 30;
+  ASSERT_TRUE(Open().ok());
+  uint64_t id = 0;
+  const auto makes_spare = [&](size_t bytes) {
+    bool made = false;
+    for (int i = 0; i < 400; ++i) {
+      ++id;
+      wal_->Append(id,
+                   {.hard_state = raft::HardState{1, 1, 0}, .entries = {MakeEntry(1, id, std::string(bytes, 'x'))}});
+      AwaitDurable(id);
+      made = made || (i >= 200 && disk().Exists("/data/spare"));
+    }
+    return made;
+  };
+  EXPECT_FALSE(makes_spare(64 << 10));
+  makes_spare(4 << 10);
+  EXPECT_TRUE(makes_spare(4 << 10));
+  const auto contents = CrashAndOpen();
+  ASSERT_TRUE(contents.ok()) << contents.status().ToString();
+  EXPECT_EQ(contents->raft.entries.size(), id);
+}
+
 TEST_F(WalTest, PreallocatedSegmentsGrowWithTheLog) {
   preallocate_ = true;
   segment_bytes_ = 6 << 20;
