@@ -355,11 +355,12 @@ std::string OutputIfPasses(const std::function<bool(size_t)>& passes, size_t job
 }  // namespace
 
 size_t RunUntilFailure(size_t count, const JobPool::Work& work,
-                       const std::function<void(const std::string&)>& on_result) {
+                       const std::function<void(const std::string&)>& on_result,
+                       const std::function<bool(size_t)>& ends_batch) {
   constexpr size_t kLargestBatch = 25;
   const size_t batch = std::clamp<size_t>(count / static_cast<size_t>(Cores()), 1, kLargestBatch);
   runtime::posix::PosixEnv env({.name = "jobs"});
-  JobPool pool(env, {.workers = Cores(), .deadline = 24h, .compute = true, .batch = batch});
+  JobPool pool(env, {.workers = Cores(), .deadline = 24h, .compute = true, .batch = batch, .prepare = ends_batch});
   return DeliverUntilFailure(pool, count, work, on_result);
 }
 

@@ -73,9 +73,11 @@ class JobPool {
 int Cores();
 
 // Runs the jobs from 0 to `count - 1` on all cores, until one crashes or returns an empty text. Returns the index of
-// the first such job, or `count`. `on_result` gets the texts of all earlier jobs, in their order.
+// the first such job, or `count`. `on_result` gets the texts of all earlier jobs, in their order. A process does
+// several consecutive jobs, but none after one for which `ends_batch` is true.
 size_t RunUntilFailure(size_t count, const JobPool::Work& work,
-                       const std::function<void(const std::string&)>& on_result);
+                       const std::function<void(const std::string&)>& on_result,
+                       const std::function<bool(size_t)>& ends_batch = {});
 
 struct PassedJobs {
   size_t count = 0;

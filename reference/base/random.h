@@ -39,13 +39,14 @@ class Random {
     for (size_t i = items.size(); i > 1; --i) std::swap(items[i - 1], items[Below(i)]);
   }
 
-  // Called with every value drawn; how the simulator logs draws. May be empty.
-  void set_observer(std::function<void(uint64_t)> observer) { observer_ = std::move(observer); }
+  // Called with every value that this stream or a later fork of it draws. The simulator logs the values, and changes
+  // them when its seed has changed. May be empty.
+  void set_observer(std::function<void(uint64_t&)> observer) { observer_ = std::move(observer); }
 
  private:
   uint64_t seed_;
   uint64_t state_[4];
-  std::function<void(uint64_t)> observer_;
+  std::function<void(uint64_t&)> observer_;
 };
 
 }  // namespace kp

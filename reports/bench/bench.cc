@@ -24,12 +24,19 @@ bool Measure::Met() const {
   return target == Target::kAtLeast ? median >= wanted : median < wanted;
 }
 
-double CpuSeconds() {
+namespace {
+
+double CpuSecondsUsedBy(int who) {
   rusage usage{};
-  getrusage(RUSAGE_SELF, &usage);
+  getrusage(who, &usage);
   const auto seconds = [](const timeval& t) { return static_cast<double>(t.tv_sec) + 1e-6 * double(t.tv_usec); };
   return seconds(usage.ru_utime) + seconds(usage.ru_stime);
 }
+
+}  // namespace
+
+double CpuSeconds() { return CpuSecondsUsedBy(RUSAGE_SELF); }
+double CpuSecondsWithChildren() { return CpuSeconds() + CpuSecondsUsedBy(RUSAGE_CHILDREN); }
 
 // This is not part of the command line, because that is never optimized.
 bool IsOptimised() {

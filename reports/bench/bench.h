@@ -73,6 +73,8 @@ bool IsOptimised();
 
 // Seconds of processor that this process has used.
 double CpuSeconds();
+// Including the children that it has waited for.
+double CpuSecondsWithChildren();
 
 // The process and all that it started, directly or not.
 std::vector<int> WithDescendants(int pid);

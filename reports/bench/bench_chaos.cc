@@ -10,7 +10,7 @@
 
 #include "chaos/agent/host/call_tracer.h"
 #include "chaos/agent/host/helper_process.h"
-#include "chaos/experiments/host/experiment_cluster.h"
+#include "chaos/experiments/host/seed_series.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "fixtures/disks/sync_orders.h"
 #include "fixtures/user/own_process.h"
@@ -40,15 +40,21 @@ spec:
   - {fault: stall-disk, target: one, at: 8s, for: 1s}
 )";
 
+// As in a long series of `chaos run --seeds`.
 Result<double> SeedsASecond(const chaos::Experiment& experiment, uint64_t first, uint64_t count) {
-  const double start = CpuSeconds();
+  const double start = CpuSecondsWithChildren();
+  const Ground ground;
+  SeedSeries series(experiment, ground);
   for (uint64_t seed = first; seed < first + count; ++seed) {
-    const auto made = MakeCluster(experiment, {}, seed);
-    if (!made.ok()) return made.status();
-    const chaos::ExperimentResult result = chaos::RunExperiment(experiment, *made->cluster, {.seed = seed});
-    if (result.outcome == reports::Outcome::kFail) return Status(Code::kDataLoss, result.message);
+    const std::string verdict = series.Run(seed, [&](GroundCluster& made) {
+      const chaos::ExperimentResult result = chaos::RunExperiment(experiment, *made.cluster, {.seed = seed});
+      return result.outcome == reports::Outcome::kFail ? "failed: " + result.message : "done";
+    });
+    if (verdict == "done") continue;
+    return Status(Code::kDataLoss,
+                  "seed " + std::to_string(seed) + " " + (verdict.empty() ? "crashed or did not start" : verdict));
   }
-  return static_cast<double>(count) / (CpuSeconds() - start);
+  return static_cast<double>(count) / (CpuSecondsWithChildren() - start);
 }
 
 // The median of short series, which other processes seldom interrupt. The call does nothing: it has no file.
@@ -124,9 +130,9 @@ Result<Measures> BenchChaos(const BenchOptions& options) {
                        {"seccomp: another call", "us more", Target::kBelow, 0.2, {}},
                        {"ptrace: a call that is hit", "us more", Target::kBelow, 5, {}},
                        {"ptrace: another call", "us more", Target::kBelow, 0.2, {}}};
-  const uint64_t seeds = options.quick ? 1 : 10;
+  const uint64_t seeds = options.quick ? 1 : 16;
   for (int round = 0; round < options.rounds; ++round) {
-    const auto speed = SeedsASecond(*experiment, 1 + static_cast<uint64_t>(round) * seeds, seeds);
+    const auto speed = SeedsASecond(*experiment, (2 + static_cast<uint64_t>(round)) * 16, seeds);
     if (!speed.ok()) return speed.status();
     measures[0].rounds.push_back(*speed);
     for (const auto& [by, row] :

@@ -106,14 +106,22 @@ class Chaos(ChaosCase):
         self.assertEqual([(int(each["seed"]), each["outcome"]) for each in results], [(1, "pass"), (2, "pass")])
 
     def test_a_seed_gives_the_same_run_alone_and_after_others(self) -> None:
-        def last_result(*flags: str) -> tuple[object, ...]:
-            code, said = self.chaos("run", "store-leader-loss", "--output=out", *flags)
+        def runs(name: str, first: int, count: int) -> list[str]:
+            code, said = self.chaos("run", name, "--output=out", f"--seed={first}", f"--seeds={count}")
             self.assertEqual(code, 0, said)
             with open(self.folder + "/out/results.json", encoding="utf-8") as file:
-                result = json.load(file)["results"][-1]
-            return result["seed"], result["steps"], result["timeline"]
+                return [json.dumps([each["steps"], each["timeline"]]) for each in json.load(file)["results"]]
 
-        self.assertEqual(last_result("--seed=1", "--seeds=6"), last_result("--seed=6"))
+        # With more cores, each seed would get its own process.
+        cores = os.sched_getaffinity(0)
+        self.addCleanup(os.sched_setaffinity, 0, cores)
+        os.sched_setaffinity(0, sorted(cores)[:2])
+        # Seeds share a start from 32 on, and the next group begins with 48.
+        for name, first in (("store-leader-loss", 1), ("pod-loss", 29), ("clients-of-a-broken-api", 45)):
+            with self.subTest(name):
+                series = runs(name, first, 8)
+                self.assertEqual(series, [runs(name, first + i, 1)[0] for i in range(8)])
+                self.assertEqual(len(set(series)), 8)
 
     def test_the_library_on_processes(self) -> None:
         with ThreadPoolExecutor(AT_ONCE) as threads:

@@ -11,6 +11,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/version.h"
 #include "chaos/experiments/host/local_runs.h"
+#include "chaos/experiments/host/seed_series.h"
 #include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/runner/disruption.h"
 #include "chaos/experiments/runner/experiment_journal.h"
@@ -104,35 +105,50 @@ class Trial {
   // collected only for --out.
   int CountPassingSeeds(reports::RunRecord& passed) const {
     const bool collects = !options_.output.empty();
+    SeedSeries series(experiment_, options_.ground);
     const auto work = [&](size_t index) {
-      std::string text;
-      Run(options_.seed + index, /*quiet=*/true, [&](const reports::RunRecord& record) {
-        if (record.results.front().outcome == Outcome::kPass) text = collects ? reports::RenderJson(record) : "pass";
-        return kPass;
+      const uint64_t seed = options_.seed + index;
+      const runtime::posix::PosixEnv clock({.name = "chaos"});
+      reports::RunRecord record = NewRecord(seed, clock.Wall());
+      const Time begun = clock.Now();
+      return series.Run(seed, [&](GroundCluster& ground) {
+        if (!chaos::CheckExperiment(experiment_, *ground.cluster).ok()) return std::string();
+        const ExperimentResult result = Play(ground, seed, /*quiet=*/true);
+        if (result.outcome != Outcome::kPass) return std::string();
+        record.server = ground.cluster->ServerIdentity();
+        record.duration = clock.Now() - begun;
+        return collects ? reports::RenderJson(WithResult(std::move(record), result)) : "pass";
       });
-      return text;
     };
-    return static_cast<int>(RunUntilFailure(static_cast<size_t>(options_.seeds), work, [&](const std::string& text) {
+    const auto collect = [&](const std::string& text) {
       if (!collects) return;
       const auto record = reports::ParseJson(text);
       CHECK(record.ok()) << record.status().message();
       AddResult(*record, passed);
-    }));
+    };
+    const auto ends_group = [&](size_t index) {
+      return SharedStartOf(experiment_, options_.seed + index) != SharedStartOf(experiment_, options_.seed + index + 1);
+    };
+    return static_cast<int>(RunUntilFailure(static_cast<size_t>(options_.seeds), work, collect, ends_group));
   }
 
   bool Simulated() const { return !options_.ground.foreign() && options_.ground.backend == "sim"; }
   std::string Again(uint64_t seed) const { return Again(options_.source, seed); }
 
  private:
+  reports::RunRecord NewRecord(uint64_t seed, WallTime started) const {
+    return {.tool = "kubeproof " + std::string(Version()),
+            .started = started,
+            .backends = {options_.ground.foreign() ? "remote" : options_.ground.backend},
+            .seed = seed,
+            .mutant = ActiveMutant(),
+            .command = "kubeproof " + reports::ShellLine(options_.arguments),
+            .behaviours = {NoteOf(experiment_, options_)}};
+  }
+
   int Run(uint64_t seed, bool quiet, const OnRecord& on_record) const {
     runtime::posix::PosixEnv clock({.name = "chaos"});
-    reports::RunRecord record{.tool = "kubeproof " + std::string(Version()),
-                              .started = clock.Wall(),
-                              .backends = {options_.ground.foreign() ? "remote" : options_.ground.backend},
-                              .seed = seed,
-                              .mutant = ActiveMutant(),
-                              .command = "kubeproof " + reports::ShellLine(options_.arguments),
-                              .behaviours = {NoteOf(experiment_, options_)}};
+    reports::RunRecord record = NewRecord(seed, clock.Wall());
     const Time begun = clock.Now();
     auto made = MakeCluster(experiment_, options_.ground, seed);
     if (!made.ok()) return Complain("chaos", made.status().message(), kEnvironment);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/api/component_doors.h"
+#include "chaos/experiments/host/seed_series.h"
 #include "fixtures/cluster/remote_cluster.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"
@@ -18,21 +19,6 @@ namespace kp::cli {
 namespace {
 
 constexpr Duration kPatience = 60s;
-
-Status Simulate(const chaos::Experiment& experiment, const Ground& wanted, uint64_t seed, GroundCluster& ground) {
-  fixtures::SimClusterOptions options{.seed = seed,
-                                      .members = experiment.members,
-                                      .apiservers = wanted.apiservers,
-                                      .nodes = experiment.nodes,
-                                      .release = wanted.release};
-  options.store_only = experiment.store_only;
-  options.dns = experiment.NeedsDns();
-  if (ground.api) options.way_to_api = chaos::ThroughDoors(ground.api, /*guarded=*/false);
-  auto cluster = std::make_unique<fixtures::SimCluster>(options);
-  if (!cluster->AwaitReady(kPatience)) return {Code::kUnavailable, "the simulated cluster did not become ready"};
-  ground.cluster = std::move(cluster);
-  return Status::Ok();
-}
 
 Status StartProcesses(const chaos::Experiment& experiment, const Ground& wanted, GroundCluster& ground) {
   fixtures::ProcessClusterOptions options{.program = "/proc/self/exe",
@@ -166,7 +152,32 @@ Result<GroundCluster> ReachCluster(const Ground& ground) {
   return Connect(std::make_shared<KubeconfigLogin>(*std::move(login)));
 }
 
+Result<GroundCluster> StartSimulated(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed) {
+  fixtures::SimClusterOptions options{.seed = seed,
+                                      .members = experiment.members,
+                                      .apiservers = ground.apiservers,
+                                      .nodes = experiment.nodes,
+                                      .release = ground.release};
+  options.store_only = experiment.store_only;
+  options.dns = experiment.NeedsDns();
+  GroundCluster made;
+  if (experiment.BreaksApi()) {
+    made.api = std::make_shared<chaos::BrokenApi>();
+    options.way_to_api = chaos::ThroughDoors(made.api, /*guarded=*/false);
+  }
+  auto cluster = std::make_unique<fixtures::SimCluster>(options);
+  if (!cluster->AwaitReady(kPatience)) return Status(Code::kUnavailable, "the simulated cluster did not become ready");
+  made.cluster = std::move(cluster);
+  return made;
+}
+
 Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed) {
+  if (!ground.foreign() && ground.backend == "sim") {
+    const std::optional<uint64_t> start = SharedStartOf(experiment, seed);
+    Result<GroundCluster> started = StartSimulated(experiment, ground, start.value_or(seed));
+    if (started.ok() && start) dynamic_cast<fixtures::SimCluster&>(*started->cluster).Reseed(seed);
+    return started;
+  }
   GroundCluster made;
   if (ground.foreign()) {
     Result<KubeconfigLogin> read = KubeconfigLogin::Read(ground.kubeconfig, ground.context);
@@ -180,13 +191,8 @@ Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Gro
     }
   }
   if (experiment.BreaksApi()) made.api = std::make_shared<chaos::BrokenApi>();
-  Status ready;
-  if (!ground.foreign()) {
-    ready =
-        ground.backend == "sim" ? Simulate(experiment, ground, seed, made) : StartProcesses(experiment, ground, made);
-  }
-  const bool has_programs = ground.foreign() || ground.backend != "sim";
-  if (ready.ok() && made.api && has_programs && !experiment.store_only) ready = LeadPrograms(made);
+  Status ready = ground.foreign() ? Status::Ok() : StartProcesses(experiment, ground, made);
+  if (ready.ok() && made.api && !experiment.store_only) ready = LeadPrograms(made);
   if (!ready.ok()) return ready;
   return made;
 }

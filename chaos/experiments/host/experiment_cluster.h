@@ -52,6 +52,8 @@ Result<chaos::Experiment> InNamespaceOf(const Ground& ground, const chaos::Exper
 Status CheckContext(const chaos::Experiment& experiment, const Ground& ground);
 // Somebody else's cluster.
 Result<GroundCluster> ReachCluster(const Ground& ground);
+// A ready, simulated cluster that is not yet reseeded. See seed_series.h.
+Result<GroundCluster> StartSimulated(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed);
 // Ready, or the reason why it is not.
 Result<GroundCluster> MakeCluster(const chaos::Experiment& experiment, const Ground& ground, uint64_t seed);
 

@@ -50,16 +50,24 @@ Link& Fabric::LinkBetween(Host& from, Host& to) {
   if (link) return *link;
   link = std::make_unique<Link>(&from, &to, from.ip + ">" + to.ip);
   link->random = scheduler_.MakeRandom(link->name);
-  link->usual = options_.loopback_delay;
-  if (&from != &to) {
-    // Links differ: each has a range of its own, so that one peer is always a little further.
-    int64_t low =
-        link->random.Between(options_.delay.low.count(), (options_.delay.low + options_.delay.high).count() / 2);
-    link->usual = {Duration(low), Duration(link->random.Between(low, options_.delay.high.count()))};
-  }
-  link->delay = link->usual;
+  DrawUsualDelay(*link);
   links_.push_back(link.get());
   return *link;
+}
+
+void Fabric::DrawUsualDelay(Link& link) const {
+  link.usual = options_.loopback_delay;
+  if (link.from != link.to) {
+    // Links differ: each has a range of its own, so that one peer is always a little further.
+    int64_t low =
+        link.random.Between(options_.delay.low.count(), (options_.delay.low + options_.delay.high).count() / 2);
+    link.usual = {Duration(low), Duration(link.random.Between(low, options_.delay.high.count()))};
+  }
+  link.delay = link.usual;
+}
+
+void Fabric::RedrawLinks() {
+  for (Link* link : links_) DrawUsualDelay(*link);
 }
 
 Duration Fabric::DrawDelay(Link& link, uint64_t draw) {

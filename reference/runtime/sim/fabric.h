@@ -51,6 +51,8 @@ class Fabric {
   // Undoes SetDelay and SetLoss on one link, or everywhere.
   void ResetLink(const std::string& from, const std::string& to);
   void ResetLinks();
+  // Gives each link a new range of usual delays.
+  void RedrawLinks();
   // Resets the streams between two hosts; returns how many there were.
   int ResetStreams(const std::string& a, const std::string& b);
   bool Reachable(const std::string& from, const std::string& to);
@@ -84,6 +86,7 @@ class Fabric {
   };
 
   Link& LinkBetween(Host& from, Host& to);
+  void DrawUsualDelay(Link& link) const;
   Host* Resolve(const std::string& name) const;
   Host& Named(const std::string& name) const;
   Result<Target> ParseTarget(const std::string& address, Host& self) const;

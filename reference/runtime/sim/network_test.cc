@@ -52,6 +52,23 @@ TEST_F(NetworkTest, BytesArriveInOrderAfterADelay) {
   EXPECT_LE(world_.Now() - sent, 500us);
 }
 
+TEST_F(NetworkTest, ANewSeedGivesALinkAnotherRangeOfDelays) {
+  Connect();
+  std::vector<Duration> shortest;
+  for (uint64_t seed = 1; seed <= 10; ++seed) {
+    world_.Reseed(seed);
+    shortest.push_back(1s);
+    for (int i = 0; i < 200; ++i) {
+      const Time sent = world_.Now();
+      accepted_->received.clear();
+      dialled_->stream->Write("x");
+      ASSERT_TRUE(Until([this] { return !accepted_->received.empty(); }).ok());
+      shortest.back() = std::min(shortest.back(), world_.Now() - sent);
+    }
+  }
+  EXPECT_GT(std::ranges::max(shortest) - std::ranges::min(shortest), 50us);
+}
+
 TEST_F(NetworkTest, StreamsOvertakeEachOtherButNeverThemselves) {
   Connect();
   std::string expected;

@@ -18,7 +18,10 @@ Scheduler::~Scheduler() {
 
 Random Scheduler::MakeRandom(const std::string& name) {
   Random random(StableHash(name, seed_));
-  random.set_observer([this, stream = &name](uint64_t value) { log_.Draw(now_, *stream, value); });
+  random.set_observer([this, stream = &name](uint64_t& value) {
+    if (later_seed_) value = StableHash({}, value ^ *later_seed_);
+    log_.Draw(now_, *stream, value);
+  });
   return random;
 }
 

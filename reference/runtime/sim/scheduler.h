@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <optional>
 #include <utility>
 
 #include "reference/base/random.h"
@@ -29,6 +30,8 @@ class Scheduler {
 
   // A stream of its own for one purpose, whose draws are logged under `name`. `name` must outlive it.
   Random MakeRandom(const std::string& name);
+  // From now on, the draws of all streams also depend on this seed.
+  void Reseed(uint64_t seed) { later_seed_ = StableHash("later", seed); }
 
   TimerId At(Time when, ProcessState* process, EventKind kind, Task task) {
     return queue_.Add(when < now_ ? now_ : when, {process, kind, std::move(task)});
@@ -62,6 +65,7 @@ class Scheduler {
   void Run(Event& event);
 
   uint64_t seed_;
+  std::optional<uint64_t> later_seed_;
   Time now_ = kStart;
   Duration skipped_{};
   DrawLog log_;

@@ -74,6 +74,12 @@ class World {
     return *actor;
   }
 
+  // Makes all later random choices depend on this seed too, including the latencies of links that are in use.
+  void Reseed(uint64_t seed) {
+    scheduler_.Reseed(seed);
+    fabric_.RedrawLinks();
+  }
+
   Fabric& network() { return fabric_; }
   SimDevice& disk(const std::string& name) { return Find(name).machine->device; }
   // Sets the wall clock off the true time, from now on; negative is behind.

@@ -134,6 +134,20 @@ TEST(World, DrawsOfOneProcessDoNotDisturbAnother) {
   EXPECT_EQ(plain.Spawn("a", "10.0.0.1").random().Next(), disturbed.Spawn("a", "10.0.0.1").random().Next());
 }
 
+TEST(World, ANewSeedReachesStreamsThatWereForkedBefore) {
+  const auto draws_after = [](uint64_t seed) {
+    World world({.seed = 5});
+    Random forked = world.Spawn("a", "10.0.0.1").random().Fork("jitter");
+    world.Reseed(seed);
+    return std::pair(forked.Next(), forked.Next());
+  };
+  EXPECT_EQ(draws_after(1), draws_after(1));
+  const auto [first, second] = draws_after(1);
+  const auto [other_first, other_second] = draws_after(2);
+  EXPECT_NE(first, other_first);
+  EXPECT_NE(first ^ other_first, second ^ other_second) << "the seeds must not differ by a constant";
+}
+
 TEST(World, RestartedProcessDrawsAnew) {
   World world({.seed = 5});
   uint64_t before = world.Spawn("a", "10.0.0.1").random().Next();
