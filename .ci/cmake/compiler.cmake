@@ -16,8 +16,12 @@ endif()
 add_compile_options(-fsigned-char -ffp-contract=off)
 # The Python extension module is linked from the same objects as the program.
 add_compile_options(-fPIC -fno-semantic-interposition)
-if(KP_X86_64)  # on ARM64, each function would take an entry of the GOT, and a static C library can reach only 4,096
+if(KP_X86_64)
   add_compile_options(-fno-plt)
+else()
+  # The static C library of ARM64 can reach only 4,096 entries of the GOT. Exported symbols would need more than that,
+  # and so would -fno-plt.
+  add_compile_options(-fvisibility=hidden -fvisibility-inlines-hidden)
 endif()
 add_compile_options(-fno-omit-frame-pointer)  # for `perf record -g`
 set(woven ${CMAKE_BINARY_DIR}/generated/woven)
