@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "fixtures/user/own_process.h"
 #include "reference/base/check.h"
 #include "reference/runtime/posix/processor_time.h"
 
@@ -348,8 +349,7 @@ size_t DeliverUntilFailure(JobPool& pool, size_t count, const JobPool::Work& wor
 std::string OutputIfPasses(const std::function<bool(size_t)>& passes, size_t job) {
   const int file = memfd_create("output", MFD_CLOEXEC);
   if (file < 0 || dup2(file, STDOUT_FILENO) < 0 || !passes(job) || std::fflush(stdout) != 0) return "";
-  std::string text(static_cast<size_t>(lseek(file, 0, SEEK_END)), '\0');
-  return pread(file, text.data(), text.size(), 0) == std::ssize(text) ? text : "";
+  return TextOfMemoryFile(file);
 }
 
 }  // namespace
