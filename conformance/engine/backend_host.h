@@ -79,11 +79,10 @@ class BackendHost {
   virtual std::string Remarks() const { return ""; }
   // In the parent, before a worker starts: what workers are given may have expired.
   virtual void Renew() {}
-  // In the parent, for hosts whose workers can inherit a started cluster. Expect announces each job of the first seed.
-  // Prepare returns true if the job will inherit one; it should then be the last job of its worker.
-  virtual void Expect(const conformance::Job&, const conformance::Entry&) {}
-  virtual bool Prepare(const conformance::Job&, const conformance::Entry&, int /*workers*/) { return false; }
-  virtual void DropPrepared() {}
+  // Jobs with the same key, other than "", can start from the same cluster. In a worker, Prepare starts that cluster
+  // for the next call of Run. A job has the same result without it.
+  virtual std::string StartKey(const conformance::Job&, const conformance::Entry&) const { return ""; }
+  virtual void Prepare(const conformance::Job&, const conformance::Entry&) {}
   // In a worker.
   virtual reports::TestResult Run(const conformance::Job& job, const conformance::Entry& entry) = 0;
   // After Start: what paces and judges the tests on a real cluster; null where they need neither.

@@ -15,10 +15,10 @@
 
 #include "chaos/mutants.h"
 #include "conformance/engine/conform_plan.h"
-#include "conformance/engine/job_pool.h"
 #include "conformance/engine/job_results.h"
 #include "conformance/engine/kill_matrix.h"
 #include "conformance/engine/progress.h"
+#include "fixtures/user/job_pool.h"
 
 namespace kp::cli {
 

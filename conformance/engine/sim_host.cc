@@ -4,7 +4,6 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
-#include "conformance/engine/booted_clusters.h"
 #include "reports/replay_command.h"
 
 namespace kp::cli {
@@ -31,9 +30,26 @@ TestResult NotReady(const Job& job) {
 
 TestResult RunInReadySim(fixtures::SimCluster& cluster, const ClusterShape& shape, const Entry& entry, const Job& job);
 
-// Under faults, each test has a start of its own, for variety. The store alone starts faster than a process forks.
+// Under faults, each test has a start of its own, for variety. The store alone starts too fast to gain anything.
 bool SharesStart(const ClusterShape& shape, const Entry& entry) {
   return !shape.faults && shape.experiment.empty() && entry.area() != kStoreArea;
+}
+
+// This stops compiling when an option is added.
+std::string KeyOfOptions(const fixtures::SimClusterOptions& options) {
+  const auto& [seed, members, apiservers, nodes, managers, store_only, dns, static_pods, release, joining, cloud,
+               storage_driver, device_driver, ingress, outside_identities, audited, way_to_api, least_severity,
+               kept_draws, tls, metrics_ports, dual_stack] = options;
+  CHECK(!way_to_api && kept_draws == 0);
+  std::string key = std::to_string(seed) + " ";
+  for (const int number : {members, apiservers, nodes, managers, release, static_cast<int>(least_severity)}) {
+    key += std::to_string(number) + " ";
+  }
+  for (const bool flag : {store_only, dns, static_pods, joining, cloud, storage_driver, device_driver, ingress,
+                          outside_identities, audited, tls, metrics_ports, dual_stack}) {
+    key += flag ? '1' : '0';
+  }
+  return key;
 }
 
 class SimHost : public BackendHost {
@@ -72,17 +88,21 @@ class SimHost : public BackendHost {
             {"simulated-runtime", 1},
             {"minor-release", shape_.release}};
   }
-  void Expect(const Job& job, const Entry& entry) override { booted_.Expect(SimOptions(shape_, entry, job)); }
-  // The workers wait while the parent starts a cluster.
-  bool Prepare(const Job& job, const Entry& entry, int workers) override {
-    return SharesStart(shape_, entry) && booted_.Prepare(SimOptions(shape_, entry, job), 3 * workers);
+  std::string StartKey(const Job& job, const Entry& entry) const override {
+    return SharesStart(shape_, entry) ? KeyOfOptions(SimOptions(shape_, entry, job)) : "";
   }
-  void DropPrepared() override { booted_ = {}; }
+  void Prepare(const Job& job, const Entry& entry) override {
+    prepared_ = std::make_unique<fixtures::SimCluster>(SimOptions(shape_, entry, job));
+    prepared_key_ = StartKey(job, entry);
+    if (!prepared_->AwaitReady()) prepared_.reset();
+  }
 
   TestResult Run(const Job& job, const Entry& entry) override {
     if (experiment_ && !BreaksByItself(entry)) return RunUnderExperiment(job, entry);
-    inherited_ = booted_.Take(SimOptions(shape_, entry, job));
-    if (inherited_) return RunInReadySim(*inherited_, shape_, entry, job);
+    if (prepared_) {
+      CHECK(std::exchange(prepared_key_, "used") == StartKey(job, entry));
+      return RunInReadySim(*prepared_, shape_, entry, job);
+    }
     Job attempt = job;
     while (true) {
       fixtures::SimCluster cluster(SimOptions(shape_, entry, job));
@@ -119,8 +139,8 @@ class SimHost : public BackendHost {
 
   ClusterShape shape_;
   std::optional<chaos::Experiment> experiment_;
-  BootedClusters booted_;
-  std::unique_ptr<fixtures::SimCluster> inherited_;  // kept, because destroying it would copy all of its pages
+  std::unique_ptr<fixtures::SimCluster> prepared_;
+  std::string prepared_key_;
 };
 
 TestResult RunBroken(fixtures::SimCluster& cluster, const Job& job) {

@@ -37,8 +37,6 @@ void SeedCrypto(uint64_t seed) {
   CHECK(RAND_set_rand_method(&method) == 1);
 }
 
-Random& CryptoRandom() { return Source(); }
-
 void UnseedCrypto() { CHECK(RAND_set_rand_method(nullptr) == 1); }
 
 }  // namespace kp::wire

@@ -4,15 +4,11 @@
 
 #include <cstdint>
 
-#include "reference/base/random.h"
-
 namespace kp::wire {
 
 // From now on the process takes all of OpenSSL's randomness from a stream with this seed. Not for
 // anything that is to keep a secret.
 void SeedCrypto(uint64_t seed);
-// That stream. Whoever keeps several simulations in one process saves and restores it.
-Random& CryptoRandom();
 // Back to the system's randomness.
 void UnseedCrypto();
 

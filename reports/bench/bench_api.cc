@@ -1,5 +1,5 @@
 // The API server with its store under common requests for pods, optionally beside kube-apiserver on etcd.
-#include "conformance/engine/job_pool.h"
+#include "fixtures/user/job_pool.h"
 #include "reference/api/codecs/json.h"
 #include "reports/bench/api_load.h"
 #include "reports/bench/bench.h"

@@ -44,16 +44,17 @@ spec:
 Result<double> SeedsASecond(const chaos::Experiment& experiment, uint64_t first, uint64_t count) {
   const double start = CpuSecondsWithChildren();
   const Ground ground;
-  SeedSeries series(experiment, ground);
-  for (uint64_t seed = first; seed < first + count; ++seed) {
-    const std::string verdict = series.Run(seed, [&](GroundCluster& made) {
-      const chaos::ExperimentResult result = chaos::RunExperiment(experiment, *made.cluster, {.seed = seed});
-      return result.outcome == reports::Outcome::kFail ? "failed: " + result.message : "done";
-    });
-    if (verdict == "done") continue;
-    return Status(Code::kDataLoss,
-                  "seed " + std::to_string(seed) + " " + (verdict.empty() ? "crashed or did not start" : verdict));
-  }
+  const auto work = [&](uint64_t seed, GroundCluster& made) {
+    const chaos::ExperimentResult result = chaos::RunExperiment(experiment, *made.cluster, {.seed = seed});
+    return result.outcome == reports::Outcome::kFail ? "seed " + std::to_string(seed) + " failed: " + result.message
+                                                     : "done";
+  };
+  std::string failure;
+  const size_t ended = RunSeeds({experiment, ground, first, count, /*workers=*/1}, work, [&](const std::string& text) {
+    if (text != "done" && failure.empty()) failure = text;
+  });
+  if (ended < count) failure = "seed " + std::to_string(first + ended) + " crashed or did not start";
+  if (!failure.empty()) return Status(Code::kDataLoss, failure);
   return static_cast<double>(count) / (CpuSecondsWithChildren() - start);
 }
 

@@ -14,6 +14,7 @@
 #include "conformance/engine/conform_plan.h"
 #include "conformance/engine/failure_list.h"
 #include "conformance/engine/fault_tally.h"
+#include "conformance/engine/job_order.h"
 #include "conformance/engine/job_results.h"
 #include "conformance/engine/kept_worlds.h"
 #include "conformance/engine/left_out.h"
@@ -289,28 +290,18 @@ class ConformRun {
   }
 
   void RunJobsOf(BackendHost& host) {
-    std::vector<size_t> jobs;
-    for (size_t i = 0; i < plan_.jobs.size(); ++i) {
-      if (plan_.jobs[i].host == &host) jobs.push_back(i);
-    }
-    for (const size_t i : jobs) host.Expect(plan_.jobs[i].job, *plan_.jobs[i].entry);
-    const auto prepare = [&](size_t index) {
-      const PlannedJob planned = plan_.At(index);
-      return host.Prepare(planned.job, *planned.entry, Workers(host));
-    };
+    JobOrder order(plan_, host);
     const bool simulated = host.backend() == fixtures::Backend::kSim;
     JobPool pool(env_, {.workers = Workers(host),
                         .deadline = options_.job_timeout,
                         .compute = simulated,
                         .batch = simulated ? kWorldsOfAProcess : 1,
-                        .prepare = prepare});
+                        .shared = order.SharedStarts(Workers(host))});
     pool_ = &pool;
-    size_t next = 0;
-    const auto take_next = [&]() -> std::optional<size_t> {
-      if (next >= jobs.size() * static_cast<size_t>(plan_.seeds)) return std::nullopt;
-      host.Renew();
-      const size_t turn = next++;
-      return turn / jobs.size() * plan_.jobs.size() + jobs[turn % jobs.size()];
+    const auto take_next = [&] {
+      const std::optional<size_t> next = order.Next();
+      if (next) host.Renew();
+      return next;
     };
     pool.Run(
         take_next, [this](size_t index) { return RunAndPrint(plan_.At(index)); },
@@ -319,7 +310,6 @@ class ConformRun {
           Take(ResultOfEnd(plan_.At(index).job, std::move(end)).result);
         });
     pool_ = nullptr;
-    host.DropPrepared();
   }
 
   std::map<size_t, const Entry*> TestsOf(const BackendHost& host, int round) const {

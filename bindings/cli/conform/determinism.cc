@@ -9,8 +9,8 @@
 #include <map>
 
 #include "bindings/cli/commands.h"
-#include "conformance/engine/job_pool.h"
 #include "conformance/engine/sim_host.h"
+#include "fixtures/user/job_pool.h"
 
 namespace kp::cli {
 namespace {

@@ -17,7 +17,7 @@
 #include "chaos/experiments/runner/experiment_journal.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/shrink/reduce.h"
-#include "conformance/engine/job_pool.h"
+#include "fixtures/user/job_pool.h"
 #include "fixtures/user/own_process.h"
 #include "fixtures/user/user_kubeconfig.h"
 #include "reference/api/codecs/yaml.h"
@@ -105,20 +105,16 @@ class Trial {
   // collected only for --out.
   int CountPassingSeeds(reports::RunRecord& passed) const {
     const bool collects = !options_.output.empty();
-    SeedSeries series(experiment_, options_.ground);
-    const auto work = [&](size_t index) {
-      const uint64_t seed = options_.seed + index;
+    const auto work = [&](uint64_t seed, GroundCluster& ground) {
       const runtime::posix::PosixEnv clock({.name = "chaos"});
       reports::RunRecord record = NewRecord(seed, clock.Wall());
       const Time begun = clock.Now();
-      return series.Run(seed, [&](GroundCluster& ground) {
-        if (!chaos::CheckExperiment(experiment_, *ground.cluster).ok()) return std::string();
-        const ExperimentResult result = Play(ground, seed, /*quiet=*/true);
-        if (result.outcome != Outcome::kPass) return std::string();
-        record.server = ground.cluster->ServerIdentity();
-        record.duration = clock.Now() - begun;
-        return collects ? reports::RenderJson(WithResult(std::move(record), result)) : "pass";
-      });
+      if (!chaos::CheckExperiment(experiment_, *ground.cluster).ok()) return std::string();
+      const ExperimentResult result = Play(ground, seed, /*quiet=*/true);
+      if (result.outcome != Outcome::kPass) return std::string();
+      record.server = ground.cluster->ServerIdentity();
+      record.duration = clock.Now() - begun;
+      return collects ? reports::RenderJson(WithResult(std::move(record), result)) : "pass";
     };
     const auto collect = [&](const std::string& text) {
       if (!collects) return;
@@ -126,10 +122,8 @@ class Trial {
       CHECK(record.ok()) << record.status().message();
       AddResult(*record, passed);
     };
-    const auto ends_group = [&](size_t index) {
-      return SharedStartOf(experiment_, options_.seed + index) != SharedStartOf(experiment_, options_.seed + index + 1);
-    };
-    return static_cast<int>(RunUntilFailure(static_cast<size_t>(options_.seeds), work, collect, ends_group));
+    const SeedSeries series{experiment_, options_.ground, options_.seed, static_cast<size_t>(options_.seeds)};
+    return static_cast<int>(RunSeeds(series, work, collect));
   }
 
   bool Simulated() const { return !options_.ground.foreign() && options_.ground.backend == "sim"; }

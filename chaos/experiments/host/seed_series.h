@@ -7,26 +7,26 @@
 #include <string>
 
 #include "chaos/experiments/host/experiment_cluster.h"
+#include "fixtures/user/job_pool.h"
 
 namespace kp::cli {
 
 // The seed with which the cluster of `seed` starts, or nothing if it has its own start.
 std::optional<uint64_t> SharedStartOf(const chaos::Experiment& experiment, uint64_t seed);
 
-// Runs simulated seeds one after another. Each gets the same cluster as from MakeCluster, but a group starts only once.
-class SeedSeries {
- public:
-  using Work = std::function<std::string(GroundCluster& ground)>;
-
-  SeedSeries(const chaos::Experiment& experiment, const Ground& ground) : experiment_(experiment), ground_(ground) {}
-  // `work` may run in a fork. Returns its text, or "" if the cluster does not start or the fork crashes.
-  std::string Run(uint64_t seed, const Work& work);
-
- private:
-  const chaos::Experiment& experiment_;
-  const Ground& ground_;
-  uint64_t start_ = 0;
-  std::optional<GroundCluster> started_;
+struct SeedSeries {
+  const chaos::Experiment& experiment;
+  const Ground& ground;
+  uint64_t first = 1;
+  size_t count = 1;
+  int workers = Cores();
 };
+
+using SeedWork = std::function<std::string(uint64_t seed, GroundCluster& ground)>;
+
+// Runs simulated seeds in other processes, as RunUntilFailure does. Each gets the same cluster as from MakeCluster. A
+// seed also fails if its cluster does not start.
+size_t RunSeeds(const SeedSeries& series, const SeedWork& work,
+                const std::function<void(const std::string&)>& on_result);
 
 }  // namespace kp::cli

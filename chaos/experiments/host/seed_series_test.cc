@@ -30,7 +30,7 @@ int LeaderOf(fixtures::Cluster& cluster) {
 }
 
 // The leader, its successor after a crash, and the hash of the transcript.
-std::string Failover(GroundCluster& ground) {
+std::string Failover(uint64_t, GroundCluster& ground) {
   auto& cluster = dynamic_cast<fixtures::SimCluster&>(*ground.cluster);
   const std::string first = std::to_string(LeaderOf(cluster));
   cluster.world().Crash("store-" + first);
@@ -43,14 +43,12 @@ TEST(SeedSeries, GivesEachSeedTheClusterThatItHasAlone) {
   const Ground ground;
   for (const uint64_t first : {30, 46}) {
     std::map<uint64_t, std::string> in_series;
-    {
-      SeedSeries series(kExperiment, ground);
-      for (uint64_t seed = first; seed < first + 4; ++seed) in_series[seed] = series.Run(seed, Failover);
-    }
+    const auto collect = [&](const std::string& text) { in_series.emplace(first + in_series.size(), text); };
+    ASSERT_EQ(RunSeeds({kExperiment, ground, first, 5, 1}, Failover, collect), 5U);
     for (const auto& [seed, result] : in_series) {
       auto alone = MakeCluster(kExperiment, ground, seed);
       ASSERT_TRUE(alone.ok()) << alone.status().ToString();
-      EXPECT_EQ(result, Failover(*alone)) << "seed " << seed;
+      EXPECT_EQ(result, Failover(seed, *alone)) << "seed " << seed;
     }
   }
 }
@@ -58,12 +56,10 @@ TEST(SeedSeries, GivesEachSeedTheClusterThatItHasAlone) {
 // Without a new term, the followers would keep the election timeouts of the start.
 TEST(SeedSeries, SeedsOfOneStartHaveDifferentLeadersAndSuccessors) {
   const Ground ground;
-  SeedSeries series(kExperiment, ground);
+  ASSERT_EQ(SharedStartOf(kExperiment, 47), 32U);
   std::set<std::string> failovers;
-  for (uint64_t seed = 32; seed < 48; ++seed) {
-    ASSERT_EQ(SharedStartOf(kExperiment, seed), 32U);
-    failovers.insert(series.Run(seed, Failover).substr(0, 2));
-  }
+  const auto collect = [&](const std::string& text) { failovers.insert(text.substr(0, 2)); };
+  ASSERT_EQ(RunSeeds({kExperiment, ground, 32, 16}, Failover, collect), 16U);
   EXPECT_GT(failovers.size(), 3U) << "of the six pairs that three members can make";
 }
 

@@ -1,0 +1,80 @@
+#include "reference/runtime/posix/memory_snapshot.h"
+
+#include <gtest/gtest.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstring>
+#include <list>
+#include <string>
+#include <thread>
+
+#include "reference/base/check.h"
+
+namespace kp::runtime::posix {
+namespace {
+
+#ifdef KP_SANITIZED
+constexpr int kAllTurns = 1;
+#else
+constexpr int kAllTurns = 5;
+#endif
+
+// Returns the number of turns out of five that a fork has made, or -1 if a CHECK has failed.
+int TurnsInFork(const std::function<void(size_t)>& turn) {
+  const pid_t child = fork();
+  if (child == 0) _exit(static_cast<int>(RepeatFromSnapshot(5, turn)));
+  int status = 0;
+  waitpid(child, &status, 0);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+}
+
+char* MapPrivate(size_t bytes) {
+  return static_cast<char*>(mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0));
+}
+
+TEST(RepeatFromSnapshot, RestoresVariablesOfEveryStorageClass) {
+  static int in_data = 7;
+  static int in_bss = 0;
+  thread_local int in_thread = 7;
+  int on_stack = 7;
+  std::list<std::string> on_heap(100, std::string(1000, 'a'));
+  const auto turn = [&](size_t) {
+    CHECK(in_data++ == 7 && in_bss++ == 0 && in_thread++ == 7 && on_stack++ == 7);
+    CHECK(std::ranges::count(on_heap, std::string(1000, 'a')) == 100);
+    on_heap.clear();
+    on_heap.resize(20'000, std::string(1000, 'b'));  // moves the program break
+  };
+  EXPECT_EQ(TurnsInFork(turn), kAllTurns);
+}
+
+TEST(RepeatFromSnapshot, RestoresPagesThatWereUntouchedOrHaveBeenDiscarded) {
+  constexpr size_t kHalf = 6 << 20;
+  char* const bytes = MapPrivate(2 * kHalf);
+  std::memset(bytes, 'a', kHalf);
+  const auto turn = [&](size_t number) {
+    CHECK(std::count(bytes, bytes + kHalf, 'a') == kHalf && std::count(bytes + kHalf, bytes + 2 * kHalf, 0) == kHalf);
+    std::memset(bytes + kHalf, 'b', kHalf);
+    char* const discarded = bytes + (number << 20);
+    madvise(discarded, 1 << 20, MADV_DONTNEED);
+    CHECK(*discarded == 0);  // maps the shared page of zeros
+  };
+  EXPECT_EQ(TurnsInFork(turn), kAllTurns);
+  munmap(bytes, 2 * kHalf);
+}
+
+TEST(RepeatFromSnapshot, StopsAfterATurnThatLeavesSomethingInTheKernel) {
+  EXPECT_EQ(TurnsInFork([](size_t) { MapPrivate(1 << 20); }), 1);
+  EXPECT_EQ(TurnsInFork([](size_t) { CHECK(dup(STDERR_FILENO) >= 0); }), 1);
+  std::thread([] {}).join();  // the next thread reuses this stack, and needs no new mapping
+  EXPECT_EQ(TurnsInFork([](size_t) { std::thread(pause).detach(); }), 1);
+  const auto leave_child = [](size_t) {
+    if (fork() == 0) _exit(0);
+  };
+  EXPECT_EQ(TurnsInFork(leave_child), 1);
+}
+
+}  // namespace
+}  // namespace kp::runtime::posix
