@@ -4,6 +4,7 @@
 
 #include "chaos/api/component_doors.h"
 #include "chaos/faults/nemesis.h"
+#include "reference/api/schema.h"
 #include "reports/replay_command.h"
 
 namespace kp::cli {
@@ -57,7 +58,10 @@ class SimHost : public BackendHost {
   explicit SimHost(const ClusterShape& shape) : shape_(shape) {}
 
   fixtures::Backend backend() const override { return fixtures::Backend::kSim; }
-  Status Look() override { return ReadExperimentOf(shape_, experiment_); }
+  Status Look() override {
+    api::RegistryOf(shape_.release);  // otherwise each worker would parse the schemas, and restore them after each test
+    return ReadExperimentOf(shape_, experiment_);
+  }
   // A cluster of a job's own is as large as its behaviour needs.
   conformance::Capabilities Offers(const Entry& entry) const override {
     return {{"nodes", std::max<int64_t>(shape_.nodes, NeededNodes(entry))},

@@ -434,7 +434,7 @@ int RunConform(int argc, char** argv) {
   Result<ConformOptions> parsed = ParseConformOptions(argc, argv);
   if (!parsed.ok()) return Complain(kUsage, parsed.error().message());
   ConformOptions& options = *parsed;
-  // Each simulated test forks this process. That takes less time if its heap is in huge pages.
+  // Workers fork and restore this heap. That takes less time if it is in huge pages.
   if (std::ranges::count(options.backends, Backend::kSim) > 0) runtime::posix::GrowHeapInLargeSteps();
   if (Status chosen = ChooseImage(options.shape); !chosen.ok()) return Complain(kUsage, chosen.message());
   std::vector<KeptWorld> worlds;

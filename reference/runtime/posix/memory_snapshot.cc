@@ -1,6 +1,7 @@
 // Nothing in this file allocates from the heap, which it saves and overwrites.
 #include "reference/runtime/posix/memory_snapshot.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -46,23 +47,34 @@ bool ForEachMapping(const Visit& visit) {
   return true;
 }
 
-// A hash of the mappings and the lowest free file descriptor, or 0 if the process has children or other threads.
+uint64_t HashOfDescriptors() {
+  alignas(dirent64) char entries[4096];
+  const int directory = open("/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  uint64_t hash = 0;
+  for (ssize_t size = 0; (size = getdents64(directory, entries, sizeof entries)) > 0;) {
+    for (const char* at = entries; at < entries + size; at += reinterpret_cast<const dirent64*>(at)->d_reclen) {
+      hash = StableHash(at + offsetof(dirent64, d_name), hash);
+    }
+  }
+  close(directory);
+  return hash;
+}
+
+// A hash of the mappings and the file descriptors, or 0 if the process has children or other threads.
 uint64_t KernelState() {
   constexpr nlink_t kLinksWithOneThread = 3;
   struct stat tasks {};
   siginfo_t child{};
   if (stat("/proc/self/task", &tasks) != 0 || tasks.st_nlink > kLinksWithOneThread) return 0;
   if (waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT) == 0) return 0;
-  const int free_descriptor = open("/", O_PATH | O_CLOEXEC);
-  close(free_descriptor);
-  auto hash = static_cast<uint64_t>(free_descriptor);
+  uint64_t hash = HashOfDescriptors();
   const bool is_read = ForEachMapping([&](std::string_view line) {
     if (!line.ends_with("[heap]") && !line.ends_with("[stack]")) hash = StableHash(line, hash);
   });
   return is_read ? hash : 0;
 }
 
-// The flags of pages from /proc/self/pagemap. They only save work: without them, every page counts as written.
+// The flags of pages from /proc/self/pagemap.
 class PageFlags {
  public:
   static constexpr uint64_t kPresent = uint64_t{1} << 63;
@@ -73,28 +85,29 @@ class PageFlags {
   static bool IsAbsent(uint64_t flags) { return (flags & (kPresent | kSwapped)) == 0; }
   static bool IsShared(uint64_t flags) { return (flags & kWritten) == kPresent; }
 
-  // An emulator may report the pages at other addresses.
-  PageFlags() { is_usable_ = (Of(reinterpret_cast<char*>(this), page_)[0] & kWritten) == kWritten; }
+  PageFlags() = default;
   PageFlags(const PageFlags&) = delete;
   PageFlags& operator=(const PageFlags&) = delete;
   ~PageFlags() { close(file_); }
 
   size_t page() const { return page_; }
-  // For at most a huge page. The result is valid until the next call.
+  // An emulator may report the pages at other addresses.
+  bool IsUsable() { return Read(reinterpret_cast<char*>(this), 1) && (flags_[0] & kWritten) == kWritten; }
+  // For at most a huge page. The result is valid until the next call. Pages count as written if the file fails.
   std::span<const uint64_t> Of(const char* begin, size_t size) {
-    const std::span flags(flags_.data(), size / page_);
-    const auto offset = static_cast<off_t>(reinterpret_cast<uintptr_t>(begin) / page_ * sizeof(uint64_t));
-    const auto bytes = static_cast<ssize_t>(flags.size_bytes());
-    if (!is_usable_ || pread(file_, flags.data(), flags.size_bytes(), offset) != bytes) {
-      std::fill(flags.begin(), flags.end(), kWritten);
-    }
-    return flags;
+    if (!Read(begin, size / page_)) flags_.fill(kWritten);
+    return {flags_.data(), size / page_};
   }
 
  private:
+  bool Read(const char* begin, size_t pages) {
+    const auto offset = static_cast<off_t>(reinterpret_cast<uintptr_t>(begin) / page_ * sizeof(uint64_t));
+    const size_t bytes = pages * sizeof(uint64_t);
+    return pread(file_, flags_.data(), bytes, offset) == static_cast<ssize_t>(bytes);
+  }
+
   const int file_ = open("/proc/self/pagemap", O_RDONLY | O_CLOEXEC);
   const size_t page_ = static_cast<size_t>(getpagesize());
-  bool is_usable_ = true;
   std::array<uint64_t, kMostSmallPages> flags_ = {};
 };
 
@@ -227,10 +240,16 @@ class MemorySnapshot {
 
 }  // namespace
 
-[[gnu::noinline]] size_t RepeatFromSnapshot(size_t count, const std::function<void(size_t)>& turn) {
+bool CanRestoreMemory() {
 #ifdef KP_SANITIZED
-  count = std::min<size_t>(count, 1);  // their shadow memory takes terabytes
+  return false;  // their shadow memory takes terabytes
+#else
+  return PageFlags().IsUsable();
 #endif
+}
+
+[[gnu::noinline]] size_t RepeatFromSnapshot(size_t count, const std::function<void(size_t)>& turn) {
+  if (!CanRestoreMemory() || KernelState() == 0) count = std::min<size_t>(count, 1);
   char boundary = 0;
   if (count == 1) turn(0);
   return count > 1 ? RepeatBelow(&boundary, count, turn) : count;

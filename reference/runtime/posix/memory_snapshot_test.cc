@@ -16,11 +16,11 @@
 namespace kp::runtime::posix {
 namespace {
 
-#ifdef KP_SANITIZED
-constexpr int kAllTurns = 1;
-#else
-constexpr int kAllTurns = 5;
-#endif
+class MemorySnapshotTest : public testing::Test {
+  void SetUp() override {
+    if (!CanRestoreMemory()) GTEST_SKIP() << "not run: memory cannot be restored here";
+  }
+};
 
 // Returns the number of turns out of five that a fork has made, or -1 if a CHECK has failed.
 int TurnsInFork(const std::function<void(size_t)>& turn) {
@@ -35,7 +35,7 @@ char* MapPrivate(size_t bytes) {
   return static_cast<char*>(mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0));
 }
 
-TEST(RepeatFromSnapshot, RestoresVariablesOfEveryStorageClass) {
+TEST_F(MemorySnapshotTest, RestoresVariablesOfEveryStorageClass) {
   static int in_data = 7;
   static int in_bss = 0;
   thread_local int in_thread = 7;
@@ -47,10 +47,10 @@ TEST(RepeatFromSnapshot, RestoresVariablesOfEveryStorageClass) {
     on_heap.clear();
     on_heap.resize(20'000, std::string(1000, 'b'));  // moves the program break
   };
-  EXPECT_EQ(TurnsInFork(turn), kAllTurns);
+  EXPECT_EQ(TurnsInFork(turn), 5);
 }
 
-TEST(RepeatFromSnapshot, RestoresPagesThatWereUntouchedOrHaveBeenDiscarded) {
+TEST_F(MemorySnapshotTest, RestoresPagesThatWereUntouchedOrHaveBeenDiscarded) {
   constexpr size_t kHalf = 6 << 20;
   char* const bytes = MapPrivate(2 * kHalf);
   std::memset(bytes, 'a', kHalf);
@@ -61,13 +61,13 @@ TEST(RepeatFromSnapshot, RestoresPagesThatWereUntouchedOrHaveBeenDiscarded) {
     madvise(discarded, 1 << 20, MADV_DONTNEED);
     CHECK(*discarded == 0);  // maps the shared page of zeros
   };
-  EXPECT_EQ(TurnsInFork(turn), kAllTurns);
+  EXPECT_EQ(TurnsInFork(turn), 5);
   munmap(bytes, 2 * kHalf);
 }
 
-TEST(RepeatFromSnapshot, StopsAfterATurnThatLeavesSomethingInTheKernel) {
+TEST_F(MemorySnapshotTest, StopsAfterATurnThatLeavesSomethingInTheKernel) {
   EXPECT_EQ(TurnsInFork([](size_t) { MapPrivate(1 << 20); }), 1);
-  EXPECT_EQ(TurnsInFork([](size_t) { CHECK(dup(STDERR_FILENO) >= 0); }), 1);
+  EXPECT_EQ(TurnsInFork([](size_t) { dup2(STDERR_FILENO, 200); }), 1);
   std::thread([] {}).join();  // the next thread reuses this stack, and needs no new mapping
   EXPECT_EQ(TurnsInFork([](size_t) { std::thread(pause).detach(); }), 1);
   const auto leave_child = [](size_t) {
