@@ -218,7 +218,7 @@
   by: [store/lease/put-without-one-detaches-the-key, store/lease/a-key-moves-to-another]
   in: reference/store/state/mvcc.cc
   before: if (old) Detach(*old);
-  insert: if (old) kv.lease = old->lease;
+  insert: if (old) kv.lease = old->lease();
 - name: store-takes-any-lease
   breaks: a put with a lease that does not exist is refused with another text
   by: [store/lease/must-exist]
@@ -530,7 +530,7 @@
   breaks: ignore_lease takes the lease away
   by: [store/put/ignore-lease-keeps-it]
   in: reference/store/state/mvcc.cc
-  replace: if (request.ignore_lease) kv.lease = old->lease;
+  replace: if (request.ignore_lease) kv.lease = old->lease();
 - name: store-ignores-and-takes
   breaks: ignore_value and ignore_lease go with a value and a lease
   by: [store/put/ignore-value-takes-none, store/put/ignore-lease-takes-none]
@@ -859,7 +859,7 @@
   with: |-
     const KeyValue& all = *event.kv;
     const KeyValuePtr part =
-        KeyValue::Make({std::string(all.key()), std::string(all.value()), all.create_revision, all.mod_revision});
+        KeyValue::Make({std::string(all.key()), std::string(all.value()), all.create_revision(), all.mod_revision});
     const KeyValue& kv = *part;
 - name: store-keeps-compacted-former-pairs
   breaks: a former pair that is compacted is told

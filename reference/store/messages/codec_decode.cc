@@ -11,14 +11,23 @@ namespace {
 
 namespace pb = etcdserverpb;
 
+// The only tag with two bytes is that of a Compare's range_end. The creation of a pod compares its namespace's quotas.
+constexpr int kFieldOfRangeEnd = 64;
+constexpr std::string_view kTagOfRangeEnd = "\x82\x04";
+
 // Walks the fields of a message: on_number(field, value), on_bytes(field, bytes). False for what it does not know,
 // which is then protobuf's to judge.
 template <typename OnNumber, typename OnBytes>
 bool WalkFields(std::string_view bytes, OnNumber on_number, OnBytes on_bytes) {
   while (!bytes.empty()) {
-    const auto tag = static_cast<unsigned char>(bytes.front());
-    bytes.remove_prefix(1);
+    int tag = static_cast<unsigned char>(bytes.front());
     bool known = tag >= 8 && tag < 0x80;  // there is no field 0
+    if (!known && bytes.starts_with(kTagOfRangeEnd)) {
+      tag = kFieldOfRangeEnd << 3 | 2;
+      known = true;
+      bytes.remove_prefix(1);
+    }
+    bytes.remove_prefix(1);
     if ((tag & 7) == 0) {
       const auto value = raft::ConsumeVarint(bytes);
       known = known && value && on_number(tag >> 3, static_cast<int64_t>(*value));
@@ -94,7 +103,8 @@ bool ReadQuickly(std::string_view bytes, Compare& compare) {
       },
       [&compare](int field, std::string_view value) {
         if (field == 3) compare.key.assign(value);
-        return field == 3;
+        if (field == kFieldOfRangeEnd) compare.range_end.assign(value);
+        return field == 3 || field == kFieldOfRangeEnd;
       });
   return known && field_of_number - kFieldOfVersion == static_cast<int>(compare.target);
 }

@@ -279,10 +279,13 @@ TEST(Codec, AComparedNumberIsThatOfItsTarget) {
 
 // An unknown field leaves the whole request to protobuf.
 TEST(Codec, ADamagedTransactionIsReadAsProtobufReadsIt) {
-  const std::string whole = EncodeRequest(TxnRequest{
-      .compares = {{.result = Compare::Result::kLess, .target = Compare::Target::kMod, .key = "k", .number = 300}},
-      .success = {PutRequest{.key = "k", .value = "v", .lease = 9}},
-      .failure = {RangeRequest{.key = "k"}}});
+  const std::string whole = EncodeRequest(TxnRequest{.compares = {{.result = Compare::Result::kLess,
+                                                                   .target = Compare::Target::kMod,
+                                                                   .key = "k",
+                                                                   .range_end = "l",
+                                                                   .number = 300}},
+                                                     .success = {PutRequest{.key = "k", .value = "v", .lease = 9}},
+                                                     .failure = {RangeRequest{.key = "k"}}});
   const std::string unknown_field = "\x78\x01";
   for (size_t at = 0; at < whole.size(); ++at) {
     for (int byte = 0; byte < 256; ++byte) {

@@ -24,7 +24,7 @@ using ValuePlace = uint64_t;
 inline constexpr ValuePlace kNoPlace = 0;
 
 // One version of a key. Shared by the index, the event log and every reply, never changed. A store may hold a great
-// many, so the versions of a key share its name, and the value can move to a file.
+// many, so consecutive versions share what rarely changes, and the value can move to a file.
 class KeyValue {
  public:
   template <typename Text>
@@ -47,21 +47,21 @@ class KeyValue {
   KeyValue(const KeyValue&) = delete;
   KeyValue& operator=(const KeyValue&) = delete;
 
-  std::string_view key() const { return {reinterpret_cast<const char*>(name_ + 1), name_->size}; }
+  std::string_view key() const { return {reinterpret_cast<const char*>(common_ + 1), common_->size}; }
   std::string_view value() const {
     CHECK(!aside_) << "the value of " << key() << " at " << mod_revision << " is kept elsewhere";
     return {value_ == nullptr ? nullptr : value_ + sizeof(ValuePlace), value_size_};
   }
   size_t value_size() const { return value_size_; }
   Fields fields() const {
-    return {std::string(key()), std::string(value()), create_revision, mod_revision, version, lease, sub};
+    return {std::string(key()), std::string(value()), create_revision(), mod_revision, version, lease(), sub};
   }
   bool tombstone() const { return version == 0; }
+  Revision create_revision() const { return tombstone() ? 0 : common_->create_revision; }
+  LeaseId lease() const { return tombstone() ? 0 : common_->lease; }
 
-  const Revision create_revision;
   const Revision mod_revision;
   const int64_t version;
-  const LeaseId lease;
   const uint32_t sub;
 
   // The store may keep a value only in a file. Only Mvcc ever holds such versions.
@@ -85,39 +85,45 @@ class KeyValue {
 
  private:
   friend class KeyValuePtr;
-  struct Name {  // its bytes follow
+  struct Common {  // the bytes of the key follow
+    Revision create_revision;
+    LeaseId lease;
     uint32_t holders;
     uint32_t size;
   };
-  static Name* MakeName(std::string_view key) {
-    Name* name = new (::operator new(sizeof(Name) + key.size())) Name{0, static_cast<uint32_t>(key.size())};
-    key.copy(reinterpret_cast<char*>(name + 1), key.size());
-    return name;
+  static Common* CommonFor(const View& fields, const KeyValue* sibling) {
+    if (sibling != nullptr && fields.version == 0) return sibling->common_;
+    if (sibling != nullptr && sibling->common_->create_revision == fields.create_revision &&
+        sibling->common_->lease == fields.lease) {
+      return sibling->common_;
+    }
+    const auto size = static_cast<uint32_t>(fields.key.size());
+    Common* common = new (::operator new(sizeof(Common) + size)) Common{fields.create_revision, fields.lease, 0, size};
+    fields.key.copy(reinterpret_cast<char*>(common + 1), size);
+    return common;
   }
-  KeyValue(const View& fields, Name* name)
-      : create_revision(fields.create_revision),
-        mod_revision(fields.mod_revision),
+  KeyValue(const View& fields, Common* common)
+      : mod_revision(fields.mod_revision),
         version(fields.version),
-        lease(fields.lease),
         sub(fields.sub),
         value_size_(static_cast<uint32_t>(fields.value.size())),
-        name_(name),
+        common_(common),
         value_(fields.value.empty() ? nullptr : new char[sizeof(ValuePlace) + fields.value.size()]) {
-    ++name_->holders;
+    ++common_->holders;
     if (value_ == nullptr) return;
     NoteLogPlace(kNoPlace);
     std::memcpy(value_ + sizeof(ValuePlace), fields.value.data(), value_size_);
   }
   ~KeyValue() {
     if (!aside_) delete[] value_;
-    if (--name_->holders == 0) ::operator delete(name_);
+    if (--common_->holders == 0) ::operator delete(common_);
   }
 
   const uint32_t value_size_;
   mutable uint32_t checksum_ = 0;
   mutable uint32_t holders_ : 31 = 0;
   mutable uint32_t aside_ : 1 = 0;
-  Name* const name_;
+  Common* const common_;
   union {
     mutable char* value_;       // its place in the log, followed by its bytes
     mutable ValuePlace place_;  // when it is aside
@@ -155,7 +161,7 @@ class KeyValuePtr {
 
 inline KeyValuePtr KeyValue::Make(const View& fields, const KeyValue* sibling) {
   CHECK(fields.key.size() <= UINT32_MAX && fields.value.size() <= UINT32_MAX);
-  return KeyValuePtr(new KeyValue(fields, sibling != nullptr ? sibling->name_ : MakeName(fields.key)));
+  return KeyValuePtr(new KeyValue(fields, CommonFor(fields, sibling)));
 }
 
 inline KeyValuePtr KeyValue::Make(const Fields& fields) {

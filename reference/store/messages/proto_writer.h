@@ -40,19 +40,19 @@ class ProtoWriter {
   // A pair as a message of its own.
   void Fields(const KeyValue& kv, Value value = Value::kWith) {
     Bytes(1, kv.key());
-    Int(2, kv.create_revision);
+    Int(2, kv.create_revision());
     Int(3, kv.mod_revision);
     Int(4, kv.version);
     if (value == Value::kWith) Bytes(5, kv.value());
-    Int(6, kv.lease);
+    Int(6, kv.lease());
   }
   void Append(std::string_view fields) { out_.append(fields); }
   void Reserve(size_t more) { out_.reserve(out_.size() + more); }
   std::string Take() { return std::move(out_); }
 
   static size_t Size(const KeyValue& kv, Value value) {
-    return BytesSize(kv.key()) + IntSize(kv.create_revision) + IntSize(kv.mod_revision) + IntSize(kv.version) +
-           (value == Value::kWith ? BytesSize(kv.value()) : 0) + IntSize(kv.lease);
+    return BytesSize(kv.key()) + IntSize(kv.create_revision()) + IntSize(kv.mod_revision) + IntSize(kv.version) +
+           (value == Value::kWith ? BytesSize(kv.value()) : 0) + IntSize(kv.lease());
   }
 
   // Of a whole pair as a field below 16.

@@ -110,7 +110,7 @@ void ContestCall::OnEntered(const Result<TxnResponse>& result) {
   const auto& found = std::get<RangeResponse>(result->responses[1]);
   if (found.kvs.empty()) return Fail(ErrorSessionExpired());
   const KeyValue& kv = *found.kvs[0];
-  created_ = kv.create_revision;
+  created_ = kv.create_revision();
   const bool first = std::get<RangeResponse>(result->responses[2]).kvs[0]->key() == key_;
   if (kv.value() == value_) return WaitUnless(first, result->revision);
   // There already with another value: the new one is proclaimed.
@@ -154,7 +154,7 @@ void ContestCall::LookAgain() {
     if (!status.ok()) return Fail(status);
     const Mvcc& store = contests_.member_.store();
     const auto own = store.Range({.key = key_});
-    if (own->kvs.empty() || own->kvs[0]->create_revision != created_) return Fail(ErrorSessionExpired());
+    if (own->kvs.empty() || own->kvs[0]->create_revision() != created_) return Fail(ErrorSessionExpired());
     const auto oldest = store.Range(OldestOf(prefix_));
     if (oldest->kvs[0]->key() != key_) return;
     OnWon(contests_.member_.Header(store.revision()));

@@ -148,7 +148,7 @@ TEST_F(ContestTest, ProclaimsAndResignsByTheKeyThatWasWon) {
   EXPECT_EQ(proclaimed.header().revision(), member->store().revision());
   const KeyValuePtr kv = member->store().Range({.key = "e/1f"})->kvs.at(0);
   EXPECT_EQ(kv->value(), "new");
-  EXPECT_EQ(kv->lease, 0x1f) << "it still goes with its lease";
+  EXPECT_EQ(kv->lease(), 0x1f) << "it still goes with its lease";
   v3electionpb::ResignRequest resign;
   EXPECT_EQ(Call(service + "Resign", resign.SerializeAsString()).status(), ErrorMissingLeaderKey());
   resign.mutable_leader();

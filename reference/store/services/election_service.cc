@@ -18,10 +18,10 @@ std::string DescribeLeader(const ReplyHeader& header, const KeyValue& kv) {
   SetHeader(response, header);
   response.mutable_kv()->set_key(std::string(kv.key()));
   response.mutable_kv()->set_value(std::string(kv.value()));
-  response.mutable_kv()->set_create_revision(kv.create_revision);
+  response.mutable_kv()->set_create_revision(kv.create_revision());
   response.mutable_kv()->set_mod_revision(kv.mod_revision);
   response.mutable_kv()->set_version(kv.version);
-  response.mutable_kv()->set_lease(kv.lease);
+  response.mutable_kv()->set_lease(kv.lease());
   return response.SerializeAsString();
 }
 
@@ -115,7 +115,7 @@ class ObserveStream : public transport::GrpcServerStreamHandler, private WatchSi
   void ReportIfNew(Revision revision) {
     const KeyValue* leader = nullptr;
     for (const auto& [key, kv] : keys_) {
-      if (leader == nullptr || kv->create_revision < leader->create_revision) leader = kv.get();
+      if (leader == nullptr || kv->create_revision() < leader->create_revision()) leader = kv.get();
     }
     if (leader == nullptr) return;
     if (leader->key() == reported_key_ && leader->mod_revision == reported_revision_) return;

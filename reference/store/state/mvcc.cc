@@ -15,8 +15,8 @@ Result<Response> Mvcc::Apply(const Command& command) {
 }
 
 void Mvcc::Writer::Detach(const KeyValue& kv) {
-  if (kv.lease == 0) return;
-  if (auto lease = store_.leases_.find(kv.lease); lease != store_.leases_.end())
+  if (kv.lease() == 0) return;
+  if (auto lease = store_.leases_.find(kv.lease()); lease != store_.leases_.end())
     lease->second.keys.erase(std::string(kv.key()));
 }
 
@@ -40,15 +40,14 @@ KeyValuePtr Mvcc::Previous(const History& history, size_t version, Revision revi
 }
 
 PutResponse Mvcc::Writer::Put(const PutRequest& request) {
-  const History* known = store_.index_cache_.Find(store_.index_, request.key);
-  History& history = known != nullptr ? const_cast<History&>(*known) : store_.index_[request.key];
+  History& history = store_.index_cache_.FindOrAdd(store_.index_, request.key);
   KeyValuePtr old = history.empty() || history.back()->tombstone() ? nullptr : history.back();
   if (request.ignore_value || request.prev_kv) old = store_.Whole(old);
 
   KeyValue::View kv{.key = request.key, .value = request.value, .lease = request.lease};
   if (request.ignore_value) kv.value = old->value();
-  if (request.ignore_lease) kv.lease = old->lease;
-  kv.create_revision = old ? old->create_revision : revision_;
+  if (request.ignore_lease) kv.lease = old->lease();
+  kv.create_revision = old ? old->create_revision() : revision_;
   kv.version = old ? old->version + 1 : 1;
   // A put without a lease detaches the former one.
   if (old) Detach(*old);
@@ -199,7 +198,7 @@ void Mvcc::CheckInvariants() const {
     const KeyValue& latest = *history.back();
     if (latest.tombstone()) continue;
     live += Cost(latest);
-    if (latest.lease != 0) CHECK(leases_.at(latest.lease).keys.count(key) == 1) << key << " is not attached";
+    if (latest.lease() != 0) CHECK(leases_.at(latest.lease()).keys.count(key) == 1) << key << " is not attached";
   }
   CHECK_EQ(size, size_bytes_);
   CHECK_EQ(at_hand, bytes_at_hand_);
@@ -207,7 +206,7 @@ void Mvcc::CheckInvariants() const {
   for (const auto& [id, lease] : leases_) {
     for (const std::string& key : lease.keys) {
       const KeyValuePtr* kv = Latest(key);
-      CHECK(kv != nullptr && (*kv)->lease == id) << key << " is attached to lease " << id << " but does not say so";
+      CHECK(kv != nullptr && (*kv)->lease() == id) << key << " is attached to lease " << id << " but does not say so";
     }
   }
   for (size_t i = 1; i < events_.size(); ++i) CHECK_LE(events_[i - 1].revision(), events_[i].revision());

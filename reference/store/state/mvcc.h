@@ -117,10 +117,19 @@ class Mvcc {
     }
     // Returns null if the index does not have the key.
     const History* Find(const Index& index, std::string_view key);
-    void Clear() { slots_.clear(); }
+    // Adds the key if it is missing.
+    History& FindOrAdd(Index& index, const std::string& key);
+    void Clear() {
+      slots_.clear();
+      after_missing_.reset();
+    }
 
    private:
+    Index::const_iterator LowerBound(const Index& index, std::string_view key) const;
+
     std::vector<const Index::value_type*> slots_;
+    // The entry after the last key that was missing. A creation asks for its key twice before it adds it.
+    std::optional<Index::const_iterator> after_missing_;
   };
 
   Result<Response> ApplyOne(const PutRequest& request);

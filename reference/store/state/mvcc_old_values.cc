@@ -101,7 +101,7 @@ bool Mvcc::Relocate(const KeyValue& kv) {
 KeyValuePtr Mvcc::Whole(const KeyValuePtr& kv) const {
   if (!kv || !kv->aside()) return kv;
   const std::string value = old_values_->Get(kv->place(), kv->value_size(), kv->checksum());
-  return KeyValue::Make({kv->key(), value, kv->create_revision, kv->mod_revision, kv->version, kv->lease, kv->sub},
+  return KeyValue::Make({kv->key(), value, kv->create_revision(), kv->mod_revision, kv->version, kv->lease(), kv->sub},
                         kv.get());
 }
 

@@ -20,7 +20,7 @@ Less LessBy(RangeRequest::Target target) {
     case RangeRequest::Target::kKey: return [](const auto& a, const auto& b) { return a->key() < b->key(); };
     case RangeRequest::Target::kVersion: return [](const auto& a, const auto& b) { return a->version < b->version; };
     case RangeRequest::Target::kCreate:
-      return [](const auto& a, const auto& b) { return a->create_revision < b->create_revision; };
+      return [](const auto& a, const auto& b) { return a->create_revision() < b->create_revision(); };
     case RangeRequest::Target::kMod:
       return [](const auto& a, const auto& b) { return a->mod_revision < b->mod_revision; };
     case RangeRequest::Target::kValue: return [](const auto& a, const auto& b) { return a->value() < b->value(); };
@@ -46,11 +46,29 @@ const Mvcc::History* Mvcc::IndexCache::Find(const Index& index, std::string_view
   if (slots_.size() < wanted) slots_.assign(std::bit_ceil(wanted), nullptr);
   const Index::value_type*& slot = slots_[Crc32c(key) & (slots_.size() - 1)];
   if (slot == nullptr || slot->first != key) {
-    const auto entry = index.find(key);
-    if (entry == index.end()) return nullptr;
+    const auto entry = LowerBound(index, key);
+    if (entry == index.end() || entry->first != key) {
+      after_missing_ = entry;
+      return nullptr;
+    }
     slot = &*entry;
   }
   return &slot->second;
+}
+
+Mvcc::History& Mvcc::IndexCache::FindOrAdd(Index& index, const std::string& key) {
+  if (const History* known = Find(index, key)) return const_cast<History&>(*known);
+  Index::value_type& added = *index.try_emplace(*std::exchange(after_missing_, std::nullopt), key);
+  slots_[Crc32c(key) & (slots_.size() - 1)] = &added;
+  return added.second;
+}
+
+Mvcc::Index::const_iterator Mvcc::IndexCache::LowerBound(const Index& index, std::string_view key) const {
+  if (!after_missing_) return index.lower_bound(key);
+  const auto next = *after_missing_;
+  const bool fits =
+      (next == index.end() || key <= next->first) && (next == index.begin() || std::prev(next)->first < key);
+  return fits ? next : index.lower_bound(key);
 }
 
 const KeyValuePtr* Mvcc::Latest(std::string_view key) const {
@@ -87,7 +105,7 @@ RangeResponse Mvcc::DoRange(const RangeRequest& request) const {
     ++response.count;
     if (request.count_only || response.kvs.size() >= fetch) return;
     if (InBounds(kv->mod_revision, request.min_mod_revision, request.max_mod_revision) &&
-        InBounds(kv->create_revision, request.min_create_revision, request.max_create_revision)) {
+        InBounds(kv->create_revision(), request.min_create_revision, request.max_create_revision)) {
       response.kvs.push_back(Whole(kv));
     }
   });

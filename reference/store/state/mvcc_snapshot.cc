@@ -21,8 +21,8 @@ void Write(BinaryWriter& out, const KeyValue& kv) {
   out.Signed(kv.mod_revision);
   out.Number(kv.sub);
   if (kv.tombstone()) return;
-  out.Signed(kv.create_revision);
-  out.Signed(kv.lease);
+  out.Signed(kv.create_revision());
+  out.Signed(kv.lease());
   out.Text(kv.value());
 }
 
@@ -129,7 +129,7 @@ Result<Mvcc> Mvcc::Restore(std::string_view bytes) {
     const KeyValue& latest = *history.back();
     if (!latest.tombstone()) {
       store.live_bytes_ += Cost(latest);
-      if (auto lease = store.leases_.find(latest.lease); lease != store.leases_.end()) lease->second.keys.insert(key);
+      if (auto lease = store.leases_.find(latest.lease()); lease != store.leases_.end()) lease->second.keys.insert(key);
     }
     store.index_.emplace_hint(store.index_.end(), key, std::move(history));
   }

@@ -72,12 +72,12 @@ TEST_F(MvccTest, VersionRestartsAfterDelete) {
   Put("a", "2");
   const KeyValuePtr second = Put("a", "3").previous;
   EXPECT_EQ(second->version, 2);
-  EXPECT_EQ(second->create_revision, 2);
+  EXPECT_EQ(second->create_revision(), 2);
   EXPECT_EQ(second->mod_revision, 3);
   Delete("a");
   EXPECT_EQ(Put("a", "4").previous, nullptr);
   EXPECT_EQ(Put("a", "5").previous->version, 1);
-  EXPECT_EQ(Put("a", "6").previous->create_revision, 6);
+  EXPECT_EQ(Put("a", "6").previous->create_revision(), 6);
 }
 
 TEST_F(MvccTest, RangeEndForms) {
@@ -257,6 +257,16 @@ TEST_F(MvccTest, HashKvTellsHistoriesApart) {
   EXPECT_EQ(store_.HashKv(9).status(), ErrorFutureRevision());
   Compact(3);
   EXPECT_EQ(store_.HashKv(2).status(), ErrorCompacted());
+}
+
+TEST(KeyValue, KeepsItsOwnLeaseAndCreationBesideASibling) {
+  const KeyValuePtr first = KeyValue::Make({"k", "v", 2, 2, 1, 7});
+  const KeyValuePtr updated = KeyValue::Make({"k", "v", 2, 3, 2, 7}, first.get());
+  EXPECT_TRUE(updated->key().data() == first->key().data());
+  EXPECT_EQ(KeyValue::Make({"k", "v", 2, 3, 2, 8}, first.get())->lease(), 8);
+  EXPECT_EQ(KeyValue::Make({"k", "v", 4, 4, 1, 7}, first.get())->create_revision(), 4);
+  EXPECT_EQ(KeyValue::Make({"k", "", 0, 3}, first.get())->fields(), (KeyValue::Fields{"k", "", 0, 3}));
+  EXPECT_EQ(first->fields(), (KeyValue::Fields{"k", "v", 2, 2, 1, 7}));
 }
 
 }  // namespace

@@ -15,9 +15,9 @@ int Sign(int64_t a, int64_t b) { return a < b ? -1 : a > b ? 1 : 0; }
 int CompareTo(const KeyValue& kv, const Compare& compare) {
   switch (compare.target) {
     case Compare::Target::kVersion: return Sign(kv.version, compare.number);
-    case Compare::Target::kCreate: return Sign(kv.create_revision, compare.number);
+    case Compare::Target::kCreate: return Sign(kv.create_revision(), compare.number);
     case Compare::Target::kMod: return Sign(kv.mod_revision, compare.number);
-    case Compare::Target::kLease: return Sign(kv.lease, compare.number);
+    case Compare::Target::kLease: return Sign(kv.lease(), compare.number);
     case Compare::Target::kValue: return kv.value().compare(compare.value);
   }
   return 0;  // etcd takes an unknown target for an equal one

@@ -93,7 +93,7 @@ Result<Mvcc> Mvcc::FromVersions(const VersionedState& state) {
     const KeyValue& latest = *history.back();
     if (latest.tombstone()) continue;
     store.live_bytes_ += Cost(latest);
-    if (auto lease = store.leases_.find(latest.lease); lease != store.leases_.end()) lease->second.keys.insert(key);
+    if (auto lease = store.leases_.find(latest.lease()); lease != store.leases_.end()) lease->second.keys.insert(key);
   }
   // A compaction that its server did not finish is finished here.
   for (const std::string& key : keys) store.TrimHistory(key, store.compacted_);
