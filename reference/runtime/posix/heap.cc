@@ -5,6 +5,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
@@ -23,11 +24,17 @@ extern "C" __attribute__((weak)) void MallocExtension_MarkThreadBusy();
 namespace kp::runtime::posix {
 namespace {
 
+// tcmalloc moves the program break when it needs more. Reading the break is no system call.
+uintptr_t HeapEnd() { return reinterpret_cast<uintptr_t>(sbrk(0)); }
+
+uintptr_t end_of_large_pages = 0;
+
 // That allocator keeps what is freed, with what was said of it.
 void GetLargePages() {
   constexpr uintptr_t kPage = 2 << 20;
   constexpr size_t kBytes = 256 << 20;
   void* const bytes = std::malloc(kBytes);
+  end_of_large_pages = HeapEnd();
   if (bytes == nullptr) return;
   // The first pages stay small, for a process that needs no more.
   const uintptr_t begin = (reinterpret_cast<uintptr_t>(bytes) + 2 * kPage - 1) / kPage * kPage;
@@ -77,6 +84,15 @@ uintptr_t HeapBegin() {
   return ProcStat(text)[kStartBrk];
 }
 
+// The oldest part of the heap has the schemas and caches that every request reads. Linux before 6.1 refuses the call.
+void CollapseOldestHeap() {
+  constexpr int kCollapse = 25;  // MADV_COLLAPSE, which glibc 2.36 does not define
+  constexpr uintptr_t kMostBytes = 40 << 20;
+  const uintptr_t begin = HeapBegin();
+  const uintptr_t bytes = std::min(HeapEnd() - begin, kMostBytes);
+  if (begin != 0) static_cast<void>(madvise(reinterpret_cast<void*>(begin), bytes, kCollapse));
+}
+
 }  // namespace
 
 void ReturnZeroPages() {
@@ -84,19 +100,17 @@ void ReturnZeroPages() {
   if (MallocExtension_ReleaseFreeMemory == nullptr) return;
   dl_iterate_phdr(ReturnZeroPagesOfBss, nullptr);
   const uintptr_t begin = HeapBegin();
-  const auto end = reinterpret_cast<uintptr_t>(sbrk(0));
+  const uintptr_t end = HeapEnd();
   if (begin != 0 && end - begin < kLargestFirstHeap) ReturnZeroPagesIn(begin, end);
 }
 
 void UseHugePagesForLargeHeap() {
   constexpr uintptr_t kLargeHeap = 24 << 20;
   if (MallocExtension_ReleaseFreeMemory == nullptr) return;
-  // tcmalloc moves the program break when it needs more. Reading the break is no system call.
-  const auto end = [] { return reinterpret_cast<uintptr_t>(sbrk(0)); };
-  static uintptr_t covered = end() + kLargeHeap;
-  if (end() <= covered) return;
+  static const uintptr_t kEndOfSmallHeap = HeapEnd() + kLargeHeap;
+  if (HeapEnd() <= std::max(kEndOfSmallHeap, end_of_large_pages)) return;
+  if (end_of_large_pages == 0) CollapseOldestHeap();
   GetLargePages();
-  covered = end();
 }
 
 void GrowHeapInLargeSteps() {
