@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -43,6 +44,7 @@ TEST_F(MemorySnapshotTest, RestoresVariablesOfEveryStorageClass) {
   std::list<std::string> on_heap(100, std::string(1000, 'a'));
   const auto turn = [&](size_t) {
     CHECK(in_data++ == 7 && in_bss++ == 0 && in_thread++ == 7 && on_stack++ == 7);
+    CHECK(syscall(SYS_brk, 0) == reinterpret_cast<intptr_t>(sbrk(0)));
     CHECK(std::ranges::count(on_heap, std::string(1000, 'a')) == 100);
     on_heap.clear();
     on_heap.resize(20'000, std::string(1000, 'b'));  // moves the program break
@@ -51,7 +53,7 @@ TEST_F(MemorySnapshotTest, RestoresVariablesOfEveryStorageClass) {
 }
 
 TEST_F(MemorySnapshotTest, RestoresPagesThatWereUntouchedOrHaveBeenDiscarded) {
-  constexpr size_t kHalf = 6 << 20;
+  constexpr size_t kHalf = (6 << 20) + (192 << 10);  // the halves meet inside of a huge page
   char* const bytes = MapPrivate(2 * kHalf);
   std::memset(bytes, 'a', kHalf);
   const auto turn = [&](size_t number) {
