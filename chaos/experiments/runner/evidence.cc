@@ -25,7 +25,11 @@ void NoteFailures(const Probe& probe, const SteadyState& steady, Evidence& evide
     if (failure.probe != &probe || !failure.to) continue;
     total += *failure.to - failure.from;
     unknown += failure.unknown;
-    if (++times == 1) why = failure.why;
+    if (++times > 1) continue;
+    why = failure.why;
+    // The start of a fault may reset a request that is under way. Only the next one shows the effect of the fault.
+    const bool is_request = probe.expected.text.empty() && !(probe.path.empty() && probe.url.empty());
+    if (is_request && !failure.next_why.empty()) why += "; then " + failure.next_why;
   }
   if (times == 0) return;
   evidence.notes.push_back(probe.name + ": failed for " + RoundedText(total) + " in total" +

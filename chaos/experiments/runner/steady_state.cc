@@ -112,6 +112,7 @@ void SteadyState::OnAnswer(size_t number) {
     open.to = now;
     return failing.reset();
   }
+  if (open.next_why.empty() && inquiry.result().message() != open.why) open.next_why = inquiry.result().message();
   const Failure failure = failures_[*failing];
   if (now - failure.from - failure.unknown > failure.probe->may_fail_for) on_broken_(failure);
 }

@@ -32,9 +32,10 @@ class SteadyState {
     Time from;
     std::optional<Time> to;  // nothing: it still fails
     std::string why;
-    Duration unknown{};     // the part of it in which nobody could tell
-    Duration paused{};      // the part of that in which the runner itself was paused
-    Time may_last_until{};  // when it was last seen, or the end of a pause after that
+    Duration unknown{};      // the part of it in which nobody could tell
+    Duration paused{};       // the part of that in which the runner itself was paused
+    Time may_last_until{};   // when it was last seen, or the end of a pause after that
+    std::string next_why{};  // the first reason that differed from `why`
   };
   // From now on failures are noted, and this is called when one lasts longer than its probe allows.
   void Watch(std::function<void(const Failure&)> on_broken);

@@ -1,11 +1,13 @@
 #include "chaos/experiments/runner/steady_state.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
 #include <memory>
 #include <vector>
 
+#include "chaos/experiments/runner/evidence.h"
 #include "fixtures/processes/process_cluster.h"
 
 namespace kp::chaos {
@@ -43,7 +45,8 @@ class SteadyStateTest : public ::testing::Test {
 
   std::unique_ptr<fixtures::ProcessCluster> cluster_;
   std::unique_ptr<transport::HttpServer> server_;
-  std::vector<Probe> probes_;
+  Experiment experiment_;
+  std::vector<Probe>& probes_ = experiment_.steady_state;
   ProbeReach reach_;
   std::unique_ptr<SteadyState> steady_;
   Duration pause_{};
@@ -69,6 +72,17 @@ TEST_F(SteadyStateTest, APauseOfTheRunnerMakesNoFailureLonger) {
   EXPECT_FALSE(broken_);
   EXPECT_GT(steady_->failures().at(0).paused, 2s);
   EXPECT_TRUE(cluster_->Pump([&] { return broken_; }, 30s)) << "the time after it counts";
+}
+
+TEST_F(SteadyStateTest, TheSummaryNamesTheErrorThatFollowedTheFirstOne) {
+  const Time began = cluster_->env().Now();
+  Watch(1min);
+  for (const int status : {503, 418, 200}) {
+    status_ = status;
+    AwaitAnswers(2);
+  }
+  EXPECT_THAT(EvidenceOfProbes(experiment_, *steady_, began, cluster_->env().Now()).notes,
+              ::testing::Contains(::testing::ContainsRegex("returned HTTP 503; then .* returned HTTP 418")));
 }
 
 }  // namespace
