@@ -18,13 +18,7 @@ Scores ScoreAll(const PodInfo& pod, const ClusterState& cluster, const Profile& 
   for (const Profile::Scorer& scorer : profile.scorers) {
     auto state = scorer.plugin->PrepareScore(pod, cluster, nodes);
     if (state == nullptr) continue;
-    for (size_t i = 0; i < nodes.size(); ++i) {
-      // The filters have often read only the first cache line of a node.
-      const NodeInfo& later = *nodes[std::min(i + 8, nodes.size() - 1)];
-      __builtin_prefetch(&later.allocatable);
-      __builtin_prefetch(&later.scored_memory);
-      raw[i] = state->Score(*nodes[i]);
-    }
+    for (size_t i = 0; i < nodes.size(); ++i) raw[i] = state->Score(*nodes[i]);
     state->Normalize(raw);
     for (size_t i = 0; i < nodes.size(); ++i) {
       raw[i] *= scorer.weight;

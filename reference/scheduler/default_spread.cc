@@ -40,9 +40,7 @@ class DefaultSpread : public ScoreState {
       const auto zone = in_zone_.find(node.zone);
       cost += SpreadCost(zone == in_zone_.end() ? 0 : zone->second, kZoneSkew, zone_weight_);
     }
-    // Most nodes have the same cost.
-    if (cost != last_cost_) last_score_ = std::llround(last_cost_ = cost);
-    return last_score_;
+    return std::llround(cost);
   }
   void Normalize(std::vector<int64_t>& scores) const override { NormalizeSpread(scores); }
 
@@ -73,8 +71,6 @@ class DefaultSpread : public ScoreState {
   double host_weight_;
   double zone_weight_;
   std::map<std::string, int64_t, std::less<>> in_zone_;
-  mutable double last_cost_ = 0;
-  mutable int64_t last_score_ = 0;
 };
 
 }  // namespace
@@ -99,7 +95,7 @@ void NormalizeSpread(std::vector<int64_t>& scores) {
     if (score == kOutsideSpread) {
       score = 0;
     } else {
-      score = most == 0 || score == least ? kMaxScore : kMaxScore * (most + least - score) / most;
+      score = most == 0 ? kMaxScore : kMaxScore * (most + least - score) / most;
     }
   }
 }

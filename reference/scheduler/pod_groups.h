@@ -26,12 +26,8 @@ struct PodGroup {
   api::Value labels;
   bool stays = true;  // false: they are being deleted
   int64_t pods = 0;
-  // Many CPUs find the bucket of a 32-bit hash several times faster, because that takes a division.
-  struct ShortHash {
-    size_t operator()(const GroupCounts* node) const noexcept { return reinterpret_cast<uintptr_t>(node) & UINT32_MAX; }
-  };
   // The same counts as the nodes have. Scoring reads them here, where they are close together.
-  std::unordered_map<const GroupCounts*, int64_t, ShortHash> on_nodes;
+  std::unordered_map<const GroupCounts*, int64_t> on_nodes;
   std::vector<std::unique_ptr<DomainPods>> domains;  // by the topology keys that are counted, in their order
 };
 
