@@ -43,7 +43,7 @@ SharedStart JobOrder::SharedStarts(int workers) {
   };
   return {.key = [this](size_t job) { return keys_.at(job); },
           .prepare = prepare,
-          .batch = std::clamp<size_t>(count / static_cast<size_t>(workers) / kBatchesPerWorker, 4, 100)};
+          .batch = std::clamp<size_t>(count / static_cast<size_t>(workers) / kBatchesPerWorker, 4, 200)};
 }
 
 }  // namespace kp::cli

@@ -84,6 +84,7 @@ class PageFlags {
 
   static bool IsAbsent(uint64_t flags) { return (flags & (kPresent | kSwapped)) == 0; }
   static bool IsShared(uint64_t flags) { return (flags & kWritten) == kPresent; }
+  static bool IsWritten(uint64_t flags) { return !IsAbsent(flags) && !IsShared(flags); }
 
   PageFlags() = default;
   PageFlags(const PageFlags&) = delete;
@@ -135,7 +136,7 @@ class MemorySnapshot {
   bool Restore() {
     if (kernel_state_ == 0 || KernelState() != kernel_state_ || brk(heap_end_) != 0) return false;
     const char* copy = static_cast<char*>(copies_);
-    for (const Range& range : ranges()) {
+    for (Range& range : ranges()) {
       if (range.saved.any()) {
         copy = RestorePages(range, copy);
       } else if (madvise(range.begin, range.size, MADV_DONTNEED) != 0) {
@@ -152,9 +153,10 @@ class MemorySnapshot {
     char* begin;
     size_t size;
     std::bitset<kMostSmallPages> saved;  // the other pages are anonymous and zero
+    bool is_written = false;             // all pages have been, so their flags need not be read again
   };
 
-  std::span<const Range> ranges() const { return {ranges_.data(), count_}; }
+  std::span<Range> ranges() { return {ranges_.data(), count_}; }
 
   void AddMapping(std::string_view line, char* callers) {
     void* first = nullptr;
@@ -201,16 +203,21 @@ class MemorySnapshot {
     return copy;
   }
 
-  const char* RestorePages(const Range& range, const char* copy) {
-    const std::span<const uint64_t> flags = flags_.Of(range.begin, range.size);
-    for (size_t i = 0; i < flags.size(); ++i) {
+  // Most of a huge page is unchanged, and comparing is cheaper than writing.
+  const char* RestorePages(Range& range, const char* copy) {
+    std::span<const uint64_t> flags;
+    if (!range.is_written) flags = flags_.Of(range.begin, range.size);
+    range.is_written = std::ranges::all_of(flags, PageFlags::IsWritten);
+    for (size_t i = 0, pages = range.size / page_; i < pages; ++i) {
       char* const page = range.begin + i * page_;
+      const uint64_t state = range.is_written ? PageFlags::kWritten : flags[i];
       if (range.saved[i]) {
         // A page that is still shared with the parent or with a file has not been written. The kernel's page of zeros
         // is shared too, but may have replaced one that was discarded.
-        if (!PageFlags::IsShared(flags[i]) || IsAllZeros(page, page_)) std::memcpy(page, copy, page_);
+        const bool may_differ = !PageFlags::IsShared(state) || IsAllZeros(page, page_);
+        if (may_differ && std::memcmp(page, copy, page_) != 0) std::memcpy(page, copy, page_);
         copy += page_;
-      } else if (!PageFlags::IsAbsent(flags[i]) && !PageFlags::IsShared(flags[i])) {
+      } else if (PageFlags::IsWritten(state) && !IsAllZeros(page, page_)) {
         std::memset(page, 0, page_);
       }
     }

@@ -67,6 +67,19 @@ TEST_F(MemorySnapshotTest, RestoresPagesThatWereUntouchedOrHaveBeenDiscarded) {
   munmap(bytes, 2 * kHalf);
 }
 
+TEST_F(MemorySnapshotTest, RestoresTheLastByteOfEveryPageInEachTurn) {
+  constexpr size_t kBytes = 6 << 20;
+  const auto page = static_cast<size_t>(getpagesize());
+  char* const bytes = MapPrivate(kBytes);
+  const auto original = [&](size_t at) { return static_cast<char>(at / page % 2); };
+  for (size_t at = page - 1; at < kBytes; at += page) bytes[at] = original(at);
+  const auto turn = [&](size_t) {
+    for (size_t at = page - 1; at < kBytes; at += page) CHECK(bytes[at]++ == original(at));
+  };
+  EXPECT_EQ(TurnsInFork(turn), 5);
+  munmap(bytes, kBytes);
+}
+
 TEST_F(MemorySnapshotTest, StopsAfterATurnThatLeavesSomethingInTheKernel) {
   EXPECT_EQ(TurnsInFork([](size_t) { MapPrivate(1 << 20); }), 1);
   EXPECT_EQ(TurnsInFork([](size_t) { dup2(STDERR_FILENO, 200); }), 1);
