@@ -18,14 +18,28 @@ Json ToJson(const BehaviourNote& note) {
           {"maps_to", note.maps_to}, {"given", note.given}, {"when", note.when}, {"then", note.then}};
 }
 
+// A run has many thousands of steps. A braced list would first make an array of each name and value.
+Json EntryAt(Duration at) {
+  Json entry = Json::object();
+  entry.get_ref<Json::object_t&>().reserve(4);
+  entry["at_ms"] = ToMillis(at);
+  return entry;
+}
+
 Json ToJson(const TestResult& result) {
   Json steps = Json::array();
   for (const Step& s : result.steps) {
-    steps.push_back({{"at_ms", ToMillis(s.at)}, {"text", s.text}, {"detail", s.detail}, {"ok", s.ok}});
+    Json& step = steps.emplace_back(EntryAt(s.at));
+    step["text"] = s.text;
+    step["detail"] = s.detail;
+    step["ok"] = s.ok;
   }
   Json timeline = Json::array();
   for (const TimelineEntry& t : result.timeline) {
-    timeline.push_back({{"at_ms", ToMillis(t.at)}, {"object", t.object}, {"event", t.event}, {"detail", t.detail}});
+    Json& entry = timeline.emplace_back(EntryAt(t.at));
+    entry["object"] = t.object;
+    entry["event"] = t.event;
+    entry["detail"] = t.detail;
   }
   return {{"id", result.id},
           {"test", result.test},
@@ -34,8 +48,8 @@ Json ToJson(const TestResult& result) {
           {"outcome", OutcomeName(result.outcome)},
           {"duration_ms", ToMillis(result.duration)},
           {"message", result.message},
-          {"steps", steps},
-          {"timeline", timeline},
+          {"steps", std::move(steps)},
+          {"timeline", std::move(timeline)},
           {"recipe", result.recipe}};
 }
 
