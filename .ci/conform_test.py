@@ -53,14 +53,16 @@ class Conform(unittest.TestCase):
         results = {b["id"]: b["results"] for b in json.loads(listed.stdout)["behaviours"]}
         self.assertEqual(results[SAMPLE[0]], {"sim": "pass", "process": None, "remote": None})
 
-    def test_a_test_on_a_forked_cluster_runs_as_it_does_alone(self):
-        # With this many workers, no cluster has enough tests to be started ahead.
-        for jobs in ("1", "20"):
-            run = self.run_it("conform", "--backend", "sim", "--area", "gc", "--jobs", jobs, "--out", jobs)
-            self.assertEqual(run.returncode, 0, run.stdout)
-        forked, alone = ([(r["steps"], r["timeline"]) for r in self.results(jobs)["results"]] for jobs in ("1", "20"))
-        self.assertIn(len(forked), range(10, 60))
-        self.assertEqual(forked, alone)
+    def test_a_test_on_a_shared_cluster_runs_as_it_does_alone(self):
+        def outcomes(*selection):
+            out = tempfile.mkdtemp(dir=self.folder)
+            run = self.run_it("conform", "--backend", "sim", *selection, "--jobs", "1", "--out", out)
+            self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
+            return {r["id"]: (r["steps"], r["timeline"]) for r in self.results(out)["results"]}
+        shared = outcomes("--area", "gc")
+        self.assertGreater(len(shared), 10)
+        for behaviour, outcome in shared.items():
+            self.assertEqual(outcomes("--id", behaviour), {behaviour: outcome})
 
     def test_a_run_that_cannot_start_leaves_the_last_report(self):
         self.run_it("conform", "--backend", "sim", "--id", SAMPLE[0])

@@ -269,5 +269,14 @@ TEST(KeyValue, KeepsItsOwnLeaseAndCreationBesideASibling) {
   EXPECT_EQ(first->fields(), (KeyValue::Fields{"k", "v", 2, 2, 1, 7}));
 }
 
+TEST_F(MvccTest, FindsTheKeysOnBothSidesOfAMissingOne) {
+  for (const char* key : {"b", "d", "f"}) Put(key, "1");
+  for (const char* missing : {"a", "c", "e", "g"}) {
+    store_ = *Mvcc::Restore(store_.Serialize());  // empties the cache of the index
+    EXPECT_EQ(Range({.key = missing}), "");
+    for (const std::string key : {"b", "d", "f"}) EXPECT_EQ(Range({.key = key}), key + "=1") << missing;
+  }
+}
+
 }  // namespace
 }  // namespace kp::store
