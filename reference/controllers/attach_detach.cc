@@ -239,9 +239,13 @@ class AttachDetachController : public Controller {
     }
   }
 
-  static void WakeVolumeOfClaim(const Change& change, const ClusterView&, Keys& keys) {
+  static void WakeVolumeOfClaim(const Change& change, const ClusterView& view, Keys& keys) {
     const api::PersistentVolumeClaimView claim(change.object());
-    if (!claim.VolumeName().empty()) keys.emplace(claim.VolumeName());
+    if (claim.VolumeName().empty()) return;
+    keys.emplace(claim.VolumeName());
+    if (!change.now.is_null()) return;
+    // Without the claim, changes of its pods no longer lead to their nodes.
+    for (const auto& attachment : AttachmentsOf(view, claim.VolumeName())) keys.insert(NodeKey(attachment.NodeName()));
   }
 
   static void WakeVolumesOfPod(const Change& change, const ClusterView& view, Keys& keys) {

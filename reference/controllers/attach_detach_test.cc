@@ -170,6 +170,8 @@ TEST_F(AttachDetachTest, WakesForWhatMatters) {
   EXPECT_THAT(woken(kPods, Value(), there_.Get(kPods, "d/p")), ElementsAre("node/n1", "v"));
   EXPECT_THAT(woken(kNodes, node, node.With({"status", "nodeInfo", "kernelVersion"}, "6")), IsEmpty());
   EXPECT_THAT(woken(kNodes, node, node.With({"status", "volumesInUse"}, Arr({"x"}))), ElementsAre("node/n1", "v"));
+  EXPECT_THAT(woken(client::kPersistentVolumeClaims, Obj({{"spec", Obj({{"volumeName", "v"}})}}), Value()),
+              ElementsAre("node/n1", "v"));
   EXPECT_THAT(woken(kCSIDrivers, Value(), Obj({{"metadata", Obj({{"name", "disks"}})}})), ElementsAre("v"));
 }
 

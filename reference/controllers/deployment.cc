@@ -19,8 +19,10 @@ using client::kReplicaSets;
 
 // With the strategy Recreate, the first new pod waits for the end of the last old one.
 void WakeRecreating(const Change& change, const ClusterView& view, Keys& keys) {
-  const PodView pod(change.object());
-  if (!change.now.is_null() && !pod.HasEnded()) return;
+  // A deleted pod counts as released.
+  const bool is_released = !change.old.is_null() && change.now["metadata"]["ownerReferences"].empty();
+  const PodView pod(is_released ? change.old : change.now);
+  if (!is_released && !pod.HasEnded()) return;
   const auto set = pod.ControllerOf();
   if (!set) return;
   const api::MetadataView owner(view.Get(kReplicaSets, pod.Namespace(), set->name));

@@ -193,6 +193,7 @@ TEST_F(DeploymentWake, ByTheEndOfPodsWhereTheyAreRecreated) {
   deployments_["default/web"] = Deployment().With({"spec", "strategy"}, Obj({{"type", "Recreate"}}));
   EXPECT_THAT(Woken(kPods, pod, Value()), ElementsAre("default/web"));
   EXPECT_THAT(Woken(kPods, pod, pod.With({"status", "phase"}, "Failed")), ElementsAre("default/web"));
+  EXPECT_THAT(Woken(kPods, pod, pod.Without({"metadata", "ownerReferences"})), ElementsAre("default/web"));
   EXPECT_THAT(Woken(kPods, Value(), pod), IsEmpty());
 }
 

@@ -57,11 +57,11 @@ void WakeForPod(const Change& change, const ClusterView& view, Keys& keys) {
   }
 }
 
-// More or fewer pods are expected.
+// More or fewer pods are expected, or their owner has arrived after them.
 void WakeForScale(const Change& change, const ClusterView& view, Keys& keys) {
   const WorkloadView old(change.old);
   const WorkloadView now(change.now);
-  if (old.IsAbsent() || now.IsAbsent() || old.Replicas() == now.Replicas()) return;
+  if (now.IsAbsent() || (!old.IsAbsent() && old.Replicas() == now.Replicas())) return;
   WakeBudgetsOf(MetadataView(now.Template()).Labels(), now.Namespace(), view, keys);
 }
 

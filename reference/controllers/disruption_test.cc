@@ -222,5 +222,12 @@ TEST_F(DisruptionTest, APodThatNobodyDeletesIsNoTargetAfterTwoMinutes) {
   EXPECT_TRUE(look(kNow + 1min).empty());
 }
 
+TEST_F(DisruptionTest, WakesWhenAnOwnerArrivesAfterItsPods) {
+  PutBudget(Obj({{"maxUnavailable", 1}}));
+  RunDeployment(3);
+  EXPECT_THAT(WokenBy(kReplicaSets, Value(), view_.Get(kReplicaSets, "d/web-1"), *controller_, view_.view()),
+              ElementsAre("d/b"));
+}
+
 }  // namespace
 }  // namespace kp::controllers

@@ -170,6 +170,7 @@ Owners Classify(const ClusterView& view, const MetadataView& object, Plan& plan)
   for (const OwnerReference& reference : object.OwnerReferences()) {
     auto resource = ResourceOfKind(view, reference.api_version, reference.kind);
     if (!resource) resource = AggregatedResourceOf(view, object, reference, plan);
+    if (!resource) plan.RequeueAfter(kRecheckPeriod);  // its CRD may arrive later
     if (!resource || (resource->namespaced && object.Namespace().empty())) {
       // The kind is unknown, or the object cannot have such an owner: that is no reason to delete it.
       owners.solid = true;

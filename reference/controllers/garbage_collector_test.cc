@@ -210,5 +210,11 @@ TEST_F(GarbageCollectorTest, WakesWhomAnEndConcerns) {
   EXPECT_THAT(Woken(owned, Value()), UnorderedElementsAre("below", "owner"));
 }
 
+TEST_F(GarbageCollectorTest, LooksAgainAtAnOwnerOfAnUnknownKind) {
+  Put(kSecrets, Named("leaf", Arr({OwnerTo("a", "Widget")})));
+  EXPECT_TRUE(Look("leaf").empty());
+  EXPECT_EQ(Look("leaf").requeue_after, 10s);
+}
+
 }  // namespace
 }  // namespace kp::controllers

@@ -33,7 +33,7 @@ class LocalProvisioning : public Controller {
     return {{client::kPersistentVolumeClaims, WakeItself},
             {client::kPersistentVolumes, WakeItself},
             {client::kStorageClasses, WakePendingClaims},
-            {client::kNodes, WakePendingClaims}};
+            {client::kNodes, OnNewLabels(WakePendingClaims)}};
   }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime) const override {
@@ -47,8 +47,7 @@ class LocalProvisioning : public Controller {
   }
 
  private:
-  static void WakePendingClaims(const Change& change, const ClusterView& view, Keys& keys) {
-    if (!change.old.is_null()) return;
+  static void WakePendingClaims(const Change&, const ClusterView& view, Keys& keys) {
     for (const auto& claim : view.List<api::PersistentVolumeClaimView>(client::kPersistentVolumeClaims, "")) {
       if (claim.VolumeName().empty()) keys.insert(client::KeyOf(claim.object()));
     }

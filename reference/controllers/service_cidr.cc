@@ -136,7 +136,10 @@ class ServiceAddressObjects : public Controller {
     const MetadataView service(view.Get(kServices, key));
     for (const api::Ip& address : api::ClusterIpsOf(service.object())) {
       const std::string name = address.ToString();
-      const bool is_there = !view.Get(kIPAddresses, name).is_null();
+      const Value& object = view.Get(kIPAddresses, name);
+      // That of a deleted Service is about to go, which wakes only its owner.
+      if (IsOfService(object) && OwnerOf(object) != key) plan.RequeueAfter(1s);
+      const bool is_there = !object.is_null();
       if (!is_there) plan.writes.push_back(Write::Create({kIPAddresses, "", "", ""}, NewAddress(name, service)));
     }
     return plan;

@@ -85,5 +85,15 @@ TEST_F(ServiceCidrTest, ARangeStaysWhileAddressesNeedIt) {
   EXPECT_THAT(Texts(Range("r", 1s)), ElementsAre("update servicecidrs r"));
 }
 
+TEST_F(ServiceCidrTest, AServiceWaitsForTheAddressOfADeletedOne) {
+  const auto delay = [this] {
+    return MakeServiceAddressObjects({})->Reconcile(world_.view(), "ns/s", kNow).requeue_after;
+  };
+  PutAddress("10.96.0.5");
+  EXPECT_EQ(delay(), std::nullopt);
+  world_.Put(kIPAddresses, world_.Get(kIPAddresses, "10.96.0.5").With({"spec", "parentRef", "name"}, "deleted"));
+  EXPECT_EQ(delay(), 1s);
+}
+
 }  // namespace
 }  // namespace kp::controllers

@@ -28,9 +28,11 @@ using client::kPersistentVolumeClaims;
 using client::kPods;
 using client::kStatefulSets;
 
-// The set whose pod a claim is for, if the claim has such a name: a pod may wait until a former claim is gone.
+// The set whose pod a claim is for, if the claim has such a name: a pod may wait until a former claim is gone, or
+// until its claim has other owners.
 void WakeSetOfClaim(const Change& change, const ClusterView& view, Keys& keys) {
-  if (!change.now.is_null() && !change.old.is_null()) return;
+  const bool is_update = !change.now.is_null() && !change.old.is_null();
+  if (is_update && change.old["metadata"]["ownerReferences"] == change.now["metadata"]["ownerReferences"]) return;
   const MetadataView claim(change.object());
   for (const auto& set : view.List<StatefulSetView>(kStatefulSets, claim.Namespace())) {
     const std::string middle = "-" + std::string(set.Name()) + "-";

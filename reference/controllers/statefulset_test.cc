@@ -239,6 +239,9 @@ TEST_F(StatefulSetTest, LeavesClaimsToThoseWhoseDeletionEndsThem) {
   world_.Put(kPersistentVolumeClaims, Look().writes[0].body);
   world_.Put(kPersistentVolumeClaims, claim);
   EXPECT_THAT(Steps(), ElementsAre("delete pods db-1"));
+  EXPECT_THAT(WokenBy(kPersistentVolumeClaims, claim.Without({"metadata", "ownerReferences"}), claim,
+                      *MakeStatefulSetController({}), world_.view()),
+              ElementsAre("n/db"));
   // After that the garbage collector deletes the claim, and a new pod waits until it has.
   world_.Remove(kPods, "n/db-1");
   Change({"spec", "replicas"}, 2);

@@ -270,12 +270,12 @@ class VolumeBinder : public Controller {
   std::string_view name() const override { return "persistentvolume-binder"; }
 
   std::vector<Watch> watches() const override {
-    return {
-        {kPersistentVolumeClaims, WakeByClaim},
-        {kPersistentVolumes, WakeByVolume},
-        {kStorageClasses, [](const Change&, const ClusterView& view, Keys& keys) { WakeUnboundClaims(view, keys); }},
-        {client::kPods, WakeByNewPod},
-        {kNodes}};
+    const Wake wake_unbound = [](const Change&, const ClusterView& view, Keys& keys) { WakeUnboundClaims(view, keys); };
+    return {{kPersistentVolumeClaims, WakeByClaim},
+            {kPersistentVolumes, WakeByVolume},
+            {kStorageClasses, wake_unbound},
+            {client::kPods, WakeByNewPod},
+            {kNodes, OnNewLabels(wake_unbound)}};
   }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime now) const override {

@@ -365,7 +365,13 @@ TEST_F(BinderTest, AChangeWakesBothSides) {
   EXPECT_THAT(Woken(kPersistentVolumes, volume, Volume("v", "2Gi")), ElementsAre("d/a", "v"));
   EXPECT_THAT(Woken(kPersistentVolumes, volume, volume.With({"status", "phase"}, "Bound")), ElementsAre("v"));
   EXPECT_THAT(Woken(client::kStorageClasses, Value(), Obj({})), ElementsAre("d/a"));
-  EXPECT_THAT(Woken(client::kNodes, Value(), Obj({})), testing::IsEmpty());
+  // Local storage may have been waiting for a node in the allowed topologies.
+  const Value node = Obj({});
+  const Value labelled = node.With({"metadata", "labels", "zone"}, "a");
+  EXPECT_THAT(Woken(client::kNodes, Value(), node), ElementsAre("d/a"));
+  EXPECT_THAT(Woken(client::kNodes, node, labelled), ElementsAre("d/a"));
+  EXPECT_THAT(Woken(client::kNodes, labelled, labelled.With("status", 1)), testing::IsEmpty());
+  EXPECT_TRUE(WokenBy(client::kNodes, node, labelled, *MakeLocalProvisioning({}), view_).contains("d/a"));
 }
 
 }  // namespace

@@ -163,6 +163,7 @@ TEST(CloudRoute, SaysWhetherPodsCanBeReached) {
     return plan.writes.empty() ? "" : api::ConditionOf(plan.writes[0].body, "NetworkUnavailable")["reason"].str();
   };
   EXPECT_EQ(state("{metadata: {name: n1}}"), "NoRouteCreated");
+  EXPECT_TRUE(controller->Reconcile(world.view(), "n1", kNow).requeue_after.has_value());
   EXPECT_EQ(state("{metadata: {name: n1}, spec: {podCIDR: 10.1.0.0/24}}"), "RouteCreated");
   ControllerOptions none;
   none.cloud.routes = false;

@@ -26,6 +26,7 @@ class CloudRoute : public Controller {
     const NodeView node(view.Get(kNodes, key));
     if (node.IsAbsent() || node.IsBeingDeleted()) return plan;
     const bool routed = !node.PodCidr().empty() && options_.state()->Find(node) != nullptr;
+    if (!routed) plan.RequeueAfter(options_.monitor_period);  // changes of the cloud wake no key
     const char* reason = routed ? "RouteCreated" : "NoRouteCreated";
     const api::ConditionView known = node.Condition("NetworkUnavailable");
     if (known.Status() == (routed ? "False" : "True") && known.Reason() == reason) return plan;

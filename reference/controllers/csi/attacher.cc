@@ -115,7 +115,7 @@ class VolumeAttacher : public Controller {
       plan.writes.push_back(AddFinalizer(kPersistentVolumes, volume.object(), {}));
     if (!attachment.HasFinalizer(FinalizerOf(driver_->name())) || attachment.Annotation(kNodeId) != node_id)
       plan.writes.push_back(AddFinalizer(kVolumeAttachments, attachment.object(), node_id));
-    if (!plan.writes.empty()) return;
+    if (!plan.writes.empty()) return plan.RequeueAfter(0s);  // the volume's finalizer does not wake this key
     ::csi::v1::ControllerPublishVolumeRequest request;
     request.set_volume_id(std::string(volume.CsiVolumeHandle()));
     request.set_node_id(node_id);

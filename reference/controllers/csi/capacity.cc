@@ -38,7 +38,7 @@ class CapacityReporter : public Controller {
     return {{kStorageClasses, WakeItself},
             {client::kCSIDrivers, WakeClasses},
             {client::kCSINodes, WakeClasses},
-            {client::kNodes},
+            {client::kNodes, OnNewLabels(WakeClasses)},
             {kCSIStorageCapacities}};
   }
 

@@ -8,6 +8,7 @@
 #include "reference/client/resources.h"
 #include "reference/controllers/csi/storage_driver.h"
 #include "reference/controllers/framework/test_view.h"
+#include "reference/controllers/framework/test_wake.h"
 #include "reference/runtime/sim/world.h"
 
 namespace kp::controllers {
@@ -90,8 +91,17 @@ class DriverControllersTest : public testing::Test {
                                   {"csi", Obj({{"driver", "disks"}, {"volumeHandle", "h1"}})}})},
                     {"status", Obj({{"phase", phase}})}}));
   }
+  void PutAttachment() {
+    there_.Put(kCSINodes,
+               Obj({{"metadata", Obj({{"name", "n1"}})},
+                    {"spec", Obj({{"drivers", Arr({Obj({{"name", "disks"}, {"nodeID", "machine-1"}})})}})}}));
+    const Value spec =
+        Obj({{"attacher", "disks"}, {"nodeName", "n1"}, {"source", Obj({{"persistentVolumeName", "v"}})}});
+    there_.Put(kVolumeAttachments, Obj({{"metadata", Obj({{"name", "x"}})}, {"spec", spec}}));
+  }
 
-  // Carries out a plan and those that follow, until there is nothing left to do; what was written and told.
+  // Carries out a plan and those that follow, as long as the runner would reconcile the key again. Returns the writes
+  // and the events.
   std::vector<std::string> Run(const Controller& controller, const std::string& key, int most = 20) {
     std::vector<std::string> done;
     for (int i = 0; i < most; ++i) {
@@ -99,12 +109,20 @@ class DriverControllersTest : public testing::Test {
       const Plan plan = controller.Reconcile(there_.view(), key, env_.Wall());
       for (const std::string& text : Texts(plan)) done.push_back(text);
       for (const EventNote& event : plan.events) done.push_back(event.reason + ": " + event.message);
-      for (const Write& write : plan.writes) Apply(write);
+      bool is_woken = plan.requeue_after && plan.requeue_after <= 1ms;
+      for (const Write& write : plan.writes) {
+        const client::Resource& resource = write.ref.resource;
+        const std::string written =
+            write.ref.name.empty() ? client::KeyOf(write.body) : client::MakeKey(write.ref.ns, write.ref.name);
+        const Value old = there_.Get(resource, written);
+        Apply(write);
+        is_woken |= WokenBy(resource, old, there_.Get(resource, written), controller, there_.view()).contains(key);
+      }
       if (plan.errand) {
         bool is_over = false;
         plan.errand([&](const Status&) { is_over = true; });
         CHECK(world_.RunUntil([&] { return is_over; }, 5min).ok());
-      } else if (plan.writes.empty()) {
+      } else if (!is_woken) {
         return done;
       }
     }
@@ -183,10 +201,7 @@ TEST_F(DriverControllersTest, DeletesAVolumeOnceItIsDetached) {
 
 TEST_F(DriverControllersTest, AttachesAndDetaches) {
   PutVolume();
-  there_.Put(kCSINodes, Obj({{"metadata", Obj({{"name", "n1"}})},
-                             {"spec", Obj({{"drivers", Arr({Obj({{"name", "disks"}, {"nodeID", "machine-1"}})})}})}}));
-  const Value spec = Obj({{"attacher", "disks"}, {"nodeName", "n1"}, {"source", Obj({{"persistentVolumeName", "v"}})}});
-  there_.Put(kVolumeAttachments, Obj({{"metadata", Obj({{"name", "x"}})}, {"spec", spec}}));
+  PutAttachment();
   const auto attacher = MakeVolumeAttacher(driver_);
   EXPECT_THAT(Run(*attacher, "x"), ElementsAre("update persistentvolumes v", "update volumeattachments x",
                                                "patch volumeattachments/status x"));
@@ -235,6 +250,36 @@ TEST_F(DriverControllersTest, GivesAVolumeOtherAttributes) {
       "9");
   EXPECT_EQ(there_.Get(kPersistentVolumeClaims, "d/a")["status"]["currentVolumeAttributesClassName"], Value("gold"));
   EXPECT_EQ(there_.Get(kPersistentVolumes, "v")["spec"]["volumeAttributesClassName"], Value("gold"));
+}
+
+TEST_F(DriverControllersTest, AttachesAfterAConflictOnTheVolumesFinalizer) {
+  PutVolume();
+  PutAttachment();
+  const auto attacher = MakeVolumeAttacher(driver_);
+  Run(*attacher, "x", 1);
+  PutVolume();  // only the attachment has its finalizer
+  EXPECT_THAT(Run(*attacher, "x"), ElementsAre("update persistentvolumes v", "patch volumeattachments/status x"));
+}
+
+TEST_F(DriverControllersTest, ProvisionsAClaimThatReplacedAnotherDuringTheCall) {
+  PutClaim(Value::EmptyObject(), Obj({{"phase", "Pending"}}));
+  const auto provisioner = MakeVolumeProvisioner(driver_);
+  Run(*provisioner, "d/a", 1);
+  there_.Put(kPersistentVolumeClaims, there_.Get(kPersistentVolumeClaims, "d/a").With({"metadata", "uid"}, "b"));
+  EXPECT_THAT(Run(*provisioner, "d/a"), Contains("create persistentvolumes pvc-b"));
+}
+
+TEST_F(DriverControllersTest, RetriesAClaimWhoseAttributesClassIsMissing) {
+  PutClaim(Obj({{"volumeAttributesClassName", "gold"}}), Obj({{"phase", "Pending"}}));
+  EXPECT_EQ(MakeVolumeProvisioner(driver_)->Reconcile(there_.view(), "d/a", {}).requeue_after, 10s);
+}
+
+TEST_F(DriverControllersTest, WakesForClassesAndNodesThatArriveLate) {
+  PutClaim(Value::EmptyObject(), Obj({{"phase", "Pending"}}));
+  EXPECT_THAT(WokenBy(kStorageClasses, Value(), there_.Get(kStorageClasses, "fast"), *MakeVolumeProvisioner(driver_),
+                      there_.view()),
+              ElementsAre("d/a"));
+  EXPECT_THAT(WokenBy(kNodes, Value(), Obj({}), *MakeCapacityReporter(driver_), there_.view()), ElementsAre("fast"));
 }
 
 }  // namespace

@@ -63,7 +63,9 @@ class VolumeModifier : public Controller {
 
   std::string_view name() const override { return "csi-resizer"; }
   std::vector<Watch> watches() const override {
-    return {{kPersistentVolumeClaims, WakeChanging}, {kPersistentVolumes}, {kVolumeAttributesClasses, WakeClaims}};
+    return {{kPersistentVolumeClaims, WakeChanging},
+            {kPersistentVolumes, WakeClaimOfVolume},
+            {kVolumeAttributesClasses, WakeClaims}};
   }
 
   Plan Reconcile(const ClusterView& view, const std::string& key, WallTime now) const override {
@@ -93,6 +95,10 @@ class VolumeModifier : public Controller {
   }
   static void WakeChanging(const Change& change, const ClusterView& view, Keys& keys) {
     if (WantsOther(ClaimView(change.now))) WakeItself(change, view, keys);
+  }
+  static void WakeClaimOfVolume(const Change& change, const ClusterView& view, Keys& keys) {
+    const auto claim = api::ClaimReference::Of(VolumeView(change.now).ClaimRef());
+    WakeChanging({Value(), view.Get(kPersistentVolumeClaims, claim.ns, claim.name)}, view, keys);
   }
   static void WakeClaims(const Change& change, const ClusterView& view, Keys& keys) {
     for (const auto& claim : view.List<ClaimView>(kPersistentVolumeClaims, "")) {

@@ -32,6 +32,8 @@ using VolumeView = api::PersistentVolumeView;
 constexpr std::string_view kProvisioner = "volume.kubernetes.io/storage-provisioner";
 constexpr std::string_view kChosenNode = "volume.kubernetes.io/selected-node";
 constexpr Duration kNotReady = 500ms;
+// For a claim whose data source, VolumeAttributesClass or topology is missing.
+constexpr Duration kDependencyRetry = 10s;
 constexpr Duration kProvisionPatience = 60s;
 
 // What is asked of the driver, and the volume's object but for the driver's answer.
@@ -49,7 +51,7 @@ class VolumeProvisioner : public Controller {
   std::vector<Watch> watches() const override {
     return {{kPersistentVolumeClaims, WakeItself},
             {kPersistentVolumes},
-            {kStorageClasses},
+            {kStorageClasses, WakeClaimsOfClass},
             {kVolumeAttributesClasses},
             {client::kNodes},
             {client::kCSINodes}};
@@ -71,6 +73,14 @@ class VolumeProvisioner : public Controller {
   }
 
  private:
+  static void WakeClaimsOfClass(const Change& change, const ClusterView& view, Keys& keys) {
+    const api::MetadataView storage_class(change.object());
+    for (const auto& claim : view.List<ClaimView>(kPersistentVolumeClaims, "")) {
+      if (claim.VolumeName().empty() && claim.StorageClassName() == storage_class.Name())
+        keys.insert(client::KeyOf(claim.object()));
+    }
+  }
+
   bool IsWanted(const ClusterView& view, const ClaimView& claim) const {
     const api::StorageClassView storage_class(view.Get(kStorageClasses, claim.StorageClassName()));
     return !claim.IsAbsent() && !claim.IsBeingDeleted() && claim.VolumeName().empty() &&
@@ -104,9 +114,13 @@ class VolumeProvisioner : public Controller {
     }
     auto order = OrderFor(view, claim, storage_class);
     if (!order.ok()) {
+      plan.RequeueAfter(kDependencyRetry);
       return plan.Record(claim.object(), "Warning", "ProvisioningFailed", failed + order.status().message());
     }
-    if (const auto* made = created_.Find(uid)) return plan.writes.push_back(WriteVolume(claim, *order, made->volume()));
+    if (const auto* made = created_.Find(uid)) {
+      plan.RequeueAfter(0s);  // to forget this claim, whose name another one may have taken
+      return plan.writes.push_back(WriteVolume(claim, *order, made->volume()));
+    }
     if (!created_.MayAsk(uid, view.steady(), plan)) return;
     plan.Record(claim.object(), "Normal", "Provisioning",
                 "External provisioner is provisioning volume for claim " + Quote(claim.NamespacedName()));

@@ -33,6 +33,14 @@ inline void WakeItself(const Change& change, const ClusterView&, Keys& keys) {
   keys.insert(client::KeyOf(change.object()));
 }
 
+// Calls `wake` only if the object is new or its labels have changed.
+inline Wake OnNewLabels(Wake wake) {
+  return [wake = std::move(wake)](const Change& change, const ClusterView& view, Keys& keys) {
+    if (change.old.is_null() || change.old["metadata"]["labels"] != change.object()["metadata"]["labels"])
+      wake(change, view, keys);
+  };
+}
+
 // A resource that a controller reads, and the keys that its changes wake: none where `wake` is empty. See also
 // WakeOwner in ownership.h.
 struct Watch {
