@@ -146,10 +146,12 @@ void NodeReporter::WriteStatus(const Value& node) {
                            if (!written.ok() && written.error().IsConflict() && ++conflicts_ < kMostStatusTries)
                              return WriteStatus();
                            conflicts_ = 0;
+                           // Mounts also wait if a concurrent write has failed.
+                           const bool must_retry = !written.ok() || !waiting_.empty();
                            // The subnet comes from the control plane a moment later.
-                           const Duration wait = !written.ok() ? Duration(500ms)
-                                                 : has_subnet  ? context_.options.status_period
-                                                               : Duration(100ms);
+                           const Duration wait = must_retry   ? Duration(500ms)
+                                                 : has_subnet ? context_.options.status_period
+                                                              : Duration(100ms);
                            status_timer_.Start(wait, [this] { WriteStatus(); });
                          }));
 }

@@ -174,5 +174,35 @@ TEST_F(NodeReporterTest, LeavesANodeAloneThatWasDeleted) {
   EXPECT_THAT(TakeAsked("/api/v1/nodes"), IsEmpty());
 }
 
+TEST_F(NodeReporterTest, ReportsAVolumeAgainIfAnEarlierWriteSucceedsAfterItsFailure) {
+  KubeletOptions options = Options();
+  options.csi.root = "/kubelet";
+  Start(options);
+  Add(client::kPersistentVolumes, *api::ParseJson(R"({"metadata": {"name": "v"}, "spec": {
+      "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1"}, "csi": {"driver": "d", "volumeHandle": "h"}}})"));
+  const Value claim = Add(client::kPersistentVolumeClaims, *api::ParseJson(R"({"metadata": {"name": "c"}, "spec": {
+      "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1"}}, "volumeName": "v"}})"));
+  const Value reference = Obj({{"namespace", "default"}, {"name", "c"}, {"uid", claim["metadata"]["uid"]}});
+  Patch(client::kPersistentVolumes, "v", Value().With({"spec", "claimRef"}, reference));
+  Patch(client::kPersistentVolumeClaims, "c", Value().With({"status", "phase"}, "Bound"), "status");
+  Pass(1s);
+  int writes = 0;
+  treat = [&](const transport::HttpRequest& request) {
+    if (request.method + " " + request.target != kStatusWrite) return kPass;
+    return ++writes == 1 ? kHoldAnswer : writes == 2 ? 500 : kPass;
+  };
+  CallUnready();
+  ASSERT_TRUE(Until([&] { return writes == 1; }));
+  Pass(100ms);
+  Add(client::kPods, *api::ParseJson(R"({"metadata": {"name": "p"}, "spec": {"nodeName": "n1",
+      "containers": [{"name": "c", "image": "i", "volumeMounts": [{"name": "v", "mountPath": "/v"}]}],
+      "volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "c"}}]}})"));
+  ASSERT_TRUE(Until([&] { return writes == 2; }, 2s));
+  Pass(100ms);
+  Release();
+  Pass(1s);
+  EXPECT_EQ(Get(kNodes, "n1")["status"]["volumesInUse"], Arr({"kubernetes.io/csi/d^h"}));
+}
+
 }  // namespace
 }  // namespace kp::kubelet
