@@ -1,6 +1,7 @@
 #include "chaos/agent/host/container_mount.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/statvfs.h>
@@ -34,7 +35,13 @@ int Remount(int space, int root, const char* folder, Access access) {
   struct statvfs mounted {};
   if (statvfs(folder, &mounted) != 0) return errno;
   const unsigned long wanted = FlagsOf(mounted) | (access == Access::kReadOnly ? unsigned{MS_RDONLY} : 0U);
-  return mount(nullptr, folder, nullptr, MS_BIND | MS_REMOUNT | wanted, nullptr) == 0 ? 0 : errno;
+  // A workload may have a file open only for the moment of a write.
+  constexpr int kMostWaitMs = 2000;
+  for (int waited = 0; mount(nullptr, folder, nullptr, MS_BIND | MS_REMOUNT | wanted, nullptr) != 0; ++waited) {
+    if (errno != EBUSY || waited == kMostWaitMs) return errno;
+    poll(nullptr, 0, 1);
+  }
+  return 0;
 }
 
 }  // namespace

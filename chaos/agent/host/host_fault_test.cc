@@ -7,8 +7,10 @@
 #include <sys/time.h>
 
 #include <cmath>
+#include <thread>
 
 #include "chaos/agent/host/clock_patch.h"
+#include "chaos/agent/host/container_mount.h"
 #include "chaos/agent/host/full_disk.h"
 #include "chaos/agent/host/load.h"
 #include "chaos/agent/host/network_faults.h"
@@ -205,6 +207,21 @@ TEST_F(HostFaultTest, FillsTheBlocksThatAreReservedForRoot) {
   };
   ASSERT_EQ(Ask(mount_ext4), 0);
   ExpectWhileOn({.kind = FaultKind::kFullDisk, .folder = folder_ + "/disk"}, [&] { return Ask(allocate) == ENOSPC; });
+}
+
+TEST_F(HostFaultTest, AVolumeBecomesReadOnlyOnceItsFilesAreClosed) {
+  static int file = -1;  // in the victim
+  ASSERT_GE(Ask([](const std::string& folder) -> int64_t { return file = creat((folder + "/f").c_str(), 0600); }), 0);
+  EXPECT_EQ(SetMountAccess(victim_, folder_, Access::kReadOnly).code(), Code::kFailedPrecondition);
+  Ask([](const std::string&) -> int64_t {
+    std::thread([] {
+      std::this_thread::sleep_for(100ms);
+      close(file);
+    }).detach();
+    return 0;
+  });
+  EXPECT_TRUE(SetMountAccess(victim_, folder_, Access::kReadOnly).ok());
+  EXPECT_EQ(*MountAccess(victim_, folder_), Access::kReadOnly);
 }
 
 }  // namespace
