@@ -1,4 +1,6 @@
 // tidy: allow-file clock, because the clock of another process is what is tested
+// tidy: allow-file thread, because the victim process closes a file while it waits for its next task
+// tidy: allow-file sleep, because the victim process has no Env
 #include "chaos/agent/host/host_fault.h"
 
 #include <fcntl.h>
