@@ -20,7 +20,8 @@ using client::kReplicaSets;
 // With the strategy Recreate, the first new pod waits for the end of the last old one.
 void WakeRecreating(const Change& change, const ClusterView& view, Keys& keys) {
   // A deleted pod counts as released.
-  const bool is_released = !change.old.is_null() && change.now["metadata"]["ownerReferences"].empty();
+  const PodView old(change.old);
+  const bool is_released = !old.ControllerUid().empty() && old.ControllerUid() != PodView(change.now).ControllerUid();
   const PodView pod(is_released ? change.old : change.now);
   if (!is_released && !pod.HasEnded()) return;
   const auto set = pod.ControllerOf();

@@ -194,6 +194,8 @@ TEST_F(DeploymentWake, ByTheEndOfPodsWhereTheyAreRecreated) {
   EXPECT_THAT(Woken(kPods, pod, Value()), ElementsAre("default/web"));
   EXPECT_THAT(Woken(kPods, pod, pod.With({"status", "phase"}, "Failed")), ElementsAre("default/web"));
   EXPECT_THAT(Woken(kPods, pod, pod.Without({"metadata", "ownerReferences"})), ElementsAre("default/web"));
+  const Value other_owners = Arr({Obj({{"kind", "ConfigMap"}, {"name", "c"}, {"uid", "c"}})});
+  EXPECT_THAT(Woken(kPods, pod, pod.With({"metadata", "ownerReferences"}, other_owners)), ElementsAre("default/web"));
   EXPECT_THAT(Woken(kPods, Value(), pod), IsEmpty());
 }
 
