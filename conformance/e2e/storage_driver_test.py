@@ -29,7 +29,7 @@ def pod(name, *command, claim="a"):
         "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}]}}
 
 
-class StorageDriver(unittest.TestCase):
+class DriverCase(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = tempfile.mkdtemp(prefix="kp-csi-")
@@ -91,9 +91,11 @@ class StorageDriver(unittest.TestCase):
             return name not in [each["metadata"]["name"] for each in self.get(collection)["items"]]
         self.assertTrue(wait_until(gone, 60), path)
 
+
+class StorageDriver(DriverCase):
     def test_a_volume_outlives_pods_and_the_driver(self):
         self.claim("a")
-        self.admin.call(PODS, pod("writer", "sh", "-c", "echo text > /data/f && sync"))
+        self.admin.call(PODS, pod("writer", "sh", "-c", "echo text > /data/f"))
         self.await_phase("writer", "Succeeded")
         volume = self.get(f"{CLAIMS}/a")["spec"]["volumeName"]
         with open(f"{self.folder}/volumes/{volume}/f", encoding="utf-8") as file:
@@ -141,6 +143,22 @@ class StorageDriver(unittest.TestCase):
         self.assertIn("NodeExpandVolume", self.calls())
         self.remove(f"{PODS}/sleeper")
         self.remove(f"{CLAIMS}/c")
+
+
+class MountedVolume(DriverCase):
+    def test_data_survives_a_restart_of_the_kubelet_and_the_end_of_the_cluster(self):
+        self.claim("a")
+        self.admin.call(PODS, pod("writer", "sh", "-c", "echo text > /data/f && sleep 1000"))
+        self.await_phase("writer", "Running")
+        path = f"{self.folder}/volumes/{self.get(f'{CLAIMS}/a')['spec']['volumeName']}/f"
+        self.assertTrue(wait_until(lambda: os.path.exists(path), 30))
+        [kubelet] = [pid for pid, command in self.cluster.processes().items() if " kubelet --" in command]
+        os.kill(kubelet, signal.SIGKILL)
+        self.admin.call(PODS, pod("reader", "grep", "text", "/data/f"))
+        self.await_phase("reader", "Succeeded")
+        self.cluster.process.send_signal(signal.SIGINT)
+        self.assertTrue(wait_until(lambda: not self.cluster.left(), 60), self.cluster.left())
+        self.assertTrue(os.path.exists(path))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,10 @@
 #include "reference/containers/orphan_cleanup.h"
 
 #include <signal.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+
+#include <cerrno>
 
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
@@ -29,6 +33,21 @@ bool KillSupervisor(const std::string& pod_folder) {
   return false;
 }
 
+// Unmounts everything at or below `path`. Block volumes are mounted on files.
+void UnmountTree(const std::string& path) {
+  while (umount2(path.c_str(), MNT_DETACH | UMOUNT_NOFOLLOW) == 0) continue;
+  const bool is_unmounted = errno == EINVAL;
+  struct stat found {};
+  if (!is_unmounted || lstat(path.c_str(), &found) != 0 || !S_ISDIR(found.st_mode)) return;
+  for (const std::string& name : NamesIn(path)) UnmountTree(path + "/" + name);
+}
+
+// The user may keep other directories beside those of the nodes.
+bool IsNodeName(std::string_view name) {
+  constexpr std::string_view kPrefix = "node-";
+  return name == "control-plane" || (name.starts_with(kPrefix) && ParseInt(name.substr(kPrefix.size())));
+}
+
 }  // namespace
 
 bool CleanUpPod(const std::string& pod_folder) {
@@ -44,9 +63,13 @@ bool CleanUpPod(const std::string& pod_folder) {
 bool CleanUpCluster(const std::string& cluster_folder) {
   bool cleared = true;
   for (const std::string& node : FoldersIn(cluster_folder)) {
-    for (const std::string& pod : FoldersIn(cluster_folder + "/" + node + "/pods")) {
-      cleared &= CleanUpPod(cluster_folder + "/" + node + "/pods/" + pod);
+    if (!IsNodeName(node)) continue;
+    const std::string root = cluster_folder + "/" + node;
+    for (const std::string& pod : FoldersIn(root + "/pods")) {
+      UnmountTree(root + "/pods/" + pod + "/volumes/kubernetes.io~csi");
+      cleared &= CleanUpPod(root + "/pods/" + pod);
     }
+    UnmountTree(root + "/plugins/kubernetes.io/csi");
   }
   return cleared;
 }

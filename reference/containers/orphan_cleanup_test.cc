@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <signal.h>
+#include <sys/mount.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -109,6 +110,32 @@ TEST_F(OrphanCleanupTest, AClusterIsClearWhenAllItsPodsAre) {
   EXPECT_EQ(EndOf(supervisor), SIGKILL);
   EXPECT_TRUE(CleanUpCluster(folder_ / "cluster"));
   EXPECT_TRUE(FoldersIn(folder_ / "cluster/node-1/pods").empty());
+}
+
+TEST_F(OrphanCleanupTest, CsiVolumesAreUnmountedAndKeepTheirData) {
+  if (geteuid() != 0) GTEST_SKIP() << "mounts need root";
+  const std::string volume = folder_ / "volume";
+  const std::string plugin = folder_ / "cluster/node-1/plugins/kubernetes.io/csi";
+  const std::string published = pod_ + "/volumes/kubernetes.io~csi/v/mount";
+  const std::string staged = plugin + "/driver/1/globalmount";
+  const std::string devices = plugin + "/volumeDevices/publish/v";
+  for (const std::string& path : {volume, published, staged, devices}) ASSERT_EQ(MakeFolders(path), Status::Ok());
+  for (const std::string& path : {volume + "/file", devices + "/uid"}) ASSERT_EQ(WriteFile(path, ""), Status::Ok());
+  const std::pair<std::string, std::string> mounts[] = {
+      {volume, published}, {volume, staged}, {volume + "/file", devices + "/uid"}};
+  for (const auto& [from, to] : mounts) EXPECT_EQ(mount(from.c_str(), to.c_str(), nullptr, MS_BIND, nullptr), 0);
+  EXPECT_TRUE(CleanUpCluster(folder_ / "cluster"));
+  for (const auto& [from, to] : mounts) EXPECT_NE(umount(to.c_str()), 0) << to << " was still mounted";
+  EXPECT_TRUE(ReadFile(volume + "/file").ok());
+}
+
+TEST_F(OrphanCleanupTest, OtherDirectoriesInTheDataDirectoryStay) {
+  for (const std::string name : {"manifests", "node-pools", "node-12", "control-plane"}) {
+    const std::string pods = folder_ / ("cluster/" + name + "/pods");
+    ASSERT_EQ(MakeFolders(pods + "/web"), Status::Ok());
+    EXPECT_TRUE(CleanUpCluster(folder_ / "cluster"));
+    EXPECT_EQ(FoldersIn(pods).empty(), name == "node-12" || name == "control-plane") << name;
+  }
 }
 
 }  // namespace

@@ -44,6 +44,13 @@ std::vector<std::string> List(const std::string& folder, bool only_folders) {
   return names;
 }
 
+// A bind mount can have the same device number as its parent. Linux reports the attribute since 5.8.
+bool IsMountPoint(const Fd& directory) {
+  struct statx found {};
+  return statx(directory.get(), "", AT_EMPTY_PATH, 0, &found) == 0 &&
+         (found.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+}
+
 // Removes what the folder of `fd` holds. `device` keeps it from what is mounted inside.
 Status RemoveContent(Fd folder, dev_t device, int depth) {
   if (depth > kDeepestTree) return {Code::kResourceExhausted, "folders nested too deeply"};
@@ -65,7 +72,7 @@ Status RemoveContent(Fd folder, dev_t device, int depth) {
     struct stat found {};
     if (!inner || fstat(inner.get(), &found) != 0) {
       status = SystemError("open " + std::string(name));
-    } else if (found.st_dev != device) {
+    } else if (found.st_dev != device || IsMountPoint(inner)) {
       status = {Code::kFailedPrecondition, std::string(name) + " is mounted"};
     } else {
       status = RemoveContent(std::move(inner), device, depth + 1);
@@ -193,6 +200,7 @@ Status RemoveTree(const std::string& path) {
   }
   struct stat found {};
   if (fstat(folder.get(), &found) != 0) return SystemError("stat " + path);
+  if (IsMountPoint(folder)) return {Code::kFailedPrecondition, "remove " + path + ": it is mounted"};
   Status emptied = RemoveContent(std::move(folder), found.st_dev, 0);
   if (!emptied.ok()) return {emptied.code(), "remove " + path + ": " + emptied.message()};
   if (rmdir(path.c_str()) != 0 && errno != ENOENT) return SystemError("remove " + path);

@@ -50,7 +50,7 @@ Fd OpenInRoot(int root, const std::string& path, int flags);
 // The same, and makes what is missing: folders, and at the end a folder or an empty file.
 enum class Missing : unsigned char { kFolder, kFile };
 Result<Fd> MakeInRoot(int root, const std::string& path, Missing last, unsigned folder_mode = 0755);
-// With all it holds, never through a symbolic link or into another file system. A missing one is fine.
+// With all it holds, never through a symbolic link or into a mount. A missing one is fine.
 Status RemoveTree(const std::string& path);
 
 }  // namespace kp::containers

@@ -164,5 +164,16 @@ TEST_F(FilesInRoot, LinksLeadNowhereElse) {
   EXPECT_EQ(Make("out/passwd", Missing::kFile), "make out/passwd: file exists");
 }
 
+TEST(Files, RemovalDoesNotEnterABindMountOfTheSameFileSystem) {
+  if (geteuid() != 0) GTEST_SKIP() << "mounts need root";
+  const TestFolder folder;
+  for (const char* name : {"a/b", "volume"}) ASSERT_EQ(MakeFolders(folder / name), Status::Ok());
+  ASSERT_EQ(WriteFile(folder / "volume/file", ""), Status::Ok());
+  ASSERT_EQ(mount((folder / "volume").c_str(), (folder / "a/b").c_str(), nullptr, MS_BIND, nullptr), 0);
+  for (const char* name : {"a", "a/b"}) EXPECT_EQ(RemoveTree(folder / name).code(), Code::kFailedPrecondition);
+  EXPECT_THAT(NamesIn(folder / "volume"), ElementsAre("file"));
+  EXPECT_EQ(umount((folder / "a/b").c_str()), 0);
+}
+
 }  // namespace
 }  // namespace kp::containers

@@ -81,6 +81,8 @@ void PodSupervisors::Recover(Completion<std::vector<kubelet::FoundPod>> done) {
   for (const std::string& name : FoldersIn(folder_ + "/pods")) {
     const std::string folder = folder_ + "/pods/" + name;
     auto text = ReadFile(folder + "/pod");
+    // CSI drivers publish volumes in pods/UID/volumes, which does not belong to a supervisor.
+    if (!text.ok() && !FoldersIn(folder + "/volumes").empty()) continue;
     auto spec = text.ok() ? FromRecord<PodSpec>(*text) : Result<PodSpec>(text.status());
     const std::string id = spec.ok() ? spec->id : name;
     Pod& pod = pods_[id];

@@ -278,5 +278,18 @@ TEST_F(ProcessPods, AnUnknownContainerDoesNotRun) {
   EXPECT_EQ(AwaitEnd(), "container not running");
 }
 
+TEST_F(ProcessPods, ARestartLeavesCsiVolumesAlone) {
+  const std::string target = folder_ / "node/pods/uid-1/volumes/kubernetes.io~csi/v/mount";
+  ASSERT_EQ(MakeFolders(target), Status::Ok());
+  ASSERT_EQ(WriteFile(target + "/file", ""), Status::Ok());
+  ASSERT_EQ(MakeFolders(folder_ / "node/pods/without-supervisor"), Status::Ok());
+  runtime_.reset();
+  EXPECT_TRUE(Start().empty());
+  ASSERT_TRUE(env_.RunUntil([&] { return !lost_.empty(); }, 30s).ok());
+  EXPECT_THAT(lost_, ElementsAre("without-supervisor"));
+  EXPECT_THAT(NamesIn(target), ElementsAre("file"));
+  EXPECT_EQ(RemoveTree(folder_ / "node/pods/uid-1"), Status::Ok());
+}
+
 }  // namespace
 }  // namespace kp::containers
