@@ -65,6 +65,11 @@ void WakeForScale(const Change& change, const ClusterView& view, Keys& keys) {
   WakeBudgetsOf(MetadataView(now.Template()).Labels(), now.Namespace(), view, keys);
 }
 
+// The CRD of an owner may be established, or get its scale subresource, after the pods exist.
+void WakeAllBudgets(const Change&, const ClusterView& view, Keys& keys) {
+  for (const Value& budget : view.List(kPodDisruptionBudgets, "")) keys.insert(client::KeyOf(budget));
+}
+
 std::vector<PodView> PodsOf(const ClusterView& view, const DisruptionBudgetView& budget) {
   const auto selector = api::Selector::FromLabelSelector(budget.Selector());
   if (!selector.ok()) return {};
@@ -120,7 +125,7 @@ class DisruptionController : public Controller {
 
   std::vector<Watch> watches() const override {
     std::vector<Watch> watches = {
-        {kPodDisruptionBudgets, WakeItself}, {kPods, WakeForPod}, {client::kCustomResourceDefinitions}};
+        {kPodDisruptionBudgets, WakeItself}, {kPods, WakeForPod}, {client::kCustomResourceDefinitions, WakeAllBudgets}};
     for (const client::Resource& resource : ScalableResources()) watches.push_back({resource, WakeForScale});
     return watches;
   }

@@ -229,5 +229,20 @@ TEST_F(DisruptionTest, WakesWhenAnOwnerArrivesAfterItsPods) {
               ElementsAre("d/b"));
 }
 
+TEST_F(DisruptionTest, WakesWhenTheCrdOfAnOwnerIsEstablishedAfterItsPods) {
+  PutBudget(Obj({{"maxUnavailable", 1}}));
+  PutPod("p", OwnerOf("example.com/v1", "Shop", "s"));
+  EXPECT_THAT(Look().questions, IsEmpty());
+  const Value fresh = Obj({{"metadata", Obj({{"name", "shops.example.com"}})},
+                           {"spec", Obj({{"group", "example.com"},
+                                         {"names", Obj({{"plural", "shops"}, {"kind", "Shop"}})},
+                                         {"scope", "Namespaced"},
+                                         {"versions", Arr({Obj({{"name", "v1"}, {"served", true}})})}})}});
+  const Value conditions = Arr({Obj({{"type", "Established"}, {"status", "True"}})});
+  const Value now = view_.Put(client::kCustomResourceDefinitions, fresh.With({"status", "conditions"}, conditions));
+  EXPECT_THAT(WokenBy(client::kCustomResourceDefinitions, fresh, now, *controller_, view_.view()), ElementsAre("d/b"));
+  EXPECT_THAT(Look().questions, ElementsAre("/apis/example.com/v1/namespaces/d/shops/s/scale"));
+}
+
 }  // namespace
 }  // namespace kp::controllers
