@@ -8,17 +8,17 @@
 #include "reference/store/etcd.pb.h"
 #include "reference/transport/grpc.h"
 #include "reports/bench/bench.h"
+#include "reports/bench/load_channel.h"
 
 namespace kp::cli {
 namespace {
 
 using Channels = std::vector<std::unique_ptr<transport::GrpcChannel>>;
 
-Result<Channels> Connect(runtime::Env& env, const std::vector<std::string>& endpoints, int connections) {
+Result<Channels> Connect(runtime::Env& env, const std::string& endpoint, int connections) {
   Channels channels;
   for (int i = 0; i < connections; ++i) {
-    auto channel = transport::GrpcChannel::Create(
-        env, {.http = {.endpoints = {endpoints[static_cast<size_t>(i) % endpoints.size()]}, .tls = {}}});
+    auto channel = transport::GrpcChannel::Create(env, {.http = {.endpoints = {endpoint}, .tls = {}}});
     if (!channel.ok()) return channel.status();
     channels.push_back(std::move(*channel));
   }
@@ -36,8 +36,8 @@ void AppendField(std::string& out, char tag, std::string_view bytes) {
 
 class Load {
  public:
-  Load(runtime::posix::PosixEnv& env, const LoadOptions& options, Channels channels)
-      : env_(env), options_(options), channels_(std::move(channels)) {
+  Load(runtime::posix::PosixEnv& env, const LoadOptions& options)
+      : env_(env), options_(options), sent_at_(static_cast<size_t>(options.clients)) {
     Random random(42);
     pool_.reserve(1 << 20);
     while (pool_.size() < (1 << 20)) pool_.push_back(static_cast<char>(random.Next()));
@@ -45,6 +45,7 @@ class Load {
   }
 
   Result<LoadResult> Run() {
+    if (Status connected = Connect(); !connected.ok()) return connected;
     const Time begin = env_.Now();
     const double cpu = CpuSeconds();
     for (int i = 0; i < options_.clients; ++i) Next(static_cast<size_t>(i));
@@ -58,19 +59,38 @@ class Load {
   }
 
  private:
+  bool puts() const { return options_.kind == LoadOptions::Kind::kPut; }
+
+  Status Connect() {
+    const auto count = static_cast<size_t>(options_.connections);
+    for (size_t i = 0; i < count; ++i) {
+      env_.network().Dial(options_.endpoints[i % options_.endpoints.size()], 10s,
+                          alive_.Wrap([this](Result<std::unique_ptr<runtime::Stream>> stream) {
+                            if (!stream.ok()) return OnResult(stream.status());
+                            channels_.push_back(std::make_unique<LoadChannel>(
+                                std::move(*stream), puts() ? "/etcdserverpb.KV/Put" : "/etcdserverpb.KV/Range",
+                                [this](const Result<size_t>& client) { OnResult(client); }));
+                          }));
+    }
+    const Status waited = env_.RunUntil([&] { return channels_.size() == count || !failure_.ok(); }, options_.budget);
+    return waited.ok() ? failure_ : waited;
+  }
+
   void Next(size_t client) {
     if (issued_ == options_.operations) return;
     const int64_t number = issued_++;
-    const Time sent = env_.Now();
-    const bool put = options_.kind == LoadOptions::Kind::kPut;
-    channels_[client % channels_.size()]->Unary(
-        put ? "/etcdserverpb.KV/Put" : "/etcdserverpb.KV/Range", put ? Put(number) : Get(number), {}, Duration::zero(),
-        [this, client, sent](const Result<std::string>& reply) {
-          if (!reply.ok()) failure_ = reply.status();
-          latencies_.push_back(static_cast<float>(Seconds(env_.Now() - sent) * 1e3));
-          ++done_;
-          Next(client);
-        });
+    sent_at_[client] = env_.Now();
+    channels_[client % channels_.size()]->Call(puts() ? Put(number) : Get(number), client);
+  }
+
+  void OnResult(const Result<size_t>& client) {
+    if (!client.ok()) {
+      failure_ = client.status();
+      return;
+    }
+    latencies_.push_back(static_cast<float>(Seconds(env_.Now() - sent_at_[*client]) * 1e3));
+    ++done_;
+    Next(*client);
   }
 
   std::string Put(int64_t number) const {
@@ -92,7 +112,9 @@ class Load {
   int64_t done_ = 0;
   Status failure_;
   std::vector<float> latencies_;
-  Channels channels_;  // goes first: its calls end
+  std::vector<Time> sent_at_;  // by client
+  std::vector<std::unique_ptr<LoadChannel>> channels_;
+  Alive alive_;
 };
 
 // Counts what one stream of watchers gets. To decode the events would take longer than a server needs to send them.
@@ -135,14 +157,12 @@ double LoadResult::Percentile(double percent) const {
 }
 
 Result<LoadResult> RunLoad(runtime::posix::PosixEnv& env, const LoadOptions& options) {
-  auto channels = Connect(env, options.endpoints, options.connections);
-  if (!channels.ok()) return channels.status();
-  return Load(env, options, std::move(*channels)).Run();
+  return Load(env, options).Run();
 }
 
 Result<FanOutResult> RunFanOut(runtime::posix::PosixEnv& env, const FanOutOptions& options,
                                const std::function<void()>& before) {
-  auto channels = Connect(env, {options.endpoint}, options.connections + 1);
+  auto channels = Connect(env, options.endpoint, options.connections + 1);
   if (!channels.ok()) return channels.status();
   std::vector<WatchCounter> counters(static_cast<size_t>(options.connections));
   std::vector<std::unique_ptr<transport::GrpcClientStream>> streams;
