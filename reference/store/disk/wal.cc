@@ -13,8 +13,8 @@ namespace {
 constexpr uint64_t kSpareAfter = 256 << 10;  // more than the start of a cluster writes
 // The first spare is small, because most test clusters end before they have filled it.
 constexpr uint64_t kFirstSpareBytes = 1 << 20;
-// Preallocation doubles the bytes written to save one metadata write per sync. Large batches gain nothing from that.
-constexpr double kLargeBatch = 16 << 10;
+// Preallocation writes each byte twice to save a block of metadata per sync, so it stops when batches exceed a block.
+constexpr double kLargeBatch = 4 << 10;
 constexpr double kAveragedBatches = 256;
 
 WalOptions Complete(WalOptions options) {

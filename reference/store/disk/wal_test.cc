@@ -135,8 +135,8 @@ TEST_F(WalTest, PreallocatesOnlyWhileBatchesAreSmall) {
     return made;
   };
   EXPECT_FALSE(makes_spare(64 << 10));
-  makes_spare(4 << 10);
-  EXPECT_TRUE(makes_spare(4 << 10));
+  for (int i = 0; i < 4; ++i) EXPECT_FALSE(makes_spare(6 << 10));
+  EXPECT_TRUE(makes_spare(2 << 10) || makes_spare(2 << 10));
   const auto contents = CrashAndOpen();
   ASSERT_TRUE(contents.ok()) << contents.status().ToString();
   EXPECT_EQ(contents->raft.entries.size(), id);
@@ -148,10 +148,10 @@ TEST_F(WalTest, PreallocatedSegmentsGrowWithTheLog) {
   free_ = 1 << 30;
   ASSERT_TRUE(Open().ok());
   uint64_t id = 0;
-  while (wal_->segment_count() < 4 && ++id < 2000) {
-    wal_->Append(id, {.hard_state = raft::HardState{1, 1, 0}, .entries = {MakeEntry(1, id, std::string(8000, 'x'))}});
+  while (wal_->segment_count() < 4 && ++id < 4000) {
+    wal_->Append(id, {.hard_state = raft::HardState{1, 1, 0}, .entries = {MakeEntry(1, id, std::string(3200, 'x'))}});
     AwaitDurable(id);
-    if (id == 40) {
+    if (id == 100) {
       EXPECT_LT(world_->disk("store-0").image().used(), 3U << 19) << "the log of a cluster that has just started";
     }
   }
