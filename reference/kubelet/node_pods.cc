@@ -75,9 +75,9 @@ void NodePods::Drop(const Value& pod) {
 void NodePods::DropAllBut(const std::set<std::string>& uids, int64_t version) {
   for (const auto& [uid, pod] : std::exchange(found_, {}))
     context_.runtime.containers().RemoveSandbox(pod.sandbox.id, [](const Status&) {});
-  context_.runtime.ForgetOtherPods(uids);
   std::set<std::string> here = uids;
   for (const auto& [uid, runner] : runners_) here.insert(uid);
+  context_.runtime.ForgetOtherPods(here);
   context_.csi.ReleaseAllBut(here);
   context_.devices.ReleaseAllBut(here);
   admission_.ForgetAllBut(uids);

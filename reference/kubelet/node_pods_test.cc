@@ -290,6 +290,17 @@ TEST_F(NodePodsTest, PodsArePolledWhileTheyCannotBeWatched) {
   EXPECT_THAT(TakeAsked("/api/v1/pods"), IsEmpty()) << "it is told of changes now";
 }
 
+TEST_F(NodePodsTest, APolledPodKeepsItsVolumesWhenTheWatchIsRetried) {
+  treat = [](const transport::HttpRequest& request) { return IsWatchOfPods(request) ? 503 : kPass; };
+  Start();
+  Add(kPods, PodOnNode("p"));
+  EXPECT_TRUE(Until([this] { return IsReady(Get(kPods, "p")); }, 60s));
+  runtime.calls.clear();
+  Pass(60s);
+  const std::string uid = Get(kPods, "p")["metadata"]["uid"].str();
+  EXPECT_THAT(runtime.calls, AllOf(Contains("keep " + uid), Not(Contains("keep"))));
+}
+
 TEST_F(NodePodsTest, APodThatOnlyAPollHasToldOfEndsWithItsObject) {
   int answer = 503;
   treat = [&](const transport::HttpRequest& request) { return IsWatchOfPods(request) ? answer : kPass; };
