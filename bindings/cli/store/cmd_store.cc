@@ -12,6 +12,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_help.h"
+#include "bindings/cli/store/data_lock.h"
 #include "bindings/cli/store/store_flags.h"
 #include "bindings/cli/store/store_folder.h"
 #include "reference/runtime/posix/heap.h"
@@ -141,6 +142,11 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
   StoreEnv env(PosixOptionsOf(store), !store.without_syncs);
   if (Status status = store.Complete(env); !status.ok()) return Complain(status.message(), kUsage);
   LogWithoutEffect(env, flags, store);
+  DataLock lock(DataFolder(store.options));
+  if (Status taken = lock.Take(); !taken.ok()) {
+    env.Log(runtime::Severity::kWarning, "store", taken.message() + "; waiting for it to exit");  // as etcd 3.7 does
+    lock.Await();
+  }
   int ended_by = 0;
   store::Member* member = nullptr;
   // The leader hands over first, so that a planned stop costs the cluster no election.
@@ -167,6 +173,8 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
     if (why.code() == Code::kDataLoss) return Complain(why.message() + WayOut(store.options), kEnvironment);
     return Complain(why.message(), why.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   }
+  // The start may have created the directory. A new log is first written when the loop runs.
+  if (Status taken = lock.Take(); !taken.ok()) return Complain(taken.message(), kEnvironment);
   member = &(*server)->member();
   env.Log(runtime::Severity::kInfo, "store", "serving clients on " + (*server)->ClientAddress());
   if (store.ready_fd >= 0) Announce(store.ready_fd, (*server)->ClientAddress());

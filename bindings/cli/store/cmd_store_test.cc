@@ -40,6 +40,7 @@ class Child {
   Child(std::vector<std::string> arguments, const char* program) {
     int output[2];
     EXPECT_EQ(pipe2(output, O_CLOEXEC), 0);
+    std::fflush(stdout);
     pid_ = fork();
     if (pid_ == 0) {
       dup2(output[1], 1);
@@ -404,6 +405,22 @@ TEST_F(StoreFolder, IsShownVerifiedAndRepaired) {
   EXPECT_EQ(Run("repair-tail").first, kPass);
   EXPECT_EQ(Run("verify").first, kPass) << Run("verify").second;
   EXPECT_EQ(Run("dump").second.find("put \"two\""), std::string::npos);
+}
+
+TEST_F(StoreFolder, HasOneWriterAtATime) {
+  if (!fs::exists("/usr/bin/etcdctl")) GTEST_SKIP() << "not run: etcdctl is not installed (etcd-client)";
+  const auto first = Single();
+  EXPECT_EQ(Run("repair-tail").first, kEnvironment);
+  const auto second =
+      Store({"--name=a", "--data-dir=" + (dir_ / "a").string(), "--listen-client-urls=http://127.0.0.1:0"});
+  EXPECT_TRUE(second->WaitFor("\n").ends_with("is in use by another process; waiting for it to exit\n"));
+  EXPECT_EQ(Ctl({"put", "key", "value"}), "OK\n");
+  first->Kill();
+  EXPECT_NE(second->WaitFor("serving clients").find("serving clients"), std::string::npos);
+  EXPECT_EQ(Run("repair-tail").first, kEnvironment);
+  second->Kill();
+  const auto third = Single();
+  EXPECT_EQ(Ctl({"get", "key"}), "key\nvalue\n");
 }
 
 }  // namespace

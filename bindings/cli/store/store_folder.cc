@@ -6,6 +6,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/store/data_lock.h"
 #include "fixtures/options/command_table.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
@@ -195,6 +196,10 @@ int RunStoreFolder(int argc, char** argv) {
   if (verb == "repair-tail") flags.Boolean("dry-run", &options.dry_run);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Say(status.message(), kUsage);
   if (options.directory.empty()) return Say("--data-dir is required", kUsage);
+  DataLock lock(options.directory);
+  if (verb == "repair-tail" && !options.dry_run) {
+    if (Status taken = lock.Take(); !taken.ok()) return Say(taken.message(), kEnvironment);
+  }
   runtime::posix::PosixEnv env({.name = "store"});
   const Result<std::string> log = store::FindLogDirectory(env.disk(), options.directory, "");
   if (!log.ok()) return Say(log.error().message(), kEnvironment);

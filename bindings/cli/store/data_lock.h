@@ -1,0 +1,35 @@
+// Keeps two processes from writing to one data directory of the store. Each would overwrite the other's log.
+#pragma once
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <cerrno>
+#include <string>
+#include <utility>
+
+#include "reference/containers/kernel/files.h"
+
+namespace kp::cli {
+
+class DataLock {
+ public:
+  explicit DataLock(std::string directory) : directory_(std::move(directory)) {}
+
+  // Fails only if another process has the lock. A missing directory, or a file system without locks, is not an error.
+  Status Take() {
+    if (!descriptor_) descriptor_.Reset(open(directory_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (flock(descriptor_.get(), LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return {};
+    return {Code::kUnavailable, "data-dir " + directory_ + " is in use by another process"};
+  }
+  // After Take has failed, blocks until this process has the lock.
+  void Await() {
+    while (flock(descriptor_.get(), LOCK_EX) != 0 && errno == EINTR) continue;
+  }
+
+ private:
+  const std::string directory_;
+  containers::Fd descriptor_;
+};
+
+}  // namespace kp::cli
