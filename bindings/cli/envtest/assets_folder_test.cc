@@ -41,6 +41,21 @@ TEST_F(AssetsFolderTest, StartsTheServerWithWhatWasAskedFor) {
   EXPECT_EQ(fs::status(folder_ / "kube-apiserver").permissions() & fs::perms::others_exec, fs::perms::others_exec);
   ASSERT_TRUE(MakeAssets(folder_, {.program = "/opt/kubeproof"}).ok());
   EXPECT_EQ(fs::read_symlink(folder_ / "kube-apiserver"), "/opt/kubeproof") << "and back";
+  EXPECT_FALSE(fs::exists(folder_ / "kube-apiserver.original"));
+}
+
+TEST_F(AssetsFolderTest, KeepsTheProgramsThatWereThere) {
+  for (const char* name : {"etcd", "etcd.original", "kube-apiserver", "kubectl"}) {
+    ASSERT_TRUE(WriteFile(folder_ / name, name).ok());
+  }
+  const Assets assets = {.program = "/opt/kubeproof", .kubectl = folder_ / "kubectl", .flags = {"--controllers"}};
+  for (int run = 0; run < 2; ++run) ASSERT_TRUE(MakeAssets(folder_, assets).ok());
+  EXPECT_EQ(fs::read_symlink(folder_ / "etcd"), "/opt/kubeproof");
+  ASSERT_EQ(containers::NamesIn(folder_).size(), 6U);
+  EXPECT_EQ(*ReadFile(folder_ / "etcd.original"), "etcd.original");
+  EXPECT_EQ(*ReadFile(folder_ / "etcd.original.original"), "etcd");
+  EXPECT_EQ(*ReadFile(folder_ / "kube-apiserver.original"), "kube-apiserver");
+  EXPECT_EQ(*ReadFile(folder_ / "kubectl"), "kubectl");
 }
 
 TEST_F(AssetsFolderTest, SaysWhatItCannotWrite) {

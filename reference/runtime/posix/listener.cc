@@ -2,6 +2,7 @@
 
 #include <sys/epoll.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -70,7 +71,10 @@ class PosixListener : public Listener, public FdHandler {
 };
 
 // A socket file whose owner died stays behind and blocks its name.
-bool IsStaleSocketFile(const SocketAddress& address) {
+bool IsStaleSocketFile(const std::string& path, const SocketAddress& address) {
+  // A connection to any other kind of file is refused as well.
+  struct stat found {};
+  if (stat(path.c_str(), &found) != 0 || !S_ISSOCK(found.st_mode)) return false;
   int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
   if (fd < 0) return false;
   bool refused = connect(fd, address.get(), address.size) != 0 && errno == ECONNREFUSED;
@@ -89,7 +93,7 @@ Result<std::unique_ptr<Listener>> OpenListener(EventLoop& loop, const std::strin
   std::string unix_path;
   if (address.family() == AF_UNIX) unix_path = FormatAddress(address).substr(5);
   int bound = bind(fd, address.get(), address.size);
-  if (bound != 0 && errno == EADDRINUSE && !unix_path.empty() && IsStaleSocketFile(address)) {
+  if (bound != 0 && errno == EADDRINUSE && !unix_path.empty() && IsStaleSocketFile(unix_path, address)) {
     unlink(unix_path.c_str());
     bound = bind(fd, address.get(), address.size);
   }

@@ -183,6 +183,14 @@ TEST_F(PosixEnvTest, UnixSocketReplacesAStaleFileButNotALiveListener) {
             "listen " + address + ": address already in use");
 }
 
+TEST_F(PosixEnvTest, UnixSocketDoesNotReplaceARegularFile) {
+  const std::string path = testing::TempDir() + "kp-posix-env-test-" + std::to_string(getpid()) + ".txt";
+  ASSERT_TRUE(env_.disk().Open(path, Disk::OpenMode::kCreate).ok());
+  EXPECT_EQ(env_.network().Listen("unix:" + path, [](std::unique_ptr<Stream>) {}).status().message(),
+            "listen unix:" + path + ": address already in use");
+  EXPECT_TRUE(std::filesystem::remove(path));
+}
+
 TEST_F(PosixEnvTest, ErrorsNameTheAddressAndTheReason) {
   Connect("127.0.0.1:0", false);
   std::string taken = listener_->Address();

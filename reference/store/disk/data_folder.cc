@@ -22,6 +22,12 @@ Result<bool> HoldsSegments(runtime::Disk& disk, const std::string& directory) {
   return std::any_of(names->begin(), names->end(), [](const auto& name) { return SegmentNumber(name).has_value(); });
 }
 
+bool IsOwnTemporary(const std::string& name) {
+  if (!name.ends_with(".tmp")) return false;
+  const std::string stem = name.substr(0, name.rfind('.'));
+  return stem == kLogPlaceName || stem == "old-values" || SnapshotFileIndex(stem);
+}
+
 }  // namespace
 
 Result<std::string> FindLogDirectory(runtime::Disk& disk, const std::string& directory, const std::string& wanted) {
@@ -66,7 +72,7 @@ Result<DataFolder> ListDataFolder(runtime::Disk& disk, const std::string& direct
       folder.snapshot_name = name;
       newest = *index;
     }
-    if (name.ends_with(".tmp")) folder.leftovers.push_back(directory + "/" + name);
+    if (IsOwnTemporary(name)) folder.leftovers.push_back(directory + "/" + name);
   }
   names = disk.List(log_directory);
   if (!names.ok()) return names.error();

@@ -269,14 +269,15 @@ TEST_F(WalTest, ALifeClearsUpAfterTheLastOne) {
   const std::string log = "/data/" + SegmentName(1);
   const auto file = disk().Open(log, runtime::Disk::OpenMode::kReadWrite);
   ASSERT_TRUE((*file)->Write((*file)->Size(), "KPB1 torn").ok());
-  for (const char* name : {"/data/half.tmp", "/data/spare"}) {
-    ASSERT_TRUE(disk().Open(name, runtime::Disk::OpenMode::kCreate).ok());
+  const std::string snapshot = SnapshotFileName(MakeSnapshot(1, 1).meta) + ".tmp";
+  for (const std::string name : {snapshot.c_str(), "wal-dir.tmp", "old-values.tmp", "spare", "users-notes.tmp"}) {
+    ASSERT_TRUE(disk().Open("/data/" + name, runtime::Disk::OpenMode::kCreate).ok());
   }
   const auto contents = Open();
   ASSERT_TRUE(contents.ok()) << contents.status().ToString();
   EXPECT_EQ(contents->raft.entries.size(), 1u);
   EXPECT_NE(world_->log_lines().back().find("left out 9 bytes of an unfinished write"), std::string::npos);
-  EXPECT_EQ(*disk().List("/data"), std::vector<std::string>{SegmentName(1)});
+  EXPECT_EQ(*disk().List("/data"), (std::vector<std::string>{SegmentName(1), "users-notes.tmp"}));
 }
 
 // Any crash, any tear: all that was reported durable is there, and nothing that was never written.
