@@ -26,8 +26,8 @@ sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
 from cluster import Admin, Cluster, wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
-# These need agents there, and are run by their test.
-ON_PROCESSES = [name for name in LIBRARY if name not in ("node-unreachable", "pod-partition")]
+# agent_test.py and power_cut_test.py run the others.
+ON_PROCESSES = [name for name in LIBRARY if name not in ("node-unreachable", "pod-partition", "store-power-loss")]
 AT_ONCE = 8  # they mostly wait
 # Asks the API again and again, as a controller does, and writes down the status of each answer.
 CLIENT = """
@@ -126,13 +126,6 @@ class Chaos(ChaosCase):
     def test_the_library_on_processes(self) -> None:
         with ThreadPoolExecutor(AT_ONCE) as threads:
             list(threads.map(lambda name: self.passes(name, "--backend=process"), ON_PROCESSES))
-
-    def test_a_power_cut_waits_for_a_write_that_it_can_lose(self) -> None:
-        with open(ROOT + "/chaos/experiments/store-power-loss.yaml", encoding="utf-8") as file:
-            spec = yaml.safe_load(file)["spec"]
-        spec["faults"][0]["amount"] = "1ms"
-        code, said = self.chaos("run", self.write("own", **spec), "--backend=process")
-        self.assertEqual(code, 0, said)
 
     def test_a_runner_that_has_missed_the_faults_gives_no_verdict(self) -> None:
         with open(self.folder + "/own.yaml", "w", encoding="utf-8") as file:

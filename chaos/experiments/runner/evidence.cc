@@ -38,6 +38,11 @@ void NoteFailures(const Probe& probe, const SteadyState& steady, Evidence& evide
                            " (" + why + ")");
 }
 
+std::string WhyNoEffect(const PlannedBreak& plan) {
+  return plan.info().kind == fixtures::FaultKind::kPowerCut ? "all written data had already reached the disk"
+                                                            : "it did not hit any request or operation";
+}
+
 }  // namespace
 
 std::string RoundedText(Duration time) { return FormatDuration(std::chrono::round<std::chrono::milliseconds>(time)); }
@@ -57,7 +62,7 @@ Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& cours
       any_effect = true;
       continue;
     }
-    if (deviation.empty()) evidence.notes.push_back(name + " had no effect: it did not hit any request or operation");
+    if (deviation.empty()) evidence.notes.push_back(name + " had no effect: " + WhyNoEffect(course->plan()));
     (course->plan().optional ? evidence.idle : missed).push_back(name);
   }
   if (!any_effect) evidence.gaps.emplace_back(kNoFaultHadAnEffect);
