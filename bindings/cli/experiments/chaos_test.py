@@ -26,7 +26,7 @@ sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
 from cluster import Admin, Cluster, wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
-# agent_test.py and power_cut_test.py run the others.
+# The excluded experiments run in agent_test.py and power_cut_test.py.
 ON_PROCESSES = [name for name in LIBRARY if name not in ("node-unreachable", "pod-partition", "store-power-loss")]
 AT_ONCE = 8  # they mostly wait
 # Asks the API again and again, as a controller does, and writes down the status of each answer.

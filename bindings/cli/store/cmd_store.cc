@@ -138,15 +138,19 @@ int EndBySignal(int signal) {
   return kPass;
 }
 
+// Waits without a timeout, as etcd 3.7 does. Returns false if a signal has ended the wait.
+bool AwaitLock(runtime::posix::PosixEnv& env, DataLock& lock, const int& ended_by) {
+  if (const Status taken = lock.Take(); !taken.ok()) {
+    env.Log(runtime::Severity::kWarning, "store", taken.message() + "; waiting for it to exit");
+  }
+  while (ended_by == 0 && !lock.Take().ok()) env.RunFor(50ms);
+  return ended_by == 0;
+}
+
 int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
   StoreEnv env(PosixOptionsOf(store), !store.without_syncs);
   if (Status status = store.Complete(env); !status.ok()) return Complain(status.message(), kUsage);
   LogWithoutEffect(env, flags, store);
-  DataLock lock(DataFolder(store.options));
-  if (Status taken = lock.Take(); !taken.ok()) {
-    env.Log(runtime::Severity::kWarning, "store", taken.message() + "; waiting for it to exit");  // as etcd 3.7 does
-    lock.Await();
-  }
   int ended_by = 0;
   store::Member* member = nullptr;
   // The leader hands over first, so that a planned stop costs the cluster no election.
@@ -166,6 +170,8 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
   store.options.free_space = [data = DataFolder(store.options), log = store.options.wal_dir] {
     return std::min(FreeSpace(data), FreeSpace(log));
   };
+  DataLock lock(DataFolder(store.options));
+  if (!AwaitLock(env, lock, ended_by)) return as_etcd ? EndBySignal(ended_by) : kPass;
   if (Status status = AskFirst(env, &store.options); !status.ok()) return Complain(status.message(), kEnvironment);
   const auto server = store::Server::Start(env, store.options);
   if (!server.ok()) {
@@ -173,7 +179,7 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
     if (why.code() == Code::kDataLoss) return Complain(why.message() + WayOut(store.options), kEnvironment);
     return Complain(why.message(), why.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   }
-  // The start may have created the directory. A new log is first written when the loop runs.
+  // Lock the directory if Start has just created it. No log has been written yet.
   if (Status taken = lock.Take(); !taken.ok()) return Complain(taken.message(), kEnvironment);
   member = &(*server)->member();
   env.Log(runtime::Severity::kInfo, "store", "serving clients on " + (*server)->ClientAddress());

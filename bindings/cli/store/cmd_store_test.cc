@@ -76,6 +76,10 @@ class Child {
     pid_ = -1;
     return WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
   }
+  int Terminate() {
+    kill(pid_, SIGTERM);
+    return ExitCode();
+  }
   void Kill() {
     if (pid_ <= 0) return;
     kill(pid_, SIGKILL);
@@ -414,6 +418,10 @@ TEST_F(StoreFolder, HasOneWriterAtATime) {
   const auto second =
       Store({"--name=a", "--data-dir=" + (dir_ / "a").string(), "--listen-client-urls=http://127.0.0.1:0"});
   EXPECT_TRUE(second->WaitFor("\n").ends_with("is in use by another process; waiting for it to exit\n"));
+  const auto impatient =
+      Store({"--name=a", "--data-dir=" + (dir_ / "a").string(), "--listen-client-urls=http://127.0.0.1:0"});
+  impatient->WaitFor("waiting");
+  EXPECT_EQ(impatient->Terminate(), kPass);
   EXPECT_EQ(Ctl({"put", "key", "value"}), "OK\n");
   first->Kill();
   EXPECT_NE(second->WaitFor("serving clients").find("serving clients"), std::string::npos);

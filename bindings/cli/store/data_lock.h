@@ -20,11 +20,8 @@ class DataLock {
   Status Take() {
     if (!descriptor_) descriptor_.Reset(open(directory_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (flock(descriptor_.get(), LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return {};
+    descriptor_.Reset();  // the directory may be replaced before the next attempt
     return {Code::kUnavailable, "data-dir " + directory_ + " is in use by another process"};
-  }
-  // After Take has failed, blocks until this process has the lock.
-  void Await() {
-    while (flock(descriptor_.get(), LOCK_EX) != 0 && errno == EINTR) continue;
   }
 
  private:

@@ -72,7 +72,7 @@ class PosixListener : public Listener, public FdHandler {
 
 // A socket file whose owner died stays behind and blocks its name.
 bool IsStaleSocketFile(const std::string& path, const SocketAddress& address) {
-  // A connection to any other kind of file is refused as well.
+  // connect() also returns ECONNREFUSED for a file that is not a socket.
   struct stat found {};
   if (stat(path.c_str(), &found) != 0 || !S_ISSOCK(found.st_mode)) return false;
   int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
