@@ -9,6 +9,14 @@ namespace kp::apiserver {
 
 using api::Value;
 
+namespace {
+
+constexpr size_t kManyWatchers = 100;
+constexpr size_t kMostBatchedChanges = 100;
+constexpr Duration kBatchInterval = 10ms;
+
+}  // namespace
+
 WatchCache::WatchCache(runtime::Env& env, client::EtcdClient& store, WatchCacheOptions options)
     : env_(env), store_(store), options_(std::move(options)), retry_timer_(env), next_retry_(options_.retry) {}
 
@@ -84,7 +92,7 @@ void WatchCache::Unsubscribe(CacheWatcher* watcher) {
   const auto it = std::find(watchers_.begin(), watchers_.end(), watcher);
   if (it == watchers_.end()) return;
   if (publishing_) {
-    *it = nullptr;  // the loop of Publish sweeps
+    *it = nullptr;  // the loop of TellWatchers sweeps
   } else {
     watchers_.erase(it);
   }
@@ -162,11 +170,18 @@ void WatchCache::OnEnd(const Status& reason, int64_t compact_revision) {
 void WatchCache::OnEvents(int64_t revision, const std::vector<client::EtcdEvent>& events) {
   next_retry_ = options_.retry;
   const bool recalled = recalling();
+  // Watchers read a batch from the history, so it has to fit there.
+  if (batch_timer_.pending() && batched_ + events.size() <= std::min(kMostBatchedChanges, options_.history)) {
+    batched_ += events.size();
+  } else {
+    PublishBatch();
+  }
   for (const client::EtcdEvent& event : events) {
     // A watch that was opened anew may repeat what is known.
     if (event.kv.mod_revision <= told_) continue;
     event.kv.mod_revision > listed_ ? Apply(event) : Recall(event);
   }
+  if (!events.empty() && !batch_timer_.pending()) OpenBatch();
   // With events the header may be ahead of what was sent: only a notice without events speaks of all.
   told_ = std::max(told_, events.empty() ? revision : events.back().kv.mod_revision);
   revision_ = std::max(revision_, told_);
@@ -240,6 +255,18 @@ void WatchCache::Forget(int64_t revision) {
   for (CacheWatcher* watcher : std::exchange(watchers_, {})) watcher->OnLost();
 }
 
+template <typename Tell>
+void WatchCache::TellWatchers(const Tell& tell) {
+  publishing_ = true;
+  // Watchers that subscribe meanwhile take the event from the history.
+  const size_t count = watchers_.size();
+  for (size_t i = 0; i < count; ++i) {
+    if (watchers_[i]) tell(*watchers_[i]);
+  }
+  publishing_ = false;
+  std::erase(watchers_, nullptr);
+}
+
 void WatchCache::Publish(std::shared_ptr<CacheEvent> event) {
   // Few watchers are this far behind, and the bytes take more memory than the objects.
   constexpr size_t kEncodedEvents = 1000;
@@ -249,14 +276,21 @@ void WatchCache::Publish(std::shared_ptr<CacheEvent> event) {
     oldest_ = history_.front()->revision;
     history_.pop_front();
   }
-  publishing_ = true;
-  // Watchers that subscribe meanwhile take the event from the history.
-  const size_t count = watchers_.size();
-  for (size_t i = 0; i < count; ++i) {
-    if (watchers_[i]) watchers_[i]->OnChange(event);
-  }
-  publishing_ = false;
-  std::erase(watchers_, nullptr);
+  if (batched_ == 0) TellWatchers([&](CacheWatcher& watcher) { watcher.OnChange(event); });
+}
+
+// The interval begins when the tasks that send the last changes have run.
+void WatchCache::OpenBatch() {
+  if (watchers_.size() < kManyWatchers) return;
+  env_.Post(alive_.Wrap([this] {
+    if (!batch_timer_.pending()) batch_timer_.Start(kBatchInterval, [this] { PublishBatch(); });
+  }));
+}
+
+void WatchCache::PublishBatch() {
+  if (std::exchange(batched_, 0) == 0) return;
+  TellWatchers([](CacheWatcher& watcher) { watcher.OnBatch(); });
+  OpenBatch();
 }
 
 void WatchCache::CheckInvariants() const {

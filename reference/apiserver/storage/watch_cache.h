@@ -8,6 +8,8 @@
 //
 // The store watch begins before the list, as far back as the history may go: the store still has those changes,
 // and with them clients resume on a server that was restarted as on any other.
+//
+// When there are many watchers, changes that follow each other within milliseconds reach them as one batch.
 #pragma once
 
 #include <cstdint>
@@ -50,6 +52,8 @@ class CacheWatcher {
  public:
   virtual ~CacheWatcher() = default;
   virtual void OnChange(const SharedEvent& event) = 0;
+  // Some changes were not passed to OnChange, and have to be read with ChangesAfter.
+  virtual void OnBatch() = 0;
   // The changes that follow cannot be told. The watcher is already unsubscribed.
   virtual void OnLost() = 0;
 };
@@ -74,8 +78,9 @@ class WatchCache : public client::EtcdWatchHandler {
   // Runs `done` once ready; never from inside this call.
   void WhenReady(runtime::Task done);
   int64_t revision() const { return revision_; }
-  // Watchers have been told every change up to here.
+  // After PublishBatch, watchers have been told every change up to here.
   int64_t told() const { return told_; }
+  void PublishBatch();
 
   using Entry = CacheEntry;
   const CacheEntries& objects() const { return objects_; }
@@ -127,6 +132,9 @@ class WatchCache : public client::EtcdWatchHandler {
   // What happened up to `revision` is told to nobody any more.
   void Forget(int64_t revision);
   void Publish(std::shared_ptr<CacheEvent> event);
+  void OpenBatch();
+  template <typename Tell>
+  void TellWatchers(const Tell& tell);
   bool recalling() const { return told_ < listed_; }
 
   runtime::Env& env_;
@@ -151,6 +159,8 @@ class WatchCache : public client::EtcdWatchHandler {
   std::deque<SharedEvent> history_;
   std::vector<CacheWatcher*> watchers_;  // in the order of subscription; null while being removed
   bool publishing_ = false;
+  size_t batched_ = 0;                // changes that watchers have not been told of
+  runtime::Timer batch_timer_{env_};  // pending while a batch is open
   std::vector<std::function<void(const CacheEvent*)>> observers_;
   std::vector<runtime::Task> waiting_;
   std::unique_ptr<client::EtcdWatch> watch_;

@@ -23,6 +23,7 @@ struct Listener : CacheWatcher {
     heard += Described(*event) + " ";
     if (then) then();
   }
+  void OnBatch() override { heard += "batch "; }
   void OnLost() override { heard += "lost "; }
   std::string heard;
   runtime::Task then;

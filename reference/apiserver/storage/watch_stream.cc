@@ -197,13 +197,17 @@ void WatchStream::SendBookmark(int64_t revision, bool initial_end) {
 
 void WatchStream::OnBookmarkDue() {
   bookmark_timer_.Start(kBookmarkInterval, [this] { OnBookmarkDue(); });
+  cache_.PublishBatch();
   if (!live_ || Full()) return;
   // What came before its start the client knows.
   cursor_ = std::max(cache_.told(), request_.revision);
   SendBookmark(cursor_, false);
 }
 
-void WatchStream::OnLost() { End(); }
+void WatchStream::OnLost() {
+  cache_.PublishBatch();
+  End();
+}
 
 void WatchStream::End() {
   if (std::exchange(ended_, true)) return;

@@ -40,6 +40,7 @@ class WatchStream : public CacheWatcher {
 
   void Start();
   void OnChange(const SharedEvent& event) override;
+  void OnBatch() override { Pump(); }
   void OnLost() override;
 
  private:

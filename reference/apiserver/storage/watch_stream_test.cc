@@ -206,5 +206,73 @@ TEST(WatchStreams, OfOneChangeDifferByWhatTheirClientsTake) {
   EXPECT_EQ(version(whole), "v1");
 }
 
+class ManyWatchersTest : public WatchStreamTest {
+ protected:
+  ManyWatchersTest() {
+    WatchRequest elsewhere = Request();
+    elsewhere.revision += 1'000'000;
+    while (others_.size() < 100) {
+      others_.push_back(
+          std::make_unique<WatchStream>(env_, cache_, elsewhere, std::make_shared<FakeResponder>(), [] {}));
+      others_.back()->Start();
+    }
+  }
+  void Create(const std::string& name) {
+    cache_.OnEvents(cache_.revision() + 1, {Created(name, cache_.revision() + 1)});
+    env_.Run();
+  }
+
+  std::vector<std::unique_ptr<WatchStream>> others_;
+};
+
+TEST_F(ManyWatchersTest, OnlyChangesInQuickSuccessionWait) {
+  Start(Request());
+  for (const char* name : {"a", "b", "c"}) Create(name);
+  EXPECT_EQ(Heard(), "ADDED a ");
+  env_.Run(10ms);
+  EXPECT_EQ(Heard(), "ADDED a ADDED b ADDED c ");
+  env_.Run(10ms);
+  Create("d");
+  EXPECT_EQ(Heard(), "ADDED a ADDED b ADDED c ADDED d ");
+}
+
+TEST_F(ManyWatchersTest, AWatchThatBeginsDuringABatchGetsEachChangeOnce) {
+  const WatchRequest request = Request();
+  for (const char* name : {"a", "b"}) Create(name);
+  Start(request);
+  Create("c");
+  env_.Run(1s);
+  EXPECT_EQ(Heard(), "ADDED a ADDED b ADDED c ");
+}
+
+TEST_F(ManyWatchersTest, ABookmarkDoesNotOvertakeABatch) {
+  WatchRequest request = Request();
+  request.bookmarks = true;
+  Start(request);
+  env_.Run(60s - 5ms);
+  for (const char* name : {"a", "b"}) Create(name);
+  env_.Run(1s);
+  EXPECT_EQ(Heard(), "ADDED a ADDED b BOOKMARK " + std::to_string(cache_.revision()) + " ");
+}
+
+TEST_F(ManyWatchersTest, ABurstThatExceedsTheHistoryArrivesInOrder) {
+  Start(Request());
+  std::string expected;
+  for (size_t i = 0; i < WatchCacheOptions().history + 200; ++i) {
+    Create(std::to_string(i));
+    expected += "ADDED " + std::to_string(i) + " ";
+  }
+  env_.Run(1s);
+  EXPECT_TRUE(Heard() == expected);
+  EXPECT_EQ(ends_, 0);
+}
+
+TEST_F(ManyWatchersTest, AWatchThatEndsWithItsCrdGetsTheLastBatch) {
+  Start(Request());
+  for (const char* name : {"a", "b"}) Create(name);
+  stream_->OnLost();
+  EXPECT_EQ(Heard(), "ADDED a ADDED b ");
+}
+
 }  // namespace
 }  // namespace kp::apiserver
