@@ -1,10 +1,12 @@
 #include "bindings/cli/up/monitoring_folder.h"
 
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <optional>
 
 #include "bindings/cli/component.h"
+#include "fixtures/user/original_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/client/kubeconfig.h"
@@ -24,6 +26,7 @@ namespace {
 constexpr char kSystemNamespace[] = "kube-system";
 constexpr char kAccountName[] = "prometheus";
 constexpr char kJobLabel[] = "kubeproof.dev/job";
+constexpr std::string_view kShippedPrefix = "fixtures/monitoring/";
 constexpr Duration kAnswerTime = 30s;
 
 // The answer to one request.
@@ -93,11 +96,29 @@ std::string WithPlaceholder(std::string text, std::string_view name, const std::
   return text;
 }
 
+// Renames the files that would be overwritten, unless an earlier start has filled the directory.
+Status KeepUsersFiles(runtime::Env& env, const std::filesystem::path& directory) {
+  std::vector<std::string_view> names = {"ca.pem", "token", "kubeconfig", "targets/https.json", "targets/http.json"};
+  const auto exists = [&](std::string_view name) { return env.disk().Exists(directory / name); };
+  if (exists("prometheus-files.yml") && exists("targets/https.json")) return {};
+  for (auto [name, text] : EmbeddedMonitoring()) names.push_back(name.substr(kShippedPrefix.size()));
+  for (const std::string_view name : names) {
+    if (!exists(name)) continue;
+    const std::string path = directory / name;
+    if (const std::error_code error = RenameToOriginal(path)) {
+      return {Code::kUnavailable, "rename " + path + ": " + error.message()};
+    }
+    std::fprintf(stderr, "kubeproof up: kept the existing %s with the suffix .original\n", path.c_str());
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<std::unique_ptr<MonitoringFolder>> MonitoringFolder::Fill(fixtures::ProcessCluster& cluster,
                                                                  const std::string& path) {
   if (path.empty()) return std::unique_ptr<MonitoringFolder>();
+  if (Status kept = KeepUsersFiles(cluster.env(), path); !kept.ok()) return kept;
   auto folder = std::make_unique<MonitoringFolder>(cluster, path);
   if (!cluster.Pump([&] { return folder->nodes_.synced(); }, kAnswerTime)) {
     return Status(Code::kDeadlineExceeded, "the API server does not answer");
@@ -159,7 +180,7 @@ Status MonitoringFolder::WriteCredentials() {
 Status MonitoringFolder::WriteShippedFiles() {
   const std::string loader = std::filesystem::exists("/lib64") ? "/lib64" : "/lib";
   for (auto [name, shipped] : EmbeddedMonitoring()) {
-    ConsumePrefix(name, "fixtures/monitoring/");
+    ConsumePrefix(name, kShippedPrefix);
     std::string text = WithPlaceholder(std::string(shipped), "${FOLDER}", path_);
     text = WithPlaceholder(std::move(text), "${CLUSTER}", cluster_.folder());
     if (Status written = Write(std::string(name), WithPlaceholder(std::move(text), "${LOADER}", loader));
