@@ -20,6 +20,8 @@
 #include "reference/runtime/posix/scheduling.h"
 #include "reference/runtime/posix/unsynced_disk.h"
 #include "reference/runtime/posix/wall_offset.h"
+#include "reference/store/disk/data_folder.h"
+#include "reference/store/disk/file_names.h"
 #include "reference/store/server.h"
 #include "reference/store/services/versions.h"
 
@@ -147,6 +149,15 @@ bool AwaitLock(runtime::posix::PosixEnv& env, DataLock& lock, const int& ended_b
   return ended_by == 0;
 }
 
+// Returns an empty string if the log is in the data directory, or if the start is going to fail for lack of it.
+std::string SeparateLogDirectory(runtime::Disk& disk, const store::ServerOptions& options) {
+  const std::string data = DataFolder(options);
+  const Result<std::string> log =
+      disk.Exists(data) ? store::FindLogDirectory(disk, data, options.wal_dir) : options.wal_dir;
+  std::error_code error;
+  return !log.ok() || std::filesystem::equivalent(*log, data, error) ? "" : *log;
+}
+
 int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
   StoreEnv env(PosixOptionsOf(store), !store.without_syncs);
   if (Status status = store.Complete(env); !status.ok()) return Complain(status.message(), kUsage);
@@ -167,11 +178,17 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
   env.HandleSignals(on_signal, signals);
   // Not what a supervisor should start again.
   store.options.on_removed = [&env] { env.Stop(0); };
-  store.options.free_space = [data = DataFolder(store.options), log = store.options.wal_dir] {
-    return std::min(FreeSpace(data), FreeSpace(log));
-  };
   DataLock lock(DataFolder(store.options));
   if (!AwaitLock(env, lock, ended_by)) return as_etcd ? EndBySignal(ended_by) : kPass;
+  const std::string log = SeparateLogDirectory(env.disk(), store.options);
+  store.options.free_space = [data = DataFolder(store.options), log] {
+    return std::min(FreeSpace(data), FreeSpace(log));
+  };
+  DataLock log_lock(log, "wal-dir");
+  // A new member that waited would take over the log of another one when that exits.
+  const bool is_own_log = env.disk().Exists(DataFolder(store.options) + "/" + store::kLogPlaceName);
+  if (Status taken = log_lock.Take(); !taken.ok() && !is_own_log) return Complain(taken.message(), kEnvironment);
+  if (!AwaitLock(env, log_lock, ended_by)) return as_etcd ? EndBySignal(ended_by) : kPass;
   if (Status status = AskFirst(env, &store.options); !status.ok()) return Complain(status.message(), kEnvironment);
   const auto server = store::Server::Start(env, store.options);
   if (!server.ok()) {
@@ -179,8 +196,11 @@ int Serve(StoreFlags& store, const Flags& flags, bool as_etcd) {
     if (why.code() == Code::kDataLoss) return Complain(why.message() + WayOut(store.options), kEnvironment);
     return Complain(why.message(), why.code() == Code::kInvalidArgument ? kUsage : kEnvironment);
   }
-  // Lock the directory if Start has just created it. No log has been written yet.
-  if (Status taken = lock.Take(); !taken.ok()) return Complain(taken.message(), kEnvironment);
+  // Lock the directories if Start has just created them. No log has been written yet. Two new paths may have turned out
+  // to name the same directory.
+  Status taken = lock.Take();
+  if (taken.ok() && !SeparateLogDirectory(env.disk(), store.options).empty()) taken = log_lock.Take();
+  if (!taken.ok()) return Complain(taken.message(), kEnvironment);
   member = &(*server)->member();
   env.Log(runtime::Severity::kInfo, "store", "serving clients on " + (*server)->ClientAddress());
   if (store.ready_fd >= 0) Announce(store.ready_fd, (*server)->ClientAddress());

@@ -411,6 +411,28 @@ TEST_F(StoreFolder, IsShownVerifiedAndRepaired) {
   EXPECT_EQ(Run("dump").second.find("put \"two\""), std::string::npos);
 }
 
+TEST_F(StoreFolder, DoesNotShareItsLogDirectory) {
+  const std::string log = (dir_ / "log").string();
+  // The second start finds the log without the flag.
+  for (const std::string& flag : {"--wal-dir=" + log, std::string("--pre-vote")}) {
+    const auto first = Single(flag);
+    const auto second = Store({"--name=a", "--data-dir=" + (dir_ / "b").string(), "--wal-dir=" + log,
+                               "--listen-client-urls=http://127.0.0.1:0"});
+    ASSERT_NE(second->WaitFor("\n").find("wal-dir " + log + " is in use by another process"), std::string::npos)
+        << flag;
+    EXPECT_EQ(second->ExitCode(), kEnvironment);
+    runtime::posix::PosixEnv env({.name = "test"});
+    ASSERT_TRUE(env.RunUntil([&] { return fs::exists(dir_ / "a/wal-dir"); }, 5s).ok());
+  }
+}
+
+TEST_F(StoreFolder, DoesNotWaitForItsOwnLock) {
+  fs::create_directory_symlink(dir_, dir_ / "link");
+  Write({"one"}, "--wal-dir=" + (dir_ / "link/a").string(), [] { return true; });
+  Write({"two"}, "--pre-vote", [] { return true; });
+  EXPECT_NE(Run("dump").second.find("put \"two\""), std::string::npos);
+}
+
 TEST_F(StoreFolder, HasOneWriterAtATime) {
   if (!fs::exists("/usr/bin/etcdctl")) GTEST_SKIP() << "not run: etcdctl is not installed (etcd-client)";
   const auto first = Single();

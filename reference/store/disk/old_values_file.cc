@@ -10,6 +10,8 @@ namespace {
 
 constexpr size_t kWriteBytes = 128 << 10;
 constexpr uint64_t kScratchBytes = 32 << 20;
+// Scratch files leave this much of the disk to the log, because a failed write to the log ends the member.
+constexpr size_t kReservedBytes = 4 << 20;
 // Small segments must not use up the file descriptors.
 constexpr size_t kMostOpenFiles = 200;
 
@@ -49,6 +51,9 @@ bool OldValuesFile::UseSegment(uint64_t number, size_t bytes) {
 }
 
 Status OldValuesFile::Write() {
+  if (free_space_ && std::cmp_less(free_space_(), tail_.size() + kReservedBytes)) {
+    return {Code::kResourceExhausted, "the disk of " + directory_ + " is almost full"};
+  }
   Piece& piece = pieces_.at(scratch_);
   if (!piece.file) {
     const std::string path = directory_ + "/old-values.tmp";

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -16,10 +17,15 @@ namespace kp::store {
 
 // Most values are read from the segment of the log that they were written to. The others, such as those of a snapshot,
 // are copied to scratch files, which have no names and are never synced. A restart needs only the log and the snapshot.
-class OldValuesFile final : public OldValues {
+class OldValuesFile : public OldValues {
  public:
-  OldValuesFile(runtime::Env& env, std::string directory, std::string log_directory)
-      : env_(env), directory_(std::move(directory)), log_directory_(std::move(log_directory)) {}
+  // `free_space` returns the bytes that are left on the disk.
+  OldValuesFile(runtime::Env& env, std::string directory, std::string log_directory,
+                std::function<int64_t()> free_space = {})
+      : env_(env),
+        directory_(std::move(directory)),
+        log_directory_(std::move(log_directory)),
+        free_space_(std::move(free_space)) {}
 
   std::optional<ValuePlace> Put(std::string_view value, ValuePlace in_log) override;
   std::string Get(ValuePlace place, size_t size, uint32_t checksum) const override;
@@ -46,6 +52,7 @@ class OldValuesFile final : public OldValues {
   runtime::Env& env_;
   const std::string directory_;
   const std::string log_directory_;
+  const std::function<int64_t()> free_space_;
   std::map<uint64_t, Piece> pieces_;
   std::set<uint64_t> sparse_;
   uint64_t last_retired_segment_ = 0;

@@ -136,5 +136,43 @@ TEST_F(OldValuesTest, LeaveNoNameInTheFolder) {
   EXPECT_TRUE(env_.disk().List("/data")->empty());
 }
 
+TEST_F(OldValuesTest, LeaveTheRestOfAFullDiskToTheLog) {
+  int64_t free_bytes = 1 << 20;
+  store_.KeepOldValuesIn(std::make_shared<OldValuesFile>(env_, "/data", "/data", [&] { return free_bytes; }), {});
+  for (int i = 0; i < 20; ++i) Put(i);
+  EXPECT_EQ(Aside(), 2U) << "those that wait for the first write";
+  free_bytes = 100 << 20;
+  Put(20);
+  EXPECT_EQ(Aside(), 20U);
+  for (int i = 0; i <= 20; ++i) EXPECT_TRUE(At(i + 2) == Value(i)) << i;
+}
+
+struct CountingFile : OldValuesFile {
+  using OldValuesFile::OldValuesFile;
+  std::string Get(ValuePlace place, size_t size, uint32_t checksum) const override {
+    ++reads;
+    return OldValuesFile::Get(place, size, checksum);
+  }
+  mutable int reads = 0;
+};
+
+TEST_F(OldValuesTest, AreReadOnlyIfARangeNeedsThem) {
+  const auto file = std::make_shared<CountingFile>(env_, "/data", "/data");
+  store_.KeepOldValuesIn(file, {.all = 0});
+  for (int i = 0; i < 5; ++i)
+    ASSERT_TRUE(store_.Apply(PutRequest{.key = std::to_string(i), .value = Value(9 - i)}).ok());
+  store_.PutOldValuesAside(SIZE_MAX);
+  RangeRequest request{.key = "0", .range_end = "9", .keys_only = true};
+  EXPECT_EQ(store_.Range(request)->kvs.at(4)->mod_revision, 6);
+  EXPECT_EQ(file->reads, 0);
+  request.keys_only = false;
+  request.limit = 1;
+  request.order = RangeRequest::Order::kDescend;
+  EXPECT_TRUE(store_.Range(request)->kvs.at(0)->value() == Value(5));
+  EXPECT_EQ(file->reads, 1);
+  request.target = RangeRequest::Target::kValue;
+  EXPECT_EQ(store_.Range(request)->kvs.at(0)->key(), "0");
+}
+
 }  // namespace
 }  // namespace kp::store

@@ -138,7 +138,7 @@ Status Member::LoadState(std::string_view bytes) {
 
 void Member::AdoptKeys(Mvcc keys) {
   state_.keys = std::move(keys);
-  old_values_ = std::make_shared<OldValuesFile>(env_, options_.data_dir, wal_->log_directory());
+  old_values_ = std::make_shared<OldValuesFile>(env_, options_.data_dir, wal_->log_directory(), options_.free_space);
   state_.keys.KeepOldValuesIn(old_values_, {options_.old_values_in_memory, options_.values_in_memory});
 }
 

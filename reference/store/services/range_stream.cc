@@ -9,7 +9,7 @@ namespace kp::store {
 namespace {
 
 constexpr size_t kPieceBytes = 512 * 1024;
-// A client that does not read holds this much and the pointers.
+// A client that does not read holds this much, the pointers, and the values that were read from files.
 constexpr size_t kFullBytes = 1 << 20;
 constexpr Duration kFullRetry = 5ms;
 

@@ -144,6 +144,7 @@ class Mvcc {
 
   // With its value, wherever that is kept.
   KeyValuePtr Whole(const KeyValuePtr& kv) const;
+  static KeyValuePtr WithValue(const KeyValue& kv, std::string_view value);
   // These two return false if there is no room.
   bool PutAside(const KeyValue& kv);
   bool Relocate(const KeyValue& kv);

@@ -100,9 +100,11 @@ bool Mvcc::Relocate(const KeyValue& kv) {
 
 KeyValuePtr Mvcc::Whole(const KeyValuePtr& kv) const {
   if (!kv || !kv->aside()) return kv;
-  const std::string value = old_values_->Get(kv->place(), kv->value_size(), kv->checksum());
-  return KeyValue::Make({kv->key(), value, kv->create_revision(), kv->mod_revision, kv->version, kv->lease(), kv->sub},
-                        kv.get());
+  return WithValue(*kv, old_values_->Get(kv->place(), kv->value_size(), kv->checksum()));
+}
+
+KeyValuePtr Mvcc::WithValue(const KeyValue& kv, std::string_view value) {
+  return KeyValue::Make({kv.key(), value, kv.create_revision(), kv.mod_revision, kv.version, kv.lease(), kv.sub}, &kv);
 }
 
 void Mvcc::CountVersion(const KeyValue& kv) {

@@ -106,13 +106,17 @@ RangeResponse Mvcc::DoRange(const RangeRequest& request) const {
     if (request.count_only || response.kvs.size() >= fetch) return;
     if (InBounds(kv->mod_revision, request.min_mod_revision, request.max_mod_revision) &&
         InBounds(kv->create_revision(), request.min_create_revision, request.max_create_revision)) {
-      response.kvs.push_back(Whole(kv));
+      response.kvs.push_back(request.target == RangeRequest::Target::kValue ? Whole(kv) : kv);
     }
   });
   if (sorted) Sort(request, response.kvs);
   if (limit > 0 && response.kvs.size() > static_cast<size_t>(limit)) {
     response.kvs.resize(static_cast<size_t>(limit));
     response.more = true;
+  }
+  // Only the values that are returned are read from files.
+  for (KeyValuePtr& kv : response.kvs) {
+    if (kv->aside()) kv = request.keys_only ? WithValue(*kv, "") : Whole(kv);
   }
   return response;
 }
