@@ -233,7 +233,7 @@
   since: "1.16"
   given: a CRD with a conversion webhook, and custom resources stored in different versions
   when: the custom resources are listed in each version
-  then: all items are converted to the requested version
+  then: all items are converted to the requested version, and a label selector sees the labels that the webhook adds
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 

@@ -58,6 +58,7 @@ inline const OpenMessage* AsOpen(const Message& message) {
 struct CustomMessage : OpenMessage {
   std::unique_ptr<const CustomSchema> schema;
   std::string list_kind;
+  std::string definition_version;      // the resourceVersion of the CRD that this was made from
   std::vector<const Kind*> siblings;   // all versions of the definition, also this one and those that are not served
   CustomVersions* versions = nullptr;  // null: only apiVersion changes
   // Where the numbers of the subresource scale are, as ".spec.replicas"; "" for none.

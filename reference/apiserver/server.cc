@@ -68,7 +68,7 @@ ApiStatus NoSuchResource(const RequestInfo& info) {
 // Source: k8s.io/apiserver v0.37.3 pkg/endpoints/metrics/metrics.go, MonitorRequest.
 void NoteDeprecation(const Call& call) {
   const std::string_view warning = DeprecationOf(*call.kind);
-  if (warning.empty() && call.warnings.empty()) return;
+  if (warning.empty() && call.custom_deprecation.empty()) return;
   call.audit->Annotate("k8s.io/deprecated", "true");
   constexpr std::string_view kEnd = "unavailable in v";
   const size_t end = warning.find(kEnd);
@@ -209,7 +209,7 @@ void ServerImpl::TakeCustomKind(Call& call) const {
   const auto found = custom_kinds_.Find({call.info.group, call.info.version}, call.info.resource);
   if (found == nullptr) return;
   call.kind = &found->kind;
-  if (!found->deprecation.empty()) call.warnings.push_back(found->deprecation);
+  call.custom_deprecation = found->deprecation;
   // The definition may change meanwhile: the kind stays for as long as anybody can answer the request.
   const auto both = std::make_shared<std::pair<decltype(found), decltype(call.responder)>>(found, call.responder);
   call.responder = {both, both->second.get()};

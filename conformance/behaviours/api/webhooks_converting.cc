@@ -45,6 +45,14 @@ WebhookAnswer Converted(const Value& question) {
             Obj({{"uid", request["uid"]}, {"result", Obj({{"status", "Success"}})}, {"convertedObjects", objects}})}}));
 }
 
+WebhookAnswer ConvertedAndLabelled(const Value& question) {
+  Value objects = Value::EmptyArray();
+  for (const Value& object : question["request"]["objects"].items()) {
+    objects = objects.Append(object.With({"metadata", "labels", "converted"}, "yes"));
+  }
+  return Converted(question.With({"request", "objects"}, objects));
+}
+
 // Turns conversion off when a test ends early. Objects that nobody can read would block the deletion of their CRD and
 // of their namespace, and delay the garbage collector of the whole cluster.
 class Farewell {
@@ -158,7 +166,7 @@ BEHAVIOUR("api/conversion/objects-have-all-versions") {
 }
 
 BEHAVIOUR("api/conversion/lists-mix-stored-versions") {
-  const OwnWebhook webhook(t, Converted);
+  const OwnWebhook webhook(t, ConvertedAndLabelled);
   const TwoVersions kind = Define(t, webhook);
   t.MustCreate(kind.first, kind.Object("a", "web:80"));
   t.Step("new objects are stored as v2");
@@ -175,6 +183,9 @@ BEHAVIOUR("api/conversion/lists-mix-stored-versions") {
   };
   t.ExpectEq(all(kind.second, "port"), "80 5432 ", "ports in v2");
   t.ExpectEq(all(kind.first, "host"), "web:80 db:5432 ", "hosts in v1");
+  t.Eventually("a list from the cache selects both objects by the label that the webhook adds", [&] {
+    return t.MustList(kind.second, {.label_selector = "converted=yes", .resource_version = "0"}).size() == 2;
+  });
   Leave(t, kind);
 }
 

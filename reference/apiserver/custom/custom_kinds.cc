@@ -133,6 +133,7 @@ void CustomKinds::Prepare(const std::string& name, const Value& object) {
   std::vector<const api::Kind*> siblings;
   for (const Value& version : form->spec["versions"].items()) {
     siblings.push_back(&form->kinds.emplace_back(custom::MakeKind(object, version))->kind);
+    form->kinds.back()->message.definition_version = object["metadata"]["resourceVersion"].str();
   }
   for (const auto& each : form->kinds) {
     each->message.siblings = siblings;

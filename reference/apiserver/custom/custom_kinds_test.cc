@@ -44,5 +44,37 @@ TEST(CustomKinds, AKeyThatHoldsNoObjectDoesNotKeepADefinition) {
   EXPECT_EQ(t.Do("GET", kDefinition)->status, 404);
 }
 
+constexpr char kNotes[] = "/apis/example.com/v1/notes";
+constexpr char kNote[] = R"({"apiVersion": "example.com/v1", "kind": "Note", "metadata": {"name": "a"}, "text": "t"})";
+
+void AddToVersion(TestServer& t, const std::string& path, const std::string& value) {
+  const std::string patch = R"([{"op": "add", "path": "/spec/versions/0/)" + path + R"(", "value": )" + value + "}]";
+  ASSERT_EQ(t.Do("PATCH", kDefinition, patch, {{"content-type", "application/json-patch+json"}})->status, 200);
+  t.env.Run(100ms);
+}
+
+TEST(CustomKinds, ANewWatchGetsANewFieldWhileAnOldWatchIsStillOpen) {
+  TestServer t;
+  DefineNotes(t);
+  const std::string watch = kNotes + ("?watch=true&resourceVersion=" + std::to_string(t.store->revision));
+  const auto old_watch = t.Do("GET", watch);
+  AddToVersion(t, "schema/openAPIV3Schema/properties", R"({"text": {"type": "string"}})");
+  const auto new_watch = t.Do("GET", watch);
+  ASSERT_EQ(t.Do("POST", kNotes, kNote)->status, 201);
+  ASSERT_EQ(old_watch->Events().size(), 1U);
+  EXPECT_EQ(new_watch->Events().at(0)["object"]["text"].str(), "t");
+}
+
+TEST(CustomKinds, PatchesWarnOfADeprecatedVersion) {
+  TestServer t;
+  DefineNotes(t);
+  AddToVersion(t, "schema/openAPIV3Schema/properties", R"({"text": {"type": "string"}})");
+  AddToVersion(t, "deprecated", "true");
+  for (const char* type : {"application/apply-patch+yaml", "application/merge-patch+json"}) {
+    const auto patched = t.Do("PATCH", std::string(kNotes) + "/a?fieldManager=m", kNote, {{"content-type", type}});
+    EXPECT_EQ(patched->headers.Get("warning"), "299 - \"example.com/v1 Note is deprecated\"") << type;
+  }
+}
+
 }  // namespace
 }  // namespace kp::apiserver

@@ -89,7 +89,8 @@ transport::Headers Call::StandardHeaders(std::string_view content_type) const {
   transport::Headers headers;
   headers.Add("content-type", content_type);
   headers.Add("cache-control", "no-cache, private");
-  AddWarnings(kind == nullptr ? std::string_view() : DeprecationOf(*kind), warnings, headers);
+  AddWarnings(kind == nullptr || !custom_deprecation.empty() ? custom_deprecation : DeprecationOf(*kind), warnings,
+              headers);
   return headers;
 }
 

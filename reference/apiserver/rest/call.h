@@ -43,6 +43,7 @@ class Call {
   User real_user;                   // as authenticated
   const api::Kind* kind = nullptr;  // of the resource, not of the subresource
   MediaForm form;
+  std::string custom_deprecation;  // the warning of a CRD's deprecated version
   std::vector<std::string> warnings;
   std::optional<bool> dry_run_by_options;         // those of a deletion count instead of the query
   std::map<std::string, api::Value> fetched;      // see HookContext

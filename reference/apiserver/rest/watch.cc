@@ -24,7 +24,7 @@ void StartWatch(Backend& backend, const SharedCall& call, WatchRequest request) 
   request.form.messages = *responder != call->responder;
   request.own_headers = call->OwnHeaders();
   const api::CustomMessage* custom = api::CustomMessageOf(*call->kind);
-  const std::string_view deprecation = call->warnings.empty() ? DeprecationOf(*call->kind) : call->warnings[0];
+  const std::string_view deprecation = custom == nullptr ? DeprecationOf(*call->kind) : call->custom_deprecation;
   if (!deprecation.empty()) request.warning = WarningHeader(deprecation);
   const uint64_t id = ++backend.last_watch;
   WatchCache& cache = backend.storage.Cache(*call->kind);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "reference/apiserver/custom/conversion.h"
+
 namespace kp::apiserver {
 namespace {
 
@@ -15,7 +17,7 @@ const CacheIndex::Bucket* CandidatesOf(CacheIndex& index, const Selection& selec
     if (bucket != nullptr && (best == nullptr || bucket->size() < best->size())) best = bucket;
   };
   // A conversion webhook may change labels.
-  if (selection.kind->stored_as) return nullptr;
+  if (selection.kind->stored_as || ConversionOf(*selection.kind) != nullptr) return nullptr;
   for (const api::Requirement& requirement : selection.labels.requirements()) {
     using enum api::SelectorOperator;
     const bool is_equality = requirement.op == kEquals || requirement.op == kDoubleEquals || requirement.op == kIn;

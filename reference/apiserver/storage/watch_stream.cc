@@ -43,6 +43,10 @@ void WatchStream::Start() {
   key_prefix_ = request_.selection.KeyPrefix();
   // Two kinds may share the cache.
   encoding_key_ = request_.form.Key() + request_.selection.kind->api_version();
+  // So may the old and the new schema of a CRD, which prune and default differently.
+  if (const api::CustomMessage* custom = api::CustomMessageOf(*request_.selection.kind)) {
+    encoding_key_ += "@" + custom->definition_version;
+  }
   responder_->OnClosed(alive_.Wrap([this] { End(); }));
   transport::Headers headers{{"content-type", request_.form.WatchContentType()},
                              {"cache-control", "no-cache, private"}};
@@ -154,8 +158,8 @@ void WatchStream::SendChange(const CacheEvent& event) {
 
 void WatchStream::SendShared(const CacheEvent& event, std::string_view type, const Value& object) {
   event_key_.assign(encoding_key_).push_back(type[0]);
-  if (!columns_sent_ && request_.form.shape == Shape::kTable) event_key_.push_back('c');
-  transport::SharedBytes& bytes = event.encoded[event_key_];
+  transport::SharedBytes table;  // not shared, because it shows ages
+  transport::SharedBytes& bytes = request_.form.shape == Shape::kTable ? table : event.encoded[event_key_];
   if (!bytes) {
     const Value shaped = Shaped(*request_.selection.kind, request_.form, object, env_.Wall(), !columns_sent_);
     bytes = request_.form.compact ? Compact(event, type, shaped) : Framed(type, shaped);

@@ -206,6 +206,20 @@ TEST(WatchStreams, OfOneChangeDifferByWhatTheirClientsTake) {
   EXPECT_EQ(version(whole), "v1");
 }
 
+TEST(WatchStreams, ShowTheCurrentAgeInATable) {
+  TestServer t;
+  const std::string watch = "/api/v1/configmaps?watch=true&resourceVersion=" + std::to_string(t.store->revision);
+  const auto age = [&] {
+    const auto table = t.Do("GET", watch + "&fieldSelector=metadata.name%3Da", "",
+                            {{"accept", "application/json;as=Table;g=meta.k8s.io;v=v1"}});
+    return table->Events().at(0)["object"]["rows"][0]["cells"][2].str();
+  };
+  t.Do("POST", "/api/v1/namespaces/default/configmaps", R"({"metadata":{"name":"a"}})");
+  EXPECT_EQ(age(), "0s");
+  t.env.Run(30s);
+  EXPECT_EQ(age(), "30s");
+}
+
 class ManyWatchersTest : public WatchStreamTest {
  protected:
   ManyWatchersTest() {
@@ -272,6 +286,36 @@ TEST_F(ManyWatchersTest, AWatchThatEndsWithItsCrdGetsTheLastBatch) {
   for (const char* name : {"a", "b"}) Create(name);
   stream_->OnLost();
   EXPECT_EQ(Heard(), "ADDED a ADDED b ");
+}
+
+// The client stops reading and reconnects at random, and resumes from the last event or bookmark that it has seen.
+TEST_F(ManyWatchersTest, AnUnreliableClientGetsEachChangeOnceAndInOrder) {
+  Random random(1);
+  WatchRequest request = Request();
+  request.bookmarks = true;
+  request.timeout = 2s + 15ms;  // the last bookmark is due after 15 ms
+  std::vector<std::string> created;
+  std::vector<std::string> heard;
+  const auto reconnect = [&] {
+    for (const api::Value& event : client_->Events()) {
+      const api::Value& meta = event["object"]["metadata"];
+      if (event["type"].str() != "BOOKMARK") heard.push_back(meta["name"].str());
+      request.revision = std::stoll(meta["resourceVersion"].str());
+    }
+    client_ = std::make_shared<FakeResponder>();
+    Start(request);
+  };
+  Start(request);
+  for (int step = 0; step < 3000; ++step) {
+    if (random.Chance(0.5)) Create(created.emplace_back(std::to_string(step)));
+    if (random.Chance(0.5)) env_.Run(3ms);
+    if (random.Chance(0.1)) client_->buffered = kFull - client_->buffered;
+    if (random.Chance(0.05)) reconnect();
+  }
+  client_->buffered = 0;
+  env_.Run(1s);
+  reconnect();
+  EXPECT_EQ(heard, created);
 }
 
 }  // namespace
