@@ -229,6 +229,23 @@ class Conform(unittest.TestCase):
         self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
         self.assertIn("run twice, 0 with two different transcripts", run.stdout)
 
+    def test_two_runs_without_a_result_do_not_show_determinism(self):
+        run = self.run_it("conform", "--backend", "sim", "--id", "apps/deployment/rolls-out-a-new-template", "--faults",
+                          "--seeds=20", "--check-determinism", "--job-timeout=1ms")
+        self.assertEqual(run.returncode, 1, run.stdout + run.stderr)
+        self.assertIn("no result: killed at its deadline", run.stdout)
+
+    def test_transcripts_do_not_ignore_an_experiment(self):
+        for flag in ("--check-determinism", "--transcripts"):
+            run = self.run_it("conform", "--backend", "sim", "--id", SAMPLE[0], "--experiment=api-conflicts", flag)
+            self.assertEqual(run.returncode, 2, run.stdout + run.stderr)
+            self.assertIn("--experiment cannot be used with", run.stderr)
+
+    def test_ends_although_its_parent_ignores_sigchld(self):
+        run = subprocess.run(["env", "--ignore-signal=CHLD", PROGRAM, "conform", "--backend=sim", "--id", SAMPLE[0]],
+                             cwd=self.folder, capture_output=True, text=True, timeout=60, check=False)
+        self.assertEqual(run.returncode, 0, run.stdout + run.stderr)
+
     def test_calls_of_drivers_are_deterministic(self):
         # Their messages have maps, which protobuf keeps in a random order.
         run = self.run_it("conform", "--backend", "sim", "--focus", "storage/driver/*", "--check-determinism")

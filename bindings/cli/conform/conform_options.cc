@@ -287,6 +287,9 @@ Status CheckTogether(const ConformOptions& options) {
   if (!profile.empty() && profile != "roadmap" && profile != "upstream") {
     return Invalid("--profile: expected roadmap or upstream, got " + Quote(profile));
   }
+  if ((options.transcripts || options.check_determinism) && !options.shape.experiment.empty()) {
+    return Invalid("--experiment cannot be used with --check-determinism or --transcripts");
+  }
   if (options.transcripts && options.backends != std::vector{Backend::kSim}) {
     return Invalid("--transcripts works only with --backend sim");
   }

@@ -17,6 +17,7 @@ namespace {
 
 // A transcript's text is some hundred bytes an entry; this many are read back through a pipe.
 constexpr size_t kKeptEntries = 2'000'000;
+constexpr char kNoResult[] = "no result: ";
 
 std::string Transcript(const PlannedJob& planned, const ClusterShape& shape, bool with_entries) {
   fixtures::SimClusterOptions options = SimOptions(shape, *planned.entry, planned.job);
@@ -77,8 +78,7 @@ std::map<size_t, std::pair<std::string, std::string>> RunTwice(runtime::posix::P
            },
            [&](size_t index, JobEnd end) {
              auto& [first, second] = transcripts[which[index / 2]];
-             (index % 2 == 0 ? first : second) =
-                 end.kind == JobEnd::Kind::kDone ? end.output : "no result: " + end.reason;
+             (index % 2 == 0 ? first : second) = end.kind == JobEnd::Kind::kDone ? end.output : kNoResult + end.reason;
            });
   return transcripts;
 }
@@ -90,7 +90,14 @@ int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
   std::vector<size_t> all;
   for (size_t i = 0; i < plan.size(); ++i) all.push_back(i);
   int differing = 0;
+  size_t compared = 0;
   for (const auto& [index, transcripts] : RunTwice(env, plan, options, all, false)) {
+    if (transcripts.first == transcripts.second && transcripts.first.starts_with(kNoResult)) {
+      std::printf("%s (seed %llu): %s\n", plan.At(index).job.behaviour.name().c_str(),
+                  static_cast<unsigned long long>(plan.At(index).job.seed), transcripts.first.c_str());
+      continue;
+    }
+    ++compared;
     if (transcripts.first == transcripts.second) continue;
     ++differing;
     std::printf("%s (seed %llu): %s    and: %s", plan.At(index).job.behaviour.name().c_str(),
@@ -99,8 +106,8 @@ int CheckDeterminism(const Plan& plan, const ConformOptions& options) {
     const auto again = RunTwice(env, plan, options, {index}, true);
     std::printf("  %s\n", FirstDifference(again.at(index).first, again.at(index).second).c_str());
   }
-  std::printf("%zu simulated tests run twice, %d with two different transcripts\n", plan.size(), differing);
-  return differing == 0 && !plan.jobs.empty() ? kPass : kFailures;
+  std::printf("%zu simulated tests run twice, %d with two different transcripts\n", compared, differing);
+  return differing == 0 && compared == plan.size() && !plan.jobs.empty() ? kPass : kFailures;
 }
 
 int PrintTranscripts(const Plan& plan, const ConformOptions& options) {
