@@ -10,6 +10,10 @@
 
 namespace kp::cli {
 
+// The defaults of --pods.
+inline constexpr int kApiPods = 5000;
+inline constexpr int kScalePods = 150'000;
+
 struct BenchOptions {
   int rounds = 0;  // 0: the bench's own
   // Small enough for a test: shows that the bench works, not how fast anything is.
@@ -21,7 +25,7 @@ struct BenchOptions {
   // The peers of the api, nodes and store benchmarks.
   fixtures::StockOptions stock;
   std::string etcd;
-  int pods = 0;  // of the api benchmark; 0 is the default
+  int pods = 0;  // of the api and scale benchmarks; 0 is the default
   MachineLimits limits;
 };
 
@@ -36,7 +40,8 @@ struct Measure {
   std::vector<double> rounds;
   // The peer's, of the same rounds; the target is then one of the ratio of ours to its.
   std::vector<double> peer;
-  double limit = 0;  // the best figure that this machine allows, or 0 if there is no simple one
+  double limit = 0;         // the best figure that this machine allows, or 0 if there is no simple one
+  bool is_context = false;  // it describes a peer or the load, so it cannot be a regression
 
   // What the target is about: the rounds, or their ratios to the peer's.
   std::vector<double> Judged() const;

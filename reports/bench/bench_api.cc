@@ -1,4 +1,6 @@
 // The API server with its store under common requests for pods, optionally beside kube-apiserver on etcd.
+#include <algorithm>
+
 #include "fixtures/user/job_pool.h"
 #include "reference/api/codecs/json.h"
 #include "reports/bench/api_load.h"
@@ -42,7 +44,7 @@ class ApiRound {
   ApiRound(const BenchOptions& options, ControlPlane& plane, ApiLoad& load)
       : pods_(options.pods > 0 ? options.pods
               : options.quick  ? 200
-                               : 5000),
+                               : kApiPods),
         duration_(options.quick ? 50ms : 2s),
         watched_changes_(options.quick ? 5 : 200),
         limits_(options.limits),
@@ -56,14 +58,19 @@ class ApiRound {
     Check("?labelSelector=shard%3Ds0", (pods_ + kShards - 1) / kShards);
     Check("?limit=500", std::min<int64_t>(pods_, 500));
     Timed("gets, 64 clients", kWriters, [this](int64_t n) { return ReadRequest("/" + NameOf(n), kJsonType); });
-    Timed("strategic merge patches", kWriters, [this](int64_t n) { return Patch(n, "patched"); });
-    Timed("server-side applies", kWriters, [this](int64_t n) { return Apply(n); });
     Timed("pages of 500, JSON", kListers, [](int64_t) { return ReadRequest("?limit=500", kJsonType); });
     Timed("pages of 500, protobuf", kListers, [](int64_t) { return ReadRequest("?limit=500", kProtobufType); });
     Timed("lists of 1% by label", kListers, [](int64_t n) {
       return ReadRequest("?labelSelector=shard%3Ds" + std::to_string(n % kShards), kProtobufType);
     });
     Timed("lists of all, protobuf", 2, [](int64_t) { return ReadRequest("", kProtobufType); });
+    // These enlarge more pods on a faster server, so they must follow the lists.
+    Timed("strategic merge patches", kWriters, [this](int64_t n) { return Patch(n, "patched"); });
+    Timed("server-side applies", kWriters, [this](int64_t n) { return Apply(n); });
+    // The output has them after the creations and gets.
+    for (Measures* rows : {&rates_, &costs_}) {
+      if (status_.ok()) std::rotate(rows->begin() + 2, rows->end() - 2, rows->end());
+    }
     Watches();
     const double megabytes = ProportionalSetSize(plane_.server_pid()) + ProportionalSetSize(plane_.store_pid());
     rates_.push_back({"memory with " + std::to_string(pods_) + " pods", "MB", Target::kNone, 0, {megabytes}});

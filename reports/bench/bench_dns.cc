@@ -142,6 +142,7 @@ Result<Measures> BenchDns(const BenchOptions& options) {
   Measure ratio{"queries, ratio to unbound's", "x", Target::kNone, 0, {}};
   Measure cpu{"CPU per query", "us", Target::kNone, 0, {}};
   Measure peers_cpu{"unbound's CPU per query", "us", Target::kNone, 0, {}};
+  peers.is_context = peers_cpu.is_context = true;
   for (int round = 0; round < options.rounds; ++round) {
     const auto own = Press(**cluster, *ours, questions, seconds);
     if (!own.ok()) return own.status();

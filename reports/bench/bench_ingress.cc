@@ -140,7 +140,7 @@ Status MeasureRollout(ProcessCluster& cluster, int64_t port, int version, Measur
 }
 
 Result<Measures> MeasureRollouts(ProcessCluster& cluster, int rounds) {
-  Measure requests{"requests during a rollout, 1,000/s", "", Target::kNone, 0, {}};
+  Measure requests{.what = "requests during a rollout, 1,000/s", .is_context = true};
   Measure errors{"errors among them", "", Target::kBelow, 1, {}};
   Status status = RollOut(cluster, 0);
   if (!status.ok()) return status;
@@ -171,7 +171,7 @@ Result<Measures> MeasureIngress(ProcessCluster& cluster, const BenchOptions& opt
   if (!nginx.ok()) return nginx.status();
   if (const auto exposed = ExposeApp(cluster, "single"); !exposed.ok()) return exposed.status();
   Measure own{"Ingress: requests per core", "/s", Target::kNone, 0, {}};
-  Measure peers{"nginx: requests per core", "/s", Target::kNone, 0, {}};
+  Measure peers{.what = "nginx: requests per core", .unit = "/s", .is_context = true};
   Measure ratio{"requests per core, ratio to nginx", "x", Target::kAtLeast, 1, {}};
   const int seconds = options.quick ? 1 : 3;
   for (int round = 0; round < options.rounds; ++round) {

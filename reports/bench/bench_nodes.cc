@@ -95,7 +95,7 @@ Result<Measures> BenchNodes(const BenchOptions& options) {
 Result<Measures> BenchScale(const BenchOptions& options) {
   BenchOptions alone = options;
   alone.stock = {};
-  const int pods = options.pods > 0 ? static_cast<int>(options.pods) : 150'000;
+  const int pods = options.pods > 0 ? static_cast<int>(options.pods) : kScalePods;
   const Load load = {
       .nodes = std::max(pods / 30, kQuick.nodes), .deployments = (pods + 249) / 250, .pods_of_each = 250};
   return Measured(alone, options.quick ? kQuick : load, 2520, 2500);

@@ -162,7 +162,8 @@ class StoreBench {
     const StoreUsage used = meter.Read() - before;
     figures.Add("watch CPU per event, 1000 watchers", "us",
                 used.cpu_seconds * 1e6 / static_cast<double>(result->events));
-    figures.Add("watch events, 1000 watchers", "/s", static_cast<double>(result->events) / result->seconds);
+    figures.Add("watch events, 1000 watchers", "/s", static_cast<double>(result->events) / result->seconds,
+                options_.limits.OfWrites(options.watchers, static_cast<double>(options.value_bytes)));
     return {};
   }
 

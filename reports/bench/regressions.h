@@ -22,13 +22,19 @@ class Baseline {
   // Reads the output of `kubeproof bench -o json`.
   static Result<Baseline> Parse(std::string_view json);
 
+  // Fails if the earlier run measured something else. `default_pods` is 0 for a benchmark that ignores --pods.
+  Status CheckOptions(const BenchOptions& options, int default_pods) const;
   // Both runs need the row, with at least three rounds each, because the spread of the rounds is the noise.
   bool CanCompare(const std::string& bench, const Measure& measure) const;
-  // A row got worse if even its best round is worse than the worst earlier one, and its median by more than 5%.
+  // A row got worse if its median did by more than 5%, and either its best round is worse than the worst earlier one,
+  // or all rounds got worse by a similar factor.
   std::optional<Regression> Compare(const std::string& bench, const Measure& measure) const;
 
  private:
   std::map<std::pair<std::string, std::string>, std::vector<double>> rounds_;  // by benchmark and row
+  // Files of older releases do not have these.
+  std::optional<bool> quick_;
+  std::optional<int64_t> pods_;
 };
 
 }  // namespace kp::cli

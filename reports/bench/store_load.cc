@@ -185,7 +185,7 @@ Result<FanOutResult> RunFanOut(runtime::posix::PosixEnv& env, const FanOutOption
   }
   before();
   const Time begin = env.Now();
-  const std::string value(256, 'v');
+  const std::string value(options.value_bytes, 'v');
   for (int64_t put = 1; put <= options.puts; ++put) {
     auto answer = std::make_shared<std::optional<Status>>();
     channels->back()->Unary("/etcdserverpb.KV/Put", PutBytes("fan/" + std::to_string(put), value), {}, 10s,

@@ -42,6 +42,7 @@ struct FanOutOptions {
   int connections = 10;
   int watchers = 1000;  // of one prefix, in one stream per connection
   int64_t puts = 300;   // one after the other
+  size_t value_bytes = 256;
 };
 
 struct FanOutResult {

@@ -24,6 +24,7 @@ struct Bench {
   const char* name;
   Result<Measures> (*run)(const BenchOptions& options);
   int rounds = 3;
+  int pods = 0;  // the default of --pods, if it applies
 };
 
 constexpr Bench kBenches[] = {{"up", BenchUp},
@@ -32,7 +33,7 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"statefulset", BenchStatefulSet},
                               {"jobs", BenchJobs},
                               {"nodes", BenchNodes},
-                              {"scale", BenchScale, 1},
+                              {"scale", BenchScale, 1, kScalePods},
                               {"conform", BenchConform},
                               {"scheduler", BenchScheduler},
                               {"node", BenchNode},
@@ -42,7 +43,7 @@ constexpr Bench kBenches[] = {{"up", BenchUp},
                               {"run", BenchRun},
                               {"store", BenchStore, 7},
                               {"check", BenchCheck, 5},
-                              {"api", BenchApi, 5},
+                              {"api", BenchApi, 5, kApiPods},
                               {"custom", BenchCustom},
                               {"envtest", BenchEnvtest},
                               {"cel", BenchCel},
@@ -125,6 +126,15 @@ nlohmann::ordered_json ToJson(const char* bench, const Measure& measure) {
   return row;
 }
 
+void PrintJson(const BenchOptions& options, double load, const nlohmann::ordered_json& rows) {
+  const nlohmann::ordered_json all = {{"optimised", IsOptimised()},
+                                      {"loadAverage", load},
+                                      {"quick", options.quick},
+                                      {"pods", options.pods},
+                                      {"measures", rows}};
+  std::printf("%s\n", all.dump(2).c_str());
+}
+
 // Of one bench that has parts.
 Status CheckPart(const std::string& part, const std::vector<const Bench*>& chosen) {
   if (part.empty()) return Status::Ok();
@@ -139,11 +149,15 @@ Status CheckPart(const std::string& part, const std::vector<const Bench*>& chose
 // Collects the rows that got worse than those of --compare.
 class Comparison {
  public:
-  Status Load(const std::string& path) {
+  Status Load(const std::string& path, const BenchOptions& options, const std::vector<const Bench*>& chosen) {
     const Result<std::string> text = containers::ReadFile(path);
     const Result<Baseline> baseline = text.ok() ? Baseline::Parse(*text) : text.status();
-    if (baseline.ok()) baseline_ = *baseline;
-    return baseline.status();
+    if (!baseline.ok()) return baseline.status();
+    baseline_ = *baseline;
+    for (const Bench* bench : chosen) {
+      if (Status same = baseline_.CheckOptions(options, bench->pods); !same.ok()) return same;
+    }
+    return {};
   }
 
   void Add(const char* bench, const Measure& measure, nlohmann::ordered_json& row) {
@@ -157,12 +171,12 @@ class Comparison {
                      Figure(worse->after) + " " + measure.unit);
   }
 
-  void Print() const {
-    for (const std::string& line : lines_) std::printf("%s\n", line.c_str());
-    std::printf("%zu of %d compared rows got worse.\n", lines_.size(), compared_);
+  void Print(std::FILE* out) const {
+    for (const std::string& line : lines_) std::fprintf(out, "%s\n", line.c_str());
+    std::fprintf(out, "%zu of %d compared rows got worse.\n", lines_.size(), compared_);
     if (rows_ == compared_) return;
-    std::printf("Rows that were not compared: %d. A row needs a unique name and three rounds in both runs.\n",
-                rows_ - compared_);
+    std::fprintf(out, "Rows that were not compared: %d. A row needs a unique name and three rounds in both runs.\n",
+                 rows_ - compared_);
   }
 
  private:
@@ -245,7 +259,7 @@ int RunBench(int argc, char** argv) {
   }
   if (Status status = CheckPart(options.part, chosen); !status.ok()) return Usage(status.message());
   Comparison comparison;
-  if (Status status = baseline.empty() ? Status::Ok() : comparison.Load(baseline); !status.ok()) {
+  if (Status status = baseline.empty() ? Status::Ok() : comparison.Load(baseline, options, chosen); !status.ok()) {
     return Usage("--compare: " + status.message());
   }
   if (Status status = CompleteBenchOptions(kubernetes, chosen, options); !status.ok()) {
@@ -260,8 +274,8 @@ int RunBench(int argc, char** argv) {
     const Result<Measures> measures = bench->run(chosen_options);
     if (!measures.ok()) {
       const int code = Complain("bench", std::string(bench->name) + ": " + measures.status().message(), kFailures);
-      // Programs that are not installed end nothing but their own bench.
-      if (all && measures.status().code() == Code::kNotFound) continue;
+      // A missing program ends only its own benchmark, unless the user asked for it.
+      if (all && kubernetes.empty() && options.etcd.empty() && measures.status().code() == Code::kNotFound) continue;
       return code;
     }
     if (output.empty()) PrintRows(bench->name, *measures);
@@ -269,11 +283,8 @@ int RunBench(int argc, char** argv) {
       comparison.Add(bench->name, measure, rows.emplace_back(ToJson(bench->name, measure)));
     }
   }
-  if (output.empty() && !baseline.empty()) comparison.Print();
-  if (output == "json") {
-    const nlohmann::ordered_json all = {{"optimised", IsOptimised()}, {"loadAverage", load}, {"measures", rows}};
-    std::printf("%s\n", all.dump(2).c_str());
-  }
+  if (!baseline.empty()) comparison.Print(output.empty() ? stdout : stderr);
+  if (output == "json") PrintJson(options, load, rows);
   return kPass;
 }
 
