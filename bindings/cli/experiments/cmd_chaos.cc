@@ -4,6 +4,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/experiments/combined_report.h"
 #include "bindings/cli/experiments/compare_runs.h"
 #include "bindings/cli/experiments/experiment_trial.h"
 #include "bindings/cli/experiments/object_fields.h"
@@ -207,7 +208,7 @@ Status Allows(const Experiment& experiment, const ChaosFlags& flags) {
 }
 
 // Whether behaviours of the catalogue hold meanwhile, in place of the steady state.
-int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
+int RunConformUnder(const std::string& name, const ChaosFlags& flags, const std::string& output) {
   const TrialOptions& trial = flags.trial;
   if (trial.ground.foreign()) {
     return Complain("chaos", "--conform works only on the bundled cluster; use --backend sim or process", kUsage);
@@ -215,7 +216,7 @@ int RunConformUnder(const std::string& name, const ChaosFlags& flags) {
   std::vector<std::string> words = {"conform", "--area=" + flags.conform, "--experiment=" + name,
                                     "--backend=" + trial.ground.backend, "--seeds=" + std::to_string(trial.seeds)};
   if (trial.seed != 0) words.push_back("--seed=" + std::to_string(trial.seed));
-  if (!trial.output.empty()) words.push_back("--out=" + trial.output);
+  if (!output.empty()) words.push_back("--out=" + output);
   // Each test has a cluster of its own, which waits for the faults most of the time.
   if (trial.ground.backend == "process" && !trial.ground.stock.any()) words.emplace_back("--jobs=8");
   std::ranges::copy(trial.ground.stock_flags.Words(), std::back_inserter(words));
@@ -226,6 +227,11 @@ int Run(const ChaosFlags& flags) {
   if (flags.trial.hold && (flags.experiments.size() > 1 || flags.trial.seeds > 1))
     return Complain("chaos", "--hold takes one experiment and one seed", kUsage);
   int worst = kPass;
+  CombinedReport report(flags.trial.output, flags.experiments.size());
+  const auto end = [&](const std::string& name, int code) {
+    const Status written = report.End(name);
+    worst = std::max({worst, code, written.ok() ? code : Complain("chaos", written.message(), kEnvironment)});
+  };
   for (const std::string& name : flags.experiments) {
     const auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
@@ -236,7 +242,7 @@ int Run(const ChaosFlags& flags) {
                       kUsage);
     }
     if (!flags.conform.empty()) {
-      worst = std::max(worst, RunConformUnder(name, flags));
+      end(name, RunConformUnder(name, flags, report.Begin()));
       continue;
     }
     if (Status allowed = Allows(*experiment, flags); !allowed.ok()) {
@@ -247,7 +253,8 @@ int Run(const ChaosFlags& flags) {
     TrialOptions options = flags.trial;
     options.source = {name, flags.targets.pods, flags.targets.nodes};
     if (options.seed == 0) options.seed = experiment->seed;
-    worst = std::max(worst, TryExperiment(*experiment, options));
+    options.output = report.Begin();
+    end(name, TryExperiment(*experiment, options));
   }
   return worst;
 }
