@@ -102,7 +102,7 @@ func main() {
 		program := compile(env, expression)
 		evaluations := 0
 		begin := processorTime()
-		for processorTime()-begin < time.Duration(wanted.Seconds*float64(time.Second)) {
+		for evaluations == 0 || processorTime()-begin < time.Duration(wanted.Seconds*float64(time.Second)) {
 			for range batch {
 				evaluate(program, wanted.Variables)
 			}
