@@ -80,22 +80,40 @@ TEST(Run, EveryFaultOfASimulatedStoreIsInjectedAndSurvived) {
   }
 }
 
-std::string VerdictOnListsOfThreeServers(uint64_t seed) {
+RunResult SimulateThreeServers(const std::string& workload, uint64_t seed) {
   fixtures::SimCluster cluster({.seed = seed, .members = 3, .apiservers = 3, .nodes = 1});
   EXPECT_TRUE(cluster.AwaitReady());
-  const auto result =
-      Run(cluster,
-          {.workload = *workloads::FindWorkload("kube-list"),
-           .faults = *ParseFaults("reset:apiserver:every=500ms,kill:leader:every=4s:for=1s,delay:one:every=2s:for=1s"),
-           .clients = 6,
-           .time = 8s,
-           .rate = 100,
-           .seed = seed});
+  return *Run(
+      cluster,
+      {.workload = *workloads::FindWorkload(workload),
+       .faults = *ParseFaults("reset:apiserver:every=500ms,kill:leader:every=4s:for=1s,delay:one:every=2s:for=1s"),
+       .clients = 6,
+       .time = 8s,
+       .rate = 100,
+       .seed = seed});
+}
+
+TEST(Run, EveryWorkloadOfTheApiIsValidUnderFaults) {
+  for (const workloads::Workload& workload : workloads::Workloads()) {
+    if (!workload.on_api) continue;
+    EXPECT_EQ(Verdict(SimulateThreeServers(workload.name, 1), workload.name), "valid") << workload.name;
+  }
+}
+
+TEST(Run, RepeatedWatchEventsAreNoticed) {
+  SetActiveMutant("apiserver-watch-repeats-events");
+  const std::string verdict = Verdict(SimulateThreeServers("kube-objects", 1), "kube-objects");
+  SetActiveMutant("");
+  EXPECT_NE(verdict.find("was delivered twice"), std::string::npos) << verdict;
+}
+
+std::string VerdictOnListsOfThreeServers(uint64_t seed) {
+  const RunResult result = SimulateThreeServers("kube-list", seed);
   const auto saw_value = [](const Event& e) {
     return e.type == EventType::kOk && e.function == "read" && !e.value.is_null();
   };
-  EXPECT_GT(std::ranges::count_if(result->events, saw_value), 20);
-  return Verdict(*result, "kube-list");
+  EXPECT_GT(std::ranges::count_if(result.events, saw_value), 20);
+  return Verdict(result, "kube-list");
 }
 
 TEST(Run, ListsFromTheCachesOfSeveralApiServersAreLinearizable) {

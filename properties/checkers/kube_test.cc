@@ -61,6 +61,17 @@ TEST(KubeWatch, ListsHaveWhatWasThere) {
   }
 }
 
+TEST(KubeWatch, AListedObjectMayLackItsKindButNoOtherField) {
+  const auto conflicts = [](const char* fields) {
+    Recorder history;
+    history.Do(0, "create", "{}", Pod("a", 5, fields).c_str(), kPod)
+        .Do(1, "list", "{}", List(5, Pod("a", 5)).c_str(), kPods);
+    return history.Judge("kube-watch").details["broken"].Has("contradictions");
+  };
+  EXPECT_FALSE(conflicts(R"(, "apiVersion": "v1", "kind": "Pod")"));
+  EXPECT_TRUE(conflicts(R"(, "spec": {"nodeName": "n1"})"));
+}
+
 TEST(KubeWatch, AfterGoneComesAList) {
   Recorder gone;
   gone.Do(1, "watch", R"({"resourceVersion": "5"})", R"({"events": [], "expired": true})", kPods);

@@ -249,9 +249,10 @@ class Commands(Stock):
         self.assertIn("fault", [entry["object"] for entry in result["timeline"]])
 
     def test_run(self):
-        output = self.kubeproof("run", "--kubernetes", RELEASE, "--workload=kube-register", "--time=6s", "--rate=50",
-                                "--nemesis=pause:apiserver:every=2s:for=500ms")
-        self.assertIn("valid: true", output)
+        for workload in ("kube-register", "kube-objects", "kube-binding", "kube-list"):
+            output = self.kubeproof("run", "--kubernetes", RELEASE, f"--workload={workload}", "--time=6s", "--rate=50",
+                                    "--nemesis=pause:apiserver:every=2s:for=500ms")
+            self.assertIn("valid: true", output)
 
     def test_experiments_break_processes_and_the_api(self):
         # The tests on kubeadm run those that work on a user's cluster.

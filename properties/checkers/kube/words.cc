@@ -27,8 +27,10 @@ Log ReadLog(const std::vector<Operation>& operations) {
   auto add = [&](const Operation& operation, const Value& object, bool deleted) {
     const int64_t version = VersionOf(object);
     if (version == 0) return;
+    // The items of a list of a built-in kind lack these two fields.
+    const Value content = object.Without("apiVersion").Without("kind");
     log.Add(KeyOf(operation.key.AsString(), object),
-            {.revision = version, .deleted = deleted, .value = object, .event = operation.completion});
+            {.revision = version, .deleted = deleted, .value = content, .event = operation.completion});
   };
   for (const Operation& operation : operations) {
     if (operation.outcome != history::EventType::kOk) continue;
