@@ -21,7 +21,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "926c39ebf7bd34d30b464dfc6e543103299be488"
+CLEAN = "bf9cb6a6b26f37dcc3faee89b8b2642f737a71e5"
 CLANG_TIDY = "clang-tidy-14"
 
 
