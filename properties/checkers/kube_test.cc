@@ -133,5 +133,21 @@ TEST(KubeQuota, IsNeverExceeded) {
   EXPECT_EQ(two.Judge("kube-quota").valid, Valid::kFalse) << two.Judge("kube-quota").explanation;
 }
 
+TEST(KubeQuota, DoesNotBlameObjectsThatMayBeOlderThanTheLimit) {
+  const auto verdict = [](const char* start, const char* type) {
+    const std::string events = R"({"events": [)" + Event(type, Pod("b", 6)) + "]}";
+    Recorder history;
+    history
+        .Do(0, "get", "null", Pod("q", 2, R"(, "status": {"hard": {"pods": "1"}})").c_str(), "resourcequotas/default/q")
+        .Do(0, "get", "null", Pod("a", 5).c_str(), kPod)
+        .Do(0, "watch", start, events.c_str(), kPods)
+        .Do(0, "get", "null", Pod("a", 8).c_str(), kPod);
+    return history.Judge("kube-quota").valid;
+  };
+  EXPECT_EQ(verdict(R"({"resourceVersion": "5"})", "ADDED"), Valid::kFalse);
+  EXPECT_EQ(verdict(R"({"resourceVersion": "5"})", "MODIFIED"), Valid::kUnknown);
+  EXPECT_EQ(verdict(R"({"resourceVersion": "0"})", "ADDED"), Valid::kUnknown);
+}
+
 }  // namespace
 }  // namespace kp::checkers

@@ -1,10 +1,12 @@
 // "kube-quota": whatever is created, no namespace holds more than its ResourceQuotas allow: counts of objects ("pods",
 // "count/RESOURCE") and the pods' requests of cpu and memory. An object counts from its creation to the last that
-// anybody saw of it, or to its end, so that a delete which nobody saw blames no one.
+// anybody saw of it, or to its end, so that a delete which nobody saw blames no one. A quota does not affect objects
+// that already exist, so an excess is a failure only if the history shows the creation that caused it.
 //
-// details: {quotas, created, exceeded}
+// details: {quotas, created, exceeded, undecided}
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "properties/checkers/kube/kinds.h"
 #include "properties/checkers/kube/words.h"
@@ -62,9 +64,29 @@ void AddTurns(const std::string& key, const std::map<int64_t, Change>& changes, 
   }
 }
 
+// The keys and versions of the objects that were seen at their creation.
+std::set<std::pair<std::string, int64_t>> CreationsIn(const std::vector<Operation>& operations) {
+  std::set<std::pair<std::string, int64_t>> creations;
+  for (const Operation& operation : operations) {
+    if (operation.outcome != history::EventType::kOk) continue;
+    const auto add = [&](const Value& object) {
+      creations.emplace(KeyOf(operation.key.AsString(), object), VersionOf(object));
+    };
+    if (operation.function == "create") add(operation.output);
+    // A watch without a version begins with ADDED events for the existing objects.
+    const std::string_view start = operation.input["resourceVersion"].AsString();
+    if (operation.function != "watch" || start.empty() || start == "0") continue;
+    for (const Value& event : operation.output["events"].items()) {
+      if (event["type"].AsString() == "ADDED") add(event["object"]);
+    }
+  }
+  return creations;
+}
+
 class Quotas {
  public:
-  explicit Quotas(const std::vector<Operation>& operations) : log_(ReadLog(operations)) {}
+  explicit Quotas(const std::vector<Operation>& operations)
+      : log_(ReadLog(operations)), creations_(CreationsIn(operations)) {}
 
   Verdict Take() {
     for (const auto& [key, changes] : log_.keys()) {
@@ -78,9 +100,15 @@ class Quotas {
       }
       for (const std::string& limited : limits) CheckLimit(key, limited);
     }
-    Verdict verdict{!exceeded_.empty() ? Valid::kFalse : created_ > 0 ? Valid::kTrue : Valid::kUnknown};
-    verdict.details = api::Obj({{"quotas", quotas_}, {"created", created_}, {"exceeded", exceeded_.ToValue()}});
-    verdict.explanation = std::to_string(quotas_) + " quotas\n" + exceeded_.ToText("exceeded");
+    Verdict verdict{!exceeded_.empty()                   ? Valid::kFalse
+                    : created_ > 0 && undecided_.empty() ? Valid::kTrue
+                                                         : Valid::kUnknown};
+    verdict.details = api::Obj({{"quotas", quotas_},
+                                {"created", created_},
+                                {"exceeded", exceeded_.ToValue()},
+                                {"undecided", undecided_.ToValue()}});
+    verdict.explanation = std::to_string(quotas_) + " quotas\n" + exceeded_.ToText("exceeded") +
+                          undecided_.ToText("exceeded by objects that may be older than the limit");
     return verdict;
   }
 
@@ -107,17 +135,21 @@ class Quotas {
       const Value& hard = change->value.At({"status", "hard", limited});
       const int64_t most = Quantity::OrZero(hard).MilliValue();
       if (hard.is_null() || used <= most) continue;
-      exceeded_.Add([&] {
-        return *turn.key + " was created at version " + std::to_string(turn.version) + " and raised " + limited +
-               " to " + Quantity::FromMilli(used).ToString() + ", above " + quota + "'s limit of " + hard.str();
+      const bool is_creation = creations_.contains({*turn.key, turn.version});
+      (is_creation ? exceeded_ : undecided_).Add([&] {
+        return *turn.key + (is_creation ? " was created" : " was first seen") + " at version " +
+               std::to_string(turn.version) + " and raised " + limited + " to " + Quantity::FromMilli(used).ToString() +
+               ", above " + quota + "'s limit of " + hard.str();
       });
     }
   }
 
   Log log_;
+  const std::set<std::pair<std::string, int64_t>> creations_;
   size_t quotas_ = 0;
   size_t created_ = 0;
   Findings exceeded_;
+  Findings undecided_;
 };
 
 }  // namespace
