@@ -7,6 +7,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "fixtures/disks/temporary_mark.h"
 #include "fixtures/processes/process_child.h"
 #include "reference/containers/orphan_cleanup.h"
 
@@ -17,8 +18,7 @@ int RunGuard(int argc, char** argv) {
   Flags flags;
   flags.Text("remove", &folder);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return Complain("guard", status.message(), kUsage);
-  // Only what MakeTemporaryFolder names: this deletes without asking.
-  if (folder.find("/kubeproof-") == std::string::npos)
+  if (!fixtures::IsMarkedAsTemporary(folder))
     return Complain("guard", "--remove must name a temporary directory of kubeproof", kUsage);
   setpgid(0, 0);
   char buffer[64];
