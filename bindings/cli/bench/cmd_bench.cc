@@ -1,4 +1,4 @@
-// kubeproof bench: how fast the project is on this machine, against its own targets.
+// kubeproof bench: how fast the project is on this machine.
 
 #include <algorithm>
 #include <cstdio>
@@ -57,10 +57,6 @@ std::string Figure(double value) {
   return text;
 }
 
-const char* Verdict(const Measure& measure) {
-  return measure.target == Target::kNone ? "" : measure.Met() ? "met" : "missed";
-}
-
 // What else the machine was doing decides how much a figure says.
 double LoadAverage() {
   double load = 0;
@@ -68,7 +64,7 @@ double LoadAverage() {
 }
 
 void PrintHeading(const MachineLimits& limits) {
-  if (!IsOptimised()) std::printf("This build is not optimised: do not compare its figures with the targets.\n");
+  if (!IsOptimised()) std::printf("This build is not optimized, so it is slower than a release.\n");
   std::printf("Load average at the start: %.1f\n", LoadAverage());
   std::printf(
       "Limits: a synced write takes %s us and a loopback round trip %s us; memory is copied at %s GB/s, sent at %s "
@@ -78,40 +74,34 @@ void PrintHeading(const MachineLimits& limits) {
       Figure(limits.encrypted_bytes_per_second / 1e9).c_str());
 }
 
-std::string TargetText(const Measure& measure) {
-  if (measure.target == Target::kNone) return "";
-  return (measure.target == Target::kBelow ? "< " : ">= ") + Figure(measure.wanted);
-}
-
 // Beside a peer the ratio is what counts: what the machine does otherwise hits both.
 void PrintRowsWithPeer(const char* bench, const Measures& measures) {
-  std::printf("%-7s %-40s %-6s %9s %9s %8s %8s %8s  %-8s %-7s %9s\n", "BENCH", "WHAT", "UNIT", "OURS", "PEER", "RATIO",
-              "LEAST", "MOST", "TARGET", "VERDICT", "LIMIT");
+  std::printf("%-7s %-40s %-6s %9s %9s %8s %8s %8s %9s\n", "BENCH", "WHAT", "UNIT", "OURS", "PEER", "RATIO", "LEAST",
+              "MOST", "LIMIT");
   for (const Measure& measure : measures) {
     const std::vector<double> ratios = measure.Judged();
-    std::printf("%-7s %-40s %-6s %9s %9s %8s %8s %8s  %-8s %-7s %9s\n", bench, measure.what.c_str(),
-                measure.unit.c_str(), Figure(Median(measure.rounds)).c_str(), Figure(Median(measure.peer)).c_str(),
+    std::printf("%-7s %-40s %-6s %9s %9s %8s %8s %8s %9s\n", bench, measure.what.c_str(), measure.unit.c_str(),
+                Figure(Median(measure.rounds)).c_str(), Figure(Median(measure.peer)).c_str(),
                 Figure(Median(ratios)).c_str(), Figure(std::ranges::min(ratios)).c_str(),
-                Figure(std::ranges::max(ratios)).c_str(), TargetText(measure).c_str(), Verdict(measure),
-                measure.limit > 0 ? Figure(measure.limit).c_str() : "");
+                Figure(std::ranges::max(ratios)).c_str(), measure.limit > 0 ? Figure(measure.limit).c_str() : "");
   }
   std::fflush(stdout);
 }
 
 void PrintRows(const char* bench, const Measures& measures) {
   if (!measures.empty() && !measures.front().peer.empty()) return PrintRowsWithPeer(bench, measures);
-  std::printf("%-11s %-40s %-8s %10s %10s %10s  %-13s %s\n", "BENCH", "WHAT", "TARGET", "MEDIAN", "LEAST", "MOST",
-              "UNIT", "VERDICT");
+  std::printf("%-11s %-40s %10s %10s %10s  %s\n", "BENCH", "WHAT", "MEDIAN", "LEAST", "MOST", "UNIT");
   for (const Measure& measure : measures) {
-    std::printf("%-11s %-40s %-8s %10s %10s %10s  %-13s %s\n", bench, measure.what.c_str(), TargetText(measure).c_str(),
-                Figure(Median(measure.rounds)).c_str(), Figure(std::ranges::min(measure.rounds)).c_str(),
-                Figure(std::ranges::max(measure.rounds)).c_str(), measure.unit.c_str(), Verdict(measure));
+    std::printf("%-11s %-40s %10s %10s %10s  %s\n", bench, measure.what.c_str(), Figure(Median(measure.rounds)).c_str(),
+                Figure(std::ranges::min(measure.rounds)).c_str(), Figure(std::ranges::max(measure.rounds)).c_str(),
+                measure.unit.c_str());
   }
   std::fflush(stdout);
 }
 
 nlohmann::ordered_json ToJson(const char* bench, const Measure& measure) {
   nlohmann::ordered_json row = {{"bench", bench}, {"what", measure.what}, {"unit", measure.unit}};
+  // These two fields remain for the programs that read them.
   if (measure.target != Target::kNone) {
     row["target"] = {{measure.target == Target::kBelow ? "below" : "atLeast", measure.wanted}};
     row["met"] = measure.Met();
