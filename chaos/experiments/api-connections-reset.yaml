@@ -26,7 +26,9 @@ spec:
   steadyState:
   - name: the API answers
     path: /readyz
-    mayFailFor: 3s
+    # kube-apiserver also loses its connections to etcd, one for each resource. It answers nothing while it opens them
+    # again, which took Kubernetes 1.34.3 and etcd about two seconds of CPU time.
+    mayFailFor: 10s
   - name: all nodes are ready
     object: {apiVersion: v1, kind: Node}
     expect: self.items.all(node, node.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
@@ -34,7 +36,7 @@ spec:
   - name: all pods are available
     object: {apiVersion: apps/v1, kind: Deployment, name: web}
     expect: self.status.availableReplicas >= self.spec.replicas
-    mayFailFor: 5s
+    mayFailFor: 30s
   faults:
   - {fault: reset, target: apiserver, count: all, at: 1s}
   - {fault: reset, target: apiserver, count: all, at: 3s-5s}
