@@ -71,6 +71,15 @@ TEST(ExperimentRun, PassesWhereTheSteadyStateHolds) {
   EXPECT_EQ(TextOf(RunText(text)), TextOf(result)) << "equal seeds give equal runs";
 }
 
+TEST(ExperimentRun, SaysThatAnEarlyFailurePreventedALaterFault) {
+  const ExperimentResult result = RunText(std::string(kTwoPods) + R"(  faults:
+  - {fault: delete-pods, objects: {selector: app=web}, count: all, at: 1s}
+  - {fault: kill, target: leader, at: 1m, for: 3s}
+)");
+  EXPECT_EQ(result.outcome, Outcome::kFail) << TextOf(result);
+  EXPECT_THAT(result.claim.doubts, ::testing::Contains(HasSubstr("was not injected: the run ended before it was due")));
+}
+
 TEST(ExperimentRun, FailsWhereItDoesNotHold) {
   const std::string faults = "  faults:\n  - {fault: delete-pods, objects: {selector: app=web}, count: all, at: 1s}\n";
   const ExperimentResult result = RunText(std::string(kTwoPods) + faults);

@@ -33,6 +33,7 @@ FaultCourse::FaultCourse(const ExperimentGround& ground, const PlannedBreak& pla
 
 void FaultCourse::Start(const client::ObjectRef& where) {
   const auto wait = [this] {
+    begun_ = {Code::kAborted, "the run ended before it was due"};
     due_ = cluster_.env().Now() + at_;
     next_.Start(at_, [this] { Begin(); });
   };
