@@ -105,7 +105,7 @@ ARROWS: dict[str, list[str]] = {
     "properties": ["fixtures", *REFERENCE],
     # Of properties the histories and what a verdict is: a report reads records.
     "reports": [BASE, "reference/api", "properties"],
-    "reports/runs": ["reports", "properties", *REFERENCE],
+    "reports/runs": ["fixtures/user", "reports", "properties", *REFERENCE],
     **{engine: TOOLS for engine in ENGINES},
     "bindings": TOOLS,
 }

@@ -9,6 +9,7 @@
 #include "bindings/cli/conclusion.h"
 #include "bindings/cli/history_claim.h"
 #include "bindings/cli/memory_bound.h"
+#include "fixtures/user/files/whole_file.h"
 #include "properties/checkers/linearizable.h"
 #include "properties/checkers/ties.h"
 #include "properties/history/activity.h"

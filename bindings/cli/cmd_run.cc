@@ -14,6 +14,7 @@
 #include "chaos/run/judge.h"
 #include "chaos/shrink/replay.h"
 #include "chaos/shrink/transcript.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/job_pool.h"
 #include "fixtures/user/own_process.h"
 #include "reference/base/mutant.h"

@@ -12,9 +12,9 @@
 #include "chaos/kubernetes/scenario.h"
 #include "chaos/kubernetes/search.h"
 #include "chaos/kubernetes/triage.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

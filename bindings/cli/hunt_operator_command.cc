@@ -13,6 +13,7 @@
 #include "chaos/operators/hunt_changes.h"
 #include "chaos/operators/hunt_operator.h"
 #include "fixtures/faults/fault_table.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/manifests.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
@@ -20,7 +21,6 @@
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"
 #include "reports/replay_command.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -5,12 +5,12 @@
 
 #include "chaos/kubernetes/played_servers.h"
 #include "chaos/kubernetes/real_node.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/check.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::hunt {
 

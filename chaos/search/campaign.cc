@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::search {
 namespace {

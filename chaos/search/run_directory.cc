@@ -6,9 +6,9 @@
 #include <cctype>
 #include <filesystem>
 
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reports/runs/report_file.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::search {
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "reports/runs/run_folder.h"
+#include "fixtures/user/files/whole_file.h"
 
 namespace kp::cli {
 namespace {

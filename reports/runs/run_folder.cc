@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
-#include "reference/api/codecs/plain_text.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reports/render.h"
 #include "reports/runs/report_file.h"
 
@@ -53,30 +51,6 @@ Result<std::string> MakeRunFolder(const std::string& wanted, WallTime started, s
   }
   if (!latest.empty()) PointTo(folder, latest);
   return folder.string();
-}
-
-Status WriteFile(const std::string& path, const std::string& text) {
-  std::ofstream file(path, std::ios::binary | std::ios::trunc);
-  file << text;
-  file.close();
-  return file ? Status::Ok() : Status(Code::kPermissionDenied, "cannot write " + path);
-}
-
-Result<std::string> ReadFile(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::ostringstream text;
-  // Of an empty file, nothing is written, which counts as a failure.
-  const bool empty = file && file.peek() == std::ifstream::traits_type::eof() && !file.bad();
-  if (!empty && (!file || !(text << file.rdbuf()))) return Status(Code::kNotFound, "cannot read " + path);
-  return text.str();
-}
-
-Result<std::string> ReadText(const std::string& path) { return api::PlainText(ReadFile(path), path); }
-
-std::string Absolute(const std::string& path) {
-  if (path.empty()) return path;
-  const fs::path absolute = fs::absolute(path).lexically_normal();
-  return absolute.has_filename() ? absolute.string() : absolute.parent_path().string();
 }
 
 Status WriteRun(const std::string& folder, const reports::RunRecord& run, const OwnFiles& own) {

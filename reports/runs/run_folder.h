@@ -34,11 +34,4 @@ Result<reports::RunRecord> ReadRun(const std::string& path);
 // What `latest` points to; nothing when there is no run.
 std::optional<reports::RunRecord> ReadLatestRun(std::string_view latest = kLatest);
 
-Status WriteFile(const std::string& path, const std::string& text);
-Result<std::string> ReadFile(const std::string& path);
-// The same of a text that people write or save: see api::PlainText.
-Result<std::string> ReadText(const std::string& path);
-// Good from any folder, and the same for each way to write it.
-std::string Absolute(const std::string& path);
-
 }  // namespace kp::cli

@@ -6,8 +6,8 @@
 #include <fstream>
 #include <map>
 
+#include "fixtures/user/files/whole_file.h"
 #include "reports/run_files.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 

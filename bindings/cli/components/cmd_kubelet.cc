@@ -16,6 +16,7 @@
 #include "bindings/cli/components/node_firewall.h"
 #include "bindings/cli/components/node_proxy.h"
 #include "fixtures/clients/service_browser.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/user_network.h"
 #include "reference/base/architecture.h"
 #include "reference/base/emulated_version.h"
@@ -29,7 +30,6 @@
 #include "reference/kubelet/kubelet.h"
 #include "reference/kubelet/simulated/sim_runtime.h"
 #include "reference/metrics/serving/port.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

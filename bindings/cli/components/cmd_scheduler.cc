@@ -6,7 +6,6 @@
 #include "bindings/cli/components/scheduler_config.h"
 #include "bindings/cli/components/secure_port_flags.h"
 #include "reference/base/strings.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

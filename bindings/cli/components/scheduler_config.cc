@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "reports/runs/run_folder.h"
+#include "fixtures/user/files/whole_file.h"
 
 namespace kp::cli {
 

@@ -15,10 +15,10 @@
 #include "fixtures/cluster/cluster_dns.h"
 #include "fixtures/cluster/components.h"
 #include "fixtures/cluster/credentials.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/kubelet/simulated/played_nodes.h"
 #include "reference/runtime/posix/signals.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "reports/runs/run_folder.h"
+#include "fixtures/user/files/whole_file.h"
 
 namespace kp::cli {
 namespace {

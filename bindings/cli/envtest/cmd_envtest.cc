@@ -13,10 +13,10 @@
 #include "bindings/cli/envtest/upstream_help.h"
 #include "bindings/cli/envtest/upstream_programs.h"
 #include "fixtures/user/assets_folder.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/image_folder.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/kubernetes_version.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -12,6 +12,7 @@
 #include "chaos/experiments/audit/audit.h"
 #include "chaos/experiments/audit/report.h"
 #include "chaos/experiments/audit/retarget.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"

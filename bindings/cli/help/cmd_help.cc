@@ -8,7 +8,7 @@
 #include "bindings/cli/help/help_text.h"
 #include "bindings/cli/help/man_page.h"
 #include "bindings/cli/help/reference_pages.h"
-#include "reports/runs/run_folder.h"
+#include "fixtures/user/files/whole_file.h"
 
 namespace kp::cli {
 namespace {

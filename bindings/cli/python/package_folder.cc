@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "bindings/cli/version.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/image_folder.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 

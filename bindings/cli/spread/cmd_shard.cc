@@ -14,9 +14,9 @@
 #include "bindings/cli/spread/spread_flags.h"
 #include "chaos/spread/delivery.h"
 #include "fixtures/processes/process_child.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/own_process.h"
 #include "reference/base/strings.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -8,6 +8,7 @@
 #include "bindings/cli/conclusion.h"
 #include "chaos/spread/merge.h"
 #include "conformance/engine/failure_list.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reports/literal_text.h"

@@ -5,10 +5,10 @@
 #include "bindings/cli/commands.h"
 #include "fixtures/cluster/await.h"
 #include "fixtures/options/flags.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reference/store/restore.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -2,11 +2,11 @@
 
 #include "bindings/cli/store/other_flags.h"
 #include "bindings/cli/store/store_config_file.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
 #include "reference/store/member/auto_compactor.h"
 #include "reference/wire/certificates.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -27,6 +27,7 @@
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/processes/process_ingress.h"
 #include "fixtures/rootless/traced_cluster.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/image_folder.h"
 #include "fixtures/user/kubeconfig_entry.h"
 #include "fixtures/user/own_process.h"
@@ -41,7 +42,6 @@
 #include "reference/runtime/posix/signals.h"
 #include "reference/runtime/subprocess/forked_start.h"
 #include "reference/wire/tls.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

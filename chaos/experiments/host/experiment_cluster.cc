@@ -9,13 +9,13 @@
 #include "fixtures/cluster/remote_cluster.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/kubeconfig_login.h"
 #include "fixtures/user/user_kubeconfig.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/posix/posix_env.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "chaos/experiments/runner/experiment_library.h"
 #include "fixtures/options/suggestion.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 

@@ -12,9 +12,9 @@
 #include <cstring>
 #include <filesystem>
 
+#include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/user_network.h"
 #include "reference/base/check.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 namespace {

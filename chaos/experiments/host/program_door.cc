@@ -1,7 +1,7 @@
 #include "chaos/experiments/host/program_door.h"
 
+#include "fixtures/user/files/whole_file.h"
 #include "reference/client/kubeconfig.h"
-#include "reports/runs/run_folder.h"
 
 namespace kp::cli {
 
