@@ -81,7 +81,4 @@ double CpuSeconds();
 // Including the children that it has waited for.
 double CpuSecondsWithChildren();
 
-// The process and all that it started, directly or not.
-std::vector<int> WithDescendants(int pid);
-
 }  // namespace kp::cli

@@ -10,7 +10,6 @@
 #include "reference/base/time.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/runtime/posix/processor_time.h"
-#include "reports/bench/bench.h"
 
 namespace kp::cli {
 namespace {

@@ -2,8 +2,12 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace kp::cli {
+
+// The process and all that it started, directly or not.
+std::vector<int> WithDescendants(int pid);
 
 // Seconds of processor that the processes which this one has started have used.
 double ClusterCpuSeconds();
