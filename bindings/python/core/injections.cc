@@ -1,9 +1,9 @@
 // Any fault that an experiment can have, held for as long as a test wants it.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
-#include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/fault_course.h"
+#include "chaos/experiments/runner/fault_support.h"
 #include "chaos/experiments/runner/object_forecast.h"
 
 namespace kp::python {

@@ -4,8 +4,13 @@
 #include <map>
 #include <utility>
 
+#include "chaos/experiments/runner/agent_break.h"
 #include "chaos/experiments/runner/component_break.h"
+#include "chaos/experiments/runner/fault_support.h"
+#include "chaos/experiments/runner/kubelet_break.h"
+#include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/runner/rollout_break.h"
+#include "chaos/experiments/runner/simulated_break.h"
 #include "chaos/faults/injector.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -150,6 +155,14 @@ class ClientBreak : public BreakAtWork {
   uint64_t hits_ = 0;
   Alive alive_;
 };
+
+std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+                                           const Random& random) {
+  const std::optional<FaultSpec> of_kubelets = WithoutAgents(plan, ground.cluster.backend());
+  if (of_kubelets) return MakeKubeletBreak(ground, plan, *of_kubelets, random);
+  if (ground.cluster.backend() == fixtures::Backend::kSim) return MakeSimulatedBreak(ground, plan, random);
+  return MakeAgentBreak(ground, plan, random);
+}
 
 }  // namespace
 

@@ -72,12 +72,6 @@ class ComponentBreak : public BreakAtWork {
 
 }  // namespace
 
-bool IsComponentBreak(const FaultSpec& fault, fixtures::Backend backend) {
-  const bool is_of_store = fault.target.starts_with("store") || std::ranges::count(Targets(), fault.target) > 0;
-  const bool has_kind = fault.kind == fixtures::FaultKind::kReset || fault.kind == fixtures::FaultKind::kClockSkew;
-  return backend == fixtures::Backend::kProcess && has_kind && !is_of_store;
-}
-
 Status CheckComponentBreak(const FaultSpec& fault, fixtures::Cluster& cluster) {
   if (PidsOf(cluster, fault.target).empty()) {
     return {Code::kInvalidArgument, "fault " + Quote(fault.name()) + ": no target " + Quote(fault.target)};

@@ -8,8 +8,6 @@
 
 namespace kp::chaos {
 
-// Whether it is such a fault: clock-skew or reset, of a component by its name.
-bool IsComponentBreak(const FaultSpec& fault, fixtures::Backend backend);
 // kInvalidArgument for a target that there is not; kUnimplemented says what this machine lacks.
 Status CheckComponentBreak(const FaultSpec& fault, fixtures::Cluster& cluster);
 std::unique_ptr<BreakAtWork> MakeComponentBreak(fixtures::Cluster& cluster, const FaultSpec& fault, Random random);

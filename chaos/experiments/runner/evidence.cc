@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "chaos/experiments/runner/rounded_text.h"
+
 namespace kp::chaos {
 namespace {
 
@@ -52,8 +54,6 @@ std::string WhyNoEffect(const FaultCourse& course) {
 }
 
 }  // namespace
-
-std::string RoundedText(Duration time) { return FormatDuration(std::chrono::round<std::chrono::milliseconds>(time)); }
 
 std::string GapOf(const FaultCourse& course) { return course.plan().optional ? "" : DeviationOf(course); }
 

@@ -40,7 +40,4 @@ struct Pauses {
 // A pause of the runner hides failures, so it can leave the run without a verdict.
 Evidence EvidenceOfPauses(const Pauses& pauses, const SteadyState& steady, Time began, Time healed);
 
-// Rounds to milliseconds.
-std::string RoundedText(Duration time);
-
 }  // namespace kp::chaos

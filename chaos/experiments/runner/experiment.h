@@ -21,7 +21,7 @@
 
 #include "chaos/experiments/runner/idle_fields.h"
 #include "chaos/experiments/runner/node_break.h"
-#include "chaos/experiments/runner/object_faults.h"
+#include "chaos/experiments/runner/object_fault_plan.h"
 #include "chaos/experiments/runner/safety.h"
 #include "chaos/faults/fault_spec.h"
 #include "fixtures/faults/fault_table.h"

@@ -5,7 +5,6 @@
 #include "chaos/agent/manifest.h"
 #include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/awaited_call.h"
-#include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/fault_support.h"
 #include "chaos/experiments/runner/node_forecast.h"
 #include "chaos/experiments/runner/object_forecast.h"

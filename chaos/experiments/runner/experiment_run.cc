@@ -19,6 +19,7 @@
 #include "chaos/experiments/runner/own_objects.h"
 #include "chaos/experiments/runner/recovery.h"
 #include "chaos/experiments/runner/rollout_break.h"
+#include "chaos/experiments/runner/rounded_text.h"
 #include "chaos/experiments/runner/steady_state.h"
 #include "chaos/experiments/runner/victim_watch.h"
 #include "chaos/operators/world.h"

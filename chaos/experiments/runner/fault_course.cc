@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "chaos/experiments/runner/evidence.h"
+#include "chaos/experiments/runner/rounded_text.h"
 
 namespace kp::chaos {
 namespace {

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/runner/component_break.h"
-
 namespace kp::chaos {
 namespace {
 
@@ -25,6 +23,12 @@ Support On(Backend backend, const FaultInfo& fault) {
 
 std::string_view NameOf(Fidelity fidelity) {
   return fidelity == Fidelity::kExact ? "exact" : fidelity == Fidelity::kApproximate ? "approximate" : "refused";
+}
+
+bool IsComponentBreak(const FaultSpec& fault, fixtures::Backend backend) {
+  const bool is_of_store = fault.target.starts_with("store") || std::ranges::count(Targets(), fault.target) > 0;
+  const bool has_kind = fault.kind == fixtures::FaultKind::kReset || fault.kind == fixtures::FaultKind::kClockSkew;
+  return backend == fixtures::Backend::kProcess && has_kind && !is_of_store;
 }
 
 Support SupportOf(const PlannedBreak& fault, Backend backend) {

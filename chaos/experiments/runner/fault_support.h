@@ -19,6 +19,9 @@ struct Support {
   std::string how;  // the mechanism, and where it is approximate, in what
 };
 
+// Whether it is a fault of component_break.h: clock-skew or reset, of a component by its name.
+bool IsComponentBreak(const FaultSpec& fault, fixtures::Backend backend);
+
 // On a host that has all that the back end can use. CheckExperiment knows about this host.
 Support SupportOf(const PlannedBreak& fault, fixtures::Backend backend);
 

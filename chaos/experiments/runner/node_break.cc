@@ -3,9 +3,6 @@
 #include <optional>
 #include <utility>
 
-#include "chaos/experiments/runner/agent_break.h"
-#include "chaos/experiments/runner/kubelet_break.h"
-#include "chaos/experiments/runner/simulated_break.h"
 #include "reference/api/quantity.h"
 #include "reference/base/strings.h"
 
@@ -120,14 +117,6 @@ std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Back
   spec.amount = fault.amount;
   spec.probability = fault.probability;
   return spec;
-}
-
-std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
-                                           const Random& random) {
-  const std::optional<FaultSpec> of_kubelets = WithoutAgents(plan, ground.cluster.backend());
-  if (of_kubelets) return MakeKubeletBreak(ground, plan, *of_kubelets, random);
-  if (ground.cluster.backend() == fixtures::Backend::kSim) return MakeSimulatedBreak(ground, plan, random);
-  return MakeAgentBreak(ground, plan, random);
 }
 
 }  // namespace kp::chaos

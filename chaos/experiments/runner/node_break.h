@@ -1,21 +1,17 @@
 // Faults of real nodes and their pods, as an experiment has them. Agents carry them out (chaos/agent).
 #pragma once
 
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "chaos/agent/node_fault.h"
-#include "chaos/experiments/runner/object_faults.h"
+#include "chaos/experiments/runner/object_fault_plan.h"
 #include "chaos/experiments/runner/peer_choice.h"
 #include "chaos/faults/fault_spec.h"
 #include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
-
-class BreakAtWork;
-struct ExperimentGround;
 
 // In place of the name of a container: the first one of each pod.
 inline constexpr char kFirstContainer[] = ".first";
@@ -52,8 +48,5 @@ bool TargetsReplicas(const api::Value& text);
 // The other way round: in the bundled cluster, some faults of nodes are faults of their kubelets' processes. It has no
 // target yet.
 std::optional<FaultSpec> WithoutAgents(const NodeBreakPlan& plan, fixtures::Backend backend);
-
-std::unique_ptr<BreakAtWork> MakeNodeBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
-                                           const Random& random);
 
 }  // namespace kp::chaos

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "chaos/experiments/runner/object_faults.h"
+#include "chaos/experiments/runner/object_fault_plan.h"
 #include "reference/client/kube.h"
 
 namespace kp::chaos {

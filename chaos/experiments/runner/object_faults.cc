@@ -52,10 +52,6 @@ bool IsHosted(const Value& pod, const Value& hosting) {
 
 }  // namespace
 
-bool IsNamedIn(const std::vector<std::string>& names, const Value& object) {
-  return names.empty() || std::ranges::find(names, object["metadata"]["name"].AsString()) != names.end();
-}
-
 bool StaysOnNode(const Value& pod) {
   if (pod["metadata"]["annotations"].Has("kubernetes.io/config.mirror")) return true;
   const auto owners = pod["metadata"]["ownerReferences"].items();

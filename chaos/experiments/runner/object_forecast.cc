@@ -4,6 +4,7 @@
 
 #include "chaos/experiments/runner/awaited_call.h"
 #include "chaos/experiments/runner/node_pods.h"
+#include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/runner/workload_status.h"
 #include "chaos/operators/world.h"
 #include "reference/base/strings.h"

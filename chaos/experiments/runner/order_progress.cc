@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/runner/evidence.h"
+#include "chaos/experiments/runner/rounded_text.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {

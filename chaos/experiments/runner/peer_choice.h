@@ -4,7 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/runner/object_faults.h"
+#include "chaos/experiments/runner/object_fault_plan.h"
+#include "reference/base/random.h"
 #include "reference/client/kube.h"
 
 namespace kp::chaos {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "chaos/experiments/runner/evidence.h"
 #include "chaos/experiments/runner/pod_targets.h"
+#include "chaos/experiments/runner/rounded_text.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"

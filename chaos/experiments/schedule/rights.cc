@@ -5,6 +5,7 @@
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/object_faults.h"
 #include "chaos/experiments/runner/victims.h"
 #include "chaos/experiments/runner/workload_status.h"
 #include "reference/api/schema.h"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/experiments/runner/object_faults.h"
 #include "reference/apiserver/custom/conversion.h"
 
 namespace kp::apiserver {
