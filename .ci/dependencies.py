@@ -24,7 +24,7 @@ REFERENCE = [*COMPONENT, "reference/metrics/state", "reference/store", *STORE, "
              "reference/runtime/subprocess", *CONTAINERS, *ADD_ONS]
 # The engines of commands put everything else together, but do not know the command line.
 ENGINES = ["chaos/experiments/audit", "chaos/experiments/host", "chaos/experiments/install", "chaos/kubernetes",
-           "chaos/spread", "chaos/torture", "conformance/engine", "properties/compare", "reports/bench"]
+           "chaos/spread", "chaos/torture", "conformance/engine", "properties/compare"]
 TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
          "chaos/api", "chaos/experiments", "chaos/operators", "chaos/search", "properties", "reports", "reports/runs",
          *ENGINES, *REFERENCE]

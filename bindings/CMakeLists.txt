@@ -1,4 +1,4 @@
-# The command line, the Python package, and the recipes for CI systems.
+# The command line with its benchmarks, the Python package, and the recipes for CI systems.
 kp_folder(bindings/cli SPEED COLD TEST_DEPENDS conformance/behaviours)
 kp_embed(bindings/cli kp::cli EmbeddedUpgrades chaos/experiments/upgrade/bundled.yaml chaos/experiments/upgrade/watched.yaml)
 set(monitoring alerts.yml dashboard.json pods/prometheus.yaml pods/rsyslog.yaml prometheus-files.yml prometheus.yml rsyslog.conf)
@@ -7,6 +7,8 @@ kp_embed(bindings/cli kp::cli EmbeddedMonitoring ${monitoring})
 kp_embed(bindings/cli kp::cli PythonPackage bindings/python/kubeproof/*.py bindings/python/kubeproof/py.typed
          bindings/python/_kubeproof/*.py bindings/python/METADATA.in bindings/python/entry_points.txt)
 kp_define(bindings/cli/cmd_version.cc KP_VERSION="${PROJECT_VERSION}")
+kp_folder(bindings/cli/bench SPEED LIGHT)
+kp_embed(bindings/cli/bench kp::cli EmbeddedCelPeer bindings/cli/bench/cel_go/*)
 kp_folder(bindings/python/core SPEED LIGHT)
 
 kp_main_program(kubeproof)

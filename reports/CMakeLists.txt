@@ -1,9 +1,7 @@
-# Reports, the directories and the server that hold them, and the benchmarks.
+# Reports, and the directories and the server that hold them.
 kp_folder(reports SPEED LIGHT)
 kp_embed(reports kp::reports EmbeddedPage reports/page/*)
 kp_folder(reports/runs SPEED COLD)
-kp_folder(reports/bench SPEED LIGHT)
-kp_embed(reports/bench kp::cli EmbeddedCelPeer reports/bench/cel_go/*)
 
 kp_script_test(reports/browser browser_test.py PEERS)
 if(KP_MUTANTS)

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "bindings/cli/bench/bench.h"
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conclusion.h"
@@ -14,7 +15,6 @@
 #include "properties/raft/state_set.h"
 #include "properties/raft/traced_run.h"
 #include "reference/base/mutant.h"
-#include "reports/bench/bench.h"
 
 namespace kp::cli {
 namespace {

@@ -1,6 +1,6 @@
 #include "chaos/kubernetes/budget.h"
 
-#include "reports/bench/cluster_cost.h"
+#include "fixtures/user/processes/cluster_cost.h"
 
 namespace kp::hunt {
 

@@ -10,10 +10,10 @@
 
 #include "chaos/experiments/runner/experiment.h"
 #include "chaos/faults/nemesis.h"
+#include "conformance/engine/etcd_access.h"
 #include "conformance/runner.h"
 #include "conformance/selection.h"
 #include "fixtures/cluster/cluster.h"
-#include "fixtures/options/etcd_access.h"
 #include "fixtures/options/stock_flags.h"
 #include "reference/base/kubernetes_version.h"
 

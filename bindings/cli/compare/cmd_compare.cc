@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "bindings/cli/commands.h"
+#include "bindings/cli/compare/comparison_claim.h"
 #include "bindings/cli/compare/options.h"
 #include "bindings/cli/compare/releases.h"
 #include "bindings/cli/component.h"
@@ -13,7 +14,6 @@
 #include "bindings/cli/history_claim.h"
 #include "conformance/engine/progress.h"
 #include "properties/compare/api_servers.h"
-#include "properties/compare/comparison_claim.h"
 #include "properties/compare/field_report.h"
 #include "properties/compare/find_kinds.h"
 #include "properties/compare/side_by_side.h"

@@ -2,7 +2,7 @@
 #include <map>
 #include <string_view>
 
-#include "bindings/cli/bench/benchmark_names.h"
+#include "bindings/cli/benchmark_names.h"
 #include "bindings/cli/help/completion.h"
 #include "chaos/experiments/audit/plan.h"
 #include "chaos/experiments/runner/experiment_library.h"
