@@ -2,7 +2,7 @@
 
 #include "bindings/cli/component.h"
 #include "fixtures/cluster/await.h"
-#include "fixtures/user/user_kubeconfig.h"
+#include "fixtures/user/kubeconfig/user_kubeconfig.h"
 #include "reference/client/kubeconfig.h"
 #include "reference/client/patient_client.h"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "fixtures/options/flags.h"
-#include "fixtures/user/kubeconfig_files.h"
+#include "fixtures/user/kubeconfig/kubeconfig_files.h"
 #include "reference/client/kube.h"
 #include "reference/runtime/actor.h"
 #include "reference/runtime/posix/posix_env.h"

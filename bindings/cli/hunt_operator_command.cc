@@ -14,7 +14,7 @@
 #include "chaos/operators/hunt_operator.h"
 #include "fixtures/faults/fault_table.h"
 #include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/manifests.h"
+#include "fixtures/user/manifests/manifests.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/base/sha.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "conformance/engine/conform_plan.h"
-#include "fixtures/user/job_pool.h"
+#include "fixtures/user/processes/job_pool.h"
 
 namespace kp::cli {
 

@@ -18,7 +18,7 @@
 #include "conformance/engine/job_results.h"
 #include "conformance/engine/kill_matrix.h"
 #include "conformance/engine/progress.h"
-#include "fixtures/user/job_pool.h"
+#include "fixtures/user/processes/job_pool.h"
 
 namespace kp::cli {
 

@@ -13,7 +13,7 @@
 #include "conformance/guest/obstacles.h"
 #include "conformance/test_image.h"
 #include "fixtures/cluster/remote_cluster.h"
-#include "fixtures/user/kubeconfig_login.h"
+#include "fixtures/user/kubeconfig/kubeconfig_login.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 #include "reference/containers/kernel/interruption.h"

@@ -5,8 +5,8 @@
 #include "bindings/cli/bench/bench.h"
 #include "bindings/cli/bench/control_plane.h"
 #include "bindings/cli/bench/store_usage.h"
-#include "fixtures/user/job_pool.h"
 #include "fixtures/user/processes/cluster_cost.h"
+#include "fixtures/user/processes/job_pool.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::cli {

@@ -13,7 +13,7 @@
 #include "chaos/experiments/host/seed_series.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "fixtures/disks/sync_orders.h"
-#include "fixtures/user/own_process.h"
+#include "fixtures/user/processes/own_process.h"
 
 namespace kp::cli {
 namespace {

@@ -3,7 +3,7 @@
 #include "bindings/cli/bench/bench.h"
 #include "fixtures/cluster/await.h"
 #include "fixtures/processes/process_child.h"
-#include "fixtures/user/kubeconfig_files.h"
+#include "fixtures/user/kubeconfig/kubeconfig_files.h"
 #include "fixtures/user/processes/cluster_cost.h"
 #include "reference/base/strings.h"
 #include "reference/client/kube.h"

@@ -5,7 +5,7 @@
 
 #include "fixtures/cluster/await.h"
 #include "fixtures/processes/process_cluster.h"
-#include "fixtures/user/assets_folder.h"
+#include "fixtures/user/envtest/assets_folder.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 #include "reference/wire/certificates.h"

@@ -9,7 +9,7 @@
 #include "bindings/cli/envtest/apiserver_other_flags.h"
 #include "bindings/cli/envtest/serving_certificate.h"
 #include "bindings/cli/envtest/upstream_help.h"
-#include "fixtures/user/user_network.h"
+#include "fixtures/user/environment/user_network.h"
 #include "reference/apiserver/admission/plugin_names.h"
 #include "reference/apiserver/options.h"
 #include "reference/apiserver/server.h"

@@ -5,7 +5,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/components/secure_port_flags.h"
 #include "bindings/cli/components/signing_flags.h"
-#include "fixtures/user/local_time_zone.h"
+#include "fixtures/user/environment/local_time_zone.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/controllers/manager.h"
 

@@ -25,7 +25,7 @@
 #include "conformance/known_deviations.h"
 #include "conformance/note.h"
 #include "conformance/test_image.h"
-#include "fixtures/user/docker_config.h"
+#include "fixtures/user/images/docker_config.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"

@@ -11,7 +11,7 @@
 
 #include "bindings/cli/conclusion.h"
 #include "conformance/engine/sim_host.h"
-#include "fixtures/user/job_pool.h"
+#include "fixtures/user/processes/job_pool.h"
 #include "reference/base/strings.h"
 #include "reports/verdict.h"
 

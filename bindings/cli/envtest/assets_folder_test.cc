@@ -1,4 +1,4 @@
-#include "fixtures/user/assets_folder.h"
+#include "fixtures/user/envtest/assets_folder.h"
 
 #include <gtest/gtest.h>
 

@@ -12,9 +12,9 @@
 #include "bindings/cli/envtest/added_controllers.h"
 #include "bindings/cli/envtest/upstream_help.h"
 #include "bindings/cli/envtest/upstream_programs.h"
-#include "fixtures/user/assets_folder.h"
+#include "fixtures/user/envtest/assets_folder.h"
 #include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/image_folder.h"
+#include "fixtures/user/images/image_folder.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/kubernetes_version.h"
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "fixtures/options/flags.h"
-#include "fixtures/user/assets_folder.h"
+#include "fixtures/user/envtest/assets_folder.h"
 
 namespace kp::cli {
 

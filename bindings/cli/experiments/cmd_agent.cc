@@ -10,7 +10,7 @@
 #include "chaos/agent/agent.h"
 #include "chaos/agent/host/packet_selection.h"
 #include "fixtures/options/command_table.h"
-#include "fixtures/user/kubeconfig_login.h"
+#include "fixtures/user/kubeconfig/kubeconfig_login.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/client/patient_client.h"

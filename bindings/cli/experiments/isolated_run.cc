@@ -7,7 +7,7 @@
 #include <cstring>
 
 #include "bindings/cli/commands.h"
-#include "fixtures/user/own_process.h"
+#include "fixtures/user/processes/own_process.h"
 #include "reports/render.h"
 
 namespace kp::cli {

@@ -9,7 +9,7 @@
 
 #include "bindings/cli/version.h"
 #include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/image_folder.h"
+#include "fixtures/user/images/image_folder.h"
 #include "reference/base/sha.h"
 #include "reference/base/strings.h"
 

@@ -15,7 +15,7 @@
 #include "chaos/spread/delivery.h"
 #include "fixtures/processes/process_child.h"
 #include "fixtures/user/files/whole_file.h"
-#include "fixtures/user/own_process.h"
+#include "fixtures/user/processes/own_process.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {

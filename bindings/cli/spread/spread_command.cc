@@ -11,7 +11,7 @@
 #include "bindings/cli/spread/spread_report.h"
 #include "chaos/experiments/install/cluster_reads.h"
 #include "chaos/experiments/install/installation.h"
-#include "fixtures/user/program_output.h"
+#include "fixtures/user/processes/program_output.h"
 #include "reference/base/architecture.h"
 #include "reference/containers/kernel/interruption.h"
 #include "reports/literal_text.h"

@@ -7,7 +7,7 @@
 
 #include "bindings/cli/component.h"
 #include "fixtures/cluster/await.h"
-#include "fixtures/user/original_file.h"
+#include "fixtures/user/files/original_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/client/kubeconfig.h"

@@ -10,7 +10,7 @@
 #include "chaos/experiments/upgrade/watched_upgrade.h"
 #include "fixtures/disks/guarded_folder.h"
 #include "fixtures/faults/fault_port.h"
-#include "fixtures/user/manifests.h"
+#include "fixtures/user/manifests/manifests.h"
 #include "reference/base/strings.h"
 
 namespace kp::cli {
