@@ -22,7 +22,7 @@ kp_folder(chaos/experiments/audit SPEED COLD)
 kp_folder(chaos/experiments/install SPEED COLD)
 kp_folder(chaos/experiments/runner SPEED LIGHT)
 kp_embed(chaos/experiments/runner kp::chaos EmbeddedExperiments chaos/experiments/*.yaml)
-kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/runner/schema.yaml)
+kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/runner/plan/schema.yaml)
 
 kp_test(chaos/mutants BACKGROUND COMMAND ${KP_PYTHON} -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/mutants -p *_test.py)
 kp_script_test(hunt/kubernetes kubernetes/hunt_test.py TIMEOUT 900 COST 120)

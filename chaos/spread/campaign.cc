@@ -5,7 +5,7 @@
 #include <set>
 
 #include "chaos/experiments/install/cluster_reads.h"
-#include "chaos/experiments/runner/awaited_call.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "chaos/spread/delivery.h"
 #include "reference/api/views/conditions.h"
 #include "reference/client/resources.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "chaos/faults/nemesis.h"
 #include "conformance/engine/etcd_access.h"
 #include "conformance/runner.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "chaos/experiments/host/experiment_cluster.h"
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "reports/results.h"
 
 namespace kp::chaos {

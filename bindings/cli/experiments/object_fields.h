@@ -2,7 +2,7 @@
 #pragma once
 
 #include "chaos/experiments/host/experiment_cluster.h"
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 
 namespace kp::cli {
 

@@ -7,7 +7,7 @@
 #include "bindings/cli/component.h"
 #include "chaos/experiments/host/local_runs.h"
 #include "chaos/experiments/runner/experiment_history.h"
-#include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/faults/experiment_journal.h"
 
 namespace kp::cli {
 namespace {

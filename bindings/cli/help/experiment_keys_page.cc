@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "bindings/cli/help/reference_pages.h"
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -57,7 +57,7 @@ std::string KeySections(const std::string& path, const api::Value& schema) {
 }  // namespace
 
 std::string ExperimentKeysPage() {
-  return MarkdownTitle("Experiment keys", "chaos/experiments/runner/schema.yaml") +
+  return MarkdownTitle("Experiment keys", "chaos/experiments/runner/plan/schema.yaml") +
          "\nThis page lists every key of an experiment file. [Faults](faults.md) says which parameters each fault "
          "takes. "
          "A duration needs a unit, as in `500ms`, `30s` or `5m`. `kubeproof chaos schema` prints the same information "

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "bindings/cli/help/reference_pages.h"
-#include "chaos/experiments/runner/fault_support.h"
+#include "chaos/experiments/runner/plan/fault_support.h"
 #include "fixtures/faults/fault_table.h"
 #include "reference/base/strings.h"
 

@@ -5,7 +5,7 @@
 #include "bindings/cli/benchmark_names.h"
 #include "bindings/cli/help/completion.h"
 #include "chaos/experiments/audit/plan.h"
-#include "chaos/experiments/runner/experiment_library.h"
+#include "chaos/experiments/runner/plan/experiment_library.h"
 #include "chaos/faults/fault_spec.h"
 #include "chaos/faults/random_faults.h"
 #include "chaos/mutants.h"

@@ -1,8 +1,8 @@
 // Whole experiments, on a simulated or local cluster that a test holds.
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
-#include "chaos/experiments/runner/experiment_library.h"
 #include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/plan/experiment_library.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reports/render.h"

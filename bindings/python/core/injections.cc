@@ -2,9 +2,9 @@
 #include "bindings/python/core/held_cluster.h"
 #include "bindings/python/core/method.h"
 #include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/experiments/runner/fault_course.h"
-#include "chaos/experiments/runner/fault_support.h"
-#include "chaos/experiments/runner/object_forecast.h"
+#include "chaos/experiments/runner/faults/fault_course.h"
+#include "chaos/experiments/runner/forecast/object_forecast.h"
+#include "chaos/experiments/runner/plan/fault_support.h"
 
 namespace kp::python {
 namespace {

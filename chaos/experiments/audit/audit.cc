@@ -5,7 +5,7 @@
 #include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/install/cluster_reads.h"
 #include "chaos/experiments/runner/experiment_history.h"
-#include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/faults/experiment_journal.h"
 
 namespace kp::chaos::audit {
 

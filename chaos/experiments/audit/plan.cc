@@ -4,8 +4,8 @@
 #include <map>
 
 #include "chaos/experiments/install/cluster_reads.h"
+#include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/experiments/runner/workload_status.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 

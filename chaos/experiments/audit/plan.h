@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "chaos/experiments/audit/weaknesses.h"
-#include "chaos/experiments/runner/experiment_plan.h"
+#include "chaos/experiments/runner/forecast/experiment_plan.h"
 
 namespace kp::chaos::audit {
 

@@ -1,7 +1,7 @@
 #include "chaos/experiments/audit/target.h"
 
 #include "chaos/experiments/install/cluster_reads.h"
-#include "chaos/experiments/runner/workload_status.h"
+#include "chaos/experiments/runner/cluster/workload_status.h"
 #include "reference/api/names.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"

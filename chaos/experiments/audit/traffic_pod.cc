@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "chaos/experiments/install/cluster_reads.h"
-#include "chaos/experiments/runner/awaited_call.h"
-#include "chaos/experiments/runner/rollout_break.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/faults/rollout_break.h"
 #include "chaos/operators/world.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/views/pod.h"

@@ -4,7 +4,7 @@
 
 #include "chaos/experiments/runner/evidence.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
-#include "chaos/experiments/runner/rounded_text.h"
+#include "chaos/experiments/runner/faults/rounded_text.h"
 #include "reference/base/strings.h"
 #include "reports/verdict.h"
 

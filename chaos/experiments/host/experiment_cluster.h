@@ -8,7 +8,7 @@
 #include "chaos/api/broken_api.h"
 #include "chaos/experiments/host/local_agents.h"
 #include "chaos/experiments/host/program_door.h"
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "fixtures/cluster/cluster.h"
 #include "fixtures/options/stock_flags.h"
 #include "reference/base/kubernetes_version.h"

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "chaos/experiments/runner/experiment_library.h"
+#include "chaos/experiments/runner/plan/experiment_library.h"
 #include "fixtures/options/suggestion.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"

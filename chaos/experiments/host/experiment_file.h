@@ -5,7 +5,7 @@
 #include <string>
 
 #include "chaos/experiments/interop/translation.h"
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 
 namespace kp::cli {
 

@@ -1,6 +1,6 @@
 #include "chaos/experiments/install/cluster_reads.h"
 
-#include "chaos/experiments/runner/awaited_call.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 

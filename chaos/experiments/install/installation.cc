@@ -5,7 +5,7 @@
 #include "chaos/agent/manifest.h"
 #include "chaos/agent/orders.h"
 #include "chaos/experiments/install/cluster_reads.h"
-#include "chaos/experiments/runner/awaited_call.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "chaos/operators/world.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/views/conditions.h"

@@ -6,7 +6,7 @@
 
 #include "chaos/experiments/interop/field.h"
 #include "chaos/experiments/interop/translation.h"
-#include "chaos/experiments/runner/node_break.h"
+#include "chaos/experiments/runner/plan/node_break.h"
 
 namespace kp::chaos::interop {
 

@@ -4,7 +4,7 @@
 
 #include "chaos/experiments/interop/chaos_mesh.h"
 #include "chaos/experiments/interop/litmus.h"
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "chaos/experiments/runner/experiment_timeline.h"
-#include "chaos/experiments/runner/steady_state.h"
+#include "chaos/experiments/runner/probes/steady_state.h"
 #include "reports/results.h"
 
 namespace kp::chaos {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "chaos/experiments/runner/rounded_text.h"
+#include "chaos/experiments/runner/faults/rounded_text.h"
 
 namespace kp::chaos {
 namespace {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/runner/fault_course.h"
-#include "chaos/experiments/runner/steady_state.h"
+#include "chaos/experiments/runner/faults/fault_course.h"
+#include "chaos/experiments/runner/probes/steady_state.h"
 #include "reports/claim.h"
 
 namespace kp::chaos {

@@ -1,9 +1,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "chaos/experiments/runner/experiment_plan.h"
 #include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/experiments/runner/object_forecast.h"
+#include "chaos/experiments/runner/forecast/experiment_plan.h"
+#include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/operators/world.h"
 #include "fixtures/simulated/sim_cluster.h"
 #include "reference/api/codecs/yaml.h"

@@ -1,11 +1,11 @@
 // The checks that an experiment has to pass before anything is changed.
 #include <algorithm>
 
-#include "chaos/experiments/runner/component_break.h"
 #include "chaos/experiments/runner/experiment_run.h"
-#include "chaos/experiments/runner/fault_support.h"
-#include "chaos/experiments/runner/node_forecast.h"
-#include "chaos/experiments/runner/object_forecast.h"
+#include "chaos/experiments/runner/faults/component_break.h"
+#include "chaos/experiments/runner/forecast/node_forecast.h"
+#include "chaos/experiments/runner/forecast/object_forecast.h"
+#include "chaos/experiments/runner/plan/fault_support.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/runner/fault_course.h"
+#include "chaos/experiments/runner/faults/fault_course.h"
 #include "reports/results.h"
 
 namespace kp::chaos {

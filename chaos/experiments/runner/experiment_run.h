@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "chaos/api/broken_api.h"
-#include "chaos/experiments/runner/experiment.h"
-#include "chaos/experiments/runner/inquiry.h"
+#include "chaos/experiments/runner/plan/experiment.h"
+#include "chaos/experiments/runner/probes/inquiry.h"
 #include "chaos/experiments/runner/stop_listener.h"
 #include "fixtures/cluster/cluster.h"
 #include "reports/results.h"

@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 
 #include "chaos/api/component_doors.h"
-#include "chaos/experiments/runner/experiment_journal.h"
-#include "chaos/experiments/runner/fault_support.h"
-#include "chaos/experiments/runner/log_entries.h"
-#include "chaos/experiments/runner/object_edits.h"
+#include "chaos/experiments/runner/faults/experiment_journal.h"
+#include "chaos/experiments/runner/faults/log_entries.h"
+#include "chaos/experiments/runner/faults/object_edits.h"
+#include "chaos/experiments/runner/plan/fault_support.h"
 #include "chaos/operators/world.h"
 #include "fixtures/simulated/sim_cluster.h"
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "chaos/experiments/runner/awaited_call.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
 
 namespace kp::chaos {
 

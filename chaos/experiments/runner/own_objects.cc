@@ -1,6 +1,6 @@
 #include "chaos/experiments/runner/own_objects.h"
 
-#include "chaos/experiments/runner/awaited_call.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "chaos/operators/world.h"
 #include "reference/client/resources.h"
 

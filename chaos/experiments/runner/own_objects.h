@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 
 namespace kp::chaos {
 

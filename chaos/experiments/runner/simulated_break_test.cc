@@ -1,5 +1,5 @@
 // Each fault is seen from outside: by a client of the pod, or in the API.
-#include "chaos/experiments/runner/simulated_break.h"
+#include "chaos/experiments/runner/faults/simulated_break.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

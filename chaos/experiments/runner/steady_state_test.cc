@@ -1,4 +1,4 @@
-#include "chaos/experiments/runner/steady_state.h"
+#include "chaos/experiments/runner/probes/steady_state.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

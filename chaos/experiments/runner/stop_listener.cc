@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "chaos/experiments/runner/experiment_journal.h"
+#include "chaos/experiments/runner/faults/experiment_journal.h"
 
 namespace kp::chaos {
 namespace {

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "chaos/agent/orders.h"
+#include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/experiments/runner/experiment_history.h"
-#include "chaos/experiments/runner/experiment_journal.h"
-#include "chaos/experiments/runner/object_faults.h"
-#include "chaos/experiments/runner/victims.h"
-#include "chaos/experiments/runner/workload_status.h"
+#include "chaos/experiments/runner/faults/experiment_journal.h"
+#include "chaos/experiments/runner/faults/object_faults.h"
+#include "chaos/experiments/runner/faults/victims.h"
 #include "reference/api/schema.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "chaos/experiments/runner/experiment.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "reference/client/kube.h"
 
 namespace kp::chaos {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "chaos/experiments/runner/break_at_work.h"
+#include "chaos/experiments/runner/faults/break_at_work.h"
 #include "fixtures/cluster/upgradable.h"
 #include "fixtures/faults/fault_port.h"
 #include "reference/api/codecs/json.h"

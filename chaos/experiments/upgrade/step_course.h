@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "chaos/experiments/runner/object_faults.h"
+#include "chaos/experiments/runner/faults/object_faults.h"
 #include "chaos/experiments/upgrade/upgrade_steps.h"
 #include "fixtures/cluster/cluster.h"
 

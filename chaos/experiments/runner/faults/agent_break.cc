@@ -1,0 +1,251 @@
+#include "chaos/experiments/runner/faults/agent_break.h"
+
+#include <set>
+#include <utility>
+
+#include "chaos/agent/host/own_node.h"
+#include "chaos/agent/host/resource_faults.h"
+#include "chaos/experiments/runner/faults/order_progress.h"
+#include "chaos/experiments/runner/faults/shortfall.h"
+#include "chaos/experiments/runner/faults/victim_watch.h"
+#include "chaos/experiments/runner/faults/victims.h"
+#include "reference/base/strings.h"
+#include "reference/client/informer.h"
+#include "reference/client/resources.h"
+
+namespace kp::chaos {
+
+using api::ApiResult;
+using api::Value;
+
+namespace {
+
+// These timeouts count only the time in which the API server accepts the runner's own writes.
+constexpr Duration kAgentTimeout = 16s;
+// After an outage of the API, an agent's last request may have to time out first.
+constexpr Duration kReconnectTimeout = 46s;
+constexpr Duration kReconnectInterval = 500ms;
+
+Status Unavailable(const std::string& why) { return {Code::kUnavailable, why}; }
+
+class AgentBreak : public BreakAtWork {
+ public:
+  AgentBreak(const ExperimentGround& ground, NodeBreakPlan plan, const Random& random)
+      : env_(ground.cluster.env()),
+        client_(ground.cluster.client()),
+        radius_(ground.radius),
+        reaches_pods_(ground.reaches_pods),
+        plan_(std::move(plan)),
+        random_(random),
+        agents_(env_, client_, client::kLeases, {.ns = kAgentNamespace, .max_backoff = kReconnectInterval}),
+        pods_(ground.cluster, plan_),
+        next_write_(env_) {
+    order_.run = ground.run.empty() ? "none" : ground.run;
+    order_.name = "fault-" + env_.random().NameSuffix(8);
+    agents_.AddHandler([this](const Value&, const Value& lease) {
+      progress_.OnReport(lease["metadata"]["name"].str(), ToAgentReport(lease), env_.Now());
+      Advance();
+    });
+    agents_.Start();
+  }
+
+  void Begin(Duration lasts, Completion<Result<std::string>> done) override {
+    plan_.fault.lasts = lasts;
+    begun_ = std::move(done);
+    client_.List(AgentRef(""), {}, alive_.Wrap([this](const ApiResult<Value>& list) {
+      if (!list.ok()) return begun_(Unavailable(list.error().message()));
+      for (const Value& lease : (*list)["items"].items()) {
+        if (!ToAgentReport(lease).clock) outdated_nodes_.insert(lease["metadata"]["name"].str());
+      }
+      plan_.peers ? FindPeers(*plan_.peers) : FindVictims();
+    }));
+  }
+
+  void End(std::function<void()> done) override {
+    ended_ = std::move(done);
+    pods_.Stop();
+    progress_.OnWithdrawn(env_.Now());
+    Enter(Stage::kEnding);
+    // A problem of the order itself means that no further report is to be expected.
+    if (!problem_.empty() || AwaitedNodes().empty()) return Finish();
+    Write();
+  }
+
+  std::optional<bool> had_effect() const override {
+    return hit_only_probes() ? pods_.has_reacted() : !progress_.effect().empty();
+  }
+  bool hit_only_probes() const override {
+    return !reaches_pods_ && HitOnlyOwnNode(progress_.effect()) && pods_.has_network_probes();
+  }
+  std::string effect() const override { return progress_.effect(); }
+  std::optional<Interval> measured() const override { return progress_.measured(); }
+  std::string problem() const override {
+    if (!pods_.problem().empty()) return pods_.problem();
+    const std::string reported = progress_.problem();
+    return reported.empty() ? problem_ : reported;
+  }
+
+  std::string limit() const override {
+    std::vector<std::string> limits;
+    for (const std::string& limit : {pods_.limit(), DescribeShortfall(plan_.share, victims_.names.size())}) {
+      if (!limit.empty()) limits.push_back(limit);
+    }
+    if (effect().find(kMemoryRanOut) != std::string::npos) {
+      limits.emplace_back("did not hold the memory for its whole duration, because the kernel killed the load");
+    }
+    if (InfoOf(plan_.fault.kind, Scope::kNode).mechanism.means == Means::kProxy) {
+      limits.emplace_back("may have spared connections that were already open");
+    }
+    return Join(limits, ", and ");
+  }
+
+ private:
+  // Only an unattended order passes through kAnnounced, in which its agents wait for the first renewal.
+  enum class Stage : unsigned char { kIdle, kAnnounced, kBeginning, kOn, kEnding };
+
+  void FindPeers(const PeerChoice& peers) {
+    client_.List(peers.Collection(), {}, alive_.Wrap([this, &peers](const ApiResult<Value>& list) {
+      if (!list.ok()) return begun_(Unavailable(list.error().message()));
+      Random of_peers = random_.Fork("peers");
+      const Result<std::string> addresses = peers.Draw((*list)["items"], of_peers);
+      if (!addresses.ok()) return begun_(addresses);
+      plan_.fault.peer = *addresses;
+      FindVictims();
+    }));
+  }
+
+  void FindVictims() {
+    ListTargets(client_, plan_, alive_.Wrap([this](const Result<TargetLists>& lists) {
+      auto victims = lists.ok() ? TakeVictims(plan_, radius_, *lists, random_) : lists.status();
+      if (!victims.ok()) return begun_(victims.status());
+      victims_ = *std::move(victims);
+      Send();
+    }));
+  }
+
+  void Send() {
+    order_.faults = victims_.faults;
+    for (auto& [node, fault] : order_.faults) {
+      if (outdated_nodes_.contains(node)) {
+        fault.follows.clear();
+        fault.unattended = fault.spares_node = false;
+      }
+      fault.unattended = fault.unattended && fault.lasts > Duration(0);
+      is_unattended_ = is_unattended_ || fault.unattended;
+    }
+    progress_ = OrderProgress(order_, env_.Now());
+    client_.Create(OrderRef(""), order_.ToObject(), {}, alive_.Wrap([this](const ApiResult<Value>& made) {
+      // After any other error the order may have been stored, which the next write shows.
+      if (!made.ok() && made.error().code() / 100 == 4) return Refuse(made.error().message());
+      Enter(is_unattended_ ? Stage::kAnnounced : Stage::kBeginning);
+      next_write_.Start(kRenewOrder, [this] { Write(); });
+      Advance();
+    }));
+  }
+
+  void Enter(Stage stage) {
+    stage_ = stage;
+    waited_ = Duration(0);
+  }
+
+  // Renews or withdraws the order, periodically.
+  void Write() {
+    if (stage_ != Stage::kAnnounced) ++order_.renewals;
+    next_write_.Start(kRenewOrder, [this] { Write(); });
+    client_.Patch(OrderRef(order_.name), client::PatchType::kMerge,
+                  stage_ == Stage::kEnding ? EndOf(order_) : RenewalOf(order_), {},
+                  alive_.Wrap([this, number = ++writes_](const ApiResult<Value>& written) {
+                    // A server that was paused answers many writes at once.
+                    if (number == writes_ && stage_ != Stage::kIdle) OnWritten(written);
+                  }));
+  }
+
+  void OnWritten(const ApiResult<Value>& written) {
+    if (!written.ok() && written.error().code() == 404)
+      return GiveUp("its request to the agents was deleted, or could not be stored");
+    if (!written.ok() || stage_ == Stage::kOn) return;
+    waited_ += kRenewOrder;
+    Duration timeout = kAgentTimeout;
+    if (is_unattended_ && stage_ != Stage::kAnnounced) {
+      timeout = kReconnectTimeout + (stage_ == Stage::kBeginning ? plan_.fault.lasts : Duration(0));
+    }
+    if (waited_ < timeout) return;
+    GiveUp("the agent on " + Join(AwaitedNodes(), ", ") + " has not confirmed the " +
+           (stage_ == Stage::kEnding ? "end" : "beginning") + " of the fault");
+  }
+
+  std::vector<std::string> AwaitedNodes() const {
+    using enum FaultState;
+    return progress_.NodesBefore(stage_ == Stage::kAnnounced ? kBeginning : stage_ == Stage::kBeginning ? kOn : kOver);
+  }
+
+  void Advance() {
+    if (stage_ == Stage::kAnnounced && AwaitedNodes().empty()) {
+      Enter(Stage::kBeginning);
+      Write();
+    }
+    if (!AwaitedNodes().empty()) return;
+    if (stage_ == Stage::kEnding) return Finish();
+    if (stage_ == Stage::kBeginning) progress_.MayHaveHappened() ? ReportBegin() : Refuse(progress_.problem());
+  }
+
+  void ReportBegin() {
+    Enter(Stage::kOn);
+    if (const auto interval = measured())
+      pods_.Start(victims_.followed, interval->from, plan_.fault.lasts, outdated_nodes_);
+    begun_(plan_.name() + " " + Join(victims_.names, ", ") + (plan_.peers ? " with " + plan_.fault.peer : ""));
+  }
+
+  void GiveUp(const std::string& why) {
+    if (stage_ == Stage::kAnnounced || (stage_ == Stage::kBeginning && !progress_.MayHaveHappened()))
+      return Refuse(why);
+    problem_ = why;
+    if (stage_ == Stage::kEnding) return Finish();
+    if (stage_ == Stage::kBeginning) ReportBegin();
+  }
+
+  void Refuse(const std::string& why) {
+    ended_ = [this, why] { begun_(Unavailable(why)); };
+    Finish();
+  }
+
+  void Finish() {
+    Enter(Stage::kIdle);
+    next_write_.Stop();
+    if (plan_.on_nodes) radius_.GiveBackNodes(victims_.names);
+    client_.Delete(OrderRef(order_.name), {}, alive_.Wrap([this](const ApiResult<Value>&) {
+      hit_only_probes() ? pods_.CheckReaction(ended_) : ended_();
+    }));
+  }
+
+  runtime::Env& env_;
+  client::KubeClient& client_;
+  BlastRadius& radius_;
+  const bool reaches_pods_;
+  NodeBreakPlan plan_;
+  Random random_;
+  std::set<std::string> outdated_nodes_;  // their agents refuse the fields that they do not know
+  Victims victims_;
+  Order order_;
+  OrderProgress progress_;
+  Stage stage_ = Stage::kIdle;
+  bool is_unattended_ = false;
+  uint64_t writes_ = 0;
+  Duration waited_{};  // for agents, in this stage
+  std::string problem_;
+  client::Informer agents_;
+  VictimWatch pods_;
+  Completion<Result<std::string>> begun_;
+  std::function<void()> ended_;
+  runtime::Timer next_write_;
+  Alive alive_;
+};
+
+}  // namespace
+
+std::unique_ptr<BreakAtWork> MakeAgentBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+                                            const Random& random) {
+  return std::make_unique<AgentBreak>(ground, plan, random);
+}
+
+}  // namespace kp::chaos

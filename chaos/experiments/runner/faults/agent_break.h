@@ -1,0 +1,13 @@
+// A fault that the runner orders from the agents of nodes. chaos/agent/orders.h describes the protocol.
+#pragma once
+
+#include <memory>
+
+#include "chaos/experiments/runner/faults/break_at_work.h"
+
+namespace kp::chaos {
+
+std::unique_ptr<BreakAtWork> MakeAgentBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+                                            const Random& random);
+
+}  // namespace kp::chaos

@@ -1,0 +1,211 @@
+#include "chaos/experiments/runner/faults/experiment_journal.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "chaos/agent/orders.h"
+#include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/faults/object_edits.h"
+#include "chaos/operators/world.h"
+#include "fixtures/cluster/await.h"
+#include "reference/api/codecs/yaml.h"
+#include "reference/client/resources.h"
+
+namespace kp::chaos {
+
+using api::Value;
+
+namespace {
+
+constexpr char kNamespace[] = "default";
+constexpr char kLabel[] = "chaos.kubeproof/journal";
+constexpr int kNumberLength = 8;
+
+// What is there belongs to somebody else, and would be deleted in the end.
+Status CheckIsNew(fixtures::Cluster& cluster, const Value& object) {
+  const auto ref = World(cluster).RefTo(object);
+  // Of a kind that the experiment itself defines.
+  if (ref.status().code() == Code::kNotFound) return Status::Ok();
+  if (!ref.ok()) return ref.status();
+  const auto found = AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(*ref, std::move(done)); });
+  if (!found.ok()) return found.status().code() == Code::kNotFound ? Status::Ok() : found.status();
+  return {Code::kAlreadyExists, object["kind"].str() + " " + ref->name + " already exists: give it another name in " +
+                                    "the experiment, which deletes its objects"};
+}
+
+Status UncordonNodes(fixtures::Cluster& cluster, const std::string& number) {
+  const auto nodes = AwaitCall(cluster, [&](client::ObjectDone done) {
+    cluster.client().List({client::kNodes, "", "", ""}, {}, std::move(done));
+  });
+  if (!nodes.ok()) return nodes.status();
+  for (const Value& node : (*nodes)["items"].items()) {
+    if (node["metadata"]["annotations"][kCordonedBy].AsString() != number) continue;
+    const Value patch = api::Obj({{"metadata", api::Obj({{"annotations", api::Obj({{kCordonedBy, nullptr}})}})},
+                                  {"spec", api::Obj({{"unschedulable", nullptr}})}});
+    const auto opened = AwaitCall(cluster, [&](client::ObjectDone done) {
+      cluster.client().Patch(client::RefTo(client::kNodes, node), client::PatchType::kMerge, patch, {},
+                             std::move(done));
+    });
+    if (!opened.ok() && opened.status().code() != Code::kNotFound) return opened.status();
+  }
+  return Status::Ok();
+}
+
+// What a fault may have changed: the object that it names, or all that it chooses from.
+Result<std::vector<client::ObjectRef>> EditedBy(fixtures::Cluster& cluster, const ObjectFault& fault,
+                                                const std::string& owner) {
+  std::vector<client::ObjectRef> refs;
+  if (fault.kind == FaultKind::kChangeObject) {
+    const auto ref = World(cluster).RefTo(fault.object);
+    if (ref.ok()) refs.push_back(*ref);
+    return refs;
+  }
+  if (fault.kind != FaultKind::kTaint && fault.kind != FaultKind::kFailPods) return refs;
+  const bool on_nodes = fault.on_nodes();
+  const client::ObjectRef all = {on_nodes ? client::kNodes : client::kPods, on_nodes ? "" : fault.ns, "", ""};
+  const auto list =
+      AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().List(all, {}, std::move(done)); });
+  if (!list.ok()) return list.status();
+  for (const Value& object : (*list)["items"].items()) {
+    if (IsEditedBy(object, owner)) refs.push_back(client::RefTo(all.resource, object));
+  }
+  return refs;
+}
+
+Status UndoEdits(fixtures::Cluster& cluster, const OpenRun& run) {
+  const std::string owner = run.number + "/";
+  for (const PlannedBreak& fault : run.experiment.faults) {
+    if (!fault.object) continue;
+    const auto refs = EditedBy(cluster, *fault.object, owner);
+    if (!refs.ok()) return refs.status();
+    for (const client::ObjectRef& ref : *refs) {
+      const auto undone = fixtures::Await<Status>(cluster, CallBudgetOf(cluster),
+                                                  [&](auto done) { UndoEdit(cluster.client(), ref, owner, done); });
+      Status status = undone.value_or(Status(Code::kUnavailable, "the API server does not answer"));
+      if (!status.ok()) return status;
+    }
+  }
+  return Status::Ok();
+}
+
+// Agents end the faults that nobody orders any more.
+Status EndOrders(fixtures::Cluster& cluster, const std::string& number) {
+  const std::string label = std::string(kOrderLabel) + "=" + number;
+  const auto orders = AwaitCall(cluster, [&](client::ObjectDone done) {
+    cluster.client().List(OrderRef(""), {.label_selector = label}, std::move(done));
+  });
+  if (!orders.ok()) return orders.status();
+  for (const Value& order : (*orders)["items"].items()) {
+    const auto ended = AwaitCall(cluster, [&](client::ObjectDone done) {
+      cluster.client().Delete(client::RefTo(client::kConfigMaps, order), {}, std::move(done));
+    });
+    if (!ended.ok() && ended.status().code() != Code::kNotFound) return ended.status();
+  }
+  return Status::Ok();
+}
+
+// In `ns` and in `default`. The permission for one of them is enough.
+Result<std::vector<Value>> ListRecords(fixtures::Cluster& cluster, const std::string& ns,
+                                       const client::ListOptions& options) {
+  const std::set<std::string> places = {ns, ns.empty() ? ns : kNamespace};
+  std::vector<Value> records;
+  size_t forbidden = 0;
+  for (const std::string& place : places) {
+    const auto found = AwaitList(cluster, {client::kConfigMaps, place, "", ""}, options);
+    if (found.status().code() == Code::kPermissionDenied && ++forbidden < places.size()) continue;
+    if (!found.ok()) return found.status();
+    for (const Value& record : found->items()) records.push_back(record);
+  }
+  return records;
+}
+
+}  // namespace
+
+client::ObjectRef JournalOf(const std::string& number, const std::string& ns) {
+  return {client::kConfigMaps, ns, "kubeproof-chaos-" + number, ""};
+}
+
+std::string JournalNamespaceOf(const Experiment& experiment) {
+  return experiment.ns.empty() || experiment.ns == kNamespaceOfContext ? kNamespace : experiment.ns;
+}
+
+Status AskToStop(fixtures::Cluster& cluster, const OpenRun& run, const std::string& who) {
+  const Value patch = api::Obj({{"data", api::Obj({{kStoppedBy, who}})}});
+  return AwaitCall(cluster,
+                   [&](client::ObjectDone done) {
+                     cluster.client().Patch(JournalOf(run.number, run.ns), client::PatchType::kMerge, patch, {},
+                                            std::move(done));
+                   })
+      .status();
+}
+
+Result<OpenRun> OpenJournal(fixtures::Cluster& cluster, const Experiment& experiment, const std::string& wanted,
+                            const std::string& ns) {
+  for (const Value& object : experiment.objects) {
+    if (Status is_new = CheckIsNew(cluster, object); !is_new.ok()) return is_new;
+  }
+  const std::string number = wanted.empty() ? cluster.env().random().NameSuffix(kNumberLength) : wanted;
+  const client::ObjectRef ref = JournalOf(number, ns.empty() ? JournalNamespaceOf(experiment) : ns);
+  const Value journal =
+      api::Obj({{"metadata", api::Obj({{"name", ref.name}, {"labels", api::Obj({{kLabel, number}})}})},
+                {"data", api::Obj({{"experiment", api::ToYaml(experiment.source)}})}});
+  const auto write = [&](const std::string& place) {
+    return AwaitCall(cluster,
+                     [&](client::ObjectDone done) {
+                       cluster.client().Create({client::kConfigMaps, place, "", ""}, journal, {}, std::move(done));
+                     })
+        .status();
+  };
+  const Status written = write(ref.ns);
+  if (written.ok()) return OpenRun{number, "", experiment, ref.ns};
+  const bool is_closed = written.code() == Code::kPermissionDenied || written.code() == Code::kNotFound;
+  if (is_closed && write(kNamespace).ok()) return OpenRun{number, "", experiment};
+  return Status(written.code(), "the journal cannot be written: " + written.message() +
+                                    (is_closed ? "; -n chooses its namespace" : ""));
+}
+
+Result<std::vector<OpenRun>> OpenRuns(fixtures::Cluster& cluster, const std::string& ns, const std::string& number) {
+  const auto journals =
+      ListRecords(cluster, ns,
+                  {.label_selector = kLabel,
+                   .field_selector = number.empty() ? "" : "metadata.name=" + JournalOf(number, ns).name});
+  if (!journals.ok()) return journals.status();
+  std::vector<OpenRun> runs;
+  for (const Value& journal : *journals) {
+    const Value& metadata = journal["metadata"];
+    auto experiment = Experiment::Parse(journal["data"]["experiment"].AsString());
+    if (!experiment.ok() && ns.empty() && metadata["namespace"].AsString() != kNamespace) continue;
+    if (!experiment.ok()) {
+      return Status(Code::kDataLoss, "ConfigMap " + metadata["name"].str() + ": " + experiment.status().message());
+    }
+    runs.push_back({metadata["labels"][kLabel].str(), metadata["creationTimestamp"].str(), *std::move(experiment),
+                    metadata["namespace"].str()});
+  }
+  return runs;
+}
+
+Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
+  // It asks for no rights that the faults themselves did not need.
+  const auto has_orders = [](const PlannedBreak& fault) { return fault.node || fault.process; };
+  const auto marks_nodes = [](const PlannedBreak& fault) { return fault.object && fault.object->on_nodes(); };
+  if (std::ranges::any_of(run.experiment.faults, has_orders)) {
+    if (Status ended = EndOrders(cluster, run.number); !ended.ok()) return ended;
+  }
+  if (std::ranges::any_of(run.experiment.faults, marks_nodes)) {
+    if (Status opened = UncordonNodes(cluster, run.number); !opened.ok()) return opened;
+  }
+  if (Status restored = UndoEdits(cluster, run); !restored.ok()) return restored;
+  World world(cluster);
+  const std::vector<Value>& objects = run.experiment.objects;
+  for (size_t left = objects.size(); left > 0; --left) {
+    if (Status deleted = world.Delete(objects[left - 1]); !deleted.ok()) return deleted;
+  }
+  const auto closed = AwaitCall(cluster, [&](client::ObjectDone done) {
+    cluster.client().Delete(JournalOf(run.number, run.ns), {}, std::move(done));
+  });
+  return closed.ok() || closed.status().code() == Code::kNotFound ? Status::Ok() : closed.status();
+}
+
+}  // namespace kp::chaos

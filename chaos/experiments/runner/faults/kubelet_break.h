@@ -1,0 +1,14 @@
+// A fault of nodes in the bundled cluster, which needs no agent: it hits the processes of their kubelets.
+#pragma once
+
+#include <memory>
+
+#include "chaos/experiments/runner/faults/break_at_work.h"
+
+namespace kp::chaos {
+
+// `fault` is what WithoutAgents has made of the plan.
+std::unique_ptr<BreakAtWork> MakeKubeletBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+                                              const FaultSpec& fault, const Random& random);
+
+}  // namespace kp::chaos

@@ -1,0 +1,117 @@
+#include "chaos/experiments/runner/faults/object_edits.h"
+
+#include <functional>
+#include <utility>
+
+#include "reference/api/codecs/json.h"
+#include "reference/api/patch/merge_patch.h"
+
+namespace kp::chaos {
+
+using api::ApiResult;
+using api::Value;
+
+namespace {
+
+// No registry has this name (RFC 2606), and simulated nodes cannot pull it either.
+constexpr char kNoImage[] = "registry.invalid/missing";
+constexpr int kMostConflicts = 10;
+
+using Rewriting = std::function<Result<Value>(const Value& object)>;
+
+Status EditError(const api::ApiStatus& error) {
+  const Code code = error.code() == 404  ? Code::kNotFound
+                    : error.code() < 500 ? Code::kFailedPrecondition
+                                         : Code::kUnavailable;
+  return {code, error.message()};
+}
+
+Value WithoutBookkeeping(const Value& object) {
+  Value metadata = object["metadata"].Without({"annotations", kUndoAnnotation});
+  if (metadata["annotations"].empty()) metadata = metadata.Without("annotations");
+  return object.With("metadata", metadata.Without("resourceVersion").Without("generation").Without("managedFields"));
+}
+
+// Reads and writes until nobody else has written in between.
+void Rewrite(client::KubeClient& client, const client::ObjectRef& ref, const Rewriting& change, int attempts,
+             const Completion<Status>& done) {
+  client.Get(ref, [=, &client](const ApiResult<Value>& object) {
+    if (!object.ok()) return done(EditError(object.error()));
+    const Result<Value> wanted = change(*object);
+    if (!wanted.ok() || *wanted == *object) return done(wanted.status());
+    const Value patch = api::DiffMergePatch(*object, *wanted)
+                            .With({"metadata", "resourceVersion"}, (*object)["metadata"]["resourceVersion"]);
+    client.Patch(ref, client::PatchType::kMerge, patch, {}, [=, &client](const ApiResult<Value>& written) {
+      // The server drops unknown fields and a status, and a webhook may set a field back.
+      const bool is_dropped = written.ok() && (*written)["metadata"]["annotations"].Has(kUndoAnnotation) &&
+                              WithoutBookkeeping(*written) == WithoutBookkeeping(*object);
+      if (is_dropped)
+        return done(Status(Code::kFailedPrecondition, "the API server dropped all fields of the patch of " + ref.name));
+      if (written.ok()) return done(Status::Ok());
+      if (written.error().code() == 409 && attempts > 1) return Rewrite(client, ref, change, attempts - 1, done);
+      done(EditError(written.error()));
+    });
+  });
+}
+
+Value UndoNoteOf(const Value& object) {
+  const auto note = api::ParseJson(object["metadata"]["annotations"][kUndoAnnotation].AsString());
+  return note.ok() ? *note : Value();
+}
+
+Value Edited(const Value& object, const ObjectFault& fault) {
+  const Value& spec = object["spec"];
+  if (fault.kind == FaultKind::kTaint) {
+    return object.With({"spec", "taints"},
+                       spec["taints"].Append(api::Obj({{"key", kTaintKey}, {"effect", fault.effect}})));
+  }
+  if (fault.kind != FaultKind::kFailPods) return api::ApplyMergePatch(object, fault.patch);
+  std::vector<Value> containers;
+  for (const Value& container : spec["containers"].items()) containers.push_back(container.With("image", kNoImage));
+  return object.With({"spec", "containers"}, Value::Array(std::move(containers)));
+}
+
+// Others add taints and remove them meanwhile.
+Value Untainted(const Value& node) {
+  std::vector<Value> taints;
+  for (const Value& taint : node["spec"]["taints"].items()) {
+    if (taint["key"].AsString() != kTaintKey) taints.push_back(taint);
+  }
+  return node.With({"spec", "taints"}, Value::Array(std::move(taints)));
+}
+
+}  // namespace
+
+void EditObject(client::KubeClient& client, const client::ObjectRef& ref, const ObjectFault& fault,
+                const std::string& owner, const Completion<Status>& done) {
+  const Rewriting edit = [fault, owner, name = ref.name](const Value& object) -> Result<Value> {
+    if (!UndoNoteOf(object).is_null()) {
+      return Status(Code::kAlreadyExists, name + " is changed by another fault: see its annotation " + kUndoAnnotation);
+    }
+    const Value edited = Edited(object, fault);
+    if (edited == object) return Status(Code::kFailedPrecondition, "the patch does not change " + name);
+    const Value back = fault.kind == FaultKind::kTaint ? Value() : api::DiffMergePatch(edited, object);
+    return edited.With({"metadata", "annotations", kUndoAnnotation},
+                       api::ToJson(api::Obj({{"by", owner}, {"patch", back}})));
+  };
+  Rewrite(client, ref, edit, kMostConflicts, done);
+}
+
+bool IsEditedBy(const Value& object, const std::string& owner) {
+  return UndoNoteOf(object)["by"].AsString().starts_with(owner);
+}
+
+void UndoEdit(client::KubeClient& client, const client::ObjectRef& ref, const std::string& owner,
+              Completion<Status> done) {
+  const Rewriting undo = [owner](const Value& object) -> Result<Value> {
+    if (!IsEditedBy(object, owner)) return object;
+    const Value back = UndoNoteOf(object)["patch"];
+    const Value restored = back.is_null() ? Untainted(object) : api::ApplyMergePatch(object, back);
+    return restored.Without({"metadata", "annotations", kUndoAnnotation});
+  };
+  Rewrite(client, ref, undo, kMostConflicts, [done = std::move(done)](const Status& status) {
+    done(status.code() == Code::kNotFound ? Status::Ok() : status);
+  });
+}
+
+}  // namespace kp::chaos

@@ -1,0 +1,16 @@
+// The fault `restart-workload`.
+#pragma once
+
+#include <memory>
+
+#include "chaos/experiments/runner/faults/break_at_work.h"
+
+namespace kp::chaos {
+
+// The default of a Deployment's progressDeadlineSeconds.
+inline constexpr Duration kRolloutTimeout = 10min;
+
+// May pump.
+std::unique_ptr<BreakAtWork> MakeRolloutBreak(const ExperimentGround& ground, const ObjectFault& fault);
+
+}  // namespace kp::chaos

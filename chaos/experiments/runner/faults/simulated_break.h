@@ -1,0 +1,14 @@
+// A fault of pods or nodes in the simulator, which has no agents: the simulated runtime of each node carries it out.
+#pragma once
+
+#include <memory>
+
+#include "chaos/experiments/runner/faults/break_at_work.h"
+
+namespace kp::chaos {
+
+// The plan has passed CheckSimulated.
+std::unique_ptr<BreakAtWork> MakeSimulatedBreak(const ExperimentGround& ground, const NodeBreakPlan& plan,
+                                                const Random& random);
+
+}  // namespace kp::chaos
