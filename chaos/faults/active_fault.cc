@@ -1,5 +1,7 @@
 #include "chaos/faults/active_fault.h"
 
+#include <algorithm>
+
 #include "fixtures/faults/fault_table.h"
 
 namespace kp::chaos {
@@ -21,6 +23,14 @@ Result<ActiveFault> ActiveFault::Begin(fixtures::FaultPort& port, std::vector<Fa
 
 bool ActiveFault::HadEffect() const {
   return !parts_.empty() && fixtures::CountEffects(*port_, parts_.front().kind) > effects_before_;
+}
+
+bool ActiveFault::HasStoppedProcesses() const {
+  return std::ranges::all_of(parts_, [&](const Fault& part) {
+    const bool stops =
+        part.kind == FaultKind::kKill || part.kind == FaultKind::kCrash || part.kind == FaultKind::kPause;
+    return stops && !port_->Running(part.process);
+  });
 }
 
 // What could be begun can be ended.

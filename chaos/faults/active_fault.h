@@ -23,6 +23,8 @@ class ActiveFault {
   // Whether the back end has seen an effect of this kind since the beginning: a partition over which nothing was sent,
   // a full disk that nobody wrote to, had none. Always false where it counts none.
   bool HadEffect() const;
+  // Whether the fault kills or pauses processes, and none of them runs. That is its effect where none is counted.
+  bool HasStoppedProcesses() const;
 
   // Whether processes that the fault may have ended itself are started again by it.
   enum class Ended : unsigned char { kLeftToSupervisor, kRestarted };

@@ -131,21 +131,11 @@ void Injector::RestartNext(std::vector<std::string> left, Completion<Status> don
   });
 }
 
-bool Injector::HadEffect(const ActiveFault& fault) const {
-  if (fault.HadEffect()) return true;
-  // Where no effects are counted, a process that is down tells as much.
-  return std::ranges::all_of(fault.parts(), [&](const Fault& part) {
-    const bool stops =
-        part.kind == FaultKind::kKill || part.kind == FaultKind::kCrash || part.kind == FaultKind::kPause;
-    return stops && !port_->Running(part.process);
-  });
-}
-
 bool Injector::End(FaultKind kind) {
   const std::string name(InfoOf(kind, Scope::kProcess).name);
   auto fault = active_.extract(name);
   if (!fault) return false;
-  const bool bit = HadEffect(fault.mapped());
+  const bool bit = fault.mapped().HadEffect() || fault.mapped().HasStoppedProcesses();
   tallies_[name].bit += bit ? 1 : 0;
   fault.mapped().End(ActiveFault::Ended::kRestarted);
   return bit;

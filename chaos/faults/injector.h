@@ -44,7 +44,6 @@ class Injector {
   void BeginNow(const ResolvedFault& fault, const Completion<Result<ResolvedFault>>& done);
   void Administer(const ResolvedFault& fault, Completion<Status> done);
   void RestartNext(std::vector<std::string> left, Completion<Status> done);
-  bool HadEffect(const ActiveFault& fault) const;
 
   fixtures::Cluster& cluster_;
   fixtures::FaultPort* port_;  // null where only the store's own API is there

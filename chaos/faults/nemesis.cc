@@ -103,9 +103,8 @@ void Nemesis::End(int id) {
   UnderWay& fault = under_way_.at(id);
   const bool shows_later = InfoOf(fault.planned.fault.kind, Scope::kProcess).Has(fixtures::kShowsLater);
   // Only the simulator counts what a stopped process has missed. Elsewhere, the effect is that it does not run.
-  const fixtures::Fault& first = fault.planned.fault;
-  const bool has_stopped = InfoOf(first.kind, Scope::kProcess).Has(fixtures::kEnds) ||
-                           (first.kind == fixtures::FaultKind::kPause && !port_.Running(first.process));
+  const bool has_stopped =
+      InfoOf(fault.planned.fault.kind, Scope::kProcess).Has(fixtures::kEnds) || fault.active.HasStoppedProcesses();
   if (has_stopped && cluster_.backend() != fixtures::Backend::kSim && !fault.active.HadEffect()) {
     ++tallies_[std::string(fault.planned.Name())].bit;
   }
