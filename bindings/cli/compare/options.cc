@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "fixtures/options/flags.h"
+#include "fixtures/user/manifests/manifests.h"
 #include "properties/requests/fields/samples.h"
 #include "properties/requests/fields/sweep.h"
 #include "reference/api/codecs/plain_text.h"
@@ -77,22 +78,18 @@ Status WarnOfIdleFlags(const Flags& parser, const CompareOptions& options) {
 // The documents of a manifest file, with a List replaced by its items.
 Result<std::vector<api::Value>> ReadObjects(runtime::Disk& disk, const std::string& file) {
   const Result<std::string> text = Text(disk, file);
-  const Result<std::vector<api::Value>> documents = text.ok() ? api::ParseYamlDocuments(*text) : text.status();
+  const Result<std::vector<api::Value>> documents = text.ok() ? ObjectsIn(*text) : text.status();
   if (!documents.ok()) return Invalid(AboutFile(file, documents.status()));
   std::vector<api::Value> objects;
-  for (const api::Value& document : *documents) {
-    const bool is_list = document["kind"].AsString().ends_with("List") && document["items"].is_array();
-    const api::Value items = is_list ? document["items"] : api::Arr({document});
-    for (const api::Value& object : items.items()) {
-      if (object["apiVersion"].AsString().empty() || object["kind"].AsString().empty() ||
-          object["metadata"]["name"].AsString().empty()) {
-        return Invalid(file + ": object " + std::to_string(objects.size() + 1) +
-                       " needs apiVersion, kind and metadata.name");
-      }
-      // An object that was exported from a cluster has these, and cannot be created with them.
-      objects.push_back(object.With(
-          "metadata", object["metadata"].Without("resourceVersion").Without("uid").Without("managedFields")));
+  for (const api::Value& object : *documents) {
+    if (object["apiVersion"].AsString().empty() || object["kind"].AsString().empty() ||
+        object["metadata"]["name"].AsString().empty()) {
+      return Invalid(file + ": object " + std::to_string(objects.size() + 1) +
+                     " needs apiVersion, kind and metadata.name");
     }
+    // An object that was exported from a cluster has these, and cannot be created with them.
+    objects.push_back(
+        object.With("metadata", object["metadata"].Without("resourceVersion").Without("uid").Without("managedFields")));
   }
   if (objects.empty()) return Invalid(file + ": contains no objects");
   return objects;
