@@ -3,6 +3,9 @@
 The build does not repeat it: batches.py derives from the includes which libraries are linked.
 """
 
+# The top-level directories, from the lowest to the highest. Each may include only those before it, also in its tests.
+LAYERS = ["reference", "fixtures", "properties", "reports", "chaos", "conformance", "bindings"]
+
 # What a folder may include, beside itself. The longest folder that a path starts with is meant, so
 # reference/runtime does not stand for reference/runtime/posix. Tests see all of reference/.
 BASE = "reference/base"
@@ -22,12 +25,25 @@ REFERENCE = [*COMPONENT, "reference/metrics/state", "reference/store", *STORE, "
              "reference/scheduler", "reference/controllers", "reference/controllers/framework", "reference/kubelet",
              "reference/proxy", "reference/proxy/kernel", "reference/runtime/posix", "reference/runtime/sim",
              "reference/runtime/subprocess", *CONTAINERS, *ADD_ONS]
-# The engines of commands put everything else together, but do not know the command line.
+# The parts of the experiment runner below the run that joins them. They do not know the run.
+RUNNER = [f"chaos/experiments/runner/{part}" for part in ("cluster", "plan", "probes", "faults", "forecast")]
+# The folders outside chaos/experiments that experiments use. They read files by a schema and conditions in CEL, and
+# inject faults into simulated containers.
+FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "chaos/operators", "fixtures", "properties",
+                   "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
+                   "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport"]
+# The engines of commands put together what is in their layer and below it, but do not know the command line.
 ENGINES = ["chaos/experiments/audit", "chaos/experiments/host", "chaos/experiments/install", "chaos/kubernetes",
            "chaos/spread", "chaos/torture", "conformance/engine", "properties/compare"]
 TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
          "chaos/api", "chaos/experiments", "chaos/operators", "chaos/search", "properties", "reports", "reports/runs",
-         *ENGINES, *REFERENCE]
+         *RUNNER, *ENGINES, *REFERENCE]
+
+
+def layer_of(path: str) -> int:
+    return LAYERS.index(path.split("/")[0])
+
+
 ARROWS: dict[str, list[str]] = {
     "reference/base": [],
     "reference/api": [BASE],
@@ -79,8 +95,8 @@ ARROWS: dict[str, list[str]] = {
     "reference/addons/federation": COMPONENT,
     "reference/addons/ingress": COMPONENT,
     "fixtures": REFERENCE,
-    "fixtures/user": ["fixtures", "reports/runs", *REFERENCE],
-    "fixtures/options": ["fixtures", "fixtures/user", "reports", "reports/runs", *REFERENCE],
+    "fixtures/user": ["fixtures", *REFERENCE],
+    "fixtures/options": ["fixtures", "fixtures/user", *REFERENCE],
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
@@ -88,24 +104,26 @@ ARROWS: dict[str, list[str]] = {
                         "reference/runtime/posix", "reference/runtime/subprocess", "reference/transport",
                         "reference/client", "reference/containers/kernel", "chaos/search"],
     # It knows no generator and no oracle.
-    "chaos/search": ["fixtures", "reports", "reports/runs", BASE, "reference/api", "reference/containers/kernel"],
+    "chaos/search": ["fixtures", "fixtures/user", "reports", "reports/runs", BASE, "reference/api",
+                     "reference/containers/kernel"],
     # It breaks a machine, for the cluster that it is a node of.
     "chaos/agent": ["chaos/agent/host", BASE, "reference/api", "reference/client", "reference/addons/dns",
                     "reference/runtime", "fixtures"],
     "chaos/agent/host": ["chaos/agent", BASE, "reference/api", "reference/containers", "reference/containers/kernel",
                          "reference/containers/traced", "reference/addons/dns", "reference/proxy",
                          "reference/proxy/kernel", "fixtures"],
-    # It reads files by a schema and conditions in CEL, breaks simulated containers, and uses what else is in chaos.
-    "chaos/experiments": ["chaos", "chaos/agent", "chaos/agent/host", "chaos/operators", "fixtures", "properties",
-                          "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
-                          "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport",
-                          "chaos/api"],
+    "chaos/experiments": [*FOR_EXPERIMENTS, *RUNNER],
+    "chaos/experiments/runner/cluster": FOR_EXPERIMENTS,
+    "chaos/experiments/runner/plan": FOR_EXPERIMENTS,
+    "chaos/experiments/runner/probes": [*FOR_EXPERIMENTS, *RUNNER[:2]],
+    "chaos/experiments/runner/faults": [*FOR_EXPERIMENTS, *RUNNER[:2]],
+    "chaos/experiments/runner/forecast": [*FOR_EXPERIMENTS, *RUNNER[:2], "chaos/experiments/runner/faults"],
     "chaos": ["chaos/search", "fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime",
               "reference/client"],
     "properties": ["fixtures", *REFERENCE],
     # Of properties the histories and what a verdict is: a report reads records.
     "reports": [BASE, "reference/api", "properties"],
     "reports/runs": ["fixtures/user", "reports", "properties", *REFERENCE],
-    **{engine: TOOLS for engine in ENGINES},
+    **{engine: [tool for tool in TOOLS if layer_of(tool) <= layer_of(engine)] for engine in ENGINES},
     "bindings": TOOLS,
 }

@@ -20,7 +20,7 @@ from typing import Iterable, Iterator, NamedTuple, Optional
 
 import object_keys
 import verdict_rule
-from dependencies import ARROWS, REFERENCE
+from dependencies import ARROWS, LAYERS, REFERENCE, layer_of
 from lint import CLEAN
 
 CLANG_FORMAT = "clang-format-14"  # other versions format differently
@@ -155,6 +155,19 @@ def check_includes(path: str, text: str) -> Iterator[Finding]:
             yield Finding(path, line, "arrow", f"{folder} must not include {target}")
 
 
+def check_layers(arrows: dict[str, list[str]], sources: dict[str, str]) -> Iterator[Finding]:
+    """The top-level directories form no cycle if every allowed and every actual include points down in LAYERS.
+
+    No comment excuses a finding of this rule.
+    """
+    edges = [(".ci/dependencies.py", 1, folder, target) for folder, targets in arrows.items() for target in targets]
+    edges += [(path, text.count("\n", 0, match.end()) + 1, path, match[2])
+              for path, text in sources.items() for match in INCLUDE.finditer(text)]
+    for path, line, origin, target in edges:
+        if all(name.split("/")[0] in LAYERS for name in (origin, target)) and layer_of(origin) < layer_of(target):
+            yield Finding(path, line, "cycle", f"{origin} must not include {target}, which is in a higher layer")
+
+
 def check_functions(path: str, code: str) -> Iterator[Finding]:
     """Function bodies by brace matching: '{' after a ')' outside of a function opens one."""
     stack: list[tuple[bool, int]] = []  # (is_function, line)
@@ -282,6 +295,7 @@ def check_tree(root: str) -> list[Finding]:
         if path.endswith((".cc", ".h")):
             sources[path] = text
             findings += check_source(path, text)
+    findings += check_layers(ARROWS, sources)
     return [*findings, *check_keys(root, sources), *check_format(root, list(sources))]
 
 

@@ -51,6 +51,8 @@ class Rules(unittest.TestCase):
         ("arrow", "reference/store/a.cc", '#include "reference/runtime/posix/loop.h"\n'),
         ("arrow", "conformance/a.cc", '#include "chaos/fault.h"\n'),
         ("arrow", "reports/a.cc", '#include "conformance/catalogue.h"\n'),
+        ("arrow", "chaos/kubernetes/a.cc", '#include "conformance/catalogue.h"\n'),
+        ("arrow", "chaos/experiments/runner/plan/a.cc", '#include "chaos/experiments/runner/faults/victims.h"\n'),
         ("include-path", "reference/store/a.cc", '#include "mvcc.h"\n'),
         ("function-size", "reference/api/a.cc", "int F(int a) {\n" + "  a++;\n" * 70 + "}\n"),
         ("function-size", "reference/api/a_test.cc", "namespace {\nTEST(A, B) {\n" + "  a++;\n" * 70 + "}\n}\n"),
@@ -122,6 +124,21 @@ class Rules(unittest.TestCase):
                 with open(os.path.join(root, "reference/base", name), "w", encoding="utf-8") as file:
                     file.write(text)
             self.assertEqual([(f.path, f.rule) for f in tidy.check_tree(root)], [("reference/base/bad.cc", "format")])
+
+
+class Layers(unittest.TestCase):
+    def test_the_allowed_includes_form_no_cycle(self):
+        self.assertEqual(list(tidy.check_layers(tidy.ARROWS, {})), [])
+
+    def test_an_engine_that_may_include_a_higher_layer_is_found(self):
+        finding, = tidy.check_layers({**tidy.ARROWS, "chaos/spread": ["reports", "conformance/engine"]}, {})
+        self.assertEqual(str(finding), ".ci/dependencies.py:1: cycle: chaos/spread must not include "
+                                       "conformance/engine, which is in a higher layer")
+
+    def test_neither_a_test_nor_an_excuse_may_include_a_higher_layer(self):
+        text = '#include "fixtures/b.h"\n\n#include "reports/claim.h"  // tidy: allow cycle, because it is handy\n'
+        findings = tidy.check_layers({}, {"fixtures/a_test.cc": text, "chaos/a.cc": text})
+        self.assertEqual([finding[:3] for finding in findings], [("fixtures/a_test.cc", 3, "cycle")])
 
 
 class Keys(unittest.TestCase):
