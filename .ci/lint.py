@@ -5,6 +5,7 @@
 
 Covered is each file that came after the commit FIRST; one that was only moved stays as it was. Without files, those of
 them are read that changed after the commit CLEAN, at which nothing was found in any; all take a third of an hour.
+A move of a file, or of a header that it includes, is not a change.
 Exits with 1 for findings, 77 where that cannot be told: a clone without the commit FIRST, or a missing program.
 """
 
@@ -38,14 +39,25 @@ def covered() -> list[str]:
     return sorted({*added, *git("ls-files", "--others", "--exclude-standard")})
 
 
+def has_same_code(old_path: str, path: str) -> bool:
+    """Whether a file is as it was at CLEAN, apart from its includes of the project's headers, which a move changes."""
+    def code(lines: list[str]) -> list[str]:
+        return [line for line in lines if not line.startswith('#include "')]
+    return code(git("show", f"{CLEAN}:{old_path}")) == code(batches.read(os.path.join(ROOT, path)).splitlines())
+
+
 def changed(paths: list[str]) -> list[str]:
     """Those that differ from CLEAN, and all where a clone has been cut off before it."""
     known = subprocess.run(["git", "cat-file", "-e", CLEAN + "^{commit}"], cwd=ROOT, stderr=subprocess.DEVNULL,
                            check=False)
     if known.returncode != 0:
         return paths
-    return sorted({*git("diff", "--name-only", "--diff-filter=d", "-M40%", "-l0", CLEAN),
-                   *git("ls-files", "--others", "--exclude-standard")}.intersection(paths))
+    differing = set(git("ls-files", "--others", "--exclude-standard"))
+    for line in git("diff", "--name-status", "--diff-filter=d", "-M40%", "-l0", CLEAN):
+        status, *names = line.split("\t")
+        if names[-1] in paths and (status == "A" or not has_same_code(names[0], names[-1])):
+            differing.add(names[-1])
+    return sorted(differing.intersection(paths))
 
 
 def lint_cpp(paths: list[str], generated: str) -> bool:
