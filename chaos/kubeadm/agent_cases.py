@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from harness import Case, Cluster, Json, wait_until
+from shared_cluster import Case, Cluster, Json, wait_until
 
 NODE = "node-2"
 WRITER = "mkdir -p /data/real; ln -sfn /data/real /data/link; while echo x > /data/real/f; do sleep 0.2; done"

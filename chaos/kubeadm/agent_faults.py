@@ -4,9 +4,9 @@ import dataclasses
 
 import host_symptoms as host
 import network_symptoms as network
-from harness import Json
 from host_symptoms import Symptom, reports, stores, takes_a_second
 from network_symptoms import responds
+from shared_cluster import Json
 
 
 @dataclasses.dataclass

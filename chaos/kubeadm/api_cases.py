@@ -13,8 +13,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 import yaml
-from harness import Case, Cluster, Json
 from running_experiment import running
+from shared_cluster import Case, Cluster, Json
 from subjects import Subject
 
 

@@ -5,7 +5,7 @@ import json
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from harness import Case, Cluster, Json, output_of
+from shared_cluster import Case, Cluster, Json, output_of
 
 # It needs $0 seconds to start, and exits at once on SIGTERM. It polls its backend in the background, but
 # /cgi-bin/deep asks the backend for each request.

@@ -14,8 +14,8 @@ import host_symptoms as host
 import network_symptoms as network
 import object_cases
 from agent_faults import PACKETS, POD, TABLES
-from harness import Case, Cluster, Json, output_of, wait_until
 from running_experiment import Run, running, write_experiment
+from shared_cluster import Case, Cluster, Json, output_of, wait_until
 from subjects import Stage, Subject, read_process, stage_on
 
 

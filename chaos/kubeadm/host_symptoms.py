@@ -13,8 +13,8 @@ from collections.abc import Callable
 from datetime import datetime
 from pathlib import Path
 
-from harness import wait_until
 from network_symptoms import get, responds
+from shared_cluster import wait_until
 from subjects import LIBC, Subject, read_process
 
 Symptom = Callable[[Subject], bool]

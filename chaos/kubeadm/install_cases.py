@@ -2,7 +2,7 @@
 
 import json
 
-from harness import Case, Cluster, wait_until
+from shared_cluster import Case, Cluster, wait_until
 
 
 def agents(cluster: Cluster) -> None:

@@ -12,7 +12,7 @@ import traceback
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from harness import Case, Cluster, existing_cluster, missing_peers, new_cluster  # noqa: E402
+from shared_cluster import Case, Cluster, existing_cluster, missing_peers, new_cluster  # noqa: E402
 
 
 def all_cases() -> dict[str, Case]:

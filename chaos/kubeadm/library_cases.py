@@ -5,7 +5,7 @@ import json
 from pathlib import Path
 
 import yaml
-from harness import Case, Cluster, wait_until
+from shared_cluster import Case, Cluster, wait_until
 
 LIBRARY = {path.stem: yaml.safe_load(path.read_text())
            for path in sorted((Path(__file__).parent.parent / "experiments").glob("*.yaml"))}

@@ -4,8 +4,8 @@ import dataclasses
 import functools
 from collections.abc import Callable
 
-from harness import Case, Cluster, Json, wait_until
 from running_experiment import running
+from shared_cluster import Case, Cluster, Json, wait_until
 
 
 @dataclasses.dataclass

@@ -4,7 +4,7 @@ import subprocess
 from functools import partial
 from pathlib import Path
 
-from harness import FIXTURE, Case, Cluster, output_of
+from shared_cluster import FIXTURE, Case, Cluster, output_of
 
 PYTHON = FIXTURE.parent.parent / "bindings/python"
 

@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from harness import Cluster, Json, wait_until
+from shared_cluster import Cluster, Json, wait_until
 
 
 def write_experiment(cluster: Cluster, spec: Json) -> Path:

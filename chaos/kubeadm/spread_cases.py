@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
-from harness import FIXTURE, Case, Cluster, Json, wait_until
+from shared_cluster import FIXTURE, Case, Cluster, Json, wait_until
 
 CAMPAIGN = ("conform", "--backend=sim", "--id=config/configmap/keys-are-checked")
 HUNT = ("hunt", "kubernetes", "--backend=sim", "--focus=replicaset", "--no-faults", "--seeds=4")

@@ -7,7 +7,7 @@ import socket
 from collections.abc import Iterator
 from pathlib import Path
 
-from harness import Cluster, Json
+from shared_cluster import Cluster, Json
 
 LIBC = ctypes.CDLL(None, use_errno=True)
 OUTSIDE_ADDRESS = "172.30.0.1"

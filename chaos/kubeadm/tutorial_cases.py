@@ -4,7 +4,7 @@ import re
 import subprocess
 from pathlib import Path
 
-from harness import FIXTURE, Case, Cluster
+from shared_cluster import FIXTURE, Case, Cluster
 
 GUIDE = Path(__file__).parents[2] / "docs/chaos-on-real-nodes.md"
 
