@@ -10,8 +10,8 @@ import subprocess
 import urllib.error
 from typing import Any
 
-from cluster import Admin
-from processes import free_port
+from harness.cluster import Admin
+from harness.processes import free_port
 
 API = "/apis/admissionregistration.k8s.io/v1/"
 KINDS = {"default": "MutatingWebhookConfiguration", "check": "ValidatingWebhookConfiguration"}

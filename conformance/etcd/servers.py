@@ -12,7 +12,7 @@ import urllib.error
 import urllib.request
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../kubectl"))
-from processes import die_with_parent, free_ports, wait_until  # noqa: E402
+from harness.processes import die_with_parent, free_ports, wait_until  # noqa: E402
 
 TIMEOUT = 60
 

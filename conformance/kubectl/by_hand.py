@@ -10,7 +10,7 @@ import urllib.error
 import urllib.request
 from typing import Any
 
-from processes import die_with_parent, free_ports, wait_until
+from harness.processes import die_with_parent, free_ports, wait_until
 
 # The process line of the roadmap. Its folder, ports and addresses are replaced by those of the test.
 APISERVER_FLAGS = """

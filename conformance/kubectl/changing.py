@@ -2,7 +2,7 @@
 
 import json
 
-from session import KubectlCase, config_map, deployment
+from harness.kubectl import KubectlCase, config_map, deployment
 
 
 class Apply(KubectlCase):

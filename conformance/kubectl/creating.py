@@ -3,7 +3,7 @@
 import base64
 import json
 
-from session import KubectlCase, config_map, deployment
+from harness.kubectl import KubectlCase, config_map, deployment
 
 # As tutorials write it, for clusters that come with a default class.
 CLAIM = """

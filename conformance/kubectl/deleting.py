@@ -1,6 +1,6 @@
 """delete, in all its ways."""
 
-from session import KubectlCase, config_map
+from harness.kubectl import KubectlCase, config_map
 
 
 class Delete(KubectlCase):

@@ -3,7 +3,7 @@
 import os
 import shutil
 
-from session import KubectlCase
+from harness.kubectl import KubectlCase
 
 
 class Identity(KubectlCase):

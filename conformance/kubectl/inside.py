@@ -3,8 +3,8 @@
 import re
 import time
 
-from cluster import wait_until
-from session import KubectlCase
+from harness.cluster import wait_until
+from harness.kubectl import KubectlCase
 
 # The program itself stands in for a client library: without a kubeconfig it uses the same things.
 POD = """

@@ -33,9 +33,9 @@ import smoke  # noqa: E402
 import static_pods  # noqa: E402
 import streams  # noqa: E402
 import workloads  # noqa: E402
-from cluster import Cluster  # noqa: E402
-from session import KubectlCase, find_programs  # noqa: E402
-from stock_etcd import StockEtcd  # noqa: E402
+from harness.cluster import Cluster  # noqa: E402
+from harness.kubectl import KubectlCase, find_programs  # noqa: E402
+from harness.stock_etcd import StockEtcd  # noqa: E402
 
 BASELINE = (1, 32)
 # The programs wait more than they work.

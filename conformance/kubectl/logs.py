@@ -2,7 +2,7 @@
 
 import time
 
-from session import KubectlCase
+from harness.kubectl import KubectlCase
 
 POD = """
 apiVersion: v1

@@ -1,6 +1,6 @@
 """Names, as programs of containers that really run resolve them."""
 
-from session import KubectlCase
+from harness.kubectl import KubectlCase
 
 
 class Names(KubectlCase):

@@ -4,8 +4,8 @@ import json
 import subprocess
 import tempfile
 
-from processes import wait_until
-from session import TIMEOUT, KubectlCase
+from harness.kubectl import TIMEOUT, KubectlCase
+from harness.processes import wait_until
 
 
 class Nodes(KubectlCase):

@@ -1,7 +1,7 @@
 """An application as people publish it, whose images this machine lacks."""
 
-from cluster import wait_until
-from session import KubectlCase
+from harness.cluster import wait_until
+from harness.kubectl import KubectlCase
 
 SHOP = """
 apiVersion: v1

@@ -5,7 +5,7 @@ import select
 import subprocess
 import time
 
-from session import KubectlCase, config_map
+from harness.kubectl import KubectlCase, config_map
 
 
 class Get(KubectlCase):

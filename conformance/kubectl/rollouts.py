@@ -2,7 +2,7 @@
 
 import json
 
-from session import KubectlCase
+from harness.kubectl import KubectlCase
 
 
 class Rollout(KubectlCase):

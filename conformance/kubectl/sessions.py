@@ -10,7 +10,7 @@ import struct
 import subprocess
 import termios
 
-from session import TIMEOUT
+from harness.kubectl import TIMEOUT
 from streams import RunningPod
 
 

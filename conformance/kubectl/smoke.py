@@ -1,6 +1,6 @@
 """The short list, for every version beside the main one."""
 
-from session import KubectlCase, config_map, deployment
+from harness.kubectl import KubectlCase, config_map, deployment
 
 
 class Smoke(KubectlCase):

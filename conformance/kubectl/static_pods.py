@@ -3,8 +3,8 @@
 import glob
 import os
 
-from cluster import wait_until
-from session import KubectlCase
+from harness.cluster import wait_until
+from harness.kubectl import KubectlCase
 
 MANIFEST = """
 apiVersion: v1

@@ -11,7 +11,7 @@ import subprocess
 import time
 import urllib.request
 
-from session import TIMEOUT, KubectlCase
+from harness.kubectl import TIMEOUT, KubectlCase
 
 POD = """
 apiVersion: v1

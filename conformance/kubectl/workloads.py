@@ -5,8 +5,8 @@ import json
 import os
 import subprocess
 
-from processes import wait_until
-from session import KubectlCase, config_map
+from harness.kubectl import KubectlCase, config_map
+from harness.processes import wait_until
 
 
 def workload(kind: str, more: str = "") -> str:

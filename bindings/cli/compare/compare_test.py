@@ -19,7 +19,7 @@ import urllib.request
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(HERE, "..", "..", "..", "conformance", "kubectl"))
-from cluster import Admin, Cluster, die_with_parent, wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster, die_with_parent, wait_until  # noqa: E402
 
 MUTANT = "apply-always-forces"
 ROLE = """apiVersion: rbac.authorization.k8s.io/v1

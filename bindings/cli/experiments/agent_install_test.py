@@ -17,7 +17,7 @@ import yaml
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ROOT, ChaosCase  # noqa: E402
-from cluster import Admin, Cluster, wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster, wait_until  # noqa: E402
 
 sys.path.insert(0, ROOT + "/reference/containers/registry")
 from pull_test import Registry  # noqa: E402

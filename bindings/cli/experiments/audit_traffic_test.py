@@ -12,7 +12,7 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
-from cluster import Admin, RealCluster, wait_until  # noqa: E402
+from harness.cluster import Admin, RealCluster, wait_until  # noqa: E402
 
 SERVER = {"image": "kubeproof/testpod", "args": ["http"]}
 

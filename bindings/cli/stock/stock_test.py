@@ -21,8 +21,8 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "conformance" / "kubectl"))
-from cluster import Admin  # noqa: E402
-from processes import die_with_parent, wait_until  # noqa: E402
+from harness.cluster import Admin  # noqa: E402
+from harness.processes import die_with_parent, wait_until  # noqa: E402
 
 RELEASE = "1.34.3"
 PREVIOUS = "1.33.4"

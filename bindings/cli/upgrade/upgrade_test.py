@@ -15,7 +15,7 @@ from typing import Any
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..")
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
-from cluster import Admin, Cluster  # noqa: E402
+from harness.cluster import Admin, Cluster  # noqa: E402
 
 API = {"name": "the API answers", "path": "/readyz", "mayFailFor": "2m"}
 # From 1.36 on, new objects must not have addresses with leading zeros.
@@ -24,8 +24,8 @@ OLD_SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db"}
 # From 1.36 on, the name of a Service may begin with a digit. Once there is one, this test needs a second one.
 NEEDS_NEW_NAMES = f"""
 import os, sys
-sys.path.insert(0, {os.path.join(ROOT, "conformance", "kubectl")!r})
-from cluster import Admin
+sys.path.insert(0, {os.path.join(ROOT, "fixtures")!r})
+from harness.cluster import Admin
 admin, path = Admin(os.environ["KUBECONFIG"]), "/api/v1/namespaces/default/services"
 with open("steps", "a") as steps:
     print(os.environ["KUBEPROOF_UPGRADE_STEP"], file=steps)
@@ -35,8 +35,8 @@ if admin.call("/version")["minor"] == "36" or len(admin.call(path)["items"]) > 1
 # Ends when the API server is away, as an operator does that loses its lease.
 OPERATOR = f"""
 import os, sys, time
-sys.path.insert(0, {os.path.join(ROOT, "conformance", "kubectl")!r})
-from cluster import Admin
+sys.path.insert(0, {os.path.join(ROOT, "fixtures")!r})
+from harness.cluster import Admin
 admin = Admin(os.environ["KUBECONFIG"])
 try:
     while admin.call("/version")["minor"] == "36":

@@ -20,7 +20,7 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, "../../kubectl"))
-from processes import die_with_parent, free_port  # noqa: E402
+from harness.processes import die_with_parent, free_port  # noqa: E402
 
 SKIPPED = 77
 START_SECONDS = 60

@@ -16,7 +16,7 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(HERE, "..", "..", "kubectl"))
-from cluster import RealCluster  # noqa: E402
+from harness.cluster import RealCluster  # noqa: E402
 
 
 def main() -> int:

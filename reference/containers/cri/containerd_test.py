@@ -15,9 +15,9 @@ import time
 import urllib.request
 
 sys.dont_write_bytecode = True
-from containerd import IDLE_IMAGE, IMAGE, Containerd, Node, Skipped, User  # noqa: E402
-from cluster import Cluster, wait_until  # noqa: E402
-from session import find_programs  # noqa: E402
+from harness.cluster import Cluster, wait_until  # noqa: E402
+from harness.containerd import IDLE_IMAGE, IMAGE, Containerd, Node, Skipped, User  # noqa: E402
+from harness.kubectl import find_programs  # noqa: E402
 
 SKIPPED = 77
 

@@ -19,7 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, os.path.join(HERE, "../../../conformance/kubectl")]
-from cluster import die_with_parent, wait_until  # noqa: E402
+from harness.cluster import die_with_parent, wait_until  # noqa: E402
 from odd_answers import CASES  # noqa: E402
 from odd_registry import OddRegistry  # noqa: E402
 

@@ -22,11 +22,11 @@ import urllib.request
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, os.path.join(HERE, "../../../conformance/kubectl")]
-from cluster import Admin, Cluster, die_with_parent, wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster, die_with_parent, wait_until  # noqa: E402
+from harness.kubectl import find_programs  # noqa: E402
+from harness.processes import free_port  # noqa: E402
 from odd_answers import CASES  # noqa: E402
 from odd_registry import OddRegistry  # noqa: E402
-from processes import free_port  # noqa: E402
-from session import find_programs  # noqa: E402
 
 SKIPPED = 77
 REGISTRY = "/usr/bin/docker-registry"
