@@ -18,9 +18,10 @@ from typing import Any
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 sys.path[:0] = [os.path.join(HERE, "../../reference/containers/cri"), os.path.join(HERE, "../../conformance/kubectl")]
-from harness.cluster import Cluster, wait_until  # noqa: E402
+from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import Containerd, Skipped, User, write_image  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 IMAGE = "docker.io/library/agent:1"
 WORK = "while dd if=/dev/zero of=/v/file bs=64k count=4 conv=fsync; do sleep 0.1; done & exec httpd -f -p 8080"

@@ -13,7 +13,7 @@ from typing import Any, Callable
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from harness.cluster import wait_until  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 from undo_test import NODE, ORDERS, Trial, read  # noqa: E402
 
 # One that the kernel undoes, and one that takes the journal.

@@ -11,7 +11,7 @@ import urllib.error
 from typing import Any
 
 from harness.cluster import Admin
-from harness.processes import free_port
+from harness.ports import free_port
 
 API = "/apis/admissionregistration.k8s.io/v1/"
 KINDS = {"default": "MutatingWebhookConfiguration", "check": "ValidatingWebhookConfiguration"}

@@ -14,7 +14,8 @@ import unittest
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 sys.path.insert(0, HERE)
-from rootless_test import NOT_RUN, OfRoot, page, wait_until  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
+from rootless_test import NOT_RUN, OfRoot, page  # noqa: E402
 
 program = ""
 SERVER = "echo hello > /tmp/index.html; echo began; exec httpd -f -p 80 -h /tmp"

@@ -10,7 +10,9 @@ import urllib.error
 import urllib.request
 from typing import Any
 
-from harness.processes import die_with_parent, free_ports, wait_until
+from harness.ports import free_ports
+from harness.processes import die_with_parent
+from harness.waiting import wait_until
 
 # The process line of the roadmap. Its folder, ports and addresses are replaced by those of the test.
 APISERVER_FLAGS = """

@@ -21,7 +21,8 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from by_hand import ByHand  # noqa: E402
-from harness.processes import free_port, free_ports, wait_until  # noqa: E402
+from harness.ports import free_port, free_ports  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 UNIT = os.path.join(os.path.dirname(os.path.abspath(__file__)),
                     "../../bindings/cli/components/kubeproof-kubelet.service")

@@ -1,7 +1,7 @@
 """Objects of a kind that the cluster defines itself."""
 
 from harness.kubectl import KubectlCase
-from harness.processes import wait_until
+from harness.waiting import wait_until
 
 DEFINITION = """
 apiVersion: apiextensions.k8s.io/v1

@@ -3,8 +3,8 @@
 import re
 import time
 
-from harness.cluster import wait_until
 from harness.kubectl import KubectlCase
+from harness.waiting import wait_until
 
 # The program itself stands in for a client library: without a kubeconfig it uses the same things.
 POD = """

@@ -5,7 +5,7 @@ import subprocess
 import tempfile
 
 from harness.kubectl import TIMEOUT, KubectlCase
-from harness.processes import wait_until
+from harness.waiting import wait_until
 
 
 class Nodes(KubectlCase):

@@ -1,7 +1,7 @@
 """An application as people publish it, whose images this machine lacks."""
 
-from harness.cluster import wait_until
 from harness.kubectl import KubectlCase
+from harness.waiting import wait_until
 
 SHOP = """
 apiVersion: v1

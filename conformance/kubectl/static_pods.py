@@ -3,8 +3,8 @@
 import glob
 import os
 
-from harness.cluster import wait_until
 from harness.kubectl import KubectlCase
+from harness.waiting import wait_until
 
 MANIFEST = """
 apiVersion: v1

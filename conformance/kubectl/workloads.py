@@ -6,7 +6,7 @@ import os
 import subprocess
 
 from harness.kubectl import KubectlCase, config_map
-from harness.processes import wait_until
+from harness.waiting import wait_until
 
 
 def workload(kind: str, more: str = "") -> str:

@@ -16,11 +16,10 @@ import yaml
 
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
-from chaos_test import ROOT, ChaosCase  # noqa: E402
-from harness.cluster import Admin, Cluster, wait_until  # noqa: E402
-
-sys.path.insert(0, ROOT + "/reference/containers/registry")
-from pull_test import Registry  # noqa: E402
+from chaos_test import ChaosCase  # noqa: E402
+from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.registry import Registry  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 AGENTS = "/namespaces/kubeproof-agents"
 DAEMON_SET = f"/apis/apps/v1{AGENTS}/daemonsets/agent"

@@ -12,7 +12,8 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
-from harness.cluster import Admin, RealCluster, wait_until  # noqa: E402
+from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 SERVER = {"image": "kubeproof/testpod", "args": ["http"]}
 

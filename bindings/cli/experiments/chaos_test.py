@@ -23,7 +23,8 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.join(HERE, "..", "..", "..")
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
-from harness.cluster import Admin, Cluster, wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
 # The excluded experiments run in agent_test.py and power_cut_test.py.

@@ -15,7 +15,8 @@ from typing import Any
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
-from harness.cluster import Admin, Cluster, RealCluster, wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster, RealCluster  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 CORE = "/api/v1/namespaces/shop/"
 APPS = "/apis/apps/v1/namespaces/shop/"

@@ -22,7 +22,8 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "conformance" / "kubectl"))
 from harness.cluster import Admin  # noqa: E402
-from harness.processes import die_with_parent, wait_until  # noqa: E402
+from harness.processes import die_with_parent  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 RELEASE = "1.34.3"
 PREVIOUS = "1.33.4"

@@ -20,7 +20,8 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, "../../kubectl"))
-from harness.processes import die_with_parent, free_port  # noqa: E402
+from harness.ports import free_port  # noqa: E402
+from harness.processes import die_with_parent  # noqa: E402
 
 SKIPPED = 77
 START_SECONDS = 60

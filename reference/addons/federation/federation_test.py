@@ -15,7 +15,8 @@ from typing import Any
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "conformance" / "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
-from harness.processes import die_with_parent, wait_until  # noqa: E402
+from harness.processes import die_with_parent  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 PLACEMENTS = "/apis/federation.kubeproof.dev/v1/namespaces/shop/placements"
 WEB = "/apis/apps/v1/namespaces/shop/deployments/web"

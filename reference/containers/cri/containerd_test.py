@@ -15,9 +15,10 @@ import time
 import urllib.request
 
 sys.dont_write_bytecode = True
-from harness.cluster import Cluster, wait_until  # noqa: E402
+from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import IDLE_IMAGE, IMAGE, Containerd, Node, Skipped, User  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 
 SKIPPED = 77
 

@@ -19,7 +19,8 @@ from concurrent.futures import ThreadPoolExecutor
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, os.path.join(HERE, "../../../conformance/kubectl")]
-from harness.cluster import die_with_parent, wait_until  # noqa: E402
+from harness.processes import die_with_parent  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 from odd_answers import CASES  # noqa: E402
 from odd_registry import OddRegistry  # noqa: E402
 

@@ -14,7 +14,9 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "conformance" / "kubectl"))
-from harness.processes import die_with_parent, free_port, wait_until  # noqa: E402
+from harness.ports import free_port  # noqa: E402
+from harness.processes import die_with_parent  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 from provider_mocks import (MIB, NULL_GUID, SECRET, Amazon, Azure, DockerHub, GitHub, Google, Provider,  # noqa: E402
                             Response, basic)
 

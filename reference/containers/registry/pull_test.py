@@ -5,130 +5,25 @@ Starts Debian's docker-registry on loopback, with and without a login, puts imag
 Exits with 77 where that program or real containers are missing.
 """
 import base64
-import contextlib
-import hashlib
-import io
 import json
 import os
 import shutil
-import ssl
 import subprocess
 import sys
-import tarfile
 import tempfile
 import time
-import urllib.request
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [HERE, os.path.join(HERE, "../../../conformance/kubectl")]
-from harness.cluster import Admin, Cluster, die_with_parent, wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
-from harness.processes import free_port  # noqa: E402
+from harness.registry import PASSWORD, REGISTRY, USER, Registry  # noqa: E402
+from harness.waiting import wait_until  # noqa: E402
 from odd_answers import CASES  # noqa: E402
 from odd_registry import OddRegistry  # noqa: E402
 
 SKIPPED = 77
-REGISTRY = "/usr/bin/docker-registry"
-USER, PASSWORD = "ann", "open-sesame"
-PASSWORD_HASH = "$2b$04$DpDjSrG9LWjj74UpgP.v..V6tYfmFR4x5VLYqT9D.RBMnU/fwynvG"  # bcrypt
-
-
-class Registry:
-    """A docker-registry with the image `team/shell:1` in it, `team/small:1`, which is compressed by zstd,
-    `team/torn:1`, whose layer is damaged, and `team/many`, which is for several platforms. With a login it speaks
-    TLS."""
-
-    def __init__(self, folder: str, login: bool):
-        os.makedirs(folder)
-        self.folder = folder
-        self.address = f"127.0.0.1:{free_port()}"
-        self.headers = {}
-        self.scheme = "https" if login else "http"
-        settings = {"version": "0.1", "log": {"level": "error"}, "http": {"addr": self.address},
-                    "storage": {"filesystem": {"rootdirectory": folder + "/images"}}}
-        if login:
-            with open(folder + "/users", "w", encoding="utf-8") as file:
-                file.write(f"{USER}:{PASSWORD_HASH}\n")
-            settings["auth"] = {"htpasswd": {"realm": "test", "path": folder + "/users"}}
-            token = base64.b64encode(f"{USER}:{PASSWORD}".encode()).decode()
-            self.headers["Authorization"] = "Basic " + token
-            settings["http"]["tls"] = {"certificate": folder + "/own.pem", "key": folder + "/key.pem"}
-            subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=registry", "-out",
-                            folder + "/own.pem", "-keyout", folder + "/key.pem"], capture_output=True, check=True)
-        with open(folder + "/settings.yml", "w", encoding="utf-8") as file:
-            json.dump(settings, file)
-        with open(folder + "/log", "wb") as log:
-            self.process = subprocess.Popen([REGISTRY, "serve", folder + "/settings.yml"], stdout=log, stderr=log,
-                                            preexec_fn=die_with_parent)
-        if not wait_until(self.answers, 20):
-            raise RuntimeError("docker-registry does not answer: " + open(folder + "/log", encoding="utf-8").read())
-        self.digest = self.push("team/shell", b"")[0]["digest"]
-        self.push("team/small", b"small", "zstd")
-        self.damage(self.push("team/torn", b"torn")[1])
-        ours, foreign = self.push("team/many", b"")[0], self.push("team/many", b"", architecture="arm64")[0]
-        self.push_index("team/many", "both", [foreign, ours])
-        self.push_index("team/many", "foreign", [foreign])
-
-    def answers(self) -> bool:
-        with contextlib.suppress(OSError):
-            return self.call("GET", "/v2/")[0] == 200
-        return False
-
-    def call(self, method: str, url: str, body: bytes = None, kind: str = "application/octet-stream"):
-        request = urllib.request.Request(url if "://" in url else f"{self.scheme}://{self.address}{url}", body,
-                                         {**self.headers, "Content-Type": kind}, method=method)
-        anybody = ssl._create_unverified_context()
-        with urllib.request.urlopen(request, timeout=20, context=anybody) as answer:
-            return answer.status, answer.headers
-
-    def put(self, name: str, content: bytes) -> dict:
-        digest = "sha256:" + hashlib.sha256(content).hexdigest()
-        place = self.call("POST", f"/v2/{name}/blobs/uploads/", b"")[1]["Location"]
-        self.call("PUT", place + ("&" if "?" in place else "?") + "digest=" + digest, content)
-        return {"digest": digest, "size": len(content)}
-
-    def push(self, name: str, note: bytes, program: str = "gzip", architecture: str = "amd64") -> tuple[dict, str]:
-        """With a file that says `note`. As an index names it, and the digest of its layer."""
-        files = io.BytesIO()
-        with tarfile.open(fileobj=files, mode="w") as archive:
-            archive.add("/bin/busybox", "bin/busybox")
-            link = tarfile.TarInfo("bin/echo")
-            link.type, link.linkname = tarfile.SYMTYPE, "busybox"
-            archive.addfile(link)
-            about = tarfile.TarInfo("note")
-            about.size = len(note)
-            archive.addfile(about, io.BytesIO(note))
-        platform = {"architecture": architecture, "os": "linux"}
-        word = "pulled" if architecture == "amd64" else "foreign"
-        config = {**platform, "config": {"Entrypoint": ["/bin/echo", word]},
-                  "rootfs": {"type": "layers", "diff_ids": ["sha256:" + hashlib.sha256(files.getvalue()).hexdigest()]}}
-        compressed = subprocess.run([program, "-1", "-c"], input=files.getvalue(), capture_output=True, check=True)
-        layer = {"mediaType": "application/vnd.oci.image.layer.v1.tar+" + program,
-                 **self.put(name, compressed.stdout)}
-        kind = "application/vnd.oci.image.manifest.v1+json"
-        manifest = {"schemaVersion": 2, "mediaType": kind, "layers": [layer],
-                    "config": {"mediaType": "application/vnd.oci.image.config.v1+json",
-                               **self.put(name, json.dumps(config).encode())}}
-        text = json.dumps(manifest).encode()
-        self.call("PUT", f"/v2/{name}/manifests/1", text, kind)
-        return {"mediaType": kind, "digest": "sha256:" + hashlib.sha256(text).hexdigest(), "size": len(text),
-                "platform": platform}, layer["digest"]
-
-    def push_index(self, name: str, tag: str, manifests: list):
-        kind = "application/vnd.oci.image.index.v1+json"
-        index = {"schemaVersion": 2, "mediaType": kind, "manifests": manifests}
-        self.call("PUT", f"/v2/{name}/manifests/{tag}", json.dumps(index).encode(), kind)
-
-    def damage(self, digest: str):
-        place = f"{self.folder}/images/docker/registry/v2/blobs/sha256/{digest[7:9]}/{digest[7:]}/data"
-        with open(place, "r+b") as blob:
-            blob.seek(5000)
-            blob.write(b"damaged")
-
-    def end(self):
-        self.process.kill()
-        self.process.wait()
 
 
 class Node:
