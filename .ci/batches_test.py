@@ -2,12 +2,10 @@
 """Which files batches.py compiles together, and which it keeps apart."""
 
 import os
-import sys
 import tempfile
 import unittest
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import batches  # noqa: E402
+import batches
 
 
 def source(*lines, private=(), space="kp::a"):

@@ -8,9 +8,8 @@ import sys
 import tempfile
 import unittest
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import object_keys  # noqa: E402
-import tidy  # noqa: E402
+import object_keys
+import tidy
 
 
 def rules(path, text):

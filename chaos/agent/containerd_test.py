@@ -15,9 +15,7 @@ import sys
 import tempfile
 from typing import Any
 
-HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path[:0] = [os.path.join(HERE, "../../reference/containers/cri"), os.path.join(HERE, "../../conformance/kubectl")]
 from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import Containerd, Skipped, User, write_image  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402

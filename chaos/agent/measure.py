@@ -12,7 +12,6 @@ import time
 from typing import Any, Callable
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from harness.waiting import wait_until  # noqa: E402
 from undo_test import NODE, ORDERS, Trial, read  # noqa: E402
 

@@ -21,9 +21,7 @@ import tempfile
 import time
 from typing import Any, Optional
 
-HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402

@@ -11,7 +11,9 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, TypeVar
 
-FIXTURE = Path(__file__).resolve().parent.parent.parent / "fixtures/kubeadm"
+from harness.repository import ROOT
+
+FIXTURE = ROOT / "fixtures/kubeadm"
 RELEASE = "1.34.3"
 SETTINGS = {"STACKED_ETCD": "yes", "TOLERANT": "yes", "WORKER_DISK_MIB": "4096", "WORKER_MEMORY_MIB": "2048"}
 PEERS = ("micromamba", "containerd", "runc", "conntrack", "iptables", "etcd", "busybox", "mkfs.ext4", "ip", "cc",

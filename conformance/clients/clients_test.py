@@ -20,7 +20,6 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), "kubectl"))
 from harness.cluster import Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
 

@@ -22,7 +22,6 @@ import yaml
 
 sys.dont_write_bytecode = True
 FOLDER = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(FOLDER, "../../reference/containers/cri"))
 from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import Containerd, Node, Skipped  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402

@@ -16,9 +16,7 @@ import unittest
 from collections.abc import Callable, Iterable
 from typing import Any
 
-HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
 from harness.cluster import Admin, RealCluster  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 

@@ -3,15 +3,12 @@
 
 import argparse
 import json
-import os
 import subprocess
 import sys
 import tempfile
 import unittest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 

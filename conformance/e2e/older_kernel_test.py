@@ -13,7 +13,6 @@ import unittest
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
 from harness.cluster import Cluster  # noqa: E402
 
 OLDER = (sys.executable, "-B", os.path.join(HERE, "..", "..", "fixtures", "older_kernel.py"))

@@ -23,9 +23,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "..", "conformance", "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from ingress_test import open_gateway  # noqa: E402

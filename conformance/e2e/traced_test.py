@@ -5,15 +5,12 @@ It is started in such a container: fixtures/ordinary_container.py traced_test.py
 """
 
 import argparse
-import os
 import shutil
 import subprocess
 import sys
 import unittest
 
-HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, HERE)
 from harness.waiting import wait_until  # noqa: E402
 from rootless_test import NOT_RUN, OfRoot, page  # noqa: E402
 

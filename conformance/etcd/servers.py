@@ -6,15 +6,13 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import urllib.error
 import urllib.request
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../kubectl"))
-from harness.ports import free_ports  # noqa: E402
-from harness.processes import die_with_parent  # noqa: E402
-from harness.waiting import wait_until  # noqa: E402
+from harness.ports import free_ports
+from harness.processes import die_with_parent
+from harness.waiting import wait_until
 
 TIMEOUT = 60
 

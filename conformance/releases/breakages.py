@@ -9,7 +9,9 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import ContextManager, NamedTuple
 
-KUBEADM = Path(__file__).resolve().parent.parent.parent / "fixtures/kubeadm/cluster"
+from harness.repository import ROOT
+
+KUBEADM = ROOT / "fixtures/kubeadm/cluster"
 WORKERS = ("node-1", "node-2")
 POD_TEST = "pods/status/of-a-running-pod"
 SERVICE_TEST = "services/traffic/reaches-all-ready-pods"

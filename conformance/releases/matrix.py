@@ -21,9 +21,9 @@ from typing import Any, Iterator
 
 import yaml
 from breakages import KUBEADM, check_breakages
+from harness.repository import ROOT
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
 CONFIRMED = HERE / "confirmed.txt"
 RELEASES = "1.30.3,1.32.3,1.34.3"
 # The behaviours of these areas that run pods are about the kubelet or the proxy.

@@ -19,14 +19,12 @@ from threading import Thread
 
 import yaml
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-ROOT = os.path.join(HERE, "..", "..", "..")
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.repository import ROOT  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
-LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(ROOT + "/chaos/experiments/*.yaml"))
+LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(f"{ROOT}/chaos/experiments/*.yaml"))
 # The excluded experiments run in agent_test.py and power_cut_test.py.
 ON_PROCESSES = [name for name in LIBRARY if name not in ("node-unreachable", "pod-partition", "store-power-loss")]
 AT_ONCE = 8  # they mostly wait
@@ -146,7 +144,7 @@ class Chaos(ChaosCase):
 
     def test_a_failure_is_told_with_the_faults_that_it_takes(self) -> None:
         path = self.folder + "/own.yaml"
-        with open(ROOT + "/chaos/experiments/pod-loss.yaml", encoding="utf-8") as file:
+        with open(f"{ROOT}/chaos/experiments/pod-loss.yaml", encoding="utf-8") as file:
             text = file.read()
         with open(path, "w", encoding="utf-8") as file:
             file.write(text.replace(">= 1", "== 3") + "  - {fault: kill, target: follower, at: 1s}\n")

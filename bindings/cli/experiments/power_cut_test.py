@@ -13,11 +13,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 import chaos_test
 import yaml
+from harness.repository import ROOT
 
 
 class PowerCut(chaos_test.ChaosCase):
     def test_loses_a_write_however_short_the_stall_is(self):
-        with open(chaos_test.ROOT + "/chaos/experiments/store-power-loss.yaml", encoding="utf-8") as file:
+        with open(f"{ROOT}/chaos/experiments/store-power-loss.yaml", encoding="utf-8") as file:
             spec = yaml.safe_load(file)["spec"]
         spec["faults"][0]["amount"] = "1ms"
         with ThreadPoolExecutor() as threads:

@@ -14,11 +14,12 @@ import yaml
 
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
-from chaos_test import ROOT, ChaosCase  # noqa: E402
+from chaos_test import ChaosCase  # noqa: E402
 from harness.cluster import Admin, Cluster, RealCluster  # noqa: E402
+from harness.repository import ROOT  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
-EXAMPLE = ROOT + "/chaos/experiments/interop/example.yaml"
+EXAMPLE = f"{ROOT}/chaos/experiments/interop/example.yaml"
 IMAGE = f"registry.invalid/kubeproof:test-{os.getpid()}"
 WEB = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
 POD = {"terminationGracePeriodSeconds": 0,

@@ -6,16 +6,13 @@ import datetime
 import functools
 import http.client
 import json
-import os
 import signal
 import subprocess
-import sys
 import tempfile
 from typing import Any, Callable
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../conformance/kubectl"))
-from harness.cluster import Admin, Cluster  # noqa: E402
-from harness.waiting import wait_until  # noqa: E402
+from harness.cluster import Admin, Cluster
+from harness.waiting import wait_until
 
 CORE = "/api/v1/namespaces/default/"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"

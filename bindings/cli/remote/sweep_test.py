@@ -33,9 +33,9 @@ if importlib.util.find_spec("hpack") is None:
     print("not run: needs python3-hpack")
     sys.exit(NOT_RUN)
 from fault_proxy import DELAY_SECONDS, FAULTS, FaultProxy, Injection  # noqa: E402
+from harness.repository import ROOT  # noqa: E402
 from remote_commands import COMMANDS, FILES, Admin, Cluster, Command, first_pod, prepare_shared  # noqa: E402
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
 SERVER_NAME = "api.kubeproof.test"
 NO_VERDICT = (3, 4)
 # The server has not processed these requests, so the client can hide the fault completely.

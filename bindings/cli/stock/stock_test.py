@@ -20,7 +20,6 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "conformance" / "kubectl"))
 from harness.cluster import Admin  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402

@@ -12,30 +12,27 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..")
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(ROOT, "conformance", "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.repository import ROOT  # noqa: E402
 
 API = {"name": "the API answers", "path": "/readyz", "mayFailFor": "2m"}
 # From 1.36 on, new objects must not have addresses with leading zeros.
 OLD_SERVICE = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db"},
                "spec": {"externalIPs": ["192.0.2.010"], "ports": [{"port": 5432}]}}
 # From 1.36 on, the name of a Service may begin with a digit. Once there is one, this test needs a second one.
-NEEDS_NEW_NAMES = f"""
-import os, sys
-sys.path.insert(0, {os.path.join(ROOT, "fixtures")!r})
+NEEDS_NEW_NAMES = """
+import os
 from harness.cluster import Admin
 admin, path = Admin(os.environ["KUBECONFIG"]), "/api/v1/namespaces/default/services"
 with open("steps", "a") as steps:
     print(os.environ["KUBEPROOF_UPGRADE_STEP"], file=steps)
 if admin.call("/version")["minor"] == "36" or len(admin.call(path)["items"]) > 1:
-    admin.call(path, {{"metadata": {{"generateName": "1st-"}}, "spec": {{"ports": [{{"port": 80}}]}}}})
+    admin.call(path, {"metadata": {"generateName": "1st-"}, "spec": {"ports": [{"port": 80}]}})
 """
 # Ends when the API server is away, as an operator does that loses its lease.
-OPERATOR = f"""
-import os, sys, time
-sys.path.insert(0, {os.path.join(ROOT, "fixtures")!r})
+OPERATOR = """
+import os, time
 from harness.cluster import Admin
 admin = Admin(os.environ["KUBECONFIG"])
 try:
@@ -45,6 +42,7 @@ try:
 finally:
     os._exit(7)
 """
+PYTHON = ["env", f"PYTHONPATH={ROOT}/fixtures", sys.executable, "-B"]
 SMALL = ["--nodes=1", "--drain=false", "--pause=50ms"]
 program = ""
 
@@ -163,7 +161,7 @@ class OnProcesses(UpgradeCase):
             list(threads.map(lambda case: case(), cases))
 
     def going_back_breaks_a_test(self) -> None:
-        said = self.upgrade(1, self.experiment("back"), "--to=1.36", *SMALL, "--", sys.executable, "-B", "-c",
+        said = self.upgrade(1, self.experiment("back"), "--to=1.36", *SMALL, "--", *PYTHON, "-c",
                             NEEDS_NEW_NAMES)
         self.assertIn("\nfail: the upgrade works, but the rollback does not: at step 1 back (apiserver-0 from 1.36 to "
                       "1.35): the test: exits with 1; after the rollback, this still fails: the test\n", said)
@@ -173,7 +171,7 @@ class OnProcesses(UpgradeCase):
         self.assertEqual((len(steps), steps[:2]), (9, ["before the upgrade", "apiserver-0 from 1.35 to 1.36"]))
 
     def an_operator_ends(self) -> None:
-        shop = {"name": "shop", "command": [sys.executable, "-B", "-c", OPERATOR]}
+        shop = {"name": "shop", "command": [*PYTHON, "-c", OPERATOR]}
         path = self.experiment("operator", programs=[shop],
                                steadyState=[{"name": "it has started", "command": ["test", "-e", "running"]}])
         self.assertIn("\nfail: at step 1 of 4 (apiserver-0 from 1.36 to 1.37): shop: exited with code 7; after the "

@@ -5,14 +5,12 @@ import json
 import os
 import ssl
 import subprocess
-import sys
 from dataclasses import dataclass
 from typing import Any
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../kubectl"))
-from harness.ports import free_ports  # noqa: E402
-from harness.processes import die_with_parent  # noqa: E402
-from harness.waiting import wait_until  # noqa: E402
+from harness.ports import free_ports
+from harness.processes import die_with_parent
+from harness.waiting import wait_until
 
 __all__ = ["Answer", "Server", "bundled_apiserver", "wait_until"]
 

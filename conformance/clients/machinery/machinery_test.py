@@ -18,11 +18,10 @@ import sys
 import tempfile
 import time
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "../../kubectl"))
-from harness.ports import free_port  # noqa: E402
-from harness.processes import die_with_parent  # noqa: E402
+from harness.ports import free_port
+from harness.processes import die_with_parent
 
+HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = 77
 START_SECONDS = 60
 

@@ -15,7 +15,6 @@ import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.join(HERE, "..", "..", "kubectl"))
 from harness.cluster import RealCluster  # noqa: E402
 
 
@@ -27,8 +26,8 @@ def main() -> int:
         print("not run: needs Go")
         return 77
     with tempfile.TemporaryDirectory(prefix="policies-") as folder:
-        if subprocess.run(["go", "build", "-o", folder, "./..."], cwd=HERE, env={**os.environ, "CGO_ENABLED": "0"},
-                          check=False).returncode != 0:
+        if subprocess.run(["go", "build", "-o", folder, ".", "./pod"], cwd=HERE,
+                          env={**os.environ, "CGO_ENABLED": "0"}, check=False).returncode != 0:
             return 3
         cluster = RealCluster(os.path.abspath(options.kubeproof), "--nodes=2")
         try:

@@ -9,11 +9,9 @@ import tempfile
 import unittest
 import urllib.error
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "conformance" / "kubectl"))
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402

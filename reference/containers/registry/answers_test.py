@@ -17,8 +17,6 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "../../../conformance/kubectl")]
 from harness.processes import die_with_parent  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from odd_answers import CASES  # noqa: E402

@@ -14,8 +14,6 @@ import tempfile
 import time
 
 sys.dont_write_bytecode = True
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [HERE, os.path.join(HERE, "../../../conformance/kubectl")]
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
 from harness.registry import PASSWORD, REGISTRY, USER, Registry  # noqa: E402
