@@ -28,9 +28,8 @@ def seconds_to_heal(trial: Trial, end: Callable[[], None]) -> float:
     assert wait_until(lambda: trial.victim.look() != trial.before, 30), "the fault does not begin"
     start = time.monotonic()
     end()
-    while trial.victim.look() != trial.before:
-        assert time.monotonic() - start < 30, "the fault does not end"
-        time.sleep(0.002)
+    remaining = 30 - (time.monotonic() - start)
+    assert wait_until(lambda: trial.victim.look() == trial.before, remaining, 0.002), "the fault does not end"
     return time.monotonic() - start
 
 

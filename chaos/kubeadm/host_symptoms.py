@@ -13,6 +13,7 @@ from collections.abc import Callable
 from datetime import datetime
 from pathlib import Path
 
+from harness.waiting import poll
 from network_symptoms import get, responds
 from shared_cluster import wait_until
 from subjects import LIBC, Subject, read_process
@@ -55,12 +56,7 @@ def is_paused(subject: Subject) -> bool:
 
 def stays_down(subject: Subject) -> bool:
     """A process that was killed only once would be back within this time."""
-    end = time.monotonic() + 5
-    while was_replaced(subject) and is_silent(subject):
-        if time.monotonic() > end:
-            return True
-        time.sleep(0.2)
-    return False
+    return not poll(lambda: not (was_replaced(subject) and is_silent(subject)), 5, interval_s=0.2)
 
 
 def was_killed(reason: str) -> Symptom:

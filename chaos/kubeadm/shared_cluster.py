@@ -6,12 +6,12 @@ import os
 import shutil
 import subprocess
 import tempfile
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, TypeVar
 
 from harness.repository import ROOT
+from harness.waiting import poll
 
 FIXTURE = ROOT / "fixtures/kubeadm"
 RELEASE = "1.34.3"
@@ -24,10 +24,8 @@ T = TypeVar("T")
 
 def wait_until(what: str, condition: Callable[[], T], timeout_s: float = 120, interval_s: float = 0.2) -> T:
     """Returns the first true result of the condition."""
-    deadline = time.monotonic() + timeout_s
-    while not (result := condition()):
-        assert time.monotonic() < deadline, f"timed out after {timeout_s:g} s waiting until {what}"
-        time.sleep(interval_s)
+    result = poll(condition, timeout_s, interval_s)
+    assert result, f"timed out after {timeout_s:g} s waiting until {what}"
     return result
 
 

@@ -2,9 +2,9 @@
 
 import re
 import select
-import time
 
 from case import Pair
+from harness.waiting import wait_until
 
 
 class Keys(Pair):
@@ -123,9 +123,7 @@ class Keys(Pair):
             yield server.ctl("lease", "grant", "1").out  # gets the shortest time there is
             short = server.ctl("lease", "grant", "6").out
             yield server.ctl("put", "gone", "v", "--lease=" + short.split()[1])
-            deadline = time.monotonic() + 20
-            while server.ctl("get", "gone").out and time.monotonic() < deadline:
-                time.sleep(0.1)
+            wait_until(lambda: not server.ctl("get", "gone").out, 20, interval_s=0.1)
             yield server.ctl("get", "gone"), server.ctl("lease", "list")
         self.same(scenario)
 
@@ -174,11 +172,8 @@ def readable(stream):
 
 
 def wait(condition):
-    deadline = time.monotonic() + 30
-    while not condition():
-        if time.monotonic() > deadline:
-            raise AssertionError("it never happened")
-        time.sleep(0.1)
+    if not wait_until(condition, 30, interval_s=0.1):
+        raise AssertionError("it never happened")
 
 
 def ages(text):

@@ -1,7 +1,6 @@
 """A client inside of a pod, which knows nothing but what every pod has: variables, a token, a certificate."""
 
 import re
-import time
 
 from harness.kubectl import KubectlCase
 from harness.waiting import wait_until
@@ -41,10 +40,9 @@ class Inside(KubectlCase):
     def run_pod(self, name):
         """What it said in the end."""
         self.k("create -f -", stdin=POD.format(name=name, program=self.program.path))
-        deadline = time.monotonic() + 30
-        while self.k(f"get pod {name} -o jsonpath={{.status.phase}}") not in ("Succeeded", "Failed"):
-            self.assertLess(time.monotonic(), deadline, "the pod does not end")
-            time.sleep(0.1)
+        phase = f"get pod {name} -o jsonpath={{.status.phase}}"
+        self.assertTrue(wait_until(lambda: self.k(phase) in ("Succeeded", "Failed"), 30, interval_s=0.1),
+                        "the pod does not end")
         return self.k(f"logs {name}")
 
     def test_reads_the_api_as_its_account(self):

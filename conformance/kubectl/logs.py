@@ -1,8 +1,8 @@
 """logs, of containers that really run."""
 
-import time
 
 from harness.kubectl import KubectlCase
+from harness.waiting import wait_until
 
 POD = """
 apiVersion: v1
@@ -36,10 +36,9 @@ class Logs(KubectlCase):
     def start(self, name, lines, every):
         """Returns once the containers have begun."""
         self.k("create -f -", stdin=POD.format(name=name, lines=lines, every=every))
-        deadline = time.monotonic() + 30
-        while self.run_kubectl(f"logs {name} -c main").code or self.run_kubectl(f"logs {name} -c other").code:
-            self.assertLess(time.monotonic(), deadline, "the containers do not start")
-            time.sleep(0.1)
+        commands = [f"logs {name} -c main", f"logs {name} -c other"]
+        self.assertTrue(wait_until(lambda: not any(self.run_kubectl(each).code for each in commands), 30,
+                                   interval_s=0.1), "the containers do not start")
 
     def test_logs(self):
         self.start("p", lines=40, every="50ms")
@@ -59,9 +58,7 @@ class Logs(KubectlCase):
 
     def test_logs_of_the_run_before(self):
         self.k("create -f -", stdin=RESTARTING)
-        deadline = time.monotonic() + 60
-        while self.run_kubectl("logs again").out != "run 2\n":
-            self.assertLess(time.monotonic(), deadline, "the container does not restart")
-            time.sleep(0.2)
+        self.assertTrue(wait_until(lambda: self.run_kubectl("logs again").out == "run 2\n", 60, interval_s=0.2),
+                        "the container does not restart")
         self.assertEqual("run 1\n", self.k("logs again --previous"))
         self.becomes("1", lambda: self.field("pod/again", ".status.containerStatuses[0].restartCount"))

@@ -8,10 +8,10 @@ import re
 import signal
 import socket
 import subprocess
-import time
 import urllib.request
 
 from harness.kubectl import TIMEOUT, KubectlCase
+from harness.waiting import wait_until
 
 POD = """
 apiVersion: v1
@@ -58,10 +58,7 @@ class RunningPod(KubectlCase):
         return subprocess.Popen(self.arguments(command), cwd=self.cluster.home, env=self.environment, **options)
 
     def eventually(self, what, holds):
-        deadline = time.monotonic() + 20
-        while not holds():
-            self.assertLess(time.monotonic(), deadline, what)
-            time.sleep(0.1)
+        self.assertTrue(wait_until(holds, 20, interval_s=0.1), what)
 
 
 class Streams(RunningPod):

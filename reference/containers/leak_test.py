@@ -17,6 +17,8 @@ import sys
 import tempfile
 import time
 
+from harness.waiting import wait_until
+
 SKIPPED = 77
 PATIENCE = 60
 
@@ -64,12 +66,7 @@ def left_over(folder: str) -> list:
 
 def await_nothing(what, patience: float = PATIENCE):
     """What is still there at the end."""
-    end = time.monotonic() + patience
-    left = what()
-    while left and time.monotonic() < end:
-        time.sleep(0.05)
-        left = what()
-    return left
+    return [] if wait_until(lambda: not what(), patience) else what()
 
 
 class Cluster:

@@ -9,9 +9,10 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 from pathlib import Path
+
+from harness.waiting import wait_until
 
 program = ""
 EKS = "arn:aws:eks:eu-west-1:111122223333:cluster/shop"
@@ -272,9 +273,7 @@ class Kubelet(Case):
         self.assertIn("no kubelet has created", self.expect(2, *self.kubelet("a")))
         self.write("root/pod-supervisor")  # as a kubelet of an earlier release leaves it
         first = self.start(*self.kubelet("a"))
-        deadline = time.monotonic() + 240
-        while orphan.exists() and first.poll() is None and time.monotonic() < deadline:
-            time.sleep(0.05)
+        wait_until(lambda: not orphan.exists() or first.poll() is not None, 240)
         self.assertFalse(orphan.exists())
         self.assertIn("another kubelet is running in root", self.expect(2, *self.kubelet("b")))
         self.assertEqual([path.read_text() for path in mine], ["mine"] * 3)

@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from essence import essence, without_varying
-from server import Answer, Server, wait_until
+from harness.waiting import wait_until
+from server import Answer, Server
 
 DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 POLICIES = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies"

@@ -12,7 +12,7 @@ from harness.ports import free_ports
 from harness.processes import die_with_parent
 from harness.waiting import wait_until
 
-__all__ = ["Answer", "Server", "bundled_apiserver", "wait_until"]
+__all__ = ["Answer", "Server", "bundled_apiserver"]
 
 START_SECONDS = 120
 # Each token is the name of its user.

@@ -16,10 +16,10 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 
 from harness.ports import free_port
 from harness.processes import die_with_parent
+from harness.waiting import wait_until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = 77
@@ -73,11 +73,10 @@ class Servers:
             config.write(f"""{{"clusters": [{{"name": "x", "cluster": {{"server": "http://127.0.0.1:{port}"}}}}],
               "users": [{{"name": "x", "user": {{}}}}], "current-context": "x",
               "contexts": [{{"name": "x", "context": {{"cluster": "x", "user": "x"}}}}]}}""")
-        deadline = time.monotonic() + START_SECONDS
-        while not os.path.exists(self.path("theirs")):
-            if time.monotonic() > deadline or any(process.poll() is not None for process in self.processes):
-                raise RuntimeError("the servers do not come up: " + self.logs())
-            time.sleep(0.05)
+        wait_until(lambda: os.path.exists(self.path("theirs"))
+                   or any(process.poll() is not None for process in self.processes), START_SECONDS)
+        if not os.path.exists(self.path("theirs")):
+            raise RuntimeError("the servers do not come up: " + self.logs())
         return self
 
     def __exit__(self, *_):
