@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """An experiment on the bundled cluster as if it were somebody else's: by its kubeconfig and by agents on its nodes."""
 
-import argparse
 import contextlib
 import json
 import os
@@ -19,6 +18,7 @@ import yaml
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 NAMESPACE = "/api/v1/namespaces/kubeproof-agents"
@@ -362,11 +362,9 @@ class OnThisMachine(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     if os.geteuid() != 0:
-        print("not run: needs root")
-        sys.exit(77)
+        not_run("needs root")
     unittest.main(argv=[sys.argv[0], *rest])

@@ -4,7 +4,6 @@
 Exits with 77 where containerd cannot run.
 """
 
-import argparse
 import contextlib
 import json
 import os
@@ -19,6 +18,7 @@ sys.dont_write_bytecode = True
 from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import Containerd, Skipped, User, write_image  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 IMAGE = "docker.io/library/agent:1"
@@ -93,8 +93,7 @@ def check(program: str, kubectl: str, containerd: Containerd) -> None:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     program = os.path.realpath(parser.parse_args().kubeproof)
     kubectls = find_programs(os.path.join(os.path.dirname(program), "kubectl-of-debian"))
     folder = tempfile.mkdtemp(prefix="containerd-test-")
@@ -109,8 +108,7 @@ def main() -> int:
             stack.callback(containerd.end)
             check(program, kubectls[-1].path, containerd)
     except Skipped as why:
-        print(f"not run: {why}")
-        return 77
+        not_run(str(why))
     finally:
         shutil.rmtree(folder, ignore_errors=True)
     return 0

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Prints what an agent takes at rest, and how soon a target is healed. Nothing asserts these figures. Needs root."""
 
-import argparse
 import json
 import os
 import signal
@@ -12,6 +11,7 @@ import time
 from typing import Any, Callable
 
 sys.dont_write_bytecode = True
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from undo_test import NODE, ORDERS, Trial, read  # noqa: E402
 
@@ -72,8 +72,7 @@ def after_a_stop(trial: Trial, program: str, name: str, fault: dict[str, Any]) -
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser(description=__doc__)
     program = os.path.abspath(parser.parse_args().kubeproof)
     print(f"load average: {os.getloadavg()[0]:.1f}")
     trial = Trial(program, 1)

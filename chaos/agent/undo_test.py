@@ -24,6 +24,7 @@ from typing import Any, Optional
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 GROUPS = "/sys/fs/cgroup"
@@ -287,8 +288,7 @@ def main() -> int:
             print(tables_here(), flush=True)
         return 0
     if os.geteuid() != 0:
-        print("not run: needs root")
-        return 77
+        not_run("needs root")
     trial = Trial(os.path.abspath(options.kubeproof), options.seed)
     try:
         trial.each_fault_works()

@@ -12,6 +12,7 @@ import traceback
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+from harness.script import not_run  # noqa: E402
 from shared_cluster import Case, Cluster, existing_cluster, missing_peers, new_cluster  # noqa: E402
 
 
@@ -47,8 +48,7 @@ def main() -> int:
         print("\n".join(names))
         return 0
     if missing := missing_peers():
-        print(f"not run: a kubeadm cluster needs {', '.join(missing)}")
-        return 77
+        not_run(f"a kubeadm cluster needs {', '.join(missing)}")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     program = options.kubeproof.resolve()
     with existing_cluster(options.cluster.resolve(), program) if options.cluster else new_cluster(program) as cluster:

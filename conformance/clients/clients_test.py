@@ -8,7 +8,6 @@ is compiled for --only, and runs each time from then on: packages and programs a
 Exits 0 (passed), 1, or 77 when none was run.
 """
 
-import argparse
 import concurrent.futures
 import filecmp
 import os
@@ -22,10 +21,10 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 from harness.cluster import Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import NOT_RUN, argument_parser, not_run  # noqa: E402
 
 POD = os.path.join(HERE, "pod.json")
 OPERATORS = os.path.join(HERE, "operators.py")
-SKIPPED = 77
 # For the packages of a language, and for one program.
 PACKAGES_SECONDS = 90
 COMPILER_SECONDS = 1800
@@ -204,8 +203,7 @@ class Clients:
 
 
 def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--folder", required=True, help="for packages")
     parser.add_argument("--only", default="", help="part of a name, such as java-fabric8 or go")
     options = parser.parse_args()
@@ -215,8 +213,7 @@ def main():
     except RuntimeError as error:
         if "no real containers on this host" not in str(error):
             raise
-        print(f"not run: {error}")
-        return SKIPPED
+        not_run(str(error))
     clients = Clients(options, cluster)
     try:
         clients.try_all([language(folder) for language in (Java, Python, JavaScript, Go, Rust, Helm)])
@@ -227,7 +224,7 @@ def main():
     print(f"{clients.passed} passed, {clients.failed} failed")
     if clients.failed or left:
         return 1
-    return 0 if clients.passed else SKIPPED
+    return 0 if clients.passed else NOT_RUN
 
 
 if __name__ == "__main__":

@@ -25,9 +25,9 @@ FOLDER = os.path.dirname(os.path.abspath(__file__))
 from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import Containerd, Node, Skipped  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
+from harness.script import not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
-SKIPPED = 77
 TESTPOD = "kubeproof/testpod"
 LOOKER = "docker.io/library/looker:1"
 
@@ -226,8 +226,7 @@ def main() -> int:
                           "needs")
         return run(program, kubectls[-1].path, folder, sys.argv[2:])
     except Skipped as why:
-        print(f"not run: {why}")
-        return SKIPPED
+        not_run(str(why))
     finally:
         shutil.rmtree(folder, ignore_errors=True)
 

@@ -4,7 +4,6 @@
 The machine is a network namespace of the test's own, with a resolver that knows every name.
 """
 
-import argparse
 import ctypes
 import http.client
 import itertools
@@ -21,6 +20,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 Object = dict[str, Any]
@@ -130,11 +130,9 @@ def move_to_own_machine() -> bool:
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     if not move_to_own_machine():
-        print("not run: needs root, namespaces and real containers")
-        sys.exit(77)
+        not_run("needs root, namespaces and real containers")
     unittest.main(argv=[sys.argv[0], *rest])

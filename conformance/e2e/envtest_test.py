@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """The programs of `kubeproof envtest`, started as controller-runtime (Go) and kube-api-test (Java) start them."""
 
-import argparse
 import glob
 import json
 import os
@@ -20,6 +19,7 @@ import urllib.request
 sys.dont_write_bytecode = True
 from harness.ports import free_port  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 program = ""
@@ -247,8 +247,7 @@ def measure(rounds):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--measure", type=int, metavar="ROUNDS", help="only print how long a start takes")
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Real containers behind Ingresses and a Gateway of `kubeproof up`, reached from this machine by curl and Chromium."""
 
-import argparse
 import base64
 import http.client
 import os
@@ -16,6 +15,8 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.doctor import has_real_containers  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 Object = dict[str, Any]
@@ -276,14 +277,11 @@ class Ingresses(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
-    if subprocess.run([program, "doctor"], capture_output=True, check=False).returncode != 0 \
-            or not shutil.which("curl") or not shutil.which("openssl"):
-        print("this needs real containers, curl and openssl")
-        sys.exit(77)
+    if not has_real_containers(program) or not shutil.which("curl") or not shutil.which("openssl"):
+        not_run("needs real containers, curl and openssl")
     for missing in EXTERNAL.keys() - INSTALLED:
         print(f"not run: the tests of {missing} (package {EXTERNAL[missing]})")
     unittest.main(argv=[sys.argv[0], *rest])

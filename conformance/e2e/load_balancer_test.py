@@ -4,7 +4,6 @@
 The machine is a network namespace of the test's own.
 """
 
-import argparse
 import collections
 import ctypes
 import http.client
@@ -18,6 +17,8 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.doctor import has_real_containers  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 Object = dict[str, Any]
@@ -231,13 +232,11 @@ class LoadBalancers(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     if ctypes.CDLL(None).unshare(CLONE_NEWNET) != 0 \
             or subprocess.run(["ip", "link", "set", "lo", "up"], check=False).returncode != 0 \
-            or subprocess.run([program, "doctor"], capture_output=True, check=False).returncode != 0:
-        print("not run: needs root, network namespaces and real containers")
-        sys.exit(77)
+            or not has_real_containers(program):
+        not_run("needs root, network namespaces and real containers")
     unittest.main(argv=[sys.argv[0], *rest])

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Simulated nodes at scale: many in one process, made by manifests, and pods that follow rules."""
 
-import argparse
 import json
 import subprocess
 import sys
@@ -10,6 +9,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 NODES = 150
@@ -151,8 +151,7 @@ class Rules(unittest.TestCase):
 
 def main():
     global program
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     arguments, rest = parser.parse_known_args()
     program = arguments.kubeproof
     return 0 if unittest.main(argv=[sys.argv[0], *rest], exit=False).result.wasSuccessful() else 1

@@ -14,6 +14,7 @@ import unittest
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 from harness.cluster import Cluster  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 
 OLDER = (sys.executable, "-B", os.path.join(HERE, "..", "..", "fixtures", "older_kernel.py"))
 OLDEST = "4.18"  # of the distributions of the last six years
@@ -62,8 +63,7 @@ class OlderKernel(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--containers", required=True)
     arguments, others = parser.parse_known_args()
     unittest.main(argv=[sys.argv[0], *others])

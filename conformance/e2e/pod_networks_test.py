@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Real pods of `kubeproof up` on networks of CNI plugins, and with further interfaces."""
 
-import argparse
 import json
 import os
 import subprocess
@@ -13,6 +12,7 @@ from typing import Any
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 Object = dict[str, Any]
@@ -20,7 +20,6 @@ CORE = "/api/v1/namespaces/default"
 DEFINITIONS = "/apis/k8s.cni.cncf.io/v1/namespaces/default/network-attachment-definitions"
 NETWORKS = "k8s.v1.cni.cncf.io/networks"
 STATUS = "k8s.v1.cni.cncf.io/network-status"
-NOT_RUN = 77
 program = ""
 
 # On the wire between the nodes, with the addresses that pods ask for.
@@ -104,11 +103,9 @@ def has_what_it_needs() -> bool:
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser(description=__doc__)
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     if not has_what_it_needs():
-        print("not run: it needs root, macvlan in the kernel, and containernetworking-plugins")
-        sys.exit(NOT_RUN)
+        not_run("it needs root, macvlan in the kernel, and containernetworking-plugins")
     unittest.main(argv=[sys.argv[0], *rest])

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Clusters with real containers of a user who is not root, in namespaces of his own."""
 
-import argparse
 import contextlib
 import ctypes
 import hashlib
@@ -25,12 +24,12 @@ import urllib.request
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from ingress_test import open_gateway  # noqa: E402
 
 USER = "65534"
 AS_USER = ("setpriv", "--reuid=" + USER, "--regid=" + USER, "--clear-groups", "--inh-caps=-all")
-NOT_RUN = 77
 LIBC = ctypes.CDLL(None)
 CLONE_NEWNET = 0x40000000
 program = ""
@@ -209,13 +208,11 @@ class Egress(unittest.TestCase):
 
 def main():
     global program
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     arguments, rest = parser.parse_known_args()
     for need in ("kubectl", "setpriv", "slirp4netns"):
         if shutil.which(need) is None:
-            print(f"not run: {need} is not installed")
-            return NOT_RUN
+            not_run(f"{need} is not installed")
     with tempfile.TemporaryDirectory() as folder:
         os.chmod(folder, 0o755)
         program = shutil.copy(arguments.kubeproof, folder)  # where another user may read it

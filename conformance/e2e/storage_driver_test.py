@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """A storage driver (CSI) that is a process of its own, with a cluster of real containers."""
 
-import argparse
 import os
 import shutil
 import signal
@@ -12,6 +11,8 @@ import unittest
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.doctor import has_real_containers  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 DRIVER = "folder.csi.kubeproof.dev"
@@ -161,11 +162,9 @@ class MountedVolume(DriverCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
-    if os.geteuid() != 0 or subprocess.run([program, "doctor"], capture_output=True, check=False).returncode != 0:
-        print("this needs root and real containers")
-        sys.exit(77)
+    if os.geteuid() != 0 or not has_real_containers(program):
+        not_run("needs root and real containers")
     unittest.main(argv=[sys.argv[0], *rest])

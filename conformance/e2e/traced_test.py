@@ -4,15 +4,15 @@
 It is started in such a container: fixtures/ordinary_container.py traced_test.py --kubeproof PROGRAM
 """
 
-import argparse
 import shutil
 import subprocess
 import sys
 import unittest
 
 sys.dont_write_bytecode = True
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
-from rootless_test import NOT_RUN, OfRoot, page  # noqa: E402
+from rootless_test import OfRoot, page  # noqa: E402
 
 program = ""
 SERVER = "echo hello > /tmp/index.html; echo began; exec httpd -f -p 80 -h /tmp"
@@ -40,17 +40,14 @@ class Traced(unittest.TestCase):
 
 def main() -> int:
     global program
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     arguments, rest = parser.parse_known_args()
     program = arguments.kubeproof
     if shutil.which("kubectl") is None:
-        print("not run: kubectl is not installed")
-        return NOT_RUN
+        not_run("kubectl is not installed")
     verdict = subprocess.run([program, "doctor"], stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()[-1]
     if "by tracing" not in verdict:
-        print(f"not run: {verdict}")
-        return NOT_RUN
+        not_run(verdict)
     return 0 if unittest.main(argv=[sys.argv[0], *rest], exit=False).result.wasSuccessful() else 1
 
 

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """`kubeproof up --watch-crds`: the kinds of a folder are served, also after its files have changed."""
 
-import argparse
 import os
 import shutil
 import sys
@@ -11,6 +10,7 @@ import urllib.error
 
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 DEFINITION = """apiVersion: apiextensions.k8s.io/v1
@@ -73,8 +73,7 @@ class WatchCrds(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

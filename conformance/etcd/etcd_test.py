@@ -7,7 +7,6 @@ and what both say is compared.
 Exits 0 (passed), 1, or 77 when etcd or etcdctl are not installed (packages etcd-server and etcd-client).
 """
 
-import argparse
 import concurrent.futures
 import os
 import shutil
@@ -23,10 +22,10 @@ import reading_writing  # noqa: E402
 import running  # noqa: E402
 import security  # noqa: E402
 from case import Pair  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 
 # The programs wait more than they work.
 THREADS = 4
-SKIPPED = 77
 
 
 class ParallelSuite(unittest.TestSuite):
@@ -46,14 +45,12 @@ def cases(kubeproof):
 
 
 def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--only", default="")
     parser.add_argument("-v", action="store_true")
     options = parser.parse_args()
     if not shutil.which("etcd") or not shutil.which("etcdctl"):
-        print("not run: etcd and etcdctl are in the packages etcd-server and etcd-client")
-        return SKIPPED
+        not_run("etcd and etcdctl are in the packages etcd-server and etcd-client")
     suite = ParallelSuite(test for test in cases(os.path.realpath(options.kubeproof)) if options.only in test.id())
     return 0 if unittest.TextTestRunner(verbosity=2 if options.v else 1).run(suite).wasSuccessful() else 1
 

@@ -4,7 +4,6 @@
     by_hand_test.py --kubeproof PROGRAM
 """
 
-import argparse
 import base64
 import glob
 import http.server
@@ -21,7 +20,9 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from by_hand import ByHand  # noqa: E402
+from harness.doctor import has_real_containers  # noqa: E402
 from harness.ports import free_port, free_ports  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 UNIT = os.path.join(os.path.dirname(os.path.abspath(__file__)),
@@ -191,7 +192,7 @@ class KubeletUnit(unittest.TestCase):
     """RM-2.1-12, RM-2.1-16, RM-2.2-05, RM-3.1-08"""
 
     def setUp(self) -> None:
-        if os.geteuid() != 0 or subprocess.run([program, "doctor"], capture_output=True, check=False).returncode != 0:
+        if os.geteuid() != 0 or not has_real_containers(program):
             self.skipTest("this needs root and real containers")
         self.root = os.path.join(plane.folder, "root")
         os.makedirs(self.root + "/etc/kubernetes/manifests")
@@ -253,8 +254,7 @@ class KubeletUnit(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

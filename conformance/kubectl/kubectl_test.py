@@ -8,7 +8,6 @@ etcd, where there is one. Exits 0 (passed), 1, or 77 when
 there is no kubectl at all.
 """
 
-import argparse
 import concurrent.futures
 import os
 import sys
@@ -35,12 +34,12 @@ import streams  # noqa: E402
 import workloads  # noqa: E402
 from harness.cluster import Cluster  # noqa: E402
 from harness.kubectl import KubectlCase, find_programs  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.stock_etcd import StockEtcd  # noqa: E402
 
 BASELINE = (1, 32)
 # The programs wait more than they work.
 THREADS = 4
-SKIPPED = 77
 
 
 class ParallelSuite(unittest.TestSuite):
@@ -131,8 +130,7 @@ def run(programs, options, kubeproof, clusters):
 
 
 def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--only", default="")
     parser.add_argument("--keep", action="store_true", help="the cluster, until Enter")
     parser.add_argument("-v", action="store_true")
@@ -140,8 +138,7 @@ def main():
     program = os.path.realpath(options.kubeproof)
     programs = find_programs(os.path.join(os.path.dirname(program), "kubectl-of-debian"))
     if not programs:
-        print("not run: no kubectl; the package kubernetes-client has one")
-        return SKIPPED
+        not_run("no kubectl; the package kubernetes-client has one")
     print(f"{len(programs)} kubectl: " + ", ".join("%d.%d (%s)" % (*p.version, p.path) for p in programs), flush=True)
 
     clusters, left = [], []

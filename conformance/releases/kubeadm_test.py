@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Runs the default `kubeproof conform` on a kubeadm cluster of the newest release, and then with a broken runtime."""
 
-import argparse
 import json
 import os
 import shutil
@@ -12,6 +11,7 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 from breakages import BREAKAGES, KUBEADM, Lab, broken_runtime, named_causes  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from matrix import RELEASES, kubeadm_cluster  # noqa: E402
 
 PEERS = ("micromamba", "go", "containerd", "runc", "conntrack", "iptables", "busybox", "ip", "cc",
@@ -19,14 +19,12 @@ PEERS = ("micromamba", "go", "containerd", "runc", "conntrack", "iptables", "bus
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser(description=__doc__)
     parser.add_argument("--etcd", default="", help="default: built with Go")
     options = parser.parse_args()
     program = os.path.realpath(options.kubeproof)
     if missing := ["root"] * (os.geteuid() != 0) + [peer for peer in PEERS if not shutil.which(peer)]:
-        print(f"not run: a kubeadm cluster needs {', '.join(missing)}")
-        return 77
+        not_run(f"a kubeadm cluster needs {', '.join(missing)}")
     with tempfile.TemporaryDirectory(prefix="conform-kubeadm-") as out, \
             kubeadm_cluster(program, RELEASES.split(",")[-1], options.etcd, False) as cluster:
         code = subprocess.call([KUBEADM, "run", cluster, program, "conform", f"--kubeconfig={cluster}/kubeconfig",

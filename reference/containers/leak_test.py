@@ -17,9 +17,9 @@ import sys
 import tempfile
 import time
 
+from harness.script import not_run
 from harness.waiting import wait_until
 
-SKIPPED = 77
 PATIENCE = 60
 
 
@@ -121,8 +121,7 @@ def main() -> int:
     options = parser.parse_args()
     told = subprocess.run([options.program, "doctor"], stdout=subprocess.PIPE, text=True, check=True).stdout
     if "runs real containers here" not in told:
-        print(f"not run: this host has no real containers\n{told}")
-        return SKIPPED
+        not_run(f"this host has no real containers\n{told}")
     with tempfile.TemporaryDirectory(prefix="kubeproof-leak-") as folder:
         cluster = Cluster(options.program, folder)
         try:

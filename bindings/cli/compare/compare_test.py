@@ -2,7 +2,6 @@
 """`kubeproof compare` as people use it: two clusters of `kubeproof up`, one of them with a deliberate bug where the
 build has some, one cluster behind both kubeconfigs, servers that do not answer or refuse, Ctrl-C and a kill."""
 
-import argparse
 import json
 import os
 import re
@@ -19,6 +18,7 @@ import urllib.request
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 MUTANT = "apply-always-forces"
@@ -238,8 +238,7 @@ class ClustersThatDiffer(Pair):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     Pair.program = os.path.realpath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

@@ -2,7 +2,6 @@
 """`kubeproof conform --kubeconfig` as people use it: on servers of every kind, by every kind of kubeconfig, on a
 cluster of `kubeproof up` as a stranger, interrupted and killed."""
 
-import argparse
 import http.client
 import http.server
 import json
@@ -20,6 +19,7 @@ import unittest
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from test_front import Front, creates, refusal  # noqa: E402
 
@@ -457,8 +457,7 @@ class Stranger(Conform):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     PROGRAM = os.path.realpath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

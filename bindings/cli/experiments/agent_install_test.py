@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """`kubeproof agent install`, `status` and `uninstall` on simulated nodes. The test writes the agents' Leases."""
 
-import argparse
 import datetime
 import json
 import os
@@ -19,6 +18,7 @@ import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.registry import Registry  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 AGENTS = "/namespaces/kubeproof-agents"
@@ -140,8 +140,7 @@ class Install(ChaosCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     chaos_test.program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

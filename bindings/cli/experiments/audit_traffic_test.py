@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """`chaos audit` on real containers claims only what its traffic can show."""
 
-import argparse
 import json
 import os
 import subprocess
@@ -13,6 +12,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 SERVER = {"image": "kubeproof/testpod", "args": ["http"]}
@@ -77,11 +77,9 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     chaos_test.program = os.path.abspath(options.kubeproof)
     if os.geteuid() != 0:
-        print("not run: needs root")
-        sys.exit(77)
+        not_run("needs root")
     unittest.main(argv=[sys.argv[0], *rest])

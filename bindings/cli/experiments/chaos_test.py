@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """`kubeproof chaos` in the simulator, on local processes, and on a cluster that it knows by a kubeconfig only."""
 
-import argparse
 import glob
 import json
 import os
@@ -22,6 +21,7 @@ import yaml
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.repository import ROOT  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 LIBRARY = sorted(os.path.basename(path)[:-5] for path in glob.glob(f"{ROOT}/chaos/experiments/*.yaml"))
@@ -480,8 +480,7 @@ class OnSomebodysCluster(ChaosCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

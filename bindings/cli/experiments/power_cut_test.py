@@ -5,7 +5,6 @@ No other test may run at the same time. When a container reaches its memory limi
 pages of all disks, and a cut then has nothing to lose.
 """
 
-import argparse
 import os
 import sys
 import unittest
@@ -14,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 import chaos_test
 import yaml
 from harness.repository import ROOT
+from harness.script import argument_parser
 
 
 class PowerCut(chaos_test.ChaosCase):
@@ -29,8 +29,7 @@ class PowerCut(chaos_test.ChaosCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     chaos_test.program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

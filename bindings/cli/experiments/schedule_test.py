@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """What `kubeproof chaos schedule` prints, on the bundled cluster; and files of other tools from end to end."""
 
-import argparse
 import json
 import os
 import re
@@ -17,6 +16,7 @@ import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
 from harness.cluster import Admin, Cluster, RealCluster  # noqa: E402
 from harness.repository import ROOT  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 EXAMPLE = f"{ROOT}/chaos/experiments/interop/example.yaml"
@@ -173,8 +173,7 @@ class Schedules(ChaosCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     chaos_test.program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """`kubeproof chaos init`, `--target`, and `chaos audit` on the bundled cluster."""
 
-import argparse
 import contextlib
 import json
 import os
@@ -16,6 +15,7 @@ sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
 from harness.cluster import Admin, Cluster, RealCluster  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 CORE = "/api/v1/namespaces/shop/"
@@ -202,8 +202,7 @@ class Traffic(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     chaos_test.program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

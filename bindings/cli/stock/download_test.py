@@ -3,7 +3,6 @@
 
 The binaries are scripts that report a version and otherwise exit with 7, so no cluster starts.
 """
-import argparse
 import base64
 import contextlib
 import hashlib
@@ -21,6 +20,8 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+
+from harness.script import argument_parser
 
 BINARIES = ["kube-apiserver", "kube-controller-manager", "kube-proxy", "kube-scheduler", "kubelet"]
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
@@ -306,8 +307,7 @@ class Downloads(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.realpath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

@@ -4,7 +4,6 @@
 Exits with 77 where a release cannot be installed, or stock kubelets cannot run.
 """
 
-import argparse
 import contextlib
 import glob
 import json
@@ -22,6 +21,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 from harness.cluster import Admin  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import NOT_RUN, argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 RELEASE = "1.34.3"
@@ -36,7 +36,7 @@ program = ""
 
 def not_run(why):
     print("not run:", why, flush=True)
-    os._exit(77)
+    os._exit(NOT_RUN)
 
 
 def pod(name, *args):
@@ -354,8 +354,7 @@ class Kubelets(Stock):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     known, rest = parser.parse_known_args()
     program = os.path.abspath(known.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

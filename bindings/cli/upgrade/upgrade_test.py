@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """`kubeproof upgrade` in the simulator, on local processes, and beside a cluster that the test upgrades itself."""
 
-import argparse
 import json
 import os
 import shutil
@@ -15,6 +14,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.repository import ROOT  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 
 API = {"name": "the API answers", "path": "/readyz", "mayFailFor": "2m"}
 # From 1.36 on, new objects must not have addresses with leading zeros.
@@ -226,8 +226,7 @@ class OnProcesses(UpgradeCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

@@ -4,7 +4,6 @@
     access_webhook_test.py --kubeproof PROGRAM [--program KUBE_APISERVER]
 """
 
-import argparse
 import http.server
 import json
 import os
@@ -13,6 +12,7 @@ import tempfile
 import threading
 from typing import Any
 
+from harness.script import argument_parser
 from server import Server, bundled_apiserver
 
 NAMESPACE = "/api/v1/namespaces/default"
@@ -41,8 +41,7 @@ class Reviewer(http.server.BaseHTTPRequestHandler):
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--program")
     options = parser.parse_args()
     reviewer = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Reviewer)

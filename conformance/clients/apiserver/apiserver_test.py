@@ -7,7 +7,6 @@ The answers of kube-apiserver are in answers.jsonl; --record asks that program a
 known.yaml says, or 1.
 """
 
-import argparse
 import difflib
 import glob
 import json
@@ -19,6 +18,7 @@ from typing import Any
 import yaml
 
 from case import Case
+from harness.script import argument_parser
 from server import Server, bundled_apiserver
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -78,8 +78,7 @@ def compare(theirs: Answers, ours: Answers) -> int:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--only")
     parser.add_argument("--record")
     options = parser.parse_args()

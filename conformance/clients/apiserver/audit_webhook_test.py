@@ -4,7 +4,6 @@
     audit_webhook_test.py --kubeproof PROGRAM [--program KUBE_APISERVER]
 """
 
-import argparse
 import http.server
 import json
 import os
@@ -14,6 +13,7 @@ import threading
 import time
 from typing import Any
 
+from harness.script import argument_parser
 from server import Server, bundled_apiserver
 
 MAPS = "/api/v1/namespaces/default/configmaps"
@@ -48,8 +48,7 @@ def observe(server: Server) -> dict[str, Any]:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--program")
     options = parser.parse_args()
     receiver = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver)

@@ -4,7 +4,6 @@
 Exits with 0 when all tests pass, 1 when some fail, and 77 when it was not run. The first run compiles for minutes.
 """
 
-import argparse
 import os
 import re
 import shutil
@@ -17,9 +16,10 @@ import yaml
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, RealCluster  # noqa: E402
+from harness.doctor import has_real_containers  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
-NOT_RUN = 77
 MODULE = "sigs.k8s.io/gateway-api"
 CLASSES = "/apis/gateway.networking.k8s.io/v1/gatewayclasses"
 # Without optimisation, which halves the time to compile.
@@ -73,24 +73,21 @@ def summarize(report: str) -> None:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, epilog="Other flags go to the suite, such as -run-test=NAME.")
-    parser.add_argument("--kubeproof", required=True, metavar="PROGRAM")
+    parser = argument_parser(description=__doc__, epilog="Other flags go to the suite, such as -run-test=NAME.")
     parser.add_argument("--log", metavar="FILE", help="for the output of the suite (gateway-suite.log beside PROGRAM)")
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     log = options.log or os.path.join(os.path.dirname(program), "gateway-suite.log")
-    has_containers = subprocess.run([program, "doctor"], capture_output=True, check=False).returncode == 0
+    has_containers = has_real_containers(program)
     if not (shutil.which("go") and shutil.which("kubectl") and has_containers and os.geteuid() == 0):
-        print("not run: this needs Go, kubectl, real containers and root")
-        return NOT_RUN
+        not_run("this needs Go, kubectl, real containers and root")
     with tempfile.TemporaryDirectory() as work:
         suite, echo, report = (os.path.join(work, name) for name in ("suite", "echo", "report.yaml"))
         try:
             go("test", "-c", "-vet=off", *GO_FLAGS, "-o", suite, ".")
             go("build", *GO_FLAGS, "-o", echo, MODULE + "/conformance/echo-basic")
         except subprocess.CalledProcessError:
-            print("not run: the suite cannot be built here")
-            return NOT_RUN
+            not_run("the suite cannot be built here")
         cluster = RealCluster(program, "--nodes=2")
         try:
             add_images(cluster, echo)

@@ -9,7 +9,6 @@ first time, so only --build does that; afterwards the program is kept. No part o
 The seeds are shared out among --jobs comparisons of the same two servers, one for each core unless it is given.
 """
 
-import argparse
 import hashlib
 import os
 import shutil
@@ -19,10 +18,10 @@ import tempfile
 
 from harness.ports import free_port
 from harness.processes import die_with_parent
+from harness.script import argument_parser, not_run
 from harness.waiting import wait_until
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-SKIPPED = 77
 START_SECONDS = 60
 
 
@@ -121,8 +120,7 @@ def compare(servers, options):
 
 
 def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     parser.add_argument("--build", action="store_true")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--seeds", type=int, default=300)
@@ -130,11 +128,9 @@ def main():
     options = parser.parse_args()
     program = machinery()
     if options.build and not (shutil.which("go") and build(program)):
-        print("not run: the machinery cannot be built here")
-        return SKIPPED
+        not_run("the machinery cannot be built here")
     if not os.path.exists(program):
-        print(f"not run: `{os.path.relpath(__file__)} --kubeproof PROGRAM --build` builds the machinery, in minutes")
-        return SKIPPED
+        not_run(f"`{os.path.relpath(__file__)} --kubeproof PROGRAM --build` builds the machinery, in minutes")
     with Servers(os.path.realpath(options.kubeproof), program) as servers:
         return compare(servers, options)
 

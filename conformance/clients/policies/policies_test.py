@@ -16,15 +16,14 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.dont_write_bytecode = True
 from harness.cluster import RealCluster  # noqa: E402
+from harness.script import argument_parser, not_run  # noqa: E402
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     options, rest = parser.parse_known_args()
     if not shutil.which("go"):
-        print("not run: needs Go")
-        return 77
+        not_run("needs Go")
     with tempfile.TemporaryDirectory(prefix="policies-") as folder:
         if subprocess.run(["go", "build", "-o", folder, ".", "./pod"], cwd=HERE,
                           env={**os.environ, "CGO_ENABLED": "0"}, check=False).returncode != 0:

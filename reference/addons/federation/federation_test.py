@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """One manifest on two clusters, of which the first is also the hub: RM-12-02."""
 
-import argparse
 import os
 import subprocess
 import sys
@@ -14,6 +13,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
 PLACEMENTS = "/apis/federation.kubeproof.dev/v1/namespaces/shop/placements"
@@ -150,8 +150,7 @@ class Federation(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--kubeproof", required=True)
+    parser = argument_parser()
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
     unittest.main(argv=[sys.argv[0], *rest])

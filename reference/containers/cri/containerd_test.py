@@ -18,9 +18,8 @@ sys.dont_write_bytecode = True
 from harness.cluster import Cluster  # noqa: E402
 from harness.containerd import IDLE_IMAGE, IMAGE, Containerd, Node, Skipped, User  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
+from harness.script import not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
-
-SKIPPED = 77
 
 
 def check_streams(node: Node):
@@ -189,8 +188,7 @@ def main() -> int:
                           "needs")
         run(program, kubectls[-1].path, folder)
     except Skipped as why:
-        print(f"not run: {why}")
-        return SKIPPED
+        not_run(str(why))
     finally:
         shutil.rmtree(folder, ignore_errors=True)
     return 0

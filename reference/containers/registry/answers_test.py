@@ -18,11 +18,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.dont_write_bytecode = True
 from harness.processes import die_with_parent  # noqa: E402
+from harness.script import not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from odd_answers import CASES  # noqa: E402
 from odd_registry import OddRegistry  # noqa: E402
-
-SKIPPED = 77
 
 
 def run(*words: str, **variables: str) -> str:
@@ -93,8 +92,7 @@ def pull_by_containerd(socket: str, address: str, name: str) -> str:
 def main() -> int:
     program, names = os.path.realpath(sys.argv[1]), sys.argv[2:] or list(CASES)
     if not shutil.which("zstd"):
-        print("not run: there is no zstd")
-        return SKIPPED
+        not_run("there is no zstd")
     began, wrong = time.monotonic(), 0
     folder = tempfile.mkdtemp(prefix="answers-test-")
     registry = OddRegistry(CASES)

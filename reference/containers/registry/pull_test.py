@@ -17,11 +17,10 @@ sys.dont_write_bytecode = True
 from harness.cluster import Admin, Cluster  # noqa: E402
 from harness.kubectl import find_programs  # noqa: E402
 from harness.registry import PASSWORD, REGISTRY, USER, Registry  # noqa: E402
+from harness.script import not_run  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 from odd_answers import CASES  # noqa: E402
 from odd_registry import OddRegistry  # noqa: E402
-
-SKIPPED = 77
 
 
 class Node:
@@ -157,8 +156,7 @@ def check_push(program: str, folder: str, node: Node, registry: Registry, privat
 def main() -> int:
     kubectls = find_programs(os.path.join(os.path.dirname(os.path.realpath(sys.argv[1])), "kubectl-of-debian"))
     if not os.path.exists(REGISTRY) or not all(map(shutil.which, ("busybox", "openssl", "zstd"))) or not kubectls:
-        print("not run: the packages docker-registry, busybox-static, zstd and kubernetes-client have what it needs")
-        return SKIPPED
+        not_run("the packages docker-registry, busybox-static, zstd and kubernetes-client have what it needs")
     folder = tempfile.mkdtemp(prefix="pull-test-")
     registries, cluster, left = [], None, []
     try:
@@ -176,8 +174,7 @@ def main() -> int:
     except RuntimeError as error:
         if "no real containers on this host" not in str(error):
             raise
-        print(f"not run: {error}")
-        return SKIPPED
+        not_run(str(error))
     finally:
         for registry in registries:
             registry.end()
