@@ -84,6 +84,8 @@ NOISE = re.compile(r"//[^\n]*|/\*.*?\*/"
                    r'|R"(?P<tag>\w*)\(.*?\)(?P=tag)"|"(?:\\.|[^"\\\n])*"'
                    r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'", re.S)
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
+PATH_EDIT = re.compile(r"\bsys\.path\s*(\.(insert|append|extend)|(\[.*\]\s*)?\+?=[^=])")
+MAY_EDIT_PATH = {".ci/no_mutants.py"}  # it imports a script of the build
 ALLOW = re.compile(r"//\s*tidy: allow ([\w-]+), because \S")
 ALLOW_FILE = re.compile(r"//\s*tidy: allow-file ([\w-]+), because \S")
 
@@ -223,6 +225,8 @@ def check_text(path: str, text: str) -> Iterator[Finding]:
     for number, line in enumerate(text.split("\n"), 1):
         if re.search(r"\b(TO" r"DO|FIX" r"ME)\b", line):
             yield Finding(path, number, "to-do", "do it, or write the limit in the docstring")
+        if path.endswith(".py") and path not in MAY_EDIT_PATH and PATH_EDIT.search(line):
+            yield Finding(path, number, "module-path", "import shared code through a link to fixtures/harness")
 
 
 def checksum(root: str, path: str) -> str:
