@@ -173,7 +173,7 @@ def compare(node: Node, chosen: list[str]) -> int:
     views = {namespace: Viewer(node, namespace) for namespace in ("ours", "theirs")}
     for (namespace, view), name in zip(views.items(), ("node-1", "node-c")):
         node.k("create", "namespace", namespace)
-        assert wait_until(lambda v=view: "default" in v.k("get", "serviceaccounts"), 30)
+        assert wait_until(lambda: "default" in view.k("get", "serviceaccounts"), 30)
         for pod, spec in pods.items():
             view.k("create", "-f", "-", stdin=json.dumps(pod_of(pod, spec, namespace, name)))
     known = Known()
