@@ -9,7 +9,8 @@ import unittest
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 
-TOOLS = ("bash", "cat", "chmod", "cp", "diff", "dirname", "env", "grep", "mkdir", "nproc", "readlink", "rm", "wc")
+TOOLS = ("bash", "cat", "chmod", "cp", "diff", "dirname", "env", "grep", "mkdir", "nproc", "readlink", "rm",
+         "sha256sum", "wc")
 
 STAND_INS = {
     "apt-get": '''echo "apt-get $*" >> "$LOG"
@@ -67,6 +68,12 @@ class Arm64(unittest.TestCase):
         self.run_it()
         _, calls = self.run_it()
         self.assertFalse([call for call in calls if call.startswith("apt-get")])
+
+    def test_only_binaries_that_have_passed_are_not_tested_again(self) -> None:
+        self.assertEqual([self.run_it(emulated)[0].returncode for emulated in ("789", "789", "")], [1, 1, 0])
+        self.assertNotIn("emulated kubeproof-static", self.run_it()[1])
+        self.write("kubeproof-static", PROGRAM + "# changed\n")
+        self.assertIn("emulated kubeproof-static", self.run_it()[1])
 
     def test_another_transcript_fails(self) -> None:
         run, _ = self.run_it("789")
