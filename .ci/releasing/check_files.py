@@ -5,6 +5,7 @@ import shutil
 from pathlib import Path
 
 from files import MACHINES, Release, run, sha256
+from licenses import common_licenses_in, heading, package_heading
 from tools import TOOLS
 from trial import Trial, expect
 
@@ -33,6 +34,7 @@ def check_deb(trial: Trial) -> None:
     dpkg = ("dpkg", f"--root={root}", "--force-architecture", "--log=/dev/null")
     trial.run(*dpkg, "--install", deb)
     trial.expect_working_binary(root / "usr/bin/kubeproof")
+    trial.expect_license_file(root / "usr/share/doc/kubeproof/copyright")
     trial.expect_working_python(root / "usr/lib/python3/dist-packages", root / "usr/bin/kubeproof")
     trial.run(*dpkg, "--purge", "kubeproof")
     expect("what is left after the removal", [path for path in root.glob("usr/**/*") if path.is_file()], [])
@@ -45,6 +47,7 @@ def check_wheel(trial: Trial) -> None:
               "--only-binary=:all:", "--platform", f"manylinux2014_{MACHINES[trial.architecture]}", "--target", site,
               f"kubeproof=={trial.release.version}")
     trial.expect_working_binary(site / "bin/kubeproof")
+    trial.expect_license_file(site / f"kubeproof-{trial.release.version}.dist-info/licenses/LICENSE")
     trial.expect_working_python(site, site / "bin/kubeproof")
 
 
@@ -55,10 +58,20 @@ def check_krew_plugin(trial: Trial) -> None:
               KREW_ROOT=str(root), KREW_OS="linux", KREW_ARCH=trial.architecture, KREW_NO_UPGRADE_CHECK="1")
     expect("the installed files", sorted(os.listdir(root / f"store/kubeproof/v{release.version}")),
            ["LICENSE", "kubeproof"])
+    trial.expect_license_file(root / f"store/kubeproof/v{release.version}/LICENSE")
     trial.expect_working_binary(root / "bin/kubectl-kubeproof")
     if not trial.emulator:
         printed = trial.run("kubectl", "kubeproof", "version", PATH=f"{root}/bin:{os.environ['PATH']}")
         expect("the version of the plugin", printed.split()[1], release.version)
+
+
+def check_licenses(trial: Trial) -> None:
+    text = trial.release.licenses(trial.architecture).read_text("utf-8")
+    _, *libraries = json.loads(trial.release.bill(trial.architecture).read_text("utf-8"))["packages"]
+    expect("the list of libraries without a license",
+           [each["name"] for each in libraries if package_heading(each["name"], each["versionInfo"]) not in text], [])
+    expect("the list of licenses without a text",
+           [path.name for path in common_licenses_in(text) if heading(str(path)) not in text], [])
 
 
 def check_bill(trial: Trial) -> None:

@@ -4,7 +4,7 @@ import tarfile
 from pathlib import Path
 
 from files import Release, Word, run
-from image import PROGRAM, USER, WORKING_DIRECTORY, digest
+from image import LICENSES, PROGRAM, USER, WORKING_DIRECTORY, digest
 from servers import REGISTRY
 from trial import SIMULATED, Trial, expect
 
@@ -29,12 +29,22 @@ def check_push(release: Release) -> None:
            [{"architecture": each, "os": "linux"} for each in release.architectures])
 
 
+def check_image_licenses(trial: Trial) -> None:
+    copy = trial.directory / "image"
+    run("skopeo", "--insecure-policy", "--override-arch", trial.architecture, "copy", "--src-tls-verify=false",
+        "docker://" + pushed_name(trial.release), f"dir:{copy}")
+    [layer] = json.loads((copy / "manifest.json").read_text("utf-8"))["layers"]
+    run("tar", "--extract", "--file", layer["digest"].removeprefix("sha256:"), LICENSES[1:], cwd=copy)
+    trial.expect_license_file(copy / LICENSES[1:])
+
+
 def check_container(trial: Trial, ctr: list[Word], kubeconfig: Path) -> None:
     name, platform = pushed_name(trial.release), ("--platform", "linux/" + trial.architecture)
     about = json.loads(run("skopeo", "--override-arch", trial.architecture, "inspect", "--tls-verify=false", "--config",
                            "docker://" + name))
     expect("the version in the image's label", about["config"]["Labels"]["org.opencontainers.image.version"],
            trial.release.version)
+    check_image_licenses(trial)
     run(*ctr, "images", "pull", "--plain-http", *SNAPSHOTTER, *platform, name)
     work = trial.directory / "work"
     work.mkdir()

@@ -10,7 +10,8 @@ import tempfile
 from pathlib import Path
 from typing import Callable, Iterator
 
-from check_files import check_bill, check_binary, check_checksums, check_deb, check_krew_plugin, check_wheel
+from check_files import (check_bill, check_binary, check_checksums, check_deb, check_krew_plugin, check_licenses,
+                         check_wheel)
 from check_image import check_container, check_push
 from files import ROOT, Failure, Release, run
 from servers import start_cluster, start_containerd, start_registry
@@ -49,7 +50,8 @@ def all_checks(release: Release, scratch: Path) -> Iterator[tuple[str, Callable[
     yield release.checksums.name, functools.partial(check_checksums, release)
     for architecture in release.architectures:
         for file, check in ((release.binary, check_binary), (release.deb, check_deb), (release.wheel, check_wheel),
-                            (release.archive, check_krew_plugin), (release.bill, check_bill)):
+                            (release.archive, check_krew_plugin), (release.bill, check_bill),
+                            (release.licenses, check_licenses)):
             yield file(architecture).name, functools.partial(check, Trial(release, architecture, directory()))
     start_registry(directory())
     yield f"{release.image.name} in a registry", functools.partial(check_push, release)

@@ -37,6 +37,9 @@ class Release:
     def bill(self, architecture: str) -> Path:
         return Path(f"{self.binary(architecture)}.spdx.json")
 
+    def licenses(self, architecture: str) -> Path:
+        return Path(f"{self.binary(architecture)}.licenses.txt")
+
     def archive(self, architecture: str) -> Path:
         return Path(f"{self.binary(architecture)}.tar.gz")
 
@@ -54,7 +57,8 @@ class Release:
 
     def built(self) -> list[Path]:
         """The files that the step `build` writes."""
-        return [name(each) for each in self.architectures for name in (self.binary, self.deb, self.wheel, self.bill)]
+        names = (self.binary, self.deb, self.wheel, self.bill, self.licenses)
+        return [name(each) for each in self.architectures for name in names]
 
     def listed(self) -> list[Path]:
         """The files that have a checksum, which are all but the list of checksums."""

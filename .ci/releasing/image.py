@@ -6,13 +6,16 @@ from pathlib import Path
 from typing import Any, Optional
 
 from archives import Entry, compressed, tar
-from files import ROOT, SUMMARY, Commit, Failure, Release
+from files import SUMMARY, Commit, Failure, Release
+from licenses import with_common_licenses
 
 USER = 65532  # the user of the pods that `chaos schedule` creates
 WORKING_DIRECTORY = "/work"
 PROGRAM = "/usr/local/bin/kubeproof"
 # The bundle in /etc/ssl would also have the authorities that the administrator of the build machine has added.
 AUTHORITIES = Path("/usr/share/ca-certificates/mozilla")
+AUTHORITIES_LICENSE = Path("/usr/share/doc/ca-certificates/copyright")
+LICENSES = "/usr/share/doc/kubeproof/copyright"
 MEDIA_TYPE = "application/vnd.oci.image."
 
 
@@ -39,7 +42,7 @@ def document(kind: str, **fields: Any) -> bytes:
     return json.dumps({"schemaVersion": 2, "mediaType": MEDIA_TYPE + kind, **fields}).encode()
 
 
-def root_file_system(binary: Path) -> list[Entry]:
+def root_file_system(binary: Path, licenses: Path) -> list[Entry]:
     authorities = sorted(AUTHORITIES.glob("*.crt"))
     if not authorities:
         raise Failure(f"{AUTHORITIES} has no certificates; install the package ca-certificates")
@@ -47,7 +50,8 @@ def root_file_system(binary: Path) -> list[Entry]:
              Entry("etc/passwd", f"root:x:0:0::/tmp:\nnonroot:x:{USER}:{USER}::/tmp:\n".encode()),
              Entry("etc/ssl/certs/ca-certificates.crt", b"\n".join(path.read_bytes() for path in authorities)),
              Entry(PROGRAM[1:], binary.read_bytes(), 0o755),
-             Entry("usr/share/doc/kubeproof/copyright", (ROOT / "LICENSE").read_bytes())]
+             Entry(str(AUTHORITIES_LICENSE)[1:], with_common_licenses(AUTHORITIES_LICENSE.read_text("utf-8")).encode()),
+             Entry(LICENSES[1:], licenses.read_bytes())]
     parents = {str(parent) for file in files for parent in Path(file.name).parents} - {"."}
     # Any user can write to these two, so that `docker run --user` works.
     shared = [Entry(name, mode=0o1777) for name in ("tmp", WORKING_DIRECTORY[1:])]
@@ -65,7 +69,7 @@ def write_image(release: Release, commit: Commit, homepage: Optional[str]) -> No
     layout = Layout()
     manifests = []
     for architecture in release.architectures:
-        layer = tar(root_file_system(release.binary(architecture)), commit.time)
+        layer = tar(root_file_system(release.binary(architecture), release.licenses(architecture)), commit.time)
         platform = {"architecture": architecture, "os": "linux"}
         config = {**platform, "created": created, "config": settings,
                   "rootfs": {"type": "layers", "diff_ids": [digest(layer)]}}

@@ -1,6 +1,6 @@
 """The manifest and the archives from which krew installs kubeproof as a plugin of kubectl."""
 from archives import Entry, compressed, tar
-from files import ROOT, SUMMARY, Commit, Release, sha256
+from files import SUMMARY, Commit, Release, sha256
 
 MANIFEST = """\
 apiVersion: krew.googlecontainertools.github.com/v1alpha2
@@ -28,7 +28,7 @@ def write_plugin(release: Release, commit: Commit, homepage: str) -> None:
     text = MANIFEST.format(version=release.version, homepage=homepage, summary=SUMMARY)
     for architecture in release.architectures:
         # Krew installs only archives, and its index requires that they have a licence file.
-        entries = [Entry("LICENSE", (ROOT / "LICENSE").read_bytes()),
+        entries = [Entry("LICENSE", release.licenses(architecture).read_bytes()),
                    Entry("kubeproof", release.binary(architecture).read_bytes(), 0o755)]
         archive = release.archive(architecture)
         archive.write_bytes(compressed(tar(entries, commit.time)))

@@ -3,7 +3,7 @@
 
 The steps run in this order, and by default all of them run:
 
-  build    compiles the binaries, and writes them with their Debian packages, wheels and bills of materials
+  build    compiles the binaries, and writes them with their Debian packages, wheels, licenses and bills of materials
   package  adds the image, the krew manifest with its archives, and the checksums
   check    installs each file outside the clone and runs it, ARM64 in an emulator; this step needs root
 
@@ -24,6 +24,7 @@ from checks import check_release
 from files import MACHINES, ROOT, Failure, Release, Word, current_commit, project_version, run, sha256
 from image import write_image
 from krew import write_plugin
+from licenses import appended_licenses
 
 STEPS = ("build", "package", "check")
 PRESETS = {"amd64": "release", "arm64": "arm64"}
@@ -35,15 +36,16 @@ def run_visibly(*command: Word) -> None:
         raise Failure(f"{' '.join(map(str, command))} exited with {code}")
 
 
-def build(release: Release) -> None:
+def build(release: Release, part: str) -> None:
     release.directory.mkdir(parents=True, exist_ok=True)
     for architecture in release.architectures:
         preset = PRESETS[architecture]
         if architecture == "arm64":
-            run_visibly(".ci/arm64")
-        run_visibly(".ci/dist", preset)
+            run_visibly(".ci/arm64", part)
+        run_visibly(".ci/dist", preset, "--licenses")
         for file in (release.binary(architecture), release.deb(architecture), release.wheel(architecture)):
             shutil.copy(ROOT / "build/dist" / file.name, file)
+        release.licenses(architecture).write_bytes(appended_licenses(release.binary(architecture)))
         write_bill(release, architecture, current_commit(), ROOT / "build" / preset)
 
 
@@ -84,9 +86,17 @@ def parse_arguments(version: str) -> argparse.Namespace:
     parser.add_argument("--arch", action="append", choices=MACHINES, help="only this architecture (default is both)")
     parser.add_argument("--tag", help="refuse to run unless the working tree can be released under this tag")
     parser.add_argument("--repository", metavar="URL", help="the GitHub repository that will have the release")
+    parser.add_argument("--transcripts", metavar="I/N",
+                        help="compare only this part of the catalogue between ARM64 and x86-64 (default is all)")
     arguments = parser.parse_args()
     if unknown := [step for step in arguments.steps if step not in STEPS]:
         parser.error(f"there is no step {unknown[0]!r}; the steps are {', '.join(STEPS)}")
+    if arguments.transcripts is not None:
+        if "build" not in arguments.steps or "arm64" not in (arguments.arch or MACHINES):
+            parser.error("--transcripts only applies to the step build for arm64")
+        part = re.fullmatch(r"([0-9]+)/([0-9]+)", arguments.transcripts)
+        if not part or not 1 <= int(part[1]) <= int(part[2]):
+            parser.error("--transcripts needs a part such as 1/12")
     if arguments.repository is not None:
         if "package" not in arguments.steps:
             parser.error("--repository only applies to the step package")
@@ -110,7 +120,7 @@ def main() -> int:
         if "check" in arguments.steps and os.geteuid() != 0:
             raise Failure("the step check starts containerd, and needs root; the steps build and package do not")
         if "build" in arguments.steps:
-            build(release)
+            build(release, arguments.transcripts or "1/1")
         if "package" in arguments.steps:
             package(release, arguments.repository)
         return check_release(release) if "check" in arguments.steps else 0

@@ -33,7 +33,9 @@ SOURCES = {
     "unused.cc": "#include <gtest/gtest.h>\n",
     ".ci/arm64": """#!/bin/bash
 set -e
-mkdir -p build/arm64-libraries/{debs,usr/lib} build/package/{DEBIAN,usr/lib}
+mkdir -p build/arm64-libraries/{debs,usr/lib} build/package/{DEBIAN,usr/lib,usr/share/doc/libother-dev}
+echo "$1" > build/part
+echo "Of other: see /usr/share/common-licenses/CC0-1.0." > build/package/usr/share/doc/libother-dev/copyright
 cp "$(gcc -print-file-name=libz.a)" build/package/usr/lib
 printf '%s\\n' 'Package: libother-dev' 'Source: other' 'Version: 1:2.0+b1' 'Architecture: arm64' 'Maintainer: none' \\
   'Description: none' > build/package/DEBIAN/control
@@ -49,10 +51,13 @@ mkdir -p "build/$1" build/dist
 cd "build/$1"
 ar rc libkp_used.a
 gcc -c ../../main.c
-gcc -static -s -o ../dist/kubeproof-0.7.1-linux-$architecture main.o libkp_used.a -L"${libraries:-.}" -lz \\
+gcc -static -s -o kubeproof-static main.o libkp_used.a -L"${libraries:-.}" -lz \\
   -Wl,--dependency-file=kubeproof-static.inputs,--build-id=0x"$(printf %s $1 | md5sum | cut -c-8)"
 echo '[{"file": "'$root'/used.cc", "command": "c++ -o CMakeFiles/kp_used.dir/used.o"},
        {"file": "'$root'/unused.cc", "command": "c++ -o CMakeFiles/kp_used_test.dir/unused.o"}]' > compile_commands.json
+[ "$2" = --licenses ]
+../../.ci/releasing/licenses.py .
+cp licensed/kubeproof ../dist/kubeproof-0.7.1-linux-$architecture
 touch ../dist/kubeproof_0.7.1_$architecture.deb
 touch ../dist/kubeproof-0.7.1-py3-none-manylinux2014_$machine.musllinux_1_1_$machine.whl
 """,
@@ -101,6 +106,9 @@ class ReleaseTest(unittest.TestCase):
         bill = json.loads((self.out / f"kubeproof-0.7.1-linux-{architecture}.spdx.json").read_text())
         return {package["name"]: package for package in bill["packages"]}
 
+    def licenses(self, architecture):
+        return (self.out / f"kubeproof-0.7.1-linux-{architecture}.licenses.txt").read_bytes()
+
     def assert_image_has(self, binaries):
         layout = members((self.out / "kubeproof-0.7.1-image.tar").read_bytes())
 
@@ -118,6 +126,9 @@ class ReleaseTest(unittest.TestCase):
             self.assertEqual(config["config"]["User"], "65532:65532")
             self.assertEqual(config["config"]["Labels"]["org.opencontainers.image.version"], "0.7.1")
             found[entry["platform"]["architecture"]] = sha256(members(layer)["usr/local/bin/kubeproof"])
+            self.assertEqual(members(layer)["usr/share/doc/kubeproof/copyright"],
+                             self.licenses(entry["platform"]["architecture"]))
+            self.assertIn(b"Mozilla Public License", members(layer)["usr/share/doc/ca-certificates/copyright"])
         self.assertEqual(found, binaries)
 
     def assert_plugin_has(self, binaries):
@@ -127,6 +138,7 @@ class ReleaseTest(unittest.TestCase):
         for entry in plugin["platforms"]:
             archive = (self.out / entry["uri"].removeprefix(URL + "/releases/download/v0.7.1/")).read_bytes()
             self.assertEqual(sha256(archive), entry["sha256"])
+            self.assertEqual(members(archive)["LICENSE"], self.licenses(entry["selector"]["matchLabels"]["arch"]))
             found[entry["selector"]["matchLabels"]["arch"]] = sha256(members(archive)[entry["bin"]])
         self.assertEqual(found, binaries)
 
@@ -141,7 +153,7 @@ class ReleaseTest(unittest.TestCase):
         sums = (self.out / "SHA256SUMS").read_text()
         self.assertEqual(sums, "".join(f"{sha256(file.read_bytes())}  {file.name}\n"
                                        for file in sorted(self.out.glob("kubeproof*"))))
-        self.assertEqual(len(sums.splitlines()), 12)
+        self.assertEqual(len(sums.splitlines()), 14)
         self.release("package", "--repository", URL)
         self.assertEqual((self.out / "SHA256SUMS").read_text(), sums)
         self.assertIn("warning: without --repository", self.release("package", "--arch", "amd64"))
@@ -157,6 +169,22 @@ class ReleaseTest(unittest.TestCase):
         self.assertEqual(foreign["libother-dev"]["comment"], "Used files: libz.a")
         self.assertRegex(foreign["libother-dev"]["externalRefs"][0]["referenceLocator"],
                          r"^pkg:deb/\w+/libother-dev@1:2\.0%2Bb1\?arch=arm64&distro=.*&upstream=other$")
+
+    def test_a_binary_ends_with_the_licenses_of_its_packages_and_still_runs(self):
+        self.release("build", "--transcripts", "2/12")
+        self.assertEqual((self.root / "build/part").read_text(), "2/12\n")
+        common = ["doc/libc6-dev/copyright", "doc/nlohmann-json3-dev/copyright", "common-licenses/LGPL-2.1"]
+        for architecture, own in (("amd64", "doc/zlib1g-dev/copyright"), ("arm64", "common-licenses/CC0-1.0")):
+            binary, licenses = self.out / f"kubeproof-0.7.1-linux-{architecture}", self.licenses(architecture)
+            self.assertEqual([name for name in (*common, own) if Path("/usr/share", name).read_bytes() not in licenses], [])
+            self.assertEqual((b"the licence\n" in licenses, b"Of other" in licenses), (True, architecture == "arm64"))
+            self.assertTrue(binary.read_bytes().endswith(licenses))
+            subprocess.run([binary], check=True)
+
+    def test_a_package_without_a_license_is_refused(self):
+        script = self.root / ".ci/arm64"
+        script.write_text(script.read_text() + "rm build/arm64-libraries/usr/share/doc/libother-dev/copyright\n")
+        self.assertIn("the license of libother-dev is unknown", self.release("build", "--arch", "arm64", code=3))
 
     def test_a_library_without_a_package_is_refused(self):
         shutil.copy(subprocess.check_output(["gcc", "-print-file-name=libz.a"], text=True).strip(), self.root)
@@ -188,6 +216,8 @@ class ReleaseTest(unittest.TestCase):
         self.assertIn("no step 'publish'", self.release("publish", code=2))
         self.assertIn("needs a URL", self.release("package", "--repository", "owner/kubeproof", code=2))
         self.assertIn("only applies to the step package", self.release("build", "--repository", URL, code=2))
+        self.assertIn("a part such as", self.release("build", "--transcripts", "3/2", code=2))
+        self.assertIn("build for arm64", self.release("build", "--arch", "amd64", "--transcripts", "1/2", code=2))
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from files import Failure, Release, Word, run, sha256
+from licenses import appended_licenses
 from tools import EMULATOR
 
 SIMULATED = ("conform", "--backend", "sim", "--id", "apps/deployment/rolls-out-a-new-template")
@@ -44,7 +45,15 @@ class Trial:
         expect("the version in the report", results["tool"], "kubeproof " + self.release.version)
         expect("the result", [(each["backend"], each["outcome"]) for each in results["results"]], [(backend, "pass")])
 
+    def expect_licenses(self, place: Word, text: bytes) -> None:
+        if text != self.release.licenses(self.architecture).read_bytes():
+            raise Failure(f"{place} does not have the licenses of {self.release.licenses(self.architecture).name}")
+
+    def expect_license_file(self, path: Path) -> None:
+        self.expect_licenses(path, path.read_bytes())
+
     def expect_working_binary(self, binary: Path) -> None:
+        self.expect_licenses(binary, appended_licenses(binary))
         expect(f"the checksum of {binary}", sha256(binary), sha256(self.release.binary(self.architecture)))
         expect("the ELF machine", struct.unpack_from("<H", binary.read_bytes(), 18)[0], ELF_MACHINES[self.architecture])
         expect(f"the mode of {binary}", oct(binary.stat().st_mode & 0o111), "0o111")

@@ -31,6 +31,8 @@ _EXECUTABLE = 0o755
 _PLAIN = 0o644
 _PROCESSORS = {62: "x86_64", 183: "aarch64"}  # of ELF
 _INTERPRETER = 3  # a segment that names the loader of shared libraries
+# The binaries of a release end with a null byte and their licenses, which have this title.
+_LICENSES = b"The licenses of kubeproof and of the libraries that it contains\n"
 
 # What the program prints for the shells and for `man`.
 _TEXTS = {
@@ -67,6 +69,9 @@ def _files(info: str, program: bytes, tags: list[str], modules: list[Path]) -> I
         yield f"{data}/data/{place}", subprocess.check_output([_kubeproof.find_program(), *arguments]), _PLAIN
     for file in ("METADATA", "entry_points.txt"):
         yield f"{info}/{file}", (_SITE / info / file).read_bytes(), _PLAIN
+    _, found, licenses = program.rpartition(b"\0" + _LICENSES)
+    if found:
+        yield f"{info}/licenses/LICENSE", _LICENSES + licenses, _PLAIN
     lines = ["Wheel-Version: 1.0", "Generator: kubeproof", "Root-Is-Purelib: false",
              *(f"Tag: py3-none-{tag}" for tag in tags)]
     yield f"{info}/WHEEL", "".join(f"{line}\n" for line in lines).encode(), _PLAIN
