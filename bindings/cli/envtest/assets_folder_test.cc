@@ -6,6 +6,7 @@
 
 #include "bindings/cli/envtest/upstream_programs.h"
 #include "fixtures/user/files/whole_file.h"
+#include "reference/containers/kernel/files.h"
 
 namespace kp::cli {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "chaos/experiments/runner/faults/pod_targets.h"
 #include "chaos/experiments/runner/faults/rounded_text.h"
+#include "chaos/experiments/runner/plan/experiment.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
