@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "chaos/experiments/runner/faults/object_faults.h"
 #include "reference/apiserver/custom/conversion.h"
 
 namespace kp::apiserver {
