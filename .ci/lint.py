@@ -55,8 +55,10 @@ def changed(paths: list[str]) -> list[str]:
     differing = set(git("ls-files", "--others", "--exclude-standard"))
     for line in git("diff", "--name-status", "--diff-filter=d", "-M40%", "-l0", CLEAN):
         status, *names = line.split("\t")
-        if names[-1] in paths and (status == "A" or not has_same_code(names[0], names[-1])):
-            differing.add(names[-1])
+        path = names[-1]
+        is_old_cpp = status != "A" and path in paths and path.endswith((".cc", ".h"))
+        if status != "R100" and not (is_old_cpp and has_same_code(names[0], path)):
+            differing.add(path)
     return sorted(differing.intersection(paths))
 
 
