@@ -30,7 +30,7 @@ DESCRIPTIONS = os.path.join(BUILD, "drawn.yaml")
 PROGRAM = os.path.join(BUILD, "kubeproof")
 SHARED = os.path.join(BUILD, "shared")
 # Changed code deletes, kills and calls what it should not.
-SANDBOX = ["/usr/bin/python3", "-B", os.path.join(ROOT, "chaos", "mutants", "sandbox.py"), SHARED]
+SANDBOX = [sys.executable, "-B", os.path.join(ROOT, "chaos", "mutants", "sandbox.py"), SHARED]
 # A test with a change on may hang. It is given so much more processor time than without, and of real time still more,
 # for others may use the machine as well.
 PATIENCE = 4

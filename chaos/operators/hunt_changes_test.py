@@ -27,7 +27,7 @@ class HuntChanges(unittest.TestCase):
     def hunt(self, expected: int, bug: str, *flags: str) -> str:
         code, output = run("hunt", "operator", "--generate", "--nodes=0", f"--crds={SAMPLES}/typed_crd.json",
                            f"--objects={SAMPLES}/note.json", f"--log={self.directory}/log", "--patience=5s", *flags,
-                           "--", "/usr/bin/python3", "-B", f"{SAMPLES}/note_operator.py", bug, "{}")
+                           "--", sys.executable, "-B", f"{SAMPLES}/note_operator.py", bug, "{}")
         self.assertEqual(code, expected, output)
         return output
 

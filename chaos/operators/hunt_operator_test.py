@@ -25,7 +25,7 @@ class HuntOperator(unittest.TestCase):
     def command(self, bug, *flags, script='exec "$@"'):
         return [program, "hunt", "operator", "--nodes=0", f"--crds={SAMPLES}/crd.json", f"--log={self.folder}/log",
                 *([] if any(flag.startswith("--objects") for flag in flags) else [f"--objects={SAMPLES}/note.json"]),
-                *flags, "--", "sh", "-c", script, "sh", "/usr/bin/python3", "-B", f"{SAMPLES}/note_operator.py", bug,
+                *flags, "--", "sh", "-c", script, "sh", sys.executable, "-B", f"{SAMPLES}/note_operator.py", bug,
                 "{}"]
 
     def hunt(self, bug, *flags, **options):
@@ -68,7 +68,7 @@ class HuntOperator(unittest.TestCase):
             self.assertIn("metadata.name", said)
 
     def test_an_operator_that_cannot_start_is_no_finding(self):
-        code, said = self.hunt("sound", script="exec /usr/bin/python3 -c 'import no_such_module'")
+        code, said = self.hunt("sound", script="exec \"$1\" -c 'import no_such_module'")
         self.assertEqual(code, 3, said)
         self.assertIn("the operator fails before its first request: ModuleNotFoundError", said)
 
