@@ -22,8 +22,9 @@ int GenerateMutants(char** argv) {
     return Complain("mutants", "--generate needs the sources: run ./kubeproof in a clone of the repository",
                     kEnvironment);
   }
-  // Debian's, for another python3 may come first on PATH.
-  std::string interpreter = "/usr/bin/python3";
+  // The Python of the build has PyYAML. It is linked beside the binary unless it is the system's.
+  std::string interpreter = program.parent_path() / "python3";
+  if (!std::filesystem::exists(interpreter, error)) interpreter = "/usr/bin/python3";
   std::string no_cache = "-B";
   std::vector<char*> arguments = {interpreter.data(), no_cache.data(), script.data()};
   for (char** argument = argv + 1; *argument != nullptr; ++argument) arguments.push_back(*argument);
