@@ -2,6 +2,7 @@
 """Tests how .ci/systems reports its results. The programs that need root are stand-ins, so no root is really made."""
 
 import os
+import signal
 import subprocess
 import tempfile
 import unittest
@@ -27,10 +28,10 @@ class Systems(unittest.TestCase):
         for name, script in STAND_INS.items():
             (self.directory / name).write_text(f"#!/bin/bash\n{script}\n")
             (self.directory / name).chmod(0o755)
+        self.environment = {"PATH": f"{self.directory}:{os.environ['PATH']}", "KUBEPROOF_DEBIAN_MIRROR": "file:///mirror"}
 
     def run_script(self, *arguments):
-        environment = {"PATH": f"{self.directory}:{os.environ['PATH']}", "KUBEPROOF_DEBIAN_MIRROR": "file:///mirror"}
-        done = subprocess.run([SCRIPT, "--directory", self.directory / "roots", *arguments], env=environment,
+        done = subprocess.run([SCRIPT, "--directory", self.directory / "roots", *arguments], env=self.environment,
                               capture_output=True, text=True, check=False, timeout=100)
         return done.returncode, [line for line in done.stdout.splitlines() if not line.startswith("==")]
 
@@ -53,6 +54,16 @@ class Systems(unittest.TestCase):
         mine = self.directory / "roots/trixie/mine"
         mine.mkdir(parents=True)
         self.assertEqual((self.run_script("trixie")[0], mine.exists()), (77, True))
+
+    def test_the_command_ends_with_the_script(self):
+        self.run_script("trixie")
+        (self.directory / "unshare").write_text("#!/bin/bash\ntrap '' TERM; echo started; exec sleep 200\n")
+        with subprocess.Popen([SCRIPT, "--directory", self.directory / "roots", "--reuse", "trixie"],
+                              env=self.environment, stdout=subprocess.PIPE, text=True) as script:
+            self.assertIn("started\n", iter(script.stdout.readline, ""))
+            script.terminate()
+            script.communicate(timeout=100)  # the output stays open as long as the command runs
+        self.assertEqual(script.returncode, -signal.SIGTERM)
 
     def test_bad_arguments_are_usage_errors(self):
         for arguments in (["../etc"], ["--fast"], ["trixie", "--"], ["--directory"]):
