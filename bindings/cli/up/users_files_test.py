@@ -252,6 +252,41 @@ class Directories(Case):
                         "--hosts-dir=")
         self.assertEqual(mine.read_text(), "mine")
 
+    def test_the_guard_removes_only_a_directory_that_kubeproof_created(self):
+        mine = self.write("kubeproof-AbC123/sources/file")
+        self.write("temporary/file")
+        self.write("kubeproof-copy/file")
+        script = 'cp "$TMPDIR"/kubeproof-*/.kubeproof-temporary-* kubeproof-copy'
+        subprocess.run([program, "up", "--nodes=0", "--runtime=simulated", "--ingress=false", "--timeout=4m", "--",
+                        "sh", "-c", script], env={**os.environ, "TMPDIR": str(self.directory / "temporary")},
+                       cwd=self.directory, capture_output=True, timeout=280, check=True)
+        self.assertEqual(os.listdir(self.directory / "temporary"), ["file"])
+        for path in (mine.parent, mine.parent.parent, self.directory / "kubeproof-copy"):
+            done = subprocess.run([program, "guard", "--remove", path], input=b"", capture_output=True, timeout=280)
+            self.assertEqual((done.returncode, path.exists()), (2, True))
+
+    def test_envtest_replaces_only_its_own_links(self):
+        for name in ("etcd", "kube-apiserver", "kubectl"):
+            with self.subTest(name):
+                link = self.directory / name / name
+                link.parent.mkdir()
+                link.symlink_to("/opt/mine")
+                self.assertIn("did not create", self.expect(3, "envtest", "--dir", name))
+                self.assertEqual((os.listdir(link.parent), os.readlink(link)), ([name], "/opt/mine"))
+                link.unlink()
+                self.expect(0, "envtest", "--dir", name)
+                self.expect(0, "envtest", "--dir", name, "--controllers")
+                link.unlink()
+                link.symlink_to("/opt/mine")
+                self.assertIn("did not create", self.expect(3, "envtest", "--dir", name))
+
+    def test_envtest_updates_the_links_of_an_earlier_version(self):
+        links = {"etcd": "/opt/kubeproof-0.1", "kube-apiserver": "/opt/kubeproof-0.1", "kubectl": "/opt/kubectl"}
+        for name, target in links.items():
+            (self.directory / name).symlink_to(target)
+        self.expect(0, "envtest", "--dir", ".")
+        self.assertEqual([name for name in links if not (self.directory / name).exists()], [])
+
     def test_a_file_named_latest_stays(self):
         latest = self.write("runs/latest")
         self.expect(0, "conform", "--backend=sim", "--id=config/configmap/keys-are-checked")
