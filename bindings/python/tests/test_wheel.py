@@ -42,6 +42,14 @@ def test_a_wheel_lists_what_it_holds(tmp_path):
             assert (digest, int(size)) == (f"sha256={found}", len(content))
 
 
+def test_a_wheel_has_the_licenses_with_which_its_binary_ends(tmp_path):
+    text = b"The licenses of kubeproof and of the libraries that it contains\nof zlib\n"
+    for ending, expected in ((b"", []), (b"\0" + text, [text])):
+        (tmp_path / "other").write_bytes(program(1) + ending)
+        with zipfile.ZipFile(wheel.build(tmp_path, str(tmp_path / "other"))) as files:
+            assert [files.read(name) for name in files.namelist() if name.endswith("/licenses/LICENSE")] == expected
+
+
 @pytest.mark.parametrize("content, tags", [
     (program(1, 3, 2), ["linux_x86_64"]),
     (program(1, 1), ["manylinux2014_x86_64", "musllinux_1_1_x86_64"]),
