@@ -28,7 +28,8 @@ class Systems(unittest.TestCase):
         for name, script in STAND_INS.items():
             (self.directory / name).write_text(f"#!/bin/bash\n{script}\n")
             (self.directory / name).chmod(0o755)
-        self.environment = {"PATH": f"{self.directory}:{os.environ['PATH']}", "KUBEPROOF_DEBIAN_MIRROR": "file:///mirror"}
+        self.environment = {"PATH": f"{self.directory}:{os.environ['PATH']}",
+                            "KUBEPROOF_DEBIAN_MIRROR": "file:///mirror"}
 
     def run_script(self, *arguments):
         done = subprocess.run([SCRIPT, "--directory", self.directory / "roots", *arguments], env=self.environment,

@@ -1,7 +1,7 @@
 #!/usr/bin/python3 -B
 """The licenses of a static binary: kubeproof's own, and those of the packages in its bill of materials.
 
-    licenses.py BUILD     writes them to BUILD/licensed/copyright, and appends them to the binary BUILD/licensed/kubeproof
+    licenses.py BUILD     writes them to BUILD/licensed/copyright, and to the end of BUILD/licensed/kubeproof
 
 The loader ignores the end of a binary, so every copy of the file carries them.
 """
@@ -52,7 +52,8 @@ def licenses_of(packages: Iterable[Package]) -> str:
     for package in sorted(packages):
         text = copyright_of(package)
         first = first_with.setdefault(text, package.name)
-        sections += [package_heading(package.name, package.version), text if first == package.name else f"See {first}.\n"]
+        sections.append(package_heading(package.name, package.version))
+        sections.append(text if first == package.name else f"See {first}.\n")
     return with_common_licenses("".join(sections))
 
 

@@ -176,7 +176,8 @@ class ReleaseTest(unittest.TestCase):
         common = ["doc/libc6-dev/copyright", "doc/nlohmann-json3-dev/copyright", "common-licenses/LGPL-2.1"]
         for architecture, own in (("amd64", "doc/zlib1g-dev/copyright"), ("arm64", "common-licenses/CC0-1.0")):
             binary, licenses = self.out / f"kubeproof-0.7.1-linux-{architecture}", self.licenses(architecture)
-            self.assertEqual([name for name in (*common, own) if Path("/usr/share", name).read_bytes() not in licenses], [])
+            missing = [name for name in (*common, own) if Path("/usr/share", name).read_bytes() not in licenses]
+            self.assertEqual(missing, [])
             self.assertEqual((b"the licence\n" in licenses, b"Of other" in licenses), (True, architecture == "arm64"))
             self.assertTrue(binary.read_bytes().endswith(licenses))
             subprocess.run([binary], check=True)
