@@ -141,7 +141,10 @@ Status Import(ImageStore& store, const std::vector<std::string>& paths, const st
   return Status::Ok();
 }
 
+// kInvalidArgument means that the user's input is wrong.
 Status Pull(const std::string& name, const ImageFlags& flags) {
+  const auto image = containers::ParseImageReference(name);
+  if (!image.ok()) return {Code::kInvalidArgument, image.status().message()};
   if (flags.die_with_parent) runtime::posix::DieWithParent();
   runtime::posix::PosixEnv env({.name = "image"});
   containers::ImagePullOptions options;
@@ -149,6 +152,7 @@ Status Pull(const std::string& name, const ImageFlags& flags) {
   options.image = name;
   options.proxy = UserProxy;
   options.ca_file = flags.ca_file.empty() ? Authorities(env.disk()) : flags.ca_file;
+  options.on_unverified = WarnOfUnusedCaFile(flags.ca_file);
   options.host_folders = flags.host_folders;
   options.docker_config = flags.login;
   containers::ImagePull pull(env, options);
@@ -158,7 +162,11 @@ Status Pull(const std::string& name, const ImageFlags& flags) {
     env.Stop();
   });
   env.Run();
-  return outcome;
+  if (outcome.ok()) return outcome;
+  // The same code can also describe what a registry sent, so the local files are checked on their own.
+  const auto access =
+      AccessTo(env, *image, flags.login, {options.ca_file, flags.host_folders, {}, options.on_unverified});
+  return access.status().code() == Code::kInvalidArgument ? outcome : Status(Code::kUnavailable, outcome.message());
 }
 
 // `image export` and `image push`: names what it made.
@@ -175,6 +183,14 @@ std::string ExpectedArguments(const std::string& verb) {
   return command == nullptr ? UnknownCommand("image", verb) : "usage: image " + verb + " " + command->usage.front();
 }
 
+int ImageExitCode(const std::string& verb, const Status& failure) {
+  if (failure.code() == Code::kAborted) return kAborted;
+  // The other commands work only on files and images that the user names.
+  const bool is_local = verb != "pull" && verb != "push";
+  const bool is_bad_file = failure.code() == Code::kNotFound || failure.code() == Code::kDataLoss;
+  return failure.code() == Code::kInvalidArgument || (is_local && is_bad_file) ? kUsage : kEnvironment;
+}
+
 int Act(const std::string& verb, const std::vector<std::string>& words, const ImageFlags& given) {
   ImageStore store(given.store);
   Status status;
@@ -185,10 +201,7 @@ int Act(const std::string& verb, const std::vector<std::string>& words, const Im
   if (verb == "export" || verb == "push") status = Leave(verb, words, given);
   if (verb == "import") status = Import(store, words, given.name);
   for (size_t i = 0; verb == "remove" && status.ok() && i < words.size(); ++i) status = store.Remove(words[i]);
-  if (status.ok()) return kPass;
-  const bool is_unreachable = status.code() == Code::kUnavailable || status.code() == Code::kDeadlineExceeded;
-  return Complain("image", status.message(),
-                  (verb == "pull" || verb == "push") && is_unreachable ? kEnvironment : kFailures);
+  return status.ok() ? kPass : Complain("image", status.message(), ImageExitCode(verb, status));
 }
 
 }  // namespace
@@ -222,7 +235,7 @@ int RunImage(int argc, char** argv) {
   if (verb == "push" || (verb == "pull" && !given.docker_config.empty())) {
     // Programs that keep passwords know the user under his own number alone.
     auto login = RegistryLogin(words.back(), given.docker_config);
-    if (!login.ok()) return Complain("image", login.status().message(), kFailures);
+    if (!login.ok()) return Complain("image", login.status().message(), kUsage);
     given.login = std::move(*login);
   }
   const auto act = [&] { return Act(verb, words, given); };

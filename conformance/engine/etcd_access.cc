@@ -36,6 +36,7 @@ Result<fixtures::ForeignStoreOptions> EtcdAccess::Resolve() const {
   size_t secure = 0;
   for (std::string_view endpoint : endpoints) {
     const std::string given(endpoint);
+    if (given.find('@') != std::string::npos) return Invalid("etcd-endpoints", "a URL cannot contain credentials");
     if (ConsumePrefix(endpoint, "https://")) ++secure;
     ConsumePrefix(endpoint, "http://");
     while (endpoint.ends_with('/')) endpoint.remove_suffix(1);

@@ -2,6 +2,7 @@
 
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
+#include "reference/base/url_credentials.h"
 #include "reference/client/server_place.h"
 #include "reference/transport/proxied_env.h"
 #include "reference/wire/certificates.h"
@@ -44,11 +45,15 @@ Result<std::string> Material(const Value& entry, const std::string& key, const K
 
 // "https://127.0.0.1:6443/" -> host and port, and whether TLS is on.
 Status ParseServer(std::string_view url, KubeClientOptions& options) {
+  if (url.find('@') < url.find('/', AuthorityStart(url)) || HasUnencodedCredentials(url)) {
+    return Bad("server " + Quote(RedactedUrl(url)) + " contains credentials, which belong in a user entry");
+  }
   std::string_view rest = url.substr(0, url.find_first_of("?#"));
   const bool tls = ConsumePrefix(rest, "https://");
   // A bare address is one without TLS, to kubectl as well.
   const bool plain = ConsumePrefix(rest, "http://") || rest.find("://") == std::string_view::npos;
-  if ((!tls && !plain) || rest.empty()) return Bad("server " + Quote(url) + " is not an http or https URL");
+  if ((!tls && !plain) || rest.empty())
+    return Bad("server " + Quote(RedactedUrl(url)) + " is not an http or https URL");
   while (rest.ends_with("/")) rest.remove_suffix(1);
   const ServerPlace place = PlaceOfServer(rest);
   const size_t bracket = place.address.find(']');  // of "[::1]:6443"
@@ -135,7 +140,7 @@ Status ReadCluster(const Value& cluster, const KubeconfigFiles& files, KubeClien
   if (options.proxy.empty() && files.proxy) options.proxy = files.proxy(cluster["server"].AsString());
   if (options.proxy.empty()) return Status::Ok();
   const auto proxy = transport::ParseProxy(options.proxy);
-  return proxy.ok() ? Status::Ok() : Bad(whose + Quote(options.proxy) + ": " + proxy.status().message());
+  return proxy.ok() ? Status::Ok() : Bad(whose + Quote(RedactedUrl(options.proxy)) + ": " + proxy.status().message());
 }
 
 Status ReadUser(const Value& user, const Value& cluster, const KubeconfigFiles& files, KubeClientOptions& options) {

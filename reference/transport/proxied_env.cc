@@ -10,6 +10,7 @@
 
 #include "reference/base/ipv4.h"
 #include "reference/base/strings.h"
+#include "reference/base/url_credentials.h"
 #include "reference/runtime/env_with_network.h"
 #include "reference/transport/handshake.h"
 #include "reference/transport/tls_stream.h"
@@ -253,6 +254,7 @@ std::string_view PortOf(std::string_view scheme) {
 
 // Source: parseProxyURL, client-go v0.37.4 tools/clientcmd/helpers.go.
 Result<ProxyPlace> ParseProxy(std::string_view url) {
+  if (HasAtAfterAuthority(url)) return Status(Code::kInvalidArgument, std::string("proxy URL: ") + kEncodeCredentials);
   const size_t colon = url.find("://");
   ProxyPlace place{.scheme = Lower(url.substr(0, colon == std::string_view::npos ? 0 : colon))};
   if (place.scheme != "http" && place.scheme != "https" && place.scheme != "socks5") {

@@ -165,6 +165,8 @@ TEST(ParseProxy, TakesWhatKubectlTakes) {
   EXPECT_EQ(ParseProxy("ftp://proxy").status().message(), "unsupported scheme \"ftp\", must be http, https, or socks5");
   EXPECT_EQ(ParseProxy("proxy:3128").status().message(), "unsupported scheme \"\", must be http, https, or socks5");
   EXPECT_EQ(ParseProxy("http://").status().message(), "no host");
+  EXPECT_EQ(ParseProxy("http://jane:a%2Fb@proxy")->user, "jane:a/b");
+  EXPECT_EQ(ParseProxy("http://jane:p@ss/word@proxy").status().code(), Code::kInvalidArgument);
 }
 
 }  // namespace

@@ -28,13 +28,14 @@ int CannotDeliver(std::string_view command, const Status& status) {
 int BuildAndSend(std::string_view command, const ImageDelivery& image, const std::string& directory,
                  const std::string& archive) {
   const auto login = image.pushes() ? RegistryLogin(image.name, image.docker_config) : std::string();
-  if (!login.ok()) return CannotDeliver(command, login.status());
+  if (!login.ok()) return Complain(command, login.status().message(), kUsage);
   const auto send = [&]() -> int {
     const ImageSource source{directory + "/images", image.name};
     containers::ImageStore store(source.store);
     if (Status built = chaos::BuildAgentImage(store, image.name); !built.ok()) return CannotDeliver(command, built);
     const auto sent = image.pushes() ? PushImage(source, {image.name, *login, image.ca_file, image.host_folders})
                                      : ExportImage(source, image.name, archive);
+    if (sent.status().code() == Code::kInvalidArgument) return Complain(command, sent.status().message(), kUsage);
     if (!sent.ok()) return CannotDeliver(command, sent.status());
     std::printf("%s %s for %s\n", image.pushes() ? "pushed" : "built", sent->c_str(), kPlatform);
     std::fflush(stdout);

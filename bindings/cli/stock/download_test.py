@@ -236,6 +236,11 @@ class Downloads(unittest.TestCase):
             self.set_mirror(setting)
             self.assert_fails("1.36.2", "download: KUBEPROOF_KUBERNETES_MIRROR")
 
+    def test_a_password_that_lacks_percent_encoding_is_not_shown(self):
+        for password in ("abc/SECRET", "p@127.0.0.1/SECRET", "1/SECRET", "SECRET?a", "SECRET#a"):
+            self.set_mirror(f"http://localhost:{password}@{self.mirror.address}/release")
+            self.assertNotIn("SECRET", self.assert_fails("1.36.2", "percent-encode"))
+
     @contextlib.contextmanager
     def stalled(self, *command):
         """Yields a process that has downloaded some binaries, and half of another."""

@@ -68,6 +68,13 @@ Status AddPem(runtime::Disk& disk, const std::string& path, std::string& pem) {
   return Status::Ok();
 }
 
+Status CheckNamedAuthorities(runtime::Disk& disk, const std::string& path) {
+  std::string pem;
+  if (Status read = AddPem(disk, path, pem); !read.ok()) return {Code::kInvalidArgument, read.message()};
+  if (pem.find("CERTIFICATE-----") != std::string::npos) return Status::Ok();
+  return {Code::kInvalidArgument, path + " contains no certificate in PEM format"};
+}
+
 Status TakeCertificates(runtime::Disk& disk, const RegistryHost& host, const std::string& ca_file, bool secure,
                         FetchOptions& options) {
   options.unverified = host.unverified;
@@ -94,6 +101,7 @@ Result<RegistryServer> ServerOf(runtime::Disk& disk, const RegistryHost& host, c
   RegistryServer server = OwnServerOf(image, {});
   if (host.api) {
     server.api = *host.api;
+    server.options.tries_port_443 = false;
     server.images_of = host.api->host == image.host ? "" : RegistryOf(image);
   }
   server.pulls = host.pulls;
@@ -102,6 +110,7 @@ Result<RegistryServer> ServerOf(runtime::Disk& disk, const RegistryHost& host, c
   server.options.headers = host.headers;
   server.options.proxy = files.proxy;
   if (host.dial_timeout) server.options.dial_timeout = *host.dial_timeout;
+  server.options.on_unverified = files.on_unverified;
   const Status taken = TakeCertificates(disk, host, files.ca_file, server.api.secure, server.options);
   if (!taken.ok()) return taken;
   return server;
@@ -118,6 +127,9 @@ Result<std::vector<std::vector<RegistryServer>>> AccessTo(runtime::Env& env, con
     logins = parsed->is_array()
                  ? LoginsFor(std::vector<Value>(parsed->items().begin(), parsed->items().end()), image.Name())
                  : DockerLoginsFor(*parsed, image.Name());
+  }
+  if (files.on_unverified) {
+    if (Status checked = CheckNamedAuthorities(env.disk(), files.ca_file); !checked.ok()) return checked;
   }
   const auto hosts = HostsOf(env.disk(), image, files.host_folders);
   if (!hosts.ok()) return hosts.status();

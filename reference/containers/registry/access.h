@@ -15,6 +15,7 @@ struct AccessFiles {
   std::string ca_file;       // of trusted authorities, or a folder; may be missing for registries of this machine
   std::string host_folders;  // "FOLDER:...", each with HOST/hosts.toml of registries; "": none
   ProxyOf proxy = {};        // not of the machine's files, but of its user
+  OnUnverified on_unverified = {};  // set if the user named `ca_file`, which must then be readable
 };
 
 // `docker_config` is a Docker configuration, or a list of image pull Secrets, or "". There is

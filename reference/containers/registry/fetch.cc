@@ -31,6 +31,10 @@ std::string ReasonIn(const std::string& complaint) {
   return (code.empty() ? "" : ": " + code) + (says_more ? ": " + message : "");
 }
 
+bool HasPort(const Url& url) {
+  return url.host.find(':', url.host.rfind(']') + 1) != std::string::npos;  // npos + 1 is 0
+}
+
 bool Reads(const RegistryRequest& request) { return request.method == "GET" || request.method == "HEAD"; }
 
 std::vector<std::string> ScopesFor(const Challenge& challenge, const std::string& own) {
@@ -79,7 +83,8 @@ void Fetcher::Fetch(RegistryRequest request, Sink sink, Completion<Status> done)
   received_ = 0;
   sink_full_ = compressed_ = was_answered_ = false;
   digest_.clear();
-  tries_ = breaks_ = 0;
+  port_80_failure_.clear();
+  status_ = tries_ = breaks_ = 0;
   Begin();
 }
 
@@ -93,7 +98,7 @@ void Fetcher::Begin() {
 }
 
 transport::HttpClientOptions Fetcher::ClientOptionsFor(const Url& url) const {
-  const bool has_port = url.host.find(':', url.host.rfind(']') + 1) != std::string::npos;  // npos + 1 is 0
+  const bool has_port = HasPort(url);
   transport::HttpClientOptions options;
   options.endpoints = {has_port ? url.host : url.host + (url.secure ? ":443" : ":80")};
   options.http2 = url.secure;
@@ -102,7 +107,7 @@ transport::HttpClientOptions Fetcher::ClientOptionsFor(const Url& url) const {
   if (url.secure) {
     options.tls.mode = transport::TlsOptions::Mode::kTls;
     options.tls.ca_pem = options_.ca_pem;
-    options.tls.insecure = options_.unverified || (local_tls_ && on_registry_);
+    options.tls.insecure = options_.unverified || (local_tls_ && on_registry_ && !options_.on_unverified);
     options.tls.certificate_pem = options_.certificate_pem;
     options.tls.key_pem = options_.key_pem;
   }
@@ -180,6 +185,11 @@ void Fetcher::AwaitMore() {
 void Fetcher::OnAnswer(const Status& ended) {
   const int status = answer_->status();
   was_answered_ = status != 0;
+  status_ = status;
+  const bool is_verified = request_.url.secure && !options_.unverified;
+  if (options_.on_unverified && was_answered_ && on_registry_ && !is_verified && !WantsTls()) {
+    options_.on_unverified(request_.url.host);
+  }
   compressed_ |= answer_->compressed();
   if (answer_->has_content() && request_.size && !sink_full_) return OnPart(ended);
   if (!ended.ok()) return OnLoss(ended);
@@ -211,6 +221,16 @@ void Fetcher::OnAnswer(const Status& ended) {
 // Without an answer, as when a storage starts again. Source: containerd core/remotes/docker/resolver.go,
 // doWithTransportRetries.
 void Fetcher::OnLoss(const Status& ended) {
+  const bool cannot_connect = !was_answered_ && ended.message().starts_with("dial ");
+  if (cannot_connect && options_.tries_port_443 && on_registry_ && !request_.url.secure && !HasPort(request_.url)) {
+    port_80_failure_ = ended.message();
+    local_tls_ = true;
+    return Begin();
+  }
+  if (cannot_connect && !port_80_failure_.empty()) {
+    local_tls_ = false;
+    return Finish({ended.code(), port_80_failure_ + "; " + ended.message()});
+  }
   const bool unanswered = !was_answered_ && !request_.once && ended.message().starts_with("connection lost");
   const auto wait = unanswered ? WaitBeforeRetry(503, Reads(request_) || for_tokens_, ++tries_, "") : std::nullopt;
   if (!wait) return Finish(ended);
@@ -241,6 +261,11 @@ void Fetcher::OnRefusal(int status) {
   const std::string reason = ReasonIn(answer_->complaint());
   if (status == 404) {
     return Finish({Code::kNotFound, where + ": not found" + (request_.method == "GET" ? "" : reason)});
+  }
+  if (status == 413) {
+    return Finish({Code::kUnavailable, where + ": status 413" + reason +
+                                           "; raise the limit on the size of requests in the registry or its proxy, "
+                                           "such as client_max_body_size in nginx"});
   }
   // OAuth2 rejects an expired refresh token with 400 (RFC 6749, section 5.2).
   const bool is_bad_grant = status == 400 && for_tokens_ && request_.method == "POST";
@@ -330,6 +355,7 @@ void Fetcher::RequestToken(RegistryRequest request, Completion<Status> done) {
   if (tokens_ == nullptr) {
     FetchOptions options = options_;
     options.scope.clear();
+    options.tries_port_443 = false;
     tokens_ = std::make_unique<Fetcher>(env_, std::move(options));
     tokens_->for_tokens_ = true;
   }

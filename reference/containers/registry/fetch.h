@@ -21,6 +21,9 @@ namespace kp::containers {
 // On the way to "https://host:port"; "" for none.
 using ProxyOf = std::function<std::string(std::string_view server)>;
 
+// Is called for each response of a server whose certificate was not verified, or that has none.
+using OnUnverified = std::function<void(const std::string& host)>;
+
 struct FetchOptions {
   std::string ca_pem;                           // whose certificates are believed
   std::optional<Login> login;                   // told to the registry, and to who gives tokens for it
@@ -32,6 +35,9 @@ struct FetchOptions {
   transport::Headers headers;   // for the registry, and for who gives tokens for it
   Duration dial_timeout = 15s;  // a name may have to be looked up
   ProxyOf proxy = {};
+  bool tries_port_443 = false;  // if a cleartext URL has no port, and port 80 cannot be reached
+  // Set if the user named `ca_pem`. A cleartext address that turns out to speak TLS is then verified, too.
+  OnUnverified on_unverified = {};
 };
 
 // What a registry is asked but for a document: "POST" begins an upload, "PUT" ends it.
@@ -65,6 +71,8 @@ class Fetcher {
   // The digest of what was asked for, as the last answer has it; "" where it has none.
   const std::string& digest() const { return digest_; }
   bool was_answered() const { return was_answered_; }  // the last request, whatever the answer was
+  int status() const { return status_; }               // of the last response; 0 without one
+  const Url& url() const { return request_.url; }      // of the last request, after its redirects
 
  private:
   void Begin();
@@ -102,7 +110,9 @@ class Fetcher {
   std::string next_;        // as the answer has it
   std::string digest_;      // as well
   bool was_answered_ = false;
-  bool compressed_ = false;  // parts of such answers cannot be asked for
+  int status_ = 0;
+  std::string port_80_failure_;  // why this request went on to port 443
+  bool compressed_ = false;      // parts of such answers cannot be asked for
   Sink sink_;
   Completion<Status> done_;
   int64_t received_ = 0;     // bytes that the sink has

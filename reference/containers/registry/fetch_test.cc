@@ -367,6 +367,20 @@ TEST_F(FetcherTest, BelievesOnlyTheRegistryItselfWithoutACertificate) {
   EXPECT_TRUE(asked_.empty());
 }
 
+TEST_F(FetcherTest, TriesPort443IfPort80IsClosed) {
+  options_.tries_port_443 = true;
+  answers_["10.0.0.3/a"].body = "content";
+  EXPECT_EQ(Get("http://10.0.0.3/a"), "content");
+}
+
+TEST_F(FetcherTest, NamesBothPortsIfNeitherCanBeUsed) {
+  options_.tries_port_443 = true;
+  options_.on_unverified = [](const std::string&) {};
+  options_.ca_pem = wire::MakeAuthority("other", client_.Wall() - 1h, client_.Wall() + 1h).certificate_pem;
+  EXPECT_THAT(Get("http://10.0.0.3/a"), testing::ContainsRegex("10.0.0.3:80.*10.0.0.3:443.*certificate"));
+  EXPECT_TRUE(asked_.empty());
+}
+
 TEST_F(FetcherTest, SaysWhatTheRegistryHasToSay) {
   const std::string reason = R"({"errors":[{"message":"not yours"},{"message":"second"}]})";
   const std::string limit = R"({"errors":[{"code":"TOOMANYREQUESTS","message":"You have reached your limit."}]})";

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "reference/base/strings.h"
+#include "reference/base/url_credentials.h"
 
 namespace kp::containers {
 namespace {
@@ -97,9 +98,11 @@ Status Take(const std::string& field, const toml::node& node, RegistryHost& host
 
 // "mirror.example/team" is https://mirror.example/team/v2, but for one that says where its API is.
 Result<Url> ApiOf(const std::string& server, bool as_it_is) {
+  if (HasUnencodedCredentials(server)) return Wrong(Quote(RedactedUrl(server)), "the address of a server");
   auto url = Url::Parse(server.starts_with("http") ? server : "https://" + server);
   if (!url.ok()) return url;
-  if (url->host.empty()) return Wrong(Quote(server), "the address of a server");
+  url->host.erase(0, url->host.rfind('@') + 1);  // credentials come from the Docker configuration; npos + 1 is 0
+  if (url->host.empty()) return Wrong(Quote(RedactedUrl(server)), "the address of a server");
   std::string& path = url->target;
   path.resize(std::min(path.find('?'), path.size()));
   while (path.ends_with("/")) path.pop_back();

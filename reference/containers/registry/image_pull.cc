@@ -18,7 +18,7 @@ ImagePull::ImagePull(runtime::Env& env, ImagePullOptions options)
 
 void ImagePull::Start(Completion<Status> done) {
   const auto image = ParseImageReference(options_.image);
-  const AccessFiles files{options_.ca_file, options_.host_folders, options_.proxy};
+  const AccessFiles files{options_.ca_file, options_.host_folders, options_.proxy, options_.on_unverified};
   auto ways = image.ok() ? AccessTo(env_, *image, options_.docker_config, files)
                          : Result<std::vector<std::vector<RegistryServer>>>(image.status());
   const Status ready = ways.ok() ? Prepare() : ways.status();

@@ -20,6 +20,7 @@ struct ImagePullOptions {
   std::string ca_file;        // as AccessFiles have it
   std::string host_folders;   // as AccessFiles have them
   ProxyOf proxy = {};
+  OnUnverified on_unverified = {};  // as AccessFiles have it
 };
 
 class ImagePull {

@@ -30,7 +30,7 @@ def setUpModule():
     directory = tempfile.TemporaryDirectory(prefix="providers-test-")
     unittest.addModuleCleanup(directory.cleanup)
     images = Path(directory.name, "images")
-    for name, size in (("small", 1000), ("large", 33 * MIB)):
+    for name, size in (("small", 1000), ("medium", 2 * MIB), ("large", 33 * MIB)):
         file = Path(directory.name, name)
         file.write_bytes(random.Random(1).randbytes(size))
         subprocess.run([program, "image", "build", name, "--add", f"{file}:/data", "--image-store", images], check=True,
@@ -61,6 +61,13 @@ class Case(unittest.TestCase):
         path.chmod(0o755)
         return name
 
+    def make_certificate(self, name):
+        certificate, key = self.directory / f"{name}.pem", self.directory / f"{name}.key"
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=" + name, "-out",
+                        certificate, "-keyout", key, "-addext", "subjectAltName=IP:127.0.0.1"],
+                       capture_output=True, check=True, timeout=60)
+        return certificate, key
+
     def image(self, *words, code):
         environment = {"PATH": f"{self.directory}:/usr/bin:/bin", "DOCKER_CONFIG": str(self.directory),
                        "SSL_CERT_FILE": str(self.directory / "own.pem")}
@@ -70,12 +77,12 @@ class Case(unittest.TestCase):
         self.assertNotIn(SECRET[:6], done.stdout + done.stderr)
         return done.stderr
 
-    def push(self, name="small", code=0):
-        return self.image("push", name, self.address + "/team/web:1", "--image-store", images, code=code)
+    def push(self, name="small", code=0, flags=()):
+        return self.image("push", name, self.address + "/team/web:1", "--image-store", images, *flags, code=code)
 
-    def pull(self, code=0):
+    def pull(self, code=0, flags=()):
         return self.image("pull", self.address + "/team/web:1", "--image-store", self.directory / "pulled",
-                          "--docker-config", self.config, code=code)
+                          "--docker-config", self.config, *flags, code=code)
 
     def round_trip(self, name="small"):
         """Returns the warnings. A pull verifies the digests of what it gets."""
@@ -111,7 +118,7 @@ class Tokens(Case):
     def test_an_expired_identity_token_is_named(self):
         self.start(Azure)
         self.configure({"auth": basic(NULL_GUID, ""), "identitytoken": "expired"})
-        for message in (self.push(code=1), self.pull(code=1)):
+        for message in (self.push(code=3), self.pull(code=3)):
             self.assertIn("the identity token was rejected; log in again", message)
 
     def test_a_token_server_without_oauth2_gets_the_password(self):
@@ -130,14 +137,14 @@ class Tokens(Case):
     def test_an_identity_token_is_no_password(self):
         self.start(Amazon)
         self.configure({"identitytoken": SECRET})
-        self.assertIn("asks for a user and a password", self.push(code=1))
+        self.assertIn("asks for a user and a password", self.push(code=3))
 
     def test_a_registry_token_needs_no_token_server(self):
         self.start(Provider).tokens["given"] = {"pull", "push"}
         self.configure({"registrytoken": "given"})
         self.round_trip()
         self.configure({"registrytoken": "expired"})
-        self.assertIn("authorization failed", self.push(code=1))
+        self.assertIn("authorization failed", self.push(code=3))
         self.assertEqual(self.registry.methods("/token"), [])
 
 
@@ -175,15 +182,15 @@ class Helpers(Case):
         self.start(Azure)
         helper = self.helper("any", script=f"touch {self.directory}/ran")
         self.config.write_text(json.dumps([{"auths": {self.address: {"identitytoken": SECRET}}, "credsStore": helper}]))
-        self.assertIn("authorization failed", self.pull(code=1))
+        self.assertIn("authorization failed", self.pull(code=3))
         self.assertEqual(self.registry.methods("/oauth2/token"), ["GET"])
         self.assertFalse((self.directory / "ran").exists())
 
     def test_an_empty_file_has_no_login_and_a_broken_one_is_named(self):
         self.config.write_text("")
-        self.assertIn("none was given", self.push(code=1))
+        self.assertIn("none was given", self.push(code=3))
         self.config.write_text("{")
-        self.assertIn(str(self.config), self.pull(code=1))
+        self.assertIn(str(self.config), self.pull(code=2))
 
 
 class Uploads(Case):
@@ -208,6 +215,14 @@ class Uploads(Case):
         self.round_trip("large")
         self.assertEqual(self.registry.methods("/uploads/")[2:], ["POST", "PUT", "POST", "PATCH", "PATCH", "PUT"])
 
+    def test_smaller_chunks_get_past_the_default_limit_of_nginx(self):
+        self.log_in(Provider)
+        refuse, limit = self.registry.refuse, MIB // 2
+        self.registry.refuse = lambda request, size: Response(413) if size > limit else refuse(request, size)
+        self.assertIn("client_max_body_size", self.push("medium", code=3))
+        limit = MIB
+        self.round_trip("medium")
+
     def test_an_upload_starts_again_with_a_new_token(self):
         class Expiring(Google):
             def refuse(self, request, size):
@@ -224,7 +239,70 @@ class Uploads(Case):
         take = self.registry.take_blob
         full = Response(403, b'{"errors": [{"code": "DENIED", "message": "the quota is used up"}]}')
         self.registry.take_blob = lambda request: full if request.method == "PUT" else take(request)
-        self.assertIn("denied: the quota is used up", self.push(code=1))
+        self.assertIn("denied: the quota is used up", self.push(code=3))
+
+
+class Confirmation(Case):
+    def serve(self, answer):
+        """Starts a registry without a login. `answer` overrides its responses, unless it returns None."""
+        self.start(Provider).refuse = lambda *_: None
+        usual = self.registry.answer
+        self.registry.answer = lambda request: answer(request) or usual(request)
+
+    def test_a_server_that_accepts_everything_is_no_registry(self):
+        for status in (200, 201, 202, 204):
+            self.serve(lambda _, status=status: Response(status, b"<html>welcome</html>" if status == 200 else b""))
+            self.assertIn("the push was not confirmed", self.push(code=3))
+
+    def test_a_login_page_is_no_registry(self):
+        self.serve(lambda request: Response(200, b"<html>") if request.path == "/login"
+                   else Response(302, headers={"Location": "/login?state=a"}))
+        self.assertIn(f"{self.address}/login returns something other", self.push(code=3))
+
+    def test_an_upload_needs_a_location(self):
+        self.serve(lambda request: Response(200) if request.method == "POST" else None)
+        self.assertIn("names no location for the upload", self.push(code=3))
+
+    def test_a_tag_that_is_missing_or_stale_fails(self):
+        self.serve(lambda request: Response(201) if request.method == "PUT" and "/manifests/" in request.path else None)
+        self.assertIn("does not have the manifest", self.push(code=3))
+        self.registry.stored["/v2/team/web/manifests/1"] = Response(200, b"{}", {"Docker-Content-Digest": "sha256:0"})
+        self.assertIn("something other than the manifest", self.push(code=3))
+
+    def test_credentials_that_can_only_push_cause_a_warning(self):
+        self.start(Provider).tokens["given"] = {"push"}
+        self.configure({"registrytoken": "given"})
+        self.assertIn("warning: the registry accepted the image, but it cannot be read back", self.push())
+        self.registry.tokens["given"].add("pull")
+        self.pull()
+
+    def test_a_policy_that_forbids_pulls_causes_a_warning(self):
+        self.serve(lambda request: Response(412) if request.method != "PUT" and "/manifests/" in request.path else None)
+        self.assertIn("cannot be read back", self.push())
+
+
+class WrongInput(Case):
+    def test_has_the_exit_code_2(self):
+        self.start(Provider)
+        self.configure()
+        missing, store = self.directory / "missing", ("--image-store", self.directory / "store")
+        for flags in (["--docker-config", missing], ["--ca-file", missing], ["--ca-file", self.config]):
+            self.assertIn(str(flags[1]), self.push(code=2, flags=flags))
+            self.assertIn(str(flags[1]), self.pull(code=2, flags=flags))
+        for name in (self.address + "/team/Web:1", f"ann:{SECRET}@{self.address}/team/web:1"):
+            self.image("push", "small", name, *store, code=2)
+            self.image("pull", name, *store, code=2)
+        self.push("missing", code=2)
+        for words in (["import", missing], ["remove", "missing"], ["build", "web"]):
+            self.image(*words, *store, code=2)
+        self.assertEqual(self.registry.requests, [])
+
+    def test_a_ca_file_for_plain_http_causes_a_warning(self):
+        self.start(Provider).refuse = lambda *_: None
+        self.configure()
+        flags = ["--ca-file", self.make_certificate("own")[0]]
+        for said in (self.push(flags=flags), self.pull(flags=flags)):
+            self.assertEqual(said.count("--ca-file has no effect on " + self.address), 1)
 
 
 @unittest.skipUnless(os.path.exists(REGISTRY), "the package docker-registry is missing")
@@ -245,10 +323,7 @@ class Distribution(Case):
         return (signed + b"." + encode(signature)).decode()
 
     def test_a_large_layer_with_an_identity_token(self):
-        self.certificate, self.key = self.directory / "own.pem", self.directory / "key.pem"
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=registry", "-out",
-                        self.certificate, "-keyout", self.key, "-addext", "subjectAltName=IP:127.0.0.1"],
-                       capture_output=True, check=True, timeout=60)
+        self.certificate, self.key = self.make_certificate("own")
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         tls.load_cert_chain(self.certificate, self.key)
         tokens = self.start(lambda: DockerHub(tls))
@@ -266,6 +341,10 @@ class Distribution(Case):
                 self.assertTrue(wait_until(lambda: "listening on" in log.read_text(), 60), log.read_text())
                 self.configure({}, credsStore=self.helper("store", "<token>"))
                 self.round_trip("large")
+                self.assertEqual(self.push(flags=["--ca-file", self.certificate]), "")
+                other = ["--ca-file", self.make_certificate("other")[0]]
+                for said in (self.push(code=3, flags=other), self.pull(code=3, flags=other)):
+                    self.assertRegex(said, f"dial {self.address}: .*certificate")
             finally:
                 process.kill()
         self.assertNotIn("PATCH", log.read_text())

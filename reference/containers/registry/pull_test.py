@@ -126,7 +126,7 @@ def check_full_disk(program: str, folder: str, registry: Registry):
     result = subprocess.run(["unshare", "--mount", "sh", "-c", script, "sh", program, folder,
                              registry.address + "/team/shell:1"],
                             capture_output=True, text=True, timeout=60, check=False)
-    assert result.returncode == 1 and "no space left on device" in result.stderr.lower(), result
+    assert result.returncode == 3 and "no space left on device" in result.stderr.lower(), result
     assert result.stderr.count("\n") == 1, result.stderr
     print(result.stderr, end="", flush=True)
 
@@ -142,7 +142,7 @@ def check_push(program: str, folder: str, node: Node, registry: Registry, privat
     assert pushed.stdout.startswith(registry.address + "/tests/probe:1@sha256:"), pushed
     assert push(registry).stdout == pushed.stdout
     refused = push(private)
-    assert refused.returncode == 1, refused
+    assert refused.returncode == 3, refused
     assert "asks for a login, and none was given: --docker-config" in refused.stderr, refused
     with open(folder + "/login.json", "w", encoding="utf-8") as file:
         auth = base64.b64encode(f"{USER}:{PASSWORD}".encode()).decode()

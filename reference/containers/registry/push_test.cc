@@ -156,7 +156,7 @@ class PushTest : public testing::Test {
 
 TEST_F(PushTest, WhatWasPushedCanBePulled) {
   EXPECT_EQ(Push("web:1"), "");
-  EXPECT_EQ(registry_.asked, "HEAD POST PUT HEAD POST PUT PUT ") << "the layer once, though it is there twice";
+  EXPECT_EQ(registry_.asked, "HEAD POST PUT HEAD POST PUT PUT HEAD GET ") << "the layer once, though it is there twice";
   EXPECT_EQ(registry_.types["1"], "application/vnd.oci.image.manifest.v1+json");
   ImagePullOptions options;
   options.store = folder_ / "other";
@@ -175,13 +175,13 @@ TEST_F(PushTest, WhatWasPushedCanBePulled) {
 TEST_F(PushTest, PartsThatAreThereStayThere) {
   EXPECT_EQ(Push("web:1"), "");
   EXPECT_EQ(Push("web:2"), "");
-  EXPECT_EQ(registry_.asked, "HEAD HEAD PUT ");
+  EXPECT_EQ(registry_.asked, "HEAD HEAD PUT HEAD GET ");
   EXPECT_EQ(registry_.manifests["1"], registry_.manifests["2"]);
 }
 
 TEST_F(PushTest, LargePartsGoInOneRequest) {
   EXPECT_EQ(Push("web:1", 1000), "");
-  EXPECT_EQ(registry_.asked, "HEAD POST PUT HEAD POST PUT PUT ");
+  EXPECT_EQ(registry_.asked, "HEAD POST PUT HEAD POST PUT PUT HEAD GET ");
 }
 
 TEST_F(PushTest, LargePartsGoInPiecesIfOneRequestIsRefused) {

@@ -6,10 +6,13 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "reference/base/sha.h"
 #include "reference/base/strings.h"
 
 namespace kp::containers {
 namespace {
+
+constexpr size_t kLargestReadBack = 4 << 20;
 
 // Tokens must be good for more than the first question needs.
 RegistryServer ForPush(const std::vector<RegistryServer>& servers, const ImageReference& target) {
@@ -41,7 +44,8 @@ void Pusher::SendNextPart() {
   if (next_ == layout_.parts.size()) return SendManifest();
   const Url url = server_.UrlOf(target_.repository, "blobs/" + layout_.parts[next_].digest);
   fetcher_.Send({"HEAD", url, {}, ""}, [this](const Status& there) {
-    if (there.code() == Code::kNotFound) return BeginUpload();
+    // Credentials may allow pushing alone.
+    if (there.code() == Code::kNotFound || there.code() == Code::kPermissionDenied) return BeginUpload();
     if (!there.ok()) return Finish(there);
     ++next_;
     SendNextPart();
@@ -55,6 +59,9 @@ void Pusher::BeginUpload() {
                                           ", and does not create it automatically: " + begun.message()});
     }
     if (!begun.ok()) return Finish(begun);
+    if (fetcher_.Next().status().code() == Code::kInvalidArgument) {
+      return Finish(NoRegistry("names no location for the upload"));
+    }
     const std::string path = layout_.PathOf(layout_.parts[next_]);
     file_ = Fd(open(path.c_str(), O_RDONLY | O_CLOEXEC));
     if (!file_) return Finish(SystemError("open " + path));
@@ -70,7 +77,7 @@ void Pusher::SendPiece() {
   const ImagePart& part = layout_.parts[next_];
   const bool whole = whole_.ok();
   const bool last = whole || taken_ == part.size;
-  const int64_t size = whole ? part.size : std::min(largest_piece_, part.size - taken_);
+  const int64_t size = whole ? part.size : std::min(piece_, part.size - taken_);
   RegistryRequest request{last ? "PUT" : "PATCH", *url, {{"content-type", "application/octet-stream"}}, ""};
   request.elsewhere = url->host != server_.api.host;
   request.upload = transport::UploadBody{
@@ -93,8 +100,11 @@ Result<std::string> Pusher::Read(int64_t offset, size_t count) const {
 }
 
 void Pusher::OnPiece(const Status& taken, bool last) {
-  if (taken.code() == Code::kUnavailable && whole_.ok() && layout_.parts[next_].size > largest_piece_) {
-    whole_ = taken;
+  const int64_t tried = whole_.ok() ? layout_.parts[next_].size : piece_;
+  const bool tries_large = taken.code() == Code::kUnavailable && tried > largest_piece_;
+  if (tries_large || (fetcher_.status() == 413 && tried > kSmallestPiece)) {
+    if (whole_.ok()) whole_ = taken;
+    piece_ = tries_large ? largest_piece_ : kSmallestPiece;
     return BeginUpload();
   }
   if (!taken.ok())
@@ -110,8 +120,60 @@ void Pusher::SendManifest() {
   const auto text = ReadFile(layout_.PathOf(layout_.manifest));
   if (!text.ok()) return Finish(text.status());
   const Url url = server_.UrlOf(target_.repository, "manifests/" + target_.version);
-  fetcher_.Send({"PUT", url, {{"content-type", layout_.manifest.type}}, *text},
-                [this](const Status& taken) { Finish(taken); });
+  fetcher_.Send({"PUT", url, {{"content-type", layout_.manifest.type}}, *text}, [this](const Status& taken) {
+    if (!taken.ok()) return Finish(taken);
+    created_ = fetcher_.status() == 201;
+    named_digest_ = fetcher_.digest();
+    AskForDigest();
+  });
+}
+
+// The OCI distribution specification demands 201, but some registries send 200, 202 or 204 (containerd,
+// core/remotes/docker/pusher.go), and so do servers that are no registry. Only the tag itself shows that the image is
+// there. HEAD comes first because it does not count towards a rate limit.
+void Pusher::AskForDigest() {
+  fetcher_.Send(ManifestRequest("HEAD"), [this](const Status& ended) {
+    if (ended.ok() && fetcher_.digest() == layout_.manifest.digest) return Finish(ended);
+    if (ended.code() == Code::kPermissionDenied) return OnUnreadable(ended);
+    GetManifest();
+  });
+}
+
+void Pusher::GetManifest() {
+  const auto add = [this](std::string_view bytes) {
+    manifest_ += bytes;
+    return manifest_.size() <= kLargestReadBack ? Status::Ok()
+                                                : Status(Code::kUnavailable, "the response is too large");
+  };
+  fetcher_.Fetch(ManifestRequest("GET"), add, [this](const Status& ended) {
+    if (ended.code() == Code::kNotFound) return Finish(NoRegistry("does not have the manifest that was sent"));
+    if (!ended.ok()) return OnUnreadable(ended);
+    if ("sha256:" + HexEncode(Sha256(manifest_)) == layout_.manifest.digest) return Finish(ended);
+    Finish(NoRegistry("returns something other than the manifest that was sent"));
+  });
+}
+
+// The credentials, a rate limit or a policy may forbid pulls. The response to the manifest is then the only evidence.
+void Pusher::OnUnreadable(const Status& why) {
+  const bool is_accepted = named_digest_.empty() ? created_ && why.code() == Code::kPermissionDenied
+                                                 : named_digest_ == layout_.manifest.digest;
+  read_back_ = why;
+  if (is_accepted) return Finish(Status::Ok());
+  Finish({Code::kUnavailable, "the push was not confirmed, and the manifest cannot be read back: " + why.message()});
+}
+
+RegistryRequest Pusher::ManifestRequest(std::string method) const {
+  return {std::move(method),
+          server_.UrlOf(target_.repository, "manifests/" + target_.version),
+          {{"accept", layout_.manifest.type}},
+          ""};
+}
+
+Status Pusher::NoRegistry(const std::string& what) const {
+  const Url& url = fetcher_.url();
+  return {Code::kUnavailable, "the push was not confirmed: " + url.host + url.target.substr(0, url.target.find('?')) +
+                                  " " + what + ". Check that " + server_.api.host +
+                                  " is a registry, and that no login page or cache is in front of it"};
 }
 
 void Pusher::Finish(const Status& status) {

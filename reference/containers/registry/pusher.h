@@ -12,6 +12,8 @@ namespace kp::containers {
 // A part is streamed in one request, because the registries of Google, Amazon and GitHub reject or limit chunks. If
 // that fails, as behind a proxy that limits the size of requests, a larger part is sent again in pieces of this size.
 inline constexpr int64_t kLargestPiece = 32 << 20;
+// After the status 413, the pieces have this size, which is below the default limit of nginx.
+inline constexpr int64_t kSmallestPiece = 1'000'000;
 
 class Pusher {
  public:
@@ -21,6 +23,8 @@ class Pusher {
 
   void Start(Completion<Status> done);   // once
   size_t sent() const { return sent_; }  // parts, of all that the layout has
+  // After a success: why the manifest that the registry accepted could not be read back; OK if it was.
+  const Status& read_back() const { return read_back_; }
 
  private:
   void SendNextPart();
@@ -29,6 +33,11 @@ class Pusher {
   Result<std::string> Read(int64_t offset, size_t count) const;
   void OnPiece(const Status& taken, bool last);
   void SendManifest();
+  void AskForDigest();
+  void GetManifest();
+  void OnUnreadable(const Status& why);
+  RegistryRequest ManifestRequest(std::string method) const;
+  Status NoRegistry(const std::string& what) const;
   void Finish(const Status& status);
 
   runtime::Env& env_;
@@ -42,7 +51,12 @@ class Pusher {
   Fd file_;            // of that part
   int64_t taken_ = 0;  // of its bytes
   Status whole_;       // why that part could not be sent in one request; OK until then
+  int64_t piece_ = 0;  // the size of its pieces after that
   size_t sent_ = 0;
+  bool created_ = false;      // the registry answered the manifest with 201
+  std::string named_digest_;  // in that response
+  std::string manifest_;      // as it is read back
+  Status read_back_;
   Alive alive_;
 };
 

@@ -15,6 +15,7 @@ RegistryServer OwnServerOf(const ImageReference& image, FetchOptions options) {
   RegistryServer server;
   server.api = {!image.OnLoopback(), image.host, "/v2"};
   server.options = std::move(options);
+  server.options.tries_port_443 = image.OnLoopback();
   return server;
 }
 

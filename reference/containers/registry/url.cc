@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reference/base/strings.h"
+#include "reference/base/url_credentials.h"
 
 namespace kp::containers {
 
@@ -11,7 +12,7 @@ Result<Url> Url::Parse(std::string_view text) {
   const std::string scheme = Lower(text.substr(0, colon));
   if (colon == text.size() || (scheme != "https" && scheme != "http")) {
     return Status(Code::kInvalidArgument,
-                  Quote(text) + " is not the address of a registry: expected http:// or https://");
+                  Quote(RedactedUrl(text)) + " is not the address of a registry: expected http:// or https://");
   }
   std::string_view rest = text.substr(colon + 3);
   rest = rest.substr(0, rest.find('#'));

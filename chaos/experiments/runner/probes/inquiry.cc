@@ -9,6 +9,7 @@
 #include "fixtures/clients/dns_client.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reference/base/url_credentials.h"
 #include "reference/cel/library/url.h"
 #include "reference/client/paging.h"
 #include "reference/client/resources.h"
@@ -85,9 +86,13 @@ Status Inquiry::Connect() {
   if (probe_.url.empty() && probe_.command.empty()) server_ = &cluster_.client();
   if (!probe_.path.empty()) target_ = probe_.path;
   if (!probe_.url.empty()) {
+    if (HasUnencodedCredentials(probe_.url)) return {Code::kInvalidArgument, probe_.name + ": " + kEncodeCredentials};
     cel::Url url;
     if (const std::string wrong = cel::ReadUrl(probe_.url, url); !wrong.empty()) {
-      return {Code::kInvalidArgument, probe_.name + ": " + wrong};
+      return {
+          Code::kInvalidArgument,
+          probe_.name + ": " +
+              (probe_.url.find('@') == std::string::npos ? wrong : "invalid URL " + Quote(RedactedUrl(probe_.url)))};
     }
     const bool secure = url.scheme == "https";
     client::KubeClientOptions options;
@@ -180,8 +185,8 @@ Status Inquiry::Judge(const transport::HttpResponse& answer) {
   const bool good = probe_.status == 0 ? answer.status / 100 == 2 : answer.status == probe_.status;
   if (!good) {
     evaluates_ = probe_.expected.text.empty() && answer.status != 401 && answer.status != 403;
-    return {Code::kFailedPrecondition,
-            (probe_.url.empty() ? probe_.path : probe_.url) + " returned HTTP " + std::to_string(answer.status)};
+    return {Code::kFailedPrecondition, (probe_.url.empty() ? probe_.path : RedactedUrl(probe_.url)) +
+                                           " returned HTTP " + std::to_string(answer.status)};
   }
   const auto body = api::ParseJson(answer.body);
   return Meets(body.ok() ? *body : Value(answer.body));
