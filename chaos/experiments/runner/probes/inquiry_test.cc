@@ -44,6 +44,12 @@ class InquiryTest : public ::testing::Test {
   std::string body_;
 };
 
+TEST_F(InquiryTest, ShowsNoPassword) {
+  const std::string address = Url().substr(Url().find("//") + 2);
+  const Probe probe{.name = "shop", .url = "http://ann:secret@" + address};
+  EXPECT_EQ(Ask(probe, "", 503, "").message(), "http://***@" + address + " returned HTTP 503");
+}
+
 TEST_F(InquiryTest, AsksServers) {
   const Probe probe{.name = "shop", .url = Url() + "/health?deep=1"};
   EXPECT_TRUE(Ask(probe, "", 204, "").ok());
