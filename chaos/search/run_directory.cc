@@ -3,9 +3,11 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cctype>
 #include <filesystem>
 
+#include "fixtures/user/files/original_file.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reports/runs/report_file.h"
@@ -44,7 +46,12 @@ Status RunDirectory::SaveAll(const std::string& name, const std::map<std::string
   const fs::path directory = fs::path(path_) / name;
   std::error_code error;
   fs::create_directories(directory, error);
+  const auto exists = [&](const auto& file) { return fs::exists(directory / file.first, error); };
+  const bool is_of_earlier_search = std::ranges::all_of(files, exists);
   for (const auto& [file, text] : files) {
+    if (!is_of_earlier_search && fs::exists(directory / file, error) && cli::RenameToOriginal(directory / file)) {
+      return {Code::kPermissionDenied, "cannot rename " + (directory / file).string()};
+    }
     if (Status written = cli::WriteFile((directory / file).string(), text); !written.ok()) return written;
   }
   return Status::Ok();

@@ -5,23 +5,32 @@
 #include <fstream>
 
 #include "fixtures/user/files/whole_file.h"
+#include "properties/history/binary.h"
 
 namespace kp::cli {
 namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::string_view kGeneratedPage = "Do not edit. To update: ./kubeproof help --markdown";
+
 // The text near the start of each file. Files with other names are not checked.
 constexpr std::pair<std::string_view, std::string_view> kReportSignatures[] = {
     {"audit.json", R"("checks": [)"},
     {"checkpoint.json", R"({"avoided":[)"},
+    {"commands.md", kGeneratedPage},
+    {"experiment-keys.md", kGeneratedPage},
     {"experiment.yaml", kReportComment},
+    {"faults.md", kGeneratedPage},
     {"history.jsonl", R"({"recording":)"},
+    {"history.kph", history::kBinaryMark},
     {"input.yaml", kReportComment},
     {"junit.xml", R"(<testsuites name="kubeproof")"},
     {"replay.jsonl", R"(,"mutant":")"},
     {"report.html", "<title>kubeproof "},
     {"results.json", "\n \"tool\": \"kubeproof"},
+    {"search.json", R"({"findings":[)"},
+    {"shards.log", "=== seed"},
     {"summary.md", "# kubeproof: "},
     {"verdicts.json", R"("checkers": [)"}};
 
@@ -46,7 +55,7 @@ Status SetAsideUsersFile(const std::string& path) {
   while (fs::exists(fs::symlink_status(kept, error))) kept += ".original";
   fs::rename(path, kept, error);
   if (error) return {Code::kPermissionDenied, "cannot rename " + path + ": " + error.message()};
-  std::fprintf(stderr, "kubeproof: warning: renamed %s to %s, because a report needs its name\n", path.c_str(),
+  std::fprintf(stderr, "kubeproof: warning: renamed %s to %s, because the output needs its name\n", path.c_str(),
                kept.c_str());
   return Status::Ok();
 }

@@ -8,7 +8,7 @@
 #include "bindings/cli/help/help_text.h"
 #include "bindings/cli/help/man_page.h"
 #include "bindings/cli/help/reference_pages.h"
-#include "fixtures/user/files/whole_file.h"
+#include "reports/runs/report_file.h"
 
 namespace kp::cli {
 namespace {
@@ -27,7 +27,7 @@ int WriteReference(const std::string& wanted, const std::string& directory) {
     if (wanted != name && wanted != "all") continue;
     if (directory.empty()) {
       PrintPage(page());
-    } else if (const Status written = WriteFile(directory + "/" + name + ".md", page()); !written.ok()) {
+    } else if (const Status written = WriteReportFile(directory + "/" + name + ".md", page()); !written.ok()) {
       return Complain("help", written.message(), kEnvironment);
     }
   }

@@ -25,7 +25,7 @@ Status WriteShardOutput(const std::string& directory, const std::vector<spread::
     if (!shard.log.empty())
       text += "=== " + shard.seeds.ToString() + "\n" + std::string(spread::OutputIn(shard.log)) + "\n";
   }
-  return WriteFile(directory + "/shards.log", text);
+  return WriteReportFile(directory + "/shards.log", text);
 }
 
 void PrintGaps(const SpreadFlags& wanted, const std::vector<spread::Gap>& gaps) {
