@@ -7,6 +7,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/envtest/upstream_programs.h"
 #include "bindings/cli/help/help_text.h"
+#include "bindings/cli/piped_arguments.h"
 #include "bindings/cli/spread/spread_command.h"
 #include "bindings/cli/spread/spread_flags.h"
 #include "chaos/mutants.h"
@@ -72,6 +73,11 @@ int Dispatch(int argc, char** argv) {
   // The arguments of `python` are those of the interpreter.
   const bool wants_help = name == word && name != "python" && AsksForHelp(argc - next, argv + next);
   if (wants_help) return PrintHelp(argc - next, argv + next);
+  // `check` reads a history once, as it arrives, and it can be large.
+  if (name != "python" && name != "check") {
+    const Status buffered = BufferPipedArguments(argc - next, argv + next, /*for_children=*/name == "up");
+    if (!buffered.ok()) return UsageError(buffered.message());
+  }
   const std::string_view spread = SpreadCommandOf(argc - next, argv + next);
   return spread.empty() ? command->run(argc - next, argv + next) : RunSpread(spread, argc - next, argv + next);
 }

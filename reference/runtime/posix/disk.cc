@@ -143,7 +143,8 @@ Result<std::unique_ptr<File>> PosixDisk::Open(const std::string& path, OpenMode 
   struct stat info {};
   if (fstat(fd, &info) != 0 || !S_ISREG(info.st_mode)) {
     close(fd);
-    return ErrnoStatus("open", path, EISDIR);
+    const Status error = ErrnoStatus("open", path, EISDIR);
+    return S_ISDIR(info.st_mode) ? error : Status(error.code(), "open " + path + ": not a regular file");
   }
   return std::unique_ptr<File>(std::make_unique<PosixFile>(thread_, path, fd, static_cast<uint64_t>(info.st_size)));
 }
