@@ -4,6 +4,7 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
+#include "bindings/cli/up/stop_signals.h"
 #include "fixtures/control/control.h"
 #include "fixtures/stores/store_cluster.h"
 #include "reference/base/mutant.h"
@@ -32,7 +33,7 @@ int RunUpStore(const UpStoreOptions& options) {
   if (Status opened = (*cluster)->group().OpenDoors(env); !opened.ok()) {
     return Complain("up", opened.message(), kEnvironment);
   }
-  env.HandleSignals([&](int) { env.Stop(0); });
+  env.HandleSignals([&](int) { env.Stop(0); }, ClusterStopSignals());
   std::unique_ptr<fixtures::LineServer> control;
   if (!options.control.empty()) {
     auto listening = fixtures::ServeControl(**cluster, options.control);

@@ -15,6 +15,7 @@
 #include "bindings/cli/up/monitoring_folder.h"
 #include "bindings/cli/up/rootless.h"
 #include "bindings/cli/up/start_failure.h"
+#include "bindings/cli/up/stop_signals.h"
 #include "bindings/cli/up/up_load_balancers.h"
 #include "bindings/cli/up/with_cluster.h"
 #include "chaos/api/component_doors.h"
@@ -24,6 +25,7 @@
 #include "fixtures/network/way_out.h"
 #include "fixtures/options/stock_flags.h"
 #include "fixtures/processes/cni_choice.h"
+#include "fixtures/processes/data_directory.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/processes/process_ingress.h"
 #include "fixtures/rootless/traced_cluster.h"
@@ -354,6 +356,13 @@ Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(fixtures::ProcessC
   return fixtures::ProcessCluster::Start(options);
 }
 
+// kubectl takes the value of its flag as one file, but splits $KUBECONFIG at colons.
+std::string ExportedKubeconfig(const std::string& named, fixtures::ProcessCluster& cluster) {
+  if (named.find(':') == std::string::npos) return named.empty() ? cluster.KubeconfigPath() : named;
+  Tell("--kubeconfig names one file, not a list; KUBECONFIG cannot name " + named + ", because it has a colon");
+  return cluster.KubeconfigPath();
+}
+
 // `outside`: of a cluster in namespaces of its own, see rootless.h.
 int RunCluster(const UpOptions& up, const std::string& outside, Duration budget) {
   fixtures::ProcessClusterOptions options = up.cluster;
@@ -380,7 +389,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
     way_out = std::move(*found);
   }
   runtime::posix::PosixEnv& env = (*cluster)->posix_env();
-  env.HandleSignals([&](int) { env.Stop(0); });
+  env.HandleSignals([&](int) { env.Stop(0); }, ClusterStopSignals());
   // The start of a stock API server is most of the time that the user waits.
   const Time started = env.Now() - (options.stock.any() ? env.Wall() - (*cluster)->started() : Duration(0));
   Status ready = (*cluster)->AwaitReady(budget);
@@ -406,7 +415,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
     if (!listening.ok()) return ReportStartFailure(&env, "--control: " + listening.status().message());
     control = std::move(*listening);
   }
-  const std::string path = up.kubeconfig.empty() ? (*cluster)->KubeconfigPath() : up.kubeconfig;
+  const std::string path = ExportedKubeconfig(up.kubeconfig, **cluster);
   std::printf("%d store member%s, %d node%s ready after %s. Ctrl-C stops it.\n", options.members,
               options.members == 1 ? "" : "s", options.nodes, options.nodes == 1 ? "" : "s",
               FormatDuration(std::chrono::round<std::chrono::milliseconds>(env.Now() - started)).c_str());
@@ -471,7 +480,8 @@ int RunUp(int argc, char** argv) {
     up.store.etcd = up.cluster.etcd;
     up.store.members = up.cluster.members;
     up.store.data_dir = up.cluster.data_dir;
-    return RunUpStore(up.store);
+    const Status free = fixtures::CheckStoreDirectory(up.store.data_dir);
+    return free.ok() ? RunUpStore(up.store) : Complain("up", free.message(), kEnvironment);
   }
   fixtures::ProcessClusterOptions& options = up.cluster;
   const Result<fixtures::StockOptions> stock = up.stock.Resolve();

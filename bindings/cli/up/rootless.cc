@@ -6,6 +6,7 @@
 #include <set>
 
 #include "bindings/cli/commands.h"
+#include "bindings/cli/up/stop_signals.h"
 #include "fixtures/disks/guarded_folder.h"
 #include "fixtures/network/way_out.h"
 #include "fixtures/processes/process_folder.h"
@@ -108,7 +109,7 @@ Result<int> AsOwnRoot(const std::function<int(const std::string&)>& inside) {
   const auto root = fixtures::OwnRoot::Start([&] { return inside(path); });
   if (!root.ok()) return root.status();
   runtime::posix::PosixEnv env({.name = "outside", .least_severity = runtime::Severity::kWarning});
-  env.HandleSignals([&](int) { root->Stop(); });
+  env.HandleSignals([&](int) { root->Stop(); }, ClusterStopSignals());
   const auto outside = fixtures::Outside::Serve(env, path, root->pid());
   if (!outside.ok()) root->Stop();
   int code = kEnvironment;

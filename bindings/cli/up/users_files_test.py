@@ -207,8 +207,8 @@ class Kubeconfig(Case):
         self.assertEqual(self.config.read_text(), BY_HAND)
 
     def test_what_cannot_be_kept_is_refused(self):
-        for text, reason in ((BY_HAND.replace("prod", "kubeproof"), "not a local cluster's"),
-                             ("users: [{name: kubeproof, user: {token: a}}]", "not a local cluster's"),
+        for text, reason in ((BY_HAND.replace("prod", "kubeproof"), "kubeproof has not added"),
+                             ("users: [{name: kubeproof, user: {token: a}}]", "kubeproof has not added"),
                              ("clusters: mine", "is not a list"), ("<<: {users: [{name: a}]}  # merged", "comments")):
             with self.subTest(text):
                 self.write("config", text)

@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "bindings/cli/commands.h"
+#include "bindings/cli/up/stop_signals.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/runtime/subprocess/subprocess.h"
@@ -32,7 +33,7 @@ void PassSignalsOn() {
   struct sigaction action {};
   action.sa_sigaction = PassOn;
   action.sa_flags = SA_SIGINFO | SA_RESTART;
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaction(signal, &action, nullptr);
+  for (const int signal : ClusterStopSignals()) sigaction(signal, &action, nullptr);
 }
 
 // Its standard output is `output`.
