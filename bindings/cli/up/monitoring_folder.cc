@@ -1,13 +1,11 @@
 #include "bindings/cli/up/monitoring_folder.h"
 
-#include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <optional>
 
 #include "bindings/cli/component.h"
 #include "fixtures/cluster/await.h"
-#include "fixtures/user/files/original_file.h"
+#include "fixtures/user/kubeconfig/kubeconfig_edit.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/client/kubeconfig.h"
@@ -93,21 +91,14 @@ std::string WithPlaceholder(std::string text, std::string_view name, const std::
   return text;
 }
 
-// Renames the files that would be overwritten, unless an earlier start has filled the directory.
-Status KeepUsersFiles(runtime::Env& env, const std::filesystem::path& directory) {
-  std::vector<std::string_view> names = {"ca.pem", "token", "kubeconfig", "targets/https.json", "targets/http.json"};
-  const auto exists = [&](std::string_view name) { return env.disk().Exists(directory / name); };
-  if (exists("prometheus-files.yml") && exists("targets/https.json")) return {};
-  for (auto [name, text] : EmbeddedMonitoring()) names.push_back(name.substr(kShippedPrefix.size()));
-  for (const std::string_view name : names) {
-    if (!exists(name)) continue;
-    const std::string path = directory / name;
-    if (const std::error_code error = RenameToOriginal(path)) {
-      return {Code::kUnavailable, "rename " + path + ": " + error.message()};
-    }
-    std::fprintf(stderr, "kubeproof up: kept the existing %s with the suffix .original\n", path.c_str());
-  }
-  return {};
+// Earlier releases did not record what they had written.
+void AdoptFilesOfEarlierRelease(runtime::Disk& disk, const std::string& directory, WrittenFiles& files) {
+  const Result<std::string> authority = disk.ReadAll(directory + "/ca.pem");
+  if (!files.empty() || !authority.ok() || !IsLocalAuthority(*authority)) return;
+  if (!disk.Exists(directory + "/prometheus-files.yml") || !disk.Exists(directory + "/targets/https.json")) return;
+  for (const char* name : {"ca.pem", "token", "kubeconfig", "targets/https.json", "targets/http.json"})
+    files.Adopt(name);
+  for (auto [name, text] : EmbeddedMonitoring()) files.Adopt(std::string(name.substr(kShippedPrefix.size())));
 }
 
 }  // namespace
@@ -115,8 +106,8 @@ Status KeepUsersFiles(runtime::Env& env, const std::filesystem::path& directory)
 Result<std::unique_ptr<MonitoringFolder>> MonitoringFolder::Fill(fixtures::ProcessCluster& cluster,
                                                                  const std::string& path) {
   if (path.empty()) return std::unique_ptr<MonitoringFolder>();
-  if (Status kept = KeepUsersFiles(cluster.env(), path); !kept.ok()) return kept;
   auto folder = std::make_unique<MonitoringFolder>(cluster, path);
+  AdoptFilesOfEarlierRelease(cluster.env().disk(), path, folder->files_);
   if (!cluster.Pump([&] { return folder->nodes_.synced(); }, kAnswerTime)) {
     return Status(Code::kDeadlineExceeded, "the API server does not answer");
   }
@@ -130,6 +121,7 @@ Result<std::unique_ptr<MonitoringFolder>> MonitoringFolder::Fill(fixtures::Proce
 MonitoringFolder::MonitoringFolder(fixtures::ProcessCluster& cluster, std::string path)
     : cluster_(cluster),
       path_(std::move(path)),
+      files_(path_),
       nodes_(cluster.env(), cluster.client(), client::kNodes),
       rewrite_(cluster.env()) {
   nodes_.AddHandler([this](const Value& old, const Value& now) { OnNode(old, now); });
@@ -168,10 +160,11 @@ Status MonitoringFolder::WriteCredentials() {
   account.tls.mode = admin->tls.mode;
   account.tls.ca_pem = admin->tls.ca_pem;
   account.bearer_token = (*token)["status"]["token"].str();
-  Status status = Write("ca.pem", account.tls.ca_pem);
-  if (status.ok()) status = Write("token", account.bearer_token);
+  Status status = files_.Write("ca.pem", account.tls.ca_pem);
+  if (status.ok()) status = files_.Write("token", account.bearer_token);
   if (!status.ok()) return status;
-  return Write("kubeconfig", client::FormatKubeconfig(kAccountName, "https://" + admin->servers.front(), account));
+  return files_.Write("kubeconfig",
+                      client::FormatKubeconfig(kAccountName, "https://" + admin->servers.front(), account));
 }
 
 Status MonitoringFolder::WriteShippedFiles() {
@@ -180,7 +173,7 @@ Status MonitoringFolder::WriteShippedFiles() {
     ConsumePrefix(name, kShippedPrefix);
     std::string text = WithPlaceholder(std::string(shipped), "${FOLDER}", path_);
     text = WithPlaceholder(std::move(text), "${CLUSTER}", cluster_.folder());
-    if (Status written = Write(std::string(name), WithPlaceholder(std::move(text), "${LOADER}", loader));
+    if (Status written = files_.Write(std::string(name), WithPlaceholder(std::move(text), "${LOADER}", loader));
         !written.ok()) {
       return written;
     }
@@ -203,8 +196,8 @@ Status MonitoringFolder::WriteTargets() {
           FileTarget(KubeletPortOf(node), labels.With("__metrics_path__", path).With("metrics_path", path)));
     }
   }
-  const Status written = Write("targets/https.json", api::ToJson(Value::Array(std::move(secure))));
-  return written.ok() ? Write("targets/http.json", api::ToJson(Value::Array(std::move(plain)))) : written;
+  const Status written = files_.Write("targets/https.json", api::ToJson(Value::Array(std::move(secure))));
+  return written.ok() ? files_.Write("targets/http.json", api::ToJson(Value::Array(std::move(plain)))) : written;
 }
 
 void MonitoringFolder::OnNode(const Value& old, const Value& now) {
@@ -213,20 +206,6 @@ void MonitoringFolder::OnNode(const Value& old, const Value& now) {
     const Status written = WriteTargets();
     if (!written.ok()) cluster_.env().Log(runtime::Severity::kWarning, "monitoring", written.message());
   });
-}
-
-// In one step, for Prometheus watches some of them; and for their owner alone, for some hold the token.
-Status MonitoringFolder::Write(const std::string& name, const std::string& text) {
-  namespace fs = std::filesystem;
-  const fs::path path = fs::path(path_) / name;
-  const fs::path fresh = path.string() + ".new";
-  std::error_code error;
-  fs::create_directories(path.parent_path(), error);
-  std::ofstream file(fresh);
-  if (!error) fs::permissions(fresh, fs::perms::owner_read | fs::perms::owner_write, error);
-  if (!error && !(file << text << std::flush)) error = std::make_error_code(std::errc::io_error);
-  if (!error) fs::rename(fresh, path, error);
-  return error ? Status(Code::kUnavailable, "write " + path.string() + ": " + error.message()) : Status::Ok();
 }
 
 }  // namespace kp::cli

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "fixtures/processes/process_cluster.h"
+#include "fixtures/user/files/written_files.h"
 #include "reference/client/informer.h"
 
 namespace kp::cli {
@@ -22,10 +23,10 @@ class MonitoringFolder {
   // Again whenever the port of a kubelet changes, for a Prometheus that has no Kubernetes service discovery.
   Status WriteTargets();
   void OnNode(const api::Value& old, const api::Value& now);
-  Status Write(const std::string& name, const std::string& text);
 
   fixtures::ProcessCluster& cluster_;
   std::string path_;
+  WrittenFiles files_;
   client::Informer nodes_;
   runtime::Timer rewrite_;
 };
