@@ -4,6 +4,7 @@
 import argparse
 import json
 import os
+import re
 import signal
 import socket
 import subprocess
@@ -15,6 +16,7 @@ from pathlib import Path
 from harness.waiting import wait_until
 
 program = ""
+UP = ("up", "--nodes=0", "--runtime=simulated", "--ingress=false", "--timeout=4m")
 EKS = "arn:aws:eks:eu-west-1:111122223333:cluster/shop"
 DOCUMENT = {"apiVersion": "v1", "kind": "Config", "current-context": "prod",
             "clusters": [{"name": "prod", "cluster": {"server": "https://localhost:1/#[a,b]"}}],
@@ -101,19 +103,23 @@ class Case(unittest.TestCase):
         path.write_bytes(text.encode())
         return path
 
-    def expect(self, code, *words):
-        done = subprocess.run([program, *words], cwd=self.directory, capture_output=True, text=True, timeout=280)
+    def call(self, *words, **options):
+        return subprocess.run([program, *words], cwd=self.directory, capture_output=True, text=True, timeout=280,
+                              **options)
+
+    def expect(self, code, *words, **options):
+        done = self.call(*words, **options)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def start(self, *words):
+    def start(self, *words, **options):
         process = self.enterContext(subprocess.Popen([program, *words, "--die-with-parent"], cwd=self.directory,
-                                                     stdout=subprocess.PIPE, text=True))
+                                                     stdout=subprocess.PIPE, text=True, **options))
         self.addCleanup(process.terminate)
         return process
 
-    def up(self, *flags):
-        process = self.start("up", "--nodes=0", "--runtime=simulated", "--ingress=false", "--timeout=4m", *flags)
+    def up(self, *flags, **options):
+        process = self.start(*UP, *flags, **options)
         self.assertTrue(any(line.startswith("export KUBECONFIG=") for line in process.stdout))
         return process
 
@@ -206,8 +212,65 @@ class Kubeconfig(Case):
         self.stop(self.up("--kubeconfig=config"))
         self.assertEqual(self.config.read_text(), BY_HAND)
 
+    def test_the_entry_of_an_earlier_release_is_replaced_but_not_one_with_the_users_token(self):
+        self.stop(self.up("--data-dir=data"))
+        old = (self.directory / "data/admin.kubeconfig").read_text()  # it has no extension
+        self.write("config", old)
+        self.kubectl("config", "set-credentials", "kubeproof", "--token=mine")
+        self.assertIn("kubeproof has not added", self.expect(3, *UP, "--kubeconfig=config", "--", "true"))
+        self.assertEqual(self.view()["users"][0]["user"]["token"], "mine")
+        self.write("config", old)
+        self.expect(0, *UP, "--kubeconfig=config", "--", "kubectl", "--cache-dir=cache", "get", "--raw=/livez")
+
+    def test_closing_the_terminal_restores_the_file_except_under_nohup(self):
+        self.write("config", BY_HAND)
+        up = self.up("--kubeconfig=config", preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL))
+        up.send_signal(signal.SIGHUP)
+        self.assertEqual((up.wait(240), self.config.read_text()), (0, BY_HAND))
+        up = self.up("--kubeconfig=config", preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_IGN))
+        up.send_signal(signal.SIGHUP)
+        self.assertEqual(self.kubectl("get", "--raw=/livez"), "ok")
+        self.stop(up)
+
+    def test_a_renamed_context_is_removed_and_one_of_the_user_stays(self):
+        for commands, left in ((["rename-context kubeproof dev"], ["prod"]),
+                               (["set-context dev --cluster=kubeproof", "use-context dev"], ["dev", "prod"])):
+            with self.subTest(commands[0]):
+                self.write("config", BY_HAND)
+                up = self.up("--kubeconfig=config")
+                for command in commands:
+                    self.kubectl("config", *command.split())
+                self.assertIn("still running", self.expect(3, "up", "--kubeconfig=config"))
+                self.stop(up)
+                self.assertEqual(self.kubectl("config", "get-contexts", "--output=name").split(), left)
+                self.assertEqual(self.view()["current-context"], "prod")
+
+    def test_a_created_file_stays_only_if_it_has_settings_of_the_user(self):
+        up = self.up("--kubeconfig=config")
+        self.kubectl("config", "set-context", "--current", "--namespace=a")
+        self.stop(up)
+        self.assertFalse(self.config.exists())
+        up = self.up("--kubeconfig=config")
+        self.kubectl("config", "set", "preferences.colors", "true")
+        self.stop(up)
+        self.assertIn("colors: true", self.config.read_text())
+        self.assertNotIn("kubeproof", self.config.read_text())
+
+    def test_a_file_that_became_invalid_causes_a_warning(self):
+        output = self.expect(0, *UP, "--kubeconfig=config", "--", "sh", "-c", "echo '[' >> config")
+        self.assertIn("the cluster stays in the kubeconfig", output)
+        self.assertTrue(self.config.read_text().endswith("[\n"))
+
+    def test_a_name_with_a_colon_is_one_file_and_its_new_directories_are_removed(self):
+        script = "test -f empty/a:/b/c && kubectl --cache-dir= get --raw=/livez"
+        (self.directory / "empty").mkdir()
+        self.assertIn("not a list", self.expect(0, *UP, "--kubeconfig=empty/a:/b/c", "--", "sh", "-c", script))
+        self.assertEqual(os.listdir(self.directory / "empty"), [])
+
     def test_what_cannot_be_kept_is_refused(self):
-        for text, reason in ((BY_HAND.replace("prod", "kubeproof"), "kubeproof has not added"),
+        on_loopback = BY_HAND.replace("prod", "kubeproof").replace("localhost", "127.0.0.1")
+        for text, reason in ((on_loopback, "kubeproof has not added"),
+                             (BY_HAND.replace("prod", "kubeproof"), "kubeproof has not added"),
                              ("users: [{name: kubeproof, user: {token: a}}]", "kubeproof has not added"),
                              ("clusters: mine", "is not a list"), ("<<: {users: [{name: a}]}  # merged", "comments")):
             with self.subTest(text):
@@ -224,25 +287,79 @@ class Directories(Case):
                 self.assertIn("would overwrite", self.expect(3, "up", f"--data-dir={number}", "--", "true"))
                 self.assertEqual((len(os.listdir(self.directory / str(number))), path.read_text()), (1, "mine"))
 
+    def written_by_cluster(self, name, flags):
+        """The files in a data directory while its cluster runs, without the contents of stores and image stores."""
+        self.expect(0, *UP, *flags, f"--data-dir={name}", "--", "sh", "-c",
+                    f"find {name} -maxdepth 2 ! -type d -printf '%P\\n' > listing")
+        paths = (self.directory / "listing").read_text().splitlines()
+        return {path for path in paths if not re.match(r"(store-\d+|images)/", path)}
+
+    def test_no_kind_of_cluster_overwrites_a_file_in_its_data_directory(self):
+        kinds = [["--nodes=1", "--ip-family=dual", "--apiservers=2", "--load-balancers", "--monitoring=metrics"],
+                 ["--store-only", "--control=control.sock"]]
+        if os.geteuid() == 0:
+            real = ["--nodes=1", "--runtime=process"]
+            kinds += [[*real, "--cni=bridge", "--network-attachments"], [*real, "--static-pods"]]
+        checked = set()
+        for kind, flags in enumerate(kinds):
+            names = self.written_by_cluster(f"{kind}", flags) - checked
+            self.assertTrue(names)
+            checked |= names
+            logs = {name for name in names if name.endswith(".log")}  # a cluster starts with these, and appends
+            for number, group in enumerate([logs, *({name} for name in sorted(names - logs))]):
+                with self.subTest(flags=flags, files=group):
+                    paths = [self.write(f"{kind}-{number}/{name}") for name in group]
+                    done = self.call(*UP, *flags, f"--data-dir={kind}-{number}", "--", "true")
+                    self.assertIn(done.returncode, (0, 3), done.stderr)
+                    self.assertEqual([path.read_bytes()[:4] for path in paths], [b"mine"] * len(paths))
+
+    def test_a_front_proxy_authority_is_never_replaced(self):
+        names = ("front-proxy-ca.pem", "front-proxy-ca.key")
+        paths = [self.write("alone/" + name) for name in names]
+        self.assertIn("has no ca.pem", self.expect(3, *UP, "--data-dir=alone", "--", "true"))
+        self.assertEqual([path.read_text() for path in paths], ["mine"] * 2)
+        self.expect(0, *UP, "--data-dir=data", "--", "true")
+        certificate, key = (self.directory / "data" / name for name in names)
+        certificate.unlink()
+        before = key.read_text()
+        self.assertIn("has no front-proxy-ca.pem", self.expect(3, *UP, "--data-dir=data", "--", "true"))
+        self.assertEqual(key.read_text(), before)
+        key.unlink()  # as in the directories of earlier releases
+        self.expect(0, *UP, "--data-dir=data", "--", "true")
+
+    def test_commands_keep_every_file_whose_name_they_need_and_replace_their_own(self):
+        commands = [[*UP, "--monitoring={}", "--", "true"], ["help", "--markdown=all", "--out={}"],
+                    ["run", "--duration=200ms", "--nemesis=none", "--out={}"],
+                    ["conform", "--backend=sim", "--id=config/configmap/keys-are-checked", "--out={}"],
+                    ["hunt", "kubernetes", "--focus=pod", "--no-faults", "--skip-known", "--rounds=1", "--out={}"]]
+        for command in commands:
+            with self.subTest(command[0]):
+                first, second = self.directory / f"{command[0]}-1", self.directory / f"{command[0]}-2"
+                first.mkdir()
+                self.expect(0, *(word.format(first) for word in command))
+                names = [path.relative_to(first) for path in first.rglob("[!.]*") if path.is_file()]
+                self.assertTrue(names)
+                for name in names:
+                    self.write(second / name)
+                for _ in range(2):
+                    self.expect(0, *(word.format(second) for word in command))
+                    kept = {str(path.relative_to(second)): path.read_text() for path in second.rglob("*.original*")}
+                    self.assertEqual(kept, {f"{name}.original": "mine" for name in names})
+
+    def test_monitoring_replaces_the_files_of_an_earlier_release_and_keeps_an_edited_one(self):
+        self.expect(0, *UP, "--monitoring=metrics", "--", "true")
+        (self.directory / "metrics/.kubeproof-written").unlink()
+        self.expect(0, *UP, "--monitoring=metrics", "--", "true")
+        self.write("metrics/alerts.yml")
+        self.expect(0, *UP, "--monitoring=metrics", "--", "true")
+        self.assertEqual({path.name: path.read_text() for path in self.directory.rglob("*.original")},
+                         {"alerts.yml.original": "mine"})
+
     def test_other_files_in_a_data_directory_stay(self):
         paths = [self.write("data/" + name) for name in ("notes.txt", "scheduler.yaml", "manifests/web.yaml")]
         for _ in range(2):
             self.stop(self.up("--data-dir=data"))
         self.assertEqual([path.read_text() for path in paths], ["mine"] * 3)
-
-    def test_reports_replace_only_reports(self):
-        commands = {
-            ("run", "--duration=200ms", "--nemesis=none"): ["history.jsonl", "verdicts.json"],
-            ("hunt", "kubernetes", "--focus=pod", "--no-faults", "--skip-known", "--rounds=1"): ["checkpoint.json"]}
-        for command, own in commands.items():
-            with self.subTest(command[0]):
-                names = ["results.json", "junit.xml", "summary.md", "report.html", *own]
-                for name in names:
-                    self.write(f"{command[0]}/{name}")
-                self.assertIn("renamed", self.expect(0, *command, "--out", command[0]))
-                self.assertNotIn("renamed", self.expect(0, *command, "--out", command[0]))
-                kept = {path.name: path.read_text() for path in (self.directory / command[0]).glob("*.original*")}
-                self.assertEqual(kept, {name + ".original": "mine" for name in names})
 
     def test_a_pull_keeps_other_directories_of_the_image_store(self):
         mine = self.write("store/download/file")
@@ -291,6 +408,38 @@ class Directories(Case):
         latest = self.write("runs/latest")
         self.expect(0, "conform", "--backend=sim", "--id=config/configmap/keys-are-checked")
         self.assertEqual(latest.read_text(), "mine")
+
+
+class Pipes(Case):
+    POLICY = json.dumps({"apiVersion": "audit.k8s.io/v1", "kind": "Policy", "rules": [{"level": "Metadata"}]})
+
+    def substitute(self, text):
+        """The descriptor of a pipe with this text, as a shell makes it for <(COMMAND)."""
+        output, entrance = os.pipe()
+        self.addCleanup(os.close, output)
+        os.write(entrance, text.encode())
+        os.close(entrance)
+        return output
+
+    def test_a_component_of_the_cluster_reads_a_piped_file(self):
+        pipe = self.substitute(self.POLICY)
+        self.expect(0, *UP, "--audit-policy-file", f"/dev/fd/{pipe}", "--audit-log-path=a.log", "--", "true",
+                    pass_fds=[pipe])
+        self.expect(0, *UP, "--audit-policy-file=/dev/stdin", "--audit-log-path=b.log", "--", "true", input=self.POLICY)
+        for name in "a.log", "b.log":
+            self.assertIn('"level":"Metadata"', (self.directory / name).read_text())
+
+    def test_a_piped_kubeconfig_can_be_read_but_not_edited(self):
+        self.up("--kubeconfig=config")
+        text = (self.directory / "config").read_text()
+        conform = ("conform", "--id=config/configmap/keys-are-checked", "--kubeconfig")
+        pipe = self.substitute(text)
+        self.expect(0, *conform, f"/dev/fd/{pipe}", pass_fds=[pipe])
+        self.expect(0, *conform, "/dev/stdin", input=text)
+        self.assertIn("not a regular file", self.expect(3, *UP, "--kubeconfig=/dev/stdin", "--", "true", input=""))
+
+    def test_a_device_is_not_called_a_directory(self):
+        self.assertIn("/dev/null: not a regular file", self.expect(2, *UP, "--rules=/dev/null"))
 
 
 @unittest.skipUnless(os.geteuid() == 0, "a kubelet with real containers needs root")
