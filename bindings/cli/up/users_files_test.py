@@ -281,7 +281,8 @@ class Kubeconfig(Case):
 
 class Directories(Case):
     def test_a_cluster_refuses_a_data_directory_in_which_it_would_overwrite_a_file(self):
-        for number, name in enumerate(("admin.kubeconfig", "cloud.yaml", "node-1/pods/a", "manifests/store-0.yaml")):
+        for number, name in enumerate(("admin.kubeconfig", "cloud.yaml", "node-1/pods/a", "manifests/store-0.yaml",
+                                       "ingress-nginx.kubeconfig", "ingress-haproxy.kubeconfig")):
             with self.subTest(name):
                 path = self.write(f"{number}/{name}")
                 self.assertIn("would overwrite", self.expect(3, "up", f"--data-dir={number}", "--", "true"))
