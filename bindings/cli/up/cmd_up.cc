@@ -9,9 +9,9 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/components/node_rules.h"
 #include "bindings/cli/components/scheduler_config.h"
-#include "bindings/cli/dispatch.h"
 #include "bindings/cli/store/up_store.h"
 #include "bindings/cli/up/chaos_control.h"
+#include "bindings/cli/up/forked_cluster.h"
 #include "bindings/cli/up/monitoring_folder.h"
 #include "bindings/cli/up/rootless.h"
 #include "bindings/cli/up/start_failure.h"
@@ -19,7 +19,6 @@
 #include "bindings/cli/up/up_load_balancers.h"
 #include "bindings/cli/up/with_cluster.h"
 #include "chaos/api/component_doors.h"
-#include "fixtures/cluster/bundled_images.h"
 #include "fixtures/cluster/default_storage.h"
 #include "fixtures/control/control.h"
 #include "fixtures/network/way_out.h"
@@ -33,8 +32,6 @@
 #include "fixtures/user/images/image_folder.h"
 #include "fixtures/user/kubeconfig/kubeconfig_entry.h"
 #include "fixtures/user/manifests/watched_definitions.h"
-#include "fixtures/user/processes/own_process.h"
-#include "reference/api/schema.h"
 #include "reference/apiserver/audit_flags.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/mutant.h"
@@ -42,8 +39,6 @@
 #include "reference/containers/host_features.h"
 #include "reference/runtime/posix/heap.h"
 #include "reference/runtime/posix/signals.h"
-#include "reference/runtime/subprocess/forked_start.h"
-#include "reference/wire/tls.h"
 
 namespace kp::cli {
 namespace {
@@ -334,26 +329,6 @@ Result<std::unique_ptr<fixtures::ProcessIngress>> OfferClasses(fixtures::Process
   if (offered.ok() && up.ingress) offered = (*ingress)->AwaitClass();
   if (!offered.ok()) return offered;
   return ingress;
-}
-
-// Forks the components from this process, after doing once what each of them would do at its start. Another process
-// unpacks the images meanwhile. A component that is restarted later is executed as usual.
-Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(fixtures::ProcessClusterOptions options) {
-  options.prepare = [release = options.stock.any() ? kNewestRelease : options.release](const std::string& images) {
-    std::function<bool()> await_images;
-    if (!images.empty()) {
-      const auto end = InBackgroundProcess([&] { return fixtures::AddBundledImages(images).ok() ? 0 : 1; });
-      await_images = [end] {
-        const ProcessEnd ended = end();
-        return ended.signal.empty() && ended.code == 0;
-      };
-    }
-    api::RegistryOf(release);
-    (void)wire::TlsConfig::Client({});  // OpenSSL looks up all of its algorithms
-    return await_images;
-  };
-  const runtime::ForkedStarts forked(Dispatch);
-  return fixtures::ProcessCluster::Start(options);
 }
 
 // kubectl takes the value of its flag as one file, but splits $KUBECONFIG at colons.

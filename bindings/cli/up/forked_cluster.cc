@@ -1,0 +1,31 @@
+#include "bindings/cli/up/forked_cluster.h"
+
+#include "bindings/cli/dispatch.h"
+#include "fixtures/cluster/bundled_images.h"
+#include "fixtures/user/processes/own_process.h"
+#include "reference/api/schema.h"
+#include "reference/base/emulated_version.h"
+#include "reference/runtime/subprocess/forked_start.h"
+#include "reference/wire/tls.h"
+
+namespace kp::cli {
+
+Result<std::unique_ptr<fixtures::ProcessCluster>> StartForked(fixtures::ProcessClusterOptions options) {
+  options.prepare = [release = options.stock.any() ? kNewestRelease : options.release](const std::string& images) {
+    std::function<bool()> await_images;
+    if (!images.empty()) {
+      const auto end = InBackgroundProcess([&] { return fixtures::AddBundledImages(images).ok() ? 0 : 1; });
+      await_images = [end] {
+        const ProcessEnd ended = end();
+        return ended.signal.empty() && ended.code == 0;
+      };
+    }
+    api::RegistryOf(release);
+    (void)wire::TlsConfig::Client({});  // OpenSSL looks up all of its algorithms
+    return await_images;
+  };
+  const runtime::ForkedStarts forked(Dispatch);
+  return fixtures::ProcessCluster::Start(options);
+}
+
+}  // namespace kp::cli
