@@ -87,8 +87,10 @@ Status Calls::Discover() {
   for (const Value& group : groups.body["groups"].items()) {
     for (const Value& version : group["versions"].items()) versions.push_back(version["groupVersion"].str());
   }
+  const auto unanswered = std::make_shared<std::string>();
   for (const std::string& version : versions) {
-    Send({"GET", PrefixOf(version)}, [this, version](const Response& list) {
+    Send({"GET", PrefixOf(version)}, [this, version, unanswered](const Response& list) {
+      if (list.status == 0) *unanswered = version;
       const api::GroupVersion parsed = api::GroupVersion::Parse(version);
       for (const Value& resource : list.body["resources"].items()) {
         if (resource["name"].AsString().find('/') != std::string_view::npos) continue;
@@ -98,7 +100,8 @@ Status Calls::Discover() {
     });
   }
   Finish();
-  return Status::Ok();
+  if (unanswered->empty()) return Status::Ok();
+  return {Code::kUnavailable, "the API server does not list the resources of " + *unanswered};
 }
 
 std::optional<std::string> Calls::CollectionOf(const Value& object, const std::string& ns) const {

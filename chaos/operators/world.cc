@@ -142,9 +142,10 @@ Value World::At(const std::string& path) {
   return answer.status == 200 ? answer.body : Value();
 }
 
-std::vector<World::Kind> World::Kinds() {
+Result<std::vector<World::Kind>> World::Kinds() {
   std::vector<std::string> bases = {"/api/v1"};
   const Answer groups = Ask("GET", "/apis");
+  if (groups.status != 200) return Status(Code::kUnavailable, "/apis cannot be read");
   for (const Value& group : groups.body["groups"].items()) {
     const std::string_view name = group["name"].AsString();
     if (name.ends_with("metrics.k8s.io") || name == "flowcontrol.apiserver.k8s.io") continue;
@@ -153,6 +154,9 @@ std::vector<World::Kind> World::Kinds() {
   std::vector<Kind> kinds;
   const std::vector<Answer> lists = GetAll(bases);
   for (size_t i = 0; i < bases.size(); ++i) {
+    // A group whose last CRD has just been deleted gives 404, and an aggregated API that is down gives 503.
+    if (lists[i].status != 200 && lists[i].status != 404 && lists[i].status != 503)
+      return Status(Code::kUnavailable, bases[i] + " cannot be read");
     for (const Value& resource : lists[i].body["resources"].items()) {
       const std::string name = resource["name"].str();
       if (name.find('/') != name.npos || ChangesByItself(name) || !CanBeListed(resource)) continue;
@@ -163,7 +167,9 @@ std::vector<World::Kind> World::Kinds() {
 }
 
 Result<std::vector<std::pair<World::Kind, Value>>> World::Lists() {
-  const std::vector<Kind> kinds = Kinds();
+  const Result<std::vector<Kind>> discovered = Kinds();
+  if (!discovered.ok()) return discovered.status();
+  const std::vector<Kind>& kinds = *discovered;
   std::vector<std::string> targets;
   for (const Kind& kind : kinds) targets.push_back(kind.base + "/" + kind.plural);
   const std::vector<Answer> lists = GetAll(targets);

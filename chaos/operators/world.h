@@ -53,7 +53,7 @@ class World {
   Result<Kind> KindOf(const api::Value& object);
   Result<std::string> PathOf(const api::Value& object);
   // All that can be listed, but for what changes by itself.
-  std::vector<Kind> Kinds();
+  Result<std::vector<Kind>> Kinds();
   // In the order of their kinds.
   Result<std::vector<std::pair<Kind, api::Value>>> Lists();
 

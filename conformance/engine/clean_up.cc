@@ -10,6 +10,7 @@
 #include "conformance/guest/footprint.h"
 #include "fixtures/cluster/await.h"
 #include "reference/api/codecs/json.h"
+#include "reference/api/schema.h"
 #include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 #include "reference/client/paging.h"
@@ -38,6 +39,14 @@ struct Thing {
   std::string name() const { return ref.resource.plural + "/" + ref.name; }
 };
 
+// A user need not have the right to read every group. Aggregated APIs and conversion webhooks are often down on
+// healthy clusters, so only the failures of Kubernetes' own groups count.
+bool MayHideLeftovers(std::string_view group, const api::ApiStatus& status) {
+  if (status.ok() || status.IsForbidden() || status.IsNotFound()) return false;
+  return std::ranges::any_of(api::BuiltinRegistry().group_versions(),
+                             [&](const api::GroupVersion& builtin) { return builtin.group == group; });
+}
+
 class Sweeper {
  public:
   explicit Sweeper(fixtures::Cluster& cluster) : cluster_(cluster) {}
@@ -45,12 +54,21 @@ class Sweeper {
   // Of all kinds whose objects can be listed and deleted.
   Status Discover() {
     std::vector<std::string> paths = {"/api/v1"};
-    const std::vector<Value> groups = Get({"/apis"});
-    if (groups[0].is_null()) return {Code::kUnavailable, "cannot discover the API server's resource types"};
-    for (const Value& group : groups[0]["groups"].items()) {
+    std::vector<std::string> names = {""};
+    const auto groups = Get({"/apis"})[0];
+    if (!groups.ok() || !groups->is_object())
+      return {Code::kUnavailable, "cannot discover the API server's resource types"};
+    for (const Value& group : (*groups)["groups"].items()) {
       paths.push_back("/apis/" + group.At({"preferredVersion", "groupVersion"}).str());
+      names.push_back(group["name"].str());
     }
-    for (const Value& list : Get(paths)) {
+    const auto lists = Get(paths);
+    for (size_t i = 0; i < lists.size(); ++i) {
+      if (MayHideLeftovers(names[i], lists[i].status()))
+        return {Code::kUnavailable,
+                "cannot discover the resource types of " + paths[i] + ": " + lists[i].error().message()};
+      if (!lists[i].ok()) continue;
+      const Value& list = *lists[i];
       const std::string version = list["groupVersion"].str();
       const size_t slash = version.find('/');
       for (const Value& kind : list["resources"].items()) {
@@ -76,7 +94,7 @@ class Sweeper {
     std::vector<Thing> things;
     bool has_namespaces = false;
     for (size_t i = 0; i < lists.size(); ++i) {
-      if (client::IsUnreachable(lists[i].status())) {
+      if (client::IsUnreachable(lists[i].status()) || MayHideLeftovers(kinds_[i].group, lists[i].status())) {
         return Status(Code::kUnavailable,
                       "cannot list the cluster's " + kinds_[i].plural + ": " + lists[i].error().message());
       }
@@ -108,9 +126,10 @@ class Sweeper {
     for (const Thing& thing : things) {
       ReleaseObject(client::PathOf(thing.ref), thing.object);
       if (thing.ref.resource != client::kNamespaces) continue;
-      const Value ns = Get({client::PathOf(thing.ref)})[0];
-      ReleaseNamespace(ns);
-      if (api::HasCondition(ns, "NamespaceFinalizersRemaining", "True")) ReleaseContent(ns);
+      const auto ns = Get({client::PathOf(thing.ref)})[0];
+      if (!ns.ok()) continue;
+      ReleaseNamespace(*ns);
+      if (api::HasCondition(*ns, "NamespaceFinalizersRemaining", "True")) ReleaseContent(*ns);
     }
   }
 
@@ -180,15 +199,12 @@ class Sweeper {
     });
   }
 
-  // All at once; null for what cannot be read.
-  std::vector<Value> Get(const std::vector<std::string>& paths) {
+  // All at once.
+  std::vector<api::ApiResult<Value>> Get(const std::vector<std::string>& paths) {
     Responses responses;
     for (const std::string& path : paths)
       conformance::StartCall(cluster_.client(), {.target = path}, responses.emplace_back());
-    std::vector<Value> objects;
-    for (const auto& response : AwaitAll(responses, kCallBudget))
-      objects.push_back(response.ok() && response->is_object() ? *response : Value());
-    return objects;
+    return AwaitAll(responses, kCallBudget);
   }
 
   std::vector<api::ApiResult<Value>> List(const std::vector<std::string>& paths, const char* accept) {

@@ -41,8 +41,9 @@ NO_VERDICT = (3, 4)
 # The server has not processed these requests, so the client can hide the fault completely.
 HARMLESS = ("throttle", "goaway")
 REPEATS = 2
-# These cases once corrupted memory or lost a fault, so every sample has them.
+# These cases once corrupted memory, lost a fault or left an object behind, so every sample has them.
 REGRESSIONS = [("conform", Injection("delay", "GET /api/v1/nodes")),
+               ("conform-clean-up", Injection("hang", "GET /apis/scheduling.k8s.io/v1")),
                ("chaos-run", Injection("goaway", "DELETE /api/v1/namespaces/*/pods/*"))]
 
 
