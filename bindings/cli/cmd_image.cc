@@ -155,6 +155,7 @@ Status Pull(const std::string& name, const ImageFlags& flags) {
   options.on_unverified = WarnOfUnusedCaFile(flags.ca_file);
   options.host_folders = flags.host_folders;
   options.docker_config = flags.login;
+  if (!flags.die_with_parent) options.login_from = "--docker-config";  // otherwise, a kubelet is pulling
   containers::ImagePull pull(env, options);
   Status outcome;
   pull.Start([&](const Status& status) {

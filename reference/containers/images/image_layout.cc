@@ -11,6 +11,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/containers/images/layer_archive.h"
+#include "reference/containers/images/layer_record.h"
 #include "reference/containers/images/tar.h"
 #include "reference/containers/kernel/interruption.h"
 
@@ -68,7 +69,8 @@ class Writer {
       part.size += static_cast<int64_t>(bytes.size());
       return WriteAll(file.get(), bytes);
     });
-    Status packed = PackLayer(folder, [&](std::string_view bytes) {
+    const auto pack = HasRecord(folder) ? ReplayLayer : PackLayer;
+    Status packed = pack(folder, [&](std::string_view bytes) {
       all.Add(bytes);
       return gzip.Add(bytes);
     });
@@ -133,6 +135,15 @@ Status AddFile(const std::string& path, const std::string& name, int to) {
   return written;
 }
 
+Status Damaged(const ImageStore& store, const std::string& layer, const std::string& why) {
+  std::string ids;
+  for (const Image& image : store.List()) {
+    if (std::ranges::count(image.layers, layer) > 0) ids += " " + image.id.substr(image.id.find(':') + 1, 12);
+  }
+  return {Code::kFailedPrecondition, "the layer " + layer + " is damaged: " + why + ". Run `kubeproof image remove" +
+                                         ids + "` on this store, then pull, import or build those images again"};
+}
+
 }  // namespace
 
 std::string ImageLayout::PathOf(const ImagePart& part) const {
@@ -156,7 +167,9 @@ Result<ImageLayout> WriteLayout(const ImageStore& store, const std::string& imag
   layout.parts.resize(1);  // the first is the configuration, which names the layers
   for (const std::string& layer : found->layers) {
     std::string plain;
+    if (access(layer.c_str(), F_OK) != 0 && errno == ENOENT) return Damaged(store, layer, "it is missing");
     const auto part = writer.AddLayer(layer, plain);
+    if (part.status().code() == Code::kDataLoss) return Damaged(store, layer, part.status().message());
     if (!part.ok()) return part.status();
     layers.push_back(DescriptorOf(*part));
     digests.emplace_back(plain);

@@ -54,6 +54,12 @@ int UserOf(const std::vector<std::string>& layers) {
   return 0;
 }
 
+// Another process may have added the same directory first.
+Status Publish(const std::string& fresh, const std::string& path) {
+  const bool is_there = rename(fresh.c_str(), path.c_str()) == 0 || errno == ENOTEMPTY || errno == EEXIST;
+  return is_there ? Status::Ok() : SystemError("rename " + fresh);
+}
+
 }  // namespace
 
 std::string ImageStore::LayerFolder(const std::string& digest) const { return folder_ + "/layers/" + HexOf(digest); }
@@ -110,19 +116,22 @@ Result<std::string> ImageStore::AddLayer(ByteSource& archive, const std::string&
   std::string fresh = layers + "/.new-XXXXXX";
   if (mkdtemp(fresh.data()) == nullptr) return SystemError("make a folder in " + layers);
   PlainSource plain(archive);
-  HashedSource hashed(plain);
-  const auto implied = UnpackLayer(hashed, fresh);
+  const std::string record = RecordOf(fresh);
+  LayerRecorder recorder(plain, record);
+  HashedSource hashed(recorder);
+  const Status prepared = MakeFolders(record);
+  const auto implied = prepared.ok() ? UnpackLayer(hashed, fresh, &recorder) : prepared;
   Result<std::string> digest = implied.ok() ? hashed.Digest() : implied.status();
   if (digest.ok() && !expected.empty() && *digest != expected) {
     digest = Status(Code::kInvalidArgument, "the content has the digest " + *digest + ", not " + expected);
   }
   if (digest.ok() && chmod(fresh.c_str(), 0755) != 0) digest = SystemError("open the layer to all");
-  const Status noted = digest.ok() ? WriteImpliedFolders(LayerFolder(*digest), *implied) : Status::Ok();
+  Status noted = digest.ok() ? recorder.Flush() : digest.status();
+  if (noted.ok()) noted = WriteImpliedFolders(LayerFolder(*digest), *implied);
+  if (noted.ok()) noted = Publish(record, RecordOf(LayerFolder(*digest)));
+  if (noted.ok()) noted = Publish(fresh, LayerFolder(*digest));
   if (!noted.ok()) digest = noted;
-  if (digest.ok() && rename(fresh.c_str(), LayerFolder(*digest).c_str()) != 0 && errno != ENOTEMPTY &&
-      errno != EEXIST) {
-    digest = SystemError("rename " + fresh);
-  }
+  if (Status removed = RemoveTree(record); digest.ok() && !removed.ok()) digest = removed;
   if (Status removed = RemoveTree(fresh); digest.ok() && !removed.ok()) return removed;
   return digest;
 }
@@ -215,6 +224,7 @@ Status ImageStore::Erase(const Image& image, const std::string& name) {
   if (unlink((folder_ + "/images/" + HexOf(image.id)).c_str()) != 0) return SystemError("remove image " + name);
   for (const std::string& layer : layers) {
     if (Status removed = RemoveTree(layer); !removed.ok()) return removed;
+    if (Status removed = RemoveTree(RecordOf(layer)); !removed.ok()) return removed;
     if (Status removed = WriteImpliedFolders(layer, {}); !removed.ok()) return removed;
   }
   return Status::Ok();

@@ -118,7 +118,7 @@ TEST_F(ImageStoreTest, ALayerIsThereOnce) {
   TextSource nothing("");
   EXPECT_EQ(*store_.AddLayer(nothing, Digest(archive)), Digest(archive)) << "one that is here is not looked at";
   const std::filesystem::directory_iterator layers(folder_ / "store/layers");
-  EXPECT_EQ(std::distance(begin(layers), end(layers)), 1) << "what it was unpacked to has gone";
+  EXPECT_EQ(std::distance(begin(layers), end(layers)), 2) << "only the layer and its record remain";
   struct stat found {};
   ASSERT_EQ(stat((folder_ / "store/layers/" + Digest(archive).substr(7)).c_str(), &found), 0);
   EXPECT_EQ(found.st_mode & 0777, 0755U) << "whoever a container runs as";

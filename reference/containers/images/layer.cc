@@ -6,7 +6,9 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
+#include <filesystem>
 #include <map>
 #include <vector>
 
@@ -26,7 +28,7 @@ struct Place {
 
 class Unpacker {
  public:
-  explicit Unpacker(Fd root) : root_(std::move(root)) {}
+  Unpacker(Fd root, LayerRecorder* recorder) : root_(std::move(root)), root_path_(PathOf(root_)), recorder_(recorder) {}
 
   Status Add(TarReader& archive, const TarEntry& entry) {
     auto place = Find(entry.name);
@@ -39,6 +41,11 @@ class Unpacker {
       if (mknodat(at, hidden.c_str(), S_IFCHR, makedev(0, 0)) != 0 && errno != EEXIST) return SystemError("whiteout");
       return Status::Ok();
     }
+    const std::string path = PathInLayer(*place, entry.name);
+    if (recorder_ != nullptr) {
+      if (Status kept = recorder_->KeepReplaced(path, at, place->name); !kept.ok()) return kept;
+      if (entry.type == TarEntry::Type::kFile) recorder_->BeginFile(path, entry.size);
+    }
     if (entry.type == TarEntry::Type::kFolder) return AddFolder(*place, entry);
     if (place->name.empty()) return Bad("the root is not a folder");
     // A later entry of the same name replaces the former.
@@ -48,6 +55,12 @@ class Unpacker {
     }
     if (entry.type == TarEntry::Type::kHardLink) return AddHardLink(*place, entry);
     Status made = entry.type == TarEntry::Type::kFile ? AddFile(archive, *place, entry) : AddNode(*place, entry);
+    // Rootless containerd leaves devices out as well (skipFile in its package archive).
+    const bool is_device = entry.type == TarEntry::Type::kCharacterDevice || entry.type == TarEntry::Type::kBlockDevice;
+    if (is_device && made.code() == Code::kPermissionDenied) {
+      omitted_.insert(path);
+      return Status::Ok();
+    }
     return made.ok() ? Describe(*place, entry) : made;
   }
 
@@ -65,6 +78,18 @@ class Unpacker {
 
  private:
   static Status Bad(std::string_view what) { return {Code::kInvalidArgument, std::string(what)}; }
+
+  // Returns "" without /proc.
+  static std::string PathOf(const Fd& directory) {
+    std::error_code error;
+    return std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(directory.get()), error);
+  }
+
+  // Resolves symbolic links in `name`, because later entries may replace them.
+  std::string PathInLayer(const Place& place, const std::string& name) const {
+    const std::string parent = PathOf(place.folder);
+    return parent.empty() ? "/" + name : parent.substr(std::min(root_path_.size(), parent.size())) + "/" + place.name;
+  }
 
   // The folder of an entry, made when the archive left it out.
   Result<Place> Find(const std::string& path) {
@@ -145,7 +170,8 @@ class Unpacker {
     if (linkat(target->folder.get(), target->name.c_str(), place.folder.get(), place.name.c_str(), 0) == 0) {
       return Status::Ok();
     }
-    return SystemError("link to " + entry.link);
+    Status failed = SystemError("link to " + entry.link);
+    return omitted_.contains(PathInLayer(*target, entry.link)) ? Status::Ok() : failed;
   }
 
   static Status AddNode(const Place& place, const TarEntry& entry) {
@@ -188,16 +214,19 @@ class Unpacker {
   }
 
   Fd root_;
+  std::string root_path_;
+  LayerRecorder* recorder_;
+  std::set<std::string> omitted_;  // devices
   std::vector<std::pair<std::string, int64_t>> folders_;
   std::map<ino_t, std::string> implied_;
 };
 
 }  // namespace
 
-Result<std::set<std::string>> UnpackLayer(ByteSource& archive, const std::string& folder) {
+Result<std::set<std::string>> UnpackLayer(ByteSource& archive, const std::string& folder, LayerRecorder* recorder) {
   Fd root(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!root) return SystemError("open " + folder);
-  Unpacker unpacker(std::move(root));
+  Unpacker unpacker(std::move(root), recorder);
   TarReader reader(archive);
   for (;;) {
     auto entry = reader.Next();

@@ -257,7 +257,9 @@ void Fetcher::OnPart(const Status& ended) {
 }
 
 void Fetcher::OnRefusal(int status) {
-  const std::string where = request_.url.host + request_.url.target;
+  // The query of an upload is the registry's own state, which is long and means nothing to the user.
+  const std::string& target = request_.url.target;
+  const std::string where = request_.url.host + (request_.upload ? target.substr(0, target.find('?')) : target);
   const std::string reason = ReasonIn(answer_->complaint());
   if (status == 404) {
     return Finish({Code::kNotFound, where + ": not found" + (request_.method == "GET" ? "" : reason)});

@@ -31,6 +31,9 @@ void ImagePull::Start(Completion<Status> done) {
 }
 
 void ImagePull::Try() {
+  for (RegistryServer& server : ways_.back()) {
+    if (!options_.login_from.empty()) server.options.login_from = options_.login_from;
+  }
   puller_ = std::make_unique<Puller>(env_, options_.image, image_, folder_, std::move(ways_.back()), store_);
   ways_.pop_back();
   // Later, since this may end the puller that tells it.

@@ -21,6 +21,7 @@ struct ImagePullOptions {
   std::string host_folders;   // as AccessFiles have them
   ProxyOf proxy = {};
   OnUnverified on_unverified = {};  // as AccessFiles have it
+  std::string login_from = {};      // replaces that of FetchOptions, unless it is empty
 };
 
 class ImagePull {

@@ -102,10 +102,16 @@ Result<std::string> Pusher::Read(int64_t offset, size_t count) const {
 void Pusher::OnPiece(const Status& taken, bool last) {
   const int64_t tried = whole_.ok() ? layout_.parts[next_].size : piece_;
   const bool tries_large = taken.code() == Code::kUnavailable && tried > largest_piece_;
-  if (tries_large || (fetcher_.status() == 413 && tried > kSmallestPiece)) {
+  // Caddy answers 502 if a request exceeds its limit.
+  const bool may_be_limit = fetcher_.status() == 413 || fetcher_.status() == 502;
+  if (tries_large || (may_be_limit && tried > kSmallestPiece)) {
     if (whole_.ok()) whole_ = taken;
     piece_ = tries_large ? largest_piece_ : kSmallestPiece;
     return BeginUpload();
+  }
+  if (!taken.ok() && fetcher_.status() == 502) {
+    return Finish({taken.code(), taken.message() + " for " + std::to_string(tried) +
+                                     " bytes; the proxy cannot reach the registry, or limits the size of requests"});
   }
   if (!taken.ok())
     return Finish(whole_.ok() ? taken : Status(taken.code(), whole_.message() + "; in chunks: " + taken.message()));
