@@ -13,6 +13,7 @@
 #include "reference/client/renewal.h"
 #include "reference/client/resources.h"
 #include "reference/client/server_place.h"
+#include "reference/transport/forward_proxy.h"
 #include "reference/transport/http.h"
 #include "reference/transport/proxied_env.h"
 #include "reference/transport/renewable.h"
@@ -396,7 +397,10 @@ Result<std::unique_ptr<KubeClient>> KubeClient::Create(runtime::Env& env, const 
     proxied = std::move(*made);
   }
   runtime::Env& way = proxied ? *proxied : env;
-  auto client = transport::HttpClient::Create(way, http);
+  transport::HttpClientOptions cleartext = http;
+  cleartext.tls.server_name.clear();  // it is only for TLS
+  const auto forward = transport::ForwardProxy::For(options.proxy, cleartext, options.tls);
+  auto client = forward ? forward->MakeClient(env) : transport::HttpClient::Create(way, http);
   if (!client.ok()) return client.status();
   return std::unique_ptr<KubeClient>(new HttpKubeClient(way, std::move(proxied), std::move(*client), options));
 }

@@ -74,7 +74,7 @@ class Request(http.server.BaseHTTPRequestHandler):
 
 
 class Proxy:
-    """Takes one CONNECT a connection."""
+    """Forwards requests with absolute URIs to one server. Like Squid, it denies CONNECT."""
 
     def __init__(self):
         self.asked = []
@@ -91,18 +91,22 @@ class Proxy:
             head = b""
             while not head.endswith(b"\r\n\r\n"):
                 head += client.recv(1)
-            self.asked.append(head.split()[1].decode())
+            if head.startswith(b"CONNECT "):
+                client.sendall(b"HTTP/1.1 403 Forbidden\r\n\r\n")
+                client.close()
+                continue
+            self.asked.append(head.split()[1].decode().split("/")[2])
             host, port = self.asked[-1].split(":")
             server = socket.create_connection((host, int(port)))
-            client.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
+            self.origin = f"http://{self.asked[-1]}".encode()
+            server.sendall(head.replace(self.origin, b""))
             for one, other in ((client, server), (server, client)):
                 threading.Thread(target=self.pass_on, args=(one, other), daemon=True).start()
 
-    @staticmethod
-    def pass_on(source, target):
+    def pass_on(self, source, target):
         try:
             while data := source.recv(65536):
-                target.sendall(data)
+                target.sendall(data.replace(b" " + self.origin, b" "))
             target.shutdown(socket.SHUT_WR)
         except OSError:  # the other side has ended
             source.close()

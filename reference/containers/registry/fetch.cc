@@ -5,6 +5,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/containers/registry/retry.h"
+#include "reference/transport/forward_proxy.h"
 #include "reference/transport/proxied_env.h"
 
 namespace kp::containers {
@@ -45,6 +46,12 @@ std::vector<std::string> ScopesFor(const Challenge& challenge, const std::string
     if (!own.starts_with(scope)) scopes.emplace_back(scope);
   }
   return scopes;
+}
+
+std::optional<transport::ForwardProxy> ForwardProxyFor(const FetchOptions& fetch,
+                                                       const transport::HttpClientOptions& server) {
+  const std::string url = fetch.proxy ? fetch.proxy("http://" + server.endpoints[0]) : "";
+  return transport::ForwardProxy::For(url, server, {.ca_pem = fetch.ca_pem});
 }
 
 }  // namespace
@@ -115,9 +122,14 @@ transport::HttpClientOptions Fetcher::ClientOptionsFor(const Url& url) const {
 }
 
 Result<std::unique_ptr<transport::HttpCall>> Fetcher::Call(transport::HttpClientRequest request) {
-  const transport::HttpClientOptions options = ClientOptionsFor(request_.url);
+  transport::HttpClientOptions options = ClientOptionsFor(request_.url);
   const std::string server = (request_.url.secure ? "https://" : "http://") + options.endpoints[0];
-  const auto env = EnvTo(server);
+  const auto forward = request_.url.secure ? std::nullopt : ForwardProxyFor(options_, options);
+  if (forward) {
+    options = forward->options();
+    request = forward->Rewrite(std::move(request));
+  }
+  const auto env = forward ? Result<runtime::Env*>(&env_) : EnvTo(server);
   if (!env.ok()) return env.status();
   if (request_.upload) return transport::Upload(**env, options, std::move(request), *request_.upload, answer_.get());
   auto& client = clients_[server];
@@ -186,6 +198,13 @@ void Fetcher::OnAnswer(const Status& ended) {
   const int status = answer_->status();
   was_answered_ = status != 0;
   status_ = status;
+  if (const auto proxy =
+          request_.url.secure ? std::nullopt : ForwardProxyFor(options_, ClientOptionsFor(request_.url))) {
+    const std::string name = "proxy " + proxy->options().endpoints[0];
+    if (status == 407) return Finish({Code::kUnavailable, name + " refuses: 407 Proxy Authentication Required"});
+    if (!was_answered_ && ended.message().starts_with("dial "))
+      return OnLoss({ended.code(), ended.message() + " (" + name + ")"});
+  }
   const bool is_verified = request_.url.secure && !options_.unverified;
   if (options_.on_unverified && was_answered_ && on_registry_ && !is_verified && !WantsTls()) {
     options_.on_unverified(request_.url.host);

@@ -321,7 +321,6 @@ TEST_F(FetcherTest, GoesByTheProxyOfTheServer) {
   std::unique_ptr<runtime::sim::TestPeer> proxy;
   const auto listener = world_.env(kOther).network().Listen("10.0.0.2:3128", [&](auto stream) {
     proxy = std::make_unique<runtime::sim::TestPeer>(std::move(stream));
-    world_.Schedule(1s, [&] { proxy->stream->Write("HTTP/1.1 200 OK\r\n\r\n"); });
     world_.Schedule(2s, [&] { proxy->stream->Write("HTTP/1.1 200 OK\r\ncontent-length: 7\r\n\r\ncontent"); });
   });
   ASSERT_TRUE(listener.ok());
@@ -329,8 +328,8 @@ TEST_F(FetcherTest, GoesByTheProxyOfTheServer) {
     return server == "http://r.example:80" ? "http://10.0.0.2:3128" : "";
   };
   EXPECT_EQ(Get("http://r.example/a"), "content");
-  EXPECT_THAT(proxy->received, testing::StartsWith("CONNECT r.example:80 HTTP/1.1\r\n"));
-  EXPECT_THAT(proxy->received, HasSubstr("GET /a HTTP/1.1\r\n"));
+  EXPECT_THAT(proxy->received, testing::StartsWith("GET http://r.example/a HTTP/1.1\r\n"));
+  EXPECT_THAT(proxy->received, HasSubstr("host: r.example\r\n"));
   answers_["10.0.0.1/a"].body = "other";
   EXPECT_EQ(Get("http://10.0.0.1/a"), "other") << "directly";
 }
