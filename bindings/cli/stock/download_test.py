@@ -170,6 +170,11 @@ class Downloads(unittest.TestCase):
         self.assertEqual(self.mirror.requests, [])
         self.assert_runs("1.36.2", "1.36.2")  # the package is another release
 
+    def test_the_package_of_a_short_version_serves_its_patch_release(self):
+        self.micromamba(f'cp {self.package("1.36.1", self.directory / "package")}/* "$5/bin"')
+        self.assert_runs("1.36", "1.36.1")
+        self.assertNotIn("installing", self.assert_runs("1.36.1", "1.36.1"))
+
     def test_a_release_that_conda_forge_lacks_is_downloaded(self):
         self.micromamba("echo nothing provides it >&2; exit 1")
         output = self.assert_fails("1.36.9", path_of("1.36.9", "kube-apiserver.sha256: not found"))
@@ -196,6 +201,37 @@ class Downloads(unittest.TestCase):
             (self.cache / name / "complete").touch()
             output = self.assert_runs(name, version)
         self.assertIn("using Kubernetes v1.30.3 for 1.30", output)
+        self.assert_runs("1.30.3", "1.30.3")
+        self.assertIn("could not be installed", self.kubeproof("up", "--kubernetes=1.30.2"))
+
+    def plant(self, *names):
+        paths = [self.cache / name for name in names]
+        for path in paths:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text("mine")
+        return paths
+
+    def test_an_entry_of_the_user_is_refused(self):
+        paths = self.plant("1.36.2/bin/kube-apiserver", "1.36.2/notes", "1.35/notes", "1.34.1", "own/kubelet")
+        (self.cache / "1.34.2").symlink_to("own")
+        for version in ("1.36.2", "1.36", "1.35", "1.34.1", "1.34.2"):
+            self.assertIn("kubeproof has not installed it", self.kubeproof("up", "--kubernetes", version))
+        self.assertEqual([path.read_text() for path in paths], ["mine"] * len(paths))
+        self.assertTrue((self.cache / "1.34.2").is_symlink())
+
+    def test_an_incomplete_entry_is_moved_aside_once_its_release_is_installed(self):
+        self.plant("1.36.2/bin/kubelet", "1.36.2.original", "1.36/conda-meta/history", "1.36/lib/a", "1.35.1/bin/kubelet")
+        self.assertIn("could not be installed", self.kubeproof("up", "--kubernetes=1.35.1"))
+        self.assertIn("moved the incomplete", self.assert_runs("1.36", "1.36.2"))
+        for name in "1.36.2.original-2/bin/kubelet", "1.36.2.original", "1.36.original/lib/a", "1.35.1/bin/kubelet":
+            self.assertEqual((self.cache / name).read_text(), "mine")
+
+    def test_a_damaged_entry_is_named(self):
+        self.assert_runs("1.36", "1.36.2")
+        binary_path = self.cache / "1.36.2/bin/kube-apiserver"
+        for damage in (lambda: binary_path.write_text("#!/bin/sh\nexit 139\n"), binary_path.unlink):
+            damage()
+            self.assertIn(f"Remove {self.cache.resolve()}/1.36.2 to", self.kubeproof("up", "--kubernetes=1.36"))
 
     def test_a_newer_release_than_is_known_causes_a_warning(self):
         self.mirror.publish("1.99.0")
@@ -289,6 +325,20 @@ class Downloads(unittest.TestCase):
         self.set_mirror(f"http://ann:open%40sesame@{front.address}/release/")
         self.assertNotIn("sesame", self.assert_runs("1.36.2", "1.36.2"))
         self.assertEqual({authorization for _, authorization in self.mirror.requests}, {None})
+
+    def test_http_goes_through_the_proxy_without_a_tunnel(self):
+        login = "Basic " + base64.b64encode(b"ann:open@sesame").decode()
+        proxy = self.start()
+        proxy.default = lambda handler: (
+            handler.reply(200, self.mirror.files[handler.path.removeprefix("http://mirror.invalid:81")])
+            if (handler.headers["Proxy-Authorization"], handler.headers["Host"]) == (login, "mirror.invalid:81")
+            else handler.reply(407))
+        self.set_mirror("http://mirror.invalid:81/release")
+        self.environment["HTTP_PROXY"] = f"http://ann:wrong@{proxy.address}"
+        self.assert_fails("1.36.2", f"proxy {proxy.address} refuses: 407")
+        self.environment["HTTP_PROXY"] = f"http://ann:open%40sesame@{proxy.address}"
+        self.assert_runs("1.36.2", "1.36.2")
+        self.assertEqual([path for path, _ in proxy.requests if not path.startswith("http://mirror.invalid:81/")], [])
 
     def test_https_goes_through_the_proxy_and_is_verified(self):
         certificate, key = self.directory / "own.pem", self.directory / "key.pem"
