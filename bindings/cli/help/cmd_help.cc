@@ -8,6 +8,7 @@
 #include "bindings/cli/help/help_text.h"
 #include "bindings/cli/help/man_page.h"
 #include "bindings/cli/help/reference_pages.h"
+#include "reference/containers/kernel/files.h"
 #include "reports/runs/report_file.h"
 
 namespace kp::cli {
@@ -23,6 +24,8 @@ int PrintPage(const std::string& text) {
 
 // Prints the pages if `directory` is empty.
 int WriteReference(const std::string& wanted, const std::string& directory) {
+  const Status made = directory.empty() ? Status::Ok() : containers::MakeFolders(directory);
+  if (!made.ok()) return Complain("help", made.message(), kEnvironment);
   for (const auto& [name, page] : kReferencePages) {
     if (wanted != name && wanted != "all") continue;
     if (directory.empty()) {
