@@ -117,8 +117,11 @@ def run(programs, options, kubeproof, clusters):
         if "no real containers on this host" not in str(error):
             raise
         print(f"not run: tests of containers that really run; {error}")
-    suite = ParallelSuite(test for test in tests(programs, clusters[0], on_etcd, real, static)
-                          if options.only in test.id())
+    chosen = [test for test in tests(programs, clusters[0], on_etcd, real, static) if options.only in test.id()]
+    if not chosen:
+        print(f"no test that can run here matches --only {options.only}", file=sys.stderr)
+        return False
+    suite = ParallelSuite(chosen)
     runner = unittest.TextTestRunner(resultclass=LockedResult, verbosity=2 if options.v else 1)
     passed = runner.run(suite).wasSuccessful()
     if not passed:
