@@ -6,6 +6,7 @@
 #include "bindings/cli/component.h"
 #include "bindings/cli/up/stop_signals.h"
 #include "fixtures/control/control.h"
+#include "fixtures/processes/data_directory.h"
 #include "fixtures/stores/store_cluster.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
@@ -33,6 +34,8 @@ int RunUpStore(const UpStoreOptions& options) {
   if (Status opened = (*cluster)->group().OpenDoors(env); !opened.ok()) {
     return Complain("up", opened.message(), kEnvironment);
   }
+  const Status noted = fixtures::NoteStoreStarted(options.data_dir, options.members);
+  if (!noted.ok()) return Complain("up", noted.message(), kEnvironment);
   env.HandleSignals([&](int) { env.Stop(0); }, ClusterStopSignals());
   std::unique_ptr<fixtures::LineServer> control;
   if (!options.control.empty()) {

@@ -370,6 +370,7 @@ int RunCluster(const UpOptions& up, const std::string& outside, Duration budget)
   Status ready = (*cluster)->AwaitReady(budget);
   if (ready.code() == Code::kDeadlineExceeded)
     return ReportStartFailure(&env, ready.message() + "; use --timeout to wait longer");
+  if (ready.ok()) ready = fixtures::NoteStoreStarted(options.data_dir, options.members);
   if (!ready.ok()) return ReportStartFailure(&env, ready.message());
   const auto ingress = OfferClasses(**cluster, up, reaches_nodes, opened.get());
   if (!ingress.ok()) return ReportStartFailure(&env, ingress.status().message());
@@ -451,6 +452,8 @@ int RunUp(int argc, char** argv) {
   if (!budget.ok()) return Usage("--timeout: " + budget.status().message());
   if (*budget <= Duration(0)) return Usage("--timeout must be greater than 0");
   if (up.die_with_parent) runtime::posix::DieWithParent();
+  const Status data = fixtures::CheckStoreData(up.cluster.data_dir);
+  if (!data.ok()) return Complain("up", data.message(), kEnvironment);
   if (up.store_only) {
     up.store.etcd = up.cluster.etcd;
     up.store.members = up.cluster.members;

@@ -5,6 +5,7 @@ import argparse
 import json
 import os
 import re
+import shutil
 import signal
 import socket
 import subprocess
@@ -245,6 +246,28 @@ class Kubeconfig(Case):
                 self.assertEqual(self.kubectl("config", "get-contexts", "--output=name").split(), left)
                 self.assertEqual(self.view()["current-context"], "prod")
 
+    def test_an_entry_with_a_changed_server_is_removed_also_after_a_kill(self):
+        self.write("config", BY_HAND)
+        up = self.up("--kubeconfig=config")
+        changed = self.config.read_text().replace("127.0.0.1", "localhost")
+        self.write("config", changed)
+        self.stop(up)
+        self.assertEqual(self.config.read_text(), BY_HAND)
+        self.write("config", changed)
+        self.stop(self.up("--kubeconfig=config"))
+        self.assertEqual(self.config.read_text(), BY_HAND)
+        self.write("config", re.sub("certificate-authority-data: .*", "tls-server-name: mine", changed))
+        self.assertIn("no longer points", self.expect(3, *UP, "--kubeconfig=config", "--", "true"))
+
+    def test_a_previous_context_that_was_renamed_or_deleted_is_not_restored_by_its_name(self):
+        for command, current in (("rename-context prod production", "production"), ("delete-context prod", "")):
+            with self.subTest(command):
+                self.write("config", BY_HAND)
+                up = self.up("--kubeconfig=config")
+                self.kubectl("config", *command.split())
+                self.stop(up)
+                self.assertEqual(self.view()["current-context"], current)
+
     def test_a_created_file_stays_only_if_it_has_settings_of_the_user(self):
         up = self.up("--kubeconfig=config")
         self.kubectl("config", "set-context", "--current", "--namespace=a")
@@ -287,6 +310,30 @@ class Directories(Case):
                 path = self.write(f"{number}/{name}")
                 self.assertIn("would overwrite", self.expect(3, "up", f"--data-dir={number}", "--", "true"))
                 self.assertEqual((len(os.listdir(self.directory / str(number))), path.read_text()), (1, "mine"))
+
+    def test_a_new_store_refuses_a_foreign_segment(self):
+        path = self.write("data/store-0/0000000000000001.wal")
+        for flags in [], ["--store-only"]:
+            self.assertIn("would overwrite", self.expect(3, *UP, *flags, "--data-dir=data", "--", "true"))
+            self.assertEqual(path.read_text(), "mine")
+
+    def test_a_cluster_that_has_lost_its_data_does_not_start_empty(self):
+        for name, flags, lost in (("one", [], "store-0"), ("three", ["--members=3"], "store-[01]"),
+                                  ("store", ["--store-only"], "store-0")):
+            with self.subTest(name):
+                command = (*UP, *flags, f"--data-dir={name}", "--", "true")
+                data = self.directory / name
+                self.expect(0, *command)
+                for size in 0, 4096:  # empty, and then filled with zeros
+                    for segment in data.glob(f"{lost}/**/*.wal"):
+                        os.truncate(segment, size)
+                    self.assertIn("restore them from a backup", self.expect(3, *command))
+                for member in data.glob("store-[0-9]"):
+                    shutil.rmtree(member)
+                self.assertIn("restore them from a backup", self.expect(3, *command))
+                (data / ".kubeproof-store-started").unlink()  # as after a crash during the first start
+                self.write(f"{name}/store-0/0000000000000001.wal", "")
+                self.expect(0, *command)
 
     def written_by_cluster(self, name, flags):
         """The files in a data directory while its cluster runs, without the contents of stores and image stores."""
@@ -336,7 +383,6 @@ class Directories(Case):
         for command in commands:
             with self.subTest(command[0]):
                 first, second = self.directory / f"{command[0]}-1", self.directory / f"{command[0]}-2"
-                first.mkdir()
                 self.expect(0, *(word.format(first) for word in command))
                 names = [path.relative_to(first) for path in first.rglob("[!.]*") if path.is_file()]
                 self.assertTrue(names)
