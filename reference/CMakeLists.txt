@@ -86,5 +86,6 @@ kp_script_test(reference/containers/leaks containers/leak_test.py BUSY ARGUMENTS
 kp_script_test(reference/containers/pulls containers/registry/pull_test.py ARGUMENTS ${KP_PROGRAM})
 kp_script_test(reference/containers/answers containers/registry/answers_test.py ARGUMENTS ${KP_PROGRAM})
 kp_script_test(reference/containers/providers containers/registry/providers_test.py ARGUMENTS ${KP_PROGRAM})
+kp_script_test(reference/containers/round-trips containers/images/round_trip_test.py ARGUMENTS ${KP_PROGRAM})
 kp_script_test(reference/containers/containerd containers/cri/containerd_test.py ARGUMENTS ${KP_PROGRAM})
 kp_script_test(federation addons/federation/federation_test.py)

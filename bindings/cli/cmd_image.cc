@@ -170,12 +170,20 @@ Status Pull(const std::string& name, const ImageFlags& flags) {
   return access.status().code() == Code::kInvalidArgument ? outcome : Status(Code::kUnavailable, outcome.message());
 }
 
+bool IsStandardOutput(const std::string& file) {
+  struct stat named {};
+  struct stat output {};
+  return file == "-" || (stat(file.c_str(), &named) == 0 && fstat(STDOUT_FILENO, &output) == 0 &&
+                         named.st_dev == output.st_dev && named.st_ino == output.st_ino);
+}
+
 // `image export` and `image push`: names what it made.
 Status Leave(const std::string& verb, const std::vector<std::string>& words, const ImageFlags& flags) {
   const ImageSource source{flags.store, words[0]};
+  const bool prints_archive = verb == "export" && IsStandardOutput(words[1]);
   const auto made = verb == "export" ? ExportImage(source, flags.name, words[1])
                                      : PushImage(source, {words[1], flags.login, flags.ca_file, flags.host_folders});
-  if (made.ok() && words[1] != "-") std::printf("%s\n", made->c_str());
+  if (made.ok() && !prints_archive) std::printf("%s\n", made->c_str());
   return made.status();
 }
 

@@ -189,6 +189,7 @@ class Helpers(Case):
     def test_an_empty_file_has_no_login_and_a_broken_one_is_named(self):
         self.config.write_text("")
         self.assertIn("none was given", self.push(code=3))
+        self.assertIn("given: --docker-config", self.pull(code=3))
         self.config.write_text("{")
         self.assertIn(str(self.config), self.pull(code=2))
 
@@ -220,6 +221,16 @@ class Uploads(Case):
         refuse, limit = self.registry.refuse, MIB // 2
         self.registry.refuse = lambda request, size: Response(413) if size > limit else refuse(request, size)
         self.assertIn("client_max_body_size", self.push("medium", code=3))
+        limit = MIB
+        self.round_trip("medium")
+
+    def test_smaller_chunks_get_past_a_limit_that_is_answered_with_502(self):
+        self.log_in(Provider)
+        refuse, limit = self.registry.refuse, MIB // 2
+        self.registry.refuse = lambda request, size: Response(502) if size > limit else refuse(request, size)
+        error = self.push("medium", code=3)
+        self.assertIn("uploads/1: status 502 for 1000000 bytes", error)
+        self.assertIn("limits the size of requests", error)
         limit = MIB
         self.round_trip("medium")
 
