@@ -14,7 +14,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-AS_USER = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--inh-caps=-all"] if os.geteuid() == 0 else []
+IS_ROOT = os.geteuid() == 0
+AS_USER = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--inh-caps=-all"] if IS_ROOT else []
 program = ""
 
 
@@ -147,7 +148,8 @@ class OutputFiles(Case):
     def test_a_full_disk_leaves_the_old_file(self):
         if subprocess.run([*AS_USER, "unshare", "-Urm", "true"], check=False, timeout=60).returncode != 0:
             self.skipTest("user namespaces are not available")
-        for prepare, names in (("echo old > small/a", b"old\na\n"), ("echo old > small/a; ln small/a small/b", b"old\na\nb\n"),
+        for prepare, names in (("echo old > small/a", b"old\na\n"),
+                               ("echo old > small/a; ln small/a small/b", b"old\na\nb\n"),
                                ("echo old", b"old\n")):
             script = (f'mkdir -p small; mount -t tmpfs -o size=16k tmpfs small || exit 9; {prepare}; "$@"; code=$?; '
                       "cat small/a; ls -A small; exit $code")
