@@ -220,7 +220,8 @@ class Downloads(unittest.TestCase):
         self.assertTrue((self.cache / "1.34.2").is_symlink())
 
     def test_an_incomplete_entry_is_moved_aside_once_its_release_is_installed(self):
-        self.plant("1.36.2/bin/kubelet", "1.36.2.original", "1.36/conda-meta/history", "1.36/lib/a", "1.35.1/bin/kubelet")
+        self.plant("1.36.2/bin/kubelet", "1.36.2.original", "1.36/conda-meta/history", "1.36/lib/a",
+                   "1.35.1/bin/kubelet")
         self.assertIn("could not be installed", self.kubeproof("up", "--kubernetes=1.35.1"))
         self.assertIn("moved the incomplete", self.assert_runs("1.36", "1.36.2"))
         for name in "1.36.2.original-2/bin/kubelet", "1.36.2.original", "1.36.original/lib/a", "1.35.1/bin/kubelet":
