@@ -198,6 +198,7 @@ TEST_F(HostFaultTest, AnIoLoadLeavesRoomOnASmallVolume) {
 
 TEST_F(HostFaultTest, FillsTheBlocksThatAreReservedForRoot) {
   if (access("/dev/loop-control", W_OK) != 0) GTEST_SKIP() << "needs loop devices";
+  if (access("/sbin/mkfs.ext4", X_OK) != 0) GTEST_SKIP() << "not run: needs mkfs.ext4 (e2fsprogs)";
   const Task mount_ext4 = [](const std::string& folder) -> int64_t {
     const std::string script = R"(mount -o remount,size=16m "$0" && cd "$0" && mkdir disk &&
                                   mkfs.ext4 -q -b 4096 -m 25 image 12M && mount -o loop image disk)";
