@@ -89,9 +89,10 @@ class Completion(unittest.TestCase):
         terminal.type(f"{setup}; echo rea''dy\n")
         terminal.wait_for("(ready)")
         for line, wanted in LINES.items():
-            # Ctrl-A and Ctrl-E go to the start and the end of the line, which `echo` then prints.
+            # Ctrl-A and Ctrl-E go to the start and the end of the line, which `echo` then prints. Before that,
+            # fish 4 sets the title of the terminal.
             terminal.type(f"{line}\t\x01echo '<' \x05 '>'\n")
-            self.assertEqual(terminal.wait_for(r"(?m)^< (kubeproof [^\r\n]*?) >"), wanted)
+            self.assertEqual(terminal.wait_for(r"(?m)(?:^|\a\r)< (kubeproof [^\r\n]*?) >"), wanted)
 
     def test_bash(self):
         self.complete("bash")

@@ -295,8 +295,8 @@ TEST_F(StoreProcess, ClientWorksOnStockEtcd) {
               "--advertise-client-urls=http://" + address, "--listen-peer-urls=" + peer,
               "--initial-advertise-peer-urls=" + peer, "--initial-cluster=default=" + peer},
              "/usr/bin/etcd");
-  const std::string log = etcd.WaitFor("serving insecure client requests");
-  ASSERT_NE(log.find("serving insecure client requests"), std::string::npos) << log;
+  const std::string log = etcd.WaitFor("ready to serve client requests");
+  ASSERT_NE(log.find("ready to serve client requests"), std::string::npos) << log;
   runtime::posix::PosixEnv env({.name = "client", .least_severity = runtime::Severity::kError});
   const auto client = *client::EtcdClient::Create(env, {.endpoints = {address}});
   std::optional<Result<client::EtcdWriteResult>> written;

@@ -3,7 +3,7 @@
 import pytest
 from hypothesis import settings
 from hypothesis import strategies as st
-from hypothesis.stateful import invariant, rule, run_state_machine_as_test
+from hypothesis.stateful import RuleBasedStateMachine, invariant, rule, run_state_machine_as_test
 
 from kubeproof.stateful import ClusterMachine
 
@@ -19,12 +19,15 @@ def test_large_examples_are_not_a_failure():
     class Large(ClusterMachine):
         shape = {"store_only": True, "members": 1}
 
-        @rule(value=st.binary(min_size=5000, max_size=5000))
+        # Two large values exceed the size of an example. Hypothesis gives up if no example fits.
+        @rule(value=st.sampled_from([0, 5000, 5000, 5000]).flatmap(lambda n: st.binary(min_size=n, max_size=n)))
         def write(self, value):
             written.append(self.cluster.store.put("x", value.hex()))
 
     run(Large)
     assert written
+    usual = RuleBasedStateMachine.TestCase.settings
+    assert Large.TestCase.settings.suppress_health_check == usual.suppress_health_check
 
 
 def test_a_broken_invariant_shrinks_to_the_smallest_value():

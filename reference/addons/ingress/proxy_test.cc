@@ -379,7 +379,12 @@ TEST_F(ProxyTest, ReadsAClientHelloThatComesByteByByte) {
   const auto tls = wire::TlsSession::Client(*wire::TlsConfig::Client({.insecure = true}), "x", stage_.client().Wall());
   ASSERT_TRUE(tls->Handshake().ok());
   Peer& client = Connect("", "443");
-  for (const char byte : std::string(tls->Output())) Say(client, {&byte, 1});
+  // A post-quantum key share makes it 1,500 bytes long, and all must arrive within the timeout of the handshake.
+  for (const char byte : std::string(tls->Output())) {
+    client.stream->Write({&byte, 1});
+    Run(2ms);
+  }
+  Run();
   tls->Feed(client.heard);
   EXPECT_TRUE(tls->Handshake().ok() && tls->established());
 }

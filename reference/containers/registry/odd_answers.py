@@ -153,7 +153,7 @@ def chart(registry: OddRegistry, name: str) -> dict[str, Any]:
 
 CASES = {
     "busy": Case(busy), "restarting": Case(restarting, containerd="asks again as of 2.1"),
-    "elsewhere": Case(elsewhere, login=True),
+    "elsewhere": Case(elsewhere, login=True, containerd="1.7.24 sends the login to another port of the host"),
     "token": Case(token, login=True), "oauth": Case(oauth, login=True), "breaking": Case(breaking),
     "forgetful": Case(forgetful), "nameless": Case(nameless), "headless": Case(headless), "exact": Case(exact),
     "talkative": Case(talkative), "untyped": Case(untyped, containerd="goes by this header alone"),
@@ -168,5 +168,5 @@ CASES = {
     "short": Case(short, refusal="sent 7 of "),
     "foreign": Case(image=of_others, refusal="no match for platform in manifest"),
     "old": Case(image=of_schema_1, refusal="schema version 1 is not supported"),
-    "chart": Case(image=chart, refusal="1 layers, but 0 in its configuration"),
+    "chart": Case(image=chart, refusal="1 layers, but 0 in its configuration", containerd="1.7.24 accepts it"),
 }
