@@ -1,6 +1,8 @@
 """A client inside of a pod, which knows nothing but what every pod has: variables, a token, a certificate."""
 
+import json
 import re
+import subprocess
 
 from harness.kubectl import KubectlCase
 from harness.waiting import wait_until
@@ -16,8 +18,8 @@ spec:
   - name: main
     image: busybox
     command: [/tools/kubectl, --cache-dir=/tmp, get, pods, {name}, -o, name]
-    volumeMounts: [{{name: tools, mountPath: /tools/kubectl}}]
-  volumes: [{{name: tools, hostPath: {{path: {program}}}}}]
+    volumeMounts: {mounts}
+  volumes: {volumes}
 """
 
 ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -36,10 +38,19 @@ subjects: [{{kind: ServiceAccount, name: default, namespace: {namespace}}}]
 """
 
 
+def pod_with(kubectl, name):
+    """A pod that mounts kubectl and its shared libraries. Debian's kubectl is linked dynamically."""
+    libraries = subprocess.run(["ldd", kubectl], capture_output=True, text=True, check=False).stdout
+    files = [(str(kubectl), "/tools/kubectl"), *((path, path) for path in re.findall(r"(/\S+) \(0x", libraries))]
+    mounts = [{"name": f"file-{i}", "mountPath": inside, "readOnly": True} for i, (_, inside) in enumerate(files)]
+    volumes = [{"name": f"file-{i}", "hostPath": {"path": outside}} for i, (outside, _) in enumerate(files)]
+    return POD.format(name=name, mounts=json.dumps(mounts), volumes=json.dumps(volumes))
+
+
 class Inside(KubectlCase):
     def run_pod(self, name):
         """What it said in the end."""
-        self.k("create -f -", stdin=POD.format(name=name, program=self.program.path))
+        self.k("create -f -", stdin=pod_with(self.program.path, name))
         phase = f"get pod {name} -o jsonpath={{.status.phase}}"
         self.assertTrue(wait_until(lambda: self.k(phase) in ("Succeeded", "Failed"), 30, interval_s=0.1),
                         "the pod does not end")
@@ -55,7 +66,7 @@ class Inside(KubectlCase):
         node = self.k("get nodes -o jsonpath={.items[0].metadata.name}")
         address = self.field(f"node/{node}", ".status.addresses[0].address")
         port = self.field(f"node/{node}", ".status.daemonEndpoints.kubeletEndpoint.Port")
-        pod = POD.format(name="scraper", program=self.program.path)
+        pod = pod_with(self.program.path, "scraper")
         self.k("create -f -", stdin=re.sub("command: .*", "command: [sleep, infinity]", pod))
         self.k("wait --for=condition=Ready pod/scraper --timeout=30s")
         own = self.k(f"exec scraper -- cat {ACCOUNT}/token")
