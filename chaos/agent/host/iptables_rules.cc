@@ -31,13 +31,18 @@ Arguments Joined(Arguments first, const Arguments& second) {
 
 std::string AgentBit() { return std::to_string(kAgentConnection) + "/" + std::to_string(kAgentConnection); }
 
+// Without /etc/protocols, iptables knows only a few names.
+std::string NameOfProtocol(char protocol) {
+  if (protocol == kIgmp) return std::to_string(kIgmp);
+  return protocol == kTcp ? "tcp" : protocol == kUdp ? "udp" : "icmpv6";
+}
+
 Arguments ConditionsOf(const PacketMatch& match) {
   Arguments rule;
   const auto add = [&rule](const Arguments& more) { rule.insert(rule.end(), more.begin(), more.end()); };
   if (!match.in_link.empty()) add({"-i", match.in_link});
   if (!match.out_link.empty()) add({"-o", match.out_link});
-  if (match.protocol != kAnyProtocol)
-    add({"-p", match.protocol == kTcp ? "tcp" : match.protocol == kUdp ? "udp" : "icmpv6"});
+  if (match.protocol != kAnyProtocol) add({"-p", NameOfProtocol(match.protocol)});
   if (match.source_port != 0) add({"--sport", std::to_string(match.source_port)});
   if (match.destination_port != 0) add({"--dport", std::to_string(match.destination_port)});
   if (match.icmp_type != 0) add({"--icmpv6-type", std::to_string(match.icmp_type)});

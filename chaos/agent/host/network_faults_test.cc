@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <net/if.h>
 #include <sys/fsuid.h>
 #include <unistd.h>
 
@@ -11,6 +12,7 @@
 #include "chaos/agent/host/packet_selection.h"
 #include "reference/addons/dns/message.h"
 #include "reference/base/strings.h"
+#include "reference/containers/network/network_visit.h"
 #include "reference/proxy/kernel/command.h"
 #include "reference/proxy/kernel/test_network.h"
 
@@ -137,6 +139,31 @@ TEST_P(PacketFaultsTest, DropOrReset) {
   if (iptables_.empty()) return;
   const auto rules = proxy::RunCommandNow(network_->PathOfPod(kShop), {iptables_ + "-save"}, "");
   EXPECT_THAT(rules.value(), testing::Not(HasSubstr("kubeproof")));
+}
+
+TEST_P(PacketFaultsTest, DoNotCountWhatTheKernelSendsToMaintainALink) {
+  if (access("/sbin/ip", X_OK) != 0) GTEST_SKIP() << "needs iproute2";
+  if (access("/proc/net/if_inet6", F_OK) != 0) GTEST_SKIP() << "needs IPv6";
+  Execute(kCustomer, "/sbin/ip address add fe80::2/64 dev eth0 nodad");
+  Begin(kCustomer, {.kind = kPartition});
+  {
+    const containers::NetworkVisit visit(PathOf(kCustomer));
+    const Fd igmp(socket(AF_INET, SOCK_RAW, IPPROTO_IGMP));
+    const sockaddr_in routers{.sin_family = AF_INET, .sin_addr = {htonl(0xe0000016)}};
+    const unsigned char report[8] = {0x22};
+    EXPECT_EQ(sendto(igmp.get(), report, 8, 0, reinterpret_cast<const sockaddr*>(&routers), sizeof routers), 8);
+    const Fd icmp(socket(AF_INET6, SOCK_RAW, IPPROTO_ICMPV6));
+    sockaddr_in6 all{.sin6_family = AF_INET6, .sin6_scope_id = if_nametoindex("eth0")};
+    all.sin6_addr.s6_addr[0] = 0xff;
+    all.sin6_addr.s6_addr[1] = all.sin6_addr.s6_addr[15] = 2;
+    for (const unsigned char type : {133, 143}) {
+      const unsigned char message[8] = {type};
+      EXPECT_EQ(sendto(icmp.get(), message, 8, 0, reinterpret_cast<const sockaddr*>(&all), sizeof all), 8);
+    }
+  }
+  EXPECT_EQ(fault_->Effect(), "");
+  Send("lost");
+  EXPECT_THAT(AwaitEffect(), ::testing::StartsWith("hit 1 packet"));
 }
 
 TEST_P(PacketFaultsTest, HitEachOfSeveralPeersAndNoOther) {

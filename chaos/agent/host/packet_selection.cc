@@ -11,8 +11,9 @@ namespace kp::chaos {
 namespace {
 
 constexpr int kEtcdPeerPort = 2380;
-// Router and neighbour solicitations and advertisements. Like ARP, they pass, because the agent needs them.
-constexpr int kNeighbourDiscovery[] = {133, 134, 135, 136};
+// The ICMPv6 types of multicast listener discovery and of neighbour discovery. Like ARP and IGMP, they pass. The kernel
+// sends them by itself, so they would count as an effect on a target without traffic, and the agent needs some of them.
+constexpr int kLinkMaintenance[] = {130, 131, 132, 143, 133, 134, 135, 136};
 
 PacketMatch WithLocalPort(PacketMatch match, int port) {
   (match.leaves ? match.source_port : match.destination_port) = port;
@@ -108,10 +109,10 @@ std::vector<PacketMatch> SparedAt(Hook hook, const PacketFault& fault) {
   if (fault.ports.empty() && hook == Hook::kOutput) spared.push_back({.out_link = "lo"});
   if (fault.queue != 0) spared.push_back({.mark = kOwnMark});
   if (fault.reset) spared.push_back({.protocol = kTcp, .is_reset = true});
-  if (fault.of_a_node() && hook != Hook::kForward) {
-    spared.push_back({.of_agent = true});
-    for (const int type : kNeighbourDiscovery) spared.push_back({.protocol = kIcmpV6, .icmp_type = type});
-  }
+  if (fault.of_a_node() && hook != Hook::kForward) spared.push_back({.of_agent = true});
+  // With br_netfilter, they also cross the forward hook.
+  spared.push_back({.protocol = kIgmp});
+  for (const int type : kLinkMaintenance) spared.push_back({.protocol = kIcmpV6, .icmp_type = type});
   if (fault.answers && hook == Hook::kForward) {
     for (const std::string& link : fault.links) spared.push_back({.out_link = link});
   }

@@ -58,6 +58,7 @@ Result<Peer> ParsePeer(const std::string& text);
 Result<std::vector<Peer>> ParsePeers(const std::string& list);
 
 enum class Hook : unsigned char { kInput = 1, kForward = 2, kOutput = 3 };  // as netfilter numbers them
+inline constexpr char kIgmp = 2;
 inline constexpr char kTcp = 6;
 inline constexpr char kUdp = 17;
 inline constexpr char kIcmpV6 = 58;
