@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "2f9a5b38b85d29bad892b31778d0648da47cb6d5"
+CLEAN = "6d693dd439050280eddbba680c0963016234205f"
 CLANG_TIDY = "clang-tidy-14"
 
 
