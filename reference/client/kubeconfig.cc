@@ -296,18 +296,4 @@ Result<std::string> MergeKubeconfig(std::string_view config, std::string_view ad
   return api::ToYaml(merged);
 }
 
-Result<std::string> WithoutKubeconfig(std::string_view config, std::string_view added) {
-  const Result<Value> before = ReadConfig(config);
-  const Result<Value> entry = ReadConfig(added);
-  if (!before.ok()) return before.status();
-  if (!entry.ok()) return entry.status();
-  const Value& cluster = (*entry)["clusters"][0];
-  const Result<Value> there = Find(*before, "clusters", "cluster", cluster["name"].AsString());
-  if (!there.ok() || *there != cluster["cluster"]) return std::string(config);
-  Value left = WithoutNamesOf(*before, *entry);
-  if (left["current-context"] == (*entry)["current-context"]) left = left.With("current-context", "");
-  if (left["clusters"].empty() && left["users"].empty() && left["contexts"].empty()) return std::string();
-  return api::ToYaml(left);
-}
-
 }  // namespace kp::client

@@ -46,7 +46,5 @@ std::string FormatKubeconfig(const std::string& name, const std::string& server,
 // `config` ("": none yet) with the one cluster, user and context of `added`, in place of any of the same names, and
 // with its current-context.
 Result<std::string> MergeKubeconfig(std::string_view config, std::string_view added);
-// Without them, as long as the cluster is the one that was added; "" when nothing is left.
-Result<std::string> WithoutKubeconfig(std::string_view config, std::string_view added);
 
 }  // namespace kp::client

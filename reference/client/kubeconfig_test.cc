@@ -217,29 +217,15 @@ TEST(Kubeconfig, HoldsNothingThatIsNotKnown) {
   EXPECT_EQ(*api::ParseYaml(*MergeKubeconfig("", FormatKubeconfig("a", "http://h:1", options))), config);
 }
 
-TEST(Kubeconfig, AClusterJoinsThoseOfTheFileAndLeavesThem) {
+TEST(Kubeconfig, AClusterJoinsThoseOfTheFile) {
   const std::string other = FormatKubeconfig("other", "https://h:1", {});
   const std::string own = FormatKubeconfig("own", "https://h:2", {});
   const std::string both = *MergeKubeconfig(other, own);
   EXPECT_EQ(Names(both), "own: other own / other own / other own");
   EXPECT_EQ(*MergeKubeconfig(both, own), both) << "once";
   EXPECT_EQ(Names(*MergeKubeconfig("", own)), "own: own / own / own");
-  EXPECT_EQ(Names(*WithoutKubeconfig(both, own)), ": other / other / other");
-  EXPECT_EQ(Names(*WithoutKubeconfig(*MergeKubeconfig(both, other), own)), "other: other / other / other")
-      << "somebody has chosen another context";
-  EXPECT_EQ(*WithoutKubeconfig(own, own), "") << "nothing is left";
-  const api::Value entry = *api::ParseYaml(own);
-  const auto leaving = [&](std::string_view list) {
-    const api::Value more = entry.With(list, entry[list].Append(api::Obj({{"name", "other"}})));
-    return Names(*WithoutKubeconfig(api::ToYaml(more), own));
-  };
-  EXPECT_EQ(leaving("users"), ": / other /");
-  EXPECT_EQ(leaving("contexts"), ": / / other");
-  const std::string successor = FormatKubeconfig("own", "https://h:3", {});
-  EXPECT_EQ(*WithoutKubeconfig(successor, own), successor) << "another cluster of the same name";
   EXPECT_FALSE(MergeKubeconfig("- a list", own).ok());
-  EXPECT_FALSE(MergeKubeconfig(own, "- a list").ok() || WithoutKubeconfig(own, "- a list").ok());
-  EXPECT_FALSE(WithoutKubeconfig("a: [", own).ok());
+  EXPECT_FALSE(MergeKubeconfig(own, "- a list").ok());
 }
 
 }  // namespace
