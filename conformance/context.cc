@@ -114,12 +114,6 @@ void Context::CheckOwn(std::string_view path) {
                 ", which does not belong to the test; --allow-disruptive allows it");
 }
 
-// An administrator may do everything: on a cluster of somebody else's the kubeconfig's user need not be one.
-void Context::CheckRefusal(const ApiStatus& refusal) {
-  if (mark_.empty() || IsOfOwnPolicy(refusal, id_, mark_)) return;
-  if (auto end = EndOfGuest(refusal, identity_client_ != nullptr)) throw TestEnd(std::move(*end));
-}
-
 // Worth another try.
 bool Context::IsLost(const ApiStatus& error) const {
   return !once_ && (gate_ ? !IsVerdict(error) : !mark_.empty() && IsPassing(error));
@@ -204,6 +198,10 @@ Context::ApiResult Context::CreateAt(const ObjectRef& ref, const Value& object, 
     ++calls;
     client().Create(ref, body, options, std::move(done));
   });
+  if (!mark_.empty() && ref.subresource.empty()) {
+    const std::string refusal = result.ok() ? "" : result.error().message();
+    creations_.push_back({ref.resource, body, result.ok() ? *result : Value(), refusal, options.dry_run});
+  }
   if (!options.dry_run) NoteWrite("POST", client::PathOf(ref), object, calls > 1 ? ApiResult(object) : result);
   if (result.ok() || calls < 2 || result.error().code() != 409) return result;
   // Ours, if it carries our token: an earlier try was carried out and its answer lost.
@@ -417,6 +415,7 @@ void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Durat
   // Polls more and more rarely: quick answers stay quick, long waits stay cheap.
   Duration pause = 2ms;
   while (!holds()) {
+    CheckWorkloads(began);
     if (cluster_.env().Now() >= deadline) {
       Fail("within " + FormatDuration(within) + " expected: " + std::string(what));
     }

@@ -39,6 +39,15 @@ struct StepRecord {
   std::string text;
 };
 
+// An object that a test created, or tried to create, on a cluster that others use.
+struct Creation {
+  client::Resource resource;
+  api::Value sent;
+  api::Value made;      // null if the request was refused
+  std::string refusal;  // the server's message in that case
+  bool dry_run = false;
+};
+
 struct WatchRecord {
   client::EventType type;
   api::Value object;
@@ -160,6 +169,8 @@ class Context {
   }
   // Ends the test where others keep it from its work; for answers to calls that went past the ones above.
   void CheckRefusal(const api::ApiStatus& refusal);
+  // Empty unless KeepToOwn was given a mark.
+  const std::vector<Creation>& creations() const { return creations_; }
 
   // Set by whoever injects faults. With it, calls are repeated until they get an answer and watches resumed
   // where they broke. `settle` lets faults work on for a while, ends them and waits until the cluster is whole;
@@ -183,6 +194,8 @@ class Context {
   api::Value Labelled(const client::ObjectRef& ref, const api::Value& object) const;
   void CheckOwn(std::string_view path);
   void CheckAnswer(const ApiResult& result);
+  // Ends the test if a policy of the cluster has rejected the pods of one of its workloads.
+  void CheckWorkloads(Time waiting_since);
   bool IsLost(const api::ApiStatus& error) const;
   bool Repeats() const { return !once_ && (gate_ || !mark_.empty()); }
   void CleanUp();
@@ -202,6 +215,8 @@ class Context {
   std::vector<client::ObjectRef> made_;  // cluster-scoped, to be deleted
   std::unique_ptr<client::KubeClient> identity_client_;
   Timeline timeline_;
+  std::vector<Creation> creations_;
+  Time workloads_checked_{};
   FaultGate gate_;
   std::vector<std::unique_ptr<Chore>> chores_;
   bool in_truce_ = false;

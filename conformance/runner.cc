@@ -66,10 +66,10 @@ void RunBody(const Job& job, const Disturbance& disturbance, Context& context, T
 }
 
 // A failure is no verdict where something else may have caused it.
-void LookAround(const Job& job, Context& context, TestResult& result) {
+void LookAround(const Job& job, Context& context, std::string_view failure, TestResult& result) {
   if (!job.obstacle || result.outcome != Outcome::kFail) return;
   try {
-    const std::string obstacle = job.obstacle(context);
+    const std::string obstacle = job.obstacle(context, failure);
     if (obstacle.empty()) return;
     result.outcome = Outcome::kInconclusive;
     result.message = obstacle + std::string(kMayBeWhy) + result.message;
@@ -102,8 +102,9 @@ TestResult RunJob(const Job& job, fixtures::Cluster& cluster, const Disturbance&
   Context context(cluster, job.behaviour.name(), job.seed ^ job.salt);
   context.KeepToOwn(job.mark, job.namespace_labels);
   RunBody(job, disturbance, context, result);
+  const std::string failure = result.message;
   Explain(context, result);
-  LookAround(job, context, result);
+  LookAround(job, context, failure, result);
   if (disturbance.end && !disturbance.end()) Fail(result, "the cluster did not recover after the last fault");
   Narrate(context, result);
   if (!disturbance.log) return result;

@@ -24,9 +24,9 @@ struct Job {
   uint64_t salt = 0;
   std::string mark = {};  // see Context::KeepToOwn
   api::Value namespace_labels = {};
-  // For a cluster that others use: what may have caused the failure of a test besides the cluster's behaviour; "" if
+  // For a cluster that others use: what may have caused this failure of a test besides the cluster's behaviour; "" if
   // nothing did.
-  std::function<std::string(Context&)> obstacle = {};
+  std::function<std::string(Context&, std::string_view failure)> obstacle = {};
 };
 
 // Stands between an obstacle and the failure that it may have caused, in a result's message.

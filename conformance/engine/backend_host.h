@@ -58,6 +58,7 @@ struct ClusterShape {
   int apiservers = 1;              // on processes
 
   std::vector<std::string> required_add_ons;  // of a remote cluster: their behaviours run without detection
+  bool allow_no_pods = false;                 // a run may pass although a remote cluster keeps its pods from running
 };
 
 class BackendHost {

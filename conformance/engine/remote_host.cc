@@ -154,7 +154,9 @@ class RemoteHost : public BackendHost {
       return result;
     }
     Job own = job;
-    own.obstacle = [this](conformance::Context& context) { return conformance::ObstacleOf(context, admission_); };
+    own.obstacle = [this](conformance::Context& context, std::string_view failure) {
+      return conformance::ObstacleOf(context, failure, admission_);
+    };
     return guest_->Run(own, **cluster);
   }
 

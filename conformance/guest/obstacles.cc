@@ -108,7 +108,7 @@ std::string ObstacleOfPods(std::string_view area, const std::vector<Value>& pods
   return "";
 }
 
-std::string ObstacleOf(Context& t, const std::vector<std::string>& admission) {
+std::string ObstacleOf(Context& t, std::string_view /*failure*/, const std::vector<std::string>& admission) {
   if (!t.HasNamespace()) return "";
   for (const StepRecord& step : t.steps()) {
     if (step.text.starts_with(kRelayLost)) return step.text;

@@ -13,7 +13,7 @@ inline constexpr std::string_view kRelayLost = "the exec stream to the test's re
 
 // For a test that has failed, as long as what it made is there: in one sentence what may have failed it and is no
 // behaviour of Kubernetes; "" when there is nothing of the kind. `admission`: see ChangesByAdmission.
-std::string ObstacleOf(Context& t, const std::vector<std::string>& admission);
+std::string ObstacleOf(Context& t, std::string_view failure, const std::vector<std::string>& admission);
 
 // The parts that only need the objects.
 std::string ObstacleInEvents(std::string_view area, const std::vector<api::Value>& events);

@@ -55,15 +55,15 @@ TEST(Obstacles, AreChangesOfPodsWhereThereIsOne) {
   ASSERT_TRUE(cluster.AwaitReady(30s));
   const std::vector<std::string> changes = {"spec.containers[proxy]", "spec.containers[c].imagePullPolicy"};
   Context t(cluster, "apps/a/b", 1);
-  EXPECT_EQ(ObstacleOf(t, changes), "") << "it has made nothing";
+  EXPECT_EQ(ObstacleOf(t, "", changes), "") << "it has made nothing";
   t.MustCreate(client::kConfigMaps, Called("a"));
-  EXPECT_EQ(ObstacleOf(t, changes), "");
+  EXPECT_EQ(ObstacleOf(t, "", changes), "");
   t.MustCreate(client::kPods, SomePod());
-  EXPECT_EQ(ObstacleOf(t, changes), "admission on this cluster changes pods: spec.containers[proxy]");
-  EXPECT_EQ(ObstacleOf(t, {}), "");
+  EXPECT_EQ(ObstacleOf(t, "", changes), "admission on this cluster changes pods: spec.containers[proxy]");
+  EXPECT_EQ(ObstacleOf(t, "", {}), "");
   t.MustCreate(client::kLimitRanges,
                Called("small").With("spec", Obj({{"limits", Arr({Obj({{"type", "Container"}})})}})));
-  EXPECT_EQ(ObstacleOf(t, {}), "new namespaces on this cluster contain LimitRange small");
+  EXPECT_EQ(ObstacleOf(t, "", {}), "new namespaces on this cluster contain LimitRange small");
 }
 
 }  // namespace

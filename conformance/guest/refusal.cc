@@ -12,6 +12,34 @@ namespace {
 constexpr std::string_view kPolicies[] = {"admission webhook \"", "ValidatingAdmissionPolicy '",
                                           "violates PodSecurity"};
 
+struct Plugin {
+  std::string_view name;
+  std::string_view words;  // with which its refusal begins
+};
+
+// Admission plugins that refuse nothing unless an administrator enables or configures them. Sources:
+// plugin/pkg/admission of Kubernetes, and for the last two the API server of OpenShift.
+constexpr Plugin kPlugins[] = {
+    {"DenyServiceExternalIPs", "Use of external IPs is denied by admission control"},
+    {"ImagePolicyWebhook", "image policy webhook backend denied"},
+    {"ImagePolicyWebhook", "one or more images rejected by webhook backend"},
+    {"LimitPodHardAntiAffinityTopology", "affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey"},
+    {"PodNodeSelector", "pod node label selector conflicts with its namespace"},
+    {"PodNodeSelector", "pod node label selector labels conflict with its namespace"},
+    {"PodTolerationRestriction", "pod tolerations (possibly merged with namespace default tolerations) conflict"},
+    {"ResourceQuota, with limitedResources", "insufficient quota to "},
+    {"ExternalIPRanger", "spec.externalIPs: Forbidden: externalIPs have been disabled"},
+    {"SecurityContextConstraint", "unable to validate against any security context constraint"},
+};
+
+// The name of the quota follows. Source: CheckRequest, admission/plugin/resourcequota/controller.go of
+// k8s.io/apiserver.
+constexpr std::string_view kQuotaRefusals[] = {"exceeded quota: ", "failed quota: "};
+// These do not name the LimitRange. Source: plugin/pkg/admission/limitranger/admission.go.
+constexpr std::string_view kLimitRefusals[] = {" usage per Container is ", " usage per Pod is ",
+                                               " usage per PersistentVolumeClaim is ",
+                                               " max limit to request ratio per "};
+
 }  // namespace
 
 bool IsVerdict(const api::ApiStatus& status) {
@@ -21,7 +49,9 @@ bool IsVerdict(const api::ApiStatus& status) {
 bool IsPassing(const api::ApiStatus& status) {
   const int code = status.code();
   const auto is_said = [&](std::string_view words) { return status.message().find(words) != std::string::npos; };
-  return client::IsUnreachable(status) || code == 429 || code == 503 || code == 504 ||
+  // A new quota refuses what it limits until its controller has counted.
+  const bool waits_for_quota = code == 403 && is_said("status unknown for quota: ");
+  return client::IsUnreachable(status) || code == 429 || code == 503 || code == 504 || waits_for_quota ||
          (code == 500 && (is_said("failed calling webhook") || is_said("etcdserver: ")));
 }
 
@@ -39,14 +69,53 @@ std::string PolicyIn(const std::string& message) {
     const size_t at = message.find(words);
     if (at != std::string::npos) return message.substr(at);
   }
+  for (const Plugin& plugin : kPlugins) {
+    const size_t at = message.find(plugin.words);
+    if (at != std::string::npos) return "admission plugin " + std::string(plugin.name) + ": " + message.substr(at);
+  }
   return "";
+}
+
+bool HasCreated(const std::vector<Creation>& own, const client::Resource& resource, std::string_view name) {
+  return std::ranges::any_of(own, [&](const Creation& each) {
+    return each.resource == resource && !each.dry_run &&
+           (name.empty() || each.sent["metadata"]["name"].AsString() == name);
+  });
+}
+
+api::Value PodTemplateOf(const Creation& creation) {
+  if (creation.dry_run) return {};
+  const api::Value& spec = creation.made["spec"];
+  const api::Value& found = spec.Has("jobTemplate") ? spec["jobTemplate"]["spec"]["template"] : spec["template"];
+  return found["spec"].Has("containers") ? found : api::Value();
+}
+
+std::string ForeignLimitIn(const std::string& message, const std::vector<Creation>& own) {
+  for (std::string_view words : kQuotaRefusals) {
+    const size_t at = message.find(words);
+    if (at == std::string::npos) continue;
+    const std::string_view rest = std::string_view(message).substr(at + words.size());
+    return HasCreated(own, client::kResourceQuotas, rest.substr(0, rest.find_first_of(",:"))) ? "" : message.substr(at);
+  }
+  const auto is_said = [&](std::string_view words) { return message.find(words) != std::string::npos; };
+  if (std::ranges::none_of(kLimitRefusals, is_said) || HasCreated(own, client::kLimitRanges)) return "";
+  constexpr std::string_view kForbidden = " is forbidden: ";
+  const size_t at = message.find(kForbidden);
+  return "a LimitRange: " + (at == std::string::npos ? message : message.substr(at + kForbidden.size()));
+}
+
+std::string ForeignPolicyIn(const std::string& message, std::string_view id, const std::string& mark,
+                            const std::vector<Creation>& own) {
+  if (IsOfOwnPolicy(api::ApiStatus(403, "Forbidden", message), id, mark)) return "";
+  const std::string policy = PolicyIn(message);
+  return policy.empty() ? ForeignLimitIn(message, own) : policy;
 }
 
 std::optional<TestEnd> EndOfGuest(const api::ApiStatus& refusal, bool is_other) {
   using Kind = TestEnd::Kind;
   const std::string& message = refusal.message();
   if (const std::string policy = PolicyIn(message); !policy.empty()) {
-    return TestEnd{Kind::kInapplicable, "a policy of the cluster rejects the test's objects: " + policy};
+    return TestEnd{Kind::kInapplicable, std::string(kPolicyRejects) + "objects: " + policy};
   }
   // Source: UpgradeAwareHandler.ServeHTTP, pkg/util/proxy/upgradeaware.go of k8s.io/apimachinery.
   if (message.find("Upgrade request required") != std::string::npos) {
@@ -61,7 +130,7 @@ std::optional<TestEnd> EndOfGuest(const api::ApiStatus& refusal, bool is_other) 
   for (std::string_view lack : {" cannot ", " is attempting to grant "}) {
     const size_t at = message.find(lack);
     if (at == std::string::npos || Lower(message.substr(0, at)).find("user \"") == std::string::npos) continue;
-    return TestEnd{Kind::kInapplicable, "the kubeconfig's user" + message.substr(at)};
+    return TestEnd{Kind::kInapplicable, std::string(kUserLacks) + message.substr(at)};
   }
   return std::nullopt;
 }

@@ -2,10 +2,18 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "conformance/context.h"
 
 namespace kp::conformance {
+
+// The beginning of the reason of a test that is not applicable because of a policy, a quota or an admission plugin.
+inline constexpr std::string_view kPolicyRejects = "a policy of the cluster rejects the test's ";
+// The same for a permission that is missing.
+inline constexpr std::string_view kUserLacks = "the kubeconfig's user";
 
 // False for errors that say nothing about the object, and are worth a retry while faults are injected.
 bool IsVerdict(const api::ApiStatus& status);
@@ -22,7 +30,17 @@ std::optional<TestEnd> EndOfGuest(const api::ApiStatus& refusal, bool is_other);
 // give their namespaces.
 bool IsOfOwnPolicy(const api::ApiStatus& refusal, std::string_view id, const std::string& mark);
 
-// The part of a message that comes from a webhook or policy of the cluster; "" if there is none.
+// The part of a message that comes from a webhook, a policy or an optional admission plugin; "" if there is none.
 std::string PolicyIn(const std::string& message);
+// The part that comes from a ResourceQuota or a LimitRange that is not among the test's `own` objects.
+std::string ForeignLimitIn(const std::string& message, const std::vector<Creation>& own);
+// Either of the two, unless the policy is the test's own.
+std::string ForeignPolicyIn(const std::string& message, std::string_view id, const std::string& mark,
+                            const std::vector<Creation>& own);
+
+// Whether the test has stored an object of the resource, with this name unless it is empty.
+bool HasCreated(const std::vector<Creation>& own, const client::Resource& resource, std::string_view name = "");
+// The template from which a controller creates pods for a stored workload; null for any other object.
+api::Value PodTemplateOf(const Creation& creation);
 
 }  // namespace kp::conformance

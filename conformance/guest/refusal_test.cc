@@ -53,9 +53,9 @@ TEST(RunJob, GivesNoVerdictWhereSomethingWasInTheWay) {
   Job job;
   job.behaviour = {.id = "a/b/c", .body = [](Context& t) { t.Fail("it is wrong"); }};
   EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail);
-  job.obstacle = [](Context&) { return std::string(); };
+  job.obstacle = [](Context&, std::string_view) { return std::string(); };
   EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail) << "nothing was";
-  job.obstacle = [](Context&) { return std::string("no node has room"); };
+  job.obstacle = [](Context&, std::string_view) { return std::string("no node has room"); };
   const reports::TestResult result = RunJob(job, cluster);
   EXPECT_EQ(result.outcome, reports::Outcome::kInconclusive);
   EXPECT_EQ(result.message, "no node has room; this may be why the test failed: it is wrong");
