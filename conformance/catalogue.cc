@@ -130,6 +130,15 @@ std::vector<Need> ReadNeeds(FileReader& in) {
   return needs;
 }
 
+std::optional<Basis> ReadBasis(FileReader& in) {
+  const std::string text = in.Text("basis", false);
+  if (text.empty()) return std::nullopt;
+  const Result<Basis> basis = ParseBasis(text);
+  if (basis.ok()) return *basis;
+  in.Problem(in.id() + ": " + basis.error().message());
+  return std::nullopt;
+}
+
 Entry ReadEntry(FileReader& in) {
   Entry entry;
   entry.id = in.Text("id", true);
@@ -137,6 +146,7 @@ Entry ReadEntry(FileReader& in) {
     in.Problem(entry.id + ": an id must be area/topic/fact, in [a-z0-9-]");
   entry.level = ReadLevel(in);
   entry.sources = in.List("source", true);
+  entry.basis = ReadBasis(in);
   entry.since = in.Text("since", false);
   entry.until = in.Text("until", false);
   entry.maps_to = in.List("maps_to", false);
@@ -189,6 +199,33 @@ void ReadFile(const CatalogueFile& file, Catalogue& catalogue, std::vector<std::
   }
 }
 
+// An entry has the basis of its strongest source, unless it declares a weaker one.
+void DeriveBases(Catalogue& catalogue, std::vector<std::string>& problems) {
+  std::map<std::string_view, Basis> of_source;
+  for (const auto& [id, source] : catalogue.sources) {
+    const Result<Basis> basis = BasisOfPage(source.page);
+    if (basis.ok()) {
+      of_source[id] = *basis;
+    } else {
+      problems.push_back(id + ": " + basis.error().message());
+    }
+  }
+  for (auto& [id, entry] : catalogue.entries) {
+    Basis strongest = Basis::kRoadmap;
+    for (const std::string& source : entry.sources) {
+      if (const auto found = of_source.find(source); found != of_source.end()) {
+        strongest = std::max(strongest, found->second);
+      }
+    }
+    // Kubernetes does not have such a behaviour, so its other sources only describe the topic.
+    if (entry.profile == "roadmap") strongest = Basis::kRoadmap;
+    if (entry.basis && *entry.basis >= strongest) {
+      problems.push_back(id + ": basis must be weaker than the derived one, " + std::string(BasisName(strongest)));
+    }
+    entry.basis = entry.basis.value_or(strongest);
+  }
+}
+
 }  // namespace
 
 std::string_view LevelName(Level level) {
@@ -228,6 +265,7 @@ Result<Catalogue> ParseCatalogue(const std::vector<CatalogueFile>& files) {
     }
     if (catalogue.retired.contains(id)) problems.push_back(id + ": the id is retired");
   }
+  DeriveBases(catalogue, problems);
   if (!problems.empty()) return Status(Code::kInvalidArgument, Join(problems, "\n"));
   return catalogue;
 }

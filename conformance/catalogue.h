@@ -1,9 +1,11 @@
-// The catalogue: what a Kubernetes is documented to do, one entry for each behaviour that a user
+// The catalogue: what a Kubernetes is expected to do, one entry for each behaviour that a user
 // can see. Kept as YAML beside this file (catalogue/<area>.yaml, or <area>-<part>.yaml) and embedded in the binary.
 //
 //   - id: apps/replicaset/adopts-matching-orphan   # area/topic/fact, stable for ever
 //     level: must                                  # must | should | may
 //     source: [UP:RS-04, RM-1.2-17]                # explained in catalogue/sources.yaml
+//     basis: implementation                        # optional: only where the strongest source does not promise
+//                                                  # `then`; otherwise the basis is derived (see basis.h)
 //     since: "1.13"                                # first Kubernetes version, optional
 //     until: "1.33"                                # last Kubernetes version, optional
 //     maps_to: ["[sig-apps] ReplicationController should adopt matching pods on creation"]   # optional: the official
@@ -23,11 +25,13 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "conformance/basis.h"
 #include "reference/base/status.h"
 #include "reference/base/time.h"
 
@@ -50,6 +54,7 @@ struct Entry {
   std::string id;
   Level level = Level::kMust;
   std::vector<std::string> sources;
+  std::optional<Basis> basis;  // set for every entry of a parsed catalogue; a user's own behaviour has none
   std::string since;
   std::string until;
   std::vector<std::string> maps_to;
@@ -68,7 +73,7 @@ struct Entry {
 struct Source {
   std::string id;
   std::string words;
-  std::string page;  // a URL or a field path
+  std::string page;  // references, as BasisOfPage reads them
 };
 
 struct Catalogue {

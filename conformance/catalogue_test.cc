@@ -85,6 +85,43 @@ TEST(Catalogue, TakesALinkAsASourceWithoutAnExplanation) {
   EXPECT_EQ(Problems(WithReplaced("UP:RS-04", "\"https://kubernetes.io/docs/concepts/\""), "[]"), "");
 }
 
+constexpr std::string_view kSourcesOfEachBasis = R"(
+- {id: DOC, words: w, page: "https://kubernetes.io/docs/concepts/"}
+- {id: API, words: w, page: apps/v1 ReplicaSetSpec}
+- {id: CODE, words: w, page: "https://github.com/kubernetes/kubernetes/pull/1"}
+- {id: RM, words: w, page: roadmap 1.2}
+)";
+
+// The name of the entry's basis, or the problems of the catalogue.
+std::string BasisWith(std::string_view sources, std::string_view line = "") {
+  const std::string entry = "- {id: apps/a/b, level: must, given: g, when: w, then: t, runs_on: [sim], " +
+                            std::string(line) + "source: [" + std::string(sources) + "]}";
+  const auto catalogue = ParseCatalogue({{"c/apps.yaml", entry}, {"c/sources.yaml", kSourcesOfEachBasis}});
+  return catalogue.ok() ? std::string(BasisName(*catalogue->entries.at("apps/a/b").basis))
+                        : catalogue.error().message();
+}
+
+TEST(Catalogue, DerivesTheBasisFromTheStrongestSource) {
+  EXPECT_EQ(BasisWith("RM"), "roadmap");
+  EXPECT_EQ(BasisWith("CODE, RM"), "implementation");
+  EXPECT_EQ(BasisWith("CODE, API, RM"), "api-reference");
+  EXPECT_EQ(BasisWith("API, CODE, DOC"), "documentation");
+  EXPECT_EQ(BasisWith("DOC, RM", "profile: roadmap, "), "roadmap");
+}
+
+TEST(Catalogue, LetsAnEntryDeclareOnlyAWeakerBasis) {
+  EXPECT_EQ(BasisWith("DOC, CODE", "basis: implementation, "), "implementation");
+  EXPECT_EQ(BasisWith("CODE", "basis: documentation, "),
+            "apps/a/b: basis must be weaker than the derived one, implementation");
+  EXPECT_THAT(BasisWith("DOC", "basis: documentation, "), HasSubstr("must be weaker"));
+  EXPECT_THAT(BasisWith("DOC", "basis: code, "), HasSubstr("apps/a/b: unknown basis 'code'"));
+}
+
+TEST(Catalogue, RefusesASourceWithoutABasis) {
+  EXPECT_THAT(BasisWith("DOC, 'https://example.com/blog'"), HasSubstr("gives the basis of 'https://example.com/blog'"));
+  EXPECT_THAT(Problems(kAdopts, "[{id: 'UP:RS-04', words: w, page: hearsay}]"), HasSubstr("UP:RS-04: no rule"));
+}
+
 TEST(Catalogue, RefusesARetiredId) {
   EXPECT_THAT(Problems(kAdopts, kSources, "[{id: apps/replicaset/adopts-matching-orphan, reason: split}]"),
               HasSubstr("the id is retired"));

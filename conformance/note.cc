@@ -10,6 +10,7 @@ reports::BehaviourNote NoteOf(const Entry& entry, const Catalogue& catalogue) {
     const Source& source = catalogue.sources.at(id);
     note.sources.push_back({source.id, source.words, source.page});
   }
+  if (entry.basis) note.basis = BasisName(*entry.basis);
   note.since = entry.since;
   note.maps_to = entry.maps_to;
   note.given = entry.given;

@@ -17,9 +17,15 @@ bool Contains(const std::vector<std::string>& list, const Text& text) {
   return std::ranges::find(list, text) != list.end();
 }
 
+bool HasBasis(const Entry& entry, const std::vector<std::string>& names) {
+  return entry.basis &&
+         std::ranges::any_of(names, [&](const std::string& name) { return Includes(*ParseBasis(name), *entry.basis); });
+}
+
 bool IsChosen(const Entry& entry, const Selection& selection) {
   if (!selection.ids.empty() && !Contains(selection.ids, entry.id)) return false;
   if (!selection.areas.empty() && !Contains(selection.areas, entry.area())) return false;
+  if (!selection.bases.empty() && !HasBasis(entry, selection.bases)) return false;
   if (!selection.focus.empty() && !AnyMatches(selection.focus, entry.id)) return false;
   if (AnyMatches(selection.skip, entry.id)) return false;
   if (selection.rerun && !selection.rerun->contains(entry.id)) return false;
@@ -31,6 +37,9 @@ Status CheckNames(const Catalogue& catalogue, const Selection& selection) {
   for (const std::string& id : selection.ids) {
     if (catalogue.entries.contains(id) || catalogue.retired.contains(id)) continue;
     return Status(Code::kInvalidArgument, "unknown behaviour '" + id + "'");
+  }
+  for (const std::string& name : selection.bases) {
+    if (const Result<Basis> basis = ParseBasis(name); !basis.ok()) return basis.error();
   }
   for (const std::string& area : selection.areas) {
     std::set<std::string> areas;

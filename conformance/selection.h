@@ -28,12 +28,13 @@ struct Selection {
   std::vector<std::string> skip;   // pattern may match anywhere in an id; none of these may
   std::vector<std::string> areas;
   std::vector<std::string> ids;
+  std::vector<std::string> bases;              // names, as in basis.h
   std::optional<std::set<std::string>> rerun;  // the ids that failed in an earlier run
   std::string profile;                         // leaves out entries of another profile
   Shard shard;
 };
 
-// In the order of ids. kInvalidArgument for an id or area that is not in the catalogue, and when
+// In the order of ids. kInvalidArgument for an unknown id, area or basis, and when
 // nothing is left: a run of nothing must not look like a pass.
 Result<std::vector<const Entry*>> Select(const Catalogue& catalogue, const Selection& selection);
 

@@ -18,6 +18,7 @@ Catalogue Sample() {
     entry.id = id;
     entry.runs_on = {"sim", "process"};
     if (id == "store/txn/atomic") entry.profile = "roadmap";
+    entry.basis = kBases[catalogue.entries.size()];
     catalogue.entries[id] = entry;
   }
   catalogue.retired["apps/gone/fact"] = "merged";
@@ -41,6 +42,19 @@ TEST(Selection, EachChoiceNarrows) {
   EXPECT_THAT(Ids({.ids = {"store/txn/atomic", "pods/phase/runs"}}),
               ElementsAre("pods/phase/runs", "store/txn/atomic"));
   EXPECT_THAT(Ids({.rerun = std::set<std::string>{"apps/deployment/rolls"}}), ElementsAre("apps/deployment/rolls"));
+}
+
+TEST(Selection, DocumentationIncludesTheApiReference) {
+  EXPECT_THAT(Ids({.bases = {"documentation"}}), ElementsAre("apps/deployment/rolls", "apps/replicaset/adopts"));
+  EXPECT_THAT(Ids({.bases = {"api-reference"}}), ElementsAre("apps/replicaset/adopts"));
+  EXPECT_THAT(Ids({.bases = {"roadmap", "implementation"}}), ElementsAre("pods/phase/runs", "store/txn/atomic"));
+}
+
+TEST(Selection, RefusesAnUnknownBasisAndOneThatLeavesNothing) {
+  EXPECT_THAT(
+      Ids({.bases = {"documentation", "docs"}}),
+      ElementsAre("unknown basis 'docs'; expected one of documentation, api-reference, implementation, roadmap"));
+  EXPECT_THAT(Ids({.areas = {"apps"}, .bases = {"roadmap"}}), ElementsAre("no behaviour is selected"));
 }
 
 TEST(Selection, AProfileLeavesOutEntriesOfTheOther) {

@@ -15,8 +15,9 @@ Duration FromMillis(double millis) { return Duration(static_cast<int64_t>(millis
 Json ToJson(const BehaviourNote& note) {
   Json sources = Json::array();
   for (const SourceNote& s : note.sources) sources.push_back({{"id", s.id}, {"words", s.words}, {"page", s.page}});
-  return {{"id", note.id},           {"level", note.level}, {"source", sources}, {"since", note.since},
-          {"maps_to", note.maps_to}, {"given", note.given}, {"when", note.when}, {"then", note.then}};
+  return {{"id", note.id},       {"level", note.level},     {"source", sources},
+          {"since", note.since}, {"maps_to", note.maps_to}, {"given", note.given},
+          {"when", note.when},   {"then", note.then},       {"basis", note.basis}};
 }
 
 // A run has many thousands of steps. A braced list would first make an array of each name and value.
@@ -102,6 +103,7 @@ BehaviourNote NoteFrom(const Json& json) {
   note.given = json.at("given");
   note.when = json.at("when");
   note.then = json.at("then");
+  if (json.contains("basis")) note.basis = json.at("basis");
   return note;
 }
 

@@ -1,6 +1,7 @@
 #include <cstdio>
 #include <initializer_list>
 
+#include "reports/basis_line.h"
 #include "reports/render.h"
 #include "reports/verdict.h"
 
@@ -124,10 +125,19 @@ RunRecord InAgreement(RunRecord run) {
   return run;
 }
 
+// The basis is part of a failure's message, because some CI systems show nothing else.
+RunRecord WithBases(RunRecord run) {
+  for (TestResult& result : run.results) {
+    if (result.outcome != Outcome::kFail) continue;
+    if (const std::string basis = BasisLine(run, result.id); !basis.empty()) result.message += "\n" + basis;
+  }
+  return run;
+}
+
 }  // namespace
 
 std::string RenderJunit(const RunRecord& recorded) {
-  const RunRecord run = InAgreement(recorded);
+  const RunRecord run = WithBases(InAgreement(recorded));
   std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
   xml += "<testsuites name=\"kubeproof\" " + Totals(run) + ">\n";
   std::map<std::string, RunRecord> suites;

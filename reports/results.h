@@ -48,6 +48,7 @@ struct BehaviourNote {
   std::string given;
   std::string when;
   std::string then;
+  std::string basis;  // such as "documentation"; "" outside the catalogue, and in older results
   bool operator==(const BehaviourNote&) const = default;
 };
 

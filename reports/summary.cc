@@ -2,6 +2,7 @@
 #include <cstdio>
 
 #include "reference/base/strings.h"
+#include "reports/basis_line.h"
 #include "reports/conformance_claim.h"
 #include "reports/literal_text.h"
 #include "reports/render.h"
@@ -84,6 +85,7 @@ std::string FailedList(const RunRecord& run) {
     if (results.size() > 1) text += " and " + std::to_string(results.size() - 1) + " more";
     const size_t first_line = std::min(first.message.find('\n'), first.message.size());
     text += "): " + MarkdownText(first.message.substr(0, first_line)) + "\n";
+    if (const std::string basis = BasisLine(run, first.id); !basis.empty()) text += "  " + MarkdownText(basis) + "\n";
     if (!first.recipe.empty()) text += "  replay: " + MarkdownCode(first.recipe) + "\n";
     if (first_line == first.message.size()) continue;
     // The explanation is an indented code block within the list item.

@@ -58,10 +58,10 @@
   page: "roadmap 9"
 - id: "UP:METRICS"
   words: "The names and labels of the components' metrics."
-  page: "https://github.com/kubernetes/kubernetes/tree/v1.37.0 (pkg/scheduler/metrics, cmd/kubelet/app/server.go; in staging: apiserver/pkg/endpoints/metrics, component-base/metrics/prometheus)"
+  page: "https://github.com/kubernetes/kubernetes/tree/v1.37.0 (pkg/scheduler/metrics, cmd/kubelet/app/server.go, and in staging: apiserver/pkg/endpoints/metrics, component-base/metrics/prometheus)"
 - id: "UP:METRICS-ACCESS"
   words: Components delegate the authentication and authorization of metrics requests to the API server.
-  page: "https://github.com/kubernetes/kubernetes/tree/v1.37.0 (pkg/kubelet/server/auth.go; in staging: apiserver/pkg/server/options)"
+  page: "https://github.com/kubernetes/kubernetes/tree/v1.37.0 (pkg/kubelet/server/auth.go, and in staging: apiserver/pkg/server/options)"
 - id: "UP:COREDNS-METRICS"
   words: "The metrics of CoreDNS."
   page: "https://coredns.io/plugins/metrics"

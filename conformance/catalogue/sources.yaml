@@ -736,7 +736,7 @@
   page: "https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/admission/plugin/resourcequota/controller.go (CheckRequest)"
 - id: "UP:RQ-03"
   words: Containers must set requests and limits for CPU and memory that a quota limits.
-  page: "kubernetes pkg/quota/v1/evaluator/core/pods.go"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/pods.go"
 - id: "UP:RQ-04"
   words: The status of a quota has its limits and the current usage.
   page: "https://kubernetes.io/docs/concepts/policy/resource-quotas/; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/controller/resourcequota/resource_quota_controller.go (syncResourceQuota)"
@@ -745,7 +745,7 @@
   page: "https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/admission/plugin/resourcequota/controller.go (checkQuotas)"
 - id: "UP:RQ-06"
   words: Deleted objects and finished pods are not charged.
-  page: "kubernetes pkg/quota/v1/evaluator/core/pods.go"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/pods.go"
 - id: "UP:RQ-07"
   words: A quota can be lowered below the current usage; existing objects stay.
   page: "https://kubernetes.io/docs/concepts/policy/resource-quotas/; https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/admission/plugin/resourcequota/controller.go (CheckRequest)"
@@ -760,10 +760,10 @@
   page: "https://kubernetes.io/docs/concepts/policy/resource-quotas/; https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/admission/plugin/resourcequota/controller.go (checkQuotas)"
 - id: "UP:RQ-11"
   words: A change that increases the usage of an object must fit, too.
-  page: "kubernetes pkg/quota/v1/evaluator/core/services.go"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/services.go"
 - id: "UP:RQ-12"
   words: A pod is charged what the scheduler counts, including its init containers.
-  page: "kubernetes pkg/quota/v1/evaluator/core/pods.go"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/pods.go"
 - id: "UP:RQ-13"
   words: A pod that gets a deadline moves to the quotas of its new scope, if it fits.
   page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/quota/v1/evaluator/core/pods.go (Handles); https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go (CheckRequest)"
@@ -796,7 +796,7 @@
   page: "apps/v1 ReplicaSetConditionType"
 - id: "UP:RS-11"
   words: Events are recorded for each created or deleted pod.
-  page: "kubernetes pkg/controller/controller_utils"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/controller_utils.go"
 - id: "UP:RS-13"
   words: "A changed template affects new pods only."
   page: "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"

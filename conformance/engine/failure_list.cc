@@ -8,6 +8,7 @@
 
 #include "conformance/runner.h"
 #include "reference/base/strings.h"
+#include "reports/basis_line.h"
 #include "reports/conformance_claim.h"
 #include "reports/literal_text.h"
 
@@ -44,6 +45,7 @@ std::string FailedBehaviours(const RunRecord& run) {
     const std::string times = results.size() > 1 ? ", " + std::to_string(results.size()) + " times" : "";
     text += "  " + key.first + " (" + key.second + times + ")\n";
     text += FirstLines(results.front()->message, ++listed <= kExplainedFailures ? kShownLines : 1);
+    if (const std::string basis = BasisLine(run, key.first); !basis.empty()) text += "    " + basis + "\n";
     text += "    again: " + results.front()->recipe + "\n";
   }
   return text;

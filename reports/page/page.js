@@ -23,7 +23,7 @@
     [b.area, b.topic, b.fact] = [parts[0], parts.slice(1, -1).join("/"), parts[parts.length - 1]];
     b.backends = [...new Set(b.results.map((r) => r.backend))];
     const n = b.note || {source: []};
-    b.text = [b.id, n.level, n.given, n.when, n.then, ...n.source.flatMap((s) => [s.id, s.words]),
+    b.text = [b.id, n.level, n.basis, n.given, n.when, n.then, ...n.source.flatMap((s) => [s.id, s.words]),
       ...new Set(b.results.map((r) => r.message))].join(" ").toLowerCase();
     b.leading = b.results.find((r) => r.outcome === b.outcome);
   }
@@ -142,19 +142,33 @@
   }
 
   // --- One behaviour ---
+  const BASES = new Map([
+    ["documentation", "The documentation or a specification promises this behaviour."],
+    ["api-reference", "The API reference promises this behaviour."],
+    ["implementation", "This behaviour rests only on the implementation. No cited documentation promises all of it."],
+    ["roadmap", "This behaviour rests only on the roadmap, the list of requirements for the bundled cluster."]]);
+
+  // A source's page is a list of references, and a remark may follow each link.
+  function references(page) {
+    return page.split("; ").map((reference) => {
+      const [, address, remark] = reference.match(/^(https?:\/\/\S+?(?=,? |$))?([^]*)$/);
+      return h("div", {}, address ? h("a", {href: address, rel: "noopener noreferrer", target: "_blank"}, address.replace(/^https?:\/\//, "")) : null,
+        h("span", {class: "muted"}, remark));
+    });
+  }
+
   function story(b) {
     const n = b.note;
     if (!n) return h("div", {}, h("p", {class: "muted"}, "This run has no description of the test."));
-    const link = (page) => /^https?:\/\//.test(page) ? h("a", {href: page, rel: "noopener noreferrer", target: "_blank"}, page.replace(/^https?:\/\//, ""))
-      : h("span", {class: "muted"}, page);
     return h("div", {},
       h("code", {class: "muted id"}, b.id),
       n.source.length ? h("h3", {}, "Expected behaviour") : null,
       h("dl", {class: "story"}, [["Given", n.given], ["When", n.when], [n.given || n.when ? "Then" : "Claim", n.then]]
         .filter(([, text]) => text).map(([label, text]) => [h("dt", {}, label), h("dd", {}, text)])),
+      n.basis ? [h("h3", {}, "Basis"), h("p", {}, BASES.get(n.basis) || n.basis)] : null,
       n.source.length ? [h("h3", {}, n.source.length === 1 ? "Source" : "Sources"),
         h("ul", {class: "sources"}, n.source.map((s) => h("li", {}, s.id === s.page ? null : h("span", {class: "tag"}, s.id),
-          s.words, h("div", {}, link(s.page)))))] : null,
+          s.words, references(s.page))))] : null,
       n.maps_to.length ? [h("h3", {}, "Upstream test"), n.maps_to.map((name) => h("div", {class: "mono"}, name))] : null,
       n.since ? h("p", {class: "muted"}, "Since Kubernetes " + n.since + ".") : null);
   }
@@ -174,7 +188,8 @@
     const details = h("details", {id: b.id, class: b.outcome, on: {toggle: () => {
       if (details.open && details.children.length === 1) details.append(h("div", {class: "open"}, story(b), resultsView(b)));
     }}}, h("summary", {}, outcomeSign(b.outcome),
-      h("span", {class: "name"}, bad(b) ? h("span", {class: "muted"}, b.area + " / " + b.topic + " / ") : null, h("b", {}, b.fact.replaceAll("-", " ")), b.note ? h("span", {class: "level"}, b.note.level) : null),
+      h("span", {class: "name"}, bad(b) ? h("span", {class: "muted"}, b.area + " / " + b.topic + " / ") : null, h("b", {}, b.fact.replaceAll("-", " ")), b.note ? h("span", {class: "level"}, b.note.level) : null,
+        b.note && b.note.basis ? [" ", h("span", {class: "level"}, b.note.basis)] : null),
       backendsView(b), why ? h("span", {class: "why"}, why) : null));
     return details;
   }

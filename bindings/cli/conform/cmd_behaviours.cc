@@ -12,6 +12,7 @@
 #include "conformance/engine/kill_matrix.h"
 #include "conformance/engine/official_tests.h"
 #include "conformance/engine/uncited_ids.h"
+#include "conformance/selection.h"
 #include "fixtures/options/flags.h"
 #include "reference/base/strings.h"
 #include "reports/runs/run_folder.h"
@@ -19,6 +20,7 @@
 namespace kp::cli {
 namespace {
 
+using conformance::Basis;
 using conformance::Behaviour;
 using conformance::Catalogue;
 using conformance::Entry;
@@ -78,14 +80,15 @@ void AddPython(const reports::RunRecord& python, Catalogue& catalogue, Tests& te
   }
 }
 
-std::vector<Row> MakeRows(const Catalogue& catalogue, const Tests& tests, const std::optional<reports::RunRecord>& run,
-                          const std::optional<KillMatrix>& matrix) {
+std::vector<Row> MakeRows(const std::vector<const Entry*>& entries, const Tests& tests,
+                          const std::optional<reports::RunRecord>& run, const std::optional<KillMatrix>& matrix) {
   const auto results = run ? LastResults(*run) : std::map<std::string, std::map<std::string, std::string>>();
   const std::set<std::string> proven = matrix ? Killers(*matrix) : std::set<std::string>();
   std::vector<Row> rows;
-  for (const auto& [id, entry] : catalogue.entries) {
+  for (const Entry* entry : entries) {
+    const std::string& id = entry->id;
     const auto tested = tests.find(id);
-    Row row{&entry, tested == tests.end() ? std::vector<std::string>() : tested->second, {}, proven.contains(id)};
+    Row row{entry, tested == tests.end() ? std::vector<std::string>() : tested->second, {}, proven.contains(id)};
     for (const char* backend : kBackends) {
       const auto found = results.find(id);
       if (found != results.end() && found->second.contains(backend)) row.results[backend] = found->second.at(backend);
@@ -97,6 +100,17 @@ std::vector<Row> MakeRows(const Catalogue& catalogue, const Tests& tests, const 
 
 bool IsUnproven(const Row& row) { return row.entry->level == Level::kMust && !row.tests.empty() && !row.proven; }
 
+std::string BasisOf(const Row& row) { return row.entry->basis ? std::string(BasisName(*row.entry->basis)) : ""; }
+
+std::string CountsByBasis(const std::vector<Row>& rows) {
+  std::vector<std::string> counts;
+  for (const Basis basis : conformance::kBases) {
+    const auto count = std::ranges::count_if(rows, [basis](const Row& row) { return row.entry->basis == basis; });
+    if (count > 0) counts.push_back(std::to_string(count) + " " + std::string(BasisName(basis)));
+  }
+  return Join(counts, ", ");
+}
+
 void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   for (const Row& row : rows) {
@@ -105,11 +119,9 @@ void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
       const auto found = row.results.find(backend);
       results[backend] = found == row.results.end() ? nlohmann::ordered_json() : nlohmann::ordered_json(found->second);
     }
-    nlohmann::ordered_json item = {{"id", row.entry->id},
-                                   {"level", conformance::LevelName(row.entry->level)},
-                                   {"source", row.entry->sources},
-                                   {"tests", row.tests},
-                                   {"results", results}};
+    nlohmann::ordered_json item = {{"id", row.entry->id},          {"level", conformance::LevelName(row.entry->level)},
+                                   {"source", row.entry->sources}, {"basis", BasisOf(row)},
+                                   {"tests", row.tests},           {"results", results}};
     const Confirmation confirmation = Confirmations::Builtin().Of(*row.entry);
     item["confirmation"] = NameOf(confirmation.state);
     item["confirmed_by"] = confirmation.releases;
@@ -122,7 +134,8 @@ void PrintJson(const std::vector<Row>& rows, bool with_matrix) {
 }
 
 void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
-  std::printf("%-6s %-14s %-14s %-14s %s\n", "LEVEL", "SIM", "PROCESS", "REMOTE", "BEHAVIOUR  [CONFIRMED BY]");
+  std::printf("%-6s %-14s %-14s %-14s %-14s %s\n", "LEVEL", "BASIS", "SIM", "PROCESS", "REMOTE",
+              "BEHAVIOUR  [CONFIRMED BY]");
   std::map<Level, std::pair<int, int>> coverage;  // tested, all
   std::map<Confirmation::State, int> confirmations;
   int unproven = 0;
@@ -138,9 +151,9 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
     ++confirmations[confirmation.state];
     note += "  [" + (confirmation.releases.empty() ? confirmation.reason : Join(confirmation.releases, " ")) + "]";
     unproven += with_matrix && IsUnproven(row) ? 1 : 0;
-    std::printf("%-6s %-14s %-14s %-14s %s%s\n", std::string(conformance::LevelName(row.entry->level)).c_str(),
-                result("sim").c_str(), result("process").c_str(), result("remote").c_str(), row.entry->id.c_str(),
-                note.c_str());
+    std::printf("%-6s %-14s %-14s %-14s %-14s %s%s\n", std::string(conformance::LevelName(row.entry->level)).c_str(),
+                row.entry->basis ? BasisOf(row).c_str() : "-", result("sim").c_str(), result("process").c_str(),
+                result("remote").c_str(), row.entry->id.c_str(), note.c_str());
     auto& [tested, all] = coverage[row.entry->level];
     tested += row.tests.empty() ? 0 : 1;
     ++all;
@@ -149,6 +162,7 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
     std::printf("%s: %d of %d tested\n", std::string(conformance::LevelName(level)).c_str(), counts.first,
                 counts.second);
   }
+  std::printf("by basis: %s\n", CountsByBasis(rows).c_str());
   std::vector<std::string> states;
   for (const auto& [state, count] : confirmations) {
     states.push_back(std::to_string(count) + " " + std::string(NameOf(state)));
@@ -172,7 +186,9 @@ int RunBehaviours(int argc, char** argv) {
   std::string results;
   bool official = false;
   bool uncited = false;
+  conformance::Selection selection;
   Flags flags("behaviours");
+  flags.List("basis", &selection.bases);
   flags.Text("o", &output);
   flags.Boolean("official", &official);
   flags.Boolean("uncited", &uncited);
@@ -182,6 +198,9 @@ int RunBehaviours(int argc, char** argv) {
   }
   if (!output.empty() && output != "json") return complain(kUsage, "-o: expected json");
   if (official && uncited) return complain(kUsage, "--official and --uncited cannot be used together");
+  if ((official || uncited) && !selection.bases.empty()) {
+    return complain(kUsage, "--basis cannot be used with --official or --uncited");
+  }
   if (uncited) {
     const std::vector<UncitedId> ids = UncitedIds(conformance::BuiltinCatalogue());
     std::printf("%s", (output == "json" ? UncitedIdsAsJson(ids) : UncitedIdsAsText(ids)).c_str());
@@ -202,7 +221,9 @@ int RunBehaviours(int argc, char** argv) {
   Tests tests = BuiltinTests();
   if (const auto python = ReadLatestRun(kLatestOfPython)) AddPython(*python, catalogue, tests, run);
   const std::optional<KillMatrix> matrix = ReadKillMatrix();
-  const std::vector<Row> rows = MakeRows(catalogue, tests, run, matrix);
+  const Result<std::vector<const Entry*>> entries = conformance::Select(catalogue, selection);
+  if (!entries.ok()) return complain(kUsage, entries.error().message());
+  const std::vector<Row> rows = MakeRows(*entries, tests, run, matrix);
   output == "json" ? PrintJson(rows, matrix.has_value()) : PrintTable(rows, matrix.has_value());
   return kPass;
 }

@@ -50,6 +50,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.List("focus", &options.selection.focus);
   flags.List("skip", &options.selection.skip);
   flags.List("area", &options.selection.areas);
+  flags.List("basis", &options.selection.bases);
   flags.List("id", &options.selection.ids);
   flags.Text("profile", &options.selection.profile);
   flags.OptionalText("rerun-failed", "runs/latest", &texts.rerun);

@@ -46,6 +46,12 @@ Candidates Areas() {
   return candidates;
 }
 
+Candidates Bases() {
+  Candidates candidates;
+  for (const conformance::Basis basis : conformance::kBases) candidates.push_back({std::string(BasisName(basis)), ""});
+  return candidates;
+}
+
 Candidates Behaviours() {
   Candidates candidates;
   for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) candidates.push_back({id, entry.then});
@@ -117,6 +123,7 @@ std::vector<Candidate> KnownValues(std::string_view list) {
   static const std::map<std::string_view, Candidates (*)()> kLists = {
       {"areas", Areas},
       {"audit-checks", AuditChecks},
+      {"bases", Bases},
       {"behaviours", Behaviours},
       {"benchmarks", Benchmarks},
       {"checkers", Checkers},
