@@ -1,5 +1,6 @@
 #include <nlohmann/json.hpp>
 
+#include "reports/changes.h"
 #include "reports/render.h"
 #include "reports/verdict.h"
 
@@ -43,16 +44,20 @@ Json ToJson(const TestResult& result) {
     entry["event"] = t.event;
     entry["detail"] = t.detail;
   }
-  return {{"id", result.id},
-          {"test", result.test},
-          {"backend", result.backend},
-          {"seed", std::to_string(result.seed)},  // text: JavaScript's numbers end at 2^53
-          {"outcome", OutcomeName(result.outcome)},
-          {"duration_ms", ToMillis(result.duration)},
-          {"message", result.message},
-          {"steps", std::move(steps)},
-          {"timeline", std::move(timeline)},
-          {"recipe", result.recipe}};
+  Json json = {{"id", result.id},
+               {"test", result.test},
+               {"backend", result.backend},
+               {"seed", std::to_string(result.seed)},  // text: JavaScript's numbers end at 2^53
+               {"outcome", OutcomeName(result.outcome)},
+               {"duration_ms", ToMillis(result.duration)},
+               {"message", result.message},
+               {"steps", std::move(steps)},
+               {"timeline", std::move(timeline)},
+               {"recipe", result.recipe}};
+  if (!result.failed_attempts.empty()) json["failed_attempts"] = result.failed_attempts;
+  if (IsFlaky(result)) json["flaky"] = true;
+  if (!result.change.empty()) json["change"] = result.change;
+  return json;
 }
 
 Json ToJson(const Claim& claim) {
@@ -125,6 +130,8 @@ TestResult ResultFrom(const Json& json) {
     result.timeline.push_back({FromMillis(t.at("at_ms")), t.at("object"), t.at("event"), t.at("detail")});
   }
   result.recipe = json.at("recipe");
+  result.failed_attempts = json.value("failed_attempts", std::vector<std::string>());
+  result.change = json.value("change", "");
   return result;
 }
 

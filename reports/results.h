@@ -81,6 +81,9 @@ struct TestResult {
   std::vector<Step> steps;
   std::vector<TimelineEntry> timeline;
   std::string recipe;  // the command line that repeats it
+  // The messages of the attempts that failed, if the test was repeated. A pass that has one is flaky.
+  std::vector<std::string> failed_attempts = {};
+  std::string change = {};  // since the run's baseline: "" or one of the names in reports/changes.h
 
   std::string_view area() const { return std::string_view(id).substr(0, id.find('/')); }
   bool operator==(const TestResult&) const = default;
