@@ -9,6 +9,7 @@ kp_embed(conformance/behaviours kp::conformance EmbeddedManifests fixtures/manif
 kp_folder(conformance/engine SPEED COLD TEST_DEPENDS conformance/behaviours)
 kp_embed(conformance/engine kp::cli EmbeddedUncited conformance/uncited.yaml)
 kp_embed(conformance/engine kp::cli EmbeddedConfirmations conformance/releases/confirmed.txt)
+kp_embed(conformance/engine kp::cli EmbeddedQuickSelection conformance/releases/quick.txt)
 
 kp_script_test(conformance/releases releases/matrix_test.py ARGUMENTS)
 kp_script_test(conformance/kubectl kubectl/kubectl_test.py BUSY TIMEOUT 900 COST 120)

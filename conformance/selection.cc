@@ -28,6 +28,7 @@ bool IsChosen(const Entry& entry, const Selection& selection) {
   if (!selection.bases.empty() && !HasBasis(entry, selection.bases)) return false;
   if (!selection.focus.empty() && !AnyMatches(selection.focus, entry.id)) return false;
   if (AnyMatches(selection.skip, entry.id)) return false;
+  if (selection.quick && !selection.quick->contains(entry.id)) return false;
   if (selection.rerun && !selection.rerun->contains(entry.id)) return false;
   return selection.profile.empty() || entry.profile.empty() || entry.profile == selection.profile;
 }

@@ -30,6 +30,7 @@ struct Selection {
   std::vector<std::string> ids;
   std::vector<std::string> bases;              // names, as in basis.h
   std::optional<std::set<std::string>> rerun;  // the ids that failed in an earlier run
+  std::optional<std::set<std::string>> quick;  // the ids of a quick run
   std::string profile;                         // leaves out entries of another profile
   Shard shard;
 };

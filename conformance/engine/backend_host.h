@@ -39,6 +39,7 @@ struct ClusterShape {
   TlsChoice tls = TlsChoice::kDrawn;
   runtime::Severity log_level = runtime::Severity::kWarning;  // of simulated components
   bool slow = false;                                          // waits over 5 s also where time is real
+  bool quick = false;                                         // a health check and a small selection
   bool allow_disruptive = false;                              // faults on a cluster that is not ours
   std::string kubeconfig;                                     // path, for remote; "": that of kubectl
   std::string context;                                        // of it; "": the current one

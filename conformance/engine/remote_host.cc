@@ -71,7 +71,13 @@ class RemoteHost : public BackendHost {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     observed_ = std::move(*cluster);
-    guest_.emplace(*observed_, conformance::GuestOptions{mark_, shape_.namespace_labels, IsInterrupted});
+    guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
+                                                         .namespace_labels = shape_.namespace_labels,
+                                                         .interrupted = IsInterrupted,
+                                                         .is_quick = shape_.quick});
+    // Before anything else that would wait for a broken component.
+    is_broken_ = shape_.quick && guest_->FindOutage();
+    if (is_broken_) return Status::Ok();
     conformance::Context context(*observed_, "admission", observed_->env().random().Next());
     context.KeepToOwn(mark_, shape_.namespace_labels);
     try {
@@ -117,6 +123,7 @@ class RemoteHost : public BackendHost {
   }
 
   std::optional<std::string> Lacks(const Entry& entry) override {
+    if (shape_.quick && is_broken_) return std::nullopt;
     if (auto lack = LackOfImage(entry)) return lack;
     return add_ons_.Lacks(entry, [this](std::string_view add_on) -> std::optional<std::string> {
       auto cluster = Connect();

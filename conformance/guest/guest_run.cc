@@ -22,6 +22,7 @@ constexpr int kMostPodsPerNode = 12;
 constexpr Duration kBetweenHealthChecks = 2min;
 // A health check waits this long on a cluster that was slow lately: a component may be restarting.
 constexpr Duration kPatienceUnderLoad = 3min;
+constexpr Duration kQuickPatience = 40s;
 constexpr Duration kStuckAfter = 3min;
 // The object of the timeline entry by which a worker hands a namespace back.
 constexpr std::string_view kSpareEntry = "spare namespace";
@@ -68,6 +69,7 @@ bool GuestRun::FindOutage() {
   has_unchecked_failure_ = false;
   if (!outages_.empty() || Site() == nullptr) return !outages_.empty();
   HealthCheckOptions check{.nodes = checks_nodes_, .interrupted = options_.interrupted};
+  if (options_.is_quick) check = {kQuickPatience, true, SIZE_MAX, options_.interrupted};
   const Time now = cluster_.env().Now();
   const bool has_backlog = census_ && census_->terminating() > kReservedNamespaces;
   if (has_backlog || !OverloadDuring(AllReactions(), now - kPatienceUnderLoad, now).empty()) {
@@ -78,7 +80,8 @@ bool GuestRun::FindOutage() {
       return census_->deletion_times().size() > before;
     };
   }
-  outages_ = CheckHealth(cluster_, *Site(), check);
+  health_ = CheckHealth(cluster_, *Site(), check);
+  outages_ = health_.outages;
   last_check_ = cluster_.env().Now();
   return !outages_.empty();
 }
@@ -101,6 +104,8 @@ void GuestRun::Begin(const std::map<size_t, const Entry*>& tests, const std::vec
   const bool is_unknown = !list.ok() && !list.error().IsForbidden() && !list.error().IsNotFound();
   nodes_ = static_cast<int>(std::ranges::count_if(nodes["items"].items(), TakesTestPods));
   if (checks_nodes_ && (is_unknown || std::ranges::any_of(nodes["items"].items(), IsDown))) FindOutage();
+  // The first check may have come before the choice of an image, or of the nodes that can run it.
+  if (options_.is_quick && (health_.nodes == 0 || !health_.gaps.empty())) FindOutage();
   census_.emplace(cluster_, options_.mark);
   if (Site() == nullptr) return;
   meter_.emplace(cluster_, *Site());
@@ -116,6 +121,7 @@ bool GuestRun::Poll() {
 }
 
 bool GuestRun::IsBlocked(const Entry& entry) const {
+  if (options_.is_quick) return !outages_.empty();
   return std::ranges::any_of(outages_, [&](const Outage& outage) {
     return outage.blocks == Outage::Blocks::kAll || (outage.blocks == Outage::Blocks::kPods && NeedsScheduler(entry));
   });

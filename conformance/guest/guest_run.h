@@ -36,6 +36,8 @@ struct GuestOptions {
   // Tests that use another cluster beside this one, and how many of them may run at once.
   std::function<bool(const Entry&)> has_own_cluster = [](const Entry&) { return false; };
   int most_own_clusters = 1;
+  // The health check covers every node and waits less, and no test starts after an outage.
+  bool is_quick = false;
 };
 
 class GuestRun {
@@ -68,6 +70,7 @@ class GuestRun {
   // Whether an outage kept the test from running.
   bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }
   bool has_outage() const { return !outages_.empty(); }
+  const HealthReport& health() const { return health_; }  // of the latest check
   // Lines about the cluster's reaction times and the run's load.
   const std::string& summary() const { return summary_; }
 
@@ -96,6 +99,7 @@ class GuestRun {
   bool checks_nodes_ = true;
   int nodes_ = 0;  // that take the tests' pods
   std::vector<Outage> outages_;
+  HealthReport health_;
   std::optional<Time> last_check_;
   bool has_unchecked_failure_ = false;
   std::string summary_;

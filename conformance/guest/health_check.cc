@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "conformance/guest/direct_call.h"
-#include "conformance/guest/image_probe.h"
+#include "conformance/guest/health_probe.h"
 #include "conformance/guest/network_check.h"
 #include "conformance/test_image.h"
 #include "reference/api/views/conditions.h"
@@ -19,55 +20,64 @@ namespace {
 using api::Arr;
 using api::Obj;
 using api::Value;
-using Blocks = Outage::Blocks;
+using ProbeState = HealthProbe::State;
 
-constexpr size_t kMostNodesChecked = 10;
-
-// Something that a component has to do.
-struct HealthProbe {
-  std::string component;
-  std::string subject;  // a controller or a node
-  std::string target;   // the path that shows it
-  // Of what was read there, which is null once it is gone.
-  std::function<bool(const Value&)> is_done;
-  Value last = {};
-  bool done = false;
-};
+constexpr Duration kMostPatience = 3min;
+// The namespace controller waits five seconds, and then lists every kind.
+constexpr Duration kLeastNamespacePatience = 60s;
+constexpr char kApiServicesPath[] = "/apis/apiregistration.k8s.io/v1/apiservices";
+constexpr char kTerminatingPath[] = "/api/v1/namespaces?fieldSelector=status.phase%3DTerminating";
 
 bool IsObserved(const Value& workload) { return workload["status"]["observedGeneration"].AsInt() > 0; }
 bool HasConditions(const Value& object) { return !object["status"]["conditions"].empty(); }
 bool IsAbsent(const Value& object) { return object.is_null(); }
+bool IsServed(const Value& api_service) { return !api::HasCondition(api_service, "Available", "False"); }
 
-// A kubelet that cannot pull the image works; the tests that need the image are left out for that reason.
-bool WasHandled(const Value& pod) {
-  const std::string_view reason = pod["status"]["containerStatuses"][0]["state"]["waiting"]["reason"].AsString();
-  if (RuntimeHasFailed(pod)) return false;
-  return pod["status"]["phase"] != Value("Pending") || reason.find("Image") != std::string_view::npos;
+// A new quota refuses everything until its controller has counted, and concurrent charges conflict.
+bool MayPassLater(const api::ApiStatus& error) {
+  return error.code() >= 500 || error.code() == 429 || error.code() == 409 || client::IsUnreachable(error) ||
+         error.message().find("status unknown for quota") != std::string::npos;
+}
+
+std::map<std::string, Value> ItemsByName(const Value& list) {
+  std::map<std::string, Value> items;
+  for (const Value& item : list["items"].items()) items[item["metadata"]["name"].str()] = item;
+  return items;
 }
 
 class HealthCheck {
  public:
-  HealthCheck(fixtures::Cluster& cluster, const ProbeSite& site, const HealthCheckOptions& options)
-      : cluster_(cluster), site_(site), options_(options), name_("check-" + cluster.env().random().NameSuffix(5)) {}
+  HealthCheck(fixtures::Cluster& cluster, const ProbeSite& site, HealthCheckOptions options)
+      : cluster_(cluster),
+        site_(site),
+        options_(std::move(options)),
+        name_("check-" + cluster.env().random().NameSuffix(5)) {}
 
-  std::vector<Outage> Run() {
-    std::vector<Outage> outages = CheckWrites();
-    if (!outages.empty()) return outages;
+  HealthReport Run() {
+    if (std::optional<Outage> outage = CheckWrites()) return {.outages = {*outage}};
+    began_ = cluster_.env().Now();
     ProbeControllers();
+    ProbeNamespaces();
+    ProbeAggregatedApis();
     if (options_.nodes) ProbeNodes();
+    Await([this] { return Poll() || HasWaitedEnough(); }, std::max(options_.patience, kMostPatience));
+    ReadEvents();
     // A server that is away says nothing about the other components.
-    if (Await([this] { return Poll(); }) || is_reachable_) outages = Judge();
-    if (outages.empty() && !service_.is_null()) outages = CheckNetwork(cluster_, site_, service_, Servers(), options_);
+    HealthReport report = is_reachable_ ? JudgeProbes(probes_, options_.patience)
+                                        : HealthReport{.gaps = {"the API server did not answer the health check"}};
+    if (is_reachable_ && report.outages.empty() && !service_.is_null()) {
+      CheckNetwork(cluster_, site_, {service_, Servers()}, options_, report);
+    }
     const Value background =
         Obj({{"apiVersion", "v1"}, {"kind", "DeleteOptions"}, {"propagationPolicy", "Background"}});
     for (const std::string& path : created_) (void)CallDirectly(cluster_, {"DELETE", path, background});
-    return outages;
+    return report;
   }
 
  private:
-  bool Await(const std::function<bool()>& holds) {
-    const Time deadline = cluster_.env().Now() + options_.patience;
-    for (Duration pause = 50ms;; pause = std::min(pause * 2, Duration(2s))) {
+  bool Await(const std::function<bool()>& holds, Duration patience) {
+    const Time deadline = cluster_.env().Now() + patience;
+    for (Duration pause = 50ms;; pause = std::min(pause * 2, Duration(1s))) {
       const bool is_last = cluster_.env().Now() >= deadline || options_.interrupted();
       if (holds()) return true;
       if (is_last) return false;
@@ -77,29 +87,29 @@ class HealthCheck {
 
   Value Named() const { return Obj({{"metadata", Obj({{"name", name_}})}}); }
 
-  std::vector<Outage> CheckWrites() {
+  std::optional<Outage> CheckWrites() {
     std::string error;
-    const bool works = Await([&] {
+    const auto is_answered = [&] {
       const auto made = CallDirectly(cluster_, {"POST", site_.PathOf(client::kConfigMaps), Named()});
       error = made.ok() ? "" : made.error().ToString();
       return made.ok() || made.error().code() < 500 || client::IsUnreachable(made.error());
-    });
-    if (works) return {};
-    return {{"api-server", "the API server rejects every write: " + error, Blocks::kAll}};
-  }
-
-  // Null if it is refused.
-  Value Create(const client::Resource& resource, const Value& object) {
-    const auto made = CallDirectly(cluster_, {"POST", site_.PathOf(resource), object});
-    if (!made.ok()) return {};
-    created_.push_back(site_.PathOf(resource, object["metadata"]["name"].str()));
-    return *made;
+    };
+    if (Await(is_answered, options_.patience)) return std::nullopt;
+    return Outage{"api-server", "the API server rejects every write: " + error, Outage::Blocks::kAll};
   }
 
   void Probe(std::string component, std::string subject, const client::Resource& resource, const Value& object,
              std::function<bool(const Value&)> is_done) {
-    if (Create(resource, object).is_null()) return;
-    probes_.push_back({std::move(component), std::move(subject), created_.back(), std::move(is_done)});
+    probes_.push_back({std::move(component), std::move(subject),
+                       site_.PathOf(resource, object["metadata"]["name"].str()), std::move(is_done),
+                       ProbeState::kUncreated, site_.PathOf(resource), object});
+  }
+
+  // For a probe that starts with this request instead of an object.
+  void RefuseUnless(const api::ApiResult<Value>& response) {
+    if (response.ok() || response.error().code() == 404) return;
+    probes_.back().state = ProbeState::kRefused;
+    probes_.back().error = response.error().message();
   }
 
   void ProbeControllers() {
@@ -120,130 +130,188 @@ class HealthCheck {
                              {"uid", "00000000-0000-4000-8000-000000000000"}});
     const Value orphan = Obj({{"metadata", Obj({{"name", name_ + "-g"}, {"ownerReferences", Arr({owner})}})}});
     Probe("controllers", "garbage collector", client::kConfigMaps, orphan, IsAbsent);
-    const Value ports = Arr({Obj({{"port", 80}})});
-    service_ =
-        Create(client::kServices, Named().With("spec", Obj({{"selector", Obj({{"app", name_}})}, {"ports", ports}})));
-    const std::string slices =
+    const Value spec = Obj({{"selector", Obj({{"app", name_}})}, {"ports", Arr({Obj({{"port", 80}})})}});
+    Probe("controllers", "EndpointSlice", client::kServices, Named().With("spec", spec),
+          [](const Value& slices) { return !slices["items"].empty(); });
+    probes_.back().target =
         site_.PathOf(client::kEndpointSlices) + "?labelSelector=kubernetes.io/service-name%3D" + name_;
-    if (!service_.is_null()) {
-      probes_.push_back({"controllers", "EndpointSlice", slices, [](const Value& l) { return !l["items"].empty(); }});
-    }
     const std::string account = site_.PathOf(client::kServiceAccounts, "default");
-    if (const auto deleted = CallDirectly(cluster_, {"DELETE", account});
-        deleted.ok() || deleted.error().code() == 404) {
-      probes_.push_back({"controllers", "ServiceAccount", account, [](const Value& a) { return !a.is_null(); }});
-    }
+    probes_.push_back({"controllers", "ServiceAccount", account, [](const Value& now) { return !now.is_null(); }});
+    RefuseUnless(CallDirectly(cluster_, {"DELETE", account}));
+  }
+
+  void ProbeNamespaces() {
+    const auto terminating = [this] {
+      return CallDirectly(cluster_, {.target = kTerminatingPath, .metadata_only = true});
+    };
+    const auto earlier = terminating();
+    const auto works = [this, terminating, ahead = ItemsByName(earlier.ok() ? *earlier : Value())](const Value& own) {
+      if (own.is_null() || options_.saw_namespace_go()) return true;
+      if (ahead.empty()) return false;
+      const auto list = terminating();
+      if (!list.ok()) return false;
+      const std::map<std::string, Value> left = ItemsByName(*list);
+      return std::ranges::any_of(ahead, [&](const auto& ns) { return !left.contains(ns.first); });
+    };
     const std::string ns = site_.mark + "-" + name_;
+    probes_.push_back({"controllers", kNamespaceSubject, "/api/v1/namespaces/" + ns, works});
     const Value empty = Obj({{"metadata", Obj({{"name", ns}, {"labels", site_.labels}})}});
-    if (CallDirectly(cluster_, {"POST", "/api/v1/namespaces", empty}).ok() &&
-        CallDirectly(cluster_, {"DELETE", "/api/v1/namespaces/" + ns}).ok()) {
-      const auto works = [this](const Value& now) { return now.is_null() || options_.saw_namespace_go(); };
-      probes_.push_back({"controllers", "namespace", "/api/v1/namespaces/" + ns, works});
+    const auto made = CallDirectly(cluster_, {"POST", "/api/v1/namespaces", empty});
+    RefuseUnless(made.ok() ? CallDirectly(cluster_, {"DELETE", probes_.back().target}) : made);
+  }
+
+  void ProbeAggregatedApis() {
+    for (const auto& [name, api_service] : ItemsByName(ReadDirectly(cluster_, kApiServicesPath))) {
+      const bool is_of_a_test = name.find(site_.mark) != std::string::npos ||
+                                api_service["spec"]["service"]["namespace"].AsString().starts_with(site_.mark);
+      if (is_of_a_test || IsServed(api_service)) continue;
+      probes_.push_back({"aggregated-api", name, kApiServicesPath + ("/" + name), IsServed});
     }
   }
 
   void ProbeNodes() {
     Probe("scheduler", "", client::kPods, UnschedulableProbePod(name_ + "-p"), HasConditions);
     Value nodes;
-    Await([&] {
+    bool is_forbidden = false;
+    const auto is_answered = [&] {
       const auto list = CallDirectly(cluster_, {.target = "/api/v1/nodes"});
       if (list.ok()) nodes = *list;
-      return list.ok() || list.error().IsForbidden() || list.error().IsNotFound();
-    });
+      is_forbidden = list.status().IsForbidden();
+      return list.ok() || is_forbidden || list.error().IsNotFound();
+    };
+    if (!Await(is_answered, options_.patience) || is_forbidden) {
+      probes_.push_back({.component = "nodes",
+                         .subject = "the nodes",
+                         .state = ProbeState::kRefused,
+                         .error = is_forbidden ? "the user may not list them" : "they could not be listed"});
+    }
     size_t pods = 0;
-    for (const Value& node : nodes["items"].items()) {
-      const std::string name = node["metadata"]["name"].str();
+    for (const auto& [name, node] : ItemsByName(nodes)) {
       if (name.starts_with(site_.mark)) continue;
       if (IsDown(node)) {
         probes_.push_back({"nodes", name, "/api/v1/nodes/" + name, [](const Value& now) { return !IsDown(now); }});
-      } else if (TakesTestPods(node) && ++pods <= kMostNodesChecked) {
+      } else if (TakesTestPods(node) && ++pods <= options_.most_nodes) {
         const Value server = ProbePod(name_ + "-" + std::to_string(pods), name_, {"http"});
         Probe("kubelet", name, client::kPods, server.With({"spec", "nodeName"}, name), WasHandled);
       }
     }
   }
 
-  bool Poll() {
-    is_reachable_ = true;
+  // A webhook that is down may take ten seconds for each request, so a collection gets one failed attempt per round.
+  void CreateObjects() {
+    std::map<std::string, const HealthProbe*> failing;
     for (HealthProbe& probe : probes_) {
-      if (probe.done) continue;
-      const auto read = CallDirectly(cluster_, {.target = probe.target});
+      if (probe.state != ProbeState::kUncreated) continue;
+      if (const auto earlier = failing.find(probe.collection); earlier != failing.end()) {
+        probe.error = earlier->second->error;
+        probe.is_server_error = earlier->second->is_server_error;
+        continue;
+      }
+      const std::string path = probe.collection + "/" + probe.object["metadata"]["name"].str();
+      auto made = CallDirectly(cluster_, {"POST", probe.collection, probe.object});
+      if (!made.ok() && made.error().reason() == "AlreadyExists") made = CallDirectly(cluster_, {.target = path});
+      if (made.ok()) {
+        probe.state = ProbeState::kWaiting;
+        created_.push_back(path);
+        if (probe.subject == "EndpointSlice") service_ = *made;
+        continue;
+      }
+      probe.error = made.error().message();
+      probe.is_server_error = made.error().code() >= 500 && !client::IsUnreachable(made.error());
+      if (MayPassLater(made.error())) {
+        failing[probe.collection] = &probe;
+      } else {
+        probe.state = ProbeState::kRefused;
+      }
+    }
+  }
+
+  // The pods of all nodes come from one list.
+  api::ApiResult<Value> Read(const HealthProbe& probe, std::optional<std::map<std::string, Value>>& pods) {
+    if (probe.component != "kubelet") return CallDirectly(cluster_, {.target = probe.target});
+    if (!pods) {
+      auto list = CallDirectly(cluster_, {.target = site_.PathOf(client::kPods) + "?labelSelector=app%3D" + name_});
+      if (!list.ok()) return list;
+      pods = ItemsByName(*list);
+    }
+    return (*pods)[probe.object["metadata"]["name"].str()];
+  }
+
+  bool Poll() {
+    CreateObjects();
+    is_reachable_ = true;
+    std::optional<std::map<std::string, Value>> pods;
+    for (HealthProbe& probe : probes_) {
+      if (probe.state != ProbeState::kWaiting) continue;
+      const auto read = Read(probe, pods);
       const int code = read.ok() ? 200 : read.error().code();
       if (code != 200 && code != 403 && code != 404) return is_reachable_ = false;
       probe.last = read.ok() ? *read : Value();
-      probe.done = code == 403 || probe.is_done(probe.last);
+      if (code == 403) {
+        probe.state = ProbeState::kRefused;
+        probe.error = read.error().message();
+      } else if (probe.is_done(probe.last)) {
+        probe.state = ProbeState::kDone;
+        if (probe.subject != kNamespaceSubject) AllowForReactionOf(cluster_.env().Now() - began_);
+      }
     }
-    return std::ranges::all_of(probes_, &HealthProbe::done);
+    return std::ranges::none_of(probes_, &HealthProbe::is_open);
+  }
+
+  // A component counts as broken only after it has had three times as long as the slowest one that worked.
+  void AllowForReactionOf(Duration reaction) {
+    const Duration wanted = std::chrono::ceil<std::chrono::seconds>(3 * reaction);
+    options_.patience = std::max(options_.patience, std::min(wanted, kMostPatience));
+  }
+
+  bool HasWaitedEnough() {
+    if (cluster_.env().Now() - began_ < options_.patience) return false;
+    const auto is_explained = [](const HealthProbe& probe) {
+      return !probe.is_open() || probe.subject == kNamespaceSubject;
+    };
+    if (std::ranges::all_of(probes_, is_explained) && options_.patience < kLeastNamespacePatience) {
+      options_.patience = kLeastNamespacePatience;
+      return false;
+    }
+    ReadEvents();
+    return std::ranges::none_of(probes_, [](const HealthProbe& probe) { return probe.is_open() && probe.is_pulling; });
+  }
+
+  void ReadEvents() {
+    const auto is_waiting_pod = [](const HealthProbe& probe) {
+      return probe.component == "kubelet" && probe.state == ProbeState::kWaiting;
+    };
+    if (std::ranges::none_of(probes_, is_waiting_pod)) return;
+    const Value events = ReadDirectly(cluster_, site_.PathOf(client::kEvents));
+    for (HealthProbe& probe : probes_) {
+      if (!is_waiting_pod(probe)) continue;
+      std::set<std::string> pulling;  // containers
+      for (const Value& event : events["items"].items()) {
+        const Value& about = event["involvedObject"];
+        if (about["name"] != probe.object["metadata"]["name"]) continue;
+        if (event["type"] == Value("Warning")) probe.warning = event["reason"].str() + ": " + event["message"].str();
+        if (event["reason"] == Value("Pulling")) pulling.insert(about["fieldPath"].str());
+        if (event["reason"] == Value("Pulled")) pulling.erase(about["fieldPath"].str());
+      }
+      probe.is_pulling = !pulling.empty();
+    }
   }
 
   std::vector<Value> Servers() const {
     std::vector<Value> servers;
     for (const HealthProbe& probe : probes_) {
-      if (probe.component == "kubelet" && !probe.last["status"]["podIP"].empty() &&
-          probe.last["status"]["phase"] == Value("Running")) {
+      if (probe.component == "kubelet" && !probe.last["status"]["podIP"].empty() && ProbeContainerRuns(probe.last)) {
         servers.push_back(probe.last);
       }
     }
     return servers;
   }
 
-  // What the cluster itself says about the probe, in parentheses.
-  std::string Detail(const HealthProbe& probe) {
-    std::string detail;
-    if (probe.component == "nodes") detail = api::ConditionOf(probe.last, "Ready")["message"].str();
-    if (probe.subject == "namespace") {
-      for (const Value& condition : api::ConditionsOf(probe.last)) {
-        if (condition["status"] == Value("True")) detail = condition["message"].str();
-      }
-    }
-    if (probe.component == "kubelet") {
-      if (probe.last["status"]["containerStatuses"].empty()) detail = "its kubelet reports no status for them";
-      const Value events =
-          ReadDirectly(cluster_, site_.PathOf(client::kEvents) + "?fieldSelector=involvedObject.name%3D" +
-                                     probe.last["metadata"]["name"].str());
-      for (const Value& event : events["items"].items()) {
-        if (event["type"] == Value("Warning")) detail = event["reason"].str() + ": " + event["message"].str();
-      }
-    }
-    return detail.empty() ? "" : " (" + detail + ")";
-  }
-
-  std::vector<Outage> Judge() {
-    std::map<std::string, std::vector<std::string>> failed;
-    std::map<std::string, size_t> working;
-    for (const HealthProbe& probe : probes_) {
-      if (probe.done) ++working[probe.component];
-      if (!probe.done) failed[probe.component].push_back(probe.subject + Detail(probe));
-    }
-    const std::string within = " within " + FormatDuration(options_.patience);
-    const Blocks of_nodes = working["kubelet"] == 0 ? Blocks::kPods : Blocks::kSome;
-    std::vector<Outage> outages;
-    for (const auto& [component, subjects] : failed) {
-      const std::string list = Join(subjects, ", ");
-      if (component == "controllers" && working[component] == 0) {
-        outages.push_back({"controller-manager",
-                           "the controller manager does not work: none of its controllers reacted" + within,
-                           Blocks::kAll});
-      } else if (component == "controllers") {
-        const bool has_no_accounts = std::ranges::find(subjects, "ServiceAccount") != subjects.end();
-        outages.push_back({component, "these controllers did not do their work" + within + ": " + list,
-                           has_no_accounts ? Blocks::kAll : Blocks::kSome});
-      } else if (component == "scheduler") {
-        outages.push_back(
-            {component, "the scheduler does not work: it did not process a new pod" + within, Blocks::kPods});
-      } else if (component == "nodes") {
-        outages.push_back({component, "these nodes are not ready: " + list + "; repair or cordon them", of_nodes});
-      } else {
-        outages.push_back({component, "these nodes did not start pods" + within + ": " + list, of_nodes});
-      }
-    }
-    return outages;
-  }
-
   fixtures::Cluster& cluster_;
   const ProbeSite& site_;
-  const HealthCheckOptions& options_;
+  HealthCheckOptions options_;
   const std::string name_;
+  Time began_;
   std::vector<HealthProbe> probes_;
   std::vector<std::string> created_;  // paths
   Value service_;
@@ -258,9 +326,9 @@ bool IsDown(const Value& node) {
   return is_machine && !node["spec"]["unschedulable"].AsBool() && !api::HasCondition(node, "Ready", "True");
 }
 
-std::vector<Outage> CheckHealth(fixtures::Cluster& cluster, const ProbeSite& site, const HealthCheckOptions& options) {
-  std::vector<Outage> outages = HealthCheck(cluster, site, options).Run();
-  return options.interrupted() ? std::vector<Outage>() : outages;
+HealthReport CheckHealth(fixtures::Cluster& cluster, const ProbeSite& site, const HealthCheckOptions& options) {
+  HealthReport report = HealthCheck(cluster, site, options).Run();
+  return options.interrupted() ? HealthReport{.gaps = {"the health check was interrupted"}} : report;
 }
 
 }  // namespace kp::conformance

@@ -20,16 +20,26 @@ struct Outage {
 };
 
 struct HealthCheckOptions {
-  Duration patience = 60s;  // for the components, and again for the network
-  bool nodes = true;        // also checks the scheduler, the kubelets, the pod network, Services and DNS
+  // For the components, and again for the network. It grows if those components that do react are slow.
+  Duration patience = 60s;
+  bool nodes = true;  // also checks the scheduler, the kubelets, the pod network, Services and DNS
+  size_t most_nodes = 10;
   std::function<bool()> interrupted = [] { return false; };
   // Whether any other namespace has finished terminating meanwhile. The probe's own may be at the end of a long queue.
   std::function<bool()> saw_namespace_go = [] { return false; };
 };
 
-// Returns as soon as everything has worked once. A probe that the user may not create is left out, and an interrupted
-// check finds nothing.
-std::vector<Outage> CheckHealth(fixtures::Cluster& cluster, const ProbeSite& site, const HealthCheckOptions& options);
+struct HealthReport {
+  std::vector<Outage> outages;
+  int nodes = 0;  // that ran a pod
+  // Clauses about the checks that a policy, missing rights or the image prevented.
+  std::vector<std::string> gaps;
+  // Clauses about the checks that do not apply, such as those of a full node or of a simulated network.
+  std::vector<std::string> limits;
+};
+
+// Returns as soon as everything has worked once. An interrupted check finds no outage.
+HealthReport CheckHealth(fixtures::Cluster& cluster, const ProbeSite& site, const HealthCheckOptions& options);
 
 // Whether a node is not ready, although nobody has cordoned it.
 bool IsDown(const api::Value& node);

@@ -1,11 +1,12 @@
 #include "conformance/guest/network_check.h"
 
 #include <algorithm>
-#include <memory>
+#include <span>
 #include <string>
 
 #include "conformance/guest/direct_call.h"
 #include "conformance/test_image.h"
+#include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 #include "reference/client/exec_call.h"
 #include "reference/client/resources.h"
@@ -13,9 +14,14 @@
 namespace kp::conformance {
 namespace {
 
+using api::Arr;
+using api::Obj;
 using api::Value;
 
 constexpr Duration kRequestBudget = 15s;
+constexpr size_t kCallersAtOnce = 25;
+constexpr size_t kServiceHop = 2;
+constexpr int kMostOwnFailures = 3;
 
 struct Hop {
   const char* component;
@@ -36,8 +42,10 @@ struct Caller {
   size_t hop = 0;                  // the first one that has not worked yet
   bool is_waiting = false;
   std::string error = {};  // of the API server
+  int own_failures = 0;
+  bool cannot_tell = false;
 
-  bool done() const { return hop >= hosts.size(); }
+  bool done() const { return cannot_tell || hop >= hosts.size(); }
 };
 
 std::string HostOf(const Value& address) {
@@ -54,7 +62,7 @@ std::vector<std::string> RequestCommand(const std::string& host) {
 }
 
 // Tries the next hop of all callers at once. Returns whether one of them advanced.
-bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::vector<Caller>& callers) {
+bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller> callers) {
   const Alive alive;
   bool has_advanced = false;
   for (Caller& caller : callers) {
@@ -66,8 +74,10 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::vector<Call
       caller.is_waiting = false;
       caller.error = ran.ok() ? "" : ran.error().message();
       const bool works = ran.ok() && (*ran)["exitCode"].AsInt() == 0;
-      const bool cannot_tell = ran.ok() ? !works && caller.hop == 0 : ran.error().code() < 500;
-      caller.hop = cannot_tell ? caller.hosts.size() : caller.hop + (works ? 1 : 0);
+      // A server that has just started may not listen yet.
+      const bool has_no_network = ran.ok() && !works && caller.hop == 0 && ++caller.own_failures >= kMostOwnFailures;
+      caller.cannot_tell = ran.ok() ? has_no_network : ran.error().code() < 500 && ran.error().code() != 429;
+      caller.hop += works ? 1 : 0;
       has_advanced = has_advanced || works;
     }));
   }
@@ -75,11 +85,65 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::vector<Call
   return has_advanced;
 }
 
+// Policies add up, so this one opens the probes' own paths whatever else the namespace denies.
+Value PolicyFor(const Value& service) {
+  const Value selector = Obj({{"matchLabels", service["spec"]["selector"]}});
+  const Value peers = Arr({Obj({{"podSelector", selector}})});
+  const Value dns = Arr({Obj({{"protocol", "UDP"}, {"port", 53}}), Obj({{"protocol", "TCP"}, {"port", 53}})});
+  return Obj({{"metadata", Obj({{"name", service["metadata"]["name"]}})},
+              {"spec", Obj({{"podSelector", selector},
+                            {"ingress", Arr({Obj({{"from", peers}})})},
+                            {"egress", Arr({Obj({{"to", peers}}), Obj({{"ports", dns}})})}})}});
+}
+
+void AwaitHops(fixtures::Cluster& cluster, const ProbeSite& site, std::vector<Caller>& callers,
+               const HealthCheckOptions& options) {
+  const auto are_done = [&] { return std::ranges::all_of(callers, &Caller::done); };
+  // Each hop has the whole patience.
+  Time deadline = cluster.env().Now() + options.patience;
+  while (!are_done() && cluster.env().Now() < deadline && !options.interrupted()) {
+    bool has_advanced = false;
+    for (size_t first = 0; first < callers.size() && !options.interrupted(); first += kCallersAtOnce) {
+      has_advanced |=
+          TryHops(cluster, site, std::span(callers).subspan(first, std::min(kCallersAtOnce, callers.size() - first)));
+    }
+    if (has_advanced) {
+      deadline = cluster.env().Now() + options.patience;
+    } else {
+      cluster.Pump(are_done, 1s);
+    }
+  }
+}
+
+// A sidecar that never becomes ready keeps its pod out of the Service.
+bool HasReadyServer(fixtures::Cluster& cluster, const ProbeSite& site, const std::vector<Value>& servers) {
+  return std::ranges::any_of(servers, [&](const Value& pod) {
+    const Value now = ReadDirectly(cluster, site.PathOf(client::kPods, pod["metadata"]["name"].str()));
+    return api::HasCondition(now, "Ready", "True");
+  });
+}
+
+void NoteUnchecked(const std::vector<Caller>& callers, HealthReport& report) {
+  const auto refused = std::ranges::find_if(callers, [](const Caller& c) { return c.cannot_tell && !c.error.empty(); });
+  const auto unchecked = std::ranges::count_if(callers, &Caller::cannot_tell);
+  if (unchecked == 0) return;
+  const std::string left_out = "the health check left out the network on " + std::to_string(unchecked) + " of " +
+                               std::to_string(callers.size()) + " nodes: ";
+  if (refused != callers.end()) return report.gaps.push_back(left_out + refused->error);
+  report.limits.push_back(left_out + "pods cannot reach themselves there");
+}
+
 }  // namespace
 
-std::vector<Outage> CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Value& service,
-                                 const std::vector<Value>& servers, const HealthCheckOptions& options) {
-  if (!ReadDirectly(cluster, site.PathOf(client::kNetworkPolicies))["items"].empty()) return {};
+void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const ProbeService& probe,
+                  const HealthCheckOptions& options, HealthReport& report) {
+  const auto& [service, servers] = probe;
+  if (servers.empty()) return;
+  if (const std::string policies = site.PathOf(client::kNetworkPolicies);
+      !ReadDirectly(cluster, policies)["items"].empty()) {
+    const auto made = CallDirectly(cluster, {"POST", policies, PolicyFor(service)});
+    if (!made.ok()) return report.gaps.push_back("the health check left out the network: " + made.error().message());
+  }
   std::vector<Caller> callers;
   for (size_t i = 0; i < servers.size(); ++i) {
     callers.push_back(
@@ -87,16 +151,8 @@ std::vector<Outage> CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& si
          {HostOf(servers[i]["status"]["podIP"]), HostOf(servers[(i + 1) % servers.size()]["status"]["podIP"]),
           HostOf(service["spec"]["clusterIP"]), service["metadata"]["name"].str()}});
   }
-  // Each hop has the whole patience.
-  Time deadline = cluster.env().Now() + options.patience;
-  while (!std::ranges::all_of(callers, &Caller::done) && cluster.env().Now() < deadline && !options.interrupted()) {
-    if (TryHops(cluster, site, callers)) {
-      deadline = cluster.env().Now() + options.patience;
-    } else {
-      cluster.Pump([&] { return std::ranges::all_of(callers, &Caller::done); }, 2s);
-    }
-  }
-  std::vector<Outage> outages;
+  AwaitHops(cluster, site, callers, options);
+  NoteUnchecked(callers, report);
   for (size_t hop = 0; hop < std::size(kHops); ++hop) {
     std::vector<std::string> nodes;
     for (const Caller& caller : callers) {
@@ -104,9 +160,13 @@ std::vector<Outage> CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& si
       if (caller.done() || (caller.error.empty() ? caller.hop : 0) != hop) continue;
       nodes.push_back(caller.pod["spec"]["nodeName"].str() + (caller.error.empty() ? "" : " (" + caller.error + ")"));
     }
-    if (!nodes.empty()) outages.push_back({kHops[hop].component, kHops[hop].problem + Join(nodes, ", ")});
+    if (nodes.empty()) continue;
+    if (hop == kServiceHop && !HasReadyServer(cluster, site, servers)) {
+      report.gaps.emplace_back("the health check left out Services and DNS: its pods did not become ready");
+    } else {
+      report.outages.push_back({kHops[hop].component, kHops[hop].problem + Join(nodes, ", ")});
+    }
   }
-  return outages;
 }
 
 }  // namespace kp::conformance

@@ -7,9 +7,14 @@
 
 namespace kp::conformance {
 
-// `servers` are running pods of `service`, one on each node. Nodes whose pods cannot even reach themselves, such as
-// simulated ones, are left out, and so is a namespace in which the cluster has put a NetworkPolicy.
-std::vector<Outage> CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const api::Value& service,
-                                 const std::vector<api::Value>& servers, const HealthCheckOptions& options);
+struct ProbeService {
+  api::Value service;
+  std::vector<api::Value> servers;  // its running pods, one on each node
+};
+
+// Adds its findings to `report`. Nodes whose pods cannot even reach themselves, such as simulated ones, are left out.
+// If the cluster has put a NetworkPolicy into the namespace, another one allows the requests of these pods.
+void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const ProbeService& probe,
+                  const HealthCheckOptions& options, HealthReport& report);
 
 }  // namespace kp::conformance

@@ -56,6 +56,10 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
   } else if (options.check_determinism) {
     modes.push_back({.name = "with --check-determinism", .ignores = {"expected-failures"}});
   }
+  if (options.shape.quick) {
+    modes.push_back(
+        {.name = "with --quick", .ignores = {"slow", "allow-disruptive"}, .refuses = {"id", "rerun-failed", "worlds"}});
+  }
   if (!options.worlds.empty()) modes.push_back({.name = "with --worlds", .ignores = {"seed", "seeds"}});
 }
 

@@ -6,6 +6,7 @@
 #include "bindings/cli/conform/conform_modes.h"
 #include "bindings/cli/upgrade/release_flag.h"
 #include "conformance/engine/clean_up.h"
+#include "conformance/engine/quick_run.h"
 #include "conformance/guest/add_ons.h"
 #include "fixtures/options/flags.h"
 #include "reference/base/emulated_version.h"
@@ -60,6 +61,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Boolean("dry-run", &options.dry_run);
   flags.Boolean("check-determinism", &options.check_determinism);
   flags.Boolean("transcripts", &options.transcripts);
+  flags.Boolean("quick", &options.shape.quick);
   flags.Boolean("slow", &options.shape.slow);
   flags.List("require-add-ons", &options.shape.required_add_ons);
   flags.Boolean("allow-disruptive", &options.shape.allow_disruptive);
@@ -194,6 +196,7 @@ Status MakeSense(const Texts& texts, ConformOptions& options) {
     options.shape.upgrade_to = *next;
   }
   options.rerun_from = texts.rerun;
+  if (options.shape.quick) options.selection.quick = QuickSelection(options.shape.required_add_ons);
   // What others have never promised is no fault of theirs. Whoever names a behaviour means it.
   const bool named = !options.selection.ids.empty() || !options.rerun_from.empty() || !options.worlds.empty();
   if ((options.backends[0] == Backend::kRemote || is_stock) && options.selection.profile.empty() && !named) {
@@ -265,6 +268,7 @@ Status CheckTogether(const ConformOptions& options) {
     return Invalid("--emulated-version works only on the bundled cluster; use --backend sim or process");
   }
   if (!remote && !options.clean_up.empty()) return Invalid("--clean-up works only with --kubeconfig");
+  if (!remote && options.shape.quick && !options.list) return Invalid("--quick works only with --kubeconfig");
   if (options.seeds < 1) return Invalid("--seeds: expected at least 1");
   if (options.jobs < 0) return Invalid("--jobs: expected at least 1");
   if (options.shape.members < 1 || options.shape.members > 7) return Invalid("--members: expected 1 to 7");

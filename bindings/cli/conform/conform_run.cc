@@ -16,6 +16,7 @@
 #include "conformance/engine/job_results.h"
 #include "conformance/engine/left_out.h"
 #include "conformance/engine/progress.h"
+#include "conformance/engine/quick_run.h"
 #include "conformance/engine/run_evidence.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/known_deviations.h"
@@ -75,6 +76,9 @@ class ConformRun {
     });
     run_.duration = env_.Now() - started_;
     run_.claim = evidence_.ClaimOf(run_);
+    if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
+      AddQuickEvidence(guest != nullptr ? guest->health() : conformance::HealthReport(), run_.claim);
+    }
     PrintSummary();
     return Conclude("conform", std::move(run_), {.directory = *folder});
   }
@@ -129,7 +133,9 @@ class ConformRun {
     if (aborted && host.backend() == Backend::kRemote) {
       progress_.Say(run_.aborted + "; removing the objects that the tests created");
     }
-    const Status removed = host.CleanUp(aborted || host.Guest() != nullptr ? kTimeToGo : Duration(0));
+    // A broken cluster may never finish deleting.
+    const bool is_hasty = options_.shape.quick && host.Guest() != nullptr && host.Guest()->has_outage();
+    const Status removed = host.CleanUp(is_hasty ? 10s : aborted || host.Guest() != nullptr ? kTimeToGo : Duration(0));
     if (!removed.ok()) progress_.Say(removed.message());
   }
 

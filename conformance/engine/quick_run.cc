@@ -1,0 +1,39 @@
+#include "conformance/engine/quick_run.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "conformance/catalogue.h"
+#include "conformance/guest/add_ons.h"
+#include "reference/base/strings.h"
+
+namespace kp::cli {
+
+std::vector<std::pair<std::string_view, std::string_view>> EmbeddedQuickSelection();
+
+std::set<std::string> QuickSelection(const std::vector<std::string>& required_add_ons) {
+  const auto is_optional = [&](const conformance::Need& need) {
+    return std::ranges::count(conformance::kAddOns, need.capability) > 0 &&
+           std::ranges::count(required_add_ons, need.capability) == 0;
+  };
+  const auto& entries = conformance::BuiltinCatalogue().entries;
+  std::set<std::string> ids;
+  for (const std::string_view line : Split(EmbeddedQuickSelection().front().second, '\n')) {
+    const auto found = entries.find(std::string(line));
+    if (found != entries.end() && std::ranges::none_of(found->second.needs, is_optional)) ids.insert(found->first);
+  }
+  return ids;
+}
+
+void AddQuickEvidence(const conformance::HealthReport& health, reports::Claim& claim) {
+  claim.statement += ", and its components work";
+  claim.limits.insert(claim.limits.begin(), "this was a quick run");
+  if (!health.outages.empty()) return;
+  claim.Needs("nodes passed the health check",
+              {.count = health.nodes, .one = "node passed the health check", .why = "none ran its pod"});
+  for (const std::string& gap : health.gaps) claim.Doubt(gap);
+  for (const std::string& limit : health.limits) claim.Limit(limit);
+}
+
+}  // namespace kp::cli

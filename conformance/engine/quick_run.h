@@ -1,0 +1,20 @@
+// The selection and the evidence of `conform --quick`.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "conformance/guest/health_check.h"
+#include "reports/claim.h"
+
+namespace kp::cli {
+
+// The IDs in conformance/releases/quick.txt. Those that need an add-on are included only if it is required, because
+// detecting add-ons takes time.
+std::set<std::string> QuickSelection(const std::vector<std::string>& required_add_ons);
+
+// A quick run passes only if its health check was complete, and ran a pod.
+void AddQuickEvidence(const conformance::HealthReport& health, reports::Claim& claim);
+
+}  // namespace kp::cli
