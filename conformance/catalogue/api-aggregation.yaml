@@ -30,6 +30,7 @@
 - id: api/aggregation/passes-upgrades-on
   level: must
   source: ["UP:AGG-03"]
+  basis: implementation
   given: an extension API server with a WebSocket endpoint
   when: a client opens a WebSocket to that endpoint through the API server
   then: the client receives the extension server's message, and the extension server receives the user name in X-Remote-User
@@ -57,6 +58,7 @@
 - id: api/aggregation/verifies-the-server-behind
   level: must
   source: ["UP:AGG-06"]
+  basis: implementation
   given: an extension API server whose certificate is not signed by the caBundle of its APIService
   when: the API server connects to it
   then: requests return 503, unless insecureSkipTLSVerify is true
@@ -91,6 +93,7 @@
 - id: api/aggregation/a-metrics-server-takes-the-place-of-the-own-one
   level: must
   source: ["AGG:METRICS"]
+  basis: implementation
   given: a cluster that serves metrics.k8s.io itself
   when: an APIService for that group is created and later deleted
   then: the extension server answers metrics requests while the APIService exists, and the built-in implementation answers again afterwards

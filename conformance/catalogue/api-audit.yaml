@@ -36,6 +36,7 @@
 - id: api/audit/tells-why-requests-are-allowed
   level: must
   source: ["AUDIT:REASONS"]
+  basis: implementation
   given: an audited user whose Role allows reading ConfigMaps but not Secrets
   when: the user reads a ConfigMap and a Secret
   then: the first audit event names the RoleBinding, Role and subject that allowed the request; the second records the decision forbid
@@ -107,7 +108,7 @@
 
 - id: api/audit/has-what-webhooks-say
   level: must
-  source: ["AUDIT:WEBHOOKS"]
+  source: ["AUDIT:WEBHOOKS", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   given: a mutating webhook that returns an audit annotation
   when: the webhook mutates a new object
   then: the audit event contains that annotation and the patch, and records that the webhook mutated the object

@@ -2,7 +2,7 @@
 
 - id: api/custom/kinds-are-served-like-others
   level: must
-  source: ["UP:CRD-SERVED", "UP:CRD-CLEANUP", "UP:CRD-03", "UP:CRD-18", "UP:CRD-23", "RM-10-01"]
+  source: ["UP:CRD-SERVED", "UP:CRD-CLEANUP", "UP:CRD-03", "UP:CRD-18", "UP:CRD-23", "RM-10-01", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   maps_to:
     - "[sig-api-machinery] AggregatedDiscovery should support aggregated discovery interface for CRDs"
     - "[sig-api-machinery] CustomResourceDefinition resources [Privileged:ClusterAdmin] Simple CustomResourceDefinition creating/deleting custom resource definition objects works"
@@ -24,7 +24,7 @@
 
 - id: api/custom/rules-are-held
   level: must
-  source: ["UP:CRD-RULES", "UP:CRD-09", "RM-10-01"]
+  source: ["UP:CRD-RULES", "UP:CRD-09", "RM-10-01", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   since: "1.30"
   given: a CRD with CEL validation rules, including a transition rule
   when: a create or a patch violates a rule
@@ -33,7 +33,7 @@
 
 - id: api/custom/parts-are-written-on-their-own
   level: must
-  source: ["UP:CRD-SERVED", "UP:CRD-11", "UP:CRD-12"]
+  source: ["UP:CRD-SERVED", "UP:CRD-11", "UP:CRD-12", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   given: a CRD with the status and scale subresources
   when: each subresource of a custom resource is patched
   then: a patch of status changes only the status, and a patch of scale sets the replica count in the spec
@@ -41,7 +41,7 @@
 
 - id: api/custom/versions-show-the-same-objects
   level: must
-  source: ["UP:CRD-SERVED", "UP:CRD-15"]
+  source: ["UP:CRD-SERVED", "UP:CRD-15", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/"]
   given: a CRD with two versions and no conversion webhook
   when: a custom resource is created in one version
   then: it can be read in the other version, with the same spec
@@ -57,7 +57,7 @@
 
 - id: api/custom/tables-have-their-columns
   level: must
-  source: ["UP:CRD-COLUMNS", "UP:CRD-13"]
+  source: ["UP:CRD-COLUMNS", "UP:CRD-13", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   given: a CRD with additionalPrinterColumns
   when: its custom resources are listed as a Table
   then: the Table includes the additional column and its values
@@ -107,7 +107,7 @@
 
 - id: api/custom/schemas-must-be-structural
   level: must
-  source: ["UP:CRD-VALIDATION", "UP:CRD-01", "UP:CRD-08"]
+  source: ["UP:CRD-VALIDATION", "UP:CRD-01", "UP:CRD-08", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   given: schemas with a field without a type, an array without items, a type inside anyOf, or a map list without keys
   when: a CRD is created with each schema
   then: each CRD is rejected with a cause that gives the path in the schema
@@ -123,7 +123,7 @@
 
 - id: api/custom/rules-must-fit-the-schema
   level: must
-  source: ["UP:CRD-VALIDATION", "UP:CRD-09"]
+  source: ["UP:CRD-VALIDATION", "UP:CRD-09", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   since: "1.25"
   given: CEL validation rules that refer to an undefined field, compare an integer with a string, or do not evaluate to a bool
   when: a CRD is created with each rule
@@ -132,7 +132,7 @@
 
 - id: api/custom/costly-rules-are-refused
   level: must
-  source: ["UP:CRD-VALIDATION", "UP:CRD-09"]
+  source: ["UP:CRD-VALIDATION", "UP:CRD-09", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   since: "1.25"
   given: a CEL validation rule that searches every string in a list
   when: a CRD is created with the rule, first without and then with maxItems and maxLength
@@ -181,7 +181,7 @@
 
 - id: api/custom/documents-have-the-schema
   level: must
-  source: ["UP:CRD-03", "UP:CRD-24"]
+  source: ["UP:CRD-03", "UP:CRD-24", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   given: a CRD whose schema has an enum and a maxLength
   when: the OpenAPI v3 document of its group and version is read
   then: the document contains the schema unchanged
@@ -213,7 +213,7 @@
 
 - id: api/custom/unchanged-values-pass-new-limits
   level: must
-  source: ["UP:CRD-10"]
+  source: ["UP:CRD-10", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   since: "1.30"
   given: a stored custom resource that violates a maximum and a CEL rule that were added to the CRD later
   when: the custom resource is patched
@@ -222,7 +222,7 @@
 
 - id: api/custom/rules-can-ask-for-a-missing-old-value
   level: must
-  source: ["UP:CRD-RULES", "UP:CRD-09"]
+  source: ["UP:CRD-RULES", "UP:CRD-09", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/"]
   since: "1.30"
   given: a CEL transition rule with optionalOldSelf
   when: a custom resource is created

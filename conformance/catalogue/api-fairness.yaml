@@ -30,6 +30,7 @@
 - id: api/fairness/tells-of-missing-levels
   level: must
   source: ["APF:DANGLING"]
+  basis: implementation
   since: "1.29"
   given: a FlowSchema that refers to a PriorityLevelConfiguration that does not exist
   when: the PriorityLevelConfiguration is created

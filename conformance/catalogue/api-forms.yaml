@@ -11,6 +11,7 @@
 - id: api/forms/what-nobody-set-is-written-empty
   level: must
   source: [UP:FORM-02]
+  basis: implementation
   given: a new Service and a new Deployment
   when: they are read as JSON
   then: status, the Service's status.loadBalancer and the container's resources are present and empty
@@ -19,6 +20,7 @@
 - id: api/forms/sending-back-what-was-read-changes-nothing
   level: must
   source: [UP:FORM-02, UP:API-07]
+  basis: implementation
   given: a Pod and an EndpointSlice as read from the server, with their empty fields
   when: each is written back unchanged
   then: the response is the same object with the same resourceVersion
@@ -51,6 +53,7 @@
 - id: api/forms/metadata-comes-in-protobuf
   level: must
   source: [UP:FORM-03]
+  basis: api-reference
   given: a ConfigMap
   when: only its metadata is requested, in protobuf
   then: the response is a PartialObjectMetadata

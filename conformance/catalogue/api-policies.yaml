@@ -13,7 +13,7 @@
 
 - id: api/policy/is-about-the-requests-that-it-names
   level: must
-  source: ["UP:POLICY-MATCH", "UP:POLICY-RULES"]
+  source: ["UP:POLICY-MATCH", "UP:POLICY-RULES", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
   since: "1.30"
   given: a ValidatingAdmissionPolicy with matchConditions, and a binding with an objectSelector
   when: objects are created that lack the label, are of another kind, or do not meet the match condition
@@ -31,7 +31,7 @@
 
 - id: api/policy/takes-parameters
   level: must
-  source: ["UP:POLICY-PARAMS"]
+  source: ["UP:POLICY-PARAMS", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
   maps_to:
     - "[sig-api-machinery] ValidatingAdmissionPolicy [Privileged:ClusterAdmin] should allow expressions to refer variables."
   since: "1.30"
@@ -69,7 +69,7 @@
 
 - id: api/policy/asks-what-users-may-do
   level: must
-  source: ["UP:POLICY-AUTHORIZER"]
+  source: ["UP:POLICY-AUTHORIZER", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
   since: "1.30"
   given: a ValidatingAdmissionPolicy that uses the CEL authorizer to require permission to delete Secrets
   when: a user without that permission and an administrator each create a ConfigMap
@@ -109,7 +109,7 @@
 
 - id: api/policy/takes-parameters-of-custom-kinds
   level: must
-  source: ["UP:POLICY-PARAMS", "UP:WH-17"]
+  source: ["UP:POLICY-PARAMS", "UP:WH-17", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
   since: "1.30"
   given: a ValidatingAdmissionPolicy whose parameter is a custom resource that sets a limit
   when: one request exceeds the limit, and another does not
@@ -118,7 +118,7 @@
 
 - id: api/policy/warns-of-fields-that-do-not-exist
   level: must
-  source: ["UP:WH-17"]
+  source: ["UP:WH-17", "https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/"]
   since: "1.30"
   given: a ValidatingAdmissionPolicy for ConfigMaps with one expression that reads the nonexistent field spec
   when: the policy is created

@@ -10,7 +10,7 @@
 
 - id: api/managers/updates-and-patches-take-what-they-change
   level: must
-  source: [REQ-01]
+  source: [REQ-01, "https://kubernetes.io/docs/reference/using-api/server-side-apply/"]
   given: an object written by one client
   when: other clients update and patch it
   then: each client owns the fields that it changed, and the previous owner loses them
@@ -93,6 +93,7 @@
 - id: api/request/version-of-the-future-is-504
   level: must
   source: [REQ-07]
+  basis: implementation
   given: an object
   when: it is read at a resourceVersion that does not exist yet
   then: the API server returns 504 Timeout with the cause ResourceVersionTooLarge
@@ -183,6 +184,7 @@
 - id: api/watch/from-a-version-to-come-ends-with-an-error
   level: should
   source: [REQ-07]
+  basis: implementation
   since: "1.34"
   given: a resourceVersion that the server has not reached
   when: a watch requests initial events that are at least that new

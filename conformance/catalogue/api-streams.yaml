@@ -17,6 +17,7 @@
 - id: api/streams/watch-by-websocket-tells-of-a-forgotten-version
   level: must
   source: ["STREAMS:01", "UP:API-15"]
+  basis: implementation
   given: a resourceVersion that etcd has compacted, and an API server that has restarted since
   when: a watch over a WebSocket starts from that resourceVersion
   then: its only message is an ERROR event with code 410

@@ -2,7 +2,7 @@
 
 - id: api/webhook/refuses-writes
   level: must
-  source: ["UP:WEBHOOK-VALIDATING", "UP:WEBHOOK-REFUSAL", "UP:WH-03", "UP:WH-06", "RM-10-01"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WEBHOOK-REFUSAL", "UP:WH-03", "UP:WH-06", "RM-10-01", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny pod and configmap creation"
   since: "1.16"
@@ -34,7 +34,7 @@
 
 - id: api/webhook/is-asked-about-what-its-rules-name
   level: must
-  source: ["UP:WEBHOOK-MATCH", "UP:WH-08", "UP:WH-09"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WH-08", "UP:WH-09", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: webhooks that deny requests, limited by operation, resource, objectSelector and namespaceSelector
   when: objects with and without the selected label are written
@@ -73,7 +73,7 @@
 
 - id: api/webhook/follows-its-configuration
   level: must
-  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-16"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-16", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] patching/updating a validating webhook should work"
   since: "1.16"
@@ -132,7 +132,7 @@
 
 - id: api/webhook/is-asked-again-after-changes
   level: must
-  source: ["UP:WEBHOOK-MUTATING", "UP:WH-05"]
+  source: ["UP:WEBHOOK-MUTATING", "UP:WH-05", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: a mutating webhook with reinvocationPolicy IfNeeded, followed by a webhook that mutates the object
   when: an object is created
@@ -173,7 +173,7 @@
 
 - id: api/webhook/has-its-time
   level: must
-  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-07"]
+  source: ["UP:WEBHOOK-VALIDATING", "UP:WH-07", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should honor timeout"
   since: "1.16"
@@ -195,7 +195,7 @@
 
 - id: api/webhook/dry-runs-have-no-side-effects
   level: must
-  source: ["UP:WEBHOOK-REVIEW", "UP:WH-15"]
+  source: ["UP:WEBHOOK-REVIEW", "UP:WH-15", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: a webhook with sideEffects NoneOnDryRun
   when: an object is created in a dry run, and then without one
@@ -205,7 +205,7 @@
 
 - id: api/webhook/warns-clients
   level: must
-  source: ["UP:WEBHOOK-REVIEW", "UP:WH-14"]
+  source: ["UP:WEBHOOK-REVIEW", "UP:WH-14", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.19"
   given: a webhook that allows requests and returns a warning
   when: an object is created
@@ -215,7 +215,7 @@
 
 - id: api/conversion/objects-have-all-versions
   level: must
-  source: ["UP:CONVERSION-WEBHOOK", "UP:CRD-15"]
+  source: ["UP:CONVERSION-WEBHOOK", "UP:CRD-15", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/"]
   maps_to:
     - "[sig-api-machinery] CustomResourceConversionWebhook [Privileged:ClusterAdmin] should be able to convert from CR v1 to CR v2"
   since: "1.16"
@@ -239,7 +239,7 @@
 
 - id: api/conversion/watches-tell-their-version
   level: must
-  source: ["UP:CONVERSION-WEBHOOK"]
+  source: ["UP:CONVERSION-WEBHOOK", "https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/"]
   since: "1.16"
   given: a CRD with a conversion webhook, and a watch on the version that is not the storage version
   when: a custom resource is changed and deleted through the storage version
@@ -279,7 +279,7 @@
 
 - id: api/webhook/is-asked-about-connections
   level: must
-  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-REVIEW"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-REVIEW", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny attaching pod"
   since: "1.16"
@@ -291,7 +291,7 @@
 
 - id: api/webhook/is-asked-about-subresources
   level: must
-  source: ["UP:WEBHOOK-MATCH"]
+  source: ["UP:WEBHOOK-MATCH", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: a webhook that denies requests to pods/eviction and pods/status
   when: a client evicts a pod, patches its status, and patches its labels
@@ -301,7 +301,7 @@
 
 - id: api/webhook/refuses-custom-objects
   level: must
-  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-REVIEW", "UP:WH-12"]
+  source: ["UP:WEBHOOK-MATCH", "UP:WEBHOOK-REVIEW", "UP:WH-12", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should be able to deny custom resource creation, update and deletion"
   since: "1.16"
@@ -327,7 +327,7 @@
 
 - id: api/webhook/refuses-definitions
   level: must
-  source: ["UP:WEBHOOK-MATCH"]
+  source: ["UP:WEBHOOK-MATCH", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   maps_to:
     - "[sig-api-machinery] AdmissionWebhook [Privileged:ClusterAdmin] should deny crd creation"
   since: "1.16"
@@ -339,7 +339,7 @@
 
 - id: api/webhook/is-found-by-its-service
   level: must
-  source: ["UP:WEBHOOK-CLIENT"]
+  source: ["UP:WEBHOOK-CLIENT", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: a webhook behind a Service, with a certificate for the DNS name of the Service
   when: an object is created

@@ -2,7 +2,7 @@
 
 - id: api/webhook/rules-match-by-every-field
   level: must
-  source: ["UP:WEBHOOK-MATCH"]
+  source: ["UP:WEBHOOK-MATCH", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: webhooks whose second rule varies in operations, groups, versions, resources and scope
   when: a Service is created, updated and deleted, and its status is updated
@@ -39,7 +39,7 @@
 
 - id: api/webhook/mutates-every-write-method
   level: must
-  source: ["UP:WEBHOOK-MUTATING", "UP:WEBHOOK-REVIEW"]
+  source: ["UP:WEBHOOK-MUTATING", "UP:WEBHOOK-REVIEW", "https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/"]
   since: "1.16"
   given: a mutating webhook
   when: a client uses POST, PUT and each type of patch
@@ -152,6 +152,7 @@
 - id: api/custom/subresources-write-and-own-only-their-fields
   level: must
   source: ["UP:CRD-11", "UP:CRD-12", "UP:CRD-APPLY"]
+  basis: implementation
   since: "1.22"
   given: a custom resource with status and scale subresources
   when: whole objects are applied to the resource and its status, and it is scaled
@@ -170,6 +171,7 @@
 - id: api/delete/options-apply-to-collections-and-evictions
   level: must
   source: ["UP:API-05", "UP:API-18", "UP:PDB-04"]
+  basis: api-reference
   since: "1.22"
   given: pods on a node without a kubelet
   when: they are repeatedly deleted by name, as a collection, or by eviction
@@ -180,6 +182,7 @@
 - id: api/delete/propagation-replaces-only-its-own-finalizers
   level: must
   source: ["UP:API-05", "UP:API-19"]
+  basis: implementation
   given: an object with a custom finalizer and the finalizer orphan or foregroundDeletion
   when: it is deleted with propagationPolicy, orphanDependents or neither
   then: an explicit option replaces the garbage collector's finalizer, and the custom finalizer stays
@@ -188,6 +191,7 @@
 - id: api/delete/waits-for-all-finalizers-and-the-grace-period
   level: must
   source: ["UP:API-19"]
+  basis: implementation
   given: a Deployment and a pod with two finalizers each
   when: they are deleted, and the finalizers are removed
   then: the Deployment's generation rises once and it goes with its last finalizer, while the pod stays for its grace period

@@ -35,6 +35,7 @@
 - id: api/object/update-creates-where-the-kind-allows-it
   level: should
   source: [UP:API-02, UP:LEASE-01]
+  basis: implementation
   given: a Lease that does not exist
   when: the Lease is sent with PUT
   then: the Lease is created
@@ -43,6 +44,7 @@
 - id: api/object/some-kinds-refuse-update-without-version
   level: should
   source: [UP:API-03]
+  basis: implementation
   given: a Lease
   when: it is updated without a resourceVersion
   then: the API server returns 422 with a cause on metadata.resourceVersion
@@ -67,6 +69,7 @@
 - id: api/object/update-without-version-is-unconditional
   level: must
   source: [UP:API-03]
+  basis: implementation
   given: an object that has changed since it was read
   when: it is updated without a resourceVersion
   then: the update succeeds, and the UID does not change
@@ -75,6 +78,7 @@
 - id: api/object/uid-and-creation-time-never-change
   level: must
   source: [UP:API-06]
+  basis: implementation
   given: an object
   when: it is updated with a different uid or a different creationTimestamp
   then: a different uid is rejected with 409, and a different creationTimestamp is ignored
@@ -91,6 +95,7 @@
 - id: api/object/no-op-update-keeps-the-version
   level: must
   source: [UP:API-07]
+  basis: implementation
   given: an object
   when: a write leaves the object unchanged
   then: its resourceVersion does not change; a write that changes the object gives it a new resourceVersion
@@ -123,6 +128,7 @@
 - id: api/name/generated-from-a-prefix
   level: must
   source: [UP:API-09]
+  basis: implementation
   given: objects with a generateName
   when: they are created
   then: the server appends five characters from a fixed alphabet to the prefix, which it truncates to 58 characters
@@ -147,6 +153,7 @@
 - id: api/name/of-body-and-url-must-agree
   level: must
   source: [UP:API-02]
+  basis: implementation
   given: a request body whose name or namespace differs from the one in the URL
   when: it is sent
   then: the API server returns 400 BadRequest, and nothing is stored
@@ -163,6 +170,7 @@
 - id: api/patch/failed-json-patch-test-changes-nothing
   level: must
   source: [UP:API-04]
+  basis: implementation
   given: a JSON patch whose test operation fails
   when: it is sent
   then: the API server returns 422 and applies none of the operations
@@ -179,6 +187,7 @@
 - id: api/patch/unknown-media-type-is-415
   level: must
   source: [UP:API-04]
+  basis: implementation
   given: a patch with the content type application/json
   when: it is sent
   then: the API server returns 415 UnsupportedMediaType, and nothing changes
@@ -195,6 +204,7 @@
 - id: api/patch/strategic-merges-lists-by-key
   level: must
   source: [UP:API-04]
+  basis: implementation
   maps_to:
     - "[sig-cli] Kubectl client Kubectl patch should add annotations for pods in rc"
   given: a pod template with two containers
@@ -245,6 +255,7 @@
 - id: api/apply/conflicts-name-manager-and-field
   level: must
   source: [UP:API-22]
+  basis: implementation
   given: an object created with server-side apply
   when: another field manager applies a different value for a field
   then: the apply is rejected with 409 and a message that names the manager and the field; a forced apply takes ownership of the field
@@ -277,6 +288,7 @@
 - id: api/apply/the-same-again-changes-nothing
   level: must
   source: [UP:API-22]
+  basis: implementation
   given: an object created with server-side apply
   when: the same configuration is applied again later
   then: the object does not change, not even its resourceVersion
@@ -317,6 +329,7 @@
 - id: api/list/pages-show-one-state-of-the-store
   level: must
   source: [UP:API-11]
+  basis: implementation
   maps_to:
     - "[sig-api-machinery] Servers with support for API chunking should return chunks of results for list calls"
   given: more objects than fit on a page
@@ -327,6 +340,7 @@
 - id: api/list/invalid-continue-is-400
   level: must
   source: [UP:API-11]
+  basis: implementation
   given: a continue token that the server did not issue
   when: a list is requested with it
   then: the API server returns 400 BadRequest
@@ -343,6 +357,7 @@
 - id: api/list/version-of-the-future-is-504
   level: must
   source: [UP:API-12]
+  basis: implementation
   given: a resourceVersion that does not exist yet
   when: a list is requested at that resourceVersion
   then: the API server returns 504 Timeout with cause ResourceVersionTooLarge and retryAfterSeconds 1
@@ -431,6 +446,7 @@
 - id: api/watch/selector-shows-comers-and-goers
   level: must
   source: [UP:API-16]
+  basis: implementation
   maps_to:
     - "[sig-api-machinery] Watchers should observe add, update, and delete watch notifications on configmaps"
     - "[sig-api-machinery] Watchers should observe an object deletion if it stops meeting the requirements of the selector"
@@ -458,6 +474,7 @@
 - id: api/watch/ends-in-order-after-its-time
   level: must
   source: [UP:API-13, RM-1.1-07]
+  basis: api-reference
   given: a watch with timeoutSeconds
   when: the timeout expires
   then: the stream closes without an error, and each of its lines is one JSON document
@@ -466,6 +483,7 @@
 - id: api/watch/version-that-is-no-number-is-refused
   level: must
   source: [UP:API-12]
+  basis: implementation
   given: a resourceVersion that is not a number
   when: a list or a watch is requested with it
   then: the response is an error Status, not a list
@@ -578,6 +596,7 @@
 - id: api/write/strict-validation-is-for-changes-too
   level: must
   source: [UP:API-25]
+  basis: implementation
   maps_to:
     - "[sig-api-machinery] FieldValidation should detect unknown and duplicate fields of a typed object"
     - "[sig-api-machinery] FieldValidation should detect unknown metadata fields of a typed object"
@@ -655,6 +674,7 @@
 - id: api/representation/metadata-only
   level: must
   source: [UP:API-28]
+  basis: api-reference
   given: ConfigMaps
   when: they are read as PartialObjectMetadata
   then: the response contains metadata but no data
@@ -671,6 +691,7 @@
 - id: api/error/unsupported-body-is-415
   level: must
   source: [UP:API-28, UP:API-29]
+  basis: implementation
   given: a body with an unknown media type
   when: it is sent
   then: the API server returns 415 UnsupportedMediaType
@@ -687,6 +708,7 @@
 - id: api/error/body-over-the-limit-is-413
   level: must
   source: [UP:API-28]
+  basis: implementation
   given: a body of 4 MiB
   when: it is sent
   then: the API server returns 413, and nothing is stored
@@ -760,6 +782,7 @@
 - id: api/server/version
   level: must
   source: [UP:API-33]
+  basis: implementation
   maps_to:
     - "[sig-api-machinery] server version should find the server version"
     - "[sig-cli] Kubectl client Kubectl version should check is all data is printed"
@@ -837,6 +860,7 @@
 - id: api/event/lives-where-its-object-does
   level: must
   source: [UP:EV-03]
+  basis: implementation
   given: an Event about an object in another namespace
   when: it is created
   then: the API server returns 422 with a cause on involvedObject.namespace
@@ -873,6 +897,7 @@
 - id: api/list/forgotten-versions-are-410
   level: must
   source: [UP:API-11, UP:API-12]
+  basis: api-reference
   maps_to:
     - "[sig-api-machinery] Servers with support for API chunking should support continue listing from the last key if the original version has been compacted away, though the list is inconsistent [Slow]"
   given: a continue token and a resourceVersion that etcd has since compacted
@@ -884,6 +909,7 @@
 - id: api/watch/forgotten-version-is-410-in-the-stream
   level: must
   source: [UP:API-15]
+  basis: implementation
   given: a resourceVersion that etcd has compacted, and an API server that has restarted since
   when: a watch starts from that resourceVersion
   then: the watch delivers one ERROR event with a 410 Expired Status, and closes

@@ -3,6 +3,7 @@
 - id: apps/workload/pods-get-the-metadata-of-the-template
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
+  basis: implementation
   given: a workload of each kind with labels and annotations, and with others and a finalizer in its template
   when: it creates a pod
   then: the pod has the metadata of the template only, and one controller reference that blocks the owner's deletion
@@ -27,6 +28,7 @@
 - id: apps/workload/only-reports-status-while-terminating
   level: should
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
+  basis: implementation
   given: a deleted ReplicaSet, ReplicationController, Deployment or StatefulSet that a finalizer holds
   when: it is scaled up, a matching orphan appears, and its pod becomes ready
   then: it neither creates nor adopts a pod, but its status stays current
@@ -35,6 +37,7 @@
 - id: apps/workload/availability-can-be-lost-again
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
+  basis: api-reference
   since: "1.25"
   given: a workload of each long-running kind with two pods that became ready at different times
   when: minReadySeconds is raised, a pod becomes unready, and minReadySeconds is lowered
@@ -44,6 +47,7 @@
 - id: apps/workload/a-lower-history-limit-spares-revisions-in-use
   level: should
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  basis: implementation
   since: "1.33"
   given: a StatefulSet or DaemonSet with five revisions, whose pod still has the first
   when: revisionHistoryLimit is lowered to 2 and then to 0
@@ -53,6 +57,7 @@
 - id: apps/replicaset/ranks-pods-by-each-criterion-in-turn
   level: should
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
+  basis: implementation
   since: "1.22"
   given: a ReplicaSet whose pods differ in phase, readiness, deletion cost, time since readiness and restarts
   when: it is scaled down one pod at a time
@@ -62,6 +67,7 @@
 - id: apps/replicaset/counts-fully-labeled-pods-after-edits
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
+  basis: api-reference
   given: a ReplicaSet or ReplicationController with three pods
   when: the labels of its template and of its pods change
   then: fullyLabeledReplicas counts the pods that have every label of the template with the same value
@@ -70,6 +76,7 @@
 - id: apps/deployment/copies-annotations-to-its-newest-set-only
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"]
+  basis: implementation
   given: a Deployment with two revisions
   when: its change-cause is set and then corrected
   then: only the newest ReplicaSet follows, and none gets kubectl's last applied configuration
@@ -78,6 +85,7 @@
 - id: apps/deployment/orders-its-history-by-revision-after-rollbacks
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"]
+  basis: implementation
   given: a Deployment that has returned to one template twice
   when: revisionHistoryLimit is lowered, also while it is paused
   then: the lowest revisions are deleted, and the reused ReplicaSet lists both of its former revisions
@@ -93,7 +101,7 @@
 
 - id: apps/deployment/reports-a-refused-replicaset
   level: should
-  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/deployment/sync.go"]
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/deployment/sync.go", "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"]
   given: a ResourceQuota that allows no ReplicaSets
   when: a Deployment is created, and the quota is deleted later
   then: Progressing is False with the reason ReplicaSetCreateError, and then becomes True
@@ -118,6 +126,7 @@
 - id: apps/deployment/avoids-a-hash-collision
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"]
+  basis: implementation
   given: a Deployment
   when: the ReplicaSet with the name that it needs has another template
   then: collisionCount becomes 1 and stays so, and a ReplicaSet with another name is created
@@ -135,6 +144,7 @@
 - id: apps/statefulset/follows-its-partition-down-and-up
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  basis: implementation
   given: a parallel StatefulSet with a new template and a partition above its size
   when: the partition is lowered, raised while a pod is recreated, and lowered to 0
   then: pods below the partition have the old template, and currentRevision changes only at the end
@@ -143,6 +153,7 @@
 - id: apps/statefulset/identifies-its-pods-by-name
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  basis: implementation
   given: a StatefulSet, and matching orphans whose names are not its name plus an ordinal
   when: the pod-name label of its own pod is removed or changed
   then: the label is restored, and no orphan is adopted
@@ -151,6 +162,7 @@
 - id: apps/statefulset/merges-claim-templates-with-other-volumes
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  basis: api-reference
   since: "1.27"
   given: a StatefulSet with two claim templates and two volumes, one of which has the name of a template
   when: it creates a pod
@@ -160,6 +172,7 @@
 - id: apps/statefulset/follows-edits-of-its-claim-retention-policy
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
+  basis: implementation
   since: "1.27"
   given: a StatefulSet with two claims per pod, one of which has another owner
   when: whenDeleted changes to Delete and back, and the set is scaled down with whenScaled Delete
@@ -178,7 +191,7 @@
 
 - id: apps/daemonset/follows-edits-of-its-node-affinity
   level: must
-  source: ["UP:DS-02", "UP:DS-04"]
+  source: ["UP:DS-02", "UP:DS-04", "https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/"]
   given: a DaemonSet with the OnDelete strategy and pods on two nodes
   when: its required node affinity changes, and then the value of a node's label
   then: it has pods on exactly the matching nodes

@@ -2,7 +2,7 @@
 
 - id: apps/statefulset/waits-for-each-unready-pod
   level: must
-  source: ["UP:STS-05", "UP:STS-04"]
+  source: ["UP:STS-05", "UP:STS-04", "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow]"
   given: a StatefulSet whose first pod is not ready
@@ -13,7 +13,7 @@
 
 - id: apps/statefulset/stops-all-at-once-when-parallel
   level: must
-  source: ["UP:STS-06"]
+  source: ["UP:STS-06", "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Burst scaling should run to completion even with unhealthy pods [Slow]"
   given: a StatefulSet with podManagementPolicy Parallel and three pods that never become ready
@@ -23,7 +23,7 @@
 
 - id: apps/statefulset/replaces-several-at-once-when-asked
   level: must
-  source: ["UP:STS-18"]
+  source: ["UP:STS-18", "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   since: "1.37"
   given: a StatefulSet with three ready pods and maxUnavailable 2
   when: its pod template changes
@@ -73,7 +73,7 @@
 
 - id: apps/daemonset/pods-wait-for-room-on-their-node
   level: must
-  source: ["UP:DS-16", "UP:DS-02"]
+  source: ["UP:DS-16", "UP:DS-02", "https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/"]
   given: a node with too little allocatable CPU for a DaemonSet's pod
   when: the DaemonSet is created
   then: the pod is unschedulable, and its node affinity selects that node by name
@@ -104,7 +104,7 @@
 
 - id: apps/deployment/says-why-it-has-no-pods
   level: must
-  source: ["UP:DEP-14"]
+  source: ["UP:DEP-14", "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/"]
   given: a ResourceQuota that allows no pods
   when: a Deployment is created
   then: the Deployment has a ReplicaFailure condition that gives the reason

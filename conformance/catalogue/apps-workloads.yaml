@@ -2,7 +2,7 @@
 
 - id: apps/statefulset/names-pods-by-their-numbers
   level: must
-  source: [UP:STS-03, RM-1.2-07]
+  source: [UP:STS-03, RM-1.2-07, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   since: "1.31"
   given: a StatefulSet with ordinals.start 5
   when: its pods are created
@@ -12,7 +12,7 @@
 
 - id: apps/statefulset/starts-pods-in-order
   level: must
-  source: [UP:STS-04, RM-1.2-07]
+  source: [UP:STS-04, RM-1.2-07, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Scaling should happen in predictable order and halt if any stateful pod is unhealthy [Slow]"
   given: no pods
@@ -34,7 +34,7 @@
 
 - id: apps/statefulset/starts-all-at-once-when-parallel
   level: must
-  source: [UP:STS-06]
+  source: [UP:STS-06, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Burst scaling should run to completion even with unhealthy pods [Slow]"
   given: podManagementPolicy Parallel, and a pod template that cannot be scheduled
@@ -44,7 +44,7 @@
 
 - id: apps/statefulset/replaces-pods-from-the-last
   level: must
-  source: [UP:STS-07, RM-1.2-07]
+  source: [UP:STS-07, RM-1.2-07, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should perform rolling updates and roll backs of template modifications"
   given: a StatefulSet with three ready pods
@@ -55,7 +55,7 @@
 
 - id: apps/statefulset/keeps-pods-before-the-partition
   level: must
-  source: [UP:STS-08, RM-1.2-07]
+  source: [UP:STS-08, RM-1.2-07, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should perform canary updates and phased rolling updates of template modifications"
   given: a StatefulSet with three ready pods and partition 2
@@ -66,7 +66,7 @@
 
 - id: apps/statefulset/leaves-updates-to-people
   level: must
-  source: [UP:STS-09]
+  source: [UP:STS-09, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   given: a StatefulSet with updateStrategy OnDelete
   when: its pod template changes, and one pod is deleted
   then: only the deleted pod is recreated from the new template
@@ -86,7 +86,7 @@
 
 - id: apps/statefulset/replaces-a-failed-pod-under-its-name
   level: must
-  source: [UP:STS-11]
+  source: [UP:STS-11, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   maps_to:
     - "[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] Should recreate evicted statefulset"
   given: a StatefulSet with a ready pod
@@ -107,7 +107,7 @@
 
 - id: apps/statefulset/gives-each-pod-its-claims
   level: must
-  source: [UP:STS-12, RM-4-02]
+  source: [UP:STS-12, RM-4-02, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   given: a StatefulSet with a volumeClaimTemplate
   when: it is created with two replicas, scaled down, and deleted
   then: each pod gets its own PersistentVolumeClaim, and the claims are retained after the pods are deleted
@@ -115,7 +115,7 @@
 
 - id: apps/statefulset/deletes-claims-when-asked
   level: must
-  source: [UP:STS-13]
+  source: [UP:STS-13, "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/"]
   since: "1.27"
   given: a StatefulSet whose persistentVolumeClaimRetentionPolicy is Delete
   when: it is scaled down, and then deleted
@@ -124,7 +124,7 @@
 
 - id: apps/daemonset/a-pod-on-each-matching-node
   level: must
-  source: [UP:DS-02, UP:DS-04, RM-1.2-06]
+  source: [UP:DS-02, UP:DS-04, RM-1.2-06, "https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/"]
   maps_to:
     - "[sig-apps] Daemon set should run and stop complex daemon [Serial]"
     - "[sig-apps] Daemon set should run and stop simple daemon [Serial]"
@@ -135,7 +135,7 @@
 
 - id: apps/daemonset/tolerates-trouble-of-nodes
   level: must
-  source: [UP:DS-03]
+  source: [UP:DS-03, "https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/"]
   given: a cordoned node
   when: a DaemonSet is created
   then: the node gets a pod, which tolerates the not-ready and unreachable NoExecute taints indefinitely
@@ -151,7 +151,7 @@
 
 - id: apps/daemonset/replaces-a-failed-pod
   level: must
-  source: [UP:DS-05]
+  source: [UP:DS-05, "https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/"]
   maps_to:
     - "[sig-apps] Daemon set should retry creating failed daemon pods [Serial]"
   given: a DaemonSet with its pods
@@ -183,7 +183,7 @@
 
 - id: apps/daemonset/leaves-updates-to-people
   level: must
-  source: [UP:DS-07]
+  source: [UP:DS-07, "https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/"]
   maps_to:
     - "[sig-apps] Daemon set should run and stop simple daemon [Serial]"
   given: a DaemonSet with updateStrategy OnDelete
@@ -194,7 +194,7 @@
 
 - id: apps/daemonset/returns-to-an-old-revision
   level: must
-  source: [UP:DS-08, RM-3.4-03]
+  source: [UP:DS-08, RM-3.4-03, "https://kubernetes.io/docs/tasks/manage-daemon/rollback-daemon-set/"]
   given: a DaemonSet with two revisions
   when: its first pod template is restored
   then: the first ControllerRevision is reused with the next revision number, and no third one is created
@@ -203,7 +203,7 @@
 
 - id: apps/replicationcontroller/keeps-the-asked-number-of-pods
   level: must
-  source: [UP:RC-02, RM-1.2-04]
+  source: [UP:RC-02, RM-1.2-04, "https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/"]
   given: a ReplicationController with its pods
   when: one pod is deleted
   then: a new pod replaces it

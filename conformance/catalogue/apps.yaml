@@ -42,7 +42,7 @@
 
 - id: apps/replicaset/selects-by-conditions-too
   level: must
-  source: [UP:RS-CLAIM]
+  source: [UP:RS-CLAIM, "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
   given: a pod that matches the matchLabels of a selector but not its matchExpressions
   when: a ReplicaSet with that selector is created
   then: the ReplicaSet creates its own pod and does not adopt the existing one
@@ -52,6 +52,7 @@
 - id: apps/replicaset/leaves-pods-that-have-ended
   level: must
   source: [UP:RS-04, UP:RS-ACTIVE]
+  basis: implementation
   given: a terminated pod that has matching labels and no controller
   when: a ReplicaSet that selects it is created
   then: the pod is not adopted, and therefore not deleted with the ReplicaSet
@@ -135,6 +136,7 @@
 - id: apps/replicaset/says-why-it-has-no-pods
   level: must
   source: [UP:RS-10, RM-3.3-02, UP:RS-STATUS]
+  basis: implementation
   given: a ReplicaSet whose second pod is rejected by a ResourceQuota
   when: the quota is raised
   then: a ReplicaFailure condition and an event report the quota error; the condition is removed once the second pod is created
@@ -222,6 +224,7 @@
 - id: apps/deployment/counts-revisions
   level: must
   source: [UP:DEP-09, RM-1.2-05, UP:DEP-NEW-SET]
+  basis: implementation
   given: a Deployment at revision 1
   when: its template changes
   then: the Deployment and the new ReplicaSet have revision 2, and the old ReplicaSet keeps revision 1
@@ -231,6 +234,7 @@
 - id: apps/deployment/returns-to-an-old-template-by-its-old-set
   level: must
   source: [UP:DEP-09, RM-3.4-03, UP:DEP-NEW-SET]
+  basis: implementation
   given: a Deployment that was rolled out twice
   when: its first template is restored
   then: the first ReplicaSet is reused with the next revision number, and its old number is recorded in its revision-history annotation
@@ -260,6 +264,7 @@
 - id: apps/deployment/scales-what-it-has-while-paused
   level: must
   source: [UP:DEP-11, KC-02, UP:DEP-SCALE]
+  basis: implementation
   given: a paused Deployment that was scaled to zero
   when: "its template changes, and it is scaled up"
   then: its latest ReplicaSet is scaled up
@@ -278,6 +283,7 @@
 - id: apps/deployment/a-new-template-gets-time-of-its-own
   level: must
   source: [UP:DEP-12, UP:DEP-NEW-SET, UP:DEP-PROGRESS]
+  basis: implementation
   given: a Deployment that has exceeded its progress deadline
   when: its template changes
   then: the first status of the new generation has the reason NewReplicaSetCreated, not ProgressDeadlineExceeded
@@ -295,6 +301,7 @@
 - id: apps/deployment/tells-of-availability
   level: must
   source: [UP:DEP-13, UP:DEP-STATUS]
+  basis: implementation
   given: a Deployment without available pods
   when: enough pods become available
   then: the condition Available changes from False to True, with the documented reasons
@@ -344,6 +351,7 @@
 - id: apps/deployment/tells-of-each-scaling
   level: must
   source: [UP:DEP-21, UP:DEP-SCALE-EVENT]
+  basis: implementation
   since: "1.32"
   given: a Deployment
   when: it scales its ReplicaSet
@@ -354,6 +362,7 @@
 - id: apps/deployment/tells-again-when-its-events-are-gone
   level: should
   source: [UP:DEP-21, UP:DEP-SCALE-EVENT]
+  basis: implementation
   since: "1.32"
   given: a Deployment whose ScalingReplicaSet event has been deleted
   when: the Deployment scales its ReplicaSet in the same way again
@@ -372,6 +381,7 @@
 - id: apps/deployment/selector-is-immutable
   level: must
   source: [UP:DEP-02, RM-1.1-03, UP:DEP-UPDATE]
+  basis: implementation
   given: a Deployment
   when: its selector is changed
   then: the API server returns 422 with the message "field is immutable"
@@ -406,6 +416,7 @@
 - id: apps/replicaset/makes-no-pod-too-many
   level: must
   source: [UP:RS-02, RM-1.2-17, UP:RS-MANAGE]
+  basis: implementation
   given: no ReplicaSet
   when: a ReplicaSet with 30 replicas is created
   then: exactly 30 pods are created in total
@@ -451,6 +462,7 @@
 - id: apps/deployment/goes-on-where-percentages-come-to-nothing
   level: must
   source: [UP:DEP-05, "UP:DEP-ROUND"]
+  basis: implementation
   given: a Deployment with 1 replica, maxSurge 0% and maxUnavailable 10%
   when: its template changes
   then: the rollout completes, with one pod temporarily unavailable

@@ -30,6 +30,7 @@
 - id: auth/oidc/new-keys-of-an-issuer-are-found
   level: must
   source: ["ACCESS:OIDC"]
+  basis: implementation
   given: an OIDC issuer whose keys the API server has already fetched
   when: the issuer rotates its signing key
   then: tokens signed with the new key are accepted without a restart of the API server

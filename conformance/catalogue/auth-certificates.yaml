@@ -82,7 +82,7 @@
 
 - id: auth/certificates/last-as-long-as-asked
   level: must
-  source: [UP:CSR-09]
+  source: [UP:CSR-09, "https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/"]
   given: CertificateSigningRequests with and without expirationSeconds
   when: they are signed
   then: each certificate is valid for the requested duration, but never for longer than the signer's default
@@ -99,6 +99,7 @@
 - id: auth/certificates/unfitting-request-fails
   level: must
   source: [UP:CSR-07]
+  basis: implementation
   given: approved CertificateSigningRequests whose subject, DNS names or usages their signer does not permit
   when: the signer processes them
   then: each gets a Failed condition with reason SignerValidationFailure, and no certificate
@@ -114,7 +115,7 @@
 
 - id: auth/certificates/old-requests-are-deleted
   level: must
-  source: [UP:CSR-11]
+  source: [UP:CSR-11, "https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/"]
   given: an issued and a pending CertificateSigningRequest
   when: two hours have passed
   then: the issued request has been garbage-collected, and the pending one still exists

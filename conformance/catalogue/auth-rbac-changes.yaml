@@ -11,6 +11,7 @@
 - id: auth/rbac/subjects-match-by-kind-and-namespace
   level: must
   source: ["UP:RBAC-03"]
+  basis: implementation
   given: a RoleBinding for a group, a ServiceAccount without a namespace, and one of another namespace
   when: access is reviewed for users with similar names
   then: only the exact subjects are allowed, and the missing namespace is that of the binding
@@ -27,6 +28,7 @@
 - id: auth/rbac/escalation-is-checked-in-updates
   level: must
   source: ["UP:RBAC-04", "UP:RBAC-14"]
+  basis: implementation
   given: Roles and RoleBindings that grant a permission which a user lacks
   when: the user changes their rules, subjects or metadata
   then: the update needs the verb escalate or bind on that Role, unless it only changes fields of the garbage collector

@@ -3,6 +3,7 @@
 - id: auth/rbac/denies-what-nothing-allows
   level: must
   source: [UP:RBAC-01, UP:API-29]
+  basis: implementation
   given: a user without any permission
   when: the user requests resources and non-resource URLs
   then: the API server returns 403 with a message that names the user, verb, resource, API group and namespace
@@ -91,6 +92,7 @@
 - id: auth/rbac/paths-are-granted-by-cluster-roles
   level: must
   source: [UP:RBAC-16, RM-2.8-05]
+  basis: implementation
   given: a ClusterRole with nonResourceURLs
   when: a user bound to it requests non-resource URLs
   then: only the listed URLs are allowed, and a Role with nonResourceURLs is rejected with 422
@@ -98,7 +100,7 @@
 
 - id: auth/rbac/apply-creates-for-those-who-may-create
   level: must
-  source: [API-APPLY-CREATES]
+  source: [API-APPLY-CREATES, "https://kubernetes.io/docs/reference/using-api/server-side-apply/"]
   given: a user who may patch ConfigMaps but not create them
   when: the user sends a server-side apply for an existing ConfigMap and for a new one
   then: the existing ConfigMap is changed; the new one is rejected with 403 and is not created
@@ -216,6 +218,7 @@
 - id: auth/token/dies-with-the-object-it-is-bound-to
   level: must
   source: [UP:SA-08, UP:SA-05]
+  basis: implementation
   given: a token bound to a Secret
   when: the Secret is deleted
   then: the token becomes invalid; a request to bind a token to a wrong UID is rejected with 409
@@ -233,6 +236,7 @@
 - id: auth/token/binds-to-pods-of-its-account-only
   level: must
   source: [UP:SA-05]
+  basis: implementation
   given: a pod that uses the default ServiceAccount
   when: tokens bound to the pod are requested for that ServiceAccount and for another one
   then: the default ServiceAccount gets a token, and the other request is rejected with 400

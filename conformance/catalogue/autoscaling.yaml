@@ -67,7 +67,7 @@
 
 - id: autoscaling/replicas/stay-while-a-metric-is-near-its-target
   level: must
-  source: [UP:HPA-04, RM-3.1-02]
+  source: [UP:HPA-04, RM-3.1-02, "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"]
   since: "1.23"
   given: a metric that is 5% above its target
   when: a HorizontalPodAutoscaler scales on that metric
@@ -87,7 +87,7 @@
 
 - id: autoscaling/replicas/are-the-most-that-a-metric-asks-for
   level: must
-  source: [UP:HPA-05, RM-3.1-02]
+  source: [UP:HPA-05, RM-3.1-02, "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"]
   since: "1.23"
   given: two metrics, one that requires two replicas and one that requires four
   when: a HorizontalPodAutoscaler scales on both metrics
@@ -107,7 +107,7 @@
 
 - id: autoscaling/replicas/take-unready-pods-for-idle
   level: must
-  source: [UP:HPA-07, RM-3.1-02]
+  source: [UP:HPA-07, RM-3.1-02, "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"]
   given: a Deployment with one ready pod above its CPU target and three pods that are not ready
   when: a HorizontalPodAutoscaler scales it on CPU utilization
   then: the replica count does not change, because the unready pods are assumed to use no CPU
@@ -116,7 +116,7 @@
 
 - id: autoscaling/replicas/take-unmeasured-pods-for-busy
   level: must
-  source: [UP:HPA-07, RM-3.1-02]
+  source: [UP:HPA-07, RM-3.1-02, "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"]
   given: a ReplicaSet with one pod far below the metric's target and one pod without metrics
   when: a HorizontalPodAutoscaler scales it on that Pods metric
   then: no pod is removed, because the pod without metrics is assumed to be at the target
@@ -166,6 +166,7 @@
 - id: autoscaling/replicas/stay-when-the-autoscaler-is-deleted
   level: must
   source: [UP:HPA-20]
+  basis: implementation
   since: "1.23"
   given: a HorizontalPodAutoscaler that has scaled a Deployment
   when: the HorizontalPodAutoscaler is deleted
@@ -175,7 +176,7 @@
 
 - id: autoscaling/replicas/of-every-kind-with-a-scale
   level: must
-  source: [UP:HPA-15, RM-1.2-13]
+  source: [UP:HPA-15, RM-1.2-13, "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"]
   since: "1.23"
   given: a ReplicaSet, a StatefulSet and a ReplicationController, each with one replica
   when: a HorizontalPodAutoscaler targets each with a metric that requires three replicas
@@ -216,6 +217,7 @@
 - id: autoscaling/rates/a-direction-can-be-disabled
   level: must
   source: [UP:HPA-09, UP:HPA-10, RM-3.1-03]
+  basis: implementation
   since: "1.23"
   given: a HorizontalPodAutoscaler whose scaleDown has selectPolicy Disabled
   when: a metric requires fewer replicas
@@ -314,6 +316,7 @@
 - id: autoscaling/metrics/can-be-read-by-clients
   level: must
   source: [UP:HPA-17, UP:CUSTOM-METRICS, RM-3.1-04]
+  basis: roadmap
   since: "1.23"
   given: pods that expose metrics in the Prometheus format
   when: a client queries custom.metrics.k8s.io and external.metrics.k8s.io
@@ -324,6 +327,7 @@
 - id: autoscaling/metrics/rates-of-counters
   level: should
   source: [UP:CUSTOM-METRICS]
+  basis: implementation
   since: "1.23"
   given: a pod that exposes the counter requests_total
   when: a client queries custom.metrics.k8s.io for requests_per_second

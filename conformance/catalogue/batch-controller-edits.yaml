@@ -3,6 +3,7 @@
 - id: batch/job/follows-edits-of-its-parallelism
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: implementation
   since: "1.24"
   given: a Job with one succeeded, one ready and two pending pods
   when: parallelism is lowered to 1 and 0, and then raised above completions
@@ -30,6 +31,7 @@
 - id: batch/job/forgets-indexes-beyond-its-new-size
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: implementation
   since: "1.27"
   given: an Indexed Job with some completed indexes
   when: it is scaled down and up again
@@ -39,6 +41,7 @@
 - id: batch/job/replaces-pods-with-a-duplicate-or-invalid-index
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: implementation
   since: "1.26"
   given: an Indexed Job
   when: the index of a pod is a duplicate, out of range or missing
@@ -48,6 +51,7 @@
 - id: batch/job/gives-the-index-to-every-container
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: implementation
   since: "1.22"
   given: an Indexed Job with a long name, an init container and two containers
   when: it creates a pod
@@ -57,6 +61,7 @@
 - id: batch/job/applies-the-first-failure-rule-that-matches
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: api-reference
   since: "1.26"
   given: Jobs whose pod failure policies have several rules, values, containers or conditions
   when: their pods fail
@@ -75,6 +80,7 @@
 - id: batch/job/fails-when-a-limit-is-lowered
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: implementation
   since: "1.28"
   given: running Jobs within their backoffLimit and activeDeadlineSeconds
   when: the limit is lowered below what they have used
@@ -93,6 +99,7 @@
 - id: batch/job/ignored-failures-do-not-use-up-an-index
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
+  basis: implementation
   since: "1.29"
   given: a Job with backoffLimitPerIndex 1, maxFailedIndexes 1 and an Ignore rule
   when: ignored and counted failures of one index alternate
@@ -111,6 +118,7 @@
 - id: batch/cronjob/lower-history-limits-delete-its-oldest-jobs
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
+  basis: implementation
   since: "1.32"
   given: a suspended CronJob with complete, failed and running Jobs, and a Job of another CronJob
   when: each history limit is lowered
@@ -120,6 +128,7 @@
 - id: batch/cronjob/starts-an-overdue-job-once-an-edit-allows-it
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
+  basis: implementation
   given: CronJobs with two active Jobs, whose next Job is held back by Forbid, suspend or a starting deadline
   when: that setting is changed
   then: the Job starts; Replace also deletes both active Jobs and their pods
@@ -137,6 +146,7 @@
 - id: batch/cronjob/does-not-repeat-a-deleted-job
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
+  basis: implementation
   given: a CronJob with an active Job, which has the labels and annotations of the template
   when: the Job is deleted
   then: it leaves status.active, lastScheduleTime stays, and the Job is not created again

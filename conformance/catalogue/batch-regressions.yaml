@@ -10,7 +10,7 @@
 
 - id: batch/job/gets-no-pod-after-it-is-complete
   level: should
-  source: ["UP:JOB-05", "https://github.com/kubernetes/kubernetes/issues/130103"]
+  source: ["UP:JOB-05", "https://github.com/kubernetes/kubernetes/issues/130103", "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   given: a Job that needs one completion
   when: its pod succeeds
   then: the Job completes, and no other pod is created

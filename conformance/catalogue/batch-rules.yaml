@@ -50,7 +50,7 @@
 
 - id: batch/job/leaves-disrupted-pods-out-of-account
   level: must
-  source: ["UP:JOB-16"]
+  source: ["UP:JOB-16", "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.31"
   maps_to:
     - "[sig-apps] Job should allow to use a pod failure policy to ignore failure matching on DisruptionTarget condition"
@@ -83,7 +83,7 @@
 
 - id: batch/job/succeeds-by-a-number-of-indexes
   level: must
-  source: ["UP:JOB-17"]
+  source: ["UP:JOB-17", "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.33"
   maps_to:
     - "[sig-apps] Job with successPolicy should succeeded when all indexes succeeded"

@@ -2,7 +2,7 @@
 
 - id: batch/job/runs-until-enough-pods-have-succeeded
   level: must
-  source: [UP:JOB-05, UP:JOB-11, RM-1.2-08]
+  source: [UP:JOB-05, UP:JOB-11, RM-1.2-08, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.31"
   given: a Job with three completions and parallelism 2
   when: its pods succeed
@@ -22,7 +22,7 @@
 
 - id: batch/job/waits-before-it-tries-again
   level: must
-  source: [UP:JOB-08]
+  source: [UP:JOB-08, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.31"
   given: a Job with backoffLimit 1
   when: its pod fails
@@ -32,7 +32,7 @@
 
 - id: batch/job/stops-at-its-deadline
   level: must
-  source: [UP:JOB-10, RM-1.2-08]
+  source: [UP:JOB-10, RM-1.2-08, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.31"
   given: a Job with activeDeadlineSeconds 1
   when: its pod runs past the deadline
@@ -42,7 +42,7 @@
 
 - id: batch/job/gives-each-pod-an-index
   level: must
-  source: [UP:JOB-13, UP:JOB-12, RM-1.2-08]
+  source: [UP:JOB-13, UP:JOB-12, RM-1.2-08, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.31"
   maps_to:
     - "[sig-apps] Job should create pods for an Indexed job with completion indexes and specified hostname"
@@ -76,7 +76,7 @@
 
 - id: batch/job/succeeds-by-its-success-policy
   level: must
-  source: [UP:JOB-17]
+  source: [UP:JOB-17, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.33"
   maps_to:
     - "[sig-apps] Job with successPolicy succeededIndexes rule should succeeded even when some indexes remain pending"
@@ -97,7 +97,7 @@
 
 - id: batch/job/replaces-pods-after-their-end-when-asked
   level: must
-  source: [UP:JOB-19]
+  source: [UP:JOB-19, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.34"
   given: a Job with podReplacementPolicy Failed
   when: its pod is deleted and is slow to terminate
@@ -107,7 +107,7 @@
 
 - id: batch/job/counts-pods-that-others-delete
   level: must
-  source: [UP:JOB-07]
+  source: [UP:JOB-07, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.31"
   given: a Job whose pod succeeded while the controller manager was down
   when: the pod is deleted, and the controller manager restarts
@@ -117,7 +117,7 @@
 
 - id: batch/job/leaves-jobs-of-other-controllers
   level: must
-  source: [UP:JOB-23]
+  source: [UP:JOB-23, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.32"
   given: a Job whose spec.managedBy names an external controller
   when: the Job is created
@@ -126,7 +126,7 @@
 
 - id: batch/job/goes-when-its-time-is-over
   level: must
-  source: [UP:JOB-20, RM-1.2-08]
+  source: [UP:JOB-20, RM-1.2-08, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   given: a Job with ttlSecondsAfterFinished 0
   when: the Job completes
   then: the Job and its pods are deleted
@@ -152,7 +152,7 @@
 
 - id: batch/cronjob/follows-its-time-zone
   level: must
-  source: [UP:CJ-13, RM-1.2-09]
+  source: [UP:CJ-13, RM-1.2-09, "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
   since: "1.32"
   given: a CronJob with a timeZone and a schedule at midnight
   when: midnight has passed in that time zone
@@ -161,7 +161,7 @@
 
 - id: batch/cronjob/rests-while-suspended
   level: must
-  source: [UP:CJ-08, RM-1.2-09]
+  source: [UP:CJ-08, RM-1.2-09, "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
   maps_to:
     - "[sig-apps] CronJob should not schedule jobs when suspended [Slow]"
   given: a suspended CronJob
@@ -171,7 +171,7 @@
 
 - id: batch/cronjob/leaves-out-what-is-too-late
   level: must
-  source: [UP:CJ-09, RM-1.2-09]
+  source: [UP:CJ-09, RM-1.2-09, "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
   given: a CronJob with startingDeadlineSeconds
   when: a scheduled time was missed by more than that deadline
   then: no Job is created until startingDeadlineSeconds is removed
@@ -188,7 +188,7 @@
 
 - id: batch/cronjob/forbid-waits-for-the-last-job
   level: must
-  source: [UP:CJ-05, RM-1.2-09]
+  source: [UP:CJ-05, RM-1.2-09, "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
   maps_to:
     - "[sig-apps] CronJob should not schedule new jobs when ForbidConcurrent [Slow]"
   given: a CronJob with concurrencyPolicy Forbid and a running Job
@@ -199,7 +199,7 @@
 
 - id: batch/cronjob/replace-stops-the-last-job
   level: must
-  source: [UP:CJ-06, RM-1.2-09]
+  source: [UP:CJ-06, RM-1.2-09, "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/"]
   maps_to:
     - "[sig-apps] CronJob should replace jobs when ReplaceConcurrent"
   given: a CronJob with concurrencyPolicy Replace and a running Job
@@ -221,7 +221,7 @@
 
 - id: batch/job/may-be-placed-as-it-is-resumed
   level: must
-  source: [UP:JOB-18]
+  source: [UP:JOB-18, "https://kubernetes.io/docs/concepts/workloads/controllers/job/"]
   since: "1.27"
   given: a Job that was created suspended
   when: one update resumes it and sets a nodeSelector in its template

@@ -20,6 +20,7 @@
 - id: config/quota/updates-are-charged-the-difference
   level: must
   source: ["UP:RQ-07", "UP:RQ-11"]
+  basis: implementation
   given: a NodePort Service and a quota for node ports and load balancers
   when: the Service changes, before and after limits are lowered and removed
   then: only an increase is checked, against the current limits
@@ -28,6 +29,7 @@
 - id: config/quota/charges-defaults-and-overhead
   level: must
   source: ["UP:RQ-12", "UP:LR-02", "UP:ADMIT-RUNTIME"]
+  basis: implementation
   since: "1.24"
   given: a quota, a LimitRange with defaults, and a RuntimeClass with overhead
   when: a pod has two containers without resources

@@ -3,6 +3,7 @@
 - id: config/limits/give-containers-what-they-do-not-say
   level: must
   source: [UP:LR-02, RM-3.4-02]
+  basis: implementation
   maps_to:
     - "[sig-scheduling] LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied."
   given: a LimitRange with default requests and limits
@@ -13,6 +14,7 @@
 - id: config/limits/follow-from-each-other
   level: must
   source: [UP:LR-01]
+  basis: implementation
   given: no LimitRange
   when: a LimitRange is created with only some of its values
   then: default is set to max where it is missing, and a missing defaultRequest is set to default or else to min
@@ -21,6 +23,7 @@
 - id: config/limits/refuse-what-is-too-small-or-too-large
   level: must
   source: [UP:LR-03, RM-3.4-02]
+  basis: implementation
   maps_to:
     - "[sig-scheduling] LimitRange should create a LimitRange with defaults and ensure pod has those defaults applied."
   given: a LimitRange with a minimum and a maximum for containers
@@ -46,7 +49,7 @@
 
 - id: config/limits/add-up-the-containers-of-a-pod
   level: must
-  source: [UP:LR-05]
+  source: [UP:LR-05, "https://kubernetes.io/docs/concepts/policy/limit-range/"]
   given: a LimitRange with a maximum for pods
   when: a pod is created whose containers together exceed the maximum
   then: the pod is rejected with 403 and a message that gives their sum
@@ -87,6 +90,7 @@
 - id: config/limits/must-make-sense
   level: must
   source: [UP:LR-07, UP:LR-05]
+  basis: implementation
   given: no LimitRange
   when: LimitRanges with contradictory values or unknown names are created
   then: each is rejected with 422 and a cause that names the field
@@ -95,6 +99,7 @@
 - id: config/limits/combine-the-defaults-of-several-ranges
   level: must
   source: ["UP:LR-02", "UP:LR-08"]
+  basis: implementation
   given: LimitRanges with defaults for different resources, and one without defaults
   when: a pod without requests and limits is created
   then: its containers and init containers get the defaults of all ranges

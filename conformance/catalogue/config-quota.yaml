@@ -3,6 +3,7 @@
 - id: config/quota/refuses-what-does-not-fit
   level: must
   source: [UP:RQ-02, UP:RQ-04, RM-3.3-02, RM-3.4-02]
+  basis: implementation
   given: an exhausted ResourceQuota
   when: one more object is created
   then: the request is rejected with 403 and a message that gives the quota, the requested amount, the usage and the limit; nothing is stored or charged
@@ -18,7 +19,7 @@
 
 - id: config/quota/counts-objects-of-custom-kinds
   level: must
-  source: [UP:RQ-14]
+  source: [UP:RQ-14, "https://kubernetes.io/docs/concepts/policy/resource-quotas/"]
   given: a custom resource, and a ResourceQuota that allows two objects of its kind
   when: two more are created, and then the first one is deleted
   then: the third object is rejected with 403, and status.used decreases after the deletion
@@ -36,7 +37,7 @@
 
 - id: config/quota/adds-up-what-containers-need
   level: must
-  source: [UP:RQ-12]
+  source: [UP:RQ-12, "https://kubernetes.io/docs/concepts/workloads/pods/init-containers/"]
   given: a ResourceQuota for CPU
   when: pods with several containers and an init container are created
   then: each pod is charged the sum of its containers, or the value of its init container if that is larger
@@ -44,7 +45,7 @@
 
 - id: config/quota/adds-sidecars-to-the-limits
   level: must
-  source: [UP:RQ-12, "UP:POD-SUM"]
+  source: [UP:RQ-12, "UP:POD-SUM", "https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/"]
   since: "1.29"
   given: a ResourceQuota for resource limits
   when: a pod with a sidecar is created
@@ -70,7 +71,7 @@
 
 - id: config/quota/has-room-again-for-what-is-gone
   level: must
-  source: [UP:RQ-06, RM-3.3-02]
+  source: [UP:RQ-06, RM-3.3-02, "https://kubernetes.io/docs/concepts/policy/resource-quotas/"]
   maps_to:
     - "[sig-api-machinery] ResourceQuota should create a ResourceQuota and capture the life of a pod."
   given: an exhausted ResourceQuota
@@ -89,7 +90,7 @@
 
 - id: config/quota/pods-that-ended-hold-nothing
   level: must
-  source: [UP:RQ-06]
+  source: [UP:RQ-06, "https://kubernetes.io/docs/concepts/policy/resource-quotas/"]
   given: a ResourceQuota for pods and one for count/pods
   when: a pod reaches a terminal phase
   then: only the count/pods quota still counts the pod
@@ -115,6 +116,7 @@
 - id: config/quota/scopes-choose-the-pods
   level: must
   source: [UP:RQ-08]
+  basis: implementation
   given: a ResourceQuota with the scope Terminating
   when: pods with and without activeDeadlineSeconds are created
   then: the quota counts only pods with a deadline; spec.scopes is immutable and is allowed only for pod resources
@@ -146,7 +148,7 @@
 
 - id: config/quota/is-asked-when-objects-grow
   level: must
-  source: [UP:RQ-11]
+  source: [UP:RQ-11, "https://kubernetes.io/docs/concepts/policy/resource-quotas/"]
   given: an exhausted ResourceQuota for node ports, and a Service without a node port
   when: the Service is updated to request a node port
   then: the update is rejected with 403, and other updates of the Service succeed
@@ -155,6 +157,7 @@
 - id: config/quota/limits-what-there-is
   level: must
   source: [UP:RQ-01]
+  basis: implementation
   given: no ResourceQuota
   when: ResourceQuotas with an unknown resource, a negative quantity or a fractional pod count are created
   then: each is rejected with 422 and a cause that names the field

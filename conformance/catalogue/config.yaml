@@ -55,6 +55,7 @@
 - id: config/secret/type-is-opaque-by-default-and-never-changes
   level: must
   source: [UP:SEC-01, UP:SEC-10]
+  basis: implementation
   given: a Secret without a type
   when: it is created, and its type is changed
   then: the type defaults to Opaque, the change is rejected with 422, and Secrets can be selected by type
@@ -91,6 +92,7 @@
 - id: config/secret/values-stay-where-they-are
   level: must
   source: [UP:SEC-11]
+  basis: implementation
   given: a Secret
   when: the Secret is patched, and a pod refers to a key that it does not have
   then: no value of the Secret appears in its managedFields or in any Event

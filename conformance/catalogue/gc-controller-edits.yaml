@@ -11,6 +11,7 @@
 - id: gc/delete/each-policy-removes-only-its-own-reference
   level: must
   source: ["https://kubernetes.io/docs/concepts/architecture/garbage-collection/"]
+  basis: implementation
   given: a dependent with three owners, one of which has a finalizer
   when: that owner is deleted with each propagation policy
   then: its finalizer stays, and the dependent loses only that reference; with Background it does so only when the owner

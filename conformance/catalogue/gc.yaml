@@ -35,6 +35,7 @@
 - id: gc/delete/a-circle-of-owners-goes-as-a-whole
   level: must
   source: [UP:API-20]
+  basis: implementation
   maps_to:
     - "[sig-api-machinery] Garbage collector should not be blocked by dependency circle"
   given: three objects that own each other in a cycle, with blockOwnerDeletion
@@ -53,6 +54,7 @@
 - id: gc/delete/a-dependent-may-orphan-its-own
   level: should
   source: [UP:API-20]
+  basis: implementation
   given: an ownership chain of three objects, in which the middle one has the orphan finalizer
   when: the first object is deleted with propagationPolicy Background
   then: the middle object is deleted too, and its dependent remains, without the owner reference
@@ -86,7 +88,7 @@
 
 - id: gc/owner/may-go-while-the-collector-is-away
   level: must
-  source: [API-GC-ABSENT-OWNER]
+  source: [API-GC-ABSENT-OWNER, "https://kubernetes.io/docs/concepts/architecture/garbage-collection/"]
   given: an owner with a dependent
   when: the owner is deleted while the controller manager is down, and the controller manager restarts
   then: the dependent is deleted too
@@ -113,7 +115,7 @@
 
 - id: gc/custom/owners-take-their-dependents
   level: must
-  source: ["UP:CRD-OWNERS"]
+  source: ["UP:CRD-OWNERS", "https://kubernetes.io/docs/concepts/architecture/garbage-collection/"]
   given: a ConfigMap and a custom resource that are both owned by another custom resource
   when: the owner is deleted
   then: both dependents are garbage-collected
@@ -122,6 +124,7 @@
 - id: gc/owner/may-be-in-an-aggregated-api
   level: must
   source: [UP:API-20, UP:AGG-03]
+  basis: implementation
   given: two objects whose owners are in an aggregated API
   when: one of the owners is deleted
   then: only that owner's dependent is deleted
@@ -131,6 +134,7 @@
 - id: gc/delete/takes-dependents-in-aggregated-apis
   level: must
   source: [UP:API-20, UP:AGG-03]
+  basis: implementation
   given: two owners whose dependents are in an aggregated API
   when: one of the owners is deleted
   then: only that owner's dependent is deleted
@@ -140,6 +144,7 @@
 - id: gc/delete/goes-on-without-an-aggregated-api
   level: should
   source: [UP:API-20, UP:AGG-09]
+  basis: implementation
   given: an aggregated API that has become unavailable
   when: objects are deleted with propagationPolicy Foreground
   then: an object without dependents in that API is removed; an object with a dependent there is removed once the APIService is deleted

@@ -36,6 +36,7 @@
 - id: namespaces/delete/takes-objects-of-aggregated-apis
   level: must
   source: [UP:NS-04, UP:AGG-03]
+  basis: implementation
   given: objects of an aggregated API in a namespace, where the API does or does not support watch and deletecollection
   when: the namespace is deleted
   then: the objects are deleted before the namespace is removed

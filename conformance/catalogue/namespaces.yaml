@@ -11,6 +11,7 @@
 - id: namespaces/content/root-certificate-is-published-and-restored
   level: must
   source: [UP:NS-10]
+  basis: implementation
   maps_to:
     - "[sig-auth] ServiceAccounts should guarantee kube-root-ca.crt exist in any namespace"
   given: a new namespace
@@ -29,6 +30,7 @@
 - id: namespaces/meta/starts-active-with-its-finalizer
   level: must
   source: [UP:NS-02, UP:NS-03]
+  basis: implementation
   given: a new namespace
   when: it is read, and its spec.finalizers are patched
   then: it is Active with the finalizer kubernetes, which a patch cannot change
@@ -56,6 +58,7 @@
 - id: namespaces/finalize/changes-what-must-be-done-first
   level: must
   source: [UP:NS-03]
+  basis: implementation
   maps_to:
     - "[sig-api-machinery] Namespaces should apply a finalizer to a Namespace [Serial]"
   given: a namespace
@@ -66,6 +69,7 @@
 - id: namespaces/delete/foreign-finalizer-holds-it
   level: must
   source: [UP:NS-09, UP:NS-06]
+  basis: api-reference
   given: a namespace with an object that has a finalizer
   when: the namespace is deleted
   then: the namespace stays Terminating until the finalizer is removed, and its conditions give the reason
@@ -74,6 +78,7 @@
 - id: namespaces/delete/takes-nothing-new
   level: must
   source: [UP:NS-05, UP:API-01]
+  basis: implementation
   given: a terminating namespace
   when: an object is created in it, and an existing object is updated
   then: the create is rejected with 403 and the cause NamespaceTerminating; the update succeeds

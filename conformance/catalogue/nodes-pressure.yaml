@@ -20,7 +20,7 @@
 
 - id: nodes/pressure/who-matters-less-goes-first
   level: must
-  source: [RM-2.10-02, UP:PRESSURE-RANK]
+  source: [RM-2.10-02, UP:PRESSURE-RANK, "https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/"]
   given: two pods that exceed their memory requests, of which the larger has a higher priority
   when: their node runs out of memory
   then: the smaller, lower-priority pod is evicted
@@ -29,7 +29,7 @@
 
 - id: nodes/pressure/of-equals-the-largest-goes-first
   level: must
-  source: [RM-2.10-02, UP:PRESSURE-RANK]
+  source: [RM-2.10-02, UP:PRESSURE-RANK, "https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/"]
   given: two pods with equal priority that exceed their memory requests
   when: their node runs out of memory
   then: the pod that exceeds its request by more is evicted
@@ -38,7 +38,7 @@
 
 - id: nodes/pressure/budgets-do-not-count
   level: must
-  source: [RM-2.10-02, UP:PDB-17]
+  source: [RM-2.10-02, UP:PDB-17, "https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/"]
   given: a PodDisruptionBudget that allows no disruptions
   when: one of its pods uses nearly all of the node's memory
   then: the kubelet evicts the pod despite the budget
@@ -74,7 +74,7 @@
 
 - id: nodes/pressure/unused-images-go-before-pods
   level: must
-  source: [RM-2.10-02, UP:PRESSURE-RECLAIM]
+  source: [RM-2.10-02, UP:PRESSURE-RECLAIM, "https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/"]
   given: a node with an image that no container uses
   when: disk usage exceeds the eviction threshold by less than the size of that image
   then: the image is garbage-collected, and no pod is evicted

@@ -2,7 +2,7 @@
 
 - id: nodes/registration/tells-what-it-has
   level: must
-  source: [RM-2.1-01, UP:KUBELET-REGISTERS]
+  source: [RM-2.1-01, UP:KUBELET-REGISTERS, "https://kubernetes.io/docs/reference/node/node-status/"]
   given: a cluster
   when: its nodes are read
   then: each ready node reports capacity, allocatable, addresses, labels and the version of its kubelet
@@ -12,6 +12,7 @@
 - id: nodes/registration/has-no-external-address-by-itself
   level: should
   source: [UP:NODE-05]
+  basis: implementation
   given: nodes without an address from a cloud provider
   when: they are read
   then: no node has an ExternalIP address
@@ -30,6 +31,7 @@
 - id: nodes/registration/pod-subnet-stays
   level: must
   source: [UP:NODE-04, UP:NODE-UPDATE]
+  basis: implementation
   given: a node with a podCIDR
   when: the podCIDR is changed
   then: the change is rejected with 422, and the node keeps its podCIDR
@@ -48,6 +50,7 @@
 - id: nodes/admission/refuses-what-is-for-other-nodes
   level: must
   source: [CL-ADMISSION]
+  basis: implementation
   given: a node
   when: pods are assigned to it with spec.nodeName, one with a nodeSelector that does not match and one for Windows
   then: the pods fail with the reasons NodeAffinity and PodOSNotSupported, and never run
@@ -57,6 +60,7 @@
 - id: nodes/admission/gives-a-host-port-to-one-pod
   level: must
   source: [CL-ADMISSION]
+  basis: implementation
   given: a pod that uses a host port of its node
   when: another pod with the same host port is assigned to that node with spec.nodeName
   then: the second pod fails with reason NodePorts and never runs
@@ -75,6 +79,7 @@
 - id: nodes/heartbeat/status-is-restored
   level: should
   source: [UP:NODE-01, UP:KUBELET-NODE]
+  basis: implementation
   given: a ready node
   when: another client overwrites its Ready condition to mark it not ready
   then: the kubelet reports the node as Ready again within 30 seconds
@@ -84,6 +89,7 @@
 - id: nodes/failure/a-set-clock-gives-no-node-up
   level: should
   source: [UP:NODE-01, UP:NODE-HEALTH]
+  basis: implementation
   given: nodes that renew their Leases
   when: the controller manager's wall clock jumps five minutes forward
   then: every node stays Ready, because timeouts are measured with a monotonic clock
@@ -102,6 +108,7 @@
 - id: nodes/failure/pods-of-a-silent-node-are-evicted
   level: must
   source: [UP:POD-34, RM-1.2-03, UP:NODE-EVICTION]
+  basis: implementation
   given: pods on a node, one of which tolerates an unreachable node for only 20 seconds
   when: the node's kubelet stops
   then: the pods are marked not ready as soon as the node is, and are evicted after 20 seconds and after the default 300 seconds, respectively
@@ -119,7 +126,7 @@
 
 - id: nodes/failure/workload-moves-away
   level: must
-  source: [RM-1.2-03, RM-1.2-18, UP:NODE-EVICTION]
+  source: [RM-1.2-03, RM-1.2-18, UP:NODE-EVICTION, "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/"]
   given: a ReplicaSet with a pod on a node
   when: the node's kubelet stops
   then: a replacement pod runs on another node
@@ -159,6 +166,7 @@
 - id: nodes/taints/first-toleration-that-matches-counts
   level: should
   source: [UP:POD-34, UP:NODE-EVICTION]
+  basis: implementation
   given: pods with two tolerations for the same taint, one unlimited and one with tolerationSeconds 1, in either order
   when: their node gets the taint with the effect NoExecute
   then: only the first matching toleration applies
@@ -188,7 +196,7 @@
 
 - id: nodes/taints/no-schedule-leaves-pods-alone
   level: must
-  source: [RM-2.9-01, UP:NODE-EVICTION, UP:SCH-TAINTS]
+  source: [RM-2.9-01, UP:NODE-EVICTION, UP:SCH-TAINTS, "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/"]
   given: a pod on a node
   when: the node gets a taint with the effect NoSchedule
   then: the existing pod remains, and new pods are not scheduled to the node
@@ -235,6 +243,7 @@
 - id: nodes/deletion/lasts-until-its-kubelet-starts-anew
   level: should
   source: [UP:NODE-04]
+  basis: implementation
   given: a ready node
   when: the Node is deleted while its kubelet is running, and the kubelet restarts later
   then: the Node is registered again only after the kubelet restarts
@@ -269,7 +278,7 @@
 
 - id: nodes/drain/keeps-enough-pods-ready
   level: must
-  source: [RM-3.2-03, UP:PDB-11, RM-3.2-02, RM-3.2-05]
+  source: [RM-3.2-03, UP:PDB-11, RM-3.2-02, RM-3.2-05, "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/"]
   since: "1.21"
   given: a Deployment with six ready pods on several nodes, and a PodDisruptionBudget with minAvailable 5
   when: one of the nodes is cordoned, and its pods are evicted

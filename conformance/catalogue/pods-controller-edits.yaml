@@ -13,6 +13,7 @@
 - id: pods/budget/adds-up-the-scale-of-each-workload-once
   level: must
   source: ["https://kubernetes.io/docs/tasks/run-application/configure-pdb/"]
+  basis: implementation
   since: "1.21"
   given: a budget for the pods of four kinds of workloads, including a Deployment during a rollout
   when: a workload is scaled, and the budget changes
@@ -22,6 +23,7 @@
 - id: pods/budget/does-not-count-terminating-pods-as-healthy
   level: must
   source: ["https://kubernetes.io/docs/tasks/run-application/configure-pdb/"]
+  basis: implementation
   since: "1.21"
   given: a budget with two ready pods
   when: one is deleted and stays ready while it terminates
@@ -32,6 +34,7 @@
 - id: pods/eviction/the-least-tolerated-of-several-taints-decides
   level: must
   source: ["https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/"]
+  basis: implementation
   given: a node with two NoExecute taints, and a node without any
   when: pods with different tolerations are created on them
   then: a pod on the tainted node stays only if it tolerates both taints, and the shortest tolerationSeconds applies

@@ -59,6 +59,7 @@
 - id: pods/certificates/life-has-bounds
   level: must
   source: ["OFFICIAL:POD-CERTIFICATES"]
+  basis: implementation
   since: "1.37"
   maps_to:
     - "[sig-auth] Projected PodCertificate [FeatureGate:PodCertificateRequest] [FeatureGate:ClusterTrustBundle] [FeatureGate:ClusterTrustBundleProjection] MaxExpirationSeconds validations should reject pod creation when MaxExpirationSeconds exceeds maximum (91d) [MinimumKubeletVersion:1.37]"
@@ -78,7 +79,7 @@
 
 - id: pods/admission/enforces-mountable-secrets
   level: should
-  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/plugin/pkg/admission/serviceaccount/admission.go"]
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/plugin/pkg/admission/serviceaccount/admission.go", "https://kubernetes.io/docs/concepts/security/service-accounts/"]
   since: "1.31"
   given: a ServiceAccount with the annotation kubernetes.io/enforce-mountable-secrets
   when: its pods use Secrets in volumes, environment variables, imagePullSecrets and ephemeral containers

@@ -3,6 +3,7 @@
 - id: pods/devices/are-prepared-before-the-pod-starts
   level: must
   source: ["UP:DEVICE-KUBELET", "UP:DEVICE-CDI"]
+  basis: implementation
   since: "1.34"
   given: a node with a DRA driver, and two ResourceClaims of which the driver can prepare only one
   when: a pod is created for each claim

@@ -14,7 +14,7 @@
 
 - id: pods/budget/percentages-are-rounded-up
   level: must
-  source: [UP:PDB-03, RM-3.2-01]
+  source: [UP:PDB-03, RM-3.2-01, "https://kubernetes.io/docs/tasks/run-application/configure-pdb/"]
   since: "1.21"
   given: a Deployment with three ready pods
   when: a PodDisruptionBudget selects them, first with minAvailable 50% and then with maxUnavailable 30%
@@ -76,7 +76,7 @@
 
 - id: pods/budget/has-no-say-about-pods-that-do-not-run
   level: must
-  source: [UP:PDB-08]
+  source: [UP:PDB-08, "https://kubernetes.io/docs/tasks/run-application/configure-pdb/"]
   since: "1.21"
   given: a PodDisruptionBudget that allows no disruptions
   when: a Pending pod and a Succeeded pod that it selects are evicted

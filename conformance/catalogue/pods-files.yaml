@@ -3,6 +3,7 @@
 - id: pods/files/have-the-asked-modes
   level: must
   source: ["UP:CM-03", "UP:SEC-06", "UP:POD-25"]
+  basis: api-reference
   maps_to:
     - "[sig-storage] ConfigMap should be consumable from pods in volume [NodeConformance]"
     - "[sig-storage] ConfigMap should be consumable from pods in volume as non-root [NodeConformance]"
@@ -147,6 +148,7 @@
 - id: pods/environment/from-objects-in-each-way
   level: must
   source: ["UP:CM-05", "UP:SEC-07", "UP:POD-23"]
+  basis: api-reference
   since: "1.34"
   maps_to:
     - "[sig-node] ConfigMap should be consumable as environment variable names with various prefixes"
@@ -202,6 +204,7 @@
 - id: pods/files/in-scratch-volumes-keep-their-modes
   level: must
   source: ["UP:PV-20"]
+  basis: implementation
   maps_to:
     - "[sig-storage] EmptyDir volumes should support (non-root,0644,default) [LinuxOnly] [NodeConformance]"
     - "[sig-storage] EmptyDir volumes should support (non-root,0644,tmpfs) [LinuxOnly] [NodeConformance]"
@@ -321,6 +324,7 @@
 - id: pods/environment/shows-resources-of-other-containers
   level: must
   source: ["UP:POD-25", "UP:KUBELET-ENV"]
+  basis: api-reference
   since: "1.29"
   given: environment variables whose resourceFieldRef names an init container, a sidecar and another container
   when: the container starts

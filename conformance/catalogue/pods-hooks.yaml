@@ -17,7 +17,7 @@
 
 - id: pods/probes/grpc-asks-for-health
   level: must
-  source: ["OFFICIAL:GRPC"]
+  source: ["OFFICIAL:GRPC", "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/"]
   maps_to:
     - "[sig-node] Probing container should *not* be restarted with a GRPC liveness probe [NodeConformance]"
   given: two containers with gRPC liveness probes, one healthy and one that reports NOT_SERVING
@@ -50,6 +50,7 @@
 - id: pods/probes/a-failure-resets-the-count-of-successes
   level: must
   source: ["UP:POD-17", "UP:KUBELET-PROBE"]
+  basis: api-reference
   given: a readiness probe with a period of one second and a successThreshold of 30
   when: the probe succeeds about 20 times, fails, and then succeeds again
   then: the pod is not ready after 15 more successes, and becomes ready later

@@ -3,6 +3,7 @@
 - id: pods/image/status-says-why-it-is-missing
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE, RM-3.3-06]
+  basis: implementation
   given: a pod whose image does not exist
   when: its container is waiting with the reason ImagePullBackOff
   then: the waiting message contains the image name and the last pull error, and a Failed event names the image
@@ -21,6 +22,7 @@
 - id: pods/image/always-is-pulled-again
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
+  basis: implementation
   given: a node on which an image is already present
   when: a pod uses the image with imagePullPolicy Always
   then: the kubelet pulls the image again and records a Pulling event
@@ -30,6 +32,7 @@
 - id: pods/image/with-an-impossible-name
   level: should
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
+  basis: implementation
   given: an invalid image name
   when: a pod is created with that image
   then: its container is waiting with the reason InvalidImageName
@@ -48,6 +51,7 @@
 - id: pods/image/a-new-one-restarts-its-container
   level: must
   source: [UP:POD-06, UP:KUBELET-ACTIONS]
+  basis: implementation
   given: running pods with two containers each, one pod for each restartPolicy
   when: the image of one container is changed
   then: that container is restarted once, and the other container keeps running
@@ -57,6 +61,7 @@
 - id: pods/image/a-new-one-restarts-sidecars-and-no-init-containers
   level: must
   source: [UP:POD-06, UP:KUBELET-INIT]
+  basis: implementation
   since: "1.33"
   given: a running pod with an init container and a sidecar
   when: the images of both are changed
@@ -67,6 +72,7 @@
 - id: pods/image/a-new-one-ends-the-back-off
   level: should
   source: [UP:POD-06, UP:KUBELET-BACKOFF]
+  basis: implementation
   given: a container in CrashLoopBackOff whose back-off delay has grown to several minutes
   when: its image is changed
   then: the container is restarted without waiting for the back-off delay

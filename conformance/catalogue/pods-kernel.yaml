@@ -14,6 +14,7 @@
 - id: pods/kernel/settings-that-reach-others-are-refused
   level: must
   source: [UP:SYSCTLS, UP:KUBELET-SYSCTLS]
+  basis: implementation
   given: a node that allows no unsafe sysctls
   when: a pod that sets an unsafe sysctl is created
   then: the pod's phase becomes Failed with the reason SysctlForbidden

@@ -2,7 +2,7 @@
 
 - id: pods/resize/containers-run-on
   level: must
-  source: [UP:RESIZE-ACTION, UP:RESIZE-API]
+  source: [UP:RESIZE-ACTION, UP:RESIZE-API, "https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/"]
   since: "1.33"
   given: a running container
   when: its resource requests are increased through the resize subresource
@@ -12,7 +12,7 @@
 
 - id: pods/resize/containers-restart-that-ask-for-it
   level: must
-  source: [UP:RESIZE-ACTION]
+  source: [UP:RESIZE-ACTION, "https://kubernetes.io/docs/tasks/configure-pod-container/resize-container-resources/"]
   since: "1.33"
   given: a container with a resizePolicy of RestartContainer for memory
   when: its CPU request is increased, and then its memory request

@@ -1,6 +1,7 @@
 - id: pods/restart/a-containers-own-policy-comes-first
   level: must
   source: ["CL-01", UP:KUBELET-RESTART, UP:KUBELET-PHASE]
+  basis: api-reference
   since: "1.35"
   given: containers whose restartPolicy differs from their pod's
   when: the containers exit
@@ -11,6 +12,7 @@
 - id: pods/restart/rules-look-at-the-exit-code
   level: must
   source: ["CL-01", UP:KUBELET-RESTART]
+  basis: api-reference
   since: "1.35"
   given: containers with restartPolicyRules that match exit codes with In or NotIn
   when: the containers exit

@@ -3,6 +3,7 @@
 - id: pods/standards/refuse-what-their-level-forbids
   level: must
   source: ["PSS:LEVELS", UP:NS-13, RM-8-01]
+  basis: implementation
   since: "1.25"
   given: a namespace that enforces the baseline Pod Security level, and later the restricted level
   when: pods are created in the namespace
@@ -39,6 +40,7 @@
 - id: pods/standards/have-known-levels-and-versions
   level: must
   source: ["PSS:LABELS"]
+  basis: implementation
   since: "1.25"
   given: a namespace
   when: Pod Security labels with an invalid level or version are added to it
@@ -48,6 +50,7 @@
 - id: pods/standards/warn-of-existing-pods
   level: must
   source: ["PSS:LABELS"]
+  basis: implementation
   since: "1.25"
   given: existing pods that violate the baseline Pod Security level
   when: their namespace is labeled to enforce that level

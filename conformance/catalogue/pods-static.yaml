@@ -2,7 +2,7 @@
 
 - id: pods/static/run-from-files
   level: must
-  source: [RM-1.6-01, RM-1.6-02, UP:KUBELET-FILES, UP:KUBELET-MIRROR]
+  source: [RM-1.6-01, RM-1.6-02, UP:KUBELET-FILES, UP:KUBELET-MIRROR, "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/"]
   given: a node with a static pod directory
   when: a pod manifest is added to the directory
   then: the pod runs, and the API server has a mirror pod whose name combines the pod name and the node name
@@ -11,7 +11,7 @@
 
 - id: pods/static/follow-their-files
   level: must
-  source: [RM-1.6-01, UP:KUBELET-FILES]
+  source: [RM-1.6-01, UP:KUBELET-FILES, "https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/"]
   given: a static pod
   when: its manifest is changed and later removed
   then: the pod is replaced by one that matches the new manifest, and is deleted when the manifest is removed
@@ -30,6 +30,7 @@
 - id: pods/static/restore-their-status
   level: must
   source: [UP:POD-11, RM-1.6-02, UP:KUBELET-RESTORES]
+  basis: implementation
   given: the mirror pod of a ready static pod
   when: another client updates the pod's status to not ready
   then: the kubelet reports the pod as ready again within 30 seconds

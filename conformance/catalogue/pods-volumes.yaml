@@ -23,6 +23,7 @@
 - id: pods/volumes/refuse-writes-when-read-only
   level: must
   source: [UP:PV-20, RM-2.7-01, UP:KUBELET-MOUNTS]
+  basis: api-reference
   given: a volume mounted with readOnly
   when: the container writes to the volume
   then: the write fails
@@ -66,6 +67,7 @@
 - id: pods/volumes/wait-for-a-part-inside
   level: must
   source: ["UP:PV-20"]
+  basis: implementation
   maps_to:
     - "[sig-node] Variable Expansion should fail substituting values in a volume subpath with absolute path"
     - "[sig-node] Variable Expansion should fail substituting values in a volume subpath with backticks"
@@ -79,6 +81,7 @@
 - id: pods/volumes/have-no-parts-outside
   level: must
   source: [UP:PV-20, UP:MOUNT-RULES]
+  basis: implementation
   given: a pod with a volume mount whose subPath contains '..'
   when: the pod is created
   then: the request is rejected with 422, and the error names the subPath field
@@ -87,6 +90,7 @@
 - id: pods/volumes/are-devices-by-claims-alone
   level: must
   source: [RM-2.7-04, UP:DEVICE-RULES]
+  basis: api-reference
   given: a pod that lists an emptyDir volume in volumeDevices
   when: the pod is created
   then: the request is rejected with 422, and the error names the volumeDevices entry
@@ -95,6 +99,7 @@
 - id: pods/volumes/follow-their-config-map
   level: must
   source: [UP:CM-03, UP:CM-08, RM-2.7-05, UP:VOLUME-WRITER]
+  basis: implementation
   maps_to:
     - "[sig-storage] ConfigMap updates should be reflected in volume [NodeConformance]"
     - "[sig-storage] Projected configMap updates should be reflected in volume [NodeConformance]"
@@ -136,6 +141,7 @@
 - id: pods/volumes/evict-a-pod-that-exceeds-its-limit
   level: must
   source: [UP:PV-23, RM-2.7-01, UP:KUBELET-EMPTYDIR]
+  basis: implementation
   given: a pod with an emptyDir volume that has a sizeLimit
   when: the volume's usage exceeds the limit
   then: the pod is evicted, with a message that names the volume
@@ -145,6 +151,7 @@
 - id: pods/volumes/wait-for-what-they-are-made-from
   level: must
   source: [UP:CM-06, UP:POD-12, UP:KUBELET-VOLUMES, RM-2.1-07]
+  basis: implementation
   given: a pod with a configMap volume whose ConfigMap does not exist
   when: the pod is scheduled
   then: a FailedMount event names the missing ConfigMap, and the container starts once the ConfigMap is created
@@ -154,6 +161,7 @@
 - id: pods/volumes/are-tried-again-soon
   level: should
   source: [UP:CM-06, UP:KUBELET-VOLUMES]
+  basis: implementation
   given: a pod whose volume has just failed to mount because its ConfigMap does not exist
   when: the ConfigMap is created
   then: the kubelet retries the mount, and the container starts within a few seconds
@@ -163,6 +171,7 @@
 - id: pods/volumes/check-the-type-of-host-paths
   level: must
   source: [UP:PV-20, RM-2.7-01, UP:VOLUME-HOSTPATH]
+  basis: implementation
   given: a pod with a hostPath volume of type Directory whose path does not exist on the node
   when: the pod is scheduled
   then: a FailedMount event reports that the hostPath type check failed, and the container is not created

@@ -36,6 +36,7 @@
 - id: pods/admission/priority-comes-from-a-class
   level: must
   source: [UP:SCH-05, UP:ADMIT-PRIORITY]
+  basis: api-reference
   given: a pod with a system PriorityClass, a pod with a nonexistent PriorityClass, and a pod that sets spec.priority directly
   when: they are created
   then: the first pod gets the priority of its class, and the other two are rejected with 403
@@ -68,6 +69,7 @@
 - id: pods/resources/storage-has-a-limit
   level: must
   source: [UP:POD-04, UP:KUBELET-STORAGE]
+  basis: implementation
   given: a container with an ephemeral-storage limit, alone in one pod and next to a container with a large limit in another pod
   when: the container exceeds its limit in both pods
   then: both pods are evicted; the message cites the pod's total limit for the first pod and the container's limit for the second
@@ -117,6 +119,7 @@
 - id: pods/binding/sets-the-node-once
   level: must
   source: [UP:POD-08, RM-1.3-11, UP:POD-BINDING]
+  basis: implementation
   given: an unscheduled pod
   when: it is bound twice through the binding subresource
   then: the first binding sets spec.nodeName and the condition PodScheduled=True, and the second is rejected with 409
@@ -126,6 +129,7 @@
 - id: pods/binding/wants-a-node-as-target
   level: must
   source: [UP:POD-08, RM-1.1-03, UP:POD-BINDING-CREATE]
+  basis: implementation
   given: an unscheduled pod
   when: a Binding is created whose target is not a named Node, or whose pod does not exist
   then: the invalid target is rejected with an error that names the field, the nonexistent pod returns 404, and the pod stays unscheduled
@@ -163,6 +167,7 @@
 - id: pods/status/of-a-running-pod
   level: must
   source: [UP:POD-10, UP:POD-12, RM-2.2-02, UP:KUBELET-STATUS]
+  basis: api-reference
   maps_to:
     - "[sig-node] Pods should get a host IP [NodeConformance]"
   given: a node
@@ -174,6 +179,7 @@
 - id: pods/status/conditions
   level: must
   source: [UP:POD-11, RM-2.2-02, UP:KUBELET-READY]
+  basis: implementation
   given: a ready pod and a Succeeded pod
   when: their conditions are read
   then: PodScheduled, Initialized, ContainersReady and Ready are True for the ready pod; ContainersReady and Ready are False with the reason PodCompleted for the Succeeded pod
@@ -182,7 +188,7 @@
 
 - id: pods/status/addresses-differ
   level: must
-  source: [RM-2.2-01]
+  source: [RM-2.2-01, "https://kubernetes.io/docs/concepts/services-networking/"]
   given: a node
   when: three pods run on the node
   then: each pod has a different podIP
@@ -248,6 +254,7 @@
 - id: pods/sharing/not-with-pod-and-node-at-once
   level: must
   source: [UP:POD-37, UP:POD-38, UP:POD-RULES]
+  basis: api-reference
   given: a pod that sets both hostPID and shareProcessNamespace
   when: the pod is created
   then: the request is rejected with 422, and the error names shareProcessNamespace
@@ -283,6 +290,7 @@
 - id: pods/status/is-restored
   level: must
   source: [UP:POD-11, UP:KUBELET-RESTORES]
+  basis: implementation
   given: a ready pod
   when: another client updates the pod's status to not ready
   then: the kubelet reports the pod as ready again within 30 seconds
@@ -343,6 +351,7 @@
 - id: pods/restart/keeps-the-last-state
   level: must
   source: [UP:POD-12, RM-2.2-03, UP:KUBELET-STATES]
+  basis: api-reference
   maps_to:
     - "[sig-node] Kubelet when scheduling a busybox command that always fails in a pod should be possible to delete [NodeConformance]"
     - "[sig-node] Kubelet when scheduling a busybox command that always fails in a pod should have an terminated reason [NodeConformance]"
@@ -364,6 +373,7 @@
 - id: pods/restart/a-wait-is-told-in-an-event
   level: should
   source: [UP:POD-13, UP:KUBELET-BACKOFF, RM-3.3-05]
+  basis: implementation
   since: "1.26"
   given: a container that fails immediately
   when: the kubelet delays its restart
@@ -408,6 +418,7 @@
 - id: pods/init/success-is-told-after-a-failure
   level: must
   source: [UP:POD-14, UP:POD-12, UP:KUBELET-STATES]
+  basis: implementation
   given: an init container that fails on its first run
   when: it succeeds after a restart, and the pod becomes ready
   then: the init container's state is terminated with the reason Completed
@@ -427,6 +438,7 @@
 - id: pods/sidecar/holds-no-restart-back
   level: must
   source: [UP:POD-15, UP:POD-13, UP:KUBELET-INIT]
+  basis: implementation
   since: "1.29"
   given: a pod whose sidecar crashes repeatedly
   when: the app container exits while the sidecar is in back-off
@@ -446,6 +458,7 @@
 - id: pods/image/that-cannot-be-pulled
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
+  basis: implementation
   given: an image that does not exist
   when: a pod is created with that image
   then: the pod stays Pending, its container is waiting with the reason ImagePullBackOff, and a Failed event is recorded
@@ -464,6 +477,7 @@
 - id: pods/image/trouble-delays-no-restart
   level: must
   source: [UP:POD-13, UP:POD-12, UP:KUBELET-BACKOFF]
+  basis: implementation
   given: a container that was in ImagePullBackOff until its image was corrected
   when: the container runs and fails
   then: its first restart happens without a back-off delay
@@ -473,6 +487,7 @@
 - id: pods/image/never-pulled
   level: must
   source: [UP:POD-12, RM-2.1-05, UP:KUBELET-IMAGE]
+  basis: implementation
   given: an image that is not present on the node
   when: a pod uses the image with imagePullPolicy Never
   then: the pod stays Pending, and its container is waiting with the reason ErrImageNeverPull
@@ -482,6 +497,7 @@
 - id: pods/deadline/ends-the-pod
   level: must
   source: [UP:POD-22, UP:KUBELET-DEADLINE]
+  basis: implementation
   maps_to:
     - "[sig-node] Pods should allow activeDeadlineSeconds to be updated [NodeConformance]"
   given: a pod with activeDeadlineSeconds
@@ -533,6 +549,7 @@
 - id: pods/probes/liveness-failure-restarts
   level: must
   source: [UP:POD-16, RM-2.1-06, UP:KUBELET-PROBE, UP:KUBELET-ACTIONS]
+  basis: implementation
   maps_to:
     - "[sig-node] Probing container should *not* be restarted with a exec \"cat /tmp/health\" liveness probe [NodeConformance]"
     - "[sig-node] Probing container should be restarted with a exec \"cat /tmp/health\" liveness probe [NodeConformance]"
@@ -626,6 +643,7 @@
 - id: pods/deletion/a-later-one-can-only-shorten
   level: must
   source: [UP:POD-19, UP:GRACE]
+  basis: api-reference
   given: a terminating pod
   when: it is deleted again, first with a longer and then with a shorter grace period
   then: only the shorter grace period changes deletionGracePeriodSeconds
@@ -635,6 +653,7 @@
 - id: pods/deletion/a-shorter-period-ends-the-pod-sooner
   level: should
   source: [UP:POD-19, UP:GRACE]
+  basis: implementation
   given: a terminating pod that ignores SIGTERM and has a long grace period
   when: it is deleted again with a short grace period
   then: the pod is removed after the short grace period
@@ -653,6 +672,7 @@
 - id: pods/deletion/of-a-pod-without-node-is-at-once
   level: must
   source: [UP:POD-19, UP:POD-GRACE]
+  basis: implementation
   given: an unscheduled pod
   when: it is deleted
   then: the pod is removed from the API immediately
@@ -661,6 +681,7 @@
 - id: pods/deletion/of-an-ended-pod-is-at-once
   level: must
   source: [UP:POD-19, UP:POD-GRACE]
+  basis: implementation
   given: a pod in the Succeeded phase
   when: it is deleted
   then: the pod is removed from the API immediately
@@ -719,6 +740,7 @@
 - id: pods/environment/waits-for-what-it-refers-to
   level: must
   source: [UP:CM-06, UP:POD-12, UP:POD-23, UP:KUBELET-ENV]
+  basis: implementation
   given: a pod with an environment variable that references a nonexistent ConfigMap
   when: the pod is scheduled
   then: its container is waiting with the reason CreateContainerConfigError, and starts once the ConfigMap is created
@@ -737,6 +759,7 @@
 - id: pods/environment/shows-fields-and-resources
   level: must
   source: [UP:POD-25, UP:KUBELET-ENV]
+  basis: implementation
   given: environment variables with a fieldRef to the pod's name and a label, and a resourceFieldRef to the container's limits
   when: the container starts
   then: the variables contain the name, the label value and the limits, rounded up to the divisor
@@ -773,6 +796,7 @@
 - id: pods/security/what-must-not-be-root-waits
   level: must
   source: [UP:POD-32, UP:KUBELET-ROOT]
+  basis: implementation
   given: a container with runAsNonRoot true and runAsUser 0
   when: the pod is created
   then: the container does not start and is waiting with the reason CreateContainerConfigError
@@ -814,6 +838,7 @@
 - id: pods/exec/needs-a-container-of-the-pod
   level: must
   source: [UP:POD-30, UP:POD-EXEC]
+  basis: implementation
   given: a pod with two containers
   when: an exec request has no container name, or names a container that does not exist
   then: the request is rejected with 400 and a message that gives the reason
@@ -823,6 +848,7 @@
 - id: pods/exec/needs-permission-of-its-own
   level: must
   source: [UP:POD-30]
+  basis: implementation
   given: a user who is only allowed to get pods
   when: the user sends an exec request for a pod
   then: the request is rejected with 403, and the message names pods/exec
@@ -841,6 +867,7 @@
 - id: pods/events/are-listed-as-they-happened
   level: should
   source: [UP:POD-40, UP:EV-09]
+  basis: implementation
   given: a container that has just started
   when: the events for its pod are listed
   then: the Pulled, Created and Started events are returned in that order
@@ -850,6 +877,7 @@
 - id: pods/events/are-told-again-when-they-were-lost
   level: should
   source: [UP:POD-09]
+  basis: implementation
   given: a kubelet whose requests to the API server are being dropped
   when: the kubelet starts a container
   then: the Pulled and Started events are recorded once connectivity is restored

@@ -21,6 +21,7 @@
 - id: scheduling/preemption/nobody-else-while-victims-end
   level: must
   source: [UP:SCH-05, UP:SCH-PREEMPT-MAY]
+  basis: implementation
   given: a pending pod whose preemption victim is still terminating
   when: the scheduler retries the pending pod
   then: the pod stays unschedulable, and no additional pod is preempted
@@ -30,6 +31,7 @@
 - id: scheduling/preemption/tells-whom-it-was-for
   level: must
   source: [RM-2.10-01, UP:SCH-EVICT]
+  basis: implementation
   since: "1.33"
   maps_to:
     - "[sig-scheduling] SchedulerPreemption validates pod disruption condition is added to the preempted pod [Serial]"
@@ -89,6 +91,7 @@
 - id: scheduling/fit/counts-further-resources
   level: must
   source: [UP:SCH-01, RM-1.3-03, UP:SCH-FIT]
+  basis: implementation
   given: a node with two units of an extended resource
   when: three pods that each request one unit are created for that node
   then: two pods are scheduled, and the third is unschedulable with a message that names the resource
@@ -125,6 +128,7 @@
 - id: scheduling/extenders/leave-out-nodes
   level: must
   source: [RM-1.3-08, UP:SCH-EXTENDER]
+  basis: api-reference
   given: a scheduler with a filter extender that accepts only one of three nodes
   when: pods are created for that scheduler
   then: all of them are scheduled on the accepted node
@@ -134,6 +138,7 @@
 - id: scheduling/extenders/prefer-nodes
   level: must
   source: [RM-1.3-08, UP:SCH-EXTENDER]
+  basis: api-reference
   given: a scheduler with a prioritize extender that gives the higher score to the more allocated of two nodes
   when: a pod is created for that scheduler
   then: the pod is scheduled on the node that the extender prefers
@@ -180,7 +185,7 @@
 
 - id: scheduling/volumes/limits-apply-to-each-driver
   level: must
-  source: [UP:SCH-VOLUME-LIMIT]
+  source: [UP:SCH-VOLUME-LIMIT, "https://kubernetes.io/docs/concepts/storage/storage-limits/"]
   given: a node whose CSINode limits each of two drivers to one volume
   when: pods with volumes of these drivers are created for the node
   then: one pod for each driver is scheduled, and a third pod is unschedulable

@@ -59,6 +59,7 @@
 - id: scheduling/neighbours/all-terms-hold-in-their-topology
   level: must
   source: ["UP:SCH-03", "UP:SCH-NEIGHBOURS"]
+  basis: implementation
   given: two nodes in one rack, one of which has a pod, and a node without a rack label
   when: pods combine terms about that pod with different topology keys
   then: every term must hold, and the node without the label satisfies anti-affinity but not affinity
@@ -96,6 +97,7 @@
 - id: scheduling/spread/ignores-terminating-and-foreign-pods
   level: must
   source: ["UP:SCH-04", "UP:SCH-SPREAD"]
+  basis: implementation
   given: a domain whose matching pods are terminating or in another namespace, and an empty domain
   when: a pod with maxSkew 1 only fits in the first domain
   then: it is scheduled
@@ -150,6 +152,7 @@
 - id: scheduling/spread/counts-nodes-with-tolerated-taints
   level: must
   source: ["UP:SCH-04", "UP:SCH-SPREAD"]
+  basis: implementation
   since: "1.26"
   given: a domain with one matching pod, and an empty domain whose node is too small and has NoSchedule and
     PreferNoSchedule taints

@@ -3,6 +3,7 @@
 - id: scheduling/priority/comes-with-the-class
   level: must
   source: ["CL-07", UP:ADMIT-PRIORITY]
+  basis: implementation
   maps_to:
     - "[sig-scheduling] SchedulerPreemption PriorityClass endpoints verify PriorityClass endpoints can be operated with different HTTP methods [Serial]"
   given: a PriorityClass with a value and a preemptionPolicy
@@ -13,6 +14,7 @@
 - id: scheduling/priority/has-classes-of-the-system
   level: must
   source: ["CL-07", UP:PRIORITY-SYSTEM]
+  basis: implementation
   given: a cluster
   when: the built-in PriorityClasses are read, and one is deleted with dryRun
   then: system-cluster-critical and system-node-critical have their documented values, and the deletion is rejected with 403

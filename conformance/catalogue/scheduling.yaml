@@ -3,6 +3,7 @@
 - id: scheduling/assign/picks-up-pods-without-node
   level: must
   source: [RM-1.3-01, UP:POD-08, UP:SCH-BIND]
+  basis: implementation
   given: a ready node
   when: a pod without spec.nodeName is created
   then: the pod is bound to a node, its PodScheduled condition is True, and a Scheduled event is recorded
@@ -20,7 +21,7 @@
 
 - id: scheduling/instances/one-works-at-a-time
   level: must
-  source: [RM-1.3-17]
+  source: [RM-1.3-17, "https://kubernetes.io/docs/concepts/architecture/leases/"]
   given: two scheduler instances with leader election enabled
   when: the leader is stopped
   then: the other instance acquires the Lease and schedules new pods
@@ -49,6 +50,7 @@
 - id: scheduling/fit/counts-nodes-by-reason
   level: must
   source: [RM-1.3-13, UP:POD-09, UP:SCH-MESSAGE, UP:SCH-FAIL]
+  basis: implementation
   maps_to:
     - "[sig-scheduling] SchedulerPredicates validates resource limits of pods that are allowed to run [Serial]"
   given: a cluster in which no node has enough free resources for a pod
@@ -60,6 +62,7 @@
 - id: scheduling/fit/fills-a-node-to-the-brim-and-no-further
   level: must
   source: [UP:SCH-01, UP:SCH-07, RM-1.3-03, UP:SCH-FIT]
+  basis: implementation
   maps_to:
     - "[sig-scheduling] SchedulerPredicates validates resource limits of pods that are allowed to run [Serial]"
   given: a node with enough CPU for four pods
@@ -71,6 +74,7 @@
 - id: scheduling/fit/counts-memory-and-number-of-pods
   level: must
   source: [UP:SCH-01, RM-1.3-03, UP:SCH-FIT]
+  basis: implementation
   given: a node with 1Gi of memory and a limit of two pods
   when: pods are created that would exceed the memory or the pod limit
   then: those pods are unschedulable with the message Insufficient memory or Too many pods
@@ -80,6 +84,7 @@
 - id: scheduling/fit/limits-stand-in-for-requests
   level: must
   source: [RM-1.3-03, UP:POD-04, UP:POD-REQUESTS, UP:SCH-FIT]
+  basis: implementation
   given: a node with enough CPU for one pod
   when: two pods with a CPU limit and no CPU request are created for that node
   then: one pod is scheduled, and the other is unschedulable with the message Insufficient cpu
@@ -185,6 +190,7 @@
 - id: scheduling/neighbours/a-pod-is-kept-away-by-those-that-avoid-it
   level: must
   source: [UP:SCH-03, RM-1.3-05, UP:SCH-06, UP:SCH-NEIGHBOURS]
+  basis: implementation
   given: a node that runs a pod with required anti-affinity to pods with a certain label
   when: a pod with that label is created for the node
   then: the new pod is unschedulable because of the existing pod's anti-affinity, and is scheduled once the existing pod is deleted
@@ -257,6 +263,7 @@
 - id: scheduling/spread/replicas-go-to-different-nodes
   level: must
   source: [KC-05, RM-1.3-07, UP:SCH-SPREAD-DEFAULT]
+  basis: implementation
   since: "1.24"
   given: three nodes, two of which already run a pod
   when: a ReplicaSet with six small replicas and no topology spread constraints is created
@@ -393,6 +400,7 @@
 - id: scheduling/fit/counts-init-containers-and-sidecars
   level: must
   source: [UP:SCH-01, "UP:POD-SUM"]
+  basis: implementation
   since: "1.29"
   given: a pod that requests most of its node's CPU, either in an init container or in a sidecar and an app container combined
   when: another pod requests CPU that would be free only if the init container or sidecar were not counted
@@ -403,6 +411,7 @@
 - id: scheduling/fit/takes-a-pod-at-its-word
   level: should
   source: ["UP:POD-WHOLE"]
+  basis: implementation
   since: "1.34"
   given: a pod with no container requests whose pod-level spec.resources requests most of its node's CPU
   when: another pod requests more CPU than is left on the node
@@ -413,6 +422,7 @@
 - id: scheduling/fit/minds-the-host-ports-of-sidecars
   level: must
   source: [UP:SCH-02, "UP:SCH-PORTS"]
+  basis: implementation
   since: "1.29"
   given: a pod whose sidecar uses a hostPort
   when: another pod requests the same hostPort on that node

@@ -3,6 +3,7 @@
 - id: services/node-port/follows-the-name-of-its-port
   level: must
   source: ["UP:SVC-06", "UP:SERVICE-PATCH"]
+  basis: implementation
   since: "1.23"
   given: a NodePort Service with two ports
   when: an update swaps their names and omits the node ports, or gives one the node port of the other
@@ -12,6 +13,7 @@
 - id: services/node-port/stays-allocated-while-the-service-has-it
   level: must
   source: ["UP:SVC-06", "UP:SVC-ALLOC"]
+  basis: implementation
   since: "1.23"
   given: a Service whose two ports share a node port
   when: updates are dry runs or fail, one port is removed, and a finalizer delays the deletion

@@ -21,6 +21,7 @@
 - id: services/slices/follow-edits-of-the-service-labels
   level: must
   source: ["https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/"]
+  basis: implementation
   given: a headless Service with a pod
   when: its labels are added, changed and removed
   then: its EndpointSlices and Endpoints have the same labels, and the headless label
@@ -30,6 +31,7 @@
 - id: services/slices/treat-a-shared-pod-by-the-settings-of-each-service
   level: must
   source: ["https://kubernetes.io/docs/concepts/services-networking/service/"]
+  basis: implementation
   since: "1.22"
   given: two Services that select one pod, whose subdomain names the first
   when: the pod becomes unready, the first turns publishNotReadyAddresses on and off, and the pod's IP changes
@@ -41,6 +43,7 @@
 - id: services/slices/lose-hints-that-are-no-longer-wanted
   level: must
   source: ["https://kubernetes.io/docs/concepts/services-networking/service/"]
+  basis: implementation
   since: "1.34"
   given: a Service with trafficDistribution PreferSameNode
   when: it changes to PreferSameZone and is then removed

@@ -77,6 +77,7 @@
 - id: services/dns/pods-have-names
   level: should
   source: [UP:SVC-22]
+  basis: implementation
   given: a namespace
   when: a pod DNS name such as 10-244-3-7.NAMESPACE.pod.cluster.local is resolved
   then: the lookup returns the IP address in the name, or NXDOMAIN if the namespace does not exist

@@ -3,6 +3,7 @@
 - id: services/dual-stack/nodes-have-both-families
   level: must
   source: [UP:DUAL-STACK-NODES]
+  basis: implementation
   given: a cluster with an IPv4 and an IPv6 pod CIDR
   when: its nodes have registered
   then: each node has a unique pod CIDR and an InternalIP address in each IP family
@@ -66,6 +67,7 @@
 - id: services/dual-stack/an-address-of-either-family-is-given-once
   level: must
   source: [UP:SVC-08, UP:SERVICE-IPS]
+  basis: implementation
   given: a dual-stack Service with two cluster IPs
   when: other Services request one of those IPs, or an IP outside every service range
   then: they are rejected with 422; after the Service is deleted, another Service can request both IPs, and its ipFamilies are derived from them
@@ -75,6 +77,7 @@
 - id: services/dual-stack/a-service-can-gain-the-second-family
   level: must
   source: [UP:SVC-08, UP:SERVICE-FAMILIES]
+  basis: implementation
   given: a single-stack Service in a dual-stack cluster
   when: its ipFamilyPolicy is changed to PreferDualStack, and it is then replaced by a manifest without clusterIPs or ipFamilyPolicy
   then: the Service keeps its cluster IP, gains one from the other family, and keeps both after the replacement
@@ -93,6 +96,7 @@
 - id: services/dual-stack/families-do-not-change-by-accident
   level: must
   source: [UP:SVC-08, UP:SERVICE-FAMILIES]
+  basis: implementation
   given: a Service with ipFamilyPolicy RequireDualStack
   when: an entry is removed from ipFamilies or clusterIPs without changing the policy, or the primary family is changed
   then: each update is rejected with 422

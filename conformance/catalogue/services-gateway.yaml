@@ -22,6 +22,7 @@
 - id: services/gateway/keeps-its-address-over-a-restart
   level: should
   source: [UP:GATEWAY-API-GATEWAY]
+  basis: implementation
   given: two Gateways that each have an address
   when: the older Gateway is deleted while the controller is down
   then: after the controller restarts, the remaining Gateway keeps its address and serves requests on it
@@ -130,6 +131,7 @@
 - id: services/gateway/serves-again-after-the-kinds-are-reinstalled
   level: should
   source: [UP:GATEWAY-API-GATEWAY]
+  basis: implementation
   given: a Gateway that is serving requests
   when: the Gateway API CRDs are deleted and reinstalled, and a new Gateway and HTTPRoute are created
   then: the old Gateway's port is closed, and the new Gateway and route are served

@@ -30,6 +30,7 @@
 - id: services/ingress/implementation-specific-path-matches-itself
   level: should
   source: [UP:ING-09, RM-2.5-01]
+  basis: implementation
   given: an Ingress with a literal path of pathType ImplementationSpecific
   when: requests are sent for that path and for an unrelated path
   then: the configured path reaches the backend, and the unrelated path returns 404
@@ -39,6 +40,7 @@
 - id: services/ingress/routes-by-host
   level: must
   source: [UP:ING-10, UP:INGRESS-CONFORMANCE, RM-1.2-12, RM-2.5-01]
+  basis: implementation
   given: an Ingress with rules for two hosts and a rule without a host
   when: requests are sent for those hosts, also in mixed case and with a port, and for other hosts
   then: each configured host reaches its own backend, and other hosts match only the rule without a host
@@ -48,6 +50,7 @@
 - id: services/ingress/wildcard-covers-one-label
   level: must
   source: [UP:ING-10, UP:INGRESS-CONFORMANCE]
+  basis: implementation
   given: an Ingress with a wildcard host and an exact host that the wildcard covers
   when: requests are sent for hostnames with zero, one or two DNS labels in place of the wildcard
   then: the wildcard matches exactly one label, and the exact host takes precedence
@@ -75,6 +78,7 @@
 - id: services/ingress/finds-the-port-by-name-or-number
   level: must
   source: [UP:INGRESS, UP:ING-02]
+  basis: implementation
   given: an Ingress whose backends refer to a Service port by name, by number, and by the number of its targetPort
   when: the Service is created afterwards, with two ports that map to different target ports
   then: the port name and the port number both reach the pod, and the targetPort number does not
@@ -129,6 +133,7 @@
 - id: services/ingress/loses-no-request-in-a-rollout
   level: should
   source: [UP:INGRESS, RM-2.3-09]
+  basis: implementation
   given: an Ingress for a Deployment whose pods have a readiness probe
   when: GET requests are sent until a rolling update has replaced all pods
   then: every request is served by a pod
@@ -138,6 +143,7 @@
 - id: services/ingress/chooses-the-certificate-by-server-name
   level: must
   source: [UP:ING-11, UP:INGRESS-CONFORMANCE, RM-2.5-01]
+  basis: implementation
   given: an Ingress with TLS Secrets for an exact host and a wildcard host, and a TLS entry whose Secret does not exist
   when: clients connect to those hosts over HTTPS
   then: each client is presented with a valid certificate for its host, and the missing Secret does not affect the other hosts
@@ -147,6 +153,7 @@
 - id: services/ingress/takes-up-a-renewed-certificate
   level: should
   source: [UP:ING-11]
+  basis: implementation
   given: an Ingress with a TLS Secret
   when: the certificate in the Secret is replaced
   then: new connections are served with the new certificate
@@ -165,6 +172,7 @@
 - id: services/ingress/leaves-other-classes-alone
   level: must
   source: [UP:INGRESS, UP:INGRESS-CONFORMANCE, RM-2.5-01]
+  basis: implementation
   given: Ingresses that select another controller's IngressClass by ingressClassName or by annotation, and an Ingress whose class does not exist
   when: the controller serves an Ingress of the default class
   then: the other Ingresses get no address in their status, and requests for their hosts return 404
@@ -174,6 +182,7 @@
 - id: services/ingress/has-an-address-while-it-is-served
   level: should
   source: [UP:INGRESS, UP:INGRESS-CONFORMANCE]
+  basis: implementation
   given: an Ingress that serves requests on the address in its status
   when: its ingressClassName is changed to a nonexistent class
   then: the address is removed from its status, and requests for its host return 404
@@ -183,6 +192,7 @@
 - id: services/ingress/gets-the-default-class
   level: must
   source: [UP:ING-04]
+  basis: implementation
   given: an IngressClass that is marked as the default
   when: Ingresses are created with no class, with an ingressClassName, and with the kubernetes.io/ingress.class annotation
   then: only the Ingress with no class is assigned the default class
@@ -201,6 +211,7 @@
 - id: services/ingress/class-annotation-must-agree-with-the-field
   level: must
   source: [UP:ING-04]
+  basis: implementation
   given: Ingresses with the annotation kubernetes.io/ingress.class
   when: they are created with a matching ingressClassName, a different one, or none
   then: the first is accepted, the second is rejected with 422, and the third is accepted with a deprecation warning

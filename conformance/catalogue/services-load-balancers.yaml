@@ -128,6 +128,7 @@
 - id: services/balancing/an-algorithm-changes-the-mode-of-the-address
   level: must
   source: [RM-2.4-01, "UP:SVC-23"]
+  basis: roadmap
   given: a Service of type LoadBalancer
   when: the load-balancing algorithm annotation is added and later removed
   then: the Service keeps its external address, and the address's ipMode changes to Proxy and back to VIP

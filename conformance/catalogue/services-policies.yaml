@@ -57,6 +57,7 @@
 - id: services/policies/allow-what-is-behind-a-service
   level: must
   source: [UP:NETWORK-POLICIES]
+  basis: implementation
   given: a Service whose port differs from its targetPort, and a NetworkPolicy that allows egress to the backend pods on the target port
   when: a pod that the policy selects connects to the Service
   then: the connection reaches the backend pod

@@ -3,6 +3,7 @@
 - id: services/slices/edits-of-mirrored-ones-are-undone
   level: must
   source: ["UP:EPS-08", "https://github.com/kubernetes/kubernetes/pull/124131"]
+  basis: implementation
   given: an EndpointSlice that mirrors the Endpoints of a Service without a selector
   when: a client changes its address
   then: the address of the Endpoints is restored

@@ -68,6 +68,7 @@
 - id: services/endpoints/hold-a-thousand-addresses
   level: must
   source: [UP:EP-02]
+  basis: implementation
   given: a Service
   when: 1001 ready pods match its selector, and one of them is later deleted
   then: its Endpoints object is truncated to 1000 addresses, and has the annotation endpoints.kubernetes.io/over-capacity until the pod is deleted

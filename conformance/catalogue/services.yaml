@@ -36,6 +36,7 @@
 - id: services/address/is-immutable
   level: must
   source: [UP:SVC-03, UP:SERVICE-UPDATE, UP:SERVICE-PATCH]
+  basis: implementation
   given: a Service with a clusterIP
   when: one update changes the clusterIP, and another update omits it
   then: the change is rejected with 422, and the update that omits the clusterIP keeps the existing value
@@ -60,6 +61,7 @@
 - id: services/address/lies-in-the-range
   level: must
   source: [UP:SVC-02, UP:SERVICE-IPS]
+  basis: implementation
   given: a Service whose clusterIP is outside the service IP range or is not a valid IP address
   when: the Service is created
   then: the request is rejected with 422, and the error names spec.clusterIPs
@@ -68,6 +70,7 @@
 - id: services/headless/has-no-address
   level: must
   source: [UP:SVC-04, RM-2.4-02, UP:SERVICE-RULES]
+  basis: implementation
   given: Service manifests with clusterIP None
   when: the Services are created
   then: clusterIP stays None, ports are optional, and a headless Service of type NodePort is rejected with 422
@@ -108,6 +111,7 @@
 - id: services/node-port/stays-on-update
   level: must
   source: [UP:SVC-06, UP:SERVICE-PATCH]
+  basis: implementation
   given: a NodePort Service
   when: an update omits its nodePort
   then: the Service keeps its node port
@@ -124,6 +128,7 @@
 - id: services/default/leads-to-the-apiserver
   level: must
   source: [UP:SVC-11, UP:SERVICE-KUBERNETES]
+  basis: implementation
   maps_to:
     - "[sig-network] API Server should have Endpoints and EndpointSlices pointing to API Server"
     - "[sig-network] API Server should provide secure master service"
@@ -185,6 +190,7 @@
 - id: services/slices/leave-out-ended-pods
   level: must
   source: [UP:EPS-03, UP:SLICES-SYNC]
+  basis: implementation
   given: a Service with two pods
   when: one pod reaches the Succeeded phase
   then: that pod is removed from the Service's EndpointSlices, and the other pod stays listed
@@ -205,6 +211,7 @@
 - id: services/slices/resolve-named-ports-pod-by-pod
   level: must
   source: [UP:EPS-05, RM-2.3-02, UP:EPS-PORT]
+  basis: implementation
   maps_to:
     - "[sig-network] EndpointSlice should create Endpoints and EndpointSlices for Pods matching a Service"
     - "[sig-network] Services should serve multiport endpoints from pods"
@@ -246,6 +253,7 @@
 - id: services/slices/of-a-service-without-pods
   level: should
   source: [UP:EPS-06, UP:SLICES-SYNC]
+  basis: implementation
   maps_to:
     - "[sig-network] EndpointSlice should create and delete EndpointSlices for a Service with a selector that matches no pods"
     - "[sig-network] EndpointsController should create and delete Endpoints for a Service with a selector that matches no pods"
@@ -269,6 +277,7 @@
 - id: services/slices/edits-are-undone
   level: must
   source: [UP:EPS-08, UP:SLICES-WATCH]
+  basis: implementation
   maps_to:
     - "[sig-network] EndpointSlice should create Endpoints and EndpointSlices for Pods matching a Service"
   given: a Service with an EndpointSlice
@@ -280,6 +289,7 @@
 - id: services/endpoints/list-ready-and-unready-pods
   level: must
   source: [UP:EP-01, RM-1.2-11, UP:ENDPOINTS-SYNC]
+  basis: api-reference
   maps_to:
     - "[sig-network] EndpointsController should create Endpoints for Pods matching a Service"
   given: a Service with one ready pod and one unready pod
@@ -300,6 +310,7 @@
 - id: services/endpoints/edits-are-undone
   level: must
   source: [UP:EP-01, RM-2.4-03, UP:ENDPOINTS-SYNC, UP:ENDPOINTS-WATCH]
+  basis: implementation
   given: the Endpoints of a Service with a selector
   when: a client overwrites them, another matching pod becomes ready, and the Endpoints are then deleted
   then: the controller restores the addresses of the Service's pods, and recreates the Endpoints after the deletion
@@ -320,6 +331,7 @@
 - id: services/traffic/is-refused-without-pods
   level: must
   source: [UP:SVC-14, RM-2.3-06, UP:PROXY-SYNC]
+  basis: implementation
   given: a Service without endpoints
   when: a client pod connects to its cluster IP
   then: the connection fails immediately instead of timing out
@@ -434,6 +446,7 @@
 - id: services/traffic/the-external-policy-is-not-for-the-clusters-own
   level: must
   source: [UP:SVC-15, "UP:PROXY-LOCAL"]
+  basis: implementation
   given: a Service of type NodePort with externalTrafficPolicy Local and one pod
   when: on a node without that pod, a regular pod and a hostNetwork pod connect to the node port on their own node
   then: both clients reach the backend pod, because the policy applies only to external traffic
@@ -443,6 +456,7 @@
 - id: services/node-port/is-one-for-both-protocols
   level: must
   source: [UP:SVC-06, "UP:SVC-ALLOC"]
+  basis: implementation
   given: a Service of type NodePort with the same port number for TCP and UDP
   when: the Service is created
   then: both ports are assigned the same node port
@@ -451,6 +465,7 @@
 - id: services/address/comes-back-after-a-refusal
   level: must
   source: [UP:SVC-02, "UP:SVC-ALLOC"]
+  basis: implementation
   given: an unallocated cluster IP, and a node port that is in use
   when: a Service that requests both is rejected, and another Service then requests the same cluster IP
   then: the second Service is allocated the cluster IP
@@ -459,6 +474,7 @@
 - id: services/slices/ports-are-of-their-protocol
   level: must
   source: [UP:EPS-05, "UP:EPS-PORT"]
+  basis: implementation
   given: a Service with a UDP port that has a named targetPort
   when: it selects two pods that define a port with that name, one for UDP and one for TCP
   then: the UDP pod is listed with its port number, and the TCP pod is listed without a port
@@ -468,6 +484,7 @@
 - id: services/slices/know-the-ports-of-sidecars
   level: must
   source: [UP:EPS-05, "UP:EPS-PORT"]
+  basis: implementation
   since: "1.29"
   given: a Service with a named targetPort
   when: it selects a pod whose sidecar defines a port with that name

@@ -29,6 +29,7 @@
 - id: storage/claim/of-each-ephemeral-volume-is-restored
   level: must
   source: ["https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/"]
+  basis: implementation
   since: "1.23"
   given: a pending pod with an ordinary volume and two ephemeral volumes
   when: the claim of the last one is deleted

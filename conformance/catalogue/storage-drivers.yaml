@@ -84,6 +84,7 @@
 - id: storage/claim/waits-for-whoever-lets-its-volume-grow
   level: must
   source: [UP:PV-14]
+  basis: implementation
   given: a PersistentVolumeClaim for a CSI volume whose storage request has been increased
   when: the PersistentVolume is expanded, but its file system is not
   then: the claim gets an ExternalExpanding event, and its status.capacity keeps the old size
@@ -111,6 +112,7 @@
 - id: storage/volume/is-deleted-by-whoever-made-it
   level: must
   source: [UP:PV-PROVISIONER, UP:PV-09]
+  basis: implementation
   given: a CSI PersistentVolume with the reclaim policy Delete, bound to a claim
   when: the claim is deleted while the driver's provisioner is not running
   then: the volume's phase stays Released and does not become Failed
@@ -173,6 +175,7 @@
 - id: storage/driver/volume-may-be-a-part-of-its-pod
   level: must
   source: [UP:CSI-EPHEMERAL]
+  basis: implementation
   since: "1.25"
   given: a CSIDriver whose volumeLifecycleModes includes Ephemeral
   when: a pod uses an inline CSI volume of that driver

@@ -3,6 +3,7 @@
 - id: storage/claim/gets-the-smallest-volume-that-fits
   level: must
   source: [UP:PV-04, RM-1.2-14, RM-1.2-21]
+  basis: implementation
   given: PersistentVolumes of different sizes
   when: a PersistentVolumeClaim requests a size between two of them
   then: the claim is bound to the smallest volume that is large enough; both are Bound and refer to each other
@@ -19,6 +20,7 @@
 - id: storage/claim/can-name-its-volume
   level: must
   source: [UP:PV-BOUND-BEFORE, UP:PV-06]
+  basis: implementation
   given: a small and a large PersistentVolume
   when: one claim sets volumeName to the large volume, and another sets it to a volume that is too small
   then: the first claim is bound to the large volume, and the second stays unbound with a VolumeMismatch event
@@ -43,6 +45,7 @@
 - id: storage/claim/keeps-its-volume
   level: must
   source: [UP:PV-05]
+  basis: implementation
   given: a PersistentVolumeClaim that is bound to a PersistentVolume
   when: a client removes the volume's claimRef
   then: the claimRef is restored
@@ -51,6 +54,7 @@
 - id: storage/claim/says-why-it-has-no-volume
   level: must
   source: [UP:PV-18, RM-2.7-06, RM-2.7-07]
+  basis: implementation
   given: PersistentVolumeClaims with no StorageClass, with a nonexistent class, and with a class whose provisioner is not running
   when: no PersistentVolume matches them
   then: the claims stay Pending and get FailedBinding, ProvisioningFailed and ExternalProvisioning events respectively
@@ -68,6 +72,7 @@
 - id: storage/claim/keeps-its-spec
   level: must
   source: [UP:PV-03, RM-3.3-03]
+  basis: implementation
   given: a PersistentVolumeClaim
   when: its storageClassName or accessModes are changed
   then: the update is rejected with 422
@@ -94,6 +99,7 @@
 - id: storage/claim/is-not-held-by-a-pod-without-a-node
   level: must
   source: [UP:PV-10]
+  basis: implementation
   given: an unbound PersistentVolumeClaim, and an unscheduled pod that is waiting for it
   when: the claim is deleted
   then: the claim is removed even though the pod still exists
@@ -121,6 +127,7 @@
 - id: storage/claim/of-another-is-no-ephemeral-volume
   level: must
   source: [UP:EPHEMERAL, UP:EPHEMERAL-CONTROLLER]
+  basis: implementation
   since: "1.23"
   given: an unrelated PersistentVolumeClaim that has the name a pod's generic ephemeral volume would use
   when: the pod is created
@@ -131,6 +138,7 @@
 - id: storage/claim/waits-for-its-first-consumer
   level: must
   source: [UP:PV-07, UP:PV-08, RM-2.7-03]
+  basis: implementation
   given: a StorageClass with volumeBindingMode WaitForFirstConsumer
   when: a PersistentVolumeClaim of that class is created
   then: the claim stays Pending with a WaitForFirstConsumer event until a pod uses it, and is then bound to a volume on the pod's node
@@ -157,7 +165,7 @@
 
 - id: storage/volume/keeps-files-from-pod-to-pod
   level: must
-  source: [RM-1.2-20, RM-1.2-21]
+  source: [RM-1.2-20, RM-1.2-21, "https://kubernetes.io/docs/concepts/storage/persistent-volumes/"]
   given: a file that a pod wrote to a PersistentVolume
   when: the pod is deleted, and a new pod uses the same claim
   then: the new pod can read the file
@@ -167,6 +175,7 @@
 - id: storage/volume/can-be-a-raw-device
   level: must
   source: [RM-2.7-04, UP:PV-04]
+  basis: implementation
   given: a PersistentVolume with volumeMode Block, and claims with volumeMode Filesystem and Block
   when: two pods use the bound claim as a block device, and a third pod mounts it as a file system
   then: only the Block claim is bound; one pod reads the data that the other wrote to the device, and the mount fails with a FailedMount event
@@ -200,7 +209,7 @@
 
 - id: storage/volume/says-since-when-it-has-its-phase
   level: must
-  source: [UP:PV-19]
+  source: [UP:PV-19, "https://kubernetes.io/docs/concepts/storage/persistent-volumes/"]
   since: "1.31"
   given: a PersistentVolume
   when: its status is updated without setting lastPhaseTransitionTime
@@ -219,6 +228,7 @@
 - id: storage/volume/keeps-its-source
   level: must
   source: [UP:PV-01]
+  basis: implementation
   given: a PersistentVolume
   when: its volume source is changed
   then: the update is rejected with 422

@@ -21,6 +21,7 @@
 - id: store/lease/refuses-an-id-in-use
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a lease
   when: another lease is requested with the same ID
   then: the request fails with FailedPrecondition (lease already exists)
@@ -30,6 +31,7 @@
 - id: store/lease/a-short-time-is-raised
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: an etcd cluster
   when: leases are requested with TTLs of -1, 0 and 1 second
   then: each lease is granted the server's minimum TTL, which is at least one second
@@ -39,6 +41,7 @@
 - id: store/lease/refuses-too-long-a-time
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: an etcd cluster
   when: leases are requested with TTLs of 9,000,000,000 and 9,000,000,001 seconds
   then: the first request succeeds, and the second fails with OutOfRange (too large lease TTL)
@@ -57,6 +60,7 @@
 - id: store/lease/revoke-needs-the-lease
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a lease ID that does not exist
   when: LeaseRevoke is called with that ID
   then: the request fails with NotFound (requested lease not found)
@@ -75,6 +79,7 @@
 - id: store/lease/keep-alive-of-an-unknown-one-is-zero
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a lease ID that does not exist
   when: a keep-alive is sent for that ID
   then: the response has a TTL of 0, and the stream stays open
@@ -84,6 +89,7 @@
 - id: store/lease/keep-alive-after-the-revoke-is-zero
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-BUGS]
+  basis: implementation
   given: a revoked lease
   when: a keep-alive is sent for the lease
   then: the response has a TTL of 0
@@ -102,6 +108,7 @@
 - id: store/lease/tells-what-is-left
   level: must
   source: [UP:ETCD-LEASE]
+  basis: api-reference
   given: a lease
   when: LeaseTimeToLive is called for the lease
   then: the response contains the remaining TTL and the granted TTL
@@ -111,6 +118,7 @@
 - id: store/lease/tells-its-keys
   level: must
   source: [UP:ETCD-LEASE]
+  basis: api-reference
   given: two keys attached to a lease
   when: LeaseTimeToLive is called with the keys option, before and after one key is put without the lease
   then: both keys are listed at first, and only one afterwards
@@ -120,6 +128,7 @@
 - id: store/lease/nothing-is-left-of-an-unknown-one
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a lease ID that does not exist
   when: LeaseTimeToLive is called with that ID
   then: the response has a TTL of -1
@@ -129,6 +138,7 @@
 - id: store/lease/lists-all
   level: must
   source: [UP:ETCD-LEASE]
+  basis: api-reference
   given: an active lease and a revoked lease
   when: all leases are listed
   then: the list contains the active lease but not the revoked one
@@ -156,6 +166,7 @@
 - id: store/lease/a-transaction-needs-it-too
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-TXN]
+  basis: implementation
   given: a lease ID that does not exist
   when: a transaction puts a key with that lease
   then: the transaction fails with NotFound (requested lease not found), and none of its operations is applied
@@ -174,6 +185,7 @@
 - id: store/lease/is-renewed-while-a-leader-is-elected
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a lease that is kept alive through a follower
   when: the leader is killed
   then: the next keep-alive on the same stream succeeds
@@ -183,6 +195,7 @@
 - id: store/lease/a-paused-leader-ends-none-early
   level: must
   source: [UP:ETCD-LEASE, UP:ETCD-BUGS]
+  basis: implementation
   given: a lease with a TTL of 6 seconds that is being kept alive through a follower
   when: the leader is paused for at least ten seconds and then resumed
   then: the lease does not expire, and its key is not deleted

@@ -3,6 +3,7 @@
 - id: store/lock/is-a-key-of-its-lease
   level: must
   source: [UP:ETCD-LOCK]
+  basis: implementation
   given: a lease
   when: a client acquires a lock with the lease
   then: a key made of the lock name and the lease ID exists until the lock is released
@@ -21,6 +22,7 @@
 - id: store/lock/goes-in-the-order-of-asking
   level: must
   source: [UP:ETCD-LOCK]
+  basis: implementation
   given: a lock that is held, and three Lock requests that are waiting for it
   when: each holder releases the lock in turn
   then: the waiting requests acquire the lock in the order in which they arrived
@@ -57,6 +59,7 @@
 - id: store/lock/needs-a-lease-that-is-there
   level: must
   source: [UP:ETCD-LOCK, UP:ETCD-UNCODED]
+  basis: implementation
   given: a lease ID that does not exist
   when: a lock is requested with that lease
   then: the request fails with the error 'requested lease not found'
@@ -66,6 +69,7 @@
 - id: store/lock/a-lease-lost-while-waiting-is-told
   level: must
   source: [UP:ETCD-LOCK, UP:ETCD-LEASE]
+  basis: implementation
   given: a Lock request that is waiting for a lock
   when: the waiting request's lease is revoked, and the lock is released
   then: the request fails with the error 'session is expired'
@@ -75,6 +79,7 @@
 - id: store/lock/who-leaves-the-queue-is-out-of-it
   level: must
   source: [UP:ETCD-LOCK]
+  basis: implementation
   given: a client that is waiting for a lock
   when: the client cancels its request
   then: the client's key is removed from the lock's queue
@@ -102,6 +107,7 @@
 - id: store/election/nobody-leads-at-first
   level: must
   source: [UP:ETCD-ELECTION]
+  basis: implementation
   given: an election without candidates
   when: a client calls Leader for the election
   then: the request fails with the error 'no leader'
@@ -138,6 +144,7 @@
 - id: store/election/who-does-not-lead-proclaims-nothing
   level: must
   source: [UP:ETCD-ELECTION]
+  basis: implementation
   given: an election with a leader
   when: Proclaim is called with a leader key that has the wrong revision, or after the leader has resigned
   then: the request fails with the error 'not leader'
@@ -156,6 +163,7 @@
 - id: store/election/the-leaders-key-must-be-given
   level: must
   source: [UP:ETCD-ELECTION]
+  basis: implementation
   given: an etcd cluster
   when: Proclaim and Resign are called without the leader field
   then: both requests fail with an error saying that the leader field must be provided
@@ -192,6 +200,7 @@
 - id: store/election/the-leader-campaigns-again
   level: must
   source: [UP:ETCD-ELECTION, UP:ETCD-CAMPAIGN]
+  basis: implementation
   given: an election with a leader
   when: the leader campaigns again with the same lease and a new value
   then: it remains the leader, and the new value becomes its proclaimed value
@@ -201,6 +210,7 @@
 - id: store/election/who-observes-late-is-told-the-leader
   level: must
   source: [UP:ETCD-ELECTION, UP:ETCD-CAMPAIGN]
+  basis: implementation
   given: an election with a leader
   when: a client starts observing the election
   then: the first response that the client receives is the current leader

@@ -3,6 +3,7 @@
 - id: store/limits/refuses-a-request-over-its-limit
   level: must
   source: [UP:ETCD-LIMITS]
+  basis: implementation
   given: an etcd cluster
   when: a Put request with a 1600 KiB value is sent
   then: the request fails with InvalidArgument (request is too large)
@@ -21,6 +22,7 @@
 - id: store/limits/refuses-a-message-over-the-transport-limit
   level: must
   source: [UP:ETCD-LIMITS]
+  basis: implementation
   given: an etcd cluster
   when: a Put request with a 2200 KiB value is sent
   then: gRPC rejects the message with ResourceExhausted, and the connection stays usable
@@ -39,6 +41,7 @@
 - id: store/alarm/no-space-stops-what-takes-space
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: an active NOSPACE alarm
   when: keys are put, read and deleted, and leases are granted and revoked
   then: puts and lease grants fail with ResourceExhausted (database space exceeded), and the other requests succeed
@@ -66,6 +69,7 @@
 - id: store/alarm/corruption-stops-everything-that-is-applied
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: an active CORRUPT alarm
   when: keys are put and deleted, and a lease is granted
   then: each request fails with DataLoss (corrupt cluster)
@@ -102,6 +106,7 @@
 - id: store/hash/refuses-compacted-and-future-revisions
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: an etcd cluster whose history has been compacted
   when: HashKV is called for a compacted revision, a later revision and a future revision
   then: the later revision succeeds, and the compacted and future revisions fail with OutOfRange
@@ -129,6 +134,7 @@
 - id: store/leader/who-needs-one-is-served-while-there-is-one
   level: must
   source: [UP:ETCD-LINEAR]
+  basis: implementation
   given: an etcd cluster with a leader
   when: requests are sent and a watch is created with the require-leader option (hasleader metadata)
   then: the requests succeed, and the watch delivers events
@@ -138,6 +144,7 @@
 - id: store/leader/who-needs-one-is-refused-without
   level: must
   source: [UP:ETCD-LINEAR]
+  basis: implementation
   given: a three-member etcd cluster
   when: two members are killed
   then: requests and watches with the require-leader option fail with Unavailable (no leader), and a serializable read without the option succeeds
@@ -147,6 +154,7 @@
 - id: store/members/what-one-has-told-it-does-not-take-back
   level: must
   source: [UP:ETCD-LINEAR]
+  basis: implementation
   given: a three-member etcd cluster that is receiving writes
   when: serializable reads are sent to each member repeatedly
   then: the revision that a member returns never decreases
@@ -156,6 +164,7 @@
 - id: store/alarm/disarming-none-tells-none
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: an etcd cluster with no active alarm
   when: a NOSPACE alarm is disarmed, activated, and disarmed again
   then: only the response to the second disarm request lists an alarm
@@ -174,6 +183,7 @@
 - id: store/alarm/what-it-refused-can-be-done-afterwards
   level: must
   source: [UP:ETCD-MAINT, UP:ETCD-CAPPED]
+  basis: implementation
   given: a Put and a LeaseGrant request that were rejected because of a NOSPACE alarm
   when: the alarm is disarmed, and both requests are retried
   then: both succeed, and the rejected requests have not increased the revision

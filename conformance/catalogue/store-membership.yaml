@@ -3,6 +3,7 @@
 - id: store/members/need-an-address
   level: must
   source: [UP:ETCD-MEMBERS]
+  basis: implementation
   given: an etcd cluster
   when: learners are added with a missing or invalid peer URL
   then: each request fails with InvalidArgument (given member URLs are invalid)
@@ -12,6 +13,7 @@
 - id: store/members/have-addresses-of-their-own
   level: must
   source: [UP:ETCD-MEMBERS]
+  basis: implementation
   given: an etcd cluster
   when: a learner is added with the peer URL of an existing member
   then: the request fails with FailedPrecondition (Peer URLs already exists)
@@ -21,6 +23,7 @@
 - id: store/members/an-unknown-one-is-told
   level: must
   source: [UP:ETCD-MEMBERS]
+  basis: implementation
   given: a member ID that does not exist
   when: MemberRemove, MemberPromote and MemberUpdate are called with that ID
   then: each request fails with NotFound (member not found)
@@ -66,6 +69,7 @@
 - id: store/members/none-is-added-while-one-is-down
   level: must
   source: [UP:ETCD-MEMBERS]
+  basis: implementation
   given: a three-member etcd cluster in which one member is down
   when: a learner is added
   then: the request fails with Unavailable (unhealthy cluster)
@@ -84,6 +88,7 @@
 - id: store/leader/only-it-can-hand-over
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: a three-member etcd cluster
   when: MoveLeader is called on a follower
   then: the request fails with FailedPrecondition (not leader)
@@ -93,6 +98,7 @@
 - id: store/leader/moves-to-members-only
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: a three-member etcd cluster
   when: MoveLeader is called on the leader with a nonexistent member as the target
   then: the request fails with FailedPrecondition (bad leader transferee)
@@ -129,6 +135,7 @@
 - id: store/snapshot/comes-in-pieces-with-its-hash
   level: must
   source: [UP:ETCD-MAINT]
+  basis: implementation
   given: an existing key
   when: a snapshot is requested
   then: the snapshot contains the key's value, is streamed in chunks of at most 32 KiB that each report remaining_bytes, and ends with its SHA-256 checksum

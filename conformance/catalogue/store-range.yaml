@@ -3,6 +3,7 @@
 - id: store/range/from-a-key-on
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: three keys
   when: an open-ended range that starts at the second key is read
   then: that key and all greater keys are returned in order
@@ -21,6 +22,7 @@
 - id: store/range/ascends-by-key
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: keys that were written in unsorted order
   when: a range that contains them is read
   then: the keys are returned in ascending byte order
@@ -93,6 +95,7 @@
 - id: store/range/a-target-alone-ascends
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: keys that were created one after another
   when: they are read with sort_target CREATE and sort_order NONE
   then: the keys are returned in ascending order of create_revision
@@ -111,6 +114,7 @@
 - id: store/range/refuses-an-unknown-order
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an etcd cluster
   when: a Range request with an invalid sort_order is sent
   then: the request fails with InvalidArgument (invalid sort option)
@@ -120,6 +124,7 @@
 - id: store/range/survives-an-unknown-target
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an etcd cluster
   when: a Range request with an invalid sort_target is sent
   then: the request fails with InvalidArgument (invalid sort option), and the server keeps running
@@ -165,6 +170,7 @@
 - id: store/range/counts-what-filters-leave-out
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: four keys
   when: they are read with a min_mod_revision that excludes three of them
   then: one key is returned, count is still 4, and more is false
@@ -183,6 +189,7 @@
 - id: store/range/serializable-reads-a-committed-state
   level: must
   source: [UP:ETCD-LINEAR]
+  basis: implementation
   given: an existing key
   when: the key is read repeatedly with serializable reads
   then: the reads eventually return the key, and the revision in the responses never decreases
@@ -219,6 +226,7 @@
 - id: store/range-stream/refuses-what-needs-the-whole
   level: must
   source: [UP:ETCD-STREAM]
+  basis: implementation
   given: an etcd cluster
   when: a RangeStream request with a custom sort order is sent
   then: the request fails with Unimplemented
@@ -228,6 +236,7 @@
 - id: store/range/filters-before-it-limits
   level: must
   source: [UP:ETCD-KV, UP:ETCD-RANGE]
+  basis: implementation
   given: four keys
   when: they are read with min_create_revision and a limit
   then: the limit applies after the filter, and more is true only if further keys match the filter

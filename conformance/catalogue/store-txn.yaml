@@ -39,6 +39,7 @@
 - id: store/txn/nested-ones-run
   level: must
   source: [UP:ETCD-TXN]
+  basis: api-reference
   given: an existing key
   when: a transaction contains a nested transaction with its own comparison
   then: each transaction selects its own branch, and all writes have the same revision
@@ -48,6 +49,7 @@
 - id: store/txn/nested-compares-see-the-state-before
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: a key that does not exist
   when: a transaction puts the key and then runs a nested transaction that compares it
   then: the nested comparison is evaluated against the state before the put
@@ -57,6 +59,7 @@
 - id: store/txn/takes-128-operations
   level: must
   source: [UP:ETCD-LIMITS]
+  basis: implementation
   given: an etcd cluster
   when: a transaction with 128 operations is sent
   then: the transaction succeeds
@@ -66,6 +69,7 @@
 - id: store/txn/refuses-129-operations
   level: must
   source: [UP:ETCD-LIMITS]
+  basis: implementation
   given: an etcd cluster
   when: transactions with 129 operations or 129 comparisons are sent
   then: each transaction fails with InvalidArgument (too many operations in txn request)
@@ -75,6 +79,7 @@
 - id: store/txn/nested-ones-share-the-budget
   level: must
   source: [UP:ETCD-LIMITS]
+  basis: implementation
   given: a transaction that contains a nested transaction with 100 operations
   when: 30 more operations are added to the outer transaction
   then: the transaction fails with InvalidArgument (too many operations in txn request)
@@ -84,6 +89,7 @@
 - id: store/txn/refuses-two-puts-of-one-key
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: a transaction puts the same key twice
   then: the transaction fails with InvalidArgument (duplicate key given in txn request)
@@ -93,6 +99,7 @@
 - id: store/txn/refuses-a-put-in-a-deleted-range
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: a transaction puts a key and deletes a range that contains the key, in either order
   then: the transaction fails with InvalidArgument (duplicate key given in txn request)
@@ -102,6 +109,7 @@
 - id: store/txn/deletions-may-overlap
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: three keys
   when: a transaction deletes two overlapping ranges
   then: the transaction succeeds, and each deletion counts only the keys that still existed
@@ -120,6 +128,7 @@
 - id: store/txn/refuses-duplicates-across-nesting
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: the same key is put by a transaction and by its nested transaction, or by two nested transactions
   then: the transaction fails with InvalidArgument (duplicate key given in txn request)
@@ -129,6 +138,7 @@
 - id: store/txn/may-delete-what-it-put
   level: must
   source: [UP:ETCD-TXN, UP:ETCD-INTERVALS]
+  basis: implementation
   given: an existing key
   when: one nested transaction puts the key, and the next nested transaction deletes it
   then: the key is deleted, and a watch delivers both events with the same revision
@@ -138,6 +148,7 @@
 - id: store/txn/refuses-an-empty-operation
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: a transaction with an empty operation is sent
   then: the transaction fails with InvalidArgument (key not found)
@@ -147,6 +158,7 @@
 - id: store/txn/its-parts-need-keys
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: transactions are sent that contain a put, a deletion, a range or a comparison without a key
   then: each transaction fails with InvalidArgument (key is not provided)
@@ -156,6 +168,7 @@
 - id: store/txn/a-future-read-undoes-nothing-and-does-nothing
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: a transaction puts a key and reads a future revision
   then: the transaction fails with OutOfRange, and the key is not written
@@ -192,6 +205,7 @@
 - id: store/txn/only-the-branch-taken-can-fail
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: an etcd cluster
   when: a transaction has an operation that would fail in the branch that is not executed
   then: the transaction succeeds
@@ -237,6 +251,7 @@
 - id: store/compare/lease
   level: must
   source: [UP:ETCD-TXN]
+  basis: api-reference
   given: a key attached to a lease
   when: its lease ID is compared with equal, lower and higher IDs, using EQUAL, NOT_EQUAL, GREATER and LESS
   then: each comparison has the expected result
@@ -255,6 +270,7 @@
 - id: store/compare/value-of-a-missing-key-never-holds
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: a key that does not exist
   when: its value is compared using EQUAL, NOT_EQUAL, GREATER and LESS
   then: every comparison is false
@@ -264,6 +280,7 @@
 - id: store/compare/a-missing-key-is-all-zeros
   level: must
   source: [UP:ETCD-TXN]
+  basis: implementation
   given: a key that does not exist
   when: its version, create_revision, mod_revision and lease are compared
   then: each of them is treated as 0
@@ -273,6 +290,7 @@
 - id: store/compare/a-range-holds-for-every-key
   level: must
   source: [UP:ETCD-TXN]
+  basis: api-reference
   given: two keys
   when: a transaction compares a key range that contains both
   then: the comparison is true only if it is true for every key in the range
@@ -291,6 +309,7 @@
 - id: store/compare/a-range-may-be-without-end
   level: must
   source: [UP:ETCD-TXN]
+  basis: api-reference
   given: a key that does not exist, and a greater key that exists
   when: a transaction compares the open-ended range that starts at the missing key
   then: the comparison is evaluated against the existing key

@@ -3,6 +3,7 @@
 - id: store/watch/says-it-is-created-before-any-event
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: a key with several revisions
   when: a watch is created that starts at the key's first revision
   then: the first response has created set to true and contains no events
@@ -21,6 +22,7 @@
 - id: store/watch/takes-the-id-given
   level: must
   source: [UP:ETCD-WATCH]
+  basis: api-reference
   given: a watch stream
   when: a watch is created with a client-specified watch_id
   then: the watch's responses carry that ID
@@ -39,6 +41,7 @@
 - id: store/watch/refuses-an-id-in-use
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: a watch with a client-specified watch_id
   when: another watch with the same ID is created on the stream
   then: the new watch is canceled with the reason 'duplicate watch ID provided on the WatchStream', and the first watch keeps running
@@ -48,6 +51,7 @@
 - id: store/watch/refuses-an-empty-range
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: a watch stream
   when: a watch is created whose range_end sorts before its key
   then: the watch is canceled with the reason 'watcher range is empty'
@@ -57,6 +61,7 @@
 - id: store/watch/an-empty-key-means-the-first
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: a watch stream
   when: a watch is created with an empty key and an open-ended range_end
   then: the watch covers the entire keyspace
@@ -75,6 +80,7 @@
 - id: store/watch/refuses-a-revision-below-zero
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: an etcd cluster
   when: a watch is created with start_revision -1
   then: the watch is canceled with the reason 'required revision has been compacted'
@@ -138,6 +144,7 @@
 - id: store/watch/a-compacted-former-pair-is-left-out
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-COMPACT]
+  basis: implementation
   given: an etcd cluster that has been compacted at some revision
   when: a watch with prev_kv starts at that revision
   then: the first event has no prev_kv because the previous revision is compacted, and the next event has one
@@ -174,6 +181,7 @@
 - id: store/watch/deletions-by-a-lease-are-told
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-LEASE]
+  basis: implementation
   given: a watch on two keys that are attached to the same lease
   when: the lease is revoked
   then: both DELETE events are delivered in key order, with the same revision
@@ -192,6 +200,7 @@
 - id: store/watch/cancelling-an-unknown-one-is-not-answered
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: a watch stream
   when: the client cancels a watch ID that does not exist
   then: the server sends no response
@@ -219,6 +228,7 @@
 - id: store/watch/idle-ones-tell-their-progress
   level: must
   source: [UP:ETCD-WATCH]
+  basis: implementation
   given: an idle watch with progress_notify
   when: the progress notification interval (ten minutes) passes
   then: the watch receives a response with no events and the current revision
@@ -228,6 +238,7 @@
 - id: store/watch/long-replies-come-in-fragments-when-asked-for
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-LIMITS]
+  basis: api-reference
   given: a watch with the fragment and prev_kv options
   when: keys with 2800 KiB of values are deleted in one request
   then: the events are split across several responses, and every response except the last has fragment set to true
@@ -291,6 +302,7 @@
 - id: store/compaction/physical-ones-are-answered-too
   level: must
   source: [UP:ETCD-COMPACT]
+  basis: implementation
   given: a key with several revisions
   when: a compaction is requested with the physical option
   then: the request succeeds, and repeating it fails with OutOfRange (required revision has been compacted)
@@ -318,6 +330,7 @@
 - id: store/watch/a-cancelled-id-can-be-used-again
   level: must
   source: [UP:ETCD-WATCH, UP:ETCD-WATCHER]
+  basis: implementation
   given: a watch that has been canceled
   when: a new watch for a different key is created with the same watch_id
   then: the new watch receives only the events for its own key

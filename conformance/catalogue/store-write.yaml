@@ -21,6 +21,7 @@
 - id: store/put/needs-a-key
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an etcd cluster
   when: a Put request is sent without a key
   then: the request fails with InvalidArgument (key is not provided)
@@ -39,6 +40,7 @@
 - id: store/put/ignore-value-takes-none
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an existing key
   when: the key is put with both ignore_value and a value
   then: the request fails with InvalidArgument (value is provided)
@@ -48,6 +50,7 @@
 - id: store/put/ignore-value-needs-the-key
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: a key that does not exist
   when: the key is put with ignore_value
   then: the request fails with InvalidArgument (key not found)
@@ -66,6 +69,7 @@
 - id: store/put/ignore-lease-takes-none
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: an existing key
   when: the key is put with both ignore_lease and a lease
   then: the request fails with InvalidArgument (lease is provided)
@@ -75,6 +79,7 @@
 - id: store/put/ignore-lease-needs-the-key
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a key that does not exist
   when: the key is put with ignore_lease
   then: the request fails with InvalidArgument (key not found)
@@ -102,6 +107,7 @@
 - id: store/delete/tells-the-former-pairs
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: two keys
   when: they are deleted with prev_kv
   then: both previous key-value pairs are returned in key order
@@ -111,6 +117,7 @@
 - id: store/delete/needs-a-key
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an etcd cluster
   when: a DeleteRange request is sent without a key
   then: the request fails with InvalidArgument (key is not provided)

@@ -21,6 +21,7 @@
 - id: store/kv/needs-a-key
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an etcd cluster
   when: a Range request is sent without a key
   then: the request fails with InvalidArgument (key is not provided)
@@ -48,6 +49,7 @@
 - id: store/range/limit-more-and-count
   level: must
   source: [UP:ETCD-KV, RM-1.4-02]
+  basis: implementation
   given: five keys
   when: they are read with a limit, with keys_only and with count_only
   then: the keys are returned in order, more is true only if the limit truncates the result, and count ignores the limit
@@ -75,6 +77,7 @@
 - id: store/range/at-a-future-revision
   level: must
   source: [UP:ETCD-KV]
+  basis: implementation
   given: an etcd cluster
   when: a key is read at a revision higher than the current revision
   then: the request fails with OutOfRange (required revision is a future revision)
@@ -111,6 +114,7 @@
 - id: store/lease/must-exist
   level: must
   source: [UP:ETCD-LEASE]
+  basis: implementation
   given: a lease ID that does not exist
   when: a key is put with that lease
   then: the request fails with NotFound (requested lease not found), and the key is not stored

@@ -1,6 +1,7 @@
 - id: validation/runtimeclasses/fields
   level: must
   source: ["CL-04"]
+  basis: implementation
   given: RuntimeClasses with valid and invalid fields
   when: they are created with dryRun
   then: handler must be a DNS label, and overhead and tolerations must follow the validation rules for pods; invalid objects are rejected with a 422 error that names the field, and valid ones are accepted
