@@ -1,5 +1,8 @@
 #!/usr/bin/python3
-"""Checks that the relative links of all Markdown files lead to a file, and their anchors to a heading."""
+"""Checks that the relative links of all Markdown files lead to a file, and their anchors to a heading.
+
+It also checks that links to files on GitHub name a release or a commit, because a branch moves.
+"""
 import re
 import tempfile
 import unittest
@@ -44,6 +47,12 @@ def broken_links(page: Path) -> list[str]:
             if not path.exists() or (anchor and (path.suffix != ".md" or anchor not in anchors(path)))]
 
 
+def unpinned_links(text: str) -> list[str]:
+    """The links to files and directories on GitHub whose revision is neither a version nor a commit."""
+    return [link[0] for link in re.finditer(r"github\.com/[\w.-]+/[\w.-]+/(?:blob|tree|raw)/([\w.+-]+)", text)
+            if not re.fullmatch(r"v?\d+\.\d+\.\d+|[0-9a-f]{40}", link[1])]
+
+
 class LinksTest(unittest.TestCase):
     def test_no_link_is_broken(self) -> None:
         broken = [f"{page.relative_to(ROOT)}: {link}" for page in pages() for link in broken_links(page)]
@@ -53,6 +62,17 @@ class LinksTest(unittest.TestCase):
         index = ROOT / "docs/README.md"
         listed = {index, *(path for _, path, _ in links(index))}
         self.assertEqual([page for page in pages() if index.parent in page.parents and page not in listed], [])
+
+    def test_links_to_github_are_pinned(self) -> None:
+        files = [*pages(), *ROOT.glob("conformance/catalogue/*.yaml"), *ROOT.glob("conformance/expected/*.yaml")]
+        unpinned = [f"{file.relative_to(ROOT)}: {link}" for file in files
+                    for link in unpinned_links(file.read_text(encoding="utf-8"))]
+        self.assertFalse(unpinned, "\n" + "\n".join(unpinned))
+
+    def test_links_to_branches_are_found(self) -> None:
+        branches = ["github.com/a/b/" + end for end in ("blob/master", "tree/main", "blob/release-3.7")]
+        pinned = ["github.com/a/b/" + end for end in ("blob/v1.37.3", "tree/1.26.7", "blob/" + "0a" * 20, "pull/1")]
+        self.assertEqual(unpinned_links(" ".join(f"https://{link}/x" for link in branches + pinned)), branches)
 
     def test_missing_files_and_anchors_are_found(self) -> None:
         with tempfile.TemporaryDirectory() as directory:

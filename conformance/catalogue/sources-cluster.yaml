@@ -7,7 +7,7 @@
   page: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#multi-node-etcd-cluster"
 - id: "CL-03"
   words: "Responses that are not forwarded from a node have an Audit-Id header: the one of the request, or a new one."
-  page: "https://github.com/kubernetes/apiserver/blob/master/pkg/endpoints/filters/audit_init.go#WithAuditInit"
+  page: "https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/endpoints/filters/audit_init.go#WithAuditInit"
 - id: "CL-04"
   words: A pod has the overhead of its RuntimeClass, and is scheduled on nodes with that runtime.
   page: "https://kubernetes.io/docs/concepts/containers/runtime-class/#scheduling; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/apis/node/validation/validation.go (ValidateRuntimeClass)"
@@ -16,7 +16,7 @@
   page: "https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/"
 - id: "CL-06"
   words: A node's annotation preferAvoidPods names controllers whose pods should run elsewhere.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go#ValidateAvoidPodsInNodeAnnotations"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/validation/validation.go#ValidateAvoidPodsInNodeAnnotations"
 - id: "CL-07"
   words: Pods have the priority of their PriorityClass; two classes are reserved for the system.
   page: "https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#priorityclass; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/apis/scheduling/validation/validation.go (ValidatePriorityClass)"
@@ -28,10 +28,10 @@
   page: "https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#podtopologylabels"
 - id: "UP:PREEMPT-TEXT"
   words: The result of the preemption is reported after the reasons why a pod fits on no node.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/scheduler/framework/preemption/preemption.go#Preempt"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/scheduler/framework/preemption/preemption.go#Preempt"
 - id: "CL-10"
   words: An HTTP probe follows redirects on the same host. A redirect to another host is a success with a warning.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/probe/http/http.go#RedirectChecker"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/probe/http/http.go#RedirectChecker"
 - id: "CL-ADMISSION"
   words: "If the named node does not have the resources to accommodate the Pod, the Pod will fail and its reason will indicate why."
   page: "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#nodename; https://github.com/kubernetes/kubernetes/blob/v1.35.0/pkg/kubelet/lifecycle/predicate.go (Admit)"

@@ -4,7 +4,7 @@
   page: "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#scaling-down"
 - id: "KC-02"
   words: A Deployment with at most one ReplicaSet that has pods scales that one, or the latest if there is none.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/deployment/util/deployment_util.go FindActiveOrLatest"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/deployment/util/deployment_util.go FindActiveOrLatest"
 - id: "KC-03"
   words: When no zone has a healthy node, the control plane does not evict pods.
   page: "https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction"
@@ -45,37 +45,37 @@
 # Evictions and PodDisruptionBudgets.
 - id: "UP:PDB-02"
   words: The status of a PodDisruptionBudget reports the expected pods, the desired healthy pods and the allowed disruptions.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/disruption/disruption.go#updatePdbStatus"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/disruption/disruption.go#updatePdbStatus"
 - id: "UP:PDB-03"
   words: Percentages are rounded up, and require pods whose controllers have a scale subresource.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/disruption/disruption.go#getExpectedPodCount"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/disruption/disruption.go#getExpectedPodCount"
 - id: "UP:PDB-04"
   words: An eviction deletes the pod with the given DeleteOptions, and adds a DisruptionTarget condition.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#addConditionAndDeletePod"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#addConditionAndDeletePod"
 - id: "UP:PDB-05"
   words: The response to an eviction that the PodDisruptionBudget does not allow.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#checkAndDecrement"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#checkAndDecrement"
 - id: "UP:PDB-06"
   words: An eviction requires the budget's observedGeneration to be current.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#checkAndDecrement"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#checkAndDecrement"
 - id: "UP:PDB-07"
   words: A pod cannot be evicted if more than one PodDisruptionBudget selects it.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#Create"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#Create"
 - id: "UP:PDB-08"
   words: Pending, terminated and terminating pods can be evicted regardless of the budget.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#canIgnorePDB"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#canIgnorePDB"
 - id: "UP:PDB-09"
   words: Evictions of running pods that are not ready.
   page: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy"
 - id: "UP:PDB-10"
   words: A pod whose eviction was allowed is not counted as healthy for two minutes.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/controller/disruption/disruption.go#buildDisruptedPodMap"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/disruption/disruption.go#buildDisruptedPodMap"
 - id: "UP:PDB-11"
   words: Concurrent evictions never exceed the budget.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#checkAndDecrement"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#checkAndDecrement"
 - id: "UP:PDB-12"
   words: An eviction can be a dry run.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/registry/core/pod/storage/eviction.go#propagateDryRun"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/registry/core/pod/storage/eviction.go#propagateDryRun"
 - id: "RM-3.2-01"
   words: Evictions that would violate minAvailable or maxUnavailable are rejected.
   page: "roadmap 3.2"

@@ -7,16 +7,16 @@
   page: "https://kubernetes.io/docs/concepts/services-networking/dual-stack/"
 - id: "UP:DUAL-STACK-PODS"
   words: Pods have an address of each IP family, in the same order as their node.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go#sortPodIPs"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/kubelet_pods.go#sortPodIPs"
 - id: "UP:DUAL-STACK-ENDPOINTS"
   words: A Service has EndpointSlices for each of its IP families. Endpoints contain only the primary family.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/staging/src/k8s.io/endpointslice/utils.go#getAddressTypesForService"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/endpointslice/utils.go#getAddressTypesForService"
 - id: "UP:DUAL-STACK-DNS"
   words: IPv6 addresses have AAAA and PTR records.
-  page: "https://github.com/kubernetes/dns/blob/master/docs/specification.md"
+  page: "https://github.com/kubernetes/dns/blob/1.26.7/docs/specification.md"
 - id: "UP:DUAL-STACK-PROXY"
   words: A node has proxy rules for each IP family, which route to endpoints of that family.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/proxy/serviceport.go#newBaseServiceInfo"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/proxy/serviceport.go#newBaseServiceInfo"
 - id: "UP:NP-03"
   words: Pods that no NetworkPolicy selects are not isolated. Selected pods allow only the traffic that their policies list.
   page: "https://kubernetes.io/docs/concepts/services-networking/network-policies/#the-two-sorts-of-pod-isolation"
@@ -66,7 +66,7 @@
   page: "https://kubernetes.io/docs/concepts/services-networking/ingress/"
 - id: "UP:INGRESS-CONFORMANCE"
   words: The behavior that the SIG Network conformance scenarios expect of every Ingress controller.
-  page: "https://github.com/kubernetes-sigs/ingress-controller-conformance/tree/master/features"
+  page: "https://github.com/kubernetes-sigs/ingress-controller-conformance/tree/f91a7996369a1b76e5e058f78da2285026178b59/features"
 - id: "RFC-9113-COOKIES"
   words: The cookie headers of an HTTP/2 request are concatenated before it is forwarded over HTTP/1.1.
   page: "https://www.rfc-editor.org/rfc/rfc9113#section-8.2.3"

@@ -53,7 +53,7 @@
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/kuberuntime/kuberuntime_manager.go#computePodResizeAction"
 - id: "UP:RESIZE-FIT"
   words: A resize is Infeasible if the node is too small, and Deferred if other pods are using the resources.
-  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/allocation/allocation_manager.go#canResizePod"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/kubelet/allocation/allocation_manager.go"
 - id: "UP:POD-GENERATION"
   words: A change to a pod's spec increments its generation, and its status reports the observedGeneration.
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/registry/core/pod/strategy.go#updatePodGeneration"

@@ -10,7 +10,7 @@
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go#Score"
 - id: "UP:SCH-TIES"
   words: Among nodes with the same score, one is chosen at random.
-  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/scheduler/framework/types.go#NewSortedScoredNodes"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.0/pkg/scheduler/framework/sorted_nodes.go#NewSortedScoredNodes"
 - id: "UP:SCH-PROFILES"
   words: Each scheduler profile has its own plugins, which apply to the pods with its schedulerName.
   page: "https://kubernetes.io/docs/reference/scheduling/config/#multiple-profiles"

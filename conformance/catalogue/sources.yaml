@@ -313,7 +313,7 @@
   page: "https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation; https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/endpoints/handlers/rest.go (fieldValidation)"
 - id: "UP:API-26"
   words: spec and status are written through different endpoints.
-  page: "https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api-conventions.md#spec-and-status; https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/registry/rest/update.go (BeforeUpdate)"
+  page: "https://github.com/kubernetes/community/blob/24e7d8f5409c1a0121394a613746e524f781e044/contributors/devel/sig-architecture/api-conventions.md#spec-and-status; https://github.com/kubernetes/apiserver/blob/v0.35.0/pkg/registry/rest/update.go (BeforeUpdate)"
 - id: "UP:API-27"
   words: "The scale subresource."
   page: "autoscaling/v1 Scale; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/registry/apps/replicaset/storage/storage.go (ScaleREST)"
@@ -433,7 +433,7 @@
   page: "https://etcd.io/docs/v3.5/op-guide/authentication/rbac/"
 - id: "UP:ETCD-BUGS"
   words: Bugs described in etcd's changelogs, which other implementations of the API must not have either.
-  page: "https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.4.md"
+  page: "https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/CHANGELOG/CHANGELOG-3.4.md"
 - id: "UP:ETCD-COMPACT"
   words: Compaction removes the revisions before the given one; later reads of them fail with a fixed error.
   page: "https://etcd.io/docs/v3.5/op-guide/maintenance/#history-compaction-v3-api-key-value-database"
@@ -463,7 +463,7 @@
   page: "https://etcd.io/docs/v3.5/op-guide/runtime-configuration/"
 - id: "UP:ETCD-STREAM"
   words: A range can be streamed in chunks, all at one revision.
-  page: "https://github.com/etcd-io/etcd/blob/main/api/etcdserverpb/rpc.proto"
+  page: "https://github.com/etcd-io/etcd/blob/v3.7.1/api/etcdserverpb/rpc.proto"
 - id: "UP:ETCD-TXN"
   words: A transaction first compares, then executes all operations of one branch at one revision.
   page: "https://etcd.io/docs/v3.5/learning/api/#transaction"
@@ -709,10 +709,10 @@
   page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/#referring-to-resources; https://github.com/kubernetes/kubernetes/blob/v1.36.2/pkg/apis/rbac/v1/evaluation_helpers.go (ResourceNameMatches)"
 - id: "UP:RBAC-07"
   words: "The default roles."
-  page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings; https://github.com/kubernetes/kubernetes/blob/v1.36.2/plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go (clusterRoles)"
+  page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings; https://github.com/kubernetes/kubernetes/blob/v1.36.2/plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go (ClusterRoles)"
 - id: "UP:RBAC-08"
   words: "What view, edit and admin do not allow."
-  page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles; https://github.com/kubernetes/kubernetes/blob/v1.36.2/plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go (clusterRoles)"
+  page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles; https://github.com/kubernetes/kubernetes/blob/v1.36.2/plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go (ClusterRoles)"
 - id: "UP:RBAC-10"
   words: Changes of roles and bindings take effect immediately.
   page: "https://kubernetes.io/docs/reference/access-authn-authz/rbac/; https://github.com/kubernetes/kubernetes/blob/v1.36.2/plugin/pkg/auth/authorizer/rbac/rbac.go (RBACAuthorizer.Authorize)"
@@ -766,7 +766,7 @@
   page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/pods.go"
 - id: "UP:RQ-13"
   words: A pod that gets a deadline moves to the quotas of its new scope, if it fits.
-  page: "https://github.com/kubernetes/kubernetes/blob/master/pkg/quota/v1/evaluator/core/pods.go (Handles); https://github.com/kubernetes/apiserver/blob/master/pkg/admission/plugin/resourcequota/controller.go (CheckRequest)"
+  page: "https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/quota/v1/evaluator/core/pods.go (Handles); https://github.com/kubernetes/apiserver/blob/v0.37.3/pkg/admission/plugin/resourcequota/controller.go (CheckRequest)"
 - id: "UP:RS-01"
   words: "A ReplicaSet defaults to one replica; its selector is required and must match the template."
   page: "https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#pod-selector"
@@ -916,7 +916,7 @@
   page: "https://kubernetes.io/docs/reference/networking/virtual-ips/#traffic-to-terminating-endpoints"
 - id: "UP:SVC-22"
   words: Services and their pods have DNS names.
-  page: "https://github.com/kubernetes/dns/blob/master/docs/specification.md"
+  page: "https://github.com/kubernetes/dns/blob/1.26.7/docs/specification.md"
 - id: "UP:SVC-25"
   words: A Service without a selector has the endpoints that users create for it.
   page: "https://kubernetes.io/docs/concepts/services-networking/service/#services-without-selectors"

@@ -23,13 +23,13 @@
   target: "3.4.0-3.4.24, 3.5.0-3.5.7"
   seen: "3.4.23"
   reason: "a reversed range is granted"
-  link: https://github.com/etcd-io/etcd/blob/main/server/auth/store.go
+  link: https://github.com/etcd-io/etcd/blob/v3.7.1/server/auth/store.go
   expires: "2027-12-31"
 - id: store/auth/a-token-is-good-for-all-calls-at-once
   target: "3.5.28-3.5.36, 3.6.9-3.6.17, 3.7.0-3.7.4"
   seen: "3.7.4"
   reason: "a member that lags waits for what came before the login only, and does not know the token"
-  link: https://github.com/etcd-io/etcd/blob/main/server/etcdserver/apply/backend.go
+  link: https://github.com/etcd-io/etcd/blob/v3.7.1/server/etcdserver/apply/backend.go
   expires: "2027-12-31"
 - id: store/auth/alarms-are-for-admins
   target: "3.4.0-3.4.42, 3.5.0-3.5.28, 3.6.0-3.6.9"
@@ -71,7 +71,7 @@
   target: "3.4"
   seen: "3.4.23"
   reason: "AuthStatus came with 3.5"
-  link: https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md
+  link: https://github.com/etcd-io/etcd/blob/c34dc7ee0048fd2bcc44d50beff002e5e8069b69/CHANGELOG/CHANGELOG-3.5.md
   expires: "2027-12-31"
 - id: store/auth/the-cluster-is-described-to-users
   target: "3.4.0-3.4.42, 3.5.0-3.5.28, 3.6.0-3.6.11"
@@ -119,19 +119,19 @@
   target: "3.4"
   seen: "3.4.23"
   reason: "the place is not looked at again before the lock is given"
-  link: https://github.com/etcd-io/etcd/blob/main/client/v3/concurrency/mutex.go
+  link: https://github.com/etcd-io/etcd/blob/v3.7.1/client/v3/concurrency/mutex.go
   expires: "2027-12-31"
 - id: store/range-stream/pieces-make-the-range
   target: "3.4, 3.5, 3.6"
   seen: "3.4.23"
   reason: "RangeStream came with 3.7"
-  link: https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.7.md
+  link: https://github.com/etcd-io/etcd/blob/v3.7.1/api/etcdserverpb/rpc.proto
   expires: "2027-12-31"
 - id: store/range/refuses-an-unknown-order
   target: "3.4, 3.5"
   seen: "3.4.23"
   reason: "unknown orders are ignored"
-  link: https://github.com/etcd-io/etcd/blob/main/server/etcdserver/api/v3rpc/key.go
+  link: https://github.com/etcd-io/etcd/blob/v3.7.1/server/etcdserver/api/v3rpc/key.go
   expires: "2027-12-31"
 - id: store/range/survives-an-unknown-target
   target: "3.4, 3.5"
