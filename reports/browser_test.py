@@ -215,6 +215,19 @@ class StoredResults(InBrowser):
         self.assertRegex(page.text, r"one-replica\s+failed .*no such key.* means that availableReplicas was 0")
         self.assertEqual(page.classes["failing"], 2)
 
+    def test_a_behaviour_shows_its_basis_and_links_each_reference(self):
+        run = json.loads((Path(__file__).parent / "experiment_0.1.0.json").read_text(encoding="utf-8"))
+        source = {"id": "UP:X", "words": "", "page": "https://example.com/a.go (Sync); https://example.com/b.go, Run"}
+        run.update(command="kubeproof conform")
+        run["behaviours"][0].update(id="apps/topic/fact", basis="implementation", source=[source])
+        run["results"][0].update(id="apps/topic/fact", steps=[], timeline=[])
+        report = self.store("basis", json.dumps(run))
+        with self.serve() as address:
+            page = self.open(address + report)
+        self.assertRegex(page.text, r"Basis\s+This behaviour rests only on the implementation")
+        self.assertEqual([link["href"] for link in page.links if "example.com" in link["href"]],
+                         ["https://example.com/a.go", "https://example.com/b.go"])
+
     def test_a_behaviour_without_story_and_seed_shows_neither(self):
         run = json.loads((Path(__file__).parent / "experiment_0.1.0.json").read_text(encoding="utf-8"))
         run.update(seed="0", command="kubeproof python -m pytest")

@@ -75,6 +75,7 @@
 - id: api/streams/a-node-proxy-reaches-its-kubelet
   level: must
   source: ["STREAMS:06"]
+  basis: implementation
   given: a node
   when: the kubelet's health, metrics, resource usage and pods are read through the node's proxy subresource
   then: the kubelet responds, and a user without permission for that subresource is rejected

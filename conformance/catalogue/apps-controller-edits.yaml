@@ -20,6 +20,7 @@
 - id: apps/workload/adoption-and-release-keep-other-owners
   level: must
   source: ["https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/"]
+  basis: implementation
   given: a pod with an owner that is not a controller
   when: a workload adopts the pod, and releases it after a label change
   then: the pod keeps the other owner throughout

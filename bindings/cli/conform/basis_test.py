@@ -1,0 +1,91 @@
+#!/usr/bin/python3
+"""Tests the basis of behaviours as a user sees it: in selections, in the reports of a failure, and in the README."""
+import json
+import re
+import subprocess
+import tempfile
+import unittest
+from collections import Counter
+from pathlib import Path
+from xml.etree import ElementTree
+
+from harness.repository import ROOT
+from harness.script import argument_parser
+
+PROGRAM = ""
+# The mutant controllers-never-adopt fails both.
+DOCUMENTED = "apps/replicaset/adopts-matching-orphan"
+IMPLEMENTED = "apps/replicationcontroller/adopts-and-releases-pods"
+
+
+class Basis(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.directory = Path(directory.name)
+
+    def kubeproof(self, code, *arguments):
+        run = subprocess.run([PROGRAM, *arguments], cwd=self.directory, capture_output=True, text=True, timeout=120,
+                             check=False)
+        self.assertEqual(run.returncode, code, run.stdout + run.stderr)
+        return run.stderr if code == 2 else run.stdout
+
+    def bases(self, *arguments):
+        rows = json.loads(self.kubeproof(0, "behaviours", "-o", "json", *arguments))["behaviours"]
+        return {row["id"]: row["basis"] for row in rows}
+
+    def test_both_commands_select_by_basis(self):
+        everything = self.bases()
+        for names, included in (("documentation", {"documentation", "api-reference"}),
+                                ("api-reference", {"api-reference"}),
+                                ("implementation,roadmap", {"implementation", "roadmap"})):
+            selected = self.bases("--basis", names)
+            self.assertEqual(set(selected.values()), included)
+            self.assertEqual(selected, {name: basis for name, basis in everything.items() if basis in included})
+            listed = self.kubeproof(0, "conform", "--list", "--basis", names)
+            self.assertEqual([line.split()[1] for line in listed.splitlines()], list(selected))
+
+    def test_a_wrong_selection_is_refused(self):
+        for command in "conform", "behaviours":
+            self.assertIn("unknown basis 'docs'; expected one of documentation, ",
+                          self.kubeproof(2, command, "--basis", "docs"))
+        self.assertIn("no behaviour is selected",
+                      self.kubeproof(2, "conform", "--basis", "documentation", "--id", IMPLEMENTED))
+        self.assertIn("cannot be used with", self.kubeproof(2, "behaviours", "--basis", "roadmap", "--official"))
+
+    def test_every_report_of_a_failure_has_its_basis(self):
+        output = self.kubeproof(1, "--mutant", "controllers-never-adopt", "conform", "--backend", "sim",
+                                "--id", f"{DOCUMENTED},{IMPLEMENTED}", "--out", "run")
+        run = self.directory / "run"
+        expected = ["basis: documentation",
+                    "basis: implementation only; no cited documentation promises all of this behaviour"]
+        for text in output, (run / "summary.md").read_text():
+            self.assertEqual(re.findall(r"basis: .*", text), expected)
+        failures = ElementTree.parse(run / "junit.xml").iter("failure")
+        self.assertEqual([failure.get("message").splitlines()[-1] for failure in failures], expected)
+        notes = json.loads((run / "results.json").read_text())["behaviours"]
+        self.assertEqual([note["basis"] for note in notes], ["documentation", "implementation"])
+
+    def test_results_without_a_basis_still_open(self):
+        self.kubeproof(1, "--mutant", "controllers-never-adopt", "conform", "--backend", "sim", "--id", DOCUMENTED,
+                       "--out", "old")
+        file = self.directory / "old/results.json"
+        results = json.loads(file.read_text())
+        del results["behaviours"][0]["basis"]
+        file.write_text(json.dumps(results))
+        self.assertEqual(self.kubeproof(0, "conform", "--list", "--rerun-failed=old").split(), ["must", DOCUMENTED])
+
+    def test_the_readme_has_the_numbers_of_the_catalogue(self):
+        bases = self.bases()
+        count = Counter(bases.values())
+        readme = " ".join(Path(ROOT, "README.md").read_text(encoding="utf-8").split())
+        sentence = (f"The catalogue has {len(bases):,} behaviours: {count['documentation']:,} rest on documentation, "
+                    f"{count['api-reference']:,} on the API reference, {count['implementation']:,} only on the "
+                    f"implementation, and {count['roadmap']:,} only on this project's roadmap")
+        self.assertTrue(sentence in readme, "README.md must say: " + sentence)
+
+
+if __name__ == "__main__":
+    options, rest = argument_parser().parse_known_args()
+    PROGRAM = str(Path(options.kubeproof).resolve())
+    unittest.main(argv=[__file__, *rest])
