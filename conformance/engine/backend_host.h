@@ -27,6 +27,8 @@ class GuestRun;
 
 namespace kp::cli {
 
+class ClusterRelease;
+
 // Whether simulated connections are real TLS: a handshake costs more than most tests, so one world in ten has it.
 enum class TlsChoice : unsigned char { kDrawn, kAlways, kNever };
 
@@ -71,14 +73,22 @@ class BackendHost {
   virtual Status Look() { return Status::Ok(); }
   // Lines for people about what Look has seen; "" for a cluster of our own.
   virtual std::string Introduction() const { return ""; }
+  // In the parent, before Start or Preview: the behaviours that are planned for this host.
+  virtual void Expect(const std::vector<const conformance::Entry*>&) {}
   // In the parent, once, before any job.
   virtual Status Start() { return Status::Ok(); }
+  // In place of Start, for a dry run: prepares Lacks and Remarks as far as that is possible without creating anything.
+  virtual Status Preview() { return Status::Ok(); }
   // What a cluster for this behaviour would offer. Known without a start.
   virtual conformance::Capabilities Offers(const conformance::Entry& entry) const = 0;
   // In the parent, after the start: why the behaviour cannot be tested for all that was offered.
   virtual std::optional<std::string> Lacks(const conformance::Entry&) { return std::nullopt; }
   // Lines for people about what Start and Lacks have seen; "" for nothing.
   virtual std::string Remarks() const { return ""; }
+  // Lines for people about these results of tests that were left out; "" for a cluster of our own.
+  virtual std::string DescribeLeftOut(const std::vector<reports::TestResult>&) const { return ""; }
+  // After Look; null for a cluster of our own.
+  virtual const ClusterRelease* Release() const { return nullptr; }
   // In the parent, before a worker starts: what workers are given may have expired.
   virtual void Renew() {}
   // Jobs with the same key, other than "", can start from the same cluster. In a worker, Prepare starts that cluster
@@ -157,6 +167,8 @@ inline constexpr std::string_view kFaultsBit = "faults that bit";
 inline constexpr std::string_view kFaultEffects = "effects of faults";
 // What lacks where nodes cannot get the test image begins so.
 inline constexpr std::string_view kNoImage = "the nodes cannot run ";
+// The same where a policy or a missing permission keeps them from being created.
+inline constexpr std::string_view kNoPods = "test pods cannot be created: ";
 // What kind of simulated world it was: "tls" where its connections were.
 inline constexpr std::string_view kWorld = "world";
 
