@@ -20,6 +20,8 @@ constexpr int kMostTries = 10;
 constexpr int kMostLostReads = 3;
 // Whoever is refused again so soon after a renewal has no right to be here.
 constexpr Duration kBetweenRenewals = 1min;
+// Credentials that the server has accepted may have expired since. A 401 can also come from a proxied pod, though.
+constexpr Duration kShortestLifetime = 5s;
 
 const ApiStatus& RefusalIn(const ApiResult<Value>& answer) { return answer.error(); }
 ApiStatus RefusalIn(const ApiResult<HttpResponse>& answer) { return answer.ok() ? RefusalOf(*answer) : answer.error(); }
@@ -179,6 +181,7 @@ class PatientClient final : public KubeClient, public StreamingClient {
   void Ask(const Call<T>& call, const Completion<ApiResult<T>>& done, Tries tries = {}) {
     tries.client = clients_.size();
     call(*clients_.back(), alive_.Wrap([this, call, done, tries](ApiResult<T> answer) mutable {
+      if (!IsRefused(answer)) accepted_ = std::max(accepted_, tries.client);
       const std::optional<Duration> pause =
           IsRefused(answer) ? PauseAfter(RefusalIn(answer), tries) : std::optional<Duration>();
       if (!pause) return done(std::move(answer));
@@ -200,7 +203,8 @@ class PatientClient final : public KubeClient, public StreamingClient {
 
   bool Renew() {
     const Time now = env_.Now();
-    if (!renew_ || (renewed_ && now < *renewed_ + kBetweenRenewals)) return false;
+    const Duration pause = accepted_ == clients_.size() ? kShortestLifetime : kBetweenRenewals;
+    if (!renew_ || (renewed_ && now < *renewed_ + pause)) return false;
     renewed_ = now;
     auto renewed = renew_();
     if (renewed.ok()) clients_.push_back(std::move(*renewed));
@@ -211,6 +215,7 @@ class PatientClient final : public KubeClient, public StreamingClient {
   const Renewal renew_;
   std::vector<std::unique_ptr<KubeClient>> clients_;  // the last one is in use; others have calls under way
   std::optional<Time> renewed_;
+  size_t accepted_ = 0;  // the newest client, counted from 1, whose request has succeeded
   Alive alive_;
 };
 

@@ -98,6 +98,23 @@ TEST_F(PatientClientTest, LogsInAnewOnce) {
   EXPECT_EQ(answer_->error().code(), 401) << "who is refused again at once has no right to be there";
 }
 
+TEST_F(PatientClientTest, RenewsCredentialsThatLastLessThanAMinute) {
+  const auto client = Make([&]() -> Result<std::unique_ptr<KubeClient>> {
+    auto next = std::make_unique<TestKube>();
+    kube_ = next.get();
+    return Result<std::unique_ptr<KubeClient>>(std::move(next));
+  });
+  for (int expiry = 0; expiry < 3; ++expiry) {
+    Ask(*client);
+    kube_->Answer(ApiStatus::Unauthorized());
+    Wait(1s);
+    ASSERT_EQ(kube_->requests.size(), 1U) << expiry;
+    kube_->Answer(Value(expiry));
+    Wait(40s);
+    EXPECT_EQ(**answer_, Value(expiry));
+  }
+}
+
 TEST(RefusalOf, HasTheTimeOfTheHeader) {
   const ApiStatus busy = RefusalOf({429, {{"retry-after", "3"}}, "Too many requests, please try again later.\n"});
   EXPECT_EQ(busy.code(), 429);
