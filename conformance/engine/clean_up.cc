@@ -9,6 +9,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
 #include "fixtures/cluster/await.h"
+#include "fixtures/cluster/waiting.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/schema.h"
 #include "reference/api/views/conditions.h"
@@ -26,6 +27,9 @@ using client::Resource;
 
 constexpr Duration kCallBudget = 30s;
 constexpr Duration kLookEvery = 2s;
+// A user with a small share of the API server gets 429 for a burst. A slow call holds the others up only briefly.
+constexpr int kCallsAtOnce = 3;
+constexpr Duration kLongestTurn = 200ms;
 constexpr std::string_view kPrefix = "kubeproof-";
 constexpr size_t kDrawn = 6;
 constexpr std::string_view kFinalizer = "kubeproof.test/";  // those of tests begin so
@@ -50,6 +54,19 @@ bool MayHideLeftovers(std::string_view group, const api::ApiStatus& status) {
 class Sweeper {
  public:
   explicit Sweeper(fixtures::Cluster& cluster) : cluster_(cluster) {}
+
+  // Whole clusters may be called as runs are, "kubeproof-x7k2qd" say, and their machines and much else after them.
+  // Nodes that tests make have no kubelet.
+  Status SpareMachines() {
+    const auto list = List({client::PathOf({client::kNodes, "", "", ""})}, kPlain)[0];
+    if (list.status().IsForbidden() || list.status().IsNotFound()) return Status::Ok();
+    if (!list.ok()) return {Code::kUnavailable, "cannot list the cluster's nodes: " + list.error().message()};
+    for (const Value& node : (*list)["items"].items()) {
+      if (node.At({"status", "nodeInfo", "kubeletVersion"}).AsString().empty()) continue;
+      spared_.emplace(MarkIn(node["metadata"]["name"].AsString()));
+    }
+    return Status::Ok();
+  }
 
   // Of all kinds whose objects can be listed and deleted.
   Status Discover() {
@@ -83,7 +100,23 @@ class Sweeper {
                         slash == std::string::npos ? version : version.substr(slash + 1), plural, namespaced});
       }
     }
-    return SpareMachines();
+    return Status::Ok();
+  }
+
+  // Starts the bulk of the work before discovery, for which there may be no time. An error shows again in Find.
+  void DeleteMostUrgent(const std::string& mark) {
+    // An API whose server has gone keeps every namespace of the cluster from being deleted.
+    kinds_ = {{"apiregistration.k8s.io", "v1", "apiservices", false}, client::kNamespaces};
+    if (const auto things = Find(mark); things.ok()) Delete(*things);
+    kinds_.clear();
+  }
+
+  // Later calls of Find list only namespaces and the kinds of these things.
+  void NarrowTo(const std::vector<Thing>& things) {
+    std::erase_if(kinds_, [&](const Resource& kind) {
+      return kind != client::kNamespaces &&
+             std::ranges::none_of(things, [&](const Thing& thing) { return thing.ref.resource == kind; });
+    });
   }
 
   // kUnavailable when nobody can say what is there: most of what tests make is in their namespaces.
@@ -115,6 +148,7 @@ class Sweeper {
     Responses deletions;
     for (const Thing& thing : things) {
       if (!thing.object["metadata"]["deletionTimestamp"].is_null()) continue;
+      AwaitTurn(deletions);
       cluster_.client().Delete(thing.ref, {}, deletions.emplace_back());
     }
     AwaitAll(deletions, kCallBudget);
@@ -141,19 +175,6 @@ class Sweeper {
     if (const Value& label = metadata["labels"][conformance::kRunLabel]; !label.is_null()) return label.AsString();
     const std::string_view named = MarkIn(metadata["name"].AsString());
     return spared_.contains(named) ? "" : named;
-  }
-
-  // Whole clusters may be called as runs are, "kubeproof-x7k2qd" say, and their machines and much else after them.
-  // Nodes that tests make have no kubelet.
-  Status SpareMachines() {
-    const auto list = List({client::PathOf({client::kNodes, "", "", ""})}, kPlain)[0];
-    if (list.status().IsForbidden() || list.status().IsNotFound()) return Status::Ok();
-    if (!list.ok()) return {Code::kUnavailable, "cannot list the cluster's nodes: " + list.error().message()};
-    for (const Value& node : (*list)["items"].items()) {
-      if (node.At({"status", "nodeInfo", "kubeletVersion"}).AsString().empty()) continue;
-      spared_.emplace(MarkIn(node["metadata"]["name"].AsString()));
-    }
-    return Status::Ok();
   }
 
   static bool IsHeld(const Value& finalizers) {
@@ -199,18 +220,26 @@ class Sweeper {
     });
   }
 
-  // All at once.
+  void AwaitTurn(const Responses& responses) {
+    const auto is_open = [](const auto& response) { return !response.result().has_value(); };
+    cluster_.Pump([&] { return std::ranges::count_if(responses, is_open) < kCallsAtOnce; }, kLongestTurn);
+  }
+
   std::vector<api::ApiResult<Value>> Get(const std::vector<std::string>& paths) {
     Responses responses;
-    for (const std::string& path : paths)
+    for (const std::string& path : paths) {
+      AwaitTurn(responses);
       conformance::StartCall(cluster_.client(), {.target = path}, responses.emplace_back());
+    }
     return AwaitAll(responses, kCallBudget);
   }
 
   std::vector<api::ApiResult<Value>> List(const std::vector<std::string>& paths, const char* accept) {
     Responses responses;
-    for (const std::string& path : paths)
+    for (const std::string& path : paths) {
+      AwaitTurn(responses);
       client::ListInPages(cluster_.client(), path, accept, responses.emplace_back());
+    }
     return AwaitAll(responses, fixtures::kListBudget);
   }
 
@@ -256,17 +285,23 @@ std::string_view MarkIn(std::string_view name) {
 Result<std::vector<std::string>> RemoveLeftovers(fixtures::Cluster& cluster, const std::string& mark, Duration patience,
                                                  const std::function<bool()>& interrupted) {
   Sweeper sweeper(cluster);
+  if (Status spared = sweeper.SpareMachines(); !spared.ok()) return spared;
+  sweeper.DeleteMostUrgent(mark);
   if (Status known = sweeper.Discover(); !known.ok()) return known;
   Result<std::vector<Thing>> things = sweeper.Find(mark);
+  if (things.ok()) sweeper.NarrowTo(*things);
   Time last_progress = cluster.env().Now();
   size_t fewest = things.ok() ? things->size() : 0;
   for (Duration pause = 50ms; things.ok() && !things->empty(); pause = std::min(pause * 2, kLookEvery)) {
+    const fixtures::Waiting waiting(
+        "the deletion of " + things->front().name() +
+        (things->size() == 1 ? "" : " and " + std::to_string(things->size() - 1) + " more"));
     if (things->size() < fewest) last_progress = cluster.env().Now();
     fewest = std::min(fewest, things->size());
     sweeper.Delete(*things);
     sweeper.Release(*things);
     if (cluster.env().Now() - last_progress >= patience || interrupted()) break;
-    cluster.Pump([] { return false; }, pause);
+    if (cluster.Pump(interrupted, pause)) break;
     things = sweeper.Find(mark);
   }
   if (!things.ok()) return things.status();
