@@ -9,6 +9,7 @@
 #include "conformance/recording_watcher.h"
 #include "conformance/test_image.h"
 #include "fixtures/cluster/await.h"
+#include "fixtures/cluster/waiting.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 #include "reference/client/refusal.h"
@@ -416,6 +417,7 @@ void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Durat
   Duration pause = 2ms;
   while (!holds()) {
     CheckWorkloads(began);
+    if (fixtures::is_out_of_time) Inconclusive("the run has reached its --timeout");
     if (cluster_.env().Now() >= deadline) {
       Fail("within " + FormatDuration(within) + " expected: " + std::string(what));
     }

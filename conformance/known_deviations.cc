@@ -159,8 +159,8 @@ void ApplyDeviations(const std::vector<KnownDeviation>& expected, WallTime now, 
   } else if (result.outcome == Outcome::kFail) {
     const bool expired = FormatRfc3339(now).substr(0, kDay.size()) > known->expires;
     if (!expired) result.outcome = Outcome::kExpectedFailure;
-    result.message = (expired ? "known, but no longer tolerated since " : "known until ") + known->expires + ": " +
-                     why + "\n" + result.message;
+    result.message =
+        std::string(expired ? kNoLongerTolerated : kKnownUntil) + known->expires + ": " + why + "\n" + result.message;
   }
 }
 

@@ -7,7 +7,8 @@
 //     link: https://github.com/etcd-io/etcd/issues/18089
 //     expires: "2027-12-31"              # after that day it is a failure again
 //
-// Kept in conformance/expected/*.yaml, embedded in the binary; `--expected-failures FILE` takes the user's own.
+// Kept in conformance/expected/*.yaml, embedded in the binary; `--extra-expected-failures FILE` adds the user's own,
+// and `--expected-failures FILE` replaces them.
 #pragma once
 
 #include <string>
@@ -19,6 +20,10 @@
 #include "reports/results.h"
 
 namespace kp::conformance {
+
+// The beginnings of the line that ApplyDeviations puts before a test's message.
+inline constexpr std::string_view kKnownUntil = "known until ";
+inline constexpr std::string_view kNoLongerTolerated = "known, but no longer tolerated since ";
 
 struct KnownDeviation {
   std::string id;

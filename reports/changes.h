@@ -1,7 +1,10 @@
 // The marks that a baseline and repeated attempts leave on the results of a run.
 #pragma once
 
+#include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "reports/results.h"
 
@@ -16,5 +19,20 @@ inline constexpr std::string_view kLost = "lost";  // the test had a verdict ear
 inline bool IsFlaky(const TestResult& result) {
   return result.outcome == Outcome::kPass && !result.failed_attempts.empty();
 }
+
+// Whether the test was left out because its behaviour belongs to another backend or another release of Kubernetes. No
+// flag, permission or repair would make it run.
+bool IsOutOfScope(const TestResult& result);
+
+struct ChangeGroup {
+  std::string title;  // "no longer run"
+  // One line for each test, however many seeds it has: its name, and the reason where there is one.
+  std::vector<std::pair<std::string, std::string>> tests;
+};
+// The tests that are flaky or have changed since the baseline, the worst kind first. No group is empty.
+std::vector<ChangeGroup> GroupChanges(const RunRecord& run);
+
+// Refutes the run's claim. Unlike Claim::Refute, it keeps the run's failed results in the verdict.
+void RefuteRun(RunRecord& run, std::string counterexample);
 
 }  // namespace kp::reports

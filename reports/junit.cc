@@ -2,6 +2,7 @@
 #include <initializer_list>
 
 #include "reports/basis_line.h"
+#include "reports/changes.h"
 #include "reports/render.h"
 #include "reports/verdict.h"
 
@@ -60,14 +61,30 @@ std::string Body(const TestResult& result) {
   return text;
 }
 
+// The skips that call for no action have a type and a suite of their own, so that they do not hide the others.
+std::string KindOfSkip(const TestResult& result) {
+  return result.outcome == Outcome::kExpectedFailure ? "expected-failure" : IsOutOfScope(result) ? "out-of-scope" : "";
+}
+
+// As Maven Surefire writes them. Readers that do not know the element may still show the output.
+std::string FlakyElements(const TestResult& result) {
+  std::string xml;
+  for (const std::string& failure : result.failed_attempts) {
+    xml += "<flakyFailure type=\"flaky\" message=\"" + Xml(failure) + "\"/>";
+  }
+  return xml + "<system-out>" + Xml(result.message) + "</system-out>";
+}
+
 std::string OutcomeElement(const TestResult& result) {
-  if (result.outcome == Outcome::kPass) return "";
+  if (result.outcome == Outcome::kPass) return IsFlaky(result) ? FlakyElements(result) : "";
   const std::string message = "message=\"" + Xml(result.message) + "\"";
   if (result.outcome == Outcome::kFail) return "<failure " + message + ">" + Xml(Body(result)) + "</failure>";
   if (result.outcome == Outcome::kInconclusive) {
     return "<error type=\"inconclusive\" " + message + ">" + Xml(Body(result)) + "</error>";
   }
-  return "<skipped message=\"" + Xml(std::string(OutcomeName(result.outcome)) + ": " + result.message) + "\"/>";
+  const std::string kind = KindOfSkip(result);
+  return "<skipped message=\"" + Xml(std::string(OutcomeName(result.outcome)) + ": " + result.message) +
+         (kind.empty() ? "" : "\" type=\"" + kind) + "\"/>";
 }
 
 std::string TestCase(const TestResult& result) {
@@ -114,6 +131,11 @@ void AddCase(RunRecord& run, std::string id, Outcome outcome, std::string messag
 // A CI system that reads only this file must come to the same verdict as one that reads the exit code.
 RunRecord InAgreement(RunRecord run) {
   const Verdict verdict = VerdictOf(run);
+  for (TestResult& result : run.results) {
+    if (!verdict.failed() || result.change != kLost || result.outcome != Outcome::kNotApplicable) continue;
+    result.outcome = Outcome::kFail;
+    result.message = "it ran in the baseline, and no longer runs: " + result.message;
+  }
   if (!run.aborted.empty())
     AddCase(run, "run/completes", Outcome::kInconclusive, "the run was aborted: " + run.aborted);
   if (!CountOutcomes(run).contains(verdict.outcome())) AddCase(run, "run/verdict", verdict.outcome(), verdict.Line());
@@ -141,9 +163,12 @@ std::string RenderJunit(const RunRecord& recorded) {
   std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
   xml += "<testsuites name=\"kubeproof\" " + Totals(run) + ">\n";
   std::map<std::string, RunRecord> suites;
-  for (const TestResult& result : run.results) suites[result.backend].results.push_back(result);
-  for (const auto& [backend, part] : suites) {
-    xml += "  <testsuite name=\"" + Xml(backend) + "\" " + Totals(part) + " timestamp=\"" + FormatRfc3339(run.started) +
+  for (const TestResult& result : run.results) {
+    const std::string kind = KindOfSkip(result);
+    suites[result.backend + (kind.empty() ? "" : " (" + kind + ")")].results.push_back(result);
+  }
+  for (const auto& [suite, part] : suites) {
+    xml += "  <testsuite name=\"" + Xml(suite) + "\" " + Totals(part) + " timestamp=\"" + FormatRfc3339(run.started) +
            "\">\n    <properties>\n";
     for (const auto& [name, value] : {std::pair{"tool", run.tool}, {"server", run.server}, {"mutant", run.mutant}}) {
       xml += "      <property name=\"" + std::string(name) + "\" value=\"" + Xml(value) + "\"/>\n";

@@ -1,8 +1,10 @@
 #include <algorithm>
+#include <cctype>
 #include <cstdio>
 
 #include "reference/base/strings.h"
 #include "reports/basis_line.h"
+#include "reports/changes.h"
 #include "reports/conformance_claim.h"
 #include "reports/literal_text.h"
 #include "reports/render.h"
@@ -94,6 +96,18 @@ std::string FailedList(const RunRecord& run) {
   return text;
 }
 
+std::string ChangeLists(const RunRecord& run) {
+  std::string text;
+  for (ChangeGroup& group : GroupChanges(run)) {
+    group.title[0] = static_cast<char>(std::toupper(group.title[0]));
+    text += "\n## " + group.title + "\n\n";
+    for (const auto& [name, reason] : group.tests) {
+      text += "- **" + MarkdownText(name) + "**" + (reason.empty() ? "" : ": " + MarkdownText(reason)) + "\n";
+    }
+  }
+  return text;
+}
+
 // The reasons for the verdict that are not those of single tests.
 std::string CommonCauses(const RunRecord& run) {
   std::string text;
@@ -145,7 +159,7 @@ std::string RenderSummary(const RunRecord& run) {
   if (IsExperiment(KindOf(run))) return text + ExperimentSummary(run);
   text += CountsText(run) + "\n\n" + CommonCauses(run) + Facts(run) + "\n" + AreaTable(run);
   if (const std::string failed = FailedList(run); !failed.empty()) text += "\n## Failed\n\n" + failed;
-  return text;
+  return text + ChangeLists(run);
 }
 
 }  // namespace kp::reports

@@ -2,6 +2,8 @@
 
 #include <cstdio>
 
+#include "conformance/engine/watchdog.h"
+
 namespace kp::cli {
 namespace {
 
@@ -48,11 +50,13 @@ void Progress::Ended(const std::string& group, Duration took, bool failed, Time 
   std::fprintf(stderr, terminal_ ? "\r\033[K%s" : "%s\n", Line(now).c_str());
   std::fflush(stderr);
   line_is_open_ = terminal_;
+  Watchdog::NoteOutput();
 }
 
 void Progress::Say(const std::string& line) {
   Finish();
   std::fprintf(stderr, "%s\n", line.c_str());
+  Watchdog::NoteOutput();
 }
 
 void Progress::Finish() {

@@ -8,6 +8,7 @@
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/footprint.h"
 #include "conformance/test_image.h"
+#include "fixtures/cluster/waiting.h"
 #include "reports/conformance_claim.h"
 
 namespace kp::conformance {
@@ -80,6 +81,7 @@ bool GuestRun::FindOutage() {
       return census_->deletion_times().size() > before;
     };
   }
+  const fixtures::Waiting waiting("the health check, which gives each component " + FormatDuration(check.patience));
   health_ = CheckHealth(cluster_, *Site(), check);
   outages_ = health_.outages;
   last_check_ = cluster_.env().Now();
@@ -118,6 +120,19 @@ bool GuestRun::Poll() {
   CheckStuckNamespaces();
   std::erase_if(waiting_, [this](size_t index) { return WasBlocked(index); });
   return !waiting_.empty();
+}
+
+std::string GuestRun::DescribeWait() const {
+  if (running_.empty()) {
+    const std::string example = census_->SomeTerminating();
+    return example.empty()
+               ? "the API server to list the run's namespaces"
+               : std::to_string(census_->terminating()) + " namespaces to finish terminating, such as " + example;
+  }
+  const auto oldest = std::ranges::min_element(running_, {}, [](const auto& test) { return test.second; });
+  const std::string& id = tests_.at(oldest->first)->id;
+  return running_.size() == 1 ? "the test " + id
+                              : std::to_string(running_.size()) + " tests, the oldest of which is " + id;
 }
 
 bool GuestRun::IsBlocked(const Entry& entry) const {

@@ -70,6 +70,9 @@ class GuestRun {
   // Whether an outage kept the test from running.
   bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }
   bool has_outage() const { return !outages_.empty(); }
+  bool has_unchecked_failure() const { return has_unchecked_failure_; }
+  // After Begin. It completes "waiting for ...".
+  std::string DescribeWait() const;
   const HealthReport& health() const { return health_; }  // of the latest check
   // Lines about the cluster's reaction times and the run's load.
   const std::string& summary() const { return summary_; }

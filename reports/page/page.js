@@ -7,6 +7,7 @@
   const noun = isOfChecks ? "check" : "behaviour";
 
   const bad = (b) => b.outcome === "fail" || b.outcome === "inconclusive";
+  const CHANGES = new Map([["new-failure", "new failure"], ["same-failure", "as in the baseline"], ["repaired", "repaired"], ["lost", "ran in the baseline"]]);
   const worst = (outcomes) => OUTCOMES.find((outcome) => outcomes.includes(outcome)) || "skipped";
 
   // --- The data, by behaviour ---
@@ -23,9 +24,10 @@
     [b.area, b.topic, b.fact] = [parts[0], parts.slice(1, -1).join("/"), parts[parts.length - 1]];
     b.backends = [...new Set(b.results.map((r) => r.backend))];
     const n = b.note || {source: []};
-    b.text = [b.id, n.level, n.basis, n.given, n.when, n.then, ...n.source.flatMap((s) => [s.id, s.words]),
+    b.marks = [...new Set(b.results.flatMap((r) => [r.flaky && "flaky", CHANGES.get(r.change)]).filter(Boolean))];
+    b.text = [b.id, ...b.marks, n.level, n.basis, n.given, n.when, n.then, ...n.source.flatMap((s) => [s.id, s.words]),
       ...new Set(b.results.map((r) => r.message))].join(" ").toLowerCase();
-    b.leading = b.results.find((r) => r.outcome === b.outcome);
+    b.leading = b.results.find((r) => r.outcome === b.outcome && r.flaky) || b.results.find((r) => r.outcome === b.outcome);
   }
   function tally(list) {
     const counts = {};
@@ -184,12 +186,13 @@
   }
 
   function row(b) {
-    const why = b.outcome !== "pass" && b.leading && b.leading.message;
+    const why = b.leading && (b.outcome !== "pass" || b.leading.flaky) && b.leading.message;
     const details = h("details", {id: b.id, class: b.outcome, on: {toggle: () => {
       if (details.open && details.children.length === 1) details.append(h("div", {class: "open"}, story(b), resultsView(b)));
     }}}, h("summary", {}, outcomeSign(b.outcome),
-      h("span", {class: "name"}, bad(b) ? h("span", {class: "muted"}, b.area + " / " + b.topic + " / ") : null, h("b", {}, b.fact.replaceAll("-", " ")), b.note ? h("span", {class: "level"}, b.note.level) : null,
-        b.note && b.note.basis ? [" ", h("span", {class: "level"}, b.note.basis)] : null),
+      h("span", {class: "name"}, bad(b) || b.marks.length ? h("span", {class: "muted"}, b.area + " / " + b.topic + " / ") : null, h("b", {}, b.fact.replaceAll("-", " ")), b.note ? h("span", {class: "level"}, b.note.level) : null,
+        b.note && b.note.basis ? [" ", h("span", {class: "level"}, b.note.basis)] : null,
+        b.marks.map((mark) => [" ", h("span", {class: "tag"}, mark)])),
       backendsView(b), why ? h("span", {class: "why"}, why) : null));
     return details;
   }
@@ -213,13 +216,13 @@
     clear.hidden = visible.length === all.length;
     const groups = new Map();
     for (const b of visible) {
-      const key = bad(b) ? "" : b.area + "/" + b.topic;
+      const key = bad(b) ? "" : b.marks.length ? " " : b.area + "/" + b.topic;
       if (!groups.has(key)) groups.set(key, []);
       groups.get(key).push(b);
     }
     const keys = [...groups.keys()].sort();
     list.replaceChildren(...keys.flatMap((key) => [
-      h("h3", {class: "topic"}, key === "" ? h("b", {}, "Not passed") : [key.split("/")[0] + " / ", h("b", {}, key.split("/").slice(1).join("/"))]),
+      h("h3", {class: "topic"}, key === "" ? h("b", {}, "Not passed") : key === " " ? h("b", {}, "Flaky, or marked by the baseline") : [key.split("/")[0] + " / ", h("b", {}, key.split("/").slice(1).join("/"))]),
       h("div", {class: "list"}, groups.get(key).map((b) => rows.get(b.id)))]));
     if (!visible.length) list.replaceChildren(h("div", {class: "nothing"}, `No ${noun} matches.`));
   }

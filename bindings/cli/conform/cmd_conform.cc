@@ -9,10 +9,12 @@
 #include "bindings/cli/conform/conform_run.h"
 #include "bindings/cli/conform/determinism.h"
 #include "bindings/cli/up/rootless.h"
+#include "conformance/engine/baseline.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/conform_plan.h"
 #include "conformance/engine/kept_worlds.h"
 #include "conformance/test_image.h"
+#include "fixtures/cluster/waiting.h"
 #include "fixtures/user/images/docker_config.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/base/strings.h"
@@ -37,7 +39,10 @@ Result<std::vector<const Entry*>> SelectEntries(ConformOptions& options) {
   if (!options.rerun_from.empty()) {
     Result<RunRecord> earlier = ReadRun(options.rerun_from);
     if (!earlier.ok()) return earlier.error();
-    const std::set<std::string> failed = reports::FailedIds(*earlier);
+    std::set<std::string> failed;
+    for (const reports::TestResult& result : earlier->results) {
+      if (IsUnsettled(result)) failed.insert(result.id);
+    }
     if (failed.empty()) return Status(Code::kInvalidArgument, "no behaviour failed in " + options.rerun_from);
     options.selection.rerun = failed;
   }
@@ -95,6 +100,8 @@ Status ChooseImage(const ClusterShape& shape) {
 }
 
 int RemoveRuns(const ConformOptions& options) {
+  const Watchdog watchdog({options.timeout, {}, {kEnvironment, "objects of tests may be left\n"}});
+  const fixtures::Waiting waiting("the clean-up");
   const Status removed = RemoveRun(options.shape, options.clean_up == kAllRuns ? "" : options.clean_up);
   if (!removed.ok()) return Complain(kEnvironment, removed.message());
   std::puts("nothing created by tests is left on the cluster");
@@ -125,6 +132,39 @@ Status ChooseContainers(ClusterShape& shape, const Status& no_own_root) {
   const Status able = no_own_root.ok() ? containers::CanRunContainers() : no_own_root;
   shape.traced = !able.ok() && containers::CanTraceContainers().ok();
   return shape.traced ? Status::Ok() : able;
+}
+
+Result<Plan> LookAndPlan(const ConformOptions& options, const std::vector<const Entry*>& entries,
+                         const std::vector<KeptWorld>& worlds, const std::vector<std::unique_ptr<BackendHost>>& hosts) {
+  for (const auto& host : hosts) {
+    const fixtures::Waiting waiting(host->backend() == Backend::kRemote
+                                        ? "the API server to answer the survey of the cluster"
+                                        : "the first look at the cluster or its binaries");
+    if (Status seen = host->Look(); !seen.ok())
+      return Status(seen.code(), std::string(host->name()) + ": " + seen.message());
+    if (!host->Introduction().empty()) std::fprintf(stderr, "%s\n", host->Introduction().c_str());
+  }
+  const std::vector<conformance::Behaviour>& behaviours = conformance::RegisteredBehaviours();
+  return options.worlds.empty() ? MakePlan(entries, behaviours, hosts, {options.seed, options.seeds})
+                                : PlanWorlds(worlds, entries, behaviours, hosts);
+}
+
+int RunSelection(const ConformOptions& options, const std::vector<const Entry*>& entries,
+                 const std::vector<KeptWorld>& worlds) {
+  // These two modes use only the simulator, which a timer can always stop.
+  const bool compares_transcripts = !options.dry_run && (options.transcripts || options.check_determinism);
+  // It outlives the hosts, because stopping their clusters also takes time.
+  Watchdog watchdog({compares_transcripts ? Duration(0) : options.timeout, kBeyondTimeout, {kEnvironment}});
+  std::vector<std::unique_ptr<BackendHost>> hosts = MakeHosts(options);
+  const auto make_plan = [&] { return LookAndPlan(options, entries, worlds, hosts); };
+  if (!options.dry_run && !compares_transcripts) return CheckBehaviours(options, entries, hosts, make_plan, watchdog);
+  const Result<Plan> plan = make_plan();
+  if (!plan.ok()) return Complain(kEnvironment, plan.status().message());
+  if (options.dry_run) {
+    PrintDryRun(*plan);
+    return kNothingToJudge;
+  }
+  return options.transcripts ? PrintTranscripts(*plan, options) : CheckDeterminism(*plan, options);
 }
 
 }  // namespace
@@ -160,23 +200,7 @@ int RunConform(int argc, char** argv) {
     if (Status chosen = ChooseContainers(options.shape, no_own_root); !chosen.ok())
       return Complain(kEnvironment, "--real-containers: " + chosen.message());
   }
-  std::vector<std::unique_ptr<BackendHost>> hosts = MakeHosts(options);
-  for (const auto& host : hosts) {
-    if (Status seen = host->Look(); !seen.ok()) {
-      return Complain(kEnvironment, std::string(host->name()) + ": " + seen.message());
-    }
-    if (!host->Introduction().empty()) std::fprintf(stderr, "%s\n", host->Introduction().c_str());
-  }
-  const std::vector<conformance::Behaviour>& behaviours = conformance::RegisteredBehaviours();
-  Plan plan = options.worlds.empty() ? MakePlan(*entries, behaviours, hosts, {options.seed, options.seeds})
-                                     : PlanWorlds(worlds, *entries, behaviours, hosts);
-  if (options.dry_run) {
-    PrintDryRun(plan);
-    return kNothingToJudge;
-  }
-  if (options.transcripts) return PrintTranscripts(plan, options);
-  if (options.check_determinism) return CheckDeterminism(plan, options);
-  return CheckBehaviours(options, std::move(plan), hosts, *entries);
+  return RunSelection(options, *entries, worlds);
 }
 
 }  // namespace kp::cli

@@ -29,7 +29,7 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
   modes.push_back({.name = "on a cluster that kubeproof starts", .ignores = {"allow-disruptive"}});
   if (options.backends == std::vector{Backend::kSim}) {
     modes.push_back({.name = "with --backend sim",
-                     .ignores = {"slow"},
+                     .ignores = {"slow", "retries"},
                      .refuses = {"etcd-servers", "real-containers", "image", "docker-config"}});
     return;
   }
@@ -46,16 +46,22 @@ void AddBackendModes(const ConformOptions& options, Modes& modes) {
 
 void AddActionModes(const ConformOptions& options, Modes& modes) {
   if (options.list) {
-    modes.push_back({.name = "with --list", .ignores = {"out", "dry-run", "check-determinism", "transcripts"}});
+    modes.push_back(
+        {.name = "with --list", .ignores = {"out", "baseline", "dry-run", "check-determinism", "transcripts"}});
   } else if (options.dry_run) {
-    modes.push_back({.name = "with --dry-run", .ignores = {"out", "check-determinism", "transcripts"}});
+    modes.push_back({.name = "with --dry-run", .ignores = {"out", "baseline", "check-determinism", "transcripts"}});
   } else if (options.transcripts) {
     modes.push_back({.name = "with --transcripts",
-                     .ignores = {"out", "timeout", "expected-failures"},
-                     .refuses = {"check-determinism"}});
+                     .ignores = {"out", "timeout", "expected-failures", "extra-expected-failures"},
+                     .refuses = {"check-determinism", "baseline"}});
   } else if (options.check_determinism) {
-    modes.push_back({.name = "with --check-determinism", .ignores = {"expected-failures"}});
+    modes.push_back({.name = "with --check-determinism",
+                     .ignores = {"expected-failures", "extra-expected-failures"},
+                     .refuses = {"baseline"}});
   }
+  // A failure that depends on the timing of a fault is what such a run looks for.
+  const bool is_disturbed = options.shape.faults || !options.shape.experiment.empty() || options.shape.upgrade_to != 0;
+  if (is_disturbed) modes.push_back({.name = "with --faults, --experiment or --upgrade-to", .refuses = {"retries"}});
   if (options.shape.quick) {
     modes.push_back(
         {.name = "with --quick", .ignores = {"slow", "allow-disruptive"}, .refuses = {"id", "rerun-failed", "worlds"}});
@@ -68,7 +74,7 @@ void AddActionModes(const ConformOptions& options, Modes& modes) {
 Status CheckModes(const Flags& flags, const ConformOptions& options) {
   if (!options.clean_up.empty()) {
     return flags.CheckMode({.name = "with --clean-up",
-                            .uses = {"clean-up", "kubeconfig", "context", "backend"},
+                            .uses = {"clean-up", "kubeconfig", "context", "backend", "timeout"},
                             .refuses = {"dry-run", "list"}});
   }
   Modes modes;

@@ -7,6 +7,7 @@
 #include "bindings/cli/upgrade/release_flag.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/quick_run.h"
+#include "conformance/engine/retries.h"
 #include "conformance/guest/add_ons.h"
 #include "fixtures/options/flags.h"
 #include "reference/base/emulated_version.h"
@@ -84,6 +85,9 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   options.shape.etcd.AddTo(flags);
   flags.Text("etcd", &options.shape.etcd_binary);
   flags.Text("expected-failures", &options.expected_failures);
+  flags.Text("extra-expected-failures", &options.extra_expected_failures);
+  flags.Text("baseline", &options.baseline);
+  flags.Integer("retries", &options.retries);
 }
 
 Result<uint64_t> ParseSeed(std::string_view text) {
@@ -270,6 +274,8 @@ Status CheckTogether(const ConformOptions& options) {
   if (!remote && !options.clean_up.empty()) return Invalid("--clean-up works only with --kubeconfig");
   if (!remote && options.shape.quick && !options.list) return Invalid("--quick works only with --kubeconfig");
   if (options.seeds < 1) return Invalid("--seeds: expected at least 1");
+  if (options.retries < 0 || options.retries > kMostRetries)
+    return Invalid("--retries: expected 0 to " + std::to_string(kMostRetries));
   if (options.jobs < 0) return Invalid("--jobs: expected at least 1");
   if (options.shape.members < 1 || options.shape.members > 7) return Invalid("--members: expected 1 to 7");
   if (options.shape.nodes < 0 || options.shape.nodes > 100) return Invalid("--nodes: expected 0 to 100");
@@ -321,6 +327,7 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
   Flags flags("conform");
   Define(flags, options, texts);
   if (Status status = flags.Parse(argc, argv); !status.ok()) return status;
+  if (flags.Given("baseline") && options.baseline.empty()) return Invalid("--baseline must not be empty");
   if (Status status = MakeSense(texts, options); !status.ok()) return status;
   // Of one member nothing may be broken.
   if (options.shape.faults && !members_given) options.shape.members = 3;

@@ -20,11 +20,14 @@ struct ConformOptions {
   uint64_t seed = 1;
   int seeds = 1;
   int jobs = 0;        // 0: as many as there are cores
-  Duration timeout{};  // of the run; 0: none
+  Duration timeout{};  // of the whole command; 0: none
   Duration job_timeout = 120s;
-  std::string out;                // run folder; "": runs/<time>
-  std::string expected_failures;  // file; "": the ones we know of the server's version
-  std::string clean_up;           // the mark of a run whose leftovers go, or "all"; "": this is a run
+  std::string out;                      // run folder; "": runs/<time>
+  std::string expected_failures;        // file; "": the ones we know of the server's version
+  std::string extra_expected_failures;  // file; "": none
+  std::string baseline;                 // a run's directory or its results.json; "": none
+  int retries = 0;
+  std::string clean_up;  // the mark of a run whose leftovers go, or "all"; "": this is a run
   bool list = false;
   bool dry_run = false;
   bool check_determinism = false;

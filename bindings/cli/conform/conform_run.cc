@@ -8,23 +8,30 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/conclusion.h"
+#include "bindings/cli/conform/run_inputs.h"
+#include "bindings/cli/conform/run_report.h"
+#include "bindings/cli/conform/run_summary.h"
 #include "bindings/cli/version.h"
 #include "conformance/engine/clean_up.h"
-#include "conformance/engine/failure_list.h"
 #include "conformance/engine/fault_tally.h"
 #include "conformance/engine/job_order.h"
 #include "conformance/engine/job_results.h"
 #include "conformance/engine/left_out.h"
 #include "conformance/engine/progress.h"
 #include "conformance/engine/quick_run.h"
+#include "conformance/engine/retries.h"
 #include "conformance/engine/run_evidence.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/known_deviations.h"
 #include "conformance/note.h"
-#include "reference/api/codecs/plain_text.h"
+#include "fixtures/cluster/waiting.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
+#include "reference/containers/kernel/interruption.h"
+#include "reports/conformance_claim.h"
+#include "reports/literal_text.h"
 #include "reports/runs/run_folder.h"
+#include "reports/verdict.h"
 
 namespace kp::cli {
 namespace {
@@ -36,6 +43,8 @@ using reports::RunRecord;
 
 // The cluster sets the pace, not this machine.
 constexpr int kGuestWorkers = 14;
+// The report of an unfinished run is written again after this many times the time that it took.
+constexpr int kCheckpointSpacing = 30;
 
 int Complain(ExitCode code, const std::string& message) {
   std::fprintf(stderr, "kubeproof conform: %s\n", message.c_str());
@@ -45,42 +54,32 @@ int Complain(ExitCode code, const std::string& message) {
 // One run of the command, after its arguments made sense.
 class ConformRun {
  public:
-  ConformRun(const ConformOptions& options, Plan plan, std::vector<std::unique_ptr<BackendHost>>& hosts)
+  ConformRun(const ConformOptions& options, std::vector<std::unique_ptr<BackendHost>>& hosts, Watchdog& watchdog)
       : options_(options),
-        plan_(std::move(plan)),
         hosts_(hosts),
+        watchdog_(watchdog),
         env_({.name = "kubeproof"}),
         progress_(isatty(STDERR_FILENO) != 0, env_.Now()) {}
 
-  int Run(const std::vector<const Entry*>& entries) {
-    env_.HandleSignals([this](int) { Abort("interrupted"); });
+  int Run(const std::vector<const Entry*>& entries, const std::function<Result<Plan>()>& make_plan) {
     DescribeRun(entries);
-    for (auto& host : hosts_) {
-      if (!NeedsHost(*host)) continue;
-      if (Status status = host->Start(); !status.ok()) {
-        return Complain(kEnvironment, std::string(host->name()) + ": " + status.message());
-      }
-      run_.server += (run_.server.empty() ? "" : "; ") + host->ServerIdentity();
-      SettleWhatLacks(*host);
-      if (const std::string remarks = host->Remarks(); !remarks.empty()) progress_.Say(remarks);
-      if (host->backend() == Backend::kRemote) progress_.Say(LeftOut(run_.results));
+    ExpectedFailures lists;
+    if (Status read = lists.Read(options_); !read.ok()) return Complain(kUsage, read.message());
+    Result<std::optional<Baseline>> baseline = ReadBaseline(options_, run_);
+    if (!baseline.ok()) return Complain(kUsage, baseline.status().message());
+    baseline_ = std::move(*baseline);
+    if (Status opened = report_.Open(options_.out, run_.started); !opened.ok()) {
+      return Complain(kEnvironment, opened.message());
     }
-    if (Status status = ReadExpectations(); !status.ok()) return Complain(kUsage, status.message());
-    // Not before the tests can start: a run that checks nothing must not hide the last report.
-    Result<std::string> folder = MakeRunFolder(options_.out, run_.started);
-    if (!folder.ok()) return Complain(kEnvironment, folder.error().message());
-    RunJobs(entries);
-    for (auto& host : hosts_) CleanUp(*host);
-    std::ranges::stable_sort(run_.results, {}, [](const reports::TestResult& r) {
-      return std::tuple(std::string_view(r.id), std::string_view(r.test), std::string_view(r.backend), r.seed);
-    });
-    run_.duration = env_.Now() - started_;
-    run_.claim = evidence_.ClaimOf(run_);
-    if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
-      AddQuickEvidence(guest != nullptr ? guest->health() : conformance::HealthReport(), run_.claim);
+    Checkpoint();
+    const Status started = Start(make_plan);
+    // An error that comes with an interruption is probably its effect.
+    if (!started.ok() && run_.aborted.empty()) return GiveUp(started.message());
+    if (run_.aborted.empty()) {
+      expected_ = lists.For(ServerVersion(), [this](const std::string& line) { progress_.Say(line); });
+      RunJobs(entries);
     }
-    PrintSummary();
-    return Conclude("conform", std::move(run_), {.directory = *folder});
+    return Finish();
   }
 
  private:
@@ -104,8 +103,120 @@ class ConformRun {
     run_.mutant = ActiveMutant();
     run_.command = options_.command;
     for (Backend backend : options_.backends) run_.backends.emplace_back(fixtures::BackendName(backend));
+    for (const Entry* entry : entries) selection_.push_back(entry->id);
     for (const Entry* entry : entries) run_.behaviours.push_back(NoteOf(*entry, conformance::BuiltinCatalogue()));
-    run_.results = plan_.settled;
+  }
+
+  Status Start(const std::function<Result<Plan>()>& make_plan) {
+    Result<Plan> plan = make_plan();
+    env_.HandleSignals([this](int) { Abort(watchdog_.HasExpired() ? watchdog_.Reason() : "interrupted"); });
+    if (plan.ok()) {
+      plan_ = std::move(*plan);
+      is_planned_ = true;
+      run_.results = plan_.settled;
+    }
+    if (IsStopped() || !plan.ok()) return plan.status();
+    if (MayLeaveObjects()) Checkpoint();
+    if (baseline_) progress_.Say(baseline_->Introduction());
+    for (auto& host : hosts_) {
+      if (!NeedsHost(*host)) continue;
+      const bool is_remote = host->backend() == Backend::kRemote;
+      const fixtures::Waiting waiting(is_remote ? "the probes of admission, the test image and the add-ons"
+                                                : "the local cluster to start");
+      started_hosts_.push_back(host.get());
+      const Status status = host->Start();
+      if (IsStopped()) break;
+      if (!status.ok()) return {status.code(), std::string(host->name()) + ": " + status.message()};
+      run_.server += (run_.server.empty() ? "" : "; ") + host->ServerIdentity();
+      SettleWhatLacks(*host);
+      if (IsStopped()) break;
+      if (const std::string remarks = host->Remarks(); !remarks.empty()) progress_.Say(remarks);
+      if (is_remote) progress_.Say(LeftOut(run_.results));
+    }
+    return Status::Ok();
+  }
+
+  // A run that cannot start must not hide the last report, nor leave an old pass in the place of its own.
+  int GiveUp(const std::string& why) {
+    run_.aborted = "it could not start: " + why;
+    report_.has_replaced() ? Checkpoint() : report_.Discard();
+    return Complain(kEnvironment, why);
+  }
+
+  // Takes a signal that has come while the event loop did not run.
+  bool IsStopped() {
+    if (containers::IsInterrupted()) (void)env_.RunUntil([] { return !containers::IsInterrupted(); }, 1s);
+    if (watchdog_.HasExpired()) Abort(watchdog_.Reason());
+    return !run_.aborted.empty();
+  }
+
+  // Completes a record of the results so far.
+  RunRecord Judged(RunRecord run) const {
+    AddUnfinished(run);
+    std::ranges::stable_sort(run.results, {}, [](const reports::TestResult& r) {
+      return std::tuple(std::string_view(r.id), std::string_view(r.test), std::string_view(r.backend), r.seed);
+    });
+    run.duration = env_.Now() - started_;
+    if (baseline_) baseline_->Mark(run);
+    run.claim = evidence_.ClaimOf(run);
+    if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
+      AddQuickEvidence(guest != nullptr ? guest->health() : conformance::HealthReport(), run.claim);
+    }
+    if (baseline_) baseline_->AddToClaim(run);
+    AddFlakiness(run);
+    return run;
+  }
+
+  // An error is left to the last report, which will meet it again.
+  void Checkpoint() {
+    checkpoint_timer_.Stop();
+    const Time began = env_.Now();
+    RunRecord run = Judged(Abridged(run_));
+    if (run.aborted.empty()) run.aborted = kStillRunning;
+    (void)WriteRun(report_.directory(), run);
+    if (run_.aborted.empty()) run.aborted = watchdog_.Reason();
+    SetLastWords(run);
+    checkpoint_period_ = std::max<Duration>(1s, kCheckpointSpacing * (env_.Now() - began));
+  }
+
+  void CheckpointSoon() {
+    if (!checkpoint_timer_.pending()) checkpoint_timer_.Start(checkpoint_period_, [this] { Checkpoint(); });
+  }
+
+  void SetLastWords(const RunRecord& run) {
+    const reports::Verdict verdict = reports::VerdictOf(run);
+    watchdog_.SetLastWords(
+        {verdict.exit_code(), MayLeaveObjects() ? "objects of the run may be left; remove them with --clean-up\n" : "",
+         "report: " + reports::Printable(report_.directory()) + "/report.html\n" + verdict.Line() + "\n"});
+  }
+
+  bool MayLeaveObjects() const { return is_planned_ && hosts_.front()->backend() == Backend::kRemote; }
+
+  int Finish() {
+    checkpoint_timer_.Stop();
+    const std::string aborted = run_.aborted;
+    RunRecord run;
+    {
+      const Watchdog::Pause pause;
+      run = Judged(std::move(run_));
+      PrintSummary(run, hosts_, faults_, tls_worlds_);
+      // The clean-up may take long, and the job may be killed meanwhile.
+      if (MayLeaveObjects()) (void)WriteRun(report_.directory(), run);
+      SetLastWords(run);
+      if (!MayLeaveObjects()) return Report(std::move(run));
+    }
+    CleanUp(*hosts_.front(), aborted);
+    const Watchdog::Pause pause;
+    return Report(std::move(run));
+  }
+
+  int Report(RunRecord run) {
+    run.duration = env_.Now() - started_;
+    std::printf("the run took %s\n",
+                FormatDuration(std::chrono::duration_cast<std::chrono::milliseconds>(run.duration)).c_str());
+    const int code = Conclude("conform", std::move(run), {.directory = report_.directory()});
+    watchdog_.SetLastWords({.exit_code = code});
+    return code;
   }
 
   bool NeedsHost(const BackendHost& host) const {
@@ -115,8 +226,9 @@ class ConformRun {
   void SettleWhatLacks(BackendHost& host) {
     std::vector<PlannedJob> possible;
     for (PlannedJob& planned : plan_.jobs) {
-      const auto lack = planned.host == &host ? host.Lacks(*planned.entry) : std::nullopt;
-      if (!lack) {
+      const auto lack = planned.host == &host && !IsStopped() ? host.Lacks(*planned.entry) : std::nullopt;
+      // A probe that was interrupted shows nothing.
+      if (!lack || IsStopped()) {
         possible.push_back(std::move(planned));
         continue;
       }
@@ -128,40 +240,22 @@ class ConformRun {
     plan_.jobs = std::move(possible);
   }
 
-  void CleanUp(BackendHost& host) {
-    const bool aborted = !run_.aborted.empty();
-    if (aborted && host.backend() == Backend::kRemote) {
-      progress_.Say(run_.aborted + "; removing the objects that the tests created");
-    }
+  void CleanUp(BackendHost& host, const std::string& aborted) {
+    if (!aborted.empty()) progress_.Say(aborted + "; removing the objects that the tests created");
+    const fixtures::Waiting waiting("the clean-up");
     // A broken cluster may never finish deleting.
     const bool is_hasty = options_.shape.quick && host.Guest() != nullptr && host.Guest()->has_outage();
-    const Status removed = host.CleanUp(is_hasty ? 10s : aborted || host.Guest() != nullptr ? kTimeToGo : Duration(0));
+    const Status removed = host.CleanUp(is_hasty ? 10s : kTimeToGo);
     if (!removed.ok()) progress_.Say(removed.message());
   }
 
-  // The user's list, or ours for the version of a server that is not our own.
-  Status ReadExpectations() {
+  // Of a server that is not our own.
+  std::string ServerVersion() const {
     std::string version;
     for (const auto& host : hosts_) {
       if (!host->ServerVersion().empty()) version = host->ServerVersion();
     }
-    if (!options_.expected_failures.empty()) {
-      const std::string& path = options_.expected_failures;
-      const Result<std::string> text = api::PlainText(env_.disk().ReadAll(path), path);
-      if (!text.ok()) return text.status();
-      auto list = conformance::ParseDeviations(path, *text);
-      if (!list.ok()) return list.status();
-      for (conformance::KnownDeviation& entry : *list) {
-        if (conformance::AppliesTo(entry, version)) {
-          expected_.push_back(std::move(entry));
-        } else {
-          progress_.Say(path + ": " + entry.id + " is expected to fail on " + entry.target + ", not on " + version);
-        }
-      }
-    } else if (!version.empty()) {
-      expected_ = conformance::BuiltinDeviations(version);
-    }
-    return {};
+    return version;
   }
 
   void Abort(const std::string& why) {
@@ -175,13 +269,11 @@ class ConformRun {
     progress_.Say("checking " + std::to_string(run_.behaviours.size()) + " behaviours on " +
                   Join(run_.backends, " and ") + ": " + std::to_string(plan_.size()) + " tests, seed " +
                   std::to_string(options_.seed));
-    runtime::Timer limit(env_);
-    if (options_.timeout > Duration(0)) {
-      limit.Start(options_.timeout, [this] { Abort("timed out after " + FormatDuration(options_.timeout)); });
-    }
     ended_.assign(plan_.jobs.size(), 0);
-    for (const auto& host : hosts_) {
-      if (!run_.aborted.empty()) break;
+    CheckpointSoon();
+    for (BackendHost* host : started_hosts_) {
+      if (IsStopped()) break;
+      const fixtures::Waiting waiting("the tests on " + std::string(host->name()));
       if (host->Guest() != nullptr) {
         RunJobsAsGuest(*host, entries);
       } else {
@@ -189,22 +281,29 @@ class ConformRun {
       }
     }
     progress_.Finish();
-    CountUnfinished();
   }
 
   // One entry for each test, however many of its seeds are left.
-  void CountUnfinished() {
-    for (size_t i = 0; i < ended_.size(); ++i) {
-      const int left = plan_.seeds - ended_[i];
-      if (left == 0) continue;
+  void AddUnfinished(RunRecord& run) const {
+    const std::string unfinished = "the run ended before this test could finish";
+    if (!is_planned_) {
+      for (const std::string& id : selection_) {
+        for (const std::string& backend : run.backends) {
+          run.results.push_back({.id = id, .backend = backend, .seed = run.seed, .message = unfinished});
+        }
+      }
+    }
+    for (size_t i = 0; i < plan_.jobs.size(); ++i) {
+      const int ended = ended_.empty() ? 0 : ended_[i];
+      if (ended == plan_.seeds) continue;
       reports::TestResult result =
-          conformance::ResultOf(plan_.At(i + static_cast<size_t>(ended_[i]) * ended_.size()).job);
+          conformance::ResultOf(plan_.At(i + static_cast<size_t>(ended) * plan_.jobs.size()).job);
       const conformance::GuestRun* guest = plan_.jobs[i].host->Guest();
-      result.message = guest != nullptr && guest->WasBlocked(i) ? "not run, because the cluster is broken"
-                                                                : "the run ended before this test could finish";
-      if (plan_.seeds > 1)
-        result.message += " (" + std::to_string(left) + " of " + std::to_string(plan_.seeds) + " seeds)";
-      run_.results.push_back(std::move(result));
+      result.message = guest != nullptr && guest->WasBlocked(i) ? "not run, because the cluster is broken" : unfinished;
+      if (plan_.seeds > 1) {
+        result.message += " (" + std::to_string(plan_.seeds - ended) + " of " + std::to_string(plan_.seeds) + " seeds)";
+      }
+      run.results.push_back(std::move(result));
     }
   }
 
@@ -222,13 +321,37 @@ class ConformRun {
       if (next) host.Renew();
       return next;
     };
-    pool.Run(
-        take_next, [this](size_t index) { return RunAndPrint(plan_.At(index)); },
-        [&](size_t index, JobEnd end) {
-          ++ended_[index % ended_.size()];
-          Take(ResultOfEnd(plan_.At(index).job, std::move(end)).result);
-        });
+    const auto work = [this](size_t index) { return RunAndPrint(plan_.At(index)); };
+    const auto take = [this](size_t index, JobEnd end) {
+      Take(index, ResultOfEnd(plan_.At(index).job, std::move(end)).result);
+    };
+    bool has_ended = pool.Run(take_next, work, take);
+    // A simulated test would only do the same again.
+    for (int retry = 0; retry < options_.retries && has_ended && !simulated; ++retry) {
+      JobPool again(env_, {.workers = Workers(host), .deadline = options_.job_timeout});
+      pool_ = &again;
+      std::map<size_t, const Entry*> tests = TestsToRepeat(host);
+      has_ended = again.Run(
+          [&] { return tests.empty() ? std::nullopt : std::optional(tests.extract(tests.begin()).key()); }, work, take);
+    }
     pool_ = nullptr;
+  }
+
+  // Announces them, too.
+  std::map<size_t, const Entry*> TestsToRepeat(BackendHost& host) {
+    const bool repeats_inconclusive = reports::TooManyInconclusive(run_).empty();
+    std::map<size_t, const Entry*> tests;
+    for (const auto& [index, position] : repeatable_) {
+      const PlannedJob& planned = plan_.jobs[index % plan_.jobs.size()];
+      const reports::TestResult& result = run_.results[position];
+      if (planned.host != &host || !IsWorthRepeating(result, repeats_inconclusive)) continue;
+      const bool is_listed = std::ranges::count(expected_, result.id, &conformance::KnownDeviation::id) > 0;
+      if (!is_listed && !(baseline_ && baseline_->Tolerates(result))) tests[index] = planned.entry;
+    }
+    if (tests.empty()) return tests;
+    progress_.Expect(std::string(host.name()), std::ssize(tests), Workers(host));
+    progress_.Say("repeating " + std::to_string(tests.size()) + (tests.size() == 1 ? " test" : " tests"));
+    return tests;
   }
 
   std::map<size_t, const Entry*> TestsOf(const BackendHost& host, int round) const {
@@ -242,8 +365,12 @@ class ConformRun {
   void RunJobsAsGuest(BackendHost& host, const std::vector<const Entry*>& entries) {
     conformance::GuestRun& guest = *host.Guest();
     guest.Begin(TestsOf(host, 0), entries);
-    JobPool pool(env_,
-                 {.workers = Workers(host), .deadline = options_.job_timeout, .poll = [&] { return guest.Poll(); }});
+    std::optional<fixtures::Waiting> waiting;
+    const auto poll = [&] {
+      waiting.emplace(guest.DescribeWait());
+      return guest.Poll();
+    };
+    JobPool pool(env_, {.workers = Workers(host), .deadline = options_.job_timeout, .poll = poll});
     pool_ = &pool;
     const auto take_next = [&] {
       const std::optional<size_t> next = guest.Next();
@@ -252,18 +379,27 @@ class ConformRun {
     };
     const auto work = [this](size_t index) { return RunAndPrint(plan_.At(index)); };
     const auto judge = [&](size_t index, JobEnd end) {
-      auto result = guest.Judge(index, ResultOfEnd(plan_.At(index).job, std::move(end)).result);
-      if (!result) return;
-      ++ended_[index % ended_.size()];
-      Take(std::move(*result));
+      reports::TestResult ended = ResultOfEnd(plan_.At(index).job, std::move(end)).result;
+      // A health check may follow, during which no timer fires.
+      if (ended.outcome != Outcome::kPass && checkpoint_timer_.pending() && conformance::IsTimeout(ended.message))
+        Checkpoint();
+      if (auto result = guest.Judge(index, std::move(ended))) Take(index, std::move(*result));
     };
-    bool has_ended = pool.Run(take_next, work, judge);
+    bool has_ended = !IsStopped() && pool.Run(take_next, work, judge);
     for (int round = 1; round < plan_.seeds && has_ended && !guest.has_outage(); ++round) {
       guest.Add(TestsOf(host, round));
       has_ended = pool.Run(take_next, work, judge);
     }
+    if (has_ended && guest.has_unchecked_failure()) {
+      Checkpoint();
+      guest.CheckFailures();
+      has_ended = !IsStopped();
+    }
+    for (int retry = 0; retry < options_.retries && has_ended && !guest.has_outage(); ++retry) {
+      guest.Add(TestsToRepeat(host));
+      has_ended = pool.Run(take_next, work, judge);
+    }
     pool_ = nullptr;
-    if (has_ended) guest.CheckFailures();
     for (reports::TestResult& outage : guest.Finish(host.name())) {
       run_.behaviours.push_back({.id = outage.id,
                                  .level = "must",
@@ -274,10 +410,12 @@ class ConformRun {
     }
   }
 
-  void Take(reports::TestResult result) {
+  void Take(size_t index, reports::TestResult result) {
     conformance::ApplyDeviations(expected_, run_.started, result);
-    const bool failed = result.outcome == Outcome::kFail;
-    progress_.Ended(result.backend, result.duration, failed, env_.Now());
+    const auto earlier = repeatable_.find(index);
+    const bool is_first = earlier == repeatable_.end();
+    const bool failed = result.outcome == Outcome::kFail && !(baseline_ && baseline_->Tolerates(result));
+    progress_.Ended(result.backend, result.duration, failed && is_first, env_.Now());
     faults_.Count(result);
     evidence_.Count(result);
     tls_worlds_ +=
@@ -286,6 +424,10 @@ class ConformRun {
     if (result.message.starts_with(kClusterLost)) Abort(result.message);
     if (failed)
       progress_.Say("FAIL " + result.id + " (" + result.backend + ", seed " + std::to_string(result.seed) + ")");
+    CheckpointSoon();
+    if (!is_first) return MergeAttempt(run_.results[earlier->second], std::move(result));
+    ++ended_[index % ended_.size()];
+    if (options_.retries > 0 && IsWorthRepeating(result, true)) repeatable_[index] = run_.results.size();
     run_.results.push_back(std::move(result));
   }
 
@@ -296,44 +438,24 @@ class ConformRun {
     result.timeline.clear();
   }
 
-  void PrintSummary() const {
-    std::printf("%s", ListFailures(run_).c_str());
-    for (const auto& host : hosts_) {
-      if (host->Guest() != nullptr) std::printf("%s", host->Guest()->summary().c_str());
-    }
-    std::printf("%s", faults_.Table().c_str());
-    for (const std::string& backend : run_.backends) {
-      std::map<Outcome, int> counts;
-      for (const reports::TestResult& result : run_.results) {
-        if (result.backend == backend) ++counts[result.outcome];
-      }
-      std::vector<std::string> parts;
-      for (const auto& [outcome, number] : counts) {
-        parts.push_back(std::to_string(number) + " " + std::string(reports::OutcomeName(outcome)));
-      }
-      std::printf("%-8s %s\n", (backend + ":").c_str(), Join(parts, ", ").c_str());
-    }
-    const auto applies = [](const reports::TestResult& result) { return result.outcome != Outcome::kNotApplicable; };
-    if (!run_.results.empty() && std::ranges::none_of(run_.results, applies)) {
-      std::puts("nothing was checked; the report says why. To test only the store, use --etcd-endpoints or --etcd");
-    }
-    if (tls_worlds_ > 0) std::printf("%d simulated clusters used real TLS on every connection\n", tls_worlds_);
-    if (!run_.mutant.empty())
-      std::printf("mutant %s was enabled: this run tests the tests, not a cluster\n", run_.mutant.c_str());
-    if (!run_.aborted.empty()) std::printf("aborted: %s\n", run_.aborted.c_str());
-    std::printf("the run took %s\n",
-                FormatDuration(std::chrono::duration_cast<std::chrono::milliseconds>(run_.duration)).c_str());
-  }
-
   const ConformOptions& options_;
-  Plan plan_;
   std::vector<std::unique_ptr<BackendHost>>& hosts_;
+  std::vector<BackendHost*> started_hosts_;
+  Watchdog& watchdog_;
+  std::vector<std::string> selection_;
+  Plan plan_;
+  bool is_planned_ = false;
   runtime::posix::PosixEnv env_;
   JobPool* pool_ = nullptr;  // while jobs run
   std::vector<int> ended_;   // for each of the plan's jobs, how many seeds have a result
   Progress progress_;
   Time started_;
-  RunRecord run_;
+  RunRecord run_;                        // the results of finished tests, in the order of their ends
+  std::map<size_t, size_t> repeatable_;  // the position of a job's result, if its first attempt did not pass
+  std::optional<Baseline> baseline_;
+  RunReport report_;
+  runtime::Timer checkpoint_timer_{env_};
+  Duration checkpoint_period_{};
   FaultTally faults_;
   RunEvidence evidence_{options_.shape};
   int tls_worlds_ = 0;
@@ -343,9 +465,10 @@ class ConformRun {
 
 }  // namespace
 
-int CheckBehaviours(const ConformOptions& options, Plan plan, std::vector<std::unique_ptr<BackendHost>>& hosts,
-                    const std::vector<const Entry*>& entries) {
-  return ConformRun(options, std::move(plan), hosts).Run(entries);
+int CheckBehaviours(const ConformOptions& options, const std::vector<const Entry*>& entries,
+                    std::vector<std::unique_ptr<BackendHost>>& hosts, const std::function<Result<Plan>()>& make_plan,
+                    Watchdog& watchdog) {
+  return ConformRun(options, hosts, watchdog).Run(entries, make_plan);
 }
 
 }  // namespace kp::cli

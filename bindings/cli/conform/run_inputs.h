@@ -1,0 +1,32 @@
+// The files from which a run of conform learns which failures to tolerate.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "bindings/cli/conform/conform_options.h"
+#include "conformance/engine/baseline.h"
+#include "conformance/known_deviations.h"
+
+namespace kp::cli {
+
+// The user's lists of expected failures. They are read before the server's version is known.
+class ExpectedFailures {
+ public:
+  Status Read(const ConformOptions& options);
+  // The user's entries for a server of this version, and then the built-in ones unless they are replaced. `version` is
+  // "" for a server of our own. `say` gets a line for each of the user's entries that does not apply.
+  std::vector<conformance::KnownDeviation> For(const std::string& version,
+                                               const std::function<void(const std::string&)>& say) const;
+
+ private:
+  std::vector<std::pair<std::string, conformance::KnownDeviation>> entries_;  // with their files
+  bool has_builtin_ = true;
+};
+
+// Nothing without --baseline. `run` describes the run that is about to start.
+Result<std::optional<Baseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run);
+
+}  // namespace kp::cli

@@ -1,0 +1,17 @@
+// The text that a run of conform prints between its tests and its verdict.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "conformance/engine/backend_host.h"
+#include "conformance/engine/fault_tally.h"
+#include "reports/results.h"
+
+namespace kp::cli {
+
+// `tls_worlds` is the number of simulated clusters that used real TLS.
+void PrintSummary(const reports::RunRecord& run, const std::vector<std::unique_ptr<BackendHost>>& hosts,
+                  const FaultTally& faults, int tls_worlds);
+
+}  // namespace kp::cli

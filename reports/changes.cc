@@ -1,0 +1,51 @@
+#include "reports/changes.h"
+
+#include <map>
+
+#include "reports/verdict.h"
+
+namespace kp::reports {
+namespace {
+
+std::string NameOfTest(const RunRecord& run, const TestResult& result) {
+  return result.id + (result.test.empty() ? "" : "#" + result.test) +
+         (run.backends.size() > 1 ? " on " + result.backend : "");
+}
+
+template <typename Selects>
+void AddGroup(const RunRecord& run, std::string title, const Selects& selects, std::vector<ChangeGroup>& groups) {
+  std::map<std::string, std::string> tests;
+  for (const TestResult& result : run.results) {
+    if (selects(result)) tests.emplace(NameOfTest(run, result), result.message.substr(0, result.message.find('\n')));
+  }
+  if (!tests.empty()) groups.push_back({std::move(title), {tests.begin(), tests.end()}});
+}
+
+}  // namespace
+
+bool IsOutOfScope(const TestResult& result) {
+  const std::string& reason = result.message;
+  return result.outcome == Outcome::kNotApplicable &&
+         (reason.starts_with("does not run on ") || reason.starts_with("new in Kubernetes ") ||
+          reason.starts_with("removed after Kubernetes "));
+}
+
+std::vector<ChangeGroup> GroupChanges(const RunRecord& run) {
+  const auto has = [](std::string_view change) {
+    return [change](const TestResult& result) { return result.change == change; };
+  };
+  std::vector<ChangeGroup> groups;
+  AddGroup(run, "new failures since the baseline", has(kNewFailure), groups);
+  AddGroup(run, "no longer run, or without a verdict", has(kLost), groups);
+  AddGroup(run, "flaky", IsFlaky, groups);
+  AddGroup(run, "tolerated", has(kSameFailure), groups);
+  AddGroup(run, "repaired since the baseline", has(kRepaired), groups);
+  return groups;
+}
+
+void RefuteRun(RunRecord& run, std::string counterexample) {
+  if (const Verdict verdict = VerdictOf(run); verdict.failed()) run.claim.refutations = verdict.reasons();
+  run.claim.Refute(std::move(counterexample));
+}
+
+}  // namespace kp::reports
