@@ -69,10 +69,10 @@ void RunBody(const Job& job, const Disturbance& disturbance, Context& context, T
 void LookAround(const Job& job, Context& context, std::string_view failure, TestResult& result) {
   if (!job.obstacle || result.outcome != Outcome::kFail) return;
   try {
-    const std::string obstacle = job.obstacle(context, failure);
-    if (obstacle.empty()) return;
-    result.outcome = Outcome::kInconclusive;
-    result.message = obstacle + std::string(kMayBeWhy) + result.message;
+    const std::optional<TestEnd> obstacle = job.obstacle(context, failure);
+    if (!obstacle) return;
+    result.outcome = obstacle->kind == TestEnd::Kind::kInapplicable ? Outcome::kNotApplicable : Outcome::kInconclusive;
+    result.message = obstacle->message + std::string(kMayBeWhy) + result.message;
   } catch (const TestEnd&) {  // who cannot look stays with the verdict
   }
 }

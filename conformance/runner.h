@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,9 +25,9 @@ struct Job {
   uint64_t salt = 0;
   std::string mark = {};  // see Context::KeepToOwn
   api::Value namespace_labels = {};
-  // For a cluster that others use: what may have caused this failure of a test besides the cluster's behaviour; "" if
-  // nothing did.
-  std::function<std::string(Context&, std::string_view failure)> obstacle = {};
+  // For a cluster that others use: what may have caused this failure of a test besides the cluster's behaviour, and the
+  // outcome that the test has instead.
+  std::function<std::optional<TestEnd>(Context&, std::string_view failure)> obstacle = {};
 };
 
 // Stands between an obstacle and the failure that it may have caused, in a result's message.

@@ -36,15 +36,18 @@ std::string MainReason(const std::vector<const TestResult*>& results) {
 
 std::string TooManyInconclusive(const RunRecord& run) {
   int ran = 0;
+  int passed = 0;
   int inconclusive = 0;
   for (const TestResult& result : run.results) {
     if (result.backend != "remote") continue;
     ran += result.outcome != Outcome::kNotApplicable && result.outcome != Outcome::kSkipped ? 1 : 0;
+    passed += result.outcome == Outcome::kPass ? 1 : 0;
     inconclusive += result.outcome == Outcome::kInconclusive ? 1 : 0;
   }
-  if (inconclusive <= 3 || inconclusive * 20 <= ran) return "";
+  const bool are_few = inconclusive <= 3 && (inconclusive <= passed || passed == 0);
+  if (are_few || inconclusive * 50 <= ran) return "";
   return std::to_string(inconclusive) + " of " + std::to_string(ran) +
-         " tests are inconclusive, and a run passes with at most 5 %";
+         " tests are inconclusive, and a run passes with at most 2 %";
 }
 
 Claim ConformanceClaim(const RunRecord& run, bool (*is_explained)(const TestResult&)) {

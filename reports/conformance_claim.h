@@ -15,8 +15,9 @@ inline constexpr std::string_view kOutagePrefix = "cluster/health/";
 
 inline bool IsOutage(const TestResult& result) { return result.id.starts_with(kOutagePrefix); }
 
-// Describes a run in which more than three tests on `remote`, and more than 5 % of those that ran, are inconclusive; ""
-// for any other run. The other backends inject faults that are expected to prevent verdicts.
+// Describes a run in which more than 2 % of the tests that ran on `remote` are inconclusive; "" for any other run. Up
+// to three are tolerated unless they outnumber the tests that passed. The other backends inject faults that are
+// expected to prevent verdicts.
 std::string TooManyInconclusive(const RunRecord& run);
 
 // The part of the claim that follows from the results alone. The caller describes the results that `is_explained`

@@ -99,8 +99,9 @@ class RemoteHost : public BackendHost {
   std::string Remarks() const override {
     std::vector<std::string> remarks;
     if (!admission_.empty()) {
-      remarks.push_back("admission on this cluster changes pods: " + Join(admission_, ", ") +
-                        "\n  a failing test that uses pods gets no verdict; --namespace-labels may exempt the tests");
+      remarks.push_back(
+          "admission on this cluster changes pods: " + Join(admission_, ", ") +
+          "\n  tests that depend on these fields may be left out; --namespace-labels may exempt the tests");
     }
     if (image_ && !image_->selector.is_null()) {
       remarks.push_back("the tests' pods run on " + std::to_string(image_->nodes) + " nodes of " +
@@ -161,9 +162,7 @@ class RemoteHost : public BackendHost {
       return result;
     }
     Job own = job;
-    own.obstacle = [this](conformance::Context& context, std::string_view failure) {
-      return conformance::ObstacleOf(context, failure, admission_);
-    };
+    own.obstacle = conformance::ObstacleOf;
     return guest_->Run(own, **cluster);
   }
 
@@ -193,7 +192,7 @@ class RemoteHost : public BackendHost {
   std::string RecipeFlags() const override {
     const std::string add_ons = Join(shape_.required_add_ons, ",");
     return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
-           (shape_.allow_disruptive ? " --allow-disruptive" : "") +
+           (shape_.allow_disruptive ? " --allow-disruptive" : "") + (shape_.allow_no_pods ? " --allow-no-pods" : "") +
            (shape_.docker_config.empty() ? "" : " --docker-config " + reports::ShellWord(shape_.docker_config)) +
            LabelFlags();
   }

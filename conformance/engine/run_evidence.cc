@@ -1,9 +1,11 @@
 #include "conformance/engine/run_evidence.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "conformance/guest/guest_run.h"
+#include "conformance/guest/refusal.h"
 #include "reports/conformance_claim.h"
 
 namespace kp::cli {
@@ -25,27 +27,72 @@ bool HasVerdict(const TestResult& result) {
          result.outcome == Outcome::kExpectedFailure;
 }
 
+bool HasNoNodes(const TestResult& result) {
+  return result.message == "needs nodes" || result.message == "needs nodes>=1" ||
+         (result.message == "needs dns" && result.backend == "remote");
+}
+
 // Whether the test was left out because the cluster cannot run the tests' pods, and not for a need of its own.
 bool LacksPods(const TestResult& result) {
-  const bool has_no_nodes = result.message == "needs nodes" || result.message == "needs nodes>=1";
-  return result.outcome == Outcome::kNotApplicable && (has_no_nodes || result.message.starts_with(kNoImage));
+  const Entry* entry = EntryOf(result);
+  if (result.outcome != Outcome::kNotApplicable) return false;
+  if (result.message.starts_with(kNoImage) || HasNoNodes(result)) return true;
+  const bool is_prevented =
+      result.message.starts_with(conformance::kPolicyRejects) || result.message.starts_with(conformance::kUserLacks);
+  return is_prevented && entry != nullptr && conformance::RunsPods(*entry);
+}
+
+// The behaviours that run pods, by what became of them.
+struct PodTests {
+  std::set<std::string_view> judged;
+  std::set<std::string_view> left_out;
+  std::set<std::string_view> excused;
+  std::string reason;  // the most frequent one for leaving them out
+  bool lack_image = false;
+};
+
+PodTests CountPodTests(const reports::RunRecord& run) {
+  PodTests tests;
+  for (const TestResult& result : run.results) {
+    const Entry* entry = EntryOf(result);
+    if (entry != nullptr && conformance::RunsPods(*entry) && HasVerdict(result)) tests.judged.insert(result.id);
+  }
+  std::map<std::string, int> reasons;
+  for (const TestResult& result : run.results) {
+    const Entry* entry = EntryOf(result);
+    if (entry == nullptr || tests.judged.contains(result.id)) continue;
+    if (LacksPods(result)) {
+      tests.left_out.insert(result.id);
+      tests.lack_image |= result.message.starts_with(kNoImage) || HasNoNodes(result);
+      ++reasons[HasNoNodes(result) ? "no node is ready and schedulable"
+                                   : result.message.substr(0, result.message.find('\n'))];
+    } else if (conformance::RunsPods(*entry) && result.message.find(conformance::kMayBeWhy) != std::string::npos) {
+      tests.excused.insert(result.id);
+    }
+  }
+  const auto count = [](const auto& reason) { return reason.second; };
+  if (!reasons.empty()) tests.reason = std::ranges::max_element(reasons, {}, count)->first;
+  return tests;
 }
 
 void AddPods(const ClusterShape& shape, const reports::RunRecord& run, reports::Claim& claim) {
-  std::set<std::string_view> left_out;
-  std::string reason = "no node is ready and schedulable";
-  for (const TestResult& result : run.results) {
-    if (!LacksPods(result)) continue;
-    left_out.insert(result.id);
-    if (result.message.starts_with(kNoImage)) reason = result.message;
+  const PodTests tests = CountPodTests(run);
+  const bool is_remote = std::ranges::count(run.backends, "remote") > 0;
+  // A few verdicts remain if a policy happens to admit the pods of some tests.
+  const bool has_hardly_any = tests.judged.size() * 10 < tests.left_out.size() + tests.excused.size();
+  const bool needs_consent = is_remote && has_hardly_any && !shape.allow_no_pods;
+  constexpr char kWithoutThem[] = "; to pass without tests that run pods, add --allow-no-pods";
+  if (tests.left_out.empty()) {
+    if (needs_consent) claim.Doubt(std::to_string(tests.excused.size()) + " with pods met an obstacle" + kWithoutThem);
+    return;
   }
-  for (const TestResult& result : run.results) {
-    if (HasVerdict(result)) left_out.erase(result.id);
-  }
-  if (left_out.empty()) return;
-  const std::string text = std::to_string(left_out.size()) + " with pods did not run, because " + reason;
+  const std::string text = std::to_string(tests.left_out.size()) + " with pods did not run, because " + tests.reason;
   // A user who names an image expects it to be used.
-  shape.image.empty() ? claim.Limit(text) : claim.Doubt(text);
+  if (!shape.image.empty() && (tests.lack_image || tests.judged.empty())) {
+    claim.Doubt(text);
+  } else {
+    needs_consent ? claim.Doubt(text + kWithoutThem) : claim.Limit(text);
+  }
 }
 
 void AddAddOn(const std::string& add_on, const reports::RunRecord& run, reports::Claim& claim) {

@@ -8,8 +8,9 @@
 
 namespace kp::conformance {
 
-// The fields that differ between `sent` and `made`: "spec.containers[istio-proxy]",
-// "spec.containers[c].resources". Ignores labels, annotations, and what a ServiceAccount adds.
+// The fields that `made` has gained, or has with another value than `sent`: "spec.containers[istio-proxy]",
+// "spec.containers[c].resources". Ignores labels, annotations, and what a ServiceAccount or the pod's own RuntimeClass
+// adds. A field that is missing from `made` is no change, because a server that loses a field is broken.
 std::vector<std::string> ChangesByAdmission(const api::Value& sent, const api::Value& made);
 
 }  // namespace kp::conformance

@@ -24,6 +24,15 @@ TEST(ChangesByAdmission, AreNoneOfKubernetesItself) {
   EXPECT_THAT(ChangesByAdmission(pod, t.MustCreate(client::kPods, pod)), testing::IsEmpty());
 }
 
+TEST(ChangesByAdmission, AreNeitherDefaultsWithinFieldsNorLostFields) {
+  const Value sent = *api::ParseJson(R"({"spec": {"securityContext": {"runAsUser": 1}, "containers": [{"name": "c",
+    "resources": {"limits": {"cpu": "0.5"}}, "ports": [{"containerPort": 80}], "livenessProbe": {"grpc": {}}}]}})");
+  const Value made = *api::ParseJson(R"({"spec": {"securityContext": {}, "containers": [{"name": "c",
+    "resources": {"limits": {"cpu": "500m"}, "requests": {"cpu": "500m"}},
+    "ports": [{"containerPort": 80, "protocol": "TCP"}], "livenessProbe": {"grpc": {}, "periodSeconds": 10}}]}})");
+  EXPECT_THAT(ChangesByAdmission(sent, made), testing::IsEmpty());
+}
+
 TEST(ChangesByAdmission, AreNamedByTheirFields) {
   const Value sent = *api::ParseJson(R"({"spec": {"containers": [{"name": "c", "imagePullPolicy": "IfNotPresent"}]}})");
   const Value made = *api::ParseJson(R"({"spec": {

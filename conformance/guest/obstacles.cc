@@ -2,43 +2,60 @@
 
 #include <algorithm>
 
+#include "conformance/guest/add_ons.h"
+#include "conformance/guest/admission_effects.h"
+#include "conformance/guest/component_settings.h"
+#include "conformance/guest/direct_call.h"
+#include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
+#include "reference/api/quantity.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
 namespace {
 
+using api::Obj;
 using api::Value;
 
-const client::Resource kNetworkPolicies{"networking.k8s.io", "v1", "networkpolicies"};
+// Events by which a pod loses its node to others: the node controller's, the scheduler's and those of autoscalers.
+constexpr std::string_view kTaken[] = {"NodeNotReady", "Preempted", "ScaleDown"};
 
-// By which nodes and schedulers say that there is no room, or none for everybody. Sources: the filters of
-// pkg/scheduler/framework/plugins: noderesources, tainttoleration, nodeunschedulable.
-constexpr std::string_view kNoRoom[] = {"Too many pods", "Insufficient ", "untolerated taint", "were unschedulable"};
-
-// Events by which a pod loses its node to others: the taint manager's, the node controller's, the scheduler's and those
-// of autoscalers.
-constexpr std::string_view kTaken[] = {"TaintManagerEviction", "NodeNotReady", "Preempted", "ScaleDown"};
-
-template <typename List>
-bool Contains(const List& list, std::string_view text) {
-  return std::ranges::find(list, text) != std::end(list);
-}
+// Behaviours whose pods accept connections from pods, from an Ingress controller or from the API server.
+constexpr std::string_view kServing[] = {"api/aggregation/",
+                                         "api/conversion/",
+                                         "api/kubectl/scale-of-a-controller-that-serves",
+                                         "api/webhook/",
+                                         "apps/replicaset/each-replica-serves",
+                                         "apps/replicationcontroller/each-replica-serves",
+                                         "autoscaling/rates/",
+                                         "autoscaling/replicas/",
+                                         "pods/hooks/",
+                                         "pods/host-port/",
+                                         "pods/network/",
+                                         "services/dual-stack/",
+                                         "services/ingress/",
+                                         "services/load-balancer/",
+                                         "services/proxy/",
+                                         "services/traffic/"};
+constexpr size_t kMostTemplates = 5;
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
+// Empty if the user may not list them.
 std::vector<Value> All(Context& t, const client::Resource& resource) {
-  const Context::ApiResult list = t.List(resource);
-  if (!list.ok()) return {};
-  const auto items = (*list)["items"].items();
-  return std::vector<Value>(items.begin(), items.end());
+  const Value list = ReadDirectly(t.cluster(), client::PathOf({resource, resource.namespaced ? t.ns() : "", "", ""}));
+  return std::vector<Value>(list["items"].items().begin(), list["items"].items().end());
 }
 
 std::string NameIn(const Value& object) { return object["metadata"]["name"].str(); }
 
-// Context annotates what a test creates.
-bool IsOfTest(const Value& object) { return object["metadata"]["annotations"].Has("kubeproof.test/call"); }
+// What somebody else has put into the test's namespace.
+std::vector<Value> Foreign(Context& t, const client::Resource& resource) {
+  std::vector<Value> found = All(t, resource);
+  std::erase_if(found, [&](const Value& object) { return HasCreated(t.creations(), resource, NameIn(object)); });
+  return found;
+}
 
 bool ToleratesOwnNodes(const Value& pod) {
   return std::ranges::any_of(pod["spec"]["tolerations"].items(), [](const Value& toleration) {
@@ -46,81 +63,182 @@ bool ToleratesOwnNodes(const Value& pod) {
   });
 }
 
-// What somebody has put into the test's new namespace.
-std::string Furniture(Context& t, std::string_view area) {
-  const auto first = [&](const client::Resource& resource, const char* kind) {
-    std::vector<Value> found = All(t, resource);
-    std::erase_if(found, IsOfTest);
-    return found.empty() ? "" : "new namespaces on this cluster contain " + std::string(kind) + " " + NameIn(found[0]);
-  };
-  if (area == "config") return "";
-  const std::string limits = first(client::kLimitRanges, "LimitRange");
-  return limits.empty() && area == "services" ? first(kNetworkPolicies, "NetworkPolicy") : limits;
+bool WaitsForImage(const Value& pod) {
+  for (const char* list : {"containerStatuses", "initContainerStatuses"}) {
+    for (const Value& status : pod["status"][list].items()) {
+      const std::string_view reason = status["state"]["waiting"]["reason"].AsString();
+      if (reason == "ErrImagePull" || reason == "ImagePullBackOff") return true;
+    }
+  }
+  return false;
 }
 
-// A policy for pulling images says nothing about what else pods do.
-std::string Changed(std::string_view id, std::vector<std::string> changes) {
-  const bool is_about_images = id.starts_with("pods/image/") || id.starts_with("pods/defaults/");
-  if (!is_about_images) std::erase_if(changes, [](const auto& field) { return field.ends_with(".imagePullPolicy"); });
-  return changes.empty() ? "" : "admission on this cluster changes pods: " + Join(changes, ", ");
+// Tests ask for amounts that no node has in order to keep a pod pending.
+bool AsksForTooMuch(const Value& pod) {
+  return std::ranges::any_of(pod["spec"]["containers"].items(), [](const Value& container) {
+    return api::Quantity::OrZero(container.At({"resources", "requests", "cpu"})) > api::Quantity::FromInt(16);
+  });
+}
+
+// `message` is like "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Too many pods. preemption: ...".
+// Sources: the filters of pkg/scheduler/framework/plugins: noderesources, tainttoleration, nodeunschedulable.
+bool LacksRoom(std::string_view id, std::string_view message) {
+  const std::string_view reasons = message.substr(0, message.find(" preemption: "));
+  if (Has(reasons, "Too many pods")) return true;
+  // Tests of the scheduler are about the other reasons.
+  if (id.starts_with("scheduling/")) return false;
+  if (Has(reasons, "Insufficient cpu") || Has(reasons, "Insufficient memory")) return true;
+  // The taint of a control plane node is in the message of every pending pod, so it counts only if nothing else does.
+  return std::ranges::all_of(Split(reasons, ','), [](std::string_view reason) {
+    return Has(reason, "untolerated taint") || Has(reason, "were unschedulable");
+  });
+}
+
+// A policy isolates pods in a direction unless it has a rule that allows everything.
+bool Isolates(const Value& policy, std::string_view type, const std::vector<Value>& pods) {
+  const Value& spec = policy["spec"];
+  const auto is_selected = [&](const Value& pod) {
+    return std::ranges::all_of(spec["podSelector"]["matchLabels"].members(), [&](const api::Member& label) {
+      return pod["metadata"]["labels"][label.key.text()] == label.value;
+    });
+  };
+  return std::ranges::count(spec["policyTypes"].items(), Value(type)) > 0 && std::ranges::any_of(pods, is_selected) &&
+         std::ranges::none_of(spec[Lower(type)].items(), [](const Value& rule) { return rule.empty(); });
+}
+
+// A policy drops packets. It cannot make a server give another answer, except that a proxy reports its backend's
+// absence.
+bool IsWrongAnswer(std::string_view failure) {
+  if (!IsTimeout(failure)) return true;
+  const size_t at = failure.find(kReceived);
+  if (at == std::string_view::npos) return false;
+  const std::string_view received = failure.substr(at + kReceived.size());
+  return !received.starts_with("no response") && !received.starts_with("status 50");
+}
+
+// Shows what admission does to the pods of the test's workloads.
+void TryTemplates(Context& t) {
+  std::vector<Value> templates;
+  for (const Creation& creation : t.creations()) {
+    if (!PodTemplateOf(creation).is_null() && templates.size() < kMostTemplates)
+      templates.push_back(PodTemplateOf(creation));
+  }
+  for (const Value& each : templates) {
+    const Value pod = Obj({{"metadata", each["metadata"]}, {"spec", each["spec"]}});
+    try {
+      (void)t.Create(client::kPods, pod.With({"metadata", "name"}, t.UniqueName("trial")), {.dry_run = true});
+    } catch (const TestEnd&) {
+      return;  // the user may not create pods, or a policy treats them differently from those of controllers
+    }
+  }
+}
+
+bool EnforcesNetworkPolicies(Context& t) {
+  try {
+    return t.id().starts_with("services/policies/") || !LackOfAddOn(t, "network-policies", TestNodes());
+  } catch (const TestEnd&) {
+    return true;  // only a connection that gets through shows the opposite
+  }
+}
+
+std::string ConfigurationAgainst(Context& t, std::string_view failure, const std::vector<Value>& pods) {
+  if (std::string found = SettingAgainst(t, pods); !found.empty() || !t.HasNamespace()) return found;
+  TryTemplates(t);
+  const FailedTest test{
+      t.id(), failure, t.creations(), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
+  if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
+  const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
+  return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";
+}
+
+// The pod garbage collector deletes finished pods as soon as the cluster has more of them than its threshold.
+std::string CollectedPod(Context& t, std::string_view failure) {
+  for (const Creation& creation : t.creations()) {
+    if (creation.resource != client::kPods || creation.dry_run) continue;
+    const std::string name = NameIn(creation.made);
+    const auto is_its = [&](const Sighting& each) { return each.object == "Pod " + name; };
+    const auto last = std::find_if(t.sightings().rbegin(), t.sightings().rend(), is_its);
+    const bool had_finished = last != t.sightings().rend() && !Has(last->detail, "being deleted") &&
+                              (last->detail.starts_with("Succeeded") || last->detail.starts_with("Failed"));
+    if (had_finished && Has(failure, "pods \"" + name + "\" not found")) {
+      return "the finished pod " + name + " was deleted, as happens with a low --terminated-pod-gc-threshold";
+    }
+  }
+  return "";
 }
 
 }  // namespace
 
-std::string ObstacleInEvents(std::string_view area, const std::vector<Value>& events) {
+std::string ObstacleInEvents(std::string_view id, std::string_view failure, const std::vector<Value>& events,
+                             const std::vector<Value>& pods) {
   for (const Value& event : events) {
     const std::string_view reason = event["reason"].AsString();
     const std::string message = event["message"].str();
-    const std::string policy = reason == "FailedCreate" ? PolicyIn(message) : "";
-    if (!policy.empty()) return "a policy of the cluster rejects the test's pods: " + policy;
-    if (reason == "FailedCreate" && area != "config" && Has(message, " quota: ")) return message;
-    if (reason == "Failed" && Has(message, "Failed to pull image \"" + TestImage())) return message;
-    if (reason == "FailedCreatePodSandBox") return "a node cannot create pod sandboxes: " + message;
-    if (area != "nodes" && area != "scheduling" && (Contains(kTaken, reason) || Has(message, "low on resource"))) {
-      return "a pod lost its node during the test: " + std::string(reason) + ", " + message;
+    const auto found = std::ranges::find(pods, event["involvedObject"]["name"].str(), NameIn);
+    const Value pod = found == pods.end() ? Value() : *found;
+    const bool is_stuck = IsTimeout(failure) && pod["status"]["phase"] == Value("Pending");
+    if (IsTimeout(failure) && WaitsForImage(pod) && Has(message, "Failed to pull image \"" + TestImage()))
+      return message;
+    // Any other sandbox that cannot be created is a failure of the node.
+    const std::string handler = "runtime for \"runc\"";
+    if (is_stuck && reason == "FailedCreatePodSandBox" && pod["spec"].Has("runtimeClassName") &&
+        Has(message, handler)) {
+      return "the node has no handler for the test's RuntimeClass: " + message;
     }
+    // The taint manager reports with the same reason that it has cancelled a deletion.
+    const bool is_taken = std::ranges::count(kTaken, reason) > 0 || Has(message, "low on resource") ||
+                          (reason == "TaintManagerEviction" && message.starts_with("Marking for deletion"));
+    const bool is_intended = id.starts_with("nodes/") || id.starts_with("scheduling/") || Has(id, "taint");
+    if (is_taken && !is_intended) return "a pod lost its node during the test: " + std::string(reason) + ", " + message;
   }
   return "";
 }
 
-std::string ObstacleOfPods(std::string_view area, const std::vector<Value>& pods) {
-  if (area == "nodes") return "";
+std::string ObstacleOfPods(std::string_view id, const std::vector<Value>& pods) {
+  if (id.starts_with("nodes/")) return "";
   for (const Value& pod : pods) {
-    // Tests of the scheduler fill their own nodes on purpose, and select them by a toleration.
-    const bool is_for_own_node = area == "scheduling" && ToleratesOwnNodes(pod);
-    // Some are meant to wait for ever.
-    const bool is_idle = std::ranges::any_of(pod["spec"]["nodeSelector"].members(), [](const api::Member& label) {
-      return label.key.text().starts_with("kubeproof.test/");
-    });
+    // Tests fill their own nodes on purpose, and select them by a toleration.
+    if (ToleratesOwnNodes(pod) || AsksForTooMuch(pod)) continue;
+    const std::string lack = "no node has enough free resources for pod " + NameIn(pod) + ": ";
+    // A kubelet rejects a pod that was assigned to it without the scheduler.
+    if (pod["status"]["reason"].AsString().starts_with("OutOf")) return lack + pod["status"]["message"].str();
     for (const Value& condition : pod["status"]["conditions"].items()) {
       const std::string message = condition["message"].str();
-      const bool waits =
-          condition["type"] == Value("PodScheduled") && condition["status"] == Value("False") && !is_idle;
-      const auto is_said = [&](std::string_view words) { return Has(message, words); };
-      // The taint of a control plane node is in the message of every pod that selects no node at all.
-      const bool selects_none =
-          is_said("didn't match Pod's node affinity") && !is_said("Too many pods") && !is_said("Insufficient ");
-      const bool lacks_room = area == "scheduling" ? is_said("Too many pods") : std::ranges::any_of(kNoRoom, is_said);
-      if (waits && !selects_none && !is_for_own_node && lacks_room)
-        return "no node has enough free resources for pod " + NameIn(pod) + ": " + message;
+      const bool waits = condition["type"] == Value("PodScheduled") && condition["status"] == Value("False");
+      if (waits && !message.empty() && LacksRoom(id, message)) return lack + message;
     }
   }
   return "";
 }
 
-std::string ObstacleOf(Context& t, std::string_view /*failure*/, const std::vector<std::string>& admission) {
-  if (!t.HasNamespace()) return "";
-  for (const StepRecord& step : t.steps()) {
-    if (step.text.starts_with(kRelayLost)) return step.text;
+std::string ObstacleOfNetworkPolicies(std::string_view id, std::string_view failure, const std::vector<Value>& policies,
+                                      const std::vector<Value>& pods) {
+  const bool serves = std::ranges::any_of(kServing, [&](std::string_view each) { return id.starts_with(each); });
+  const bool asks = serves || id.starts_with("services/dns/");
+  for (const Value& policy : policies) {
+    const bool blocks = (serves && Isolates(policy, "Ingress", pods)) || (asks && Isolates(policy, "Egress", pods));
+    // Policies add up, so any other one changes what those of the test allow.
+    if (id.starts_with("services/policies/") || (blocks && !IsWrongAnswer(failure))) {
+      return "the NetworkPolicy " + NameIn(policy) + ", which the test did not create, applies to its pods";
+    }
   }
-  const std::string_view area = std::string_view(t.id()).substr(0, t.id().find('/'));
-  if (std::string found = ObstacleInEvents(area, All(t, client::kEvents)); !found.empty()) return found;
-  const std::vector<Value> pods = All(t, client::kPods);
-  if (std::string found = ObstacleOfPods(area, pods); !found.empty()) return found;
-  const auto is_pod = [](const Sighting& sighting) { return sighting.object.starts_with("Pod "); };
-  if (pods.empty() && std::ranges::none_of(t.sightings(), is_pod)) return "";
-  const std::string changed = Changed(t.id(), admission);
-  return changed.empty() ? Furniture(t, area) : changed;
+  return "";
+}
+
+std::optional<TestEnd> ObstacleOf(Context& t, std::string_view failure) {
+  using Kind = TestEnd::Kind;
+  for (const StepRecord& step : t.steps()) {
+    if (step.text.starts_with(kRelayLost)) return TestEnd{Kind::kInconclusive, step.text};
+  }
+  const std::vector<Value> pods = t.HasNamespace() ? All(t, client::kPods) : std::vector<Value>();
+  if (std::string found = ConfigurationAgainst(t, failure, pods); !found.empty())
+    return TestEnd{Kind::kInapplicable, found};
+  if (!t.HasNamespace()) return std::nullopt;
+  std::string accident = ObstacleInEvents(t.id(), failure, All(t, client::kEvents), pods);
+  if (accident.empty()) accident = ObstacleOfPods(t.id(), pods);
+  if (accident.empty()) accident = CollectedPod(t, failure);
+  if (accident.empty()) return std::nullopt;
+  return TestEnd{Kind::kInconclusive, accident};
 }
 
 }  // namespace kp::conformance

@@ -3,8 +3,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "conformance/test_image.h"
-#include "fixtures/simulated/sim_cluster.h"
+#include "conformance/guest/admission_effects.h"
+#include "conformance/guest/component_settings.h"
+#include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
 namespace {
@@ -15,55 +16,160 @@ using api::Value;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-Value Called(const char* name) { return Obj({{"metadata", Obj({{"name", name}})}}); }
-Value SomePod() { return Called("p").With("spec", TestPodSpec(Arr({TestContainer("c", {})}))); }
+constexpr char kTimeout[] = "within 30s expected: something";
 
-std::string EventSays(std::string_view area, std::string_view reason, std::string_view message) {
-  return ObstacleInEvents(area, {Obj({{"reason", reason}, {"message", message}})});
+Value FromJson(std::string_view text) { return *api::ParseJson(text); }
+Value PlainPod() { return FromJson(R"({"metadata": {"name": "p"}, "spec": {"containers": [{"name": "c"}]}})"); }
+
+Value Unscheduled(std::string_view message, const Value& pod = PlainPod()) {
+  const Value condition = Obj({{"type", "PodScheduled"}, {"status", "False"}, {"message", message}});
+  return pod.With({"status", "conditions"}, Arr({condition}));
 }
 
-TEST(Obstacles, AreInTheEventsOfTheTestsNamespace) {
-  EXPECT_THAT(EventSays("apps", "FailedCreate",
-                        "Error creating: pods \"a-1\" is forbidden: violates PodSecurity \"restricted:latest\": x"),
-              HasSubstr("rejects the test's pods: violates PodSecurity"));
-  EXPECT_THAT(EventSays("apps", "FailedCreate", "pods \"a\" is forbidden: exceeded quota: small"), HasSubstr("small"));
-  EXPECT_EQ(EventSays("config", "FailedCreate", "pods \"a\" is forbidden: exceeded quota: small"), "");
-  EXPECT_THAT(EventSays("pods", "Failed", "Failed to pull image \"kubeproof/testpod:latest\": not found"),
-              HasSubstr("not found"));
-  EXPECT_EQ(EventSays("pods", "Failed", "Failed to pull image \"kubeproof/missing:v1\": not found"), "");
-  EXPECT_THAT(EventSays("pods", "ScaleDown", "deleting pod for node scale down"), StartsWith("a pod lost its node"));
-  EXPECT_EQ(EventSays("nodes", "TaintManagerEviction", "Marking for deletion Pod a/b"), "");
-  EXPECT_EQ(EventSays("pods", "Unhealthy", "Readiness probe failed"), "");
+Value WithContainerStatuses(const Value& pod, std::string_view statuses) {
+  return pod.With("status", Obj({{"phase", "Pending"}, {"containerStatuses", FromJson(statuses)}}));
 }
 
-TEST(Obstacles, ArePodsThatNoNodeHasRoomFor) {
-  const Value full = Obj({{"type", "PodScheduled"}, {"status", "False"}, {"message", "0/3 nodes: 3 Too many pods."}});
-  const Value pod = SomePod().With("status", Obj({{"conditions", Arr({full})}}));
-  EXPECT_EQ(ObstacleOfPods("apps", {pod}), "no node has enough free resources for pod p: 0/3 nodes: 3 Too many pods.");
-  EXPECT_THAT(ObstacleOfPods("scheduling", {pod}), HasSubstr("3 Too many pods"));
-  const Value toleration = Obj({{"key", "kubeproof.test/bare"}, {"operator", "Exists"}});
-  EXPECT_EQ(ObstacleOfPods("scheduling", {pod.With({"spec", "tolerations"}, Arr({toleration}))}), "");
-  const Value idle = pod.With({"spec", "nodeSelector"}, Obj({{"kubeproof.test/no-node", "has-this"}}));
-  EXPECT_EQ(ObstacleOfPods("apps", {idle}), "");
-  const Value unmatched = pod["status"]["conditions"][0].With(
-      "message", "1 node(s) had untolerated taint(s), 2 node(s) didn't match Pod's node affinity/selector.");
-  EXPECT_EQ(ObstacleOfPods("apps", {pod.With({"status", "conditions"}, Arr({unmatched}))}), "");
+std::string EventSays(std::string_view id, std::string_view reason, std::string_view message,
+                      const Value& pod = PlainPod()) {
+  const Value event = Obj({{"reason", reason}, {"message", message}, {"involvedObject", Obj({{"name", "p"}})}});
+  return ObstacleInEvents(id, kTimeout, {event}, {pod});
 }
 
-TEST(Obstacles, AreChangesOfPodsWhereThereIsOne) {
-  fixtures::SimCluster cluster({.seed = 1, .nodes = 0});
-  ASSERT_TRUE(cluster.AwaitReady(30s));
-  const std::vector<std::string> changes = {"spec.containers[proxy]", "spec.containers[c].imagePullPolicy"};
-  Context t(cluster, "apps/a/b", 1);
-  EXPECT_EQ(ObstacleOf(t, "", changes), "") << "it has made nothing";
-  t.MustCreate(client::kConfigMaps, Called("a"));
-  EXPECT_EQ(ObstacleOf(t, "", changes), "");
-  t.MustCreate(client::kPods, SomePod());
-  EXPECT_EQ(ObstacleOf(t, "", changes), "admission on this cluster changes pods: spec.containers[proxy]");
-  EXPECT_EQ(ObstacleOf(t, "", {}), "");
-  t.MustCreate(client::kLimitRanges,
-               Called("small").With("spec", Obj({{"limits", Arr({Obj({{"type", "Container"}})})}})));
-  EXPECT_EQ(ObstacleOf(t, "", {}), "new namespaces on this cluster contain LimitRange small");
+FailedTest Admitted(std::string_view id, const Value& made, const Value& sent = PlainPod()) {
+  return {.id = id, .failure = kTimeout, .creations = {{client::kPods, sent, made, ""}}, .pods = {made}};
+}
+
+TEST(Obstacles, IncludeAFailedPullOnlyWhileThePodWaitsForTheImage) {
+  constexpr char kPull[] = "Failed to pull image \"kubeproof/testpod:latest\": not found";
+  const Value waiting = WithContainerStatuses(PlainPod(), R"([{"state": {"waiting": {"reason": "ErrImagePull"}}}])");
+  EXPECT_EQ(EventSays("pods/a/b", "Failed", kPull, waiting), kPull);
+  EXPECT_EQ(EventSays("pods/a/b", "Failed", kPull), "");
+  EXPECT_EQ(EventSays("pods/a/b", "Failed", "Failed to pull image \"kubeproof/missing:v1\"", waiting), "");
+}
+
+TEST(Obstacles, DoNotIncludeASandboxThatCannotBeCreated) {
+  const Value pending = WithContainerStatuses(PlainPod(), "[]");
+  EXPECT_EQ(EventSays("pods/host-port/a", "FailedCreatePodSandBox", "plugin type=\"portmap\" failed", pending), "");
+  EXPECT_THAT(EventSays("pods/runtime/a", "FailedCreatePodSandBox", "no runtime for \"runc\" is configured",
+                        pending.With({"spec", "runtimeClassName"}, "a")),
+              HasSubstr("no handler"));
+}
+
+TEST(Obstacles, IncludeAPodThatLostItsNode) {
+  EXPECT_THAT(EventSays("pods/a/b", "ScaleDown", "deleting pod for node scale down"),
+              StartsWith("a pod lost its node"));
+  EXPECT_THAT(EventSays("pods/a/b", "TaintManagerEviction", "Marking for deletion Pod a/p"), StartsWith("a pod lost"));
+  EXPECT_EQ(EventSays("pods/a/b", "TaintManagerEviction", "Cancelling deletion of Pod a/p"), "");
+  EXPECT_EQ(EventSays("nodes/a/b", "TaintManagerEviction", "Marking for deletion Pod a/p"), "");
+  EXPECT_EQ(EventSays("pods/a/b", "Unhealthy", "Readiness probe failed"), "");
+}
+
+TEST(Obstacles, IncludePodsThatNoNodeHasRoomFor) {
+  const Value pod = Unscheduled("0/3 nodes: 3 Too many pods.");
+  EXPECT_EQ(ObstacleOfPods("apps/a/b", {pod}),
+            "no node has enough free resources for pod p: 0/3 nodes: 3 Too many pods.");
+  EXPECT_THAT(ObstacleOfPods("scheduling/a/b", {pod}), HasSubstr("3 Too many pods"));
+  EXPECT_EQ(
+      ObstacleOfPods("apps/a/b", {pod.With({"spec", "tolerations"}, FromJson(R"([{"key": "kubeproof.test/bare"}])"))}),
+      "");
+  EXPECT_THAT(
+      ObstacleOfPods("apps/a/b", {Unscheduled("1 node(s) had untolerated taint(s), 2 node(s) were unschedulable.")}),
+      HasSubstr("were unschedulable"));
+  for (const char* other : {"didn't match Pod's node affinity/selector", "had volume node affinity conflict"}) {
+    const Value waiting = Unscheduled("1 node(s) had untolerated taint(s), 2 node(s) " + std::string(other));
+    EXPECT_EQ(ObstacleOfPods("storage/a/b", {waiting}), "") << other;
+  }
+}
+
+TEST(Obstacles, IncludeANetworkPolicyOnlyWherePacketsAreLost) {
+  const Value deny = FromJson(R"({"metadata": {"name": "deny"}, "spec": {"policyTypes": ["Ingress"]}})");
+  const auto excuse = [](std::string_view id, std::string_view received, const Value& policy) {
+    return ObstacleOfNetworkPolicies(id, kTimeout + std::string(kReceived) + std::string(received), {policy},
+                                     {PlainPod()});
+  };
+  EXPECT_THAT(excuse("services/traffic/a", "no response", deny), HasSubstr("NetworkPolicy deny"));
+  EXPECT_THAT(excuse("services/ingress/a", "status 504", deny), HasSubstr("NetworkPolicy deny"));
+  EXPECT_EQ(excuse("services/ingress/a", "status 404", deny), "");
+  EXPECT_EQ(excuse("services/slices/a", "no response", deny), "");
+  EXPECT_EQ(excuse("services/dns/a", "no response", deny), "");
+  EXPECT_EQ(excuse("services/traffic/a", "no response", deny.With({"spec", "ingress"}, FromJson("[{}]"))), "");
+  EXPECT_EQ(excuse("services/traffic/a", "no response", deny.With({"spec", "podSelector", "matchLabels", "a"}, "b")),
+            "");
+}
+
+TEST(EffectOfAdmission, IsLimitedToBehavioursAboutTheField) {
+  const struct {
+    const char* field;
+    const char* value;
+    const char* affected;  // null if there is none
+  } cases[] = {
+      {"priorityClassName", R"("company")", "scheduling/preemption/keeps-the-room"},
+      {"containers", R"([{"name": "c", "resources": {"limits": {"cpu": "1"}}}])", "pods/resources/class-of-service"},
+      {"containers", R"([{"name": "c"}, {"name": "proxy"}])", "config/quota/adds-up-what-containers-need"},
+      {"tolerations", R"([{"operator": "Exists"}])", "nodes/taints/no-execute-evicts-at-once"},
+      {"tolerations", R"([{"key": "team"}])", nullptr},
+      {"nodeSelector", R"({"pool": "a"})", "pods/runtime/takes-over-what-its-class-says"},
+      {"runtimeClassName", R"("gvisor")", "pods/kernel/settings-are-the-pods-own"},
+      {"containers", R"([{"name": "c", "env": [{"name": "A"}]}])", nullptr},
+      {"volumes", R"([{"name": "certificates"}])", nullptr}};
+  for (const auto& each : cases) {
+    const Value made = PlainPod().With({"spec", each.field}, FromJson(each.value));
+    for (const char* id : {"services/ingress/longest-path-wins-then-exact", "services/traffic/reaches-all-ready-pods",
+                           "apps/replicaset/replaces-a-deleted-pod", "pods/probes/liveness-failure-restarts",
+                           "scheduling/assign/picks-up-pods-without-node"}) {
+      EXPECT_EQ(EffectOfAdmission(Admitted(id, made)), "") << id << " with " << each.value;
+    }
+    if (each.affected == nullptr) continue;
+    EXPECT_THAT(EffectOfAdmission(Admitted(each.affected, made)), HasSubstr(each.field));
+    EXPECT_EQ(EffectOfAdmission(Admitted(each.affected, made, made)), "") << "the test has set " << each.field;
+  }
+}
+
+TEST(EffectOfAdmission, IsNotThatOfTheTestsOwnLimitRange) {
+  const Value limited = FromJson(R"([{"name": "c", "resources": {"limits": {"cpu": "1"}}}])");
+  FailedTest test = Admitted("config/limits/a", PlainPod().With({"spec", "containers"}, limited));
+  test.creations.push_back({client::kLimitRanges, PlainPod(), PlainPod(), ""});
+  EXPECT_EQ(EffectOfAdmission(test), "");
+  test.has_foreign_limit_range = true;
+  EXPECT_THAT(EffectOfAdmission(test), HasSubstr("spec.containers[c].resources"));
+}
+
+TEST(EffectOfAdmission, IncludesASidecarThatShowsItsSymptom) {
+  const Value pod = PlainPod().With("spec", FromJson(R"({"containers": [{"name": "c"}, {"name": "proxy"}]})"));
+  const Value outliving = WithContainerStatuses(pod, R"([{"name": "c", "state": {"terminated": {"exitCode": 0}}},
+      {"name": "proxy", "ready": true, "state": {"running": {}}}])");
+  EXPECT_THAT(EffectOfAdmission(Admitted("batch/job/a", outliving)), HasSubstr("keeps pod p running"));
+  EXPECT_EQ(EffectOfAdmission(Admitted("services/traffic/a", outliving)), "");
+  const auto waiting = [&](const std::string& reason) {
+    return WithContainerStatuses(pod, R"([{"name": "proxy", "state": {"waiting": {"reason": ")" + reason + R"("}}}])");
+  };
+  EXPECT_THAT(EffectOfAdmission(Admitted("apps/a/b", waiting("ImagePullBackOff"))), HasSubstr("proxy"));
+  EXPECT_EQ(EffectOfAdmission(Admitted("apps/a/b", waiting("ContainerCreating"))), "");
+}
+
+TEST(EffectOfAdmission, IncludesASelectorThatExcludesTheTestsNode) {
+  const Value sent = PlainPod().With({"spec", "nodeSelector", "host"}, "a");
+  const Value made =
+      Unscheduled("didn't match Pod's node affinity/selector", sent.With({"spec", "nodeSelector", "pool"}, "x"));
+  FailedTest test = Admitted("storage/a/b", made, sent);
+  test.nodes = {FromJson(R"({"metadata": {"labels": {"host": "b", "pool": "x"}}})")};
+  EXPECT_EQ(EffectOfAdmission(test), "") << "the pod is meant to have no node";
+  test.nodes.push_back(FromJson(R"({"metadata": {"labels": {"host": "a"}}})"));
+  EXPECT_THAT(EffectOfAdmission(test), HasSubstr("spec.nodeSelector"));
+}
+
+TEST(ComponentSettings, AreReadFromTheComponent) {
+  const std::string plugin = "apiserver_admission_controller_admission_duration_seconds_count{name=";
+  constexpr char kOfNode[] = "auth/node/writes-only-about-itself";
+  EXPECT_THAT(ApiserverSettingAgainst(kOfNode, plugin + "\"Priority\"} 1"), HasSubstr("NodeRestriction"));
+  EXPECT_EQ(ApiserverSettingAgainst(kOfNode, plugin + "\"NodeRestriction\"} 1"), "");
+  EXPECT_EQ(ApiserverSettingAgainst(kOfNode, ""), "") << "the metrics could not be read";
+  constexpr char kOfSysctl[] = "pods/kernel/settings-that-reach-others-are-refused";
+  const Value allowing = FromJson(R"({"allowedUnsafeSysctls": ["kernel.msg*"]})");
+  EXPECT_THAT(KubeletSettingAgainst(kOfSysctl, allowing), HasSubstr("allowedUnsafeSysctls"));
+  EXPECT_EQ(KubeletSettingAgainst(kOfSysctl, FromJson(R"({"allowedUnsafeSysctls": ["net.*"]})")), "");
+  EXPECT_EQ(KubeletSettingAgainst("pods/kernel/settings-are-the-pods-own", allowing), "");
 }
 
 }  // namespace

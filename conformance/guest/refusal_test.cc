@@ -39,11 +39,30 @@ TEST(EndOfGuest, IsForWhatOwnersRefuse) {
   EXPECT_FALSE(EndOfGuest(ApiStatus::Unauthorized(), true)) << "a stranger's";
 }
 
+TEST(PolicyIn, NamesTheAdmissionPlugin) {
+  EXPECT_THAT(PolicyIn("services \"a\" is forbidden: Use of external IPs is denied by admission control"),
+              testing::StartsWith("admission plugin DenyServiceExternalIPs: "));
+  EXPECT_EQ(PolicyIn("pods \"a\" is forbidden: no PriorityClass with name b was found"), "");
+}
+
+TEST(ForeignLimitIn, IsOnlyForWhatTheTestHasNotCreated) {
+  const api::Value few = api::Obj({{"metadata", api::Obj({{"name", "few"}})}});
+  const std::vector<Creation> own = {{client::kResourceQuotas, few, few, ""}, {client::kLimitRanges, few, few, ""}};
+  EXPECT_EQ(ForeignLimitIn("pods \"a\" is forbidden: exceeded quota: few, requested: pods=1", own), "");
+  EXPECT_EQ(ForeignLimitIn("pods \"a\" is forbidden: failed quota: few: must specify cpu", own), "");
+  EXPECT_EQ(ForeignLimitIn("pods \"a\" is forbidden: exceeded quota: fewer, requested: pods=1", own),
+            "exceeded quota: fewer, requested: pods=1");
+  const std::string limit = "pods \"a\" is forbidden: maximum cpu usage per Container is 1, but limit is 2";
+  EXPECT_EQ(ForeignLimitIn(limit, own), "");
+  EXPECT_EQ(ForeignLimitIn(limit, {}), "a LimitRange: maximum cpu usage per Container is 1, but limit is 2");
+}
+
 TEST(IsPassing, IsWhatAnotherTryMayChange) {
   EXPECT_TRUE(IsPassing(ApiStatus::TooManyRequests("later", 1)));
   EXPECT_TRUE(IsPassing(ApiStatus::ServiceUnavailable("starting")));
   EXPECT_TRUE(IsPassing(ApiStatus::InternalError("failed calling webhook \"a\": timeout")));
   EXPECT_FALSE(IsPassing(ApiStatus::InternalError("it cannot be done")));
+  EXPECT_TRUE(IsPassing(ApiStatus(403, "Forbidden", "status unknown for quota: company, resources: pods")));
   EXPECT_FALSE(IsPassing(ApiStatus(409, "Conflict", "")));
 }
 
@@ -53,12 +72,14 @@ TEST(RunJob, GivesNoVerdictWhereSomethingWasInTheWay) {
   Job job;
   job.behaviour = {.id = "a/b/c", .body = [](Context& t) { t.Fail("it is wrong"); }};
   EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail);
-  job.obstacle = [](Context&, std::string_view) { return std::string(); };
+  job.obstacle = [](Context&, std::string_view) { return std::optional<TestEnd>(); };
   EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kFail) << "nothing was";
-  job.obstacle = [](Context&, std::string_view) { return std::string("no node has room"); };
+  job.obstacle = [](Context&, std::string_view) { return TestEnd{Kind::kInconclusive, "no node has room"}; };
   const reports::TestResult result = RunJob(job, cluster);
   EXPECT_EQ(result.outcome, reports::Outcome::kInconclusive);
   EXPECT_EQ(result.message, "no node has room; this may be why the test failed: it is wrong");
+  job.obstacle = [](Context&, std::string_view failure) { return TestEnd{Kind::kInapplicable, std::string(failure)}; };
+  EXPECT_EQ(RunJob(job, cluster).outcome, reports::Outcome::kNotApplicable);
 }
 
 }  // namespace

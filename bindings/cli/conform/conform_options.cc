@@ -65,6 +65,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Boolean("quick", &options.shape.quick);
   flags.Boolean("slow", &options.shape.slow);
   flags.List("require-add-ons", &options.shape.required_add_ons);
+  flags.Boolean("allow-no-pods", &options.shape.allow_no_pods);
   flags.Boolean("allow-disruptive", &options.shape.allow_disruptive);
   flags.Integer("jobs", &options.jobs);
   flags.DurationText("timeout", &texts.timeout);
@@ -281,6 +282,7 @@ Status CheckTogether(const ConformOptions& options) {
   if (options.shape.nodes < 0 || options.shape.nodes > 100) return Invalid("--nodes: expected 0 to 100");
   if (!remote && !options.shape.namespace_labels.empty())
     return Invalid("--namespace-labels works only with --kubeconfig");
+  if (!remote && options.shape.allow_no_pods) return Invalid("--allow-no-pods works only with --kubeconfig");
   if (!remote && !options.shape.required_add_ons.empty())
     return Invalid("--require-add-ons works only with --kubeconfig");
   for (const std::string& add_on : options.shape.required_add_ons) {

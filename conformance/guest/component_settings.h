@@ -1,0 +1,21 @@
+// Documented settings of the API server and of kubelets that a failed test may have met. Each is read from the
+// component, so a test that fails without the setting still fails.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "conformance/context.h"
+
+namespace kp::conformance {
+
+// The setting that the behaviour of the failed test does not hold with, as a clause; "" if there is none, or if the
+// user may not read /metrics or the kubelet's /configz. `pods` are those of the test.
+std::string SettingAgainst(Context& t, const std::vector<api::Value>& pods);
+
+// The parts that need only the text of the API server's /metrics, or a KubeletConfiguration.
+std::string ApiserverSettingAgainst(std::string_view id, std::string_view metrics);
+std::string KubeletSettingAgainst(std::string_view id, const api::Value& configuration);
+
+}  // namespace kp::conformance
