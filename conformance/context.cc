@@ -4,6 +4,7 @@
 
 #include "conformance/explanation.h"
 #include "conformance/guest/footprint.h"
+#include "conformance/guest/pod_writes.h"
 #include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/recording_watcher.h"
@@ -131,21 +132,6 @@ void Context::CheckAnswer(const ApiResult& result) {
   }
 }
 
-// What is found by it when the test could not remove it. What a namespace holds goes with it.
-Value Context::Labelled(const ObjectRef& ref, const Value& object) const {
-  if (mark_.empty() || ref.resource.namespaced || !ref.subresource.empty()) return object;
-  // Reviews have no name and are not stored, and the server rejects them if they have any metadata.
-  if (NameOf(object).empty() && object["metadata"]["generateName"].empty()) return object;
-  Value labels = object["metadata"]["labels"];
-  if (!labels.is_object()) labels = Value::EmptyObject();
-  if (ref.resource == client::kNamespaces) {
-    // Clusters may hold all other namespaces to a stricter standard than some tests keep to.
-    labels = labels.With("pod-security.kubernetes.io/enforce", "privileged");
-    for (const api::Member& label : labels_.members()) labels = labels.With(label.key.text(), label.value);
-  }
-  return object.With({"metadata", "labels"}, labels.With(kRunLabel, mark_));
-}
-
 // One request, one answer.
 Context::ApiResult Context::Await(const Call& call) {
   ApiResult answer = fixtures::AwaitResponse(cluster_, kCallBudget, call);
@@ -192,7 +178,7 @@ Context::ApiResult Context::CreateAt(const ObjectRef& ref, const Value& object, 
   const std::string name = NameOf(object);
   const bool repeats = Repeats() && !name.empty() && ref.subresource.empty();
   const std::string token = repeats ? random_.NameSuffix(12) : "";
-  const Value own = Labelled(ref, object);
+  const Value own = Labelled(ref, Pods() != nullptr ? Pods()->Object(ref, object, options) : object);
   const Value body = repeats ? own.With({"metadata", "annotations", kTokenKey}, token) : own;
   int calls = 0;
   ApiResult result = Do("create " + client::PathOf(ref) + "/" + name, [&](client::ObjectDone done) {
@@ -229,7 +215,8 @@ Context::ApiResult Context::Update(const Resource& resource, const Value& object
   if (!options.dry_run) CheckOwn(client::PathOf(ref));
   bool repeats = Repeats() && subresource.empty();
   std::string token = repeats ? random_.NameSuffix(12) : "";
-  Value body = repeats ? object.With({"metadata", "annotations", kTokenKey}, token) : object;
+  const Value own = Pods() != nullptr ? Pods()->Object(ref, object, options) : object;
+  Value body = repeats ? own.With({"metadata", "annotations", kTokenKey}, token) : own;
   int calls = 0;
   ApiResult result = Do("update " + client::PathOf(ref), [&](client::ObjectDone done) {
     ++calls;
@@ -249,10 +236,11 @@ Context::ApiResult Context::Patch(const Resource& resource, const std::string& n
                                   const client::WriteOptions& options) {
   ObjectRef ref = Ref(resource, name, subresource);
   if (!options.dry_run) CheckOwn(client::PathOf(ref));
+  const Value body = Pods() != nullptr ? Pods()->Patch(ref, type, patch, options) : patch;
   int calls = 0;
   ApiResult result = Do("patch " + client::PathOf(ref), [&](client::ObjectDone done) {
     ++calls;
-    client().Patch(ref, type, patch, options, std::move(done));
+    client().Patch(ref, type, body, options, std::move(done));
   });
   if (!options.dry_run) NoteWrite("PATCH", client::PathOf(ref), patch, result);
   if (result.ok() || calls < 2) return result;
@@ -279,10 +267,11 @@ api::ApiResult<transport::HttpResponse> Context::Raw(const std::string& method, 
     const Result<Value> object = api::ParseJson(body);
     Footprint::Current()->Wrote(method, target, object.ok() ? *object : Value());
   }
+  const std::string sent = Pods() != nullptr ? Pods()->RawBody(method, target, body) : body;
   Time deadline = cluster_.env().Now() + kCallBudget;
   for (bool is_repeated = false;; is_repeated = true) {
     const Answer last = fixtures::AwaitResponse<transport::HttpResponse>(
-        cluster_, kCallBudget, [&](auto done) { client().Raw(method, target, content_type, accept, body, done); });
+        cluster_, kCallBudget, [&](auto done) { client().Raw(method, target, content_type, accept, sent, done); });
     const ApiStatus error = !last.ok() ? last.error() : last->status >= 400 ? client::RefusalOf(*last) : ApiStatus();
     if (error.ok() || !IsLost(error) || cluster_.env().Now() >= deadline) {
       if (!error.ok() && !(error.code() == 401 && IsProxied(target))) CheckRefusal(error);

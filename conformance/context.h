@@ -24,6 +24,9 @@
 
 namespace kp::conformance {
 
+class PodWrites;
+enum class PodAspect : unsigned;  // conformance/guest/pod_aspect.h
+
 // On what tests make in clusters that others use: the run's mark.
 inline constexpr std::string_view kRunLabel = "kubeproof.test/run";
 
@@ -167,6 +170,9 @@ class Context {
     mark_ = std::move(mark);
     labels_ = std::move(labels);
   }
+  // On a user's cluster, the pods and pod templates that a test writes get the fields that policies ask for (see
+  // guest/pod_fit.h). From this call on, they do not get those of `aspect`.
+  void LeaveAlone(PodAspect aspect);
   // Ends the test where others keep it from its work; for answers to calls that went past the ones above.
   void CheckRefusal(const api::ApiStatus& refusal);
   // Empty unless KeepToOwn was given a mark.
@@ -192,6 +198,7 @@ class Context {
   client::KubeClient& client() { return identity_client_ ? *identity_client_ : cluster_.client(); }
   client::ObjectRef Ref(const client::Resource& resource, std::string name, std::string subresource = "");
   api::Value Labelled(const client::ObjectRef& ref, const api::Value& object) const;
+  PodWrites* Pods();  // null unless the cluster is a user's
   void CheckOwn(std::string_view path);
   void CheckAnswer(const ApiResult& result);
   // Ends the test if a policy of the cluster has rejected the pods of one of its workloads.
@@ -210,6 +217,7 @@ class Context {
   Time started_;
   std::string mark_;  // "": the cluster is the tests' own
   api::Value labels_;
+  std::shared_ptr<PodWrites> pods_;
   std::string ns_;
   std::vector<StepRecord> steps_;
   std::vector<client::ObjectRef> made_;  // cluster-scoped, to be deleted

@@ -48,7 +48,9 @@ struct ClusterShape {
   std::string image;                                          // what the tests' pods run; "": the bundled one
   std::string docker_config;                                  // file with a login for its registry; "": none
   api::Value namespace_labels = api::Value::EmptyObject();    // of those that tests make elsewhere
-  int release = kNewestRelease;                               // that clusters of our own play
+  std::string pod_patch_file;
+  api::Value pod_patch;            // its content, as ParsePodPatch returns it
+  int release = kNewestRelease;    // that clusters of our own play
   int upgrade_to = 0;              // the release that they are upgraded to meanwhile; 0: none
   std::string etcd_servers;        // a foreign store under the process cluster
   bool real_containers = false;    // on processes

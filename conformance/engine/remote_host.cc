@@ -11,6 +11,7 @@
 #include "conformance/guest/guest_run.h"
 #include "conformance/guest/image_probe.h"
 #include "conformance/guest/obstacles.h"
+#include "conformance/guest/pod_rules.h"
 #include "conformance/test_image.h"
 #include "fixtures/cluster/remote_cluster.h"
 #include "fixtures/user/kubeconfig/kubeconfig_login.h"
@@ -39,7 +40,9 @@ class RemoteHost : public BackendHost {
       login_->Refused();
       return login_->LogIn();
     };
+    conformance::UsePodRules({.enabled = true, .patch = shape.pod_patch});
   }
+  ~RemoteHost() override { conformance::UsePodRules({}); }
 
   fixtures::Backend backend() const override { return fixtures::Backend::kRemote; }
 
@@ -71,6 +74,8 @@ class RemoteHost : public BackendHost {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     observed_ = std::move(*cluster);
+    if (Status rules = conformance::LearnPodRules(*observed_, mark_, shape_.namespace_labels); !rules.ok())
+      return rules;
     guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
                                                          .namespace_labels = shape_.namespace_labels,
                                                          .interrupted = IsInterrupted,
@@ -84,7 +89,8 @@ class RemoteHost : public BackendHost {
       (void)context.ns();
       const api::Value spec = conformance::TestPodSpec(api::Arr({conformance::TestContainer("c", {})}))
                                   .With("nodeSelector", api::Obj({{"kubeproof.test/no-node", "has-this"}}));
-      const api::Value pod = api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}});
+      const api::Value pod =
+          conformance::FitProbePod(api::Obj({{"metadata", api::Obj({{"name", "look"}})}, {"spec", spec}}));
       admission_ = conformance::ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
     } catch (const conformance::TestEnd& end) {
       is_broken_ = conformance::IsTimeout(end.message) && guest_->FindOutage();
@@ -194,6 +200,7 @@ class RemoteHost : public BackendHost {
     return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
            (shape_.allow_disruptive ? " --allow-disruptive" : "") + (shape_.allow_no_pods ? " --allow-no-pods" : "") +
            (shape_.docker_config.empty() ? "" : " --docker-config " + reports::ShellWord(shape_.docker_config)) +
+           (shape_.pod_patch_file.empty() ? "" : " --pod-patch " + reports::ShellWord(shape_.pod_patch_file)) +
            LabelFlags();
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "conformance/guest/sidecars.h"
 #include "conformance/test_image.h"
 
 namespace kp::conformance {
@@ -57,7 +58,7 @@ Value ProbePod(const std::string& name, const std::vector<std::string>& args, co
 bool ProbeConnects(Context& t, const std::string& address, const Value& nodes) {
   const std::string name = "client-" + t.random().NameSuffix(5);
   t.MustCreate(client::kPods, ProbePod(name, {"get", address}, nodes));
-  const auto phase = [](const Value& pod) { return pod["status"]["phase"].str(); };
+  const auto phase = [](const Value& pod) { return std::string(OwnPhase(pod)); };
   const auto has_ended = [&](const Value& pod) { return phase(pod) == "Succeeded" || phase(pod) == "Failed"; };
   return phase(t.EventuallyObject(client::kPods, name, "the client has ended", has_ended)) == "Succeeded";
 }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/guest/pod_rules.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
@@ -134,12 +135,14 @@ std::vector<Value> NodesThatTakePods(Context& t) {
 }  // namespace
 
 bool TakesPods(const Value& node) {
-  const auto keeps_off = [](const Value& taint) { return taint["effect"].AsString() != "PreferNoSchedule"; };
+  const auto keeps_off = [](const Value& taint) {
+    return taint["effect"].AsString() != "PreferNoSchedule" && !PodPatchTolerates(taint);
+  };
   const auto is_ready = [](const Value& condition) {
     return condition["type"].AsString() == "Ready" && condition["status"].AsString() == "True";
   };
   return !node["spec"]["unschedulable"].AsBool() && std::ranges::none_of(node["spec"]["taints"].items(), keeps_off) &&
-         std::ranges::any_of(node["status"]["conditions"].items(), is_ready);
+         std::ranges::any_of(node["status"]["conditions"].items(), is_ready) && PodPatchSelects(node);
 }
 
 bool RuntimeHasFailed(const Value& pod) {

@@ -1,6 +1,7 @@
 #include "conformance/guest/probe_site.h"
 
 #include "conformance/context.h"
+#include "conformance/guest/pod_rules.h"
 #include "conformance/test_image.h"
 
 namespace kp::conformance {
@@ -40,11 +41,11 @@ Value ProbePod(std::string_view name, std::string_view app, const std::vector<st
                          .With("serviceAccountName", kProbeAccount)
                          .With("automountServiceAccountToken", false)
                          .With("terminationGracePeriodSeconds", 1);
-  return Obj({{"metadata", Obj({{"name", name}, {"labels", Obj({{"app", app}})}})}, {"spec", spec}});
+  return FitProbePod(Obj({{"metadata", Obj({{"name", name}, {"labels", Obj({{"app", app}})}})}, {"spec", spec}}));
 }
 
 Value UnschedulableProbePod(std::string_view name) {
-  return ProbePod(name, name, {}).With({"spec", "nodeSelector"}, Obj({{"kubeproof.test/no-node", "has-this"}}));
+  return ProbePod(name, name, {}).With({"spec", "nodeSelector", "kubeproof.test/no-node"}, "has-this");
 }
 
 Value ProbeWorkload(std::string_view name, const Value& spec) {

@@ -9,7 +9,9 @@
 #include "conformance/engine/quick_run.h"
 #include "conformance/engine/retries.h"
 #include "conformance/guest/add_ons.h"
+#include "conformance/guest/pod_patch.h"
 #include "fixtures/options/flags.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/emulated_version.h"
 #include "reference/base/strings.h"
 #include "reports/replay_command.h"
@@ -45,6 +47,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Text("image", &options.shape.image);
   flags.Text("docker-config", &options.shape.docker_config);
   flags.List("namespace-labels", &texts.labels);
+  flags.Text("pod-patch", &options.shape.pod_patch_file);
   flags.Integer("seeds", &options.seeds);
   flags.Text("seed", &texts.seed);
   flags.Boolean("faults", &options.shape.faults);
@@ -160,6 +163,18 @@ Status ParseLabels(const std::vector<std::string>& labels, api::Value& into) {
     }
     into = into.With(std::string_view(label).substr(0, equals), label.substr(equals + 1));
   }
+  return Status::Ok();
+}
+
+Status ReadPodPatch(ConformOptions& options) {
+  const std::string& file = options.shape.pod_patch_file;
+  if (file.empty()) return Status::Ok();
+  if (options.backends[0] != Backend::kRemote) return Invalid("--pod-patch works only with --kubeconfig");
+  const Result<std::string> text = ReadFile(file);
+  if (!text.ok()) return Invalid("--pod-patch: " + text.status().message());
+  const Result<api::Value> patch = conformance::ParsePodPatch(*text);
+  if (!patch.ok()) return Invalid("--pod-patch " + file + ": " + patch.status().message());
+  options.shape.pod_patch = *patch;
   return Status::Ok();
 }
 
@@ -335,6 +350,7 @@ Result<ConformOptions> ParseConformOptions(int argc, char** argv) {
   if (options.shape.faults && !members_given) options.shape.members = 3;
   if (Status status = CheckTogether(options); !status.ok()) return status;
   if (Status status = CheckModes(flags, options); !status.ok()) return status;
+  if (Status status = ReadPodPatch(options); !status.ok()) return status;
   if (options.backends[0] == Backend::kRemote) options.shape.real_containers = false;
   return options;
 }

@@ -1,0 +1,113 @@
+#include "conformance/guest/pod_rules.h"
+
+#include <utility>
+
+#include "conformance/guest/direct_call.h"
+#include "conformance/guest/namespace_level.h"
+#include "conformance/guest/probe_site.h"
+#include "conformance/guest/refusal.h"
+#include "conformance/test_image.h"
+#include "reference/api/selectors/node_selector.h"
+#include "reference/api/selectors/toleration.h"
+#include "reference/client/resources.h"
+
+namespace kp::conformance {
+namespace {
+
+using api::Arr;
+using api::Obj;
+using api::Value;
+
+PodRules& MutableRules() {
+  static auto* rules = new PodRules;
+  return *rules;
+}
+
+// It has an item in each list that injectors add to. Some injectors skip pods without a service account token.
+Value SamplePod() {
+  const Value volume = Obj({{"name", "v"}, {"emptyDir", Value::EmptyObject()}});
+  return FitProbePod(ProbePod("sample", "sample", {})
+                         .Without({"spec", "automountServiceAccountToken"})
+                         .With({"spec", "initContainers"}, Arr({TestContainer("first", {"true"})}))
+                         .With({"spec", "volumes"}, Arr({volume})));
+}
+
+// A policy may require every namespace to name its level.
+Result<ProbeSite> CreateSiteForRules(fixtures::Cluster& cluster, const std::string& mark, const Value& labels) {
+  Result<ProbeSite> site = CreateProbeSite(cluster, mark, labels);
+  if (site.ok() || labels.Has(kEnforceLabel) || PolicyIn(site.status().message()).empty()) return site;
+  MutableRules().level = "restricted";
+  Result<ProbeSite> labelled = CreateProbeSite(cluster, mark, labels);
+  if (!labelled.ok()) MutableRules().level.clear();
+  return labelled;
+}
+
+// An injected container, such as one that sets up a mesh's routing, may need more than the cluster's default level.
+api::ApiResult<Value> TryAtLowestLevel(fixtures::Cluster& cluster, const std::string& ns, const Value& pod) {
+  api::ApiResult<Value> made = TryPod(cluster, ns, pod);
+  for (const char* level : {"baseline", "privileged"}) {
+    if (!ViolatesPodSecurity(made) || !RaiseNamespace(cluster, ns, level, pod).ok()) break;
+    made = TryPod(cluster, ns, pod);
+    if (!ViolatesPodSecurity(made)) MutableRules().level = level;
+  }
+  return made;
+}
+
+// A pod that a policy rejects makes its test not applicable, but any other error would fail every test with a pod.
+Status CheckPatchOnCluster(fixtures::Cluster& cluster, const std::string& ns, const api::ApiStatus& refusal) {
+  if (!IsVerdict(refusal) || !PolicyIn(refusal.message()).empty()) return Status::Ok();
+  const Value patch = std::exchange(MutableRules().patch, Value());
+  const api::ApiResult<Value> unpatched = TryPod(cluster, ns, SamplePod());
+  MutableRules().patch = patch;
+  if (!unpatched.ok() && PolicyIn(unpatched.error().message()).empty()) return Status::Ok();
+  return {Code::kInvalidArgument, "--pod-patch: the cluster rejects the patched pods: " + refusal.message()};
+}
+
+}  // namespace
+
+const PodRules& CurrentPodRules() { return MutableRules(); }
+void UsePodRules(PodRules rules) { MutableRules() = std::move(rules); }
+
+FitOptions CurrentFitOptions() {
+  const PodRules& rules = CurrentPodRules();
+  return {.patch = rules.patch, .defaulted = rules.defaulted, .injected = rules.sidecars.names};
+}
+
+Value FitProbePod(const Value& pod) { return CurrentPodRules().enabled ? FitPod(pod, CurrentFitOptions()) : pod; }
+
+bool PodPatchSelects(const Value& node) {
+  const Value& spec = CurrentPodRules().patch["spec"];
+  const Value& required = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
+  return api::AllowsNode(spec["nodeSelector"], required, node);
+}
+
+bool PodPatchTolerates(const Value& taint) {
+  return api::Tolerated(CurrentPodRules().patch["spec"]["tolerations"], taint);
+}
+
+std::set<std::string> DefaultedResources(const Value& limit_ranges) {
+  std::set<std::string> names;
+  for (const Value& range : limit_ranges["items"].items()) {
+    for (const Value& item : range["spec"]["limits"].items()) {
+      // The API server derives this field from `default`, `max` and `min`.
+      for (const api::Member& amount : item["defaultRequest"].members()) names.emplace(amount.key.text());
+    }
+  }
+  return names;
+}
+
+Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const Value& namespace_labels) {
+  const Result<ProbeSite> site = CreateSiteForRules(cluster, mark, namespace_labels);
+  if (!site.ok()) return Status::Ok();
+  MutableRules().defaulted = DefaultedResources(ReadDirectly(cluster, site->PathOf(client::kLimitRanges)));
+  const Value pod = SamplePod();
+  const api::ApiResult<Value> made =
+      namespace_labels.Has(kEnforceLabel) ? TryPod(cluster, site->ns, pod) : TryAtLowestLevel(cluster, site->ns, pod);
+  if (made.ok()) MutableRules().sidecars = SidecarsIn(pod, *made);
+  const bool blames_patch = !made.ok() && !CurrentPodRules().patch.is_null();
+  Status status = blames_patch ? CheckPatchOnCluster(cluster, site->ns, made.error()) : Status::Ok();
+  (void)CallDirectly(cluster, {"DELETE", "/api/v1/namespaces/" + site->ns});  // the run's clean-up also finds it
+  return status;
+}
+
+}  // namespace kp::conformance

@@ -1,0 +1,40 @@
+// The rules for the test pods of a run on a user's cluster. The parent process sets them, and workers inherit them.
+#pragma once
+
+#include <string>
+
+#include "conformance/guest/pod_fit.h"
+#include "conformance/guest/sidecars.h"
+#include "fixtures/cluster/cluster.h"
+
+namespace kp::conformance {
+
+struct PodRules {
+  bool enabled = false;   // otherwise pods stay as tests write them, and namespaces are privileged
+  api::Value patch = {};  // of ParsePodPatch
+  // The Pod Security level of new namespaces; "" leaves the cluster's default.
+  std::string level = {};
+  Sidecars sidecars = {};
+  std::set<std::string> defaulted = {};  // see FitOptions
+};
+
+const PodRules& CurrentPodRules();
+void UsePodRules(PodRules rules);
+
+// The options of FitPod under the current rules.
+FitOptions CurrentFitOptions();
+// A pod or a template as the current rules make it.
+api::Value FitProbePod(const api::Value& pod);
+
+// Whether the patch's node selector and node affinity allow the node.
+bool PodPatchSelects(const api::Value& node);
+bool PodPatchTolerates(const api::Value& taint);
+
+// The resources for which these LimitRanges give containers a request or a limit.
+std::set<std::string> DefaultedResources(const api::Value& limit_ranges);
+
+// Completes the current rules by dry runs in a namespace of its own. The only error is that the API server rejects the
+// patch; whatever else goes wrong, tests report.
+Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const api::Value& namespace_labels);
+
+}  // namespace kp::conformance
