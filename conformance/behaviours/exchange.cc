@@ -1,5 +1,6 @@
 #include "conformance/behaviours/exchange.h"
 
+#include "conformance/guest/sidecars.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
@@ -27,7 +28,8 @@ std::string PathTo(Context& t, const client::Resource& resource, const std::stri
 
 void ExpectCause(Context& t, const api::ApiStatus& status, std::string_view field, std::string_view reason) {
   for (const api::FieldCause& cause : status.causes()) {
-    if (cause.field == field && (reason.empty() || cause.reason == reason)) return;
+    const bool is_field = cause.field == field || cause.field == FieldAfterInjection(field);
+    if (is_field && (reason.empty() || cause.reason == reason)) return;
   }
   t.Fail("expected a cause " + std::string(reason) + " of field " + std::string(field) + " in " +
          api::ToJson(status.ToValue()));

@@ -83,6 +83,30 @@ const Value& ControllerOf(const Value& object KP_BORROWED) {
 
 bool IsReady(const Value& pod) { return HasCondition(pod, "Ready", "True"); }
 
+const Value& ContainerOf(const Value& pod KP_BORROWED, std::string_view name) {
+  for (const std::string_view list : {"initContainers", "containers"}) {
+    for (const Value& container : pod["spec"][list].items()) {
+      if (container["name"].AsString() == name) return container;
+    }
+  }
+  static const auto* null = new Value();
+  return *null;
+}
+
+std::string OnlyContainer() { return InjectedSidecars().ordinary.empty() ? "" : "c"; }
+
+void NeedPodsThatEnd(Context& t) {
+  if (InjectedSidecars().ordinary.empty()) return;
+  t.NotApplicable("needs pods that end, and the cluster injects the container " + *InjectedSidecars().ordinary.begin() +
+                  ", which keeps them running");
+}
+
+void NeedNoSidecars(Context& t) {
+  if (InjectedSidecars().names.empty()) return;
+  t.NotApplicable("depends on all containers of a pod, and the cluster injects the container " +
+                  *InjectedSidecars().names.begin());
+}
+
 std::vector<Value> ActivePods(Context& t, const std::string& selector) {
   std::vector<Value> pods = t.MustList(client::kPods, {.label_selector = selector});
   std::erase_if(pods, [](const Value& pod) {
@@ -114,8 +138,15 @@ Value AwaitRollout(Context& t, const std::string& name) {
 
 std::vector<Value> EventsAbout(Context& t, const Value& object, std::string_view reason) {
   std::vector<Value> events = t.MustList(client::kEvents, {.field_selector = "involvedObject.uid=" + UidOf(object)});
-  std::erase_if(events, [&](const Value& event) { return event["reason"].AsString() != reason; });
+  std::erase_if(events,
+                [&](const Value& event) { return event["reason"].AsString() != reason || IsAboutSidecar(event); });
   return events;
+}
+
+bool IsAboutSidecar(const Value& event) {
+  const std::string_view path = event["involvedObject"]["fieldPath"].AsString();  // "spec.containers{c}"
+  return std::ranges::any_of(InjectedSidecars().names,
+                             [&](const std::string& name) { return path.ends_with("{" + name + "}"); });
 }
 
 }  // namespace kp::conformance

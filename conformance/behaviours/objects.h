@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "conformance/context.h"
+#include "conformance/guest/pod_aspect.h"
+#include "conformance/guest/sidecars.h"
 #include "reference/api/views/conditions.h"
 
 namespace kp::conformance {
@@ -44,13 +46,23 @@ bool IsTerminating(const Value& object);
 const Value& ControllerOf(const Value& object KP_BORROWED);
 bool IsReady(const Value& pod);
 
+// The container or init container with this name in the spec of a pod; null if there is none. Admission may inject
+// containers at any place, so tests do not use indexes on pods that they have read.
+const Value& ContainerOf(const Value& pod KP_BORROWED, std::string_view name);
+// The container to name in a request about a pod whose only own container is "c". It is "" unless there are sidecars.
+std::string OnlyContainer();
+// End the test as not applicable if the cluster injects a container that keeps pods from ending, or any container.
+void NeedPodsThatEnd(Context& t);
+void NeedNoSidecars(Context& t);
+
 // Pods of the test's namespace that match a selector and are not being deleted.
 std::vector<Value> ActivePods(Context& t, const std::string& selector);
 // The ReplicaSets that a Deployment controls, oldest revision first.
 std::vector<Value> SetsOf(Context& t, const Value& deployment);
 // Waits until the Deployment's spec is seen and all its replicas are new and available; the Deployment.
 Value AwaitRollout(Context& t, const std::string& name);
-// Events about an object, by reason.
+// Events about an object, by reason. Those about a pod's injected containers are left out.
 std::vector<Value> EventsAbout(Context& t, const Value& object, std::string_view reason);
+bool IsAboutSidecar(const Value& event);
 
 }  // namespace kp::conformance

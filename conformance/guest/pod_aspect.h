@@ -8,9 +8,10 @@ enum class PodAspect : unsigned {
   kSecurity = 1U << 0U,  // the security contexts of the pod and its containers
   kCpu = 1U << 1U,
   kMemory = 1U << 2U,
-  kResources = kCpu | kMemory | 1U << 3U,  // all requests and limits, and the runtime class, which may have an overhead
-  kScheduling = 1U << 4U,                  // node selector, affinity, tolerations, priority class and runtime class
-  kMetadata = 1U << 5U,                    // labels and annotations
+  kEphemeralStorage = 1U << 3U,
+  kResources = kCpu | kMemory | kEphemeralStorage,  // also the runtime class, which may have an overhead
+  kScheduling = 1U << 4U,  // node selector, affinity, tolerations, priority class and runtime class
+  kMetadata = 1U << 5U,    // labels and annotations
   kPullSecrets = 1U << 6U,
   kNamespaceLevel = 1U << 7U,  // not a field: the namespace's Pod Security level is not raised for a pod
 };

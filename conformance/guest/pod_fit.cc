@@ -129,7 +129,7 @@ Value Resources(const Value& container, const FitOptions& options) {
   if (!CanHaveMembers(own) || !CanHaveMembers(own["requests"]) || !CanHaveMembers(own["limits"])) return own;
   const Value usual = UsualResources(options);
   for (const auto& [name, aspect] : {std::pair("cpu", PodAspect::kCpu), std::pair("memory", PodAspect::kMemory),
-                                     std::pair("ephemeral-storage", PodAspect::kResources)}) {
+                                     std::pair("ephemeral-storage", PodAspect::kEphemeralStorage)}) {
     // A limit without a request stands for both.
     if (options.left_alone.Has(aspect) || own["limits"].Has(name)) continue;
     const Value request = own["requests"].Has(name) ? own["requests"][name] : usual["requests"][name];

@@ -20,6 +20,7 @@ Sidecars SidecarsIn(const Value& sent, const Value& made) {
         continue;
       }
       if (list != "volumes") sidecars.names.insert(items[i]["name"].str());
+      sidecars.have_requests = sidecars.have_requests || !items[i]["resources"]["requests"].empty();
       if (list == "containers") sidecars.ordinary.insert(items[i]["name"].str());
     }
   }

@@ -12,7 +12,8 @@ namespace kp::conformance {
 struct Sidecars {
   std::set<std::string> names;     // with init containers and native sidecars
   std::set<std::string> ordinary;  // those in spec.containers, which keep a pod from ending
-  api::Value offsets;              // for each list of the spec, the number of injected items before the test's own
+  bool have_requests = false;
+  api::Value offsets;  // for each list of the spec, the number of injected items before the test's own
 };
 
 // `made` is the API server's response to the creation of `sent`.

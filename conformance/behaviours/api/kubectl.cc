@@ -51,18 +51,21 @@ BEHAVIOUR("api/kubectl/label-marks-and-unmarks") {
 BEHAVIOUR("api/kubectl/run-and-replace-a-pod") {
   t.KeepContainersAlive();
   Value pod = t.MustCreate(kPods, WithPolicy(Pod("p"), "Never"));
-  const Value image = pod["spec"]["containers"][0]["image"];
+  const Value image = ContainerOf(pod, "c")["image"];
   t.ExpectEq(pod["spec"]["restartPolicy"], "Never", "the restart policy");
   pod = AwaitReadyPod(t, "p");
   t.Step("replace it with another image");
   const std::string other = "example.com/missing/other:1";
   t.Eventually("the replacement is accepted", [&] {
     const Value now = t.MustGet(kPods, "p");
-    const Value container = now["spec"]["containers"][0].With("image", other);
-    return t.Update(kPods, now.With({"spec", "containers"}, Arr({container}))).ok();
+    Value containers;
+    for (const Value& each : now["spec"]["containers"].items()) {
+      containers = containers.Append(each["name"] == Value("c") ? each.With("image", other) : each);
+    }
+    return t.Update(kPods, now.With({"spec", "containers"}, containers)).ok();
   });
   const Value changed = t.MustGet(kPods, "p");
-  t.ExpectEq(changed["spec"]["containers"][0]["image"], other, "the image");
+  t.ExpectEq(ContainerOf(changed, "c")["image"], other, "the image");
   t.ExpectEq(UidOf(changed), UidOf(pod), "the pod is the same");
 }
 
@@ -143,7 +146,9 @@ BEHAVIOUR("api/kubectl/describe-finds-what-belongs-to-an-object") {
   await_event(pod, "Pod", "Scheduled");
   await_event(pod, "Pod", "Started");
   t.ExpectEq(ControllerOf(pod)["name"], "web", "the pod's controller");
-  t.ExpectEq(pod["status"]["qosClass"], "BestEffort", "its QoS class");
+  // On a user's cluster, the pod has requests.
+  t.Expect(IsRemote(t) ? !pod["status"]["qosClass"].empty() : pod["status"]["qosClass"] == Value("BestEffort"),
+           "it has its QoS class");
   const Value node = t.MustGet(client::kNodes, pod["spec"]["nodeName"].str());
   const Value& about = node["status"]["nodeInfo"];
   for (const char* field : {"kernelVersion", "osImage", "containerRuntimeVersion", "kubeletVersion"}) {

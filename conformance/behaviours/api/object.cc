@@ -172,7 +172,10 @@ BEHAVIOUR("api/object/defaults-are-filled-in") {
 
 BEHAVIOUR("api/object/invalid-ones-are-refused-with-their-fields") {
   Value pod = Pod("a").Without({"spec", "containers"});
-  ExpectCause(t, t.MustFail(t.Create(client::kPods, pod), 422, "Invalid"), "spec.containers", "FieldValueRequired");
+  // An injected container would make the pod valid.
+  if (InjectedSidecars().ordinary.empty()) {
+    ExpectCause(t, t.MustFail(t.Create(client::kPods, pod), 422, "Invalid"), "spec.containers", "FieldValueRequired");
+  }
   Value service = Service("a", Obj({{"app", "web"}}), 70000);
   ExpectCause(t, t.MustFail(t.Create(kServices, service), 422, "Invalid"), "spec.ports[0].port", "FieldValueInvalid");
   Value odd = Service("a", Obj({{"app", "web"}})).With({"spec", "type"}, "Odd");

@@ -55,6 +55,8 @@ void AwaitData(Context& t, const Value& config_map, const Value& wanted) {
 }  // namespace
 
 BEHAVIOUR("api/policy/changes-objects") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kMetadata);
   const Value apply = Applies(
       "Object{metadata: Object.metadata{labels: {'app': variables.app}},"
       " spec: Object.spec{containers: [Object.spec.containers{name: 'c', imagePullPolicy: 'Never'}]}}");

@@ -45,6 +45,7 @@ void StartEcho(Context& t) {
 }
 
 std::string PodPath(Context& t, const std::string& rest) { return PathTo(t, kPods, "p") + "/" + rest; }
+std::string ExecPath(Context& t) { return PodPath(t, OnlyContainer().empty() ? "exec?" : "exec?container=c&"); }
 
 // One that must be accepted.
 std::unique_ptr<client::Socket> Open(Context& t, const std::string& target, const std::string& protocols = "",
@@ -137,7 +138,7 @@ BEHAVIOUR("api/streams/a-token-may-come-as-a-protocol") {
 BEHAVIOUR("api/streams/exec-speaks-each-protocol") {
   StartEcho(t);
   t.Once([&] {
-    const std::string run = PodPath(t, "exec?stdout=true&stderr=true&command=");
+    const std::string run = ExecPath(t) + "stdout=true&stderr=true&command=";
     for (const char* protocol : {"v5.channel.k8s.io", "v4.channel.k8s.io", "v4.base64.channel.k8s.io", "channel.k8s.io",
                                  "base64.channel.k8s.io", ""}) {
       const std::string named = protocol;
@@ -164,7 +165,8 @@ BEHAVIOUR("api/streams/reading-is-no-permission-to-exec") {
   const auto reader = t.cluster().ClientAs({.user = user});
   if (!reader.ok()) t.NotApplicable(reader.status().message());
   t.Once([&] {
-    for (const char* rest : {"exec?stdout=true&command=true", "attach?stdout=true", "portforward?ports=80"}) {
+    for (const char* rest :
+         {"exec?container=c&stdout=true&command=true", "attach?container=c&stdout=true", "portforward?ports=80"}) {
       const client::Socket socket(t.cluster().env(), **reader, PodPath(t, rest), "v4.channel.k8s.io");
       t.Eventually("the server answers", [&] { return socket.answer().has_value(); });
       t.ExpectEq(socket.answer()->code(), 403, std::string("the answer to ") + rest);
@@ -176,7 +178,7 @@ BEHAVIOUR("api/streams/exec-takes-input-by-channel") {
   StartEcho(t);
   t.Once([&] {
     for (const char* protocol : {"v4.channel.k8s.io", "base64.channel.k8s.io"}) {
-      const auto cat = Open(t, PodPath(t, "exec?stdin=true&stdout=true&command=cat"), protocol);
+      const auto cat = Open(t, ExecPath(t) + "stdin=true&stdout=true&command=cat", protocol);
       cat->Send(0, "text");
       t.Eventually("the text comes back", [&] { return cat->Received(1) == "text"; });
     }

@@ -1,6 +1,7 @@
 // Webhooks that change objects.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/webhooks.h"
+#include "conformance/guest/pod_rules.h"
 
 namespace kp::conformance {
 
@@ -51,7 +52,8 @@ BEHAVIOUR("api/webhook/changes-objects-in-turn") {
 }
 
 BEHAVIOUR("api/webhook/changed-objects-get-defaults") {
-  const Value container = Obj({{"name", "added"}, {"image", "example.com/added"}});
+  const Value plain = Obj({{"name", "added"}, {"image", "example.com/added"}});
+  const Value container = CurrentPodRules().enabled ? FitContainer(plain, CurrentFitOptions()) : plain;
   const OwnWebhook webhook(t, [container](const Value& question) {
     return Change(question, Arr({Obj({{"op", "add"}, {"path", "/spec/initContainers"}, {"value", Arr({container})}})}));
   });
@@ -59,7 +61,7 @@ BEHAVIOUR("api/webhook/changed-objects-get-defaults") {
   Value changed;
   t.Eventually("the webhook is in effect", [&] {
     const auto tried = t.Create(client::kPods, Pod("a"), {.dry_run = true});
-    if (tried.ok()) changed = (*tried)["spec"]["initContainers"][0];
+    if (tried.ok()) changed = ContainerOf(*tried, "added");
     return !changed.is_null();
   });
   t.ExpectEq(changed["name"], "added", "name");

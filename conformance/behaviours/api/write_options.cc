@@ -106,7 +106,7 @@ BEHAVIOUR("api/write/unknown-fields-are-warned-of-and-dropped") {
     t.Expect(warnings.find("299 ") == 0 && warnings.find("unknown field \\\"spek\\\"") != std::string::npos,
              "a warning about the unknown field: " + warnings);
     t.Expect(!answer.body.Has("spek") && !answer.body["metadata"].Has("colour"), "unknown fields are dropped");
-    t.ExpectEq(answer.body["spec"]["containers"][0]["image"], "j", "the last value of a duplicate key is used");
+    t.ExpectEq(ContainerOf(answer.body, "c")["image"], "j", "the last value of a duplicate key is used");
   }
 }
 

@@ -102,6 +102,7 @@ BEHAVIOUR("apps/replicaset/selects-by-conditions-too") {
 }
 
 BEHAVIOUR("apps/replicaset/leaves-pods-that-have-ended") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Pod("done", Value(), {"exit", "0"}).With({"spec", "restartPolicy"}, "Never"));
   t.EventuallyObject(kPods, "done", "it has ended", [](const Value& pod) {

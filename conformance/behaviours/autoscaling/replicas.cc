@@ -16,6 +16,7 @@ BEHAVIOUR("autoscaling/replicas/follow-a-metric") {
 }
 
 BEHAVIOUR("autoscaling/replicas/follow-the-cpu") {
+  NeedNoSidecars(t);
   MakeWeb(t, 1, {"burn", "--cpu=0.1"});
   t.Step("each pod uses 100m of a processor and requests 20m, so more of them do not help");
   t.MustCreate(kHorizontalPodAutoscalers, WithBounds(Autoscaler({CpuMetric(100)}), 1, 3));

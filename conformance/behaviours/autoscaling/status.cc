@@ -41,6 +41,8 @@ BEHAVIOUR("autoscaling/status/a-missing-target") {
 }
 
 BEHAVIOUR("autoscaling/status/a-container-without-request") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Value web = Deployment("web", 1, Obj({{"app", "web"}}));
   t.MustCreate(kDeployments, web);
   AwaitRollout(t, "web");

@@ -125,6 +125,7 @@ BEHAVIOUR("batch/cronjob/leaves-out-what-is-too-late") {
 }
 
 BEHAVIOUR("batch/cronjob/keeps-the-asked-history") {
+  NeedPodsThatEnd(t);
   t.MustCreate(kCronJobs, Yearly({"exit", "0"}).With({"spec", "successfulJobsHistoryLimit"}, 0));
   MakeOverdue(t);
   t.EventuallyObject(kCronJobs, "tick", "its Job has succeeded",

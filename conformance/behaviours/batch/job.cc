@@ -56,6 +56,7 @@ bool HasEnded(const Value& pod) { return HasPhase(pod, "Succeeded") || HasPhase(
 }  // namespace
 
 BEHAVIOUR("batch/job/runs-until-enough-pods-have-succeeded") {
+  NeedPodsThatEnd(t);
   const auto pods = t.Watch(kPods);
   t.MustCreate(kJobs, Job({"exit", "0"}).With({"spec", "completions"}, 3).With({"spec", "parallelism"}, 2));
   t.ExpectEq(ExpectSuccess(t, "CompletionsReached")["status"]["succeeded"], 3, "pods that have succeeded");
@@ -69,12 +70,14 @@ BEHAVIOUR("batch/job/runs-until-enough-pods-have-succeeded") {
 }
 
 BEHAVIOUR("batch/job/gives-up-at-its-backoff-limit") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, Job({"exit", "1"}).With({"spec", "backoffLimit"}, 0));
   t.ExpectEq(ExpectFailure(t, "BackoffLimitExceeded")["status"]["failed"], 1, "pods that have failed");
 }
 
 BEHAVIOUR("batch/job/waits-before-it-tries-again") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   // A controller that restarts forgets how long it has to wait.
   t.Once([&] {
@@ -95,13 +98,14 @@ BEHAVIOUR("batch/job/stops-at-its-deadline") {
 }
 
 BEHAVIOUR("batch/job/gives-each-pod-an-index") {
+  NeedPodsThatEnd(t);
   t.MustCreate(kJobs, IndexedJob(2, {"exit", "0"}).With({"spec", "parallelism"}, 2));
   t.ExpectEq(ExpectSuccess(t, "CompletionsReached")["status"]["completedIndexes"], "0,1", "completedIndexes");
   std::set<std::string> hosts;
   for (const Value& pod : t.MustList(kPods, {.label_selector = kSelector})) {
     const std::string index = pod["metadata"]["annotations"][kIndex].str();
     t.ExpectEq(pod["metadata"]["labels"][kIndex], index, "the label with the index");
-    t.ExpectEq(pod["spec"]["containers"][0]["env"][0]["name"], "JOB_COMPLETION_INDEX", "the variable");
+    t.ExpectEq(ContainerOf(pod, "c")["env"][0]["name"], "JOB_COMPLETION_INDEX", "the variable");
     t.ExpectEq(pod["spec"]["hostname"], "sum-" + index, "the host name");
     hosts.insert("sum-" + index);
   }
@@ -109,12 +113,14 @@ BEHAVIOUR("batch/job/gives-each-pod-an-index") {
 }
 
 BEHAVIOUR("batch/job/counts-failures-by-index") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, IndexedJob(2, {"exit", "1"}).With({"spec", "backoffLimitPerIndex"}, 0));
   t.ExpectEq(ExpectFailure(t, "FailedIndexes")["status"]["failedIndexes"], "0,1", "failedIndexes");
 }
 
 BEHAVIOUR("batch/job/fails-by-its-failure-policy") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   const Value codes = Obj({{"operator", "In"}, {"values", Arr({42})}});
   const Value rule = Obj({{"action", "FailJob"}, {"onExitCodes", codes}});
@@ -124,6 +130,7 @@ BEHAVIOUR("batch/job/fails-by-its-failure-policy") {
 }
 
 BEHAVIOUR("batch/job/succeeds-by-its-success-policy") {
+  NeedPodsThatEnd(t);
   const Value policy = Obj({{"rules", Arr({Obj({{"succeededIndexes", "0"}})})}});
   t.MustCreate(kJobs, IndexedJob(2, {"exit", "0"}).With({"spec", "successPolicy"}, policy));
   t.ExpectEq(ExpectSuccess(t, "SuccessPolicy")["status"]["completedIndexes"], "0", "completedIndexes");
@@ -206,6 +213,7 @@ BEHAVIOUR("batch/job/leaves-jobs-of-other-controllers") {
 }
 
 BEHAVIOUR("batch/job/goes-when-its-time-is-over") {
+  NeedPodsThatEnd(t);
   t.MustCreate(kJobs, Job({"exit", "0"}).With({"spec", "ttlSecondsAfterFinished"}, 0));
   t.EventuallyGone(kJobs, "sum");
   t.Eventually("its pods are gone, too", [&] { return t.MustList(kPods, {.label_selector = kSelector}).empty(); });

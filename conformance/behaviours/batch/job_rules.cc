@@ -52,6 +52,7 @@ Value AwaitEnd(Context& t, std::string_view type, std::string_view reason, Durat
 }  // namespace
 
 BEHAVIOUR("batch/job/tries-each-index-as-often-as-it-may") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, TaskByIndex(3, 1));
   const Value job = AwaitEnd(t, "Failed", "FailedIndexes", 60s);
@@ -61,6 +62,7 @@ BEHAVIOUR("batch/job/tries-each-index-as-often-as-it-may") {
 }
 
 BEHAVIOUR("batch/job/gives-an-index-up-by-its-failure-policy") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kJobs, TaskByIndex(2, 5).With({"spec", "podFailurePolicy"}, RuleForOne("FailIndex")));
   const Value job = AwaitEnd(t, "Failed", "FailedIndexes");
@@ -69,6 +71,7 @@ BEHAVIOUR("batch/job/gives-an-index-up-by-its-failure-policy") {
 }
 
 BEHAVIOUR("batch/job/ends-with-too-many-failed-indexes") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   // One after the other, so that the last one still runs when the third one is too many.
   const Value pods = Task({"exit", "$(JOB_COMPLETION_INDEX)", "--after=$(JOB_COMPLETION_INDEX)s"})["spec"]["template"];
@@ -107,6 +110,7 @@ BEHAVIOUR("batch/job/leaves-disrupted-pods-out-of-account") {
 }
 
 BEHAVIOUR("batch/job/restarts-containers-in-place-when-asked") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   const Value mount = Obj({{"name", "v"}, {"mountPath", "/v"}});
   const Value pod = Task({"mark", "/v/f"})["spec"]["template"]["spec"];
@@ -125,6 +129,7 @@ BEHAVIOUR("batch/job/restarts-containers-in-place-when-asked") {
 }
 
 BEHAVIOUR("batch/job/one-success-is-enough-without-a-number") {
+  NeedPodsThatEnd(t);
   const Value job = Task({"exit", "0"}).With({"spec", "parallelism"}, 2);
   t.MustCreate(kJobs, job);
   const Value done = AwaitEnd(t, "Complete", "CompletionsReached");
@@ -139,6 +144,7 @@ BEHAVIOUR("batch/job/one-success-is-enough-without-a-number") {
 }
 
 BEHAVIOUR("batch/job/succeeds-by-a-number-of-indexes") {
+  NeedPodsThatEnd(t);
   const Value some = Obj({{"succeededCount", 1}});
   const Value all = Obj({{"succeededIndexes", "0-1"}});
   for (const Value& rule : {some, all}) {

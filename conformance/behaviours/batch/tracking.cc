@@ -26,6 +26,7 @@ BEHAVIOUR("batch/job/without-completions-completes-while-suspended") {
 }
 
 BEHAVIOUR("batch/job/gets-no-pod-after-it-is-complete") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   const auto pods = WatchPods(t, "app=task");
   t.MustCreate(client::kJobs, TaskJob());

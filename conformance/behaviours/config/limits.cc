@@ -37,6 +37,8 @@ void ExpectRefusal(Context& t, const Value& pod, std::string_view why) {
 }  // namespace
 
 BEHAVIOUR("config/limits/give-containers-what-they-do-not-say") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Limit(t, "sizes",
         ForContainers(Obj({{"default", Obj({{"cpu", "500m"}, {"memory", "128Mi"}})},
                            {"defaultRequest", Obj({{"cpu", "100m"}, {"memory", "64Mi"}})}})));
@@ -68,6 +70,8 @@ BEHAVIOUR("config/limits/follow-from-each-other") {
 }
 
 BEHAVIOUR("config/limits/refuse-what-is-too-small-or-too-large") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   const Value rules = Obj({{"min", Obj({{"cpu", "100m"}})}, {"max", Obj({{"cpu", "1"}, {"memory", "1Gi"}})}});
   Limit(t, "sizes", ForContainers(rules));
   ExpectRefusal(t, PodNeeding("small", Needing(Obj({{"cpu", "50m"}}), Obj({{"cpu", "1"}}))),
@@ -82,6 +86,8 @@ BEHAVIOUR("config/limits/refuse-what-is-too-small-or-too-large") {
 }
 
 BEHAVIOUR("config/limits/bound-how-far-a-limit-exceeds-its-request") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Limit(t, "ratio", ForContainers(Obj({{"maxLimitRequestRatio", Obj({{"cpu", "2"}})}})));
   ExpectRefusal(t, PodNeeding("a", Needing(Obj({{"cpu", "100m"}}), Obj({{"cpu", "300m"}}))),
                 "cpu max limit to request ratio per Container is 2, but provided ratio is 3.000000");
@@ -91,6 +97,8 @@ BEHAVIOUR("config/limits/bound-how-far-a-limit-exceeds-its-request") {
 }
 
 BEHAVIOUR("config/limits/add-up-the-containers-of-a-pod") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Limit(t, "sizes", Arr({Obj({{"type", "Pod"}, {"max", Obj({{"cpu", "500m"}})}})}));
   const auto pod = [](const char* name, const char* cpu) {
     const Value one = PodNeeding(name, Needing(Obj({{"cpu", cpu}}), Obj({{"cpu", cpu}})));
@@ -102,6 +110,8 @@ BEHAVIOUR("config/limits/add-up-the-containers-of-a-pod") {
 }
 
 BEHAVIOUR("config/limits/are-for-init-containers-too") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Limit(t, "sizes", ForContainers(Obj({{"min", Obj({{"cpu", "100m"}})}, {"max", Obj({{"cpu", "1"}})}})));
   const auto with_first = [](const char* name, const char* cpu) {
     const Value pod = PodNeeding(name, Needing(Obj({{"cpu", "100m"}}), Obj({{"cpu", "100m"}})));
@@ -126,6 +136,8 @@ BEHAVIOUR("config/limits/bound-claims") {
 }
 
 BEHAVIOUR("config/limits/of-several-ranges-all-hold") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Limit(t, "a", ForContainers(Obj({{"max", Obj({{"cpu", "2"}})}})));
   Limit(t, "b", ForContainers(Obj({{"max", Obj({{"cpu", "1"}})}})));
   ExpectRefusal(t, PodNeeding("p", Needing(Obj({{"cpu", "1500m"}}), Obj({{"cpu", "1500m"}}))),
@@ -133,6 +145,8 @@ BEHAVIOUR("config/limits/of-several-ranges-all-hold") {
 }
 
 BEHAVIOUR("config/limits/leave-what-exists-alone") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   t.MustCreate(kPods, Pod("old"));
   Limit(t, "sizes", ForContainers(Obj({{"min", Obj({{"cpu", "100m"}})}, {"max", Obj({{"cpu", "1"}})}})));
   const Value old = t.MustPatch(kPods, "old", PatchType::kMerge, WithLabels(Obj({}), Obj({{"x", "y"}})));
@@ -142,6 +156,7 @@ BEHAVIOUR("config/limits/leave-what-exists-alone") {
 }
 
 BEHAVIOUR("config/limits/a-default-may-contradict-a-request") {
+  t.LeaveAlone(PodAspect::kCpu);
   Limit(t, "sizes", ForContainers(Obj({{"default", Obj({{"cpu", "500m"}})}})));
   const Value pod = PodNeeding("a", Obj({{"requests", Obj({{"cpu", "700m"}})}}));
   ExpectCause(t, t.MustFail(t.Create(kPods, pod), 422, "Invalid"), "spec.containers[0].resources.requests",
@@ -167,6 +182,7 @@ BEHAVIOUR("config/limits/must-make-sense") {
 }
 
 BEHAVIOUR("config/limits/combine-the-defaults-of-several-ranges") {
+  t.LeaveAlone(PodAspect::kResources);
   Limit(t, "cpu", ForContainers(Obj({{"default", Obj({{"cpu", "200m"}})}})));
   Limit(t, "memory", ForContainers(Obj({{"defaultRequest", Obj({{"memory", "32Mi"}})}})));
   Limit(t, "none", ForContainers(Obj({})));
@@ -174,8 +190,8 @@ BEHAVIOUR("config/limits/combine-the-defaults-of-several-ranges") {
       Pod("a").With({"spec", "initContainers"}, Arr({Pod("a")["spec"]["containers"][0].With("name", "first")}));
   const Value expected = Needing(Obj({{"cpu", "200m"}, {"memory", "32Mi"}}), Obj({{"cpu", "200m"}}));
   t.Eventually("both containers of a new pod get the defaults for CPU and memory", [&] {
-    const Value spec = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create a pod")["spec"];
-    return spec["containers"][0]["resources"] == expected && spec["initContainers"][0]["resources"] == expected;
+    const Value made = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create a pod");
+    return ContainerOf(made, "c")["resources"] == expected && ContainerOf(made, "first")["resources"] == expected;
   });
 }
 

@@ -58,6 +58,8 @@ BEHAVIOUR("config/quota/counts-objects-of-any-kind") {
 }
 
 BEHAVIOUR("config/quota/containers-must-say-what-is-limited") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   LimitUse(t, "compute", Obj({{"limits.memory", "1Gi"}, {"requests.cpu", "1"}}));
   const Value pod = Pod("a");
   t.ExpectError(t.Create(kPods, pod), 403, "Forbidden",
@@ -68,6 +70,8 @@ BEHAVIOUR("config/quota/containers-must-say-what-is-limited") {
 }
 
 BEHAVIOUR("config/quota/adds-up-what-containers-need") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   LimitUse(t, "compute", Obj({{"requests.cpu", "700m"}}));
   const Value one = Pod("a")["spec"]["containers"][0];
   const auto pod = [&](const char* name, const char* first) {
@@ -87,6 +91,8 @@ BEHAVIOUR("config/quota/adds-up-what-containers-need") {
 }
 
 BEHAVIOUR("config/quota/adds-sidecars-to-the-limits") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   LimitUse(t, "compute", Obj({{"limits.cpu", "1"}}));
   const Value one = Pod("a")["spec"]["containers"][0];
   const auto limited = [&](const char* name, const char* cpu) {
@@ -99,6 +105,8 @@ BEHAVIOUR("config/quota/adds-sidecars-to-the-limits") {
 }
 
 BEHAVIOUR("config/quota/takes-a-pod-at-its-word") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   LimitUse(t, "compute", Obj({{"requests.cpu", "700m"}}));
   const auto pod = [](const char* name, const char* cpu) {
     return Pod(name).With({"spec", "resources", "requests"}, Obj({{"cpu", cpu}}));
@@ -141,6 +149,7 @@ BEHAVIOUR("config/quota/has-room-again-for-what-is-gone") {
 }
 
 BEHAVIOUR("config/quota/pods-that-ended-hold-nothing") {
+  NeedPodsThatEnd(t);
   LimitUse(t, "few", Obj({{"count/pods", "2"}, {"pods", "1"}}));
   t.MustCreate(kPods, Pod("a", Value(), {"exit", "0"}).With({"spec", "restartPolicy"}, "Never"));
   t.EventuallyObject(kPods, "a", "it ended",

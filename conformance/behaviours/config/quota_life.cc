@@ -50,6 +50,8 @@ BEHAVIOUR("config/quota/follows-the-life-of-objects") {
 }
 
 BEHAVIOUR("config/quota/follows-the-life-of-pods-by-scope") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   const char* const scopes[] = {"BestEffort", "NotBestEffort", "Terminating", "NotTerminating"};
   for (const std::string scope : scopes) {
     t.MustCreate(kResourceQuotas, Obj({{"apiVersion", "v1"},

@@ -59,6 +59,7 @@ Value RangeOf(std::string_view limits) { return Named("range").With({"spec", "li
 }  // namespace
 
 BEHAVIOUR("config/quota/bounds-each-compute-resource-exactly") {
+  t.LeaveAlone(PodAspect::kEphemeralStorage);
   LimitUse(t, "q",
            Parsed("{requests.ephemeral-storage: 1Gi, limits.ephemeral-storage: 2Gi, hugepages-2Mi: 4Mi, "
                   "requests.kubeproof.test/widgets: '2'}"));
@@ -130,6 +131,8 @@ BEHAVIOUR("config/quota/updates-are-charged-the-difference") {
 }
 
 BEHAVIOUR("config/quota/charges-defaults-and-overhead") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   const std::string runtime = t.UniqueName("runtime");
   t.MustCreate({"node.k8s.io", "v1", "runtimeclasses", false},
                Named(runtime).With("handler", "runc").With({"overhead", "podFixed", "cpu"}, "50m"));
@@ -141,6 +144,8 @@ BEHAVIOUR("config/quota/charges-defaults-and-overhead") {
 }
 
 BEHAVIOUR("config/limits/bounds-are-inclusive-and-follow-edits") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   t.MustCreate(kLimitRanges, RangeOf(R"([{type: PersistentVolumeClaim, min: {storage: 1Gi}},
       {type: Container, min: {cpu: 100m}, max: {cpu: '1'}, maxLimitRequestRatio: {cpu: 2500m}},
       {type: Pod, min: {memory: 1Mi}, max: {memory: 1Gi}}])"));
@@ -166,6 +171,8 @@ BEHAVIOUR("config/limits/bounds-are-inclusive-and-follow-edits") {
 }
 
 BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   const std::string other = NameOf(t.MustCreate(client::kNamespaces, Named(t.ns() + "x")));
   const auto await_denial = [&](const Value& pod, std::string_view denial) {
     t.Eventually("the other namespace rejects the pod", [&] {
@@ -183,6 +190,8 @@ BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
 }
 
 BEHAVIOUR("config/quota/counts-a-shrinking-pod-by-its-status") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   const Value container = Container("c").With({"resources", "requests", "cpu"}, "100m");
   t.MustCreate(kPods, scenario::UnscheduledPod("a").With({"spec", "containers"}, Arr({container})));
   t.MustCreate(kResourceQuotas, Named("q").With({"spec", "hard", "requests.cpu"}, "1"));

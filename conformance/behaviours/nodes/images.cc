@@ -20,7 +20,7 @@ bool Names(const Value& image, std::string_view name) {
 BEHAVIOUR("nodes/images/are-told-with-the-node") {
   t.MustCreate(kPods, Pod("p"));
   const Value pod = AwaitReadyPod(t, "p");
-  const std::string image = pod["spec"]["containers"][0]["image"].str();
+  const std::string image = ContainerOf(pod, "c")["image"].str();
   t.EventuallyObject(
       client::kNodes, pod["spec"]["nodeName"].str(), "its status names " + image,
       [&](const Value& node) {

@@ -56,6 +56,11 @@ void ChangeTaints(Context& t, const std::string& name, const std::function<Value
 }  // namespace
 
 std::string BareNode(Context& t, const BareNodeOptions& options) {
+  // Tests of the scheduler compute what fits on their nodes.
+  if (t.id().starts_with("scheduling/")) {
+    t.LeaveAlone(PodAspect::kResources);
+    if (InjectedSidecars().have_requests) NeedNoSidecars(t);
+  }
   std::string name = t.UniqueName("bare");
   // Without the label for the operating system: the DaemonSets of most clusters ask for it, and would take room here.
   Value labels = options.labels.is_null() ? Value::EmptyObject() : options.labels;

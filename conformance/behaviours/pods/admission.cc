@@ -53,6 +53,8 @@ std::string TokenMountOf(const Value& container) {
 }  // namespace
 
 BEHAVIOUR("pods/defaults/of-the-pod") {
+  t.LeaveAlone(PodAspect::kScheduling);
+  t.LeaveAlone(PodAspect::kSecurity);
   Value pod = t.MustCreate(kPods, IdlePod("p").Without({"spec", "terminationGracePeriodSeconds"}));
   const Value& spec = pod["spec"];
   t.ExpectEq(spec["restartPolicy"], "Always", "restartPolicy");
@@ -79,8 +81,8 @@ BEHAVIOUR("pods/defaults/of-containers") {
   Value pod = t.MustCreate(kPods, IdlePod("p")
                                       .With({"spec", "containers"}, Arr({moving, fixed}))
                                       .With({"spec", "volumes"}, Arr({Obj({{"name", "scratch"}})})));
-  moving = pod["spec"]["containers"][0];
-  fixed = pod["spec"]["containers"][1];
+  moving = ContainerOf(pod, "moving");
+  fixed = ContainerOf(pod, "fixed");
   t.ExpectEq(moving["imagePullPolicy"], "Always", "imagePullPolicy of an image without tag");
   t.ExpectEq(fixed["imagePullPolicy"], "IfNotPresent", "imagePullPolicy of an image with a tag");
   t.ExpectEq(moving["terminationMessagePath"], "/dev/termination-log", "terminationMessagePath");
@@ -94,7 +96,10 @@ BEHAVIOUR("pods/defaults/of-containers") {
   t.ExpectEq(probe["failureThreshold"], 3, "failureThreshold of a probe");
   t.ExpectEq(probe["httpGet"]["path"], "/", "path of an HTTP probe");
   t.ExpectEq(probe["httpGet"]["scheme"], "HTTP", "scheme of an HTTP probe");
-  t.ExpectEq(pod["spec"]["volumes"][0]["emptyDir"], Value::EmptyObject(), "a volume without source");
+  const auto volumes = pod["spec"]["volumes"].items();
+  const auto scratch = std::ranges::find(volumes, Value("scratch"), [](const Value& each) { return each["name"]; });
+  t.Expect(scratch != volumes.end(), "the pod has its volume");
+  t.ExpectEq((*scratch)["emptyDir"], Value::EmptyObject(), "a volume without source");
 }
 
 BEHAVIOUR("pods/admission/annotated-profiles-become-fields") {
@@ -103,7 +108,7 @@ BEHAVIOUR("pods/admission/annotated-profiles-become-fields") {
   const std::string name = idle["spec"]["containers"][0]["name"].str();
   const Value annotated = idle.With({"metadata", "annotations", key + name}, "runtime/default");
   const Value pod = t.Must(t.Create(kPods, annotated, {.dry_run = true}), "create a pod with the annotation");
-  t.ExpectEq(pod["spec"]["containers"][0]["securityContext"]["appArmorProfile"]["type"], "RuntimeDefault",
+  t.ExpectEq(ContainerOf(pod, name)["securityContext"]["appArmorProfile"]["type"], "RuntimeDefault",
              "the container's profile");
 }
 
@@ -133,10 +138,10 @@ BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
   idle = idle.With({"spec", "containers"}, Arr({container, container.With("name", "second")}))
              .With({"spec", "initContainers"}, Arr({container.With("name", "first")}));
   Value pod = t.MustCreate(kPods, idle);
-  std::string volume = TokenMountOf(pod["spec"]["containers"][0]);
+  std::string volume = TokenMountOf(ContainerOf(pod, "c"));
   t.Expect(volume.starts_with("kube-api-access-"), "a volume is mounted where clients look for the token");
-  t.ExpectEq(TokenMountOf(pod["spec"]["containers"][1]), volume, "the same in the second container");
-  t.ExpectEq(TokenMountOf(pod["spec"]["initContainers"][0]), volume, "and in the init container");
+  t.ExpectEq(TokenMountOf(ContainerOf(pod, "second")), volume, "the same in the second container");
+  t.ExpectEq(TokenMountOf(ContainerOf(pod, "first")), volume, "and in the init container");
   Value sources;
   for (const Value& v : pod["spec"]["volumes"].items()) {
     if (v["name"].AsString() == volume) sources = v["projected"]["sources"];
@@ -151,7 +156,7 @@ BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
   }
   t.Expect(token && root && ns, "the volume holds token, ca.crt and namespace");
   pod = t.MustCreate(kPods, IdlePod("without").With({"spec", "automountServiceAccountToken"}, false));
-  t.Expect(pod["spec"]["containers"][0]["volumeMounts"].empty(), "no mount if the pod opts out");
+  t.Expect(TokenMountOf(ContainerOf(pod, "c")).empty(), "no mount if the pod opts out");
 }
 
 BEHAVIOUR("pods/admission/priority-comes-from-a-class") {
@@ -169,7 +174,7 @@ BEHAVIOUR("pods/admission/priority-comes-from-a-class") {
 BEHAVIOUR("pods/resources/requests-default-to-limits") {
   Value limits = Obj({{"cpu", "200m"}, {"memory", "64Mi"}});
   Value pod = t.MustCreate(kPods, WithResources(IdlePod("p"), Resources(Obj({{"cpu", "100m"}}), limits)));
-  const Value& requests = pod["spec"]["containers"][0]["resources"]["requests"];
+  const Value& requests = ContainerOf(pod, "c")["resources"]["requests"];
   t.ExpectEq(requests["cpu"], "100m", "the request that was given");
   t.ExpectEq(requests["memory"], "64Mi", "the request that was not given");
 }
@@ -184,6 +189,8 @@ BEHAVIOUR("pods/resources/request-above-limit-is-refused") {
 }
 
 BEHAVIOUR("pods/resources/class-of-service") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   Value full = Obj({{"cpu", "100m"}, {"memory", "64Mi"}});
   t.ExpectEq(QosOf(t, "none", Value::EmptyObject()), "BestEffort", "class of a pod that asks for nothing");
   t.ExpectEq(QosOf(t, "equal", Resources(full, full)), "Guaranteed", "class of a pod whose requests are its limits");
@@ -198,7 +205,7 @@ BEHAVIOUR("pods/update/image-may-change-others-may-not") {
   Value pod = t.MustCreate(kPods, IdlePod("p"));
   Value image = Arr({Obj({{"name", "c"}, {"image", "kubeproof/testpod:v2"}})});
   Value changed = t.MustPatch(kPods, "p", client::PatchType::kStrategic, Obj({{"spec", Obj({{"containers", image}})}}));
-  t.ExpectEq(changed["spec"]["containers"][0]["image"], "kubeproof/testpod:v2", "the image");
+  t.ExpectEq(ContainerOf(changed, "c")["image"], "kubeproof/testpod:v2", "the image");
   for (const Value& spec : {Obj({{"restartPolicy", "Never"}}), Obj({{"terminationGracePeriodSeconds", 99}}),
                             Obj({{"hostname", "other"}})}) {
     api::ApiStatus status = t.MustFail(t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", spec}})), 422,
@@ -275,13 +282,14 @@ BEHAVIOUR("pods/update/gates-may-only-go") {
 BEHAVIOUR("pods/admission/reuses-an-existing-token-volume") {
   const Value pod = scenario::Merged(
       IdlePod("p"), "spec: {automountServiceAccountToken: true, volumes: [{name: kube-api-access-own, emptyDir: {}}]}");
-  const Value spec = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create the pod")["spec"];
-  t.ExpectEq(TokenMountOf(spec["containers"][0]), "kube-api-access-own", "the volume at the path of the token");
+  const Value made = t.Must(t.Create(kPods, pod, {.dry_run = true}), "create the pod");
+  t.ExpectEq(TokenMountOf(ContainerOf(made, "c")), "kube-api-access-own", "the volume at the path of the token");
   const auto is_token = [](const Value& volume) { return volume["name"].AsString().starts_with("kube-api-access-"); };
-  t.Expect(std::ranges::count_if(spec["volumes"].items(), is_token) == 1, "no second token volume is added");
+  t.Expect(std::ranges::count_if(made["spec"]["volumes"].items(), is_token) == 1, "no second token volume is added");
 }
 
 BEHAVIOUR("pods/admission/enforces-mountable-secrets") {
+  t.LeaveAlone(PodAspect::kPullSecrets);
   using scenario::Merged;
   t.MustCreate(client::kServiceAccounts,
                Merged(Named("robot"), "secrets: [{name: listed}], imagePullSecrets: [{name: listed}]")

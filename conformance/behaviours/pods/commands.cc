@@ -131,6 +131,7 @@ BEHAVIOUR("pods/environment/names-services") {
 }
 
 BEHAVIOUR("pods/admission/takes-over-from-its-account") {
+  t.LeaveAlone(PodAspect::kPullSecrets);
   const auto secrets = [](const char* name) { return Arr({Obj({{"name", name}})}); };
   t.MustCreate(client::kServiceAccounts, Named("robot").With("imagePullSecrets", secrets("of-account")));
   const auto made = [&](const Value& pod) {
@@ -181,7 +182,7 @@ BEHAVIOUR("pods/admission/mounts-a-token-where-asked") {
       const bool expected = of_pod.is_null() ? of_account != "no" : of_pod.AsBool();
       const Value made = t.MustCreate(kPods, pod);
       bool mounted = false;
-      for (const Value& mount : made["spec"]["containers"][0]["volumeMounts"].items()) {
+      for (const Value& mount : ContainerOf(made, "c")["volumeMounts"].items()) {
         mounted |= mount["mountPath"] == Value("/var/run/secrets/kubernetes.io/serviceaccount");
       }
       t.Expect(mounted == expected, name + (expected ? " has" : " has no") + " token");

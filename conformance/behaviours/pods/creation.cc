@@ -33,7 +33,9 @@ BEHAVIOUR("pods/status/comes-step-by-step") {
     t.Expect(step >= last, "no step is taken back");
     t.Expect(step != Step::kReady || last >= Step::kBound, "it had a node before it was ready");
     const bool runs = !StatusOf(record.object, "c")["state"]["running"].is_null();
-    t.Expect(runs == (step >= Step::kRunning), "it is Running exactly when its container is");
+    // A pod stays Pending until an injected container has started, too.
+    const bool may_wait = runs && !InjectedSidecars().ordinary.empty();
+    t.Expect(may_wait || runs == (step >= Step::kRunning), "it is Running exactly when its container is");
     last = step;
   }
 }

@@ -169,7 +169,9 @@ BEHAVIOUR("pods/trust-bundles/are-waited-for") {
     const Value waiting = t.EventuallyObject(kPods, name, "its containers are not ready", [](const Value& pod) {
       return ConditionOf(pod, "Ready")["reason"].AsString() == "ContainersNotReady";
     });
-    t.ExpectEq(ConditionOf(waiting, "Ready")["message"], "containers with unready status: [c]", "the message");
+    if (InjectedSidecars().names.empty()) {
+      t.ExpectEq(ConditionOf(waiting, "Ready")["message"], "containers with unready status: [c]", "the message");
+    }
     KeepsPhase(t, name, "Pending");
   }
 }

@@ -165,6 +165,7 @@ BEHAVIOUR("pods/budget/gets-back-what-was-not-used") {
 }
 
 BEHAVIOUR("pods/budget/has-no-say-about-pods-that-do-not-run") {
+  NeedPodsThatEnd(t);
   t.MustCreate(kPods, WithLabels(IdlePod("pending"), Web()));
   t.MustCreate(kPods, WithPolicy(Pod("over", Web(), {"exit", "0"}), "Never"));
   AwaitPhase(t, "over", "Succeeded");

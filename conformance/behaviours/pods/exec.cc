@@ -59,15 +59,15 @@ BEHAVIOUR("pods/ephemeral/runs-once-beside-the-others") {
 
 BEHAVIOUR("pods/exec/tells-output-and-exit-code") {
   StartPod(t, {"c"});
-  const Value good = t.Must(Exec(t, "", {"sh", "-c", "echo one; echo two"}), "the command");
+  const Value good = t.Must(Exec(t, OnlyContainer(), {"sh", "-c", "echo one; echo two"}), "the command");
   t.ExpectEq(good, Obj({{"output", "one\ntwo\n"}, {"errors", ""}, {"exitCode", 0}}), "a command that succeeds");
-  const Value bad = t.Must(Exec(t, "", {"sh", "-c", "echo one; exit 3"}), "the command");
+  const Value bad = t.Must(Exec(t, OnlyContainer(), {"sh", "-c", "echo one; exit 3"}), "the command");
   t.ExpectEq(bad, Obj({{"output", "one\n"}, {"errors", ""}, {"exitCode", 3}}), "a command that fails");
 }
 
 BEHAVIOUR("pods/exec/passes-input-until-its-end") {
   StartPod(t, {"c"});
-  const Value done = t.Must(Exec(t, "", {"cat"}, "some text"), "the command");
+  const Value done = t.Must(Exec(t, OnlyContainer(), {"cat"}, "some text"), "the command");
   t.ExpectEq(done["output"], "some text", "what the program read");
   t.ExpectEq(done["exitCode"], 0, "its exit code");
 }
@@ -98,7 +98,11 @@ BEHAVIOUR("pods/metrics/tell-what-each-container-uses") {
   // Two measurements make one, and some clusters measure once a minute.
   const Value metrics = t.EventuallyObject(
       kPodMetrics, "p", "both containers are measured",
-      [](const Value& found) { return found["containers"].items().size() == 2; }, 180s);
+      [](const Value& found) {
+        const auto is_own = [](const Value& each) { return each["name"] == Value("a") || each["name"] == Value("b"); };
+        return std::ranges::count_if(found["containers"].items(), is_own) == 2;
+      },
+      180s);
   for (const Value& container : metrics["containers"].items()) {
     t.Expect(container["usage"].Has("cpu") && container["usage"].Has("memory"),
              "CPU and memory usage is present: " + api::ToJson(container));

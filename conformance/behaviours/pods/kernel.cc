@@ -56,6 +56,8 @@ BEHAVIOUR("pods/kernel/host-name-can-be-the-full-one") {
 }
 
 BEHAVIOUR("pods/kernel/sure-pods-go-last-when-memory-runs-out") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   const auto score = [&](std::string_view name, const char* request, const char* limit) {
     Value resources = Value::EmptyObject();
     if (request != nullptr) resources = resources.With("requests", Obj({{"cpu", "10m"}, {"memory", request}}));

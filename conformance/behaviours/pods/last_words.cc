@@ -25,7 +25,7 @@ BEHAVIOUR("pods/last-words/are-in-the-file-that-the-pod-names") {
         .With("securityContext", user);
   };
   t.ExpectEq(LastWords(t, writer("/dev/last-words"), "Succeeded"), "done", "the message of a program without root");
-  t.ExpectEq(LastWords(t, writer("/tmp/last-words"), "Succeeded"), "", "the message of one that wrote elsewhere");
+  t.ExpectEq(LastWords(t, writer("/dev/shm/last-words"), "Succeeded"), "", "the message of one that wrote elsewhere");
 }
 
 BEHAVIOUR("pods/last-words/are-the-end-of-the-log-after-a-failure") {

@@ -67,6 +67,7 @@ BEHAVIOUR("pods/status/of-a-running-pod") {
 }
 
 BEHAVIOUR("pods/status/conditions") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Pod("p"));
   Value pod = AwaitReadyPod(t, "p");
@@ -120,6 +121,7 @@ BEHAVIOUR("pods/status/is-restored") {
 }
 
 BEHAVIOUR("pods/phase/succeeded-when-all-exit-with-zero") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   Value pod = PodOf("p", {Container("a", {"exit", "0"}), Container("b", {"exit", "0", "--after=300ms"})});
   t.MustCreate(kPods, WithPolicy(pod, "Never"));
@@ -134,6 +136,7 @@ BEHAVIOUR("pods/phase/succeeded-when-all-exit-with-zero") {
 }
 
 BEHAVIOUR("pods/phase/failed-when-one-fails") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   Value pod = PodOf("p", {Container("a", {"exit", "0"}), Container("b", {"exit", "3"})});
   t.MustCreate(kPods, WithPolicy(pod, "Never"));
@@ -146,6 +149,7 @@ BEHAVIOUR("pods/phase/failed-when-one-fails") {
 }
 
 BEHAVIOUR("pods/phase/running-while-one-runs") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   Value pod = PodOf("p", {Container("a", {"exit", "3"}), Container("b")});
   t.MustCreate(kPods, WithPolicy(pod, "Never"));
@@ -325,7 +329,9 @@ BEHAVIOUR("pods/start/waits-for-the-post-start-hook") {
     pod = t.EventuallyObject(kPods, "p", "the container runs",
                              [](const Value& p) { return StatusOf(p, "c")["state"].Has("running"); });
   });
-  t.Expect(IsReady(pod), "it is ready as soon as it is reported as running");
+  const bool is_ready = InjectedSidecars().names.empty() ? IsReady(pod) : StatusOf(pod, "c")["ready"].AsBool();
+  t.Expect(is_ready, "it is ready as soon as it is reported as running");
+  if (!IsReady(pod)) pod = AwaitReadyPod(t, "p");
   const int64_t waited = SecondsBetween(StatusOf(pod, "c")["state"]["running"]["startedAt"],
                                         ConditionOf(pod, "Ready")["lastTransitionTime"]);
   t.Expect(waited >= 2, "not before the hook is done, but after " + std::to_string(waited) + " s");
@@ -437,7 +443,7 @@ BEHAVIOUR("pods/events/are-listed-as-they-happened") {
     t.Eventually("three events record its start", [&] {
       reasons.clear();
       for (const Value& event : t.MustList(client::kEvents, {.field_selector = "involvedObject.uid=" + UidOf(pod)})) {
-        const std::string reason = event["reason"].str();
+        const std::string reason = IsAboutSidecar(event) ? "" : event["reason"].str();
         if (reason == "Pulled" || reason == "Created" || reason == "Started") reasons += reason + " ";
       }
       return std::ranges::count(reasons, ' ') == 3;

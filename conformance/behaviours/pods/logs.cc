@@ -14,7 +14,14 @@ Exchange ReadLog(Context& t, const char* pod, const std::string& query = "") {
   return Send(t, "GET", PathTo(t, kPods, pod) + "/log?" + query, {.accept = "*/*"});
 }
 
-std::string LogOf(Context& t, const std::string& query) { return ReadLog(t, "p", query).text; }
+// Of a pod whose only own container is "c".
+Exchange ReadOwnLog(Context& t, const char* pod, const std::string& query = "") {
+  return ReadLog(t, pod, OnlyContainer().empty() ? query : "container=c&" + query);
+}
+
+std::string LogOf(Context& t, const std::string& query) {
+  return (query.starts_with("container=") ? ReadLog(t, "p", query) : ReadOwnLog(t, "p", query)).text;
+}
 
 // Says its name and then does `more`.
 Value Speaker(const std::string& name, const std::string& more) {
@@ -42,7 +49,7 @@ BEHAVIOUR("pods/logs/of-the-run-before") {
   t.MustCreate(kPods, PodOf("p", {Container("c", {"sh", "-c", "echo one; sleep 4; exit 1"})}));
   t.MustCreate(kPods, Pod("first"));
   AwaitReadyPod(t, "first");
-  const std::string none = ReadLog(t, "first", "previous=true").text;
+  const std::string none = ReadOwnLog(t, "first", "previous=true").text;
   t.Expect(none.find("previous terminated container") != std::string::npos,
            "the first run has none before it: " + none);
   t.Eventually("after a restart there are two logs, the first one older", [&] {
@@ -73,12 +80,12 @@ BEHAVIOUR("pods/logs/are-of-one-container") {
 BEHAVIOUR("pods/logs/need-a-container-that-has-started") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, IdlePod("idle"));
-  t.ExpectEq(ReadLog(t, "idle").text, "", "the log of a pod without a node");
+  t.ExpectEq(ReadOwnLog(t, "idle").text, "", "the log of a pod without a node");
   t.MustCreate(kPods, PodOf("p", {Container("c").With("image", "kubeproof/missing:v1")}));
   t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& pod) {
     return StatusOf(pod, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
   });
-  const Exchange none = ReadLog(t, "p");
+  const Exchange none = ReadOwnLog(t, "p");
   const std::string message = none.body["message"].str();
   t.ExpectEq(none.status, 400, "the answer to a request for its log");
   t.Expect(message.starts_with("container \"c\" in pod \"p\" is waiting to start: "),
@@ -89,7 +96,7 @@ BEHAVIOUR("pods/logs/options-have-bounds") {
   t.MustCreate(kPods, IdlePod("p"));
   for (const char* query :
        {"tailLines=-1", "limitBytes=0", "sinceSeconds=0", "sinceSeconds=1&sinceTime=2025-01-01T00:00:00Z"}) {
-    t.ExpectEq(ReadLog(t, "p", query).status, 422, "the answer to " + std::string(query));
+    t.ExpectEq(ReadOwnLog(t, "p", query).status, 422, "the answer to " + std::string(query));
   }
 }
 

@@ -47,7 +47,7 @@ int64_t RestartsOf(const Value& pod, std::string_view container) {
   return StatusOf(pod, container)["restartCount"].AsInt();
 }
 
-bool HasPhase(const Value& pod, std::string_view phase) { return pod.At({"status", "phase"}).AsString() == phase; }
+bool HasPhase(const Value& pod, std::string_view phase) { return OwnPhase(pod) == phase; }
 
 Value AwaitPhase(Context& t, std::string_view name, std::string_view phase) {
   return t.EventuallyObject(kPods, std::string(name), "phase " + std::string(phase),
@@ -78,7 +78,9 @@ int64_t SecondsBetween(const Value& from, const Value& to) {
 
 bool NamesField(const api::ApiStatus& status, std::string_view field) {
   auto causes = status.causes();
-  return std::any_of(causes.begin(), causes.end(), [&](const auto& cause) { return cause.field == field; });
+  return std::any_of(causes.begin(), causes.end(), [&](const auto& cause) {
+    return cause.field == field || cause.field == FieldAfterInjection(field);
+  });
 }
 
 }  // namespace kp::conformance

@@ -21,6 +21,7 @@ Value WithProbe(const Value& pod, std::string_view kind, std::string_view comman
 // Of containers and init containers; null when there is none yet.
 const Value& StatusOf(const Value& pod KP_BORROWED, std::string_view container);
 int64_t RestartsOf(const Value& pod, std::string_view container);
+// Injected containers do not count (see OwnPhase). A test that needs the pod itself to end calls NeedPodsThatEnd.
 bool HasPhase(const Value& pod, std::string_view phase);
 Value AwaitPhase(Context& t, std::string_view name, std::string_view phase);
 Value AwaitReadyPod(Context& t, std::string_view name);

@@ -13,6 +13,7 @@ BEHAVIOUR("pods/probes/readiness-failure-keeps-it-unready") {
   t.MustCreate(kPods, WithProbe(Pod("p"), "readinessProbe", "false", 1));
   t.EventuallyObject(kPods, "p", "the container runs",
                      [](const Value& p) { return StatusOf(p, "c")["state"].Has("running"); });
+  if (!InjectedSidecars().ordinary.empty()) AwaitPhase(t, "p", "Running");
   t.Always(
       "the pod runs unready",
       [&] {

@@ -28,8 +28,9 @@ Value Resize(Context& t, const std::string& name, const Value& resources) {
 }
 
 bool Has(const Value& pod, const Value& resources) {
-  return StatusOf(pod, "c")["resources"] == resources && ConditionOf(pod, kInProgress).is_null() &&
-         ConditionOf(pod, kPending).is_null();
+  const Value& asked = ContainerOf(pod, "c")["resources"];
+  return asked["requests"] == resources["requests"] && StatusOf(pod, "c")["resources"] == asked &&
+         ConditionOf(pod, kInProgress).is_null() && ConditionOf(pod, kPending).is_null();
 }
 
 Value AwaitResources(Context& t, const std::string& name, const Value& resources) {
@@ -40,17 +41,20 @@ Value AwaitResources(Context& t, const std::string& name, const Value& resources
 }  // namespace
 
 BEHAVIOUR("pods/resize/containers-run-on") {
+  t.LeaveAlone(PodAspect::kCpu);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   const Value before = AwaitReadyPod(t, "p");
   const Value wanted = Requests("20m", "24Mi");
-  t.ExpectEq(Resize(t, "p", wanted)["spec"]["containers"][0]["resources"], wanted, "spec of the pod");
+  const Value resized = Resize(t, "p", wanted);
+  t.ExpectEq(ContainerOf(resized, "c")["resources"]["requests"], wanted["requests"], "spec of the pod");
   const Value after = AwaitResources(t, "p", wanted);
   t.ExpectEq(RestartsOf(after, "c"), 0, "restarts");
   t.ExpectEq(StatusOf(after, "c")["containerID"], StatusOf(before, "c")["containerID"], "containerID");
 }
 
 BEHAVIOUR("pods/resize/containers-restart-that-ask-for-it") {
+  t.LeaveAlone(PodAspect::kCpu);
   t.KeepContainersAlive();
   const Value policy = Arr({Obj({{"resourceName", "memory"}, {"restartPolicy", "RestartContainer"}})});
   const Value container = Container("c", {"sleep"}).With("resources", Requests("10m", "16Mi"));
@@ -63,6 +67,7 @@ BEHAVIOUR("pods/resize/containers-restart-that-ask-for-it") {
 }
 
 BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
+  t.LeaveAlone(PodAspect::kCpu);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   AwaitReadyPod(t, "p");
@@ -70,13 +75,15 @@ BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
   const Value pod = t.EventuallyObject(kPods, "p", "a condition says that it cannot be done", [](const Value& now) {
     return ConditionOf(now, kPending)["reason"].AsString() == "Infeasible";
   });
-  t.ExpectEq(StatusOf(pod, "c")["resources"], Requests("10m", "16Mi"), "resources of the container");
+  t.ExpectEq(StatusOf(pod, "c")["resources"]["requests"], Requests("10m", "16Mi")["requests"],
+             "requests of the container");
   t.Step("take it back");
   Resize(t, "p", Requests("10m", "16Mi"));
   AwaitResources(t, "p", Requests("10m", "16Mi"));
 }
 
 BEHAVIOUR("pods/resize/waits-for-room") {
+  t.LeaveAlone(PodAspect::kCpu);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   const std::string node = AwaitReadyPod(t, "p")["spec"]["nodeName"].str();
@@ -92,6 +99,7 @@ BEHAVIOUR("pods/resize/waits-for-room") {
 }
 
 BEHAVIOUR("pods/resize/is-a-generation-of-the-pod") {
+  t.LeaveAlone(PodAspect::kCpu);
   t.KeepContainersAlive();
   t.ExpectEq(t.MustCreate(kPods, Resizable("p", "10m"))["metadata"]["generation"], 1, "generation of a new pod");
   t.ExpectEq(AwaitReadyPod(t, "p")["metadata"]["generation"], 1, "generation of a pod that runs");

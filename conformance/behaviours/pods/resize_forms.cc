@@ -32,6 +32,7 @@ Value AwaitSize(Context& t, std::string_view container, const char* resources) {
 }  // namespace
 
 BEHAVIOUR("pods/resize/changes-running-containers") {
+  t.LeaveAlone(PodAspect::kResources);
   t.KeepContainersAlive();
   const struct {
     const char* name;
@@ -62,6 +63,8 @@ BEHAVIOUR("pods/resize/changes-running-containers") {
 }
 
 BEHAVIOUR("pods/resize/replaces-the-resources-alone") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   t.KeepContainersAlive();
   t.MustCreate(kPods, PodOf("p", {Sized("c", R"({"requests": {"cpu": "20m", "memory": "20Mi"}})")}));
   AwaitReadyPod(t, "p");

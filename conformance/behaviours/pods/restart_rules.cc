@@ -21,6 +21,7 @@ Value WithRule(const Value& container, const Value& rule) {
 }  // namespace
 
 BEHAVIOUR("pods/restart/a-containers-own-policy-comes-first") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   const Value fails = Container("fails", {"exit", "3", "--after=200ms"});
   const Value succeeds = Container("succeeds", {"exit", "0", "--after=200ms"});
@@ -37,6 +38,7 @@ BEHAVIOUR("pods/restart/a-containers-own-policy-comes-first") {
 }
 
 BEHAVIOUR("pods/restart/rules-look-at-the-exit-code") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   const Value ends = Container("c", {"exit", "42", "--after=200ms"});
   struct Case {

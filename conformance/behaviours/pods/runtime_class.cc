@@ -10,6 +10,7 @@ using client::kPods;
 using client::kRuntimeClasses;
 
 BEHAVIOUR("pods/runtime/takes-over-what-its-class-says") {
+  t.LeaveAlone(PodAspect::kScheduling);
   const std::string name = t.UniqueName("runtime");
   const Value tolerated = Json(R"({"key": "kubeproof.test/runtime", "operator": "Exists"})");
   const Value of_both = Json(R"({"key": "kubeproof.test/both", "operator": "Exists"})");

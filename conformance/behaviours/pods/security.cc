@@ -37,6 +37,7 @@ BEHAVIOUR("pods/security/chooses-user-and-group") {
 }
 
 BEHAVIOUR("pods/security/withholds-privileges") {
+  t.LeaveAlone(PodAspect::kSecurity);
   t.KeepContainersAlive();
   const Value none = Value::EmptyObject();
   const Value plain = Obj({{"allowPrivilegeEscalation", false}, {"runAsUser", 1000}});

@@ -17,6 +17,7 @@ const client::WriteOptions kDry{.dry_run = true, .field_manager = {}, .field_val
 
 // Gives the namespace of the test labels such as {"enforce": "baseline"}; null takes one away.
 api::ApiResult<Value> LabelNamespace(Context& t, const std::map<std::string, Value>& labels) {
+  if (labels.contains("enforce")) t.LeaveAlone(PodAspect::kNamespaceLevel);
   Value all = Value::EmptyObject();
   for (const auto& [mode, value] : labels) all = all.With("pod-security.kubernetes.io/" + mode, value);
   return t.Patch(kNamespaces, t.ns(), PatchType::kMerge, Obj({{"metadata", Obj({{"labels", all}})}}));
@@ -60,6 +61,8 @@ void ExpectWarning(Context& t, const std::string& warnings, std::string_view wor
 }  // namespace
 
 BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kSecurity);
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
   t.Eventually("a privileged pod is refused", [&] { return IsRefused(t, Privileged("p")); });
   t.ExpectError(t.Create(kPods, Privileged("p"), kDry), 403, "Forbidden",
@@ -78,6 +81,8 @@ BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
 }
 
 BEHAVIOUR("pods/standards/follow-their-version") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kSecurity);
   t.Must(LabelNamespace(t, {{"enforce", "restricted"}}), "label the namespace");
   t.Eventually("a pod without a seccomp profile is refused", [&] { return IsRefused(t, Careful("p")); });
   t.Must(LabelNamespace(t, {{"enforce-version", "v1.18"}}), "name a release before seccomp profiles were fields");
@@ -86,6 +91,8 @@ BEHAVIOUR("pods/standards/follow-their-version") {
 }
 
 BEHAVIOUR("pods/standards/warn-of-templates") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kSecurity);
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
   t.Eventually("a privileged pod is refused", [&] { return IsRefused(t, Privileged("p")); });
   const Value web = Deployment("web", 1, Obj({{"app", "web"}}));
@@ -99,6 +106,8 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
 }
 
 BEHAVIOUR("pods/standards/can-warn-only") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kSecurity);
   t.Must(LabelNamespace(t, {{"warn", "baseline"}}), "label the namespace");
   std::string warnings;
   t.Eventually("the pod is accepted with a warning", [&] {
@@ -119,6 +128,8 @@ BEHAVIOUR("pods/standards/have-known-levels-and-versions") {
 }
 
 BEHAVIOUR("pods/standards/warn-of-existing-pods") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kSecurity);
   const Value nowhere = Obj({{"no", "node"}});
   for (const char* name : {"b", "a"}) t.MustCreate(kPods, Privileged(name).With({"spec", "nodeSelector"}, nowhere));
   t.MustCreate(kPods, Pod("plain").With({"spec", "nodeSelector"}, nowhere));
@@ -134,6 +145,8 @@ BEHAVIOUR("pods/standards/warn-of-existing-pods") {
 }
 
 BEHAVIOUR("pods/standards/judge-changes-of-images") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kSecurity);
   t.MustCreate(kPods, Privileged("p").With({"spec", "nodeSelector"}, Obj({{"no", "node"}})));
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
   t.Eventually("another such pod is refused", [&] { return IsRefused(t, Privileged("q")); });

@@ -81,6 +81,7 @@ BEHAVIOUR("pods/deletion/of-a-pod-without-node-is-at-once") {
 }
 
 BEHAVIOUR("pods/deletion/of-an-ended-pod-is-at-once") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, WithPolicy(Pod("p", Value(), {"exit", "0"}), "Never"));
   AwaitPhase(t, "p", "Succeeded");

@@ -75,6 +75,7 @@ void AwaitNewFiles(Context& t) {
 }  // namespace
 
 BEHAVIOUR("pods/files/have-the-asked-modes") {
+  t.LeaveAlone(PodAspect::kSecurity);
   MakeTexts(t);
   std::vector<Value> volumes;
   std::vector<std::string> command = {"tell", "files"};
@@ -101,6 +102,7 @@ BEHAVIOUR("pods/files/have-the-asked-modes") {
 }
 
 BEHAVIOUR("pods/files/in-scratch-volumes-keep-their-modes") {
+  t.LeaveAlone(PodAspect::kSecurity);
   t.KeepContainersAlive();
   const Value mounts = Arr({Obj({{"name", "v"}, {"mountPath", "/v"}})});
   for (const char* medium : {"", "Memory"}) {
@@ -186,6 +188,7 @@ BEHAVIOUR("pods/files/are-for-other-users-too") {
 }
 
 BEHAVIOUR("pods/files/tell-names-and-resources") {
+  t.LeaveAlone(PodAspect::kResources);
   t.MustCreate(kConfigMaps, ConfigMap("text", Obj({{"a", "map"}})).With("binaryData", Obj({{"b", "Ynl0ZXM="}})));
   t.MustCreate(kSecrets, Named("text").With("stringData", Obj({{"s", "secret"}})));
   std::vector<Value> items = {Obj({{"path", "name"}, {"fieldRef", Obj({{"fieldPath", "metadata.name"}})}})};

@@ -108,6 +108,7 @@ BEHAVIOUR("pods/volumes/show-a-part") {
 }
 
 BEHAVIOUR("pods/volumes/show-an-image") {
+  t.LeaveAlone(PodAspect::kSecurity);
   t.KeepContainersAlive();
   const Value reader = Mounting("c", {"tell", "cat", "/v/etc/passwd"});
   const Value image = Obj({{"reference", reader["image"]}, {"pullPolicy", "IfNotPresent"}});
@@ -238,6 +239,9 @@ BEHAVIOUR("pods/volumes/evict-a-pod-that-exceeds-its-limit") {
 }
 
 BEHAVIOUR("pods/resources/storage-has-a-limit") {
+  t.LeaveAlone(PodAspect::kSecurity);
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   t.KeepContainersAlive();
   const auto limited = [](std::string_view name, const char* limit, const Command& args) {
     return Container(name, args).With("resources", Obj({{"limits", Obj({{"ephemeral-storage", limit}})}}));

@@ -148,6 +148,7 @@ BEHAVIOUR("services/slices/of-a-service-recreated-while-the-watch-was-lost") {
 }
 
 BEHAVIOUR("services/slices/leave-out-ended-pods") {
+  NeedPodsThatEnd(t);
   t.KeepContainersAlive();
   t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("runs", Web()));

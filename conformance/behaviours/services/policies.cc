@@ -231,7 +231,7 @@ BEHAVIOUR("services/policies/hold-from-the-first-connection") {
   ExpectAnswers(t, web, {kNobody}, "the policy is in force", client);
   const Value pod = WithLabels(WithPolicy(Pod("new"), "Never"), Friend()).With({"spec", "nodeName"}, node);
   t.MustCreate(kPods, pod.With({"spec", "initContainers"}, Arr({Container("first", {"tell", kGet, web})})));
-  const auto end_of = [](const Value& now) { return now["status"]["initContainerStatuses"][0]["state"]["terminated"]; };
+  const auto end_of = [](const Value& now) { return StatusOf(now, "first")["state"]["terminated"]; };
   const Value asked = t.EventuallyObject(kPods, "new", "its init container has asked",
                                          [&](const Value& now) { return !end_of(now).is_null(); });
   t.Expect(!end_of(asked)["message"].str().starts_with("200"), "a new pod's first connection does not get through");

@@ -170,7 +170,10 @@ BEHAVIOUR("storage/claim/keeps-its-spec") {
 
 BEHAVIOUR("storage/claim/stays-while-a-pod-uses-it") { ExpectHeldBy(t, {"sleep"}, "Running"); }
 
-BEHAVIOUR("storage/claim/stays-until-its-pod-is-deleted") { ExpectHeldBy(t, {"true"}, "Succeeded"); }
+BEHAVIOUR("storage/claim/stays-until-its-pod-is-deleted") {
+  NeedPodsThatEnd(t);
+  ExpectHeldBy(t, {"true"}, "Succeeded");
+}
 
 BEHAVIOUR("storage/claim/is-not-held-by-a-pod-without-a-node") {
   const std::string group = t.UniqueName("class");

@@ -27,9 +27,10 @@ BEHAVIOUR("validation/pods/changes") {
   MakeWaiting(t, "p", R"({"activeDeadlineSeconds": 3600, "tolerations": [
       {"key": "a", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}]})");
   const Changed pod{kPods, "p"};
+  const std::string container = "/spec/containers/" + std::to_string(InjectedSidecars().offsets["containers"].AsInt());
   ExpectAccepted(
       t, pod,
-      {{"another image", Replacing("/spec/containers/0/image", R"("b")")},
+      {{"another image", Replacing(container + "/image", R"("b")")},
        {"an earlier end", Json(R"({"spec": {"activeDeadlineSeconds": 60}})")},
        {"another toleration", Json(R"([{"op": "add", "path": "/spec/tolerations/-", "value": {"key": "b"}}])")},
        {"a longer toleration", Replacing("/spec/tolerations/0/tolerationSeconds", "50")}});
@@ -38,9 +39,8 @@ BEHAVIOUR("validation/pods/changes") {
       {{"another container",
         Json(R"([{"op": "add", "path": "/spec/containers/-", "value": {"name": "d", "image": "b"}}])"),
         "spec.containers", kForbidden},
-       {"no image", Replacing("/spec/containers/0/image", R"("")"), "spec.containers[0].image", kRequired},
-       {"an image name with a trailing space", Replacing("/spec/containers/0/image", R"("b ")"),
-        "spec.containers[0].image"},
+       {"no image", Replacing(container + "/image", R"("")"), "spec.containers[0].image", kRequired},
+       {"an image name with a trailing space", Replacing(container + "/image", R"("b ")"), "spec.containers[0].image"},
        {"a later end", Json(R"({"spec": {"activeDeadlineSeconds": 7200}})"), "spec.activeDeadlineSeconds"},
        {"no end", Json(R"({"spec": {"activeDeadlineSeconds": null}})"), "spec.activeDeadlineSeconds"},
        {"a toleration less", Json(R"([{"op": "remove", "path": "/spec/tolerations/0"}])"), "spec.tolerations",
@@ -81,6 +81,7 @@ BEHAVIOUR("validation/pods/ephemeral-containers") {
 }
 
 BEHAVIOUR("validation/pods/status") {
+  t.LeaveAlone(PodAspect::kCpu);
   MakeWaiting(t, "p", R"({"restartPolicy": "Never"})");
   const Changed pod{kPods, "p", "status"};
   constexpr char kState[] = R"("containerStatuses": [{"name": "c", "ready": false, "restartCount": 0, "image": "b",

@@ -25,10 +25,13 @@ BEHAVIOUR("validation/pods/containers") {
       {{"two", PodWith(R"({"containers": [{"name": "a", "image": "b"}, {"name": "b", "image": "b"}]})")},
        {"termination message from the logs", ContainerWith(R"({"terminationMessagePolicy": "FallbackToLogsOnError"})")},
        {"a duration", PodWith(R"({"activeDeadlineSeconds": 1, "terminationGracePeriodSeconds": 0})")}});
+  // An injected container would make this pod valid.
+  if (InjectedSidecars().ordinary.empty()) {
+    ExpectRefused(t, kPods, {{"none", PodWith(R"({"containers": []})"), "spec.containers", kRequired}});
+  }
   ExpectRefused(
       t, kPods,
-      {{"none", PodWith(R"({"containers": []})"), "spec.containers", kRequired},
-       {"no name", ContainerWith(R"({"name": ""})"), "spec.containers[0].name", kRequired},
+      {{"no name", ContainerWith(R"({"name": ""})"), "spec.containers[0].name", kRequired},
        {"a name in capitals", ContainerWith(R"({"name": "A"})"), "spec.containers[0].name"},
        {"one name for two", PodWith(R"({"containers": [{"name": "a", "image": "b"}, {"name": "a", "image": "b"}]})"),
         "spec.containers[1].name", kDuplicate},
@@ -72,7 +75,7 @@ BEHAVIOUR("validation/pods/init-containers") {
   }
   // 1.34 drops every policy but Always while the feature gate ContainerRestartRules is off, and refuses it otherwise.
   const Context::ApiResult answer = t.Create(kPods, unknown, {.dry_run = true});
-  t.Expect(answer.ok() ? !(*answer)["spec"]["initContainers"][0].Has("restartPolicy") : answer.error().code() == 422,
+  t.Expect(answer.ok() ? !ContainerOf(*answer, "i").Has("restartPolicy") : answer.error().code() == 422,
            "an unknown restart policy is dropped or refused");
 }
 

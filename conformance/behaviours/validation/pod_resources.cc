@@ -28,6 +28,7 @@ Value Together(std::string_view resources) {
 }  // namespace
 
 BEHAVIOUR("validation/pods/resources") {
+  t.LeaveAlone(PodAspect::kResources);
   const std::string place = "spec.containers[0].resources";
   ExpectAccepted(t, kPods,
                  {{"less than the limit", Using(R"("requests": {"cpu": "1"}, "limits": {"cpu": "1500m"})")},
@@ -91,6 +92,8 @@ BEHAVIOUR("validation/pods/resource-claims") {
 }
 
 BEHAVIOUR("validation/pods/resources-of-the-pod") {
+  NeedNoSidecars(t);
+  t.LeaveAlone(PodAspect::kResources);
   ExpectAccepted(t, kPods,
                  {{"as much as its containers", Together(R"("requests": {"cpu": "500m"})")},
                   {"as much as they may use", Together(R"("limits": {"cpu": "2", "memory": "1Gi"})")}});

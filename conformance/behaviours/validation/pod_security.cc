@@ -15,6 +15,7 @@ Value Windows(std::string_view fields) { return PodWith(In(R"({"os": {"name": "w
 }  // namespace
 
 BEHAVIOUR("validation/pods/security") {
+  t.LeaveAlone(PodAspect::kSecurity);
   const std::string pod = "spec.securityContext";
   const std::string container = "spec.containers[0].securityContext";
   ExpectAccepted(t, kPods,
@@ -57,6 +58,7 @@ BEHAVIOUR("validation/pods/runtime-classes") {
 }
 
 BEHAVIOUR("validation/pods/kernel-settings") {
+  t.LeaveAlone(PodAspect::kSecurity);
   const std::string first = "spec.securityContext.sysctls[0].name";
   constexpr char kOfNode[] = R"({"%": true, "securityContext": {"sysctls": [{"name": "@", "value": "1"}]}})";
   const auto of_node = [&](std::string_view space, std::string_view name) {
@@ -78,6 +80,7 @@ BEHAVIOUR("validation/pods/kernel-settings") {
 }
 
 BEHAVIOUR("validation/pods/operating-system") {
+  t.LeaveAlone(PodAspect::kSecurity);
   const std::string pod = "spec.securityContext";
   ExpectAccepted(
       t, kPods,

@@ -18,7 +18,10 @@ std::string Complaint(const Context::ApiResult& answer, const BadObject& bad) {
   const std::vector<api::FieldCause>& causes = status.causes();
   const std::vector<std::string_view> fields = Split(bad.field, '|');
   const bool named = std::any_of(causes.begin(), causes.end(), [&](const api::FieldCause& cause) {
-    return std::ranges::find(fields, cause.field) != fields.end() && (bad.reason.empty() || cause.reason == bad.reason);
+    const auto is_named = [&](std::string_view field) {
+      return cause.field == field || cause.field == FieldAfterInjection(field);
+    };
+    return std::ranges::any_of(fields, is_named) && (bad.reason.empty() || cause.reason == bad.reason);
   });
   if (status.code() == 422 && named) return {};
   return "expected 422 with a cause " + std::string(bad.reason) + " of " + std::string(bad.field) + ", got " +
@@ -53,7 +56,15 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
 }
 
 auto Creation(Context& t, const client::Resource& resource) {
+  t.LeaveAlone(PodAspect::kNamespaceLevel);
   return [&](const Value& object) { return t.Create(resource, object, {.dry_run = true}); };
+}
+
+// The API server validates an object before Pod Security and admission policies see it.
+bool IsRejectionAfterValidation(const TestEnd& end) {
+  const auto has = [&](std::string_view words) { return end.message.find(words) != std::string::npos; };
+  return end.kind == TestEnd::Kind::kInapplicable &&
+         (has("violates PodSecurity") || has("ValidatingAdmissionPolicy '"));
 }
 
 auto Change(Context& t, const Changed& changed) {
@@ -68,7 +79,16 @@ auto Change(Context& t, const Changed& changed) {
 bool IsSince(Context& t, int64_t minor) { return MinorRelease(t.cluster().ServerIdentity()).value_or(minor) >= minor; }
 
 void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
-  ExpectAllAccepted(t, objects, Creation(t, resource));
+  const auto create = Creation(t, resource);
+  ExpectAllAccepted(t, objects, [&](const Value& object) -> Context::ApiResult {
+    try {
+      return create(object);
+    } catch (const TestEnd& end) {
+      if (resource != client::kPods || !IsRejectionAfterValidation(end)) throw;
+      t.Step("the pod is valid, but " + end.message);
+      return object;
+    }
+  });
 }
 
 void ExpectRefused(Context& t, const client::Resource& resource, const std::vector<BadObject>& objects) {

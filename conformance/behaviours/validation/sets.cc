@@ -93,6 +93,7 @@ BEHAVIOUR("validation/daemonsets/fields") {
 }
 
 BEHAVIOUR("validation/replicationcontrollers/fields") {
+  t.LeaveAlone(PodAspect::kMetadata);
   const auto with = [](std::string_view fields) { return SetWith(fields).Without({"spec", "selector"}); };
   const Value made = t.MustCreate(kReplicationControllers, with("{}"));
   t.ExpectEq(made["spec"]["replicas"], 1, "replicas");
