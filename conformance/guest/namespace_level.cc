@@ -28,7 +28,7 @@ bool IsRejectedWith(const api::ApiResult<Value>& response, const std::string& wo
 
 }  // namespace
 
-api::ApiResult<Value> TryPod(fixtures::Cluster& cluster, const std::string& ns, const Value& pod) {
+api::ApiResult<Value> DryRunPod(fixtures::Cluster& cluster, const std::string& ns, const Value& pod) {
   const Value metadata = Obj(
       {{"name", "dry-run"}, {"labels", pod["metadata"]["labels"]}, {"annotations", pod["metadata"]["annotations"]}});
   const Value body = Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}, {"spec", pod["spec"]}});
@@ -48,7 +48,7 @@ api::ApiStatus RaiseNamespace(fixtures::Cluster& cluster, const std::string& ns,
   const bool is_labelled = (*labelled)["metadata"]["labels"][kEnforceLabel] == Value(level);
   const Time deadline = cluster.env().Now() + (is_labelled ? kLevelPatience : Duration(0));
   for (;;) {
-    const api::ApiResult<Value> tried = TryPod(cluster, ns, pod);
+    const api::ApiResult<Value> tried = DryRunPod(cluster, ns, pod);
     if (!ViolatesPodSecurity(tried) || IsRejectedWith(tried, "PodSecurity \"" + std::string(level))) return {};
     if (cluster.env().Now() >= deadline) return tried.error();
     cluster.Pump([] { return false; }, kLevelPause);

@@ -11,7 +11,7 @@ namespace kp::conformance {
 inline constexpr std::string_view kEnforceLabel = "pod-security.kubernetes.io/enforce";
 
 // Creates a pod with the labels, annotations and spec of `pod`, a Pod or a template, as a dry run.
-api::ApiResult<api::Value> TryPod(fixtures::Cluster& cluster, const std::string& ns, const api::Value& pod);
+api::ApiResult<api::Value> DryRunPod(fixtures::Cluster& cluster, const std::string& ns, const api::Value& pod);
 
 bool ViolatesPodSecurity(const api::ApiResult<api::Value>& response);
 

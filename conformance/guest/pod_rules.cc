@@ -44,10 +44,10 @@ Result<ProbeSite> CreateSiteForRules(fixtures::Cluster& cluster, const std::stri
 
 // An injected container, such as one that sets up a mesh's routing, may need more than the cluster's default level.
 api::ApiResult<Value> TryAtLowestLevel(fixtures::Cluster& cluster, const std::string& ns, const Value& pod) {
-  api::ApiResult<Value> made = TryPod(cluster, ns, pod);
+  api::ApiResult<Value> made = DryRunPod(cluster, ns, pod);
   for (const char* level : {"baseline", "privileged"}) {
     if (!ViolatesPodSecurity(made) || !RaiseNamespace(cluster, ns, level, pod).ok()) break;
-    made = TryPod(cluster, ns, pod);
+    made = DryRunPod(cluster, ns, pod);
     if (!ViolatesPodSecurity(made)) MutableRules().level = level;
   }
   return made;
@@ -57,7 +57,7 @@ api::ApiResult<Value> TryAtLowestLevel(fixtures::Cluster& cluster, const std::st
 Status CheckPatchOnCluster(fixtures::Cluster& cluster, const std::string& ns, const api::ApiStatus& refusal) {
   if (!IsVerdict(refusal) || !PolicyIn(refusal.message()).empty()) return Status::Ok();
   const Value patch = std::exchange(MutableRules().patch, Value());
-  const api::ApiResult<Value> unpatched = TryPod(cluster, ns, SamplePod());
+  const api::ApiResult<Value> unpatched = DryRunPod(cluster, ns, SamplePod());
   MutableRules().patch = patch;
   if (!unpatched.ok() && PolicyIn(unpatched.error().message()).empty()) return Status::Ok();
   return {Code::kInvalidArgument, "--pod-patch: the cluster rejects the patched pods: " + refusal.message()};
@@ -102,7 +102,7 @@ Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const 
   MutableRules().defaulted = DefaultedResources(ReadDirectly(cluster, site->PathOf(client::kLimitRanges)));
   const Value pod = SamplePod();
   const api::ApiResult<Value> made =
-      namespace_labels.Has(kEnforceLabel) ? TryPod(cluster, site->ns, pod) : TryAtLowestLevel(cluster, site->ns, pod);
+      namespace_labels.Has(kEnforceLabel) ? DryRunPod(cluster, site->ns, pod) : TryAtLowestLevel(cluster, site->ns, pod);
   if (made.ok()) MutableRules().sidecars = SidecarsIn(pod, *made);
   const bool blames_patch = !made.ok() && !CurrentPodRules().patch.is_null();
   Status status = blames_patch ? CheckPatchOnCluster(cluster, site->ns, made.error()) : Status::Ok();

@@ -80,7 +80,7 @@ FitOptions PodWrites::OptionsFor(const std::string& ns) {
 void PodWrites::MakeRoomFor(const std::string& ns, const Value& pod) {
   const std::string level(fixtures::StrictestPodLevel(pod));
   if (level == "restricted" || left_alone_.Has(PodAspect::kNamespaceLevel) || admitting_.contains({ns, level})) return;
-  const api::ApiResult<Value> tried = TryPod(t_.cluster(), ns, pod);
+  const api::ApiResult<Value> tried = DryRunPod(t_.cluster(), ns, pod);
   if (tried.ok()) admitting_.emplace(ns, level);
   if (!ViolatesPodSecurity(tried)) return;
   const std::string need = "needs the Pod Security level " + level;
