@@ -101,8 +101,8 @@ Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const 
   if (!site.ok()) return Status::Ok();
   MutableRules().defaulted = DefaultedResources(ReadDirectly(cluster, site->PathOf(client::kLimitRanges)));
   const Value pod = SamplePod();
-  const api::ApiResult<Value> made =
-      namespace_labels.Has(kEnforceLabel) ? DryRunPod(cluster, site->ns, pod) : TryAtLowestLevel(cluster, site->ns, pod);
+  const api::ApiResult<Value> made = namespace_labels.Has(kEnforceLabel) ? DryRunPod(cluster, site->ns, pod)
+                                                                         : TryAtLowestLevel(cluster, site->ns, pod);
   if (made.ok()) MutableRules().sidecars = SidecarsIn(pod, *made);
   const bool blames_patch = !made.ok() && !CurrentPodRules().patch.is_null();
   Status status = blames_patch ? CheckPatchOnCluster(cluster, site->ns, made.error()) : Status::Ok();

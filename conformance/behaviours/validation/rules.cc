@@ -55,7 +55,7 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
 }
 
-auto Creation(Context& t, const client::Resource& resource) {
+auto DryCreation(Context& t, const client::Resource& resource) {
   t.LeaveAlone(PodAspect::kNamespaceLevel);
   return [&](const Value& object) { return t.Create(resource, object, {.dry_run = true}); };
 }
@@ -79,7 +79,7 @@ auto Change(Context& t, const Changed& changed) {
 bool IsSince(Context& t, int64_t minor) { return MinorRelease(t.cluster().ServerIdentity()).value_or(minor) >= minor; }
 
 void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
-  const auto create = Creation(t, resource);
+  const auto create = DryCreation(t, resource);
   ExpectAllAccepted(t, objects, [&](const Value& object) -> Context::ApiResult {
     try {
       return create(object);
@@ -92,7 +92,7 @@ void ExpectAccepted(Context& t, const client::Resource& resource, const std::vec
 }
 
 void ExpectRefused(Context& t, const client::Resource& resource, const std::vector<BadObject>& objects) {
-  ExpectAllRefused(t, objects, Creation(t, resource));
+  ExpectAllRefused(t, objects, DryCreation(t, resource));
 }
 
 std::string WarningsOf(Context& t, const client::Resource& resource, const Value& object) {
