@@ -47,6 +47,7 @@ kp_script_test(experiments/combined cli/experiments/combined_report_test.py ARGU
 kp_script_test(help cli/help/help_test.py)
 kp_script_test(conform/basis cli/conform/basis_test.py)
 kp_script_test(conform/remote cli/conform/remote_test.py TIMEOUT 600 COST 130)
+kp_script_test(conform/job cli/conform/job_test.py TIMEOUT 600 COST 60)
 kp_script_test(remote/sample cli/remote/sweep_test.py BUSY COST 60 ARGUMENTS --kubeproof ${KP_PROGRAM} --sample 1)
 kp_script_test(remote/sweep cli/remote/sweep_test.py BUSY PEERS TIMEOUT 7200 ARGUMENTS --kubeproof ${KP_PROGRAM} --sanitized)
 kp_script_test(experiments cli/experiments/chaos_test.py TIMEOUT 900 COST 230)

@@ -20,6 +20,14 @@ inputs:
   sha256:
     description: The program's checksum, required with `url`
     default: ''
+  baseline:
+    description: >-
+      Name under which the cache keeps the last run that passed, such as the cluster's name. Pass it on in `run` with
+      `kubeproof conform --baseline "$KUBEPROOF_BASELINE"`
+    default: ''
+  new-baseline:
+    description: With `true`, the run is compared with nothing, and becomes the baseline even if it fails
+    default: 'false'
   artifact:
     description: Name of the artifact with the reports, which must differ between the jobs of a workflow
     default: kubeproof-${{ github.job }}-${{ strategy.job-index }}
@@ -56,12 +64,35 @@ runs:
       shell: bash
       env:
         FLAGS: ${{ inputs.up }}
+    - if: inputs.baseline != ''
+      run: |
+        rm -rf kubeproof-baseline runs/latest
+        mkdir kubeproof-baseline
+        echo "KUBEPROOF_BASELINE=$PWD/kubeproof-baseline" >> "$GITHUB_ENV"
+      shell: bash
+    - if: inputs.baseline != '' && inputs.new-baseline != 'true'
+      uses: actions/cache/restore@v5
+      with:
+        path: kubeproof-baseline
+        key: kubeproof-baseline/${{ inputs.baseline }}/${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: kubeproof-baseline/${{ inputs.baseline }}/
     - id: run
       if: inputs.run != ''
       run: '"$GITHUB_ACTION_PATH/steps/run.sh"'
       shell: bash
       env:
         COMMANDS: ${{ inputs.run }}
+    - id: baseline
+      if: >-
+        always() && inputs.baseline != ''
+        && (steps.run.outcome == 'success' || steps.run.outcome == 'failure' && inputs.new-baseline == 'true')
+      run: '"$GITHUB_ACTION_PATH/steps/keep_baseline.sh"'
+      shell: bash
+    - if: always() && steps.baseline.outputs.kept == 'true'
+      uses: actions/cache/save@v5
+      with:
+        path: kubeproof-baseline
+        key: kubeproof-baseline/${{ inputs.baseline }}/${{ github.run_id }}-${{ github.run_attempt }}
     - if: always() && inputs.run != ''
       uses: actions/upload-artifact@v7
       with:

@@ -5,8 +5,12 @@
 #   KUBEPROOF_PROGRAM                 a path: in the job's image, or from the artifacts of an earlier job
 #   KUBEPROOF_SOURCE, KUBEPROOF_REF   a repository with this file, and a commit or tag of it, to build in an image of
 #                                     Debian 12; once, since the cache keeps the program
+#
+# Jobs that extend .kubeproof-with-baseline also get their last run that passed, for
+# `kubeproof conform --baseline "$KUBEPROOF_BASELINE"`. With KUBEPROOF_NEW_BASELINE=true, the run is compared with nothing,
+# and becomes the baseline even if it fails.
 .kubeproof:
-  cache:
+  cache: &kubeproof-cache
     key: kubeproof-$KUBEPROOF_SHA256$KUBEPROOF_REF
     paths: [.kubeproof/]
     when: always
@@ -28,6 +32,10 @@
         /tmp/kubeproof/bindings/ci/steps/build.sh "$program"
       fi
       chmod +x "$program"
+      if [ -n "$KUBEPROOF_BASELINE" ]; then
+        mkdir -p "$KUBEPROOF_BASELINE"
+        if [ "$KUBEPROOF_NEW_BASELINE" = true ]; then rm -f "$KUBEPROOF_BASELINE/results.json"; fi
+      fi
       export PATH="$CI_PROJECT_DIR/.kubeproof:$PATH"
       export PYTEST_ADDOPTS="--junitxml=$CI_PROJECT_DIR/runs/pytest.xml $PYTEST_ADDOPTS"
   after_script:
@@ -40,6 +48,9 @@
         links="$links${links:+, }{\"external_link\": {\"label\": \"$verdict\", \"url\": \"$CI_JOB_URL/artifacts/file/$folder/report.html\"}}"
       done
       echo "{\"Reports\": [$links]}" > runs/links.json
+      if [ -n "$KUBEPROOF_BASELINE" ] && { [ "$CI_JOB_STATUS" = success ] || [ "$KUBEPROOF_NEW_BASELINE" = true ]; }; then
+        cp runs/latest/results.json "$KUBEPROOF_BASELINE/"
+      fi
   artifacts:
     when: always
     expose_as: kubeproof
@@ -47,3 +58,13 @@
     reports:
       junit: [runs/20*/junit.xml, runs/pytest.xml]
       annotations: runs/links.json
+
+.kubeproof-with-baseline:
+  extends: .kubeproof
+  variables:
+    KUBEPROOF_BASELINE: kubeproof-baseline
+  cache:
+    - *kubeproof-cache
+    - key: kubeproof-baseline-$CI_JOB_NAME_SLUG
+      paths: [kubeproof-baseline/]
+      when: always

@@ -29,6 +29,14 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 PROGRAM = ""
 CHECK = "kubeproof conform --backend sim --id apps/replicaset/makes-the-asked-number-of-pods"
 FAIL = CHECK + " --timeout 1ms"
+COMPARE = CHECK + ',api/object/create-answers-201 --baseline "$KUBEPROOF_BASELINE"'
+# A listed test that passes is a failure.
+BREAK = ("echo '[{id: api/object/create-answers-201, target: t, reason: r, link: l, expires: 9999-12-31}]' > list\n"
+         f"{COMPARE} --extra-expected-failures list")
+# The commands of successive jobs, whether they ask for a new baseline, and what they end with.
+NIGHTS = [(COMPARE, False, "PASS: 2 behaviours passed; there is no baseline yet\n"), (BREAK, False, "\nFAIL: "),
+          (BREAK, False, "\nFAIL: "), (BREAK, True, "\nFAIL: "), (BREAK, False, "; 1 failed in the baseline too\n"),
+          (COMPARE, False, "PASS: 2 behaviours passed; 1 repaired since the baseline\n"), (BREAK, False, "\nFAIL: ")]
 
 
 def text_of(path: str) -> str:
@@ -102,7 +110,7 @@ class GitHub(Recipe):
     def use(self, **inputs: str) -> bool:
         """Whether it succeeded. Leaves self.output, self.summary and self.artifact."""
         definition = yaml.safe_load(text_of(os.path.join(self.action, "action.yml")))
-        contexts = {"github.job": "tests", "strategy.job-index": "0"}
+        contexts = {"github.job": "tests", "strategy.job-index": "0", "github.run_id": self.tracking}
         for name, field in definition["inputs"].items():
             contexts[f"inputs.{name}"] = inputs.get(name, self.fill_in(field["default"], contexts))
         self.output, self.summary = "", ""
@@ -118,6 +126,7 @@ class GitHub(Recipe):
             else:
                 code, outputs = self.run_step(step, contexts)
                 succeeded = succeeded and code == 0
+                contexts[f"steps.{step.get('id')}.outcome"] = "failure" if code else "success"
             contexts.update({f"steps.{step.get('id')}.outputs.{name}": value for name, value in outputs.items()})
         return succeeded
 
@@ -148,6 +157,8 @@ class GitHub(Recipe):
         elif settings["key"] in self.caches:
             shutil.copytree(self.caches[settings["key"]], settings["path"])
             return {"cache-hit": "true"}
+        elif keys := [key for key in self.caches if key.startswith(settings.get("restore-keys", "\0"))]:
+            shutil.copytree(self.caches[keys[-1]], settings["path"], dirs_exist_ok=True)
         return {}
 
     def test_reports_become_an_artifact_and_a_summary(self) -> None:
@@ -163,6 +174,13 @@ class GitHub(Recipe):
         self.assertIn("# kubeproof: ABORTED", self.summary)
         self.assertNotIn("PASS", self.summary, "a report of the step before")
         self.assertIsNotNone(self.artifact)
+
+    def test_the_baseline_is_the_last_run_that_passed_or_was_accepted(self) -> None:
+        for run, is_new, words in NIGHTS:
+            self.begin_job()
+            succeeded = self.use(program=PROGRAM, run=run, baseline="staging", **{"new-baseline": str(is_new).lower()})
+            self.assertIn(words, self.output)
+            self.assertEqual(succeeded, "FAIL" not in words, self.output)
 
     def test_tests_in_python_are_counted(self) -> None:
         with open(os.path.join(self.project, "test_it.py"), "w", encoding="utf-8") as file:
@@ -233,6 +251,7 @@ class GitLab(Recipe):
                                   stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                                   timeout=120, check=False)
             codes.append(done.returncode)
+            environment["CI_JOB_STATUS"] = "failed" if codes[0] else "success"
             self.output = done.stdout if len(codes) == 1 else self.output + done.stdout
         self.assertEqual(codes[1], 0, self.output)
         self.reports = [path for pattern in job["artifacts"]["reports"]["junit"]
@@ -250,6 +269,16 @@ class GitLab(Recipe):
     def test_a_failure_fails_the_job_and_is_linked(self) -> None:
         self.assertFalse(self.run_job(FAIL, KUBEPROOF_PROGRAM=PROGRAM), self.output)
         self.assertEqual([link["label"] for link in self.links], ["kubeproof: ABORTED: timed out after 1ms"])
+
+    def test_the_baseline_is_the_last_run_that_passed_or_was_accepted(self) -> None:
+        job = yaml.safe_load(text_of(os.path.join(HERE, "kubeproof.gitlab-ci.yml")))[".kubeproof-with-baseline"]
+        self.assertIn([job["variables"]["KUBEPROOF_BASELINE"] + "/"], [cache["paths"] for cache in job["cache"]])
+        for script, is_new, words in NIGHTS:
+            shutil.rmtree(os.path.join(self.project, "runs"), ignore_errors=True)
+            succeeded = self.run_job(script, KUBEPROOF_PROGRAM=PROGRAM, KUBEPROOF_NEW_BASELINE=str(is_new).lower(),
+                                     **job["variables"])
+            self.assertIn(words, self.output)
+            self.assertEqual(succeeded, "FAIL" not in words, self.output)
 
     def test_downloads_are_checked_in_any_shell(self) -> None:
         url = self.serve_program()
