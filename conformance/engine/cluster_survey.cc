@@ -4,8 +4,10 @@
 #include <vector>
 
 #include "conformance/guest/image_probe.h"
+#include "conformance/guest/pod_rules.h"
 #include "fixtures/cluster/await.h"
 #include "reference/api/codecs/json.h"
+#include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
@@ -17,6 +19,9 @@ using api::Value;
 using Answer = api::ApiResult<Value>;
 
 constexpr Duration kPatience = 30s;
+constexpr char kCordoned[] = "cordoned";
+constexpr char kTainted[] = "with the taint ";
+constexpr char kNotSelected[] = "not selected by --pod-patch";
 constexpr std::string_view kNobody = "system:anonymous";
 
 // Asks for something that is computed and not kept.
@@ -65,9 +70,21 @@ Status CheckRights(fixtures::Cluster& cluster, const ClusterSurvey& survey) {
     const std::string who = survey.user.empty() ? "the kubeconfig's user" : "user " + Quote(survey.user);
     return {Code::kPermissionDenied,
             who + " may not " + verb + " namespaces at " + survey.server +
-                ", which every test requires; the cluster-admin role has all required permissions"};
+                ", which every test requires; `kubeproof conform --print-rbac` prints the required permissions"};
   }
   return Status::Ok();
+}
+
+// Of a node that takes no test pods.
+std::string WhyClosed(const Value& node) {
+  if (node["spec"]["unschedulable"].AsBool()) return kCordoned;
+  if (!api::HasCondition(node, "Ready", "True")) return "not ready";
+  for (const Value& taint : node["spec"]["taints"].items()) {
+    if (taint["effect"] == Value("PreferNoSchedule") || conformance::PodPatchTolerates(taint)) continue;
+    const std::string value = taint["value"].str();
+    return kTainted + taint["key"].str() + (value.empty() ? "" : "=" + value) + ":" + taint["effect"].str();
+  }
+  return kNotSelected;
 }
 
 Status CountNodes(fixtures::Cluster& cluster, ClusterSurvey& survey) {
@@ -78,9 +95,13 @@ Status CountNodes(fixtures::Cluster& cluster, ClusterSurvey& survey) {
   if (!list.ok()) return {Code::kUnavailable, "cannot list the nodes: " + list.error().message()};
   survey.nodes = static_cast<int>((*list)["items"].size());
   for (const Value& node : (*list)["items"].items()) {
-    if (!conformance::TakesPods(node)) continue;
+    if (!conformance::TakesPods(node)) {
+      ++survey.closed_nodes[WhyClosed(node)];
+      continue;
+    }
     ++survey.open_nodes;
     const Value& info = node["status"]["nodeInfo"];
+    survey.kubelets.push_back(info["kubeletVersion"].str());
     ++survey.architectures[info["operatingSystem"].str() + "/" + info["architecture"].str()];
   }
   return Status::Ok();
@@ -130,7 +151,26 @@ std::string ClusterSurvey::ToText() const {
   std::vector<std::string> kinds;
   for (const auto& [kind, count] : architectures) kinds.push_back(std::to_string(count) + " " + kind);
   text += std::to_string(open_nodes) + " of " + std::to_string(nodes) + " are ready and schedulable";
-  return text + (kinds.empty() ? "" : " (" + Join(kinds, ", ") + ")");
+  text += kinds.empty() ? "" : " (" + Join(kinds, ", ") + ")";
+  std::vector<std::string> causes;
+  for (const auto& [cause, count] : closed_nodes) causes.push_back(std::to_string(count) + " " + cause);
+  return text + (causes.empty() ? "" : "\n  the others: " + Join(causes, ", "));
+}
+
+std::string ClusterSurvey::WayToMoreNodes() const {
+  if (nodes < 0) return "let the user list nodes";
+  if (closed_nodes.contains(kNotSelected)) return "select more nodes in the file of --pod-patch";
+  std::string taint;
+  int most = 0;
+  for (const auto& [cause, count] : closed_nodes) {
+    // Test pods should go to the control plane only if there is no other choice.
+    const int weight = cause.find("node-role.kubernetes.io/") == std::string::npos ? count + 1 : 1;
+    if (!cause.starts_with(kTainted) || weight <= most) continue;
+    most = weight;
+    taint = cause.substr(std::string_view(kTainted).size());
+  }
+  if (!taint.empty()) return "tolerate the taint " + taint + " with --pod-patch FILE";
+  return closed_nodes.contains(kCordoned) ? "uncordon nodes" : "add nodes that are ready";
 }
 
 }  // namespace kp::cli

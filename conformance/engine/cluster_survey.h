@@ -4,6 +4,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "fixtures/cluster/cluster.h"
 
@@ -19,9 +20,13 @@ struct ClusterSurvey {
   std::string no_impersonation;              // why the user cannot act as others; "": he can
   std::string no_credentials;                // why nobody can come with credentials of his own; "": he can
   bool dual_stack = false;                   // Services can have both address families
+  std::vector<std::string> kubelets;         // the versions of the open nodes
+  std::map<std::string, int> closed_nodes;   // by cause, such as "cordoned"
 
-  // Two lines for people.
+  // Lines for people.
   std::string ToText() const;
+  // The way to more nodes that take test pods.
+  std::string WayToMoreNodes() const;
 };
 
 // kUnauthenticated when the server does not know the user, kPermissionDenied when he lacks a right that all tests need.

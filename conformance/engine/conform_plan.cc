@@ -1,6 +1,7 @@
 #include "conformance/engine/conform_plan.h"
 
 #include <map>
+#include <set>
 
 #include "conformance/test_image.h"
 #include "reference/base/mutant.h"
@@ -57,6 +58,15 @@ PlannedJob Plan::At(size_t index) const {
   PlannedJob planned = jobs[index % jobs.size()];
   planned.job = MakeJob(*planned.host, planned.job.behaviour, planned.job.seed + index / jobs.size());
   return planned;
+}
+
+std::vector<const Entry*> EntriesOf(const Plan& plan, const BackendHost& host) {
+  std::vector<const Entry*> entries;
+  std::set<const Entry*> seen;
+  for (const PlannedJob& planned : plan.jobs) {
+    if (planned.host == &host && seen.insert(planned.entry).second) entries.push_back(planned.entry);
+  }
+  return entries;
 }
 
 Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours,

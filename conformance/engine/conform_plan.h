@@ -30,6 +30,9 @@ struct Plan {
   std::vector<reports::TestResult> settled;
 };
 
+// The behaviours that have jobs on this host, each of them once.
+std::vector<const conformance::Entry*> EntriesOf(const Plan& plan, const BackendHost& host);
+
 struct SeedRange {
   uint64_t first = 1;
   int count = 1;

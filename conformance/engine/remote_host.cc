@@ -6,14 +6,19 @@
 #include "conformance/engine/backend_host.h"
 #include "conformance/engine/clean_up.h"
 #include "conformance/engine/cluster_survey.h"
+#include "conformance/engine/exclusions.h"
+#include "conformance/engine/left_out.h"
+#include "conformance/engine/remote_offers.h"
 #include "conformance/guest/add_ons.h"
 #include "conformance/guest/admission_changes.h"
 #include "conformance/guest/guest_run.h"
 #include "conformance/guest/image_probe.h"
 #include "conformance/guest/obstacles.h"
 #include "conformance/guest/pod_rules.h"
+#include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
 #include "fixtures/cluster/remote_cluster.h"
+#include "fixtures/cluster/waiting.h"
 #include "fixtures/user/kubeconfig/kubeconfig_login.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -32,6 +37,16 @@ using reports::TestResult;
 
 // How long a server may be away before a run gives it up.
 constexpr Duration kAway = 30s;
+// The nodes' runtime chooses the registry for a name without one.
+constexpr char kFallbackImage[] = "busybox";
+
+// Source: the errors of pkg/kubelet/images/types.go in Kubernetes.
+bool CannotPull(const std::string& trouble) {
+  constexpr std::string_view kReasons[] = {"ErrImagePull", "ImagePullBackOff", "RegistryUnavailable",
+                                           "SignatureValidationFailed"};
+  return std::ranges::any_of(kReasons,
+                             [&](std::string_view reason) { return trouble.find(reason) != std::string::npos; });
+}
 
 class RemoteHost : public BackendHost {
  public:
@@ -62,24 +77,44 @@ class RemoteHost : public BackendHost {
     options_.no_credentials = survey->no_credentials;
     dual_stack_ = survey->dual_stack;
     options_.nodes = survey->nodes < 0 ? 1 : survey->open_nodes;  // a test that finds none says so
-    introduction_ = survey->ToText() + "\neverything that the tests create has " + mark_ +
-                    " in its name; if the run is killed, clean up with: " + CleanUpCommand();
+    more_nodes_ = survey->WayToMoreNodes();
+    release_ = ClusterRelease(survey->server, survey->kubelets);
+    apis_ = SurveyApis(**cluster, release_.served());
+    introduction_ = survey->ToText();
+    if (const std::string text = release_.ToText(); !text.empty()) introduction_ += "\n" + text;
+    introduction_ += "\neverything that the tests create has " + mark_ +
+                     " in its name; if the run is killed, clean up with: " + CleanUpCommand();
     return Status::Ok();
   }
 
   std::string Introduction() const override { return introduction_; }
+
+  void Expect(const std::vector<const Entry*>& planned) override { planned_ = planned; }
+
+  Status Preview() override {
+    auto cluster = Connect();
+    if (!cluster.ok()) return cluster.status();
+    is_preview_ = true;
+    Survey(**cluster, "");
+    return Status::Ok();
+  }
 
   // A look at what the cluster's own rules make of the tests' namespaces and pods.
   Status Start() override {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     observed_ = std::move(*cluster);
-    if (Status rules = conformance::LearnPodRules(*observed_, mark_, shape_.namespace_labels); !rules.ok())
-      return rules;
     guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
                                                          .namespace_labels = shape_.namespace_labels,
                                                          .interrupted = IsInterrupted,
                                                          .is_quick = shape_.quick});
+    // Before any namespace is created, because none could be deleted.
+    if (!apis_.down.empty()) {
+      guest_->AddOutage({"aggregated-api", apis_.Outage(), conformance::Outage::Blocks::kAll});
+      return Status::Ok();
+    }
+    if (Status rules = conformance::LearnPodRules(*observed_, mark_, shape_.namespace_labels); !rules.ok())
+      return rules;
     // Before anything else that would wait for a broken component.
     is_broken_ = shape_.quick && guest_->FindOutage();
     if (is_broken_) return Status::Ok();
@@ -94,16 +129,28 @@ class RemoteHost : public BackendHost {
       admission_ = conformance::ChangesByAdmission(pod, context.MustCreate(client::kPods, pod));
     } catch (const conformance::TestEnd& end) {
       is_broken_ = conformance::IsTimeout(end.message) && guest_->FindOutage();
-      // Who may make no pods is told so when a test wants one.
-      if (context.HasNamespace()) return Status::Ok();
-      return {Code::kPermissionDenied, "cannot create a test namespace: " + end.message +
-                                           "; if a policy requires labels, set them with --namespace-labels"};
+      if (!context.HasNamespace()) {
+        return {Code::kPermissionDenied, "cannot create a test namespace: " + end.message +
+                                             "; if a policy requires labels, set them with --namespace-labels"};
+      }
     }
+    if (!is_broken_) Survey(*observed_, context.ns());
     return Status::Ok();
   }
 
   std::string Remarks() const override {
     std::vector<std::string> remarks;
+    if (!apis_.down.empty()) remarks.push_back("the cluster is broken, so no test can run: " + apis_.Outage());
+    if (!apis_.missing.empty()) {
+      remarks.push_back(std::string(kNotServed) + Join({apis_.missing.begin(), apis_.missing.end()}, ", "));
+    }
+    for (const std::string& remark : {exclusions_.remark, admitted_.ToText(), image_remark_}) {
+      if (!remark.empty()) remarks.push_back(remark);
+    }
+    if (is_preview_) {
+      remarks.emplace_back(
+          "a dry run creates no namespace or pod, so it does not try the test image or look for add-ons");
+    }
     if (!admission_.empty()) {
       remarks.push_back(
           "admission on this cluster changes pods: " + Join(admission_, ", ") +
@@ -118,20 +165,17 @@ class RemoteHost : public BackendHost {
     return Join(remarks, "\n");
   }
 
-  Capabilities Offers(const Entry&) const override {
-    Capabilities offers = {
-        {"nodes", options_.nodes}, {"dns", std::min(options_.nodes, 1)}, {"identities", 1}, {"logs", 1}};
-    if (const auto release = conformance::MinorRelease(identity_)) offers["minor-release"] = *release;
-    offers[dual_stack_ ? "dual-stack" : "single-stack"] = 1;
-    for (const std::string_view add_on : conformance::kAddOns) offers[std::string(add_on)] = 1;  // see Lacks
-    if (shape_.slow) offers["fast-time"] = 1;
-    if (shape_.allow_disruptive) offers["disruption"] = 1;
-    return offers;
+  std::string DescribeLeftOut(const std::vector<TestResult>& results) const override {
+    return LeftOut(results, {AllOffers(), more_nodes_});
   }
+  const ClusterRelease* Release() const override { return &release_; }
+  Capabilities Offers(const Entry&) const override { return AllOffers(); }
 
   std::optional<std::string> Lacks(const Entry& entry) override {
-    if (shape_.quick && is_broken_) return std::nullopt;
-    if (auto lack = LackOfImage(entry)) return lack;
+    if ((shape_.quick && is_broken_) || (!apis_.down.empty() && !is_preview_)) return std::nullopt;
+    if (auto lack = is_preview_ ? std::nullopt : LackOfImage(entry)) return lack;
+    if (const auto found = exclusions_.reasons.find(entry.id); found != exclusions_.reasons.end()) return found->second;
+    if (is_preview_) return std::nullopt;
     return add_ons_.Lacks(entry, [this](std::string_view add_on) -> std::optional<std::string> {
       auto cluster = Connect();
       if (!cluster.ok()) return std::nullopt;
@@ -144,7 +188,12 @@ class RemoteHost : public BackendHost {
   // The image is tried when the first test wants it.
   std::optional<std::string> LackOfImage(const Entry& entry) {
     if (!RunsPods(entry)) return std::nullopt;
-    if (!image_) image_ = ProbeImage();
+    if (!admitted_.pod_refusal.empty()) return std::string(kNoPods) + admitted_.pod_refusal;
+    if (!image_) image_ = ChooseImage();
+    if (image_->trouble.starts_with(conformance::kPolicyRejects) ||
+        image_->trouble.starts_with(conformance::kUserLacks)) {
+      return std::string(kNoPods) + image_->trouble;
+    }
     if (!image_->trouble.empty()) return std::string(kNoImage) + conformance::TestImage() + ": " + image_->trouble;
     const int64_t needed = Needed(entry, "nodes");
     if (image_->selector.is_null() || needed <= image_->nodes) return std::nullopt;
@@ -155,6 +204,8 @@ class RemoteHost : public BackendHost {
   void Renew() override { (void)LogIn(); }
 
   TestResult Run(const Job& job, const Entry& entry) override {
+    // A test that needs no running pod can keep commands that busybox lacks. This process runs only that test.
+    if (shape_.image.empty() && !RunsPods(entry)) conformance::UseTestImage(std::string(conformance::kBundledImage));
     // What is about the scheduler's choice runs no pods, and has all nodes.
     if (image_ && RunsPods(entry) && !image_->selector.is_null()) {
       conformance::UseTestNodes(image_->selector);
@@ -191,10 +242,7 @@ class RemoteHost : public BackendHost {
   }
 
   std::string ServerIdentity() const override { return identity_; }
-  // "1.34.3" of "v1.34.3-eks-1234 at 10.0.0.1:6443".
-  std::string ServerVersion() const override {
-    return identity_.starts_with('v') ? identity_.substr(1, identity_.find_first_not_of("0123456789.", 1) - 1) : "";
-  }
+  std::string ServerVersion() const override { return release_.version(); }
   std::string RecipeFlags() const override {
     const std::string add_ons = Join(shape_.required_add_ons, ",");
     return Where() + (add_ons.empty() ? "" : " --require-add-ons " + add_ons) + (shape_.slow ? " --slow" : "") +
@@ -205,6 +253,23 @@ class RemoteHost : public BackendHost {
   }
 
  private:
+  Capabilities AllOffers() const {
+    Capabilities offers = RemoteOffers(shape_, options_.nodes);
+    if (const auto release = release_.served()) offers["minor-release"] = *release;
+    offers[dual_stack_ ? "dual-stack" : "single-stack"] = 1;
+    return offers;
+  }
+
+  // `ns` is a new test namespace, or "" in a preview.
+  void Survey(fixtures::Cluster& cluster, const std::string& ns) {
+    const fixtures::Waiting waiting("the survey of admission and of the user's permissions");
+    const bool checks_exemption =
+        std::ranges::any_of(planned_, [](const Entry* each) { return NeedsPodSecurity(*each); });
+    admitted_ = SurveyAdmission(cluster, {mark_, shape_.namespace_labels, ns, checks_exemption});
+    exclusions_ =
+        FindExclusions(cluster, planned_, {shape_, release_, apis_, admitted_, ns.empty() ? mark_ + "-dry-run" : ns});
+  }
+
   std::string Where() const {
     const std::string file =
         shape_.kubeconfig.empty() ? "--backend remote" : "--kubeconfig " + reports::ShellWord(shape_.kubeconfig);
@@ -250,6 +315,21 @@ class RemoteHost : public BackendHost {
     }
   }
 
+  conformance::ImageProbe ChooseImage() {
+    conformance::ImageProbe bundled = ProbeImage();
+    if (!shape_.image.empty() || !CannotPull(bundled.trouble) || IsInterrupted()) return bundled;
+    const std::string name = conformance::TestImage();
+    conformance::UseTestImage(kFallbackImage);
+    conformance::ImageProbe fallback = ProbeImage();
+    if (fallback.trouble.empty()) {
+      image_remark_ = "the tests use busybox, because the nodes cannot pull " + name + ": " + bundled.trouble;
+      return fallback;
+    }
+    image_remark_ = "busybox was tried in place of the test image, and cannot run either: " + fallback.trouble;
+    conformance::UseTestImage(name);
+    return bundled;
+  }
+
   // Pods that never start are no reason to leave tests out: the cluster is broken, or it was slow for a while.
   conformance::ImageProbe ProbeImage() {
     if (is_broken_) return {options_.nodes};
@@ -285,6 +365,14 @@ class RemoteHost : public BackendHost {
   std::string identity_;
   std::string introduction_;
   bool dual_stack_ = false;
+  bool is_preview_ = false;
+  std::string more_nodes_;
+  ClusterRelease release_;
+  ApiSurvey apis_;
+  std::vector<const Entry*> planned_;
+  AdmissionSurvey admitted_;
+  Exclusions exclusions_;
+  std::string image_remark_;
   std::vector<std::string> admission_;  // what it changes
   std::optional<conformance::ImageProbe> image_;
   std::unique_ptr<fixtures::RemoteCluster> observed_;  // the parent's connection

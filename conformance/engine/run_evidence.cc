@@ -6,6 +6,7 @@
 
 #include "conformance/guest/guest_run.h"
 #include "conformance/guest/refusal.h"
+#include "conformance/test_image.h"
 #include "reports/conformance_claim.h"
 
 namespace kp::cli {
@@ -36,7 +37,7 @@ bool HasNoNodes(const TestResult& result) {
 bool LacksPods(const TestResult& result) {
   const Entry* entry = EntryOf(result);
   if (result.outcome != Outcome::kNotApplicable) return false;
-  if (result.message.starts_with(kNoImage) || HasNoNodes(result)) return true;
+  if (result.message.starts_with(kNoImage) || result.message.starts_with(kNoPods) || HasNoNodes(result)) return true;
   const bool is_prevented =
       result.message.starts_with(conformance::kPolicyRejects) || result.message.starts_with(conformance::kUserLacks);
   return is_prevented && entry != nullptr && conformance::RunsPods(*entry);
@@ -131,6 +132,9 @@ void RunEvidence::Count(const TestResult& result) {
 reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run) const {
   reports::Claim claim = reports::ConformanceClaim(run, LacksPods);
   AddPods(shape_, run, claim);
+  if (shape_.image.empty() && conformance::IsBusybox(conformance::TestImage())) {
+    claim.Limit("pods ran busybox, because the nodes cannot pull the test image");
+  }
   for (const std::string& add_on : shape_.required_add_ons) AddAddOn(add_on, run, claim);
   if (shape_.faults || !shape_.experiment.empty()) {
     const std::string faults = shape_.faults ? "a fault" : "a fault of the experiment";

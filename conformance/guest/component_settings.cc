@@ -96,13 +96,20 @@ std::string KubeletSettingAgainst(std::string_view id, const Value& configuratio
   return "";
 }
 
+bool DependsOnApiserverSetting(std::string_view id) {
+  return std::ranges::any_of(kOfApiserver, [&](const auto& setting) { return IsAmong(setting.behaviours, id); });
+}
+
+bool DependsOnKubeletSetting(std::string_view id) {
+  return std::ranges::any_of(kOfKubelet, [&](const auto& setting) { return IsAmong(setting.behaviours, id); });
+}
+
 std::string SettingAgainst(Context& t, const std::vector<Value>& pods) {
-  const auto concerns_test = [&](const auto& setting) { return IsAmong(setting.behaviours, t.id()); };
-  if (std::ranges::any_of(kOfApiserver, concerns_test)) {
+  if (DependsOnApiserverSetting(t.id())) {
     const Value metrics = ReadDirectly(t.cluster(), "/metrics");
     return ApiserverSettingAgainst(t.id(), metrics.AsString());
   }
-  if (std::ranges::none_of(kOfKubelet, concerns_test)) return "";
+  if (!DependsOnKubeletSetting(t.id())) return "";
   for (const Value& pod : pods) {
     const std::string node = pod["spec"]["nodeName"].str();
     if (node.empty()) continue;

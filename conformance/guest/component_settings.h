@@ -14,6 +14,10 @@ namespace kp::conformance {
 // user may not read /metrics or the kubelet's /configz. `pods` are those of the test.
 std::string SettingAgainst(Context& t, const std::vector<api::Value>& pods);
 
+// Whether SettingAgainst reads /metrics, or /configz, after a failure of this behaviour.
+bool DependsOnApiserverSetting(std::string_view id);
+bool DependsOnKubeletSetting(std::string_view id);
+
 // The parts that need only the text of the API server's /metrics, or a KubeletConfiguration.
 std::string ApiserverSettingAgainst(std::string_view id, std::string_view metrics);
 std::string KubeletSettingAgainst(std::string_view id, const api::Value& configuration);

@@ -56,6 +56,9 @@ GuestRun::GuestRun(fixtures::Cluster& cluster, GuestOptions options)
 
 // Null if the user may not create it: the run then goes without measurements.
 const ProbeSite* GuestRun::Site() {
+  // While an aggregated API is down, it could not be deleted.
+  const auto blocks_all = [](const Outage& outage) { return outage.blocks == Outage::Blocks::kAll; };
+  if (!site_ && std::ranges::any_of(outages_, blocks_all)) return nullptr;
   if (!site_) site_ = CreateProbeSite(cluster_, options_.mark, options_.namespace_labels);
   return site_->ok() ? &**site_ : nullptr;
 }

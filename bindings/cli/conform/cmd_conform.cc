@@ -11,6 +11,7 @@
 #include "bindings/cli/up/rootless.h"
 #include "conformance/engine/baseline.h"
 #include "conformance/engine/clean_up.h"
+#include "conformance/engine/cluster_role.h"
 #include "conformance/engine/conform_plan.h"
 #include "conformance/engine/kept_worlds.h"
 #include "conformance/test_image.h"
@@ -127,6 +128,32 @@ void PrintDryRun(const Plan& plan) {
   std::printf("dry run: %zu tests would run; nothing was checked\n", plan.size());
 }
 
+// Settles what a user's cluster rules out, as far as that shows without creating anything.
+Status Preview(BackendHost& host, Plan& plan) {
+  host.Expect(EntriesOf(plan, host));
+  if (Status seen = host.Preview(); !seen.ok()) return seen;
+  std::vector<PlannedJob> possible;
+  for (const PlannedJob& planned : plan.jobs) {
+    if (const auto lack = host.Lacks(*planned.entry)) {
+      plan.settled.push_back(conformance::ResultOf(planned.job));
+      plan.settled.back().outcome = reports::Outcome::kNotApplicable;
+      plan.settled.back().message = *lack;
+    } else {
+      possible.push_back(planned);
+    }
+  }
+  plan.jobs = std::move(possible);
+  std::fprintf(stderr, "%s\n%s\n", host.Remarks().c_str(), host.DescribeLeftOut(plan.settled).c_str());
+  return Status::Ok();
+}
+
+int PrintClusterRole(const ConformOptions& options, const std::vector<const Entry*>& entries) {
+  const Result<std::string> role = ClusterRoleFor(entries, options.shape);
+  if (!role.ok()) return Complain(kEnvironment, "--print-rbac: " + role.status().message());
+  std::fputs(role->c_str(), stdout);
+  return kNothingToJudge;
+}
+
 // Without namespaces where they are impossible, in which case the error is why there are none.
 Status ChooseContainers(ClusterShape& shape, const Status& no_own_root) {
   const Status able = no_own_root.ok() ? containers::CanRunContainers() : no_own_root;
@@ -158,9 +185,11 @@ int RunSelection(const ConformOptions& options, const std::vector<const Entry*>&
   std::vector<std::unique_ptr<BackendHost>> hosts = MakeHosts(options);
   const auto make_plan = [&] { return LookAndPlan(options, entries, worlds, hosts); };
   if (!options.dry_run && !compares_transcripts) return CheckBehaviours(options, entries, hosts, make_plan, watchdog);
-  const Result<Plan> plan = make_plan();
+  Result<Plan> plan = make_plan();
   if (!plan.ok()) return Complain(kEnvironment, plan.status().message());
   if (options.dry_run) {
+    const Status seen = options.backends[0] == Backend::kRemote ? Preview(*hosts[0], *plan) : Status::Ok();
+    if (!seen.ok()) return Complain(kEnvironment, seen.message());
     PrintDryRun(*plan);
     return kNothingToJudge;
   }
@@ -174,7 +203,8 @@ int RunConform(int argc, char** argv) {
   if (!parsed.ok()) return Complain(kUsage, parsed.error().message());
   ConformOptions& options = *parsed;
   // Workers fork and restore this heap. That takes less time if it is in huge pages.
-  if (std::ranges::count(options.backends, Backend::kSim) > 0) runtime::posix::GrowHeapInLargeSteps();
+  if (std::ranges::count(options.backends, Backend::kSim) > 0 || options.print_rbac)
+    runtime::posix::GrowHeapInLargeSteps();
   if (Status chosen = ChooseImage(options.shape); !chosen.ok()) return Complain(kUsage, chosen.message());
   std::vector<KeptWorld> worlds;
   if (!options.worlds.empty()) {
@@ -186,6 +216,7 @@ int RunConform(int argc, char** argv) {
     PrintList(*entries);
     return kNothingToJudge;
   }
+  if (options.print_rbac) return PrintClusterRole(options, *entries);
   if (!options.clean_up.empty()) return RemoveRuns(options);
   if (options.shape.real_containers) {
     if (options.shape.stock.given() && geteuid() != 0) {

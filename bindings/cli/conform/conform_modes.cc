@@ -75,7 +75,14 @@ Status CheckModes(const Flags& flags, const ConformOptions& options) {
   if (!options.clean_up.empty()) {
     return flags.CheckMode({.name = "with --clean-up",
                             .uses = {"clean-up", "kubeconfig", "context", "backend", "timeout"},
-                            .refuses = {"dry-run", "list"}});
+                            .refuses = {"dry-run", "list", "print-rbac"}});
+  }
+  if (options.print_rbac) {
+    return flags.CheckMode(
+        {.name = "with --print-rbac",
+         .uses = {"print-rbac", "backend", "id", "area", "basis", "focus", "skip", "profile", "rerun-failed", "worlds",
+                  "shard", "quick", "slow", "allow-disruptive", "require-add-ons", "image", "docker-config"},
+         .refuses = {"dry-run", "list"}});
   }
   Modes modes;
   AddBackendModes(options, modes);

@@ -63,6 +63,7 @@ void Define(Flags& flags, ConformOptions& options, Texts& texts) {
   flags.Text("shard", &texts.shard);
   flags.Boolean("list", &options.list);
   flags.Boolean("dry-run", &options.dry_run);
+  flags.Boolean("print-rbac", &options.print_rbac);
   flags.Boolean("check-determinism", &options.check_determinism);
   flags.Boolean("transcripts", &options.transcripts);
   flags.Boolean("quick", &options.shape.quick);
@@ -179,7 +180,7 @@ Status ReadPodPatch(ConformOptions& options) {
 }
 
 Status MakeSense(const Texts& texts, ConformOptions& options) {
-  const bool elsewhere = !options.shape.kubeconfig.empty() || !options.shape.context.empty();
+  const bool elsewhere = !options.shape.kubeconfig.empty() || !options.shape.context.empty() || options.print_rbac;
   Result<std::vector<Backend>> backends = ParseBackends(texts.backend, elsewhere);
   if (!backends.ok()) return backends.error();
   options.backends = *backends;
@@ -289,6 +290,7 @@ Status CheckTogether(const ConformOptions& options) {
   }
   if (!remote && !options.clean_up.empty()) return Invalid("--clean-up works only with --kubeconfig");
   if (!remote && options.shape.quick && !options.list) return Invalid("--quick works only with --kubeconfig");
+  if (!remote && options.print_rbac) return Invalid("--print-rbac works only with --backend remote");
   if (options.seeds < 1) return Invalid("--seeds: expected at least 1");
   if (options.retries < 0 || options.retries > kMostRetries)
     return Invalid("--retries: expected 0 to " + std::to_string(kMostRetries));

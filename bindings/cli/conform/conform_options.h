@@ -30,6 +30,7 @@ struct ConformOptions {
   std::string clean_up;  // the mark of a run whose leftovers go, or "all"; "": this is a run
   bool list = false;
   bool dry_run = false;
+  bool print_rbac = false;
   bool check_determinism = false;
   bool transcripts = false;
   std::string command;  // as typed, for the report

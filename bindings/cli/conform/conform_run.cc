@@ -16,9 +16,9 @@
 #include "conformance/engine/fault_tally.h"
 #include "conformance/engine/job_order.h"
 #include "conformance/engine/job_results.h"
-#include "conformance/engine/left_out.h"
 #include "conformance/engine/progress.h"
 #include "conformance/engine/quick_run.h"
+#include "conformance/engine/release_survey.h"
 #include "conformance/engine/retries.h"
 #include "conformance/engine/run_evidence.h"
 #include "conformance/guest/guest_run.h"
@@ -76,7 +76,8 @@ class ConformRun {
     // An error that comes with an interruption is probably its effect.
     if (!started.ok() && run_.aborted.empty()) return GiveUp(started.message());
     if (run_.aborted.empty()) {
-      expected_ = lists.For(ServerVersion(), [this](const std::string& line) { progress_.Say(line); });
+      expected_ = lists.For(ServerVersion(), hosts_.front()->Release(),
+                            [this](const std::string& line) { progress_.Say(line); });
       RunJobs(entries);
     }
     return Finish();
@@ -124,6 +125,7 @@ class ConformRun {
       const fixtures::Waiting waiting(is_remote ? "the probes of admission, the test image and the add-ons"
                                                 : "the local cluster to start");
       started_hosts_.push_back(host.get());
+      host->Expect(EntriesOf(plan_, *host));
       const Status status = host->Start();
       if (IsStopped()) break;
       if (!status.ok()) return {status.code(), std::string(host->name()) + ": " + status.message()};
@@ -131,8 +133,9 @@ class ConformRun {
       SettleWhatLacks(*host);
       if (IsStopped()) break;
       if (const std::string remarks = host->Remarks(); !remarks.empty()) progress_.Say(remarks);
-      if (is_remote) progress_.Say(LeftOut(run_.results));
     }
+    const std::string left_out = hosts_.front()->DescribeLeftOut(run_.results);
+    if (!left_out.empty() && !IsStopped()) progress_.Say(left_out);
     return Status::Ok();
   }
 
@@ -159,6 +162,8 @@ class ConformRun {
     run.duration = env_.Now() - started_;
     if (baseline_) baseline_->Mark(run);
     run.claim = evidence_.ClaimOf(run);
+    if (const ClusterRelease* release = hosts_.front()->Release(); release != nullptr && is_planned_)
+      release->Qualify(run, run.claim);
     if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
       AddQuickEvidence(guest != nullptr ? guest->health() : conformance::HealthReport(), run.claim);
     }
@@ -281,6 +286,7 @@ class ConformRun {
       }
     }
     progress_.Finish();
+    if (!left_out_late_.empty()) progress_.Say("also " + hosts_.front()->DescribeLeftOut(left_out_late_));
   }
 
   // One entry for each test, however many of its seeds are left.
@@ -411,7 +417,12 @@ class ConformRun {
   }
 
   void Take(size_t index, reports::TestResult result) {
+    const ClusterRelease* release = hosts_.front()->Release();
+    const bool has_failed = result.outcome == Outcome::kFail;
     conformance::ApplyDeviations(expected_, run_.started, result);
+    if (release != nullptr && has_failed) release->Reconsider(result);
+    if (release != nullptr && result.outcome == Outcome::kNotApplicable)
+      left_out_late_.push_back({.id = result.id, .message = result.message});
     const auto earlier = repeatable_.find(index);
     const bool is_first = earlier == repeatable_.end();
     const bool failed = result.outcome == Outcome::kFail && !(baseline_ && baseline_->Tolerates(result));
@@ -456,6 +467,7 @@ class ConformRun {
   RunReport report_;
   runtime::Timer checkpoint_timer_{env_};
   Duration checkpoint_period_{};
+  std::vector<reports::TestResult> left_out_late_;  // by the tests themselves, on a user's cluster
   FaultTally faults_;
   RunEvidence evidence_{options_.shape};
   int tls_worlds_ = 0;

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "conformance/engine/release_survey.h"
 #include "reference/api/codecs/plain_text.h"
 #include "reference/runtime/posix/posix_env.h"
 #include "reports/runs/run_folder.h"
@@ -41,7 +42,8 @@ Status ExpectedFailures::Read(const ConformOptions& options) {
 }
 
 std::vector<conformance::KnownDeviation> ExpectedFailures::For(
-    const std::string& version, const std::function<void(const std::string&)>& say) const {
+    const std::string& version, const ClusterRelease* release,
+    const std::function<void(const std::string&)>& say) const {
   std::vector<conformance::KnownDeviation> expected;
   for (const auto& [path, entry] : entries_) {
     if (conformance::AppliesTo(entry, version)) {
@@ -51,7 +53,8 @@ std::vector<conformance::KnownDeviation> ExpectedFailures::For(
     }
   }
   if (!has_builtin_ || version.empty()) return expected;
-  for (conformance::KnownDeviation& entry : conformance::BuiltinDeviations(version))
+  for (conformance::KnownDeviation& entry :
+       release != nullptr ? release->KnownBugs() : conformance::BuiltinDeviations(version))
     expected.push_back(std::move(entry));
   return expected;
 }

@@ -55,7 +55,11 @@ void PrintSummary(const RunRecord& run, const std::vector<std::unique_ptr<Backen
   }
   const auto applies = [](const reports::TestResult& result) { return result.outcome != Outcome::kNotApplicable; };
   if (!run.results.empty() && std::ranges::none_of(run.results, applies)) {
-    std::puts("nothing was checked; the report says why. To test only the store, use --etcd-endpoints or --etcd");
+    const auto is_of_store = [](const reports::TestResult& result) { return result.id.starts_with("store/"); };
+    std::printf("nothing was checked; the report says why%s\n",
+                std::ranges::all_of(run.results, is_of_store)
+                    ? ". To test only the store, use --etcd-endpoints or --etcd"
+                    : "");
   }
   if (tls_worlds > 0) std::printf("%d simulated clusters used real TLS on every connection\n", tls_worlds);
   if (!run.mutant.empty())

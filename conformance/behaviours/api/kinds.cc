@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "conformance/selection.h"
+#include "conformance/guest/served_release.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/schema.h"
 #include "reference/base/check.h"
@@ -223,7 +223,7 @@ KindSample SampleOf(Context& t, const Text& text) {
 
 // Those whose kind the cluster's release has.
 void AddSamples(Context& t, const std::vector<Text>& texts, std::vector<KindSample>& samples) {
-  const int64_t release = MinorRelease(t.cluster().ServerIdentity()).value_or(kNewestRelease);
+  const int64_t release = ServedRelease(t.cluster().ServerIdentity()).value_or(kNewestRelease);
   const api::Registry& registry =
       api::RegistryOf(static_cast<int>(std::clamp<int64_t>(release, kOldestRelease, kNewestRelease)));
   for (const Text& text : texts) {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "conformance/behaviours/exchange.h"
-#include "conformance/selection.h"
+#include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -76,7 +76,7 @@ auto Change(Context& t, const Changed& changed) {
 
 }  // namespace
 
-bool IsSince(Context& t, int64_t minor) { return MinorRelease(t.cluster().ServerIdentity()).value_or(minor) >= minor; }
+bool IsSince(Context& t, int64_t minor) { return ServedRelease(t.cluster().ServerIdentity()).value_or(minor) >= minor; }
 
 void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
   const auto create = DryCreation(t, resource);

@@ -1,0 +1,35 @@
+// The namespaces and pods that admission on a user's cluster accepts, as dry runs show.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "fixtures/cluster/cluster.h"
+
+namespace kp::cli {
+
+struct AdmissionSurvey {
+  bool is_preview = false;                            // pods were tried in the namespace `default`
+  std::string namespace_refusal;                      // why no test namespace can be created
+  std::vector<std::string> added_labels;              // by admission, to namespaces
+  std::string level = "privileged";                   // of Pod Security, in a new test namespace
+  std::map<std::string, std::string> refused_levels;  // those that no test namespace may have, with the reasons
+  bool ignores_levels = false;                        // the Pod Security plugin is off
+  bool is_exempt = false;                             // it is on, but does not judge the user's pods
+  std::string pod_refusal;                            // why an ordinary test pod cannot be created
+  std::vector<std::string> pod_changes;               // of a preview; see ChangesByAdmission
+
+  // Lines for people; "" if admission does nothing unusual.
+  std::string ToText() const;
+};
+
+struct AdmissionSurveyOptions {
+  std::string mark;
+  api::Value namespace_labels;
+  std::string ns;                 // a new test namespace; "" for a preview, which creates nothing
+  bool checks_exemption = false;  // this takes a second namespace
+};
+
+AdmissionSurvey SurveyAdmission(fixtures::Cluster& cluster, const AdmissionSurveyOptions& options);
+
+}  // namespace kp::cli

@@ -1,0 +1,121 @@
+#include "conformance/engine/release_survey.h"
+
+#include <algorithm>
+
+#include "conformance/guest/guest_run.h"
+#include "conformance/guest/served_release.h"
+#include "reference/base/kubernetes_version.h"
+#include "reference/base/strings.h"
+
+namespace kp::cli {
+namespace {
+
+using conformance::Entry;
+using conformance::KnownDeviation;
+using conformance::MinorRelease;
+
+constexpr std::string_view kCannotJudge = "kubeproof cannot judge ";
+
+std::string ReleaseName(int64_t minor) { return "1." + std::to_string(minor); }
+
+std::string WithoutVendor(std::string_view version) {
+  if (!ConsumePrefix(version, "v")) return "";
+  return std::string(version.substr(0, version.find_first_not_of("0123456789.")));
+}
+
+// The other behaviours with pods need no more of a node than that it starts and stops containers.
+bool DependsOnKubelet(const Entry& entry) {
+  constexpr std::string_view kOfNodes[] = {
+      "pods/", "nodes/", "config/", "services/", "storage/", "api/streams/", "scheduling/devices/"};
+  return conformance::RunsPods(entry) && !entry.id.starts_with("pods/budget/") &&
+         std::ranges::any_of(kOfNodes, [&](std::string_view prefix) { return entry.id.starts_with(prefix); });
+}
+
+// A bug that only one of two releases has may show on a cluster that has parts of both, and need not.
+template <typename Concerns>
+void MixIn(std::vector<KnownDeviation>& known, const std::string& version, const Concerns& concerns) {
+  const std::vector<KnownDeviation> others = conformance::BuiltinDeviations(version);
+  for (KnownDeviation& bug : known) {
+    if (concerns(bug) && std::ranges::count(others, bug.id, &KnownDeviation::id) == 0) bug.may_pass = true;
+  }
+  for (const KnownDeviation& bug : others) {
+    if (!concerns(bug) || std::ranges::count(known, bug.id, &KnownDeviation::id) > 0) continue;
+    known.push_back(bug);
+    known.back().may_pass = true;
+  }
+}
+
+}  // namespace
+
+ClusterRelease::ClusterRelease(std::string_view identity, const std::vector<std::string>& kubelets)
+    : version_(WithoutVendor(identity)), served_(conformance::ServedRelease(identity)) {
+  std::optional<int64_t> oldest = served_;
+  for (const std::string& kubelet : kubelets) {
+    const std::optional<int64_t> release = MinorRelease(kubelet);
+    if (!release || !oldest || *release >= *oldest) continue;
+    oldest = release;
+    old_kubelet_ = WithoutVendor(kubelet);
+  }
+}
+
+bool ClusterRelease::Emulates() const { return served_ && served_ != MinorRelease(version_); }
+
+std::string ClusterRelease::WhyUnjudged() const {
+  if (served_ && *served_ >= kOldestJudgedRelease && *served_ <= kNewestRelease) return "";
+  return std::string(kCannotJudge) + (served_ ? "Kubernetes " + ReleaseName(*served_) : "an unknown release") +
+         ", only " + ReleaseName(kOldestJudgedRelease) + " to " + ReleaseName(kNewestRelease);
+}
+
+std::string ClusterRelease::ToText() const {
+  std::vector<std::string> lines;
+  if (Emulates())
+    lines.push_back("release: the API server offers the behaviour of " + ReleaseName(served_.value_or(0)));
+  if (!old_kubelet_.empty()) lines.push_back("release: the oldest kubelet that takes test pods is " + old_kubelet_);
+  if (const std::string why = WhyUnjudged(); !why.empty()) {
+    lines.push_back("warning: " + why + "; the tests run, but if one of them fails, the run has no verdict");
+  }
+  return Join(lines, "\n");
+}
+
+std::optional<std::string> ClusterRelease::Lacks(const Entry& entry) const {
+  const std::optional<int64_t> kubelet = MinorRelease(old_kubelet_);
+  if (!kubelet || MinorRelease(entry.since).value_or(0) <= *kubelet || !DependsOnKubelet(entry)) return std::nullopt;
+  return std::string(kOldKubelet) + entry.since + ", but one is " + old_kubelet_;
+}
+
+std::vector<KnownDeviation> ClusterRelease::KnownBugs() const {
+  std::vector<KnownDeviation> known;
+  if (!version_.empty()) known = conformance::BuiltinDeviations(version_);
+  if (!served_) return known;
+  const int64_t nearest = std::clamp<int64_t>(*served_, kOldestJudgedRelease, kNewestRelease);
+  if (Emulates() || nearest != *served_) {
+    MixIn(known, ReleaseName(nearest) + ".0", [](const KnownDeviation&) { return true; });
+  }
+  if (!old_kubelet_.empty()) {
+    MixIn(known, old_kubelet_, [](const KnownDeviation& bug) {
+      return DependsOnKubelet(conformance::BuiltinCatalogue().entries.at(bug.id));
+    });
+  }
+  return known;
+}
+
+void ClusterRelease::Reconsider(reports::TestResult& result) const {
+  const std::string why = WhyUnjudged();
+  if (why.empty() || result.outcome != reports::Outcome::kFail) return;
+  result.outcome = reports::Outcome::kInconclusive;
+  result.message = why + std::string(conformance::kMayBeWhy) + result.message;
+}
+
+void ClusterRelease::Qualify(const reports::RunRecord& run, reports::Claim& claim) const {
+  const std::string why = WhyUnjudged();
+  if (why.empty()) return;
+  const auto failed = std::ranges::count_if(
+      run.results, [](const reports::TestResult& result) { return result.message.starts_with(kCannotJudge); });
+  if (failed == 0) {
+    claim.Limit(why);
+  } else {
+    claim.Doubt(std::to_string(failed) + (failed == 1 ? " test" : " tests") + " did not pass, and " + why);
+  }
+}
+
+}  // namespace kp::cli

@@ -1,0 +1,61 @@
+#include "conformance/engine/release_survey.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "conformance/guest/served_release.h"
+
+namespace kp::cli {
+namespace {
+
+using conformance::KnownDeviation;
+using reports::Outcome;
+
+const conformance::Entry& EntryNamed(const std::string& id) { return conformance::BuiltinCatalogue().entries.at(id); }
+
+TEST(ClusterRelease, IsTheServedOneAndKeepsTheVersionOfTheBinary) {
+  const ClusterRelease release("v1.34.3-eks-113cf36 serving 1.32 at host:6443", {});
+  EXPECT_EQ(release.served(), 32);
+  EXPECT_EQ(release.version(), "1.34.3");
+  EXPECT_EQ(conformance::ServedRelease("v1.33.2+k3s1 at host:6443"), 33);
+}
+
+TEST(ClusterRelease, JudgesEveryReleaseForWhichKnownBugsAreListed) {
+  EXPECT_FALSE(conformance::BuiltinDeviations("1." + std::to_string(kOldestJudgedRelease) + ".0").empty());
+  EXPECT_TRUE(conformance::BuiltinDeviations("1." + std::to_string(kOldestJudgedRelease - 1) + ".0").empty());
+}
+
+TEST(ClusterRelease, KeepsAFailureOnlyInsideTheJudgedRange) {
+  for (const auto& [identity, outcome] : {std::pair("v1.28.9 at h", Outcome::kInconclusive),
+                                          {"v1.29.0 at h", Outcome::kFail},
+                                          {"v1.37.9 at h", Outcome::kFail},
+                                          {"v1.99.0 at h", Outcome::kInconclusive},
+                                          {"v1.99.0 serving 1.37 at h", Outcome::kFail},
+                                          {"unknown version at h", Outcome::kInconclusive}}) {
+    reports::TestResult result{.outcome = Outcome::kFail};
+    ClusterRelease(identity, {}).Reconsider(result);
+    EXPECT_EQ(result.outcome, outcome) << identity;
+  }
+}
+
+TEST(ClusterRelease, LeavesOutOnlyWhatAnOldKubeletLacks) {
+  const ClusterRelease release("v1.34.3 at h", {"v1.34.3", "v1.32.1-eks-1", "v1.33.0"});
+  EXPECT_EQ(release.Lacks(EntryNamed("pods/resize/containers-run-on")),
+            "needs kubelets of Kubernetes 1.33, but one is 1.32.1");
+  EXPECT_EQ(release.Lacks(EntryNamed("pods/sidecar/must-be-ready-too")), std::nullopt);
+  EXPECT_EQ(release.Lacks(EntryNamed("batch/job/counts-failures-by-index")), std::nullopt);
+}
+
+TEST(ClusterRelease, ToleratesTheBugsOfAnEmulatedReleaseWithoutRequiringThem) {
+  const std::vector<KnownDeviation> own = conformance::BuiltinDeviations("1.34.3");
+  const std::vector<KnownDeviation> mixed = ClusterRelease("v1.34.3 serving 1.31 at h", {}).KnownBugs();
+  EXPECT_GT(mixed.size(), own.size());
+  for (const KnownDeviation& bug : mixed) {
+    EXPECT_TRUE(bug.may_pass || std::ranges::count(own, bug.id, &KnownDeviation::id) > 0) << bug.id;
+  }
+  EXPECT_EQ(ClusterRelease("v1.34.3 at h", {"v1.34.3"}).KnownBugs().size(), own.size());
+}
+
+}  // namespace
+}  // namespace kp::cli
