@@ -187,7 +187,7 @@ BEHAVIOUR("auth/token/has-an-id-of-its-own") {
 BEHAVIOUR("auth/token/lives-as-long-as-asked") {
   Value longer = RequestToken(t, "default", Obj({{"expirationSeconds", 7200}}));
   const int64_t granted = longer["spec"]["expirationSeconds"].AsInt();
-  if (granted < 7200) t.NotApplicable("the cluster limits the lifetime of tokens to " + std::to_string(granted) + "s");
+  if (granted < 7200) t.NotApplicable("--service-account-max-token-expiration limits tokens to " + std::to_string(granted) + "s");
   Value claims = Claims(t, Token(longer));
   t.ExpectEq(claims["exp"].AsInt() - claims["iat"].AsInt(), int64_t{7200}, "lifetime in seconds");
   Value request = Obj({{"apiVersion", "authentication.k8s.io/v1"},
@@ -284,7 +284,9 @@ BEHAVIOUR("auth/token/no-secret-is-made-by-itself") {
             t.MustList(kSecrets, {.field_selector = "type=kubernetes.io/service-account-token"});
         return std::ranges::none_of(tokens, [](const Value& secret) {
           const std::string whose = secret.At({"metadata", "annotations", "kubernetes.io/service-account.name"}).str();
-          return whose == "robot" || whose == "default";
+          // Other controllers sign their Secrets, such as the one of OpenShift that creates pull secrets.
+          const bool is_foreign = secret["metadata"]["annotations"].Has("kubernetes.io/created-by");
+          return !is_foreign && (whose == "robot" || whose == "default");
         });
       },
       1s);

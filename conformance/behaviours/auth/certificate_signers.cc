@@ -78,6 +78,9 @@ BEHAVIOUR("auth/certificates/last-as-long-as-asked") {
   const wire::CertificateRequest asked = ClaimsOf(t, CredentialOf(t, {.seconds = 3600}).certificate_pem);
   const wire::CertificateRequest usual = ClaimsOf(t, CredentialOf(t, {}).certificate_pem);
   const wire::CertificateRequest longest = ClaimsOf(t, CredentialOf(t, {.seconds = 2'000'000'000}).certificate_pem);
+  if (IsRemote(t) && usual.not_after <= t.cluster().env().Wall() + 1h) {
+    t.NotApplicable("the controller manager's --cluster-signing-duration is at most an hour");
+  }
   t.InTime([&] {
     t.Expect(asked.not_after >= before + 59min && asked.not_after <= before + 62min, "an hour, as asked");
     t.Expect(asked.not_before <= before, "clocks that are behind accept it, too");
@@ -119,6 +122,10 @@ BEHAVIOUR("auth/certificates/unfitting-request-fails") {
       {"a server's of another group", {kServingSigner, stranger, server}},
       {"a server's for clients", {kServingSigner, served, client}},
   };
+  t.Step("each of the three signers signs a fitting request");
+  for (const Wanted& fitting : {Wanted{}, {kKubeletSigner, NodeNames("a"), client}, {kServingSigner, served, server}}) {
+    CredentialOf(t, fitting);
+  }
   std::vector<std::string> names;
   for (const auto& [what, wanted] : unfitting) {
     names.push_back(Request(t, wanted).name);
@@ -131,9 +138,6 @@ BEHAVIOUR("auth/certificates/unfitting-request-fails") {
     t.ExpectEq(ConditionOf(request, "Failed")["reason"], "SignerValidationFailure", "the reason");
     t.Expect(request["status"]["certificate"].empty(), std::string(unfitting[i].first) + " is not signed");
   }
-  const std::string good = Request(t, {kServingSigner, served, server}).name;
-  Approve(t, good);
-  AwaitCertificate(t, good);
 }
 
 BEHAVIOUR("auth/certificates/kubelets-are-approved-by-their-rights") {
@@ -166,7 +170,12 @@ BEHAVIOUR("auth/certificates/kubelets-are-approved-by-their-rights") {
   wire::RequestedNames served = NodeNames(node);
   served.dns_names = {node};
   const std::string serving = ask(user, {kServingSigner, served, {"digital signature", "server auth"}});
-  t.Always("a certificate for the node's port awaits a person", [&] { return !IsApproved(t, serving); });
+  // Many clusters have an add-on that approves these. The controller manager's own approvals have this message.
+  t.Always("a certificate for the node's port awaits a person", [&] {
+    const Value request = t.MustGet(kCertificateSigningRequests, serving);
+    const Value& approval = ConditionOf(request, "Approved");
+    return approval.is_null() || (IsRemote(t) && !approval["message"].AsString().starts_with("Auto approving "));
+  });
 }
 
 BEHAVIOUR("auth/certificates/old-requests-are-deleted") {

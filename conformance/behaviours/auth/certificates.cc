@@ -38,6 +38,18 @@ void Approve(Context& t, const std::string& name) {
 }
 
 Value AwaitCertificate(Context& t, const std::string& name) {
+  // A controller manager has a signer only if it was given the signer's key, and nothing in the API says so.
+  constexpr Duration kTimeToSign = 30s;
+  const Time deadline = t.cluster().env().Now() + kTimeToSign;
+  while (IsRemote(t)) {
+    const Value request = t.MustGet(kCertificateSigningRequests, name);
+    if (!request["status"]["certificate"].empty() || HasCondition(request, "Failed", "True")) break;
+    if (t.cluster().env().Now() > deadline) {
+      t.NotApplicable("nothing signs requests for " + request["spec"]["signerName"].str() +
+                      ": see --cluster-signing-cert-file and --controllers of the controller manager");
+    }
+    t.Sleep(200ms);
+  }
   return t.EventuallyObject(kCertificateSigningRequests, name, "the certificate is issued",
                             [](const Value& request) { return !request["status"]["certificate"].empty(); });
 }

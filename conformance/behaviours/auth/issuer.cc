@@ -1,6 +1,8 @@
 // The API server as an issuer of tokens that others verify.
 #include "fixtures/servers/issuer.h"
 
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "reference/api/codecs/json.h"
@@ -24,6 +26,16 @@ Value KeyIn(const Value& keys, const Value& id) {
   return {};
 }
 
+// Administrators bind this role to unauthenticated users so that other systems can verify tokens.
+bool AreKeysPublic(Context& t) {
+  if (!IsRemote(t)) return false;
+  return std::ranges::any_of(t.MustList(client::kClusterRoleBindings), [](const Value& binding) {
+    const auto is_anonymous = [](const Value& subject) { return subject["name"] == Value("system:unauthenticated"); };
+    return binding["roleRef"]["name"] == Value("system:service-account-issuer-discovery") &&
+           std::ranges::any_of(binding["subjects"].items(), is_anonymous);
+  });
+}
+
 }  // namespace
 
 BEHAVIOUR("auth/issuer/publishes-what-verifies-its-tokens") {
@@ -40,7 +52,13 @@ BEHAVIOUR("auth/issuer/publishes-what-verifies-its-tokens") {
   const Value key = KeyIn(keys, PartOf(t, token, 0)["kid"]);
   t.Expect(!key.is_null(), "the token's key is published");
   t.Expect(fixtures::Verifies(key, token), "the published key verifies the token");
-  t.As({.anonymous = true}, [&] { MustSend(t, "GET", "/openid/v1/jwks", 403); });
+  if (AreKeysPublic(t)) return;
+  const std::string config_maps = PathTo(t, client::kConfigMaps);
+  t.As({.anonymous = true}, [&] {
+    // With --anonymous-auth=false, every request without credentials gets 401.
+    const bool has_anonymous_users = Send(t, "GET", config_maps).status != 401;
+    MustSend(t, "GET", "/openid/v1/jwks", has_anonymous_users ? 403 : 401);
+  });
 }
 
 }  // namespace kp::conformance

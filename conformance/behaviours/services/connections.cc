@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/guest/obstacles.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
@@ -97,8 +98,14 @@ void ExpectAnswers(Context& t, const std::string& host, const Names& expected, s
       return names == expected;
     });
   } catch (TestEnd& end) {
-    if (end.kind == TestEnd::Kind::kFailed)
-      end.message += "; answers came from " + Join({names.begin(), names.end()}, ", ");
+    if (end.kind != TestEnd::Kind::kFailed || names.empty()) throw;
+    const bool was_lost = names.erase(kNobody) > 0;
+    const std::string answers = names.empty() ? "" : "answers from " + Join({names.begin(), names.end()}, ", ");
+    end.message += std::string(kReceived) +
+                   (!was_lost       ? ""
+                    : names.empty() ? "no response"
+                                    : "no response to some, and ") +
+                   answers;
     throw;
   }
 }

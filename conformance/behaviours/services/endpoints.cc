@@ -1,6 +1,7 @@
 // Endpoints and endpoint slices follow pods.
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <set>
 
 #include "conformance/behaviour.h"
@@ -172,12 +173,16 @@ BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
     const Value status = Obj({{"podIP", address}, {"podIPs", Arr({Obj({{"ip", address}})})}});
     t.Must(t.Patch(kPods, name, client::PatchType::kMerge, Obj({{"status", status}}), "status"), "say its address");
   }
+  std::vector<size_t> found;
   t.Eventually("one slice is full, and another has the last pod", [&] {
-    std::vector<size_t> found;
+    found.clear();
     for (const Value& slice : SlicesOf(t, "s")) found.push_back(slice["endpoints"].size());
     std::ranges::sort(found);
-    return found == std::vector<size_t>{1, 100};
+    const bool are_full = std::accumulate(found.begin(), found.end(), size_t{0}) == kPodsOfWeb &&
+                          std::all_of(found.begin() + 1, found.end(), [&](size_t size) { return size == found.back(); });
+    return are_full && (found.back() == 100 || IsRemote(t));
   });
+  if (found.back() != 100) t.NotApplicable("the controller manager runs with another --max-endpoints-per-slice");
 }
 
 BEHAVIOUR("services/slices/leave-out-pods-without-a-node") {

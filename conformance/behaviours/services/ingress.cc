@@ -8,6 +8,7 @@
 #include "conformance/behaviours/services/connections.h"
 #include "conformance/behaviours/services/visits.h"
 #include "conformance/guest/add_ons.h"
+#include "conformance/guest/obstacles.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -275,12 +276,21 @@ BEHAVIOUR("services/ingress/passes-requests-and-responses-on") {
       ExpectLine(t, head, line);
     }
   }
-  t.Eventually("the response has the pod's status, and the headers Content-Length, Content-Type, Date and Server", [&] {
+  std::string received;
+  const auto is_complete = [&] {
     const auto response = fixtures::AskIngress(t.cluster(), ingress, {host, "/status/418"});
-    const auto has = [&](const char* name) { return response->headers.Has(name); };
-    return response.ok() && response->status == 418 && has("content-length") && has("content-type") && has("date") &&
-           has("server");
-  });
+    received = response.ok() ? "status " + std::to_string(response->status) : "no response";
+    for (const char* name : {"content-length", "content-type", "date", "server"}) {
+      if (response.ok() && !response->headers.Has(name)) received += ", without the header " + std::string(name);
+    }
+    return received == "status 418";
+  };
+  try {
+    t.Eventually("the pod's status 418, with the headers Content-Length, Content-Type, Date and Server", is_complete);
+  } catch (TestEnd& end) {
+    end.message += std::string(kReceived) + received;
+    throw;
+  }
 }
 
 BEHAVIOUR("services/ingress/sets-forwarded-headers") {

@@ -153,8 +153,6 @@ BEHAVIOUR("services/load-balancer/external-ips-lead-to-its-pods") {
   CreateServers(t, {"a"});
   const auto made =
       t.Create(client::kServices, Service(kBalanced, Web()).With({"spec", "externalIPs"}, Arr({"198.51.100.7"})));
-  // The admission plugin DenyServiceExternalIPs.
-  if (IsRemote(t) && !made.ok() && made.error().code() == 403) t.NotApplicable(made.error().message());
   if (t.Must(made, "create the Service")["spec"]["ipFamilies"][0] == Value("IPv6"))
     t.NotApplicable("Services are of IPv6 here");
   ExpectAnswers(t, "198.51.100.7:80", {"a"}, "the pod answers at the external IP");

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "conformance/guest/obstacles.h"
+#include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -28,13 +30,12 @@ void CreateApps(Context& t, const std::vector<std::string>& names) {
   }
 }
 
-std::string Visit(Context& t, const Entrance& entrance, const IngressRequest& request) {
-  const auto response = entrance.Ask(t, request);
+namespace {
+
+std::string AnswerIn(const Result<transport::HttpResponse>& response) {
   if (!response.ok()) return response.status().ToString();
   return response->status == 200 ? std::string(Trim(response->body)) : std::to_string(response->status);
 }
-
-namespace {
 
 // Whether the answer is that of a default backend of the whole cluster: every host gets it, and from no pod of the
 // test.
@@ -44,25 +45,43 @@ bool IsOfCluster(Context& t, const Entrance& entrance, const std::string& answer
          std::ranges::none_of(t.MustList(client::kPods), is_its_page);
 }
 
+// The web server of busybox has a page only at /.
+void NeedPageAt(Context& t, const std::string& target) {
+  if (IsBusybox(TestImage()) && target != "/") t.NotApplicable(TestImage() + " has no page at " + target);
+}
+
+// An answer as Visit returns it.
+std::string Described(const std::string& answer) {
+  return ParseInt(answer) ? "status " + answer : "the page " + Quote(answer);
+}
+
 }  // namespace
 
+std::string Visit(Context& t, const Entrance& entrance, const IngressRequest& request) {
+  return AnswerIn(entrance.Ask(t, request));
+}
+
 void ExpectRoutes(Context& t, const Entrance& entrance, const std::vector<Routed>& routes) {
+  for (const Routed& route : routes) NeedPageAt(t, route.request.target);
   std::string wrong;
   const auto is_right = [&](const Routed& route) {
-    const std::string answer = Visit(t, entrance, route.request);
-    wrong = route.request.host + route.request.target + " is answered by " + route.answer + ", not by " + answer;
+    const auto response = entrance.Ask(t, route.request);
+    const std::string answer = AnswerIn(response);
+    wrong = Described(route.answer) + " for " + route.request.host + route.request.target + std::string(kReceived) +
+            (response.ok() ? Described(answer) : "no response (" + answer + ")");
     return answer == route.answer || (route.answer == "404" && IsRemote(t) && IsOfCluster(t, entrance, answer));
   };
   try {
-    t.Eventually("routes", [&] { return std::ranges::all_of(routes, is_right); });
+    t.Eventually("each request is routed by its rule", [&] { return std::ranges::all_of(routes, is_right); });
   } catch (TestEnd& end) {
-    end.message += ": " + wrong;
+    end.message += ", with " + wrong;
     throw;
   }
 }
 
 std::string ReceivedHead(Context& t, const Entrance& entrance, IngressRequest request) {
   request.target = "/request" + request.target;
+  NeedPageAt(t, request.target);
   std::string head;
   t.Eventually("the pod answers",
                [&] { return (head = Visit(t, entrance, request)).find(" HTTP/1.1") != std::string::npos; });
@@ -71,7 +90,7 @@ std::string ReceivedHead(Context& t, const Entrance& entrance, IngressRequest re
 
 void ExpectLine(Context& t, const std::string& head, const std::string& line) {
   t.Expect(("\n" + head).find("\n" + line + "\r") != std::string::npos,
-           "the pod receives " + Quote(line) + ", not " + Quote(head));
+           "the request reaches the pod with the line " + Quote(line) + std::string(kReceived) + Quote(head));
 }
 
 Value TlsSecret(std::string_view name, const SiteCertificate& site) {
