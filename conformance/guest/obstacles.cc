@@ -6,6 +6,7 @@
 #include "conformance/guest/admission_effects.h"
 #include "conformance/guest/component_settings.h"
 #include "conformance/guest/direct_call.h"
+#include "conformance/guest/namespace_level.h"
 #include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
@@ -15,7 +16,6 @@
 namespace kp::conformance {
 namespace {
 
-using api::Obj;
 using api::Value;
 
 // Events by which a pod loses its node to others: the node controller's, the scheduler's and those of autoscalers.
@@ -116,21 +116,16 @@ bool IsWrongAnswer(std::string_view failure) {
   return !received.starts_with("no response") && !received.starts_with("status 50");
 }
 
-// Shows what admission does to the pods of the test's workloads.
-void TryTemplates(Context& t) {
-  std::vector<Value> templates;
+// What the test has created, and dry runs that show what admission does to the pods of its workloads.
+std::vector<Creation> WithPodsOfWorkloads(Context& t) {
+  std::vector<Creation> all = t.creations();
   for (const Creation& creation : t.creations()) {
-    if (!PodTemplateOf(creation).is_null() && templates.size() < kMostTemplates)
-      templates.push_back(PodTemplateOf(creation));
+    const Value pod = PodTemplateOf(creation);
+    if (pod.is_null() || all.size() == t.creations().size() + kMostTemplates) continue;
+    const api::ApiResult<Value> made = DryRunPod(t.cluster(), t.ns(), pod);
+    all.push_back({client::kPods, pod, made.ok() ? *made : Value(), made.ok() ? "" : made.error().message(), true});
   }
-  for (const Value& each : templates) {
-    const Value pod = Obj({{"metadata", each["metadata"]}, {"spec", each["spec"]}});
-    try {
-      (void)t.Create(client::kPods, pod.With({"metadata", "name"}, t.UniqueName("trial")), {.dry_run = true});
-    } catch (const TestEnd&) {
-      return;  // the user may not create pods, or a policy treats them differently from those of controllers
-    }
-  }
+  return all;
 }
 
 bool EnforcesNetworkPolicies(Context& t) {
@@ -143,9 +138,8 @@ bool EnforcesNetworkPolicies(Context& t) {
 
 std::string ConfigurationAgainst(Context& t, std::string_view failure, const std::vector<Value>& pods) {
   if (std::string found = SettingAgainst(t, pods); !found.empty() || !t.HasNamespace()) return found;
-  TryTemplates(t);
   const FailedTest test{
-      t.id(), failure, t.creations(), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
+      t.id(), failure, WithPodsOfWorkloads(t), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
   if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
   const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
   return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";

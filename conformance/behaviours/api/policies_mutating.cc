@@ -1,6 +1,7 @@
 // MutatingAdmissionPolicies: changes that expressions make to what clients write.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/behaviours/pods/pull_policy.h"
 
 namespace kp::conformance {
 
@@ -57,6 +58,7 @@ void AwaitData(Context& t, const Value& config_map, const Value& wanted) {
 BEHAVIOUR("api/policy/changes-objects") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kMetadata);
+  NeedOwnPullPolicy(t);
   const Value apply = Applies(
       "Object{metadata: Object.metadata{labels: {'app': variables.app}},"
       " spec: Object.spec{containers: [Object.spec.containers{name: 'c', imagePullPolicy: 'Never'}]}}");

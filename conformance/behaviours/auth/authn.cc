@@ -187,7 +187,8 @@ BEHAVIOUR("auth/token/has-an-id-of-its-own") {
 BEHAVIOUR("auth/token/lives-as-long-as-asked") {
   Value longer = RequestToken(t, "default", Obj({{"expirationSeconds", 7200}}));
   const int64_t granted = longer["spec"]["expirationSeconds"].AsInt();
-  if (granted < 7200) t.NotApplicable("--service-account-max-token-expiration limits tokens to " + std::to_string(granted) + "s");
+  if (granted < 7200)
+    t.NotApplicable("--service-account-max-token-expiration limits tokens to " + std::to_string(granted) + "s");
   Value claims = Claims(t, Token(longer));
   t.ExpectEq(claims["exp"].AsInt() - claims["iat"].AsInt(), int64_t{7200}, "lifetime in seconds");
   Value request = Obj({{"apiVersion", "authentication.k8s.io/v1"},

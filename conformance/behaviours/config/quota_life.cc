@@ -1,4 +1,6 @@
 // What a ResourceQuota says is used while objects come and go.
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/config/bounds.h"
 #include "reference/base/strings.h"
@@ -35,17 +37,27 @@ BEHAVIOUR("config/quota/follows-the-life-of-objects") {
                {client::kReplicaSets, "count/replicasets.apps", WorkloadOf("ReplicaSet")},
                {client::kReplicationControllers, "replicationcontrollers", WorkloadOf("ReplicationController")}};
   Value hard = Value::EmptyObject();
-  for (const auto& each : cases) hard = hard.With(each.counted_as, "10");
+  for (const auto& each : cases) hard = hard.With(each.counted_as, "100");
   LimitUse(t, "all", hard);
-  const Value before = t.MustGet(kResourceQuotas, "all")["status"];
-  t.ExpectEq(before["hard"], hard, "status.hard");
+  t.ExpectEq(t.MustGet(kResourceQuotas, "all")["status"]["hard"], hard, "status.hard");
+  // Controllers may add ConfigMaps and Secrets to the namespace at any time, so the usage is compared with a list.
   for (const auto& each : cases) {
     const std::string what = each.counted_as;
-    const std::string one_more = std::to_string(std::stoi(before["used"][what].str()) + 1);
+    const auto used = [&](const Value& quota) {
+      return ParseInt(quota["status"]["used"][what].AsString()).value_or(-1);
+    };
+    const auto existing = [&] {
+      if (each.resource != client::kServices) return std::ssize(t.MustList(each.resource));
+      return std::ranges::count_if(t.MustList(each.resource),
+                                   [](const Value& one) { return one["spec"]["type"] == Value("NodePort"); });
+    };
+    const int64_t before = used(t.MustGet(kResourceQuotas, "all"));
     t.MustCreate(each.resource, each.object);
-    AwaitUsed(t, "all", what, one_more);
+    t.EventuallyObject(kResourceQuotas, "all", "the new object is counted as " + what,
+                       [&](const Value& quota) { return used(quota) > before && used(quota) <= existing(); });
     t.MustDelete(each.resource, "a");
-    AwaitUsed(t, "all", what, before["used"][what].AsString());
+    t.EventuallyObject(kResourceQuotas, "all", "only the remaining objects are counted as " + what,
+                       [&](const Value& quota) { return used(quota) == existing(); });
   }
 }
 
@@ -69,7 +81,9 @@ BEHAVIOUR("config/quota/follows-the-life-of-pods-by-scope") {
     t.MustCreate(kPods, pod);
     for (const std::string& scope : counting) AwaitUsed(t, scope, "pods", "1");
     int64_t all = 0;
-    for (const Value& quota : t.MustList(kResourceQuotas)) all += quota["status"]["used"]["pods"] == Value("1") ? 1 : 0;
+    for (const std::string scope : scopes) {
+      all += t.MustGet(kResourceQuotas, Lower(scope))["status"]["used"]["pods"] == Value("1") ? 1 : 0;
+    }
     t.ExpectEq(all, counting.size(), "quotas that count the pod");
     t.MustDelete(kPods, "a");
     for (const std::string& scope : counting) AwaitUsed(t, scope, "pods", "0");

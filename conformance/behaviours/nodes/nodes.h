@@ -11,6 +11,9 @@
 
 namespace kp::conformance {
 
+// The reason to leave out a test that expects pods to go to the emptier node, on a user's cluster where they do not.
+inline constexpr char kPacksPods[] = "the scheduler prefers fuller nodes, as with the scoringStrategy MostAllocated";
+
 struct BareNodeOptions {
   std::string_view cpu = "4";
   std::string_view memory = "8Gi";

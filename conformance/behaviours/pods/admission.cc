@@ -4,6 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/controllers/scenario.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/pods/pull_policy.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance {
@@ -78,9 +79,13 @@ BEHAVIOUR("pods/defaults/of-containers") {
                       {"env", Arr({Obj({{"name", "A"}, {"valueFrom", Obj({{"resourceFieldRef", cores}})}})})},
                       {"livenessProbe", Obj({{"httpGet", Obj({{"port", 80}})}})}});
   Value fixed = Obj({{"name", "fixed"}, {"image", "kubeproof/testpod:v1"}});
-  Value pod = t.MustCreate(kPods, IdlePod("p")
-                                      .With({"spec", "containers"}, Arr({moving, fixed}))
-                                      .With({"spec", "volumes"}, Arr({Obj({{"name", "scratch"}})})));
+  const Value sent = IdlePod("p")
+                         .With({"spec", "containers"}, Arr({moving, fixed}))
+                         .With({"spec", "volumes"}, Arr({Obj({{"name", "scratch"}})}));
+  // A template gets the same defaults, and admission does not replace its pull policy.
+  const Value pod = AlwaysPullsImages(t) ? t.MustCreate(client::kPodTemplates,
+                                                        Named("p").With({"template", "spec"}, sent["spec"]))["template"]
+                                         : t.MustCreate(kPods, sent);
   moving = ContainerOf(pod, "moving");
   fixed = ContainerOf(pod, "fixed");
   t.ExpectEq(moving["imagePullPolicy"], "Always", "imagePullPolicy of an image without tag");
@@ -118,11 +123,18 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
                    {"effect", "NoExecute"},
                    {"tolerationSeconds", 7}});
   Value pod = t.MustCreate(kPods, IdlePod("p"));
+  std::string setting;
   for (std::string_view key : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
     Value toleration = TolerationFor(pod, key);
     t.ExpectEq(toleration["effect"], "NoExecute", "effect of the toleration of " + std::string(key));
     t.ExpectEq(toleration["operator"], "Exists", "operator of the toleration of " + std::string(key));
-    t.ExpectEq(toleration["tolerationSeconds"], 300, "seconds of the toleration of " + std::string(key));
+    const Value& seconds = toleration["tolerationSeconds"];
+    if (IsRemote(t) && seconds.is_int() && seconds != Value(300)) {
+      setting = "--default-" + std::string(key.substr(key.find('/') + 1)) +
+                "-toleration-seconds=" + std::to_string(seconds.AsInt());
+    } else {
+      t.ExpectEq(seconds, 300, "seconds of the toleration of " + std::string(key));
+    }
   }
   t.Step("the pod's own toleration is kept");
   pod = t.MustCreate(kPods, IdlePod("own").With({"spec", "tolerations"}, Arr({own})));
@@ -130,10 +142,13 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
   const auto tolerations = pod["spec"]["tolerations"].items();
   t.ExpectEq(std::ranges::count_if(tolerations, [&](const Value& each) { return each["key"] == own["key"]; }), 1,
              "tolerations of nodes that are not ready");
+  if (!setting.empty()) t.NotApplicable("the API server acts as with " + setting);
 }
 
 BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
-  Value idle = IdlePod("p");
+  // Hardened clusters turn the token off for the default ServiceAccount.
+  t.MustCreate(client::kServiceAccounts, Named("robot"));
+  Value idle = IdlePod("p").With({"spec", "serviceAccountName"}, "robot");
   const Value container = idle["spec"]["containers"][0];
   idle = idle.With({"spec", "containers"}, Arr({container, container.With("name", "second")}))
              .With({"spec", "initContainers"}, Arr({container.With("name", "first")}));
@@ -155,15 +170,19 @@ BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
     ns |= source["downwardAPI"]["items"][0]["path"].AsString() == "namespace";
   }
   t.Expect(token && root && ns, "the volume holds token, ca.crt and namespace");
-  pod = t.MustCreate(kPods, IdlePod("without").With({"spec", "automountServiceAccountToken"}, false));
+  pod = t.MustCreate(kPods,
+                     idle.With({"metadata", "name"}, "without").With({"spec", "automountServiceAccountToken"}, false));
   t.Expect(TokenMountOf(ContainerOf(pod, "c")).empty(), "no mount if the pod opts out");
 }
 
 BEHAVIOUR("pods/admission/priority-comes-from-a-class") {
-  const auto pod = t.Create(kPods, IdlePod("p").With({"spec", "priorityClassName"}, "system-cluster-critical"));
-  // Some clusters keep the classes of the system to some namespaces, by a quota.
-  if (pod.ok() || pod.error().message().find("insufficient quota") == std::string::npos) {
-    t.ExpectEq(t.Must(pod, "create a pod of a class")["spec"]["priority"], 2000000000, "the priority of the class");
+  try {
+    const Value pod = t.MustCreate(kPods, IdlePod("p").With({"spec", "priorityClassName"}, "system-cluster-critical"));
+    t.ExpectEq(pod["spec"]["priority"], 2000000000, "the priority of the class");
+  } catch (const TestEnd& end) {
+    // Some clusters keep the classes of the system to some namespaces, by a quota.
+    if (end.message.find("insufficient quota") == std::string::npos) throw;
+    t.Step("left out: " + end.message);
   }
   t.ExpectError(t.Create(kPods, IdlePod("own").With({"spec", "priority"}, 7)), 403, "Forbidden",
                 "must not be provided in pod spec");

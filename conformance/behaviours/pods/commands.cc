@@ -140,7 +140,12 @@ BEHAVIOUR("pods/admission/takes-over-from-its-account") {
   const Value idle = IdlePod("p").Without({"spec", "imagePullSecrets"});
   t.ExpectEq(made(idle)["serviceAccountName"], "default", "the account of a pod that names none");
   const Value own = idle.With({"spec", "serviceAccountName"}, "robot");
-  t.ExpectEq(made(own)["imagePullSecrets"], secrets("of-account"), "logins of a pod that names none");
+  // A controller may add pull secrets to every ServiceAccount.
+  t.Eventually("a pod that names no pull secrets gets those of its account", [&] {
+    const Value inherited = made(own)["imagePullSecrets"];
+    return std::ranges::count(inherited.items(), secrets("of-account")[0]) == 1 &&
+           inherited == t.MustGet(client::kServiceAccounts, "robot")["imagePullSecrets"];
+  });
   t.ExpectEq(made(own.With({"spec", "imagePullSecrets"}, secrets("own")))["imagePullSecrets"], secrets("own"),
              "logins of a pod that names some");
   t.ExpectError(t.Create(kPods, idle.With({"spec", "serviceAccountName"}, "nobody")), 403, "Forbidden", "nobody");
@@ -150,8 +155,12 @@ BEHAVIOUR("pods/admission/gives-each-container-the-files-of-its-account") {
   t.KeepContainersAlive();
   const std::string folder = "/var/run/secrets/kubernetes.io/serviceaccount/";
   const std::vector<std::string> command = {"tell", "cat", folder + "namespace", folder + "ca.crt"};
-  t.MustCreate(kPods, WithPolicy(PodOf("p", {Container("c", command)}), "Never")
-                          .With({"spec", "initContainers"}, Arr({Container("first", command)})));
+  // Hardened clusters turn the token off for the default ServiceAccount.
+  t.MustCreate(client::kServiceAccounts, Named("robot"));
+  const auto pod = [](const char* name, const std::vector<std::string>& args) {
+    return WithPolicy(PodOf(name, {Container("c", args)}), "Never").With({"spec", "serviceAccountName"}, "robot");
+  };
+  t.MustCreate(kPods, pod("p", command).With({"spec", "initContainers"}, Arr({Container("first", command)})));
   const Value ended = AwaitPhase(t, "p", "Succeeded");
   const std::string root = t.MustGet(kConfigMaps, "kube-root-ca.crt")["data"]["ca.crt"].str();
   for (const char* name : {"first", "c"}) {
@@ -159,10 +168,10 @@ BEHAVIOUR("pods/admission/gives-each-container-the-files-of-its-account") {
     t.ExpectEq(said, t.ns() + "\n" + root + "\n", std::string("what ") + name + " finds");
   }
   t.Step("the token");
-  t.MustCreate(kPods, WithPolicy(PodOf("q", {Container("c", {"tell", "cat", folder + "token"})}), "Never"));
+  t.MustCreate(kPods, pod("q", {"tell", "cat", folder + "token"}));
   const std::string token = StatusOf(AwaitPhase(t, "q", "Succeeded"), "c")["state"]["terminated"]["message"].str();
   const Value review = ReviewToken(t, token.substr(0, token.find('\n')));
-  t.ExpectEq(review["user"]["username"], "system:serviceaccount:" + t.ns() + ":default", "whom it stands for");
+  t.ExpectEq(review["user"]["username"], "system:serviceaccount:" + t.ns() + ":robot", "whom it stands for");
 }
 
 BEHAVIOUR("pods/admission/mounts-a-token-where-asked") {

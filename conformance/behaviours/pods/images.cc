@@ -4,6 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/lost_answers.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/behaviours/pods/pull_policy.h"
 #include "conformance/test_image.h"
 
 namespace kp::conformance {
@@ -65,6 +66,7 @@ BEHAVIOUR("pods/image/status-says-why-it-is-missing") {
 }
 
 BEHAVIOUR("pods/image/present-is-not-pulled") {
+  NeedOwnPullPolicy(t);
   t.KeepContainersAlive();
   CreateWhereTheImageIs(t, "IfNotPresent");
   const Value pod = AwaitReadyPod(t, "p");

@@ -23,6 +23,12 @@ api::ApiResult<Value> LabelNamespace(Context& t, const std::map<std::string, Val
   return t.Patch(kNamespaces, t.ns(), PatchType::kMerge, Obj({{"metadata", Obj({{"labels", all}})}}));
 }
 
+// The labels for a level. The PodSecurityConfiguration of a user's cluster can have another default version.
+std::map<std::string, Value> WithLatestVersion(Context& t, const std::string& mode, std::string_view level) {
+  if (!IsRemote(t)) return {{mode, level}};
+  return {{mode, level}, {mode + "-version", "latest"}};
+}
+
 Value PodWith(std::string_view name, const Value& security) {
   return PodOf(name, {Container("c").With("securityContext", security)});
 }
@@ -63,8 +69,11 @@ void ExpectWarning(Context& t, const std::string& warnings, std::string_view wor
 BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
-  t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
-  t.Eventually("a privileged pod is refused", [&] { return IsRefused(t, Privileged("p")); });
+  t.Must(LabelNamespace(t, WithLatestVersion(t, "enforce", "baseline")), "label the namespace");
+  t.Eventually("a privileged pod is refused at the level baseline", [&] {
+    const auto made = t.Create(kPods, Privileged("p"), kDry);
+    return !made.ok() && made.error().message().find("\"baseline:") != std::string::npos;
+  });
   t.ExpectError(t.Create(kPods, Privileged("p"), kDry), 403, "Forbidden",
                 "violates PodSecurity \"baseline:latest\": privileged (container \"c\" must not set "
                 "securityContext.privileged=true)");
@@ -75,15 +84,16 @@ BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
   t.Must(
       t.Create(kPods, Careful("q").With({"spec", "securityContext", "seccompProfile", "type"}, "RuntimeDefault"), kDry),
       "create a careful pod");
-  t.Step("without the label all are free again");
-  t.Must(LabelNamespace(t, {{"enforce", Value()}}), "label the namespace");
+  t.Step("all pods are allowed again");
+  // Without the label, the default of the cluster's PodSecurityConfiguration applies, which can be any level.
+  t.Must(LabelNamespace(t, {{"enforce", IsRemote(t) ? Value("privileged") : Value()}}), "label the namespace");
   t.Eventually("a privileged pod is accepted", [&] { return !IsRefused(t, Privileged("p")); });
 }
 
 BEHAVIOUR("pods/standards/follow-their-version") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
-  t.Must(LabelNamespace(t, {{"enforce", "restricted"}}), "label the namespace");
+  t.Must(LabelNamespace(t, WithLatestVersion(t, "enforce", "restricted")), "label the namespace");
   t.Eventually("a pod without a seccomp profile is refused", [&] { return IsRefused(t, Careful("p")); });
   t.Must(LabelNamespace(t, {{"enforce-version", "v1.18"}}), "name a release before seccomp profiles were fields");
   t.Eventually("the pod is accepted", [&] { return !IsRefused(t, Careful("p")); });
@@ -97,8 +107,14 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
   t.Eventually("a privileged pod is refused", [&] { return IsRefused(t, Privileged("p")); });
   const Value web = Deployment("web", 1, Obj({{"app", "web"}}));
   const Value privileged = web.With({"spec", "template", "spec"}, Privileged("p")["spec"]);
-  ExpectWarning(t, WarningsOf(t, "POST", PathTo(t, kDeployments), privileged),
-                R"(would violate PodSecurity \"baseline:latest\": privileged)");
+  const std::string warnings = WarningsOf(t, "POST", PathTo(t, kDeployments), privileged);
+  // The default for warnings in the cluster's PodSecurityConfiguration can be stricter, or name a version.
+  const bool is_stricter = warnings.find(R"(PodSecurity \"restricted:)") != std::string::npos;
+  const std::string standard = !IsRemote(t)  ? R"(baseline:latest\": privileged)"
+                               : is_stricter ? "restricted:"
+                                             : "baseline:";
+  ExpectWarning(t, warnings, R"(would violate PodSecurity \")" + standard);
+  ExpectWarning(t, warnings, R"(privileged (container \"c\")");
   t.EventuallyObject(kDeployments, "web", "it says why it has no pods", [](const Value& now) {
     const Value& failure = ConditionOf(now, "ReplicaFailure");
     return failure["message"].AsString().find("violates PodSecurity") != std::string_view::npos;
@@ -108,11 +124,11 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
 BEHAVIOUR("pods/standards/can-warn-only") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kSecurity);
-  t.Must(LabelNamespace(t, {{"warn", "baseline"}}), "label the namespace");
+  t.Must(LabelNamespace(t, WithLatestVersion(t, "warn", "baseline")), "label the namespace");
   std::string warnings;
   t.Eventually("the pod is accepted with a warning", [&] {
     warnings = WarningsOf(t, "POST", PathTo(t, kPods) + "?dryRun=All", Privileged("p"));
-    return !warnings.empty();
+    return warnings.find("baseline:latest") != std::string::npos;
   });
   ExpectWarning(t, warnings, R"(would violate PodSecurity \"baseline:latest\": privileged (container \"c\")");
 }

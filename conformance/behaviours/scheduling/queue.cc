@@ -79,7 +79,7 @@ BEHAVIOUR("scheduling/score/spreads-over-the-least-allocated") {
     t.MustCreate(kPods, pod);
     ++pods[AwaitBound(t, name)];
   }
-  if (pods.size() == 1) NeedSpreadingScheduler(t);
+  if (IsRemote(t) && pods.size() == 1) t.NotApplicable(kPacksPods);
   t.ExpectEq(pods.size(), size_t{2}, "number of nodes used");
   for (const auto& [node, count] : pods) t.ExpectEq(count, 3, "pods on " + node);
 }

@@ -16,11 +16,17 @@ BEHAVIOUR("scheduling/score/counts-the-sidecars-on-a-node") {
   const BareNodeOptions options = {.cpu = "8", .memory = "8Gi", .labels = Obj({{"test", t.ns()}})};
   const std::string fuller = BareNode(t, options);
   const std::string emptier = BareNode(t, options);
+  t.MustCreate(client::kPods, with_container(PodFor("four", emptier), 4));
+  AwaitBound(t, "four");
+  if (IsRemote(t)) {
+    t.MustCreate(client::kPods, with_container(PodForLabel("control", "test", t.ns()), 1));
+    if (AwaitBound(t, "control") == emptier) t.NotApplicable(kPacksPods);
+    t.MustDelete(client::kPods, "control", {.grace_period_seconds = 0});
+  }
   const Value sidecar = with_eighths("sidecar", 3).With("restartPolicy", "Always");
   t.MustCreate(client::kPods,
                with_container(PodFor("six", fuller), 3).With({"spec", "initContainers"}, Arr({sidecar})));
-  t.MustCreate(client::kPods, with_container(PodFor("four", emptier), 4));
-  for (const char* name : {"six", "four"}) AwaitBound(t, name);
+  AwaitBound(t, "six");
   t.MustCreate(client::kPods, with_container(PodForLabel("new", "test", t.ns()), 1));
   t.ExpectEq(AwaitBound(t, "new"), emptier, "the node with fewer requests");
 }

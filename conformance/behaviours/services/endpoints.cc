@@ -178,8 +178,9 @@ BEHAVIOUR("services/slices/hold-a-hundred-endpoints") {
     found.clear();
     for (const Value& slice : SlicesOf(t, "s")) found.push_back(slice["endpoints"].size());
     std::ranges::sort(found);
-    const bool are_full = std::accumulate(found.begin(), found.end(), size_t{0}) == kPodsOfWeb &&
-                          std::all_of(found.begin() + 1, found.end(), [&](size_t size) { return size == found.back(); });
+    const bool are_full =
+        std::accumulate(found.begin(), found.end(), size_t{0}) == kPodsOfWeb &&
+        std::all_of(found.begin() + 1, found.end(), [&](size_t size) { return size == found.back(); });
     return are_full && (found.back() == 100 || IsRemote(t));
   });
   if (found.back() != 100) t.NotApplicable("the controller manager runs with another --max-endpoints-per-slice");

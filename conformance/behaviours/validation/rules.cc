@@ -4,6 +4,8 @@
 #include <string>
 
 #include "conformance/behaviours/exchange.h"
+#include "conformance/guest/admission_changes.h"
+#include "conformance/guest/admission_effects.h"
 #include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -32,6 +34,14 @@ void FailWith(Context& t, const std::string& complaints) {
   if (!complaints.empty()) t.Fail(complaints);
 }
 
+// Whether admission has changed the field of a pod that the test has just created. Validation never saw what was sent.
+bool WasChanged(Context& t, const Context::ApiResult& answer, std::string_view field) {
+  if (!IsRemote(t) || !answer.ok() || t.creations().empty() || t.creations().back().made != *answer) return false;
+  return std::ranges::any_of(ChangesByAdmission(t.creations().back().sent, *answer), [&](const std::string& path) {
+    return field.find(path.substr(path.rfind('.'))) != std::string_view::npos;
+  });
+}
+
 // `send` tries one object.
 template <typename Send>
 void ExpectAllAccepted(Context& t, const std::vector<GoodObject>& objects, Send&& send) {
@@ -49,7 +59,12 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   std::string complaints;
   for (const BadObject& bad : objects) {
     if (!IsSince(t, bad.since)) continue;
-    const std::string complaint = Complaint(send(bad.object), bad);
+    const Context::ApiResult answer = send(bad.object);
+    if (WasChanged(t, answer, bad.field)) {
+      t.Step("left out, because admission changes the field: " + std::string(bad.what));
+      continue;
+    }
+    const std::string complaint = Complaint(answer, bad);
     if (!complaint.empty()) complaints += "\n  " + std::string(bad.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
@@ -60,11 +75,13 @@ auto DryCreation(Context& t, const client::Resource& resource) {
   return [&](const Value& object) { return t.Create(resource, object, {.dry_run = true}); };
 }
 
-// The API server validates an object before Pod Security and admission policies see it.
+// The API server validates an object before Pod Security, admission policies, quotas and validating plugins see it.
 bool IsRejectionAfterValidation(const TestEnd& end) {
   const auto has = [&](std::string_view words) { return end.message.find(words) != std::string::npos; };
   return end.kind == TestEnd::Kind::kInapplicable &&
-         (has("violates PodSecurity") || has("ValidatingAdmissionPolicy '"));
+         (has("violates PodSecurity") || has("ValidatingAdmissionPolicy '") || has(" quota: ") ||
+          has("a LimitRange: ") || has("plugin DenyServiceExternalIPs") ||
+          has("plugin LimitPodHardAntiAffinityTopology"));
 }
 
 auto Change(Context& t, const Changed& changed) {
@@ -82,10 +99,13 @@ void ExpectAccepted(Context& t, const client::Resource& resource, const std::vec
   const auto create = DryCreation(t, resource);
   ExpectAllAccepted(t, objects, [&](const Value& object) -> Context::ApiResult {
     try {
-      return create(object);
+      const Context::ApiResult answer = create(object);
+      if (!IsRemote(t) || t.creations().empty() || !ExceedsDefaultLimit(t.creations().back())) return answer;
+      t.Step("left out, because the default limit of a LimitRange is too low: " + answer.error().message());
+      return object;
     } catch (const TestEnd& end) {
-      if (resource != client::kPods || !IsRejectionAfterValidation(end)) throw;
-      t.Step("the pod is valid, but " + end.message);
+      if (!IsRejectionAfterValidation(end)) throw;
+      t.Step("the object is valid, but " + end.message);
       return object;
     }
   });
