@@ -1,65 +1,35 @@
-"""Breaks a kubeadm cluster in one way after another, and checks that `conform` fails and names the cause."""
+"""The ways in which the matrix breaks a kubeadm cluster, with the cause that `conform` has to name for each."""
 
 import contextlib
 import json
 import shlex
-import subprocess
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import ContextManager, NamedTuple
 
-from harness.repository import ROOT
+from add_ons import api_service
+from lab import WORKERS, Lab, expect
+from policies import rule, webhook
 
-KUBEADM = ROOT / "fixtures/kubeadm/cluster"
-WORKERS = ("node-1", "node-2")
+ONE_WORKER = ("node-2",)
 POD_TEST = "pods/status/of-a-running-pod"
 SERVICE_TEST = "services/traffic/reaches-all-ready-pods"
+DNS_TEST = "services/dns/resolves-a-service"
+DEPLOYMENT_TEST = "apps/deployment/tells-that-the-rollout-is-complete"
+NAMESPACE_TEST = "namespaces/delete/empties-it-and-it-goes"
+
+Change = Callable[[Lab], ContextManager[None]]
 
 
-class Lab:
-    """A cluster of fixtures/kubeadm/cluster."""
-
-    def __init__(self, directory: Path) -> None:
-        self.directory = directory
-
-    def kubectl(self, *arguments: str, text: str = "") -> str:
-        return subprocess.run([KUBEADM, "run", self.directory, "kubectl", *arguments], input=text, text=True,
-                              check=True, stdout=subprocess.PIPE).stdout
-
-    def on(self, node: str, script: str) -> None:
-        subprocess.run([KUBEADM, "on", self.directory, node, "sh", "-c", script], check=True)
-
-    def await_condition(self, kind: str, selector: str, condition: str) -> None:
-        """Unlike `kubectl wait`, it also waits for the objects to exist."""
-        path = '{.items[*].status.conditions[?(@.type=="Ready")].status}'
-        for _ in range(300):
-            states = self.kubectl("get", kind, "--all-namespaces", "-l", selector, "-o", f"jsonpath={path}").split()
-            if set(states) == ({condition} if condition else set()):
-                return
-            time.sleep(1)
-        raise TimeoutError(f"{kind} {selector}: expected {condition or 'none'}, got {states}")
-
+def without_static_pod(name: str) -> Change:
     @contextlib.contextmanager
-    def changed(self, nodes: tuple[str, ...], change: str, repair: str) -> Iterator[None]:
-        try:
-            for node in nodes:
-                self.on(node, change)
-            yield
-        finally:
-            for node in nodes:
-                self.on(node, repair)
-
-    def paused(self, nodes: tuple[str, ...], program: str) -> ContextManager[None]:
-        return self.changed(nodes, f"kill -STOP $(pidof {program})", f"kill -CONT $(pidof {program})")
-
-    @contextlib.contextmanager
-    def without_static_pod(self, name: str) -> Iterator[None]:
+    def change(lab: Lab) -> Iterator[None]:
         kept, watched = f"/etc/kubernetes/{name}.yaml", f"/etc/kubernetes/manifests/{name}.yaml"
-        with self.changed(("node-0",), f"mv {watched} {kept}", f"mv {kept} {watched}"):
-            self.await_condition("pods", f"component={name}", "")
+        with lab.changed(("node-0",), f"mv {watched} {kept}", f"mv {kept} {watched}"):
+            expect(f"{name} has ended", lambda: not lab.on("node-0", f"pidof {name} || true").strip())
             yield
-        self.await_condition("pods", f"component={name}", "True")
+        lab.await_condition("pods", f"component={name}", "True")
+    return change
 
 
 @contextlib.contextmanager
@@ -73,31 +43,33 @@ def no_dns(lab: Lab) -> Iterator[None]:
 
 @contextlib.contextmanager
 def dead_node(lab: Lab) -> Iterator[None]:
-    with lab.paused(("node-2",), "kubelet"):
+    with lab.paused(ONE_WORKER, "kubelet"):
         lab.await_condition("nodes", "kubernetes.io/hostname=node-2", "Unknown")
         yield
     lab.await_condition("nodes", "kubernetes.io/hostname=node-2", "True")
 
 
-@contextlib.contextmanager
-def controller_without_rights(lab: Lab) -> Iterator[None]:
-    binding = json.loads(lab.kubectl("get", "clusterrolebinding/system:controller:deployment-controller", "-o", "json"))
-    del binding["metadata"]["resourceVersion"]
-    lab.kubectl("delete", "-f", "-", text=json.dumps(binding))
-    yield
-    lab.kubectl("create", "-f", "-", text=json.dumps(binding))
+def without_rights(controller: str) -> Change:
+    @contextlib.contextmanager
+    def change(lab: Lab) -> Iterator[None]:
+        binding = lab.get(f"clusterrolebinding/system:controller:{controller}")
+        del binding["metadata"]["resourceVersion"]
+        lab.kubectl("delete", "-f", "-", body=binding)
+        yield
+        lab.kubectl("create", "-f", "-", body=binding)
+    return change
+
+
+def dead_webhook(kind: str, *resources: str) -> Change:
+    absent = {"service": {"namespace": "default", "name": "absent"}}
+    return lambda lab: lab.created(webhook(kind, "dead", rule(*resources), absent))
 
 
 @contextlib.contextmanager
-def dead_webhook(lab: Lab) -> Iterator[None]:
-    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["configmaps", "pods"]}
-    hook = {"name": "dead.example.com", "admissionReviewVersions": ["v1"], "sideEffects": "None", "rules": [rule],
-            "clientConfig": {"service": {"namespace": "default", "name": "absent"}}}
-    configuration = json.dumps({"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": "dead"},
-                                "kind": "ValidatingWebhookConfiguration", "webhooks": [hook]})
-    lab.kubectl("create", "-f", "-", text=configuration)
-    yield
-    lab.kubectl("delete", "-f", "-", text=configuration)
+def dead_aggregated_api(lab: Lab) -> Iterator[None]:
+    with lab.created(api_service("custom.metrics.k8s.io", "absent")):
+        lab.kubectl("wait", "--for=condition=Available=False", "apiservice/v1beta1.custom.metrics.k8s.io")
+        yield
 
 
 def broken_runtime(lab: Lab) -> ContextManager[None]:
@@ -109,7 +81,7 @@ exec /var/lib/runc.real "$@"
 """
     replace = (f"cp $(command -v runc) /var/lib/runc.real && printf %s {shlex.quote(script)} > /var/lib/runc.broken && "
                "chmod +x /var/lib/runc.broken && mount --bind /var/lib/runc.broken $(command -v runc)")
-    return lab.changed(("node-2",), replace, "umount --lazy $(command -v runc)")
+    return lab.changed(ONE_WORKER, replace, "umount --lazy $(command -v runc)")
 
 
 def wrong_cni(lab: Lab) -> ContextManager[None]:
@@ -117,53 +89,59 @@ def wrong_cni(lab: Lab) -> ContextManager[None]:
     return lab.changed(WORKERS, f"sed -i s/cni0/eth0/ {file}", f"sed -i s/eth0/cni0/ {file}")
 
 
-def rejected(nodes: tuple[str, ...], rule: str) -> Callable[[Lab], ContextManager[None]]:
-    return lambda lab: lab.changed(nodes, f"iptables -I {rule} -j REJECT", f"iptables -D {rule} -j REJECT")
+def rejected(nodes: tuple[str, ...], packets: str) -> Change:
+    return lambda lab: lab.changed(nodes, f"iptables -I {packets} -j REJECT", f"iptables -D {packets} -j REJECT")
 
 
 class Breakage(NamedTuple):
-    what: str
+    name: str
     cause: str  # as in cluster/health/CAUSE
-    behaviour: str  # one that cannot pass meanwhile
-    applied: Callable[[Lab], ContextManager[None]]
+    says: str  # a part of the message
+    behaviour: str  # one that needs what is broken
+    applied: Change
 
 
 BREAKAGES = (
-    Breakage("CoreDNS has no replicas", "dns", "services/dns/resolves-a-service", no_dns),
-    Breakage("kube-proxy hangs", "service-proxy", SERVICE_TEST, lambda lab: lab.paused(WORKERS, "kube-proxy")),
-    Breakage("nodes reject the packets of other nodes' pods", "pod-network", SERVICE_TEST,
+    Breakage("no-coredns", "dns", "from node-1, node-2", DNS_TEST, no_dns),
+    Breakage("one-node-rejects-dns", "dns", "from node-2", DNS_TEST,
+             rejected(ONE_WORKER, "FORWARD -s 10.244.2.0/24 -p udp --dport 53")),
+    Breakage("kube-proxy-hangs", "service-proxy", "from node-1, node-2", SERVICE_TEST,
+             lambda lab: lab.paused(WORKERS, "kube-proxy")),
+    Breakage("one-kube-proxy-hangs", "service-proxy", "from node-2", SERVICE_TEST,
+             lambda lab: lab.paused(ONE_WORKER, "kube-proxy")),
+    Breakage("nodes-reject-other-nodes-pods", "pod-network", "from node-1, node-2", SERVICE_TEST,
              rejected(WORKERS, "FORWARD -i eth0 -s 10.244.0.0/16")),
-    Breakage("a firewall closes the kubelets' port", "kubelet-api", "pods/logs/are-what-a-container-wrote",
+    Breakage("kubelet-port-closed", "kubelet-api", "10250", "pods/logs/are-what-a-container-wrote",
              rejected(WORKERS, "INPUT -p tcp --dport 10250")),
-    Breakage("the CNI configuration is wrong", "kubelet", POD_TEST, wrong_cni),
-    Breakage("the runtime of one node cannot start containers", "kubelet", POD_TEST, broken_runtime),
-    Breakage("a kubelet hangs", "nodes", POD_TEST, dead_node),
-    Breakage("there is no scheduler", "scheduler", POD_TEST, lambda lab: lab.without_static_pod("kube-scheduler")),
-    Breakage("the Deployment controller has lost its rights", "controllers",
-             "apps/deployment/rolls-out-a-new-template", controller_without_rights),
-    Breakage("an admission webhook is down", "api-server", "api/object/create-answers-201", dead_webhook),
-    Breakage("there is no controller manager", "controller-manager", "apps/deployment/rolls-out-a-new-template",
-             lambda lab: lab.without_static_pod("kube-controller-manager")),
+    Breakage("wrong-cni-configuration", "kubelet", "FailedCreatePodSandBox", POD_TEST, wrong_cni),
+    Breakage("one-broken-runtime", "kubelet", ": node-2 (", POD_TEST, broken_runtime),
+    Breakage("one-kubelet-hangs", "nodes", ": node-2 (", POD_TEST, dead_node),
+    Breakage("no-scheduler", "scheduler", "scheduler", POD_TEST, without_static_pod("kube-scheduler")),
+    Breakage("deployment-controller-without-rights", "controllers", ": Deployment", DEPLOYMENT_TEST,
+             without_rights("deployment-controller")),
+    Breakage("garbage-collector-without-rights", "controllers", ": garbage collector",
+             "gc/delete/background-takes-dependents", without_rights("generic-garbage-collector")),
+    Breakage("endpointslice-controller-without-rights", "controllers", ": EndpointSlice",
+             "services/slices/of-a-service-without-pods", without_rights("endpointslice-controller")),
+    Breakage("namespace-controller-without-rights", "controllers", ": namespace", NAMESPACE_TEST,
+             without_rights("namespace-controller")),
+    Breakage("aggregated-api-down", "aggregated-api", "custom.metrics.k8s.io", NAMESPACE_TEST, dead_aggregated_api),
+    Breakage("policy-webhook-down", "api-server", "dead.example.com", "api/object/create-answers-201",
+             dead_webhook("Validating", "configmaps", "pods")),
+    Breakage("sidecar-injector-down", "api-server", "dead.example.com", POD_TEST, dead_webhook("Mutating", "pods")),
+    Breakage("no-controller-manager", "controller-manager", "none of its controllers", DEPLOYMENT_TEST,
+             without_static_pod("kube-controller-manager")),
 )
 
 
-def named_causes(program: str, lab: Lab, breakage: Breakage, out: Path) -> list[str]:
-    """The causes that a failed run names; none if it ends in any other way."""
-    with breakage.applied(lab):
-        code = subprocess.call([str(KUBEADM), "run", str(lab.directory), program, "conform", "--out", str(out),
-                                f"--kubeconfig={lab.directory}/kubeconfig", "--id", breakage.behaviour])
-    if code != 1:
-        return []
+def named_causes(out: Path) -> dict[str, str]:
+    """The causes that the run with this report names, with their messages."""
     results = json.loads((out / "results.json").read_text(encoding="utf-8"))["results"]
-    return [each["id"].rpartition("/")[2] for each in results if each["id"].startswith("cluster/health/")]
+    return {each["id"].rpartition("/")[2]: each["message"]
+            for each in results if each["id"].startswith("cluster/health/")}
 
 
-def check_breakages(program: str, cluster: Path, out: Path) -> bool:
-    rows = []
-    for breakage in BREAKAGES:
-        print(f"== broken: {breakage.what}", flush=True)
-        rows.append((breakage, named_causes(program, Lab(cluster), breakage, out / breakage.cause)))
-    print("| breakage | expected cause | named |\n|---|---|---|")
-    for breakage, causes in rows:
-        print(f"| {breakage.what} | {breakage.cause} | {', '.join(causes) or 'none'} |")
-    return all(causes == [breakage.cause] for breakage, causes in rows)
+def was_found(breakage: Breakage, code: int, out: Path) -> bool:
+    """Whether the run failed, and named this cause and no other."""
+    causes = named_causes(out) if code == 1 else {}
+    return list(causes) == [breakage.cause] and breakage.says in causes[breakage.cause]

@@ -4,15 +4,16 @@
 import json
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from breakages import BREAKAGES, KUBEADM, Lab, broken_runtime, named_causes  # noqa: E402
+import peers  # noqa: E402
+from breakages import POD_TEST, broken_runtime, named_causes  # noqa: E402
 from harness.script import argument_parser, not_run  # noqa: E402
-from matrix import RELEASES, kubeadm_cluster  # noqa: E402
+from lab import kubeadm_cluster  # noqa: E402
+from matrix import RELEASES  # noqa: E402
 
 PEERS = ("micromamba", "go", "containerd", "runc", "conntrack", "iptables", "busybox", "ip", "cc",
          "/usr/lib/cni/bridge")
@@ -20,22 +21,26 @@ PEERS = ("micromamba", "go", "containerd", "runc", "conntrack", "iptables", "bus
 
 def main():
     parser = argument_parser(description=__doc__)
-    parser.add_argument("--etcd", default="", help="default: built with Go")
+    parser.add_argument("--etcd", type=Path, help="default: built with Go")
     options = parser.parse_args()
     program = os.path.realpath(options.kubeproof)
     if missing := ["root"] * (os.geteuid() != 0) + [peer for peer in PEERS if not shutil.which(peer)]:
         not_run(f"a kubeadm cluster needs {', '.join(missing)}")
-    with tempfile.TemporaryDirectory(prefix="conform-kubeadm-") as out, \
-            kubeadm_cluster(program, RELEASES.split(",")[-1], options.etcd, False) as cluster:
-        code = subprocess.call([KUBEADM, "run", cluster, program, "conform", f"--kubeconfig={cluster}/kubeconfig",
-                                f"--out={out}"])
+    try:
+        binaries, etcd = peers.kubernetes(RELEASES.split(",")[-1]), options.etcd or peers.etcd()
+    except peers.Missing as error:
+        not_run(str(error))
+    with tempfile.TemporaryDirectory(prefix="conform-kubeadm-") as out, kubeadm_cluster(program, binaries, etcd) as lab:
+        code = lab.conform(program, f"--out={out}")
         assert code == 0, f"the healthy cluster did not pass: exit code {code}"
         results = json.loads(Path(out, "results.json").read_text(encoding="utf-8"))["results"]
         passed = {result["id"] for result in results if result["outcome"] == "pass"}
         assert "pods/limits/memory-ends-a-container" in passed, "the tests with pods were left out"
-        breakage, = (each for each in BREAKAGES if each.applied is broken_runtime)
-        causes = named_causes(program, Lab(cluster), breakage, Path(out, "broken"))
-        assert causes == ["kubelet"], f"with a broken runtime, the run names {causes}"
+        with broken_runtime(lab):
+            for name, flags in ("one", ["--id", POD_TEST]), ("quick", ["--quick"]):
+                code = lab.conform(program, f"--out={out}/{name}", *flags)
+                causes = list(named_causes(Path(out, name)))
+                assert (code, causes) == (1, ["kubelet"]), f"with a broken runtime, {flags} names {causes}"
     return 0
 
 

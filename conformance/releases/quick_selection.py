@@ -73,8 +73,8 @@ class Cover:
     def detected(self, names: Iterable[str]) -> set[str]:
         return {mutant for name in names if name in self.candidates for mutant in self.mutants[name]}
 
-    def weight(self, names: Iterable[str]) -> float:
-        files = [self.file_of[mutant] for mutant in self.detected(names)]
+    def weight(self, mutants: set[str]) -> float:
+        files = [self.file_of[mutant] for mutant in mutants]
         # A component is a directory such as reference/kubelet.
         points = collections.Counter(file.split("/")[1] for file in files + FILE_WEIGHT * list(set(files)))
         return sum(math.sqrt(each) for each in sorted(points.values()))
@@ -87,10 +87,12 @@ class Cover:
     def derive(self) -> list[str]:
         chosen = {breakage.behaviour for breakage in BREAKAGES}
         while True:
-            left_s, weight = min(BUDGET_S - self.cost_s(chosen), LONGEST_TEST_S + NAMESPACE_S), self.weight(chosen)
-            gains = {name: (self.weight(chosen | {name}) - weight) / self.costs_s[name]
-                     for name in sorted(self.candidates - chosen) if self.costs_s[name] <= left_s}
-            if not any(gains.values()):
+            left_s = min(BUDGET_S - self.cost_s(chosen), LONGEST_TEST_S + NAMESPACE_S)
+            mutants = self.detected(chosen)
+            weight = self.weight(mutants)
+            gains = {name: (self.weight(mutants | self.mutants[name]) - weight) / self.costs_s[name]
+                     for name in sorted(self.candidates) if self.costs_s[name] <= left_s and self.mutants[name] - mutants}
+            if not gains:
                 return sorted(chosen | {self.of_add_on(add_on) for add_on in ADD_ONS})
             chosen.add(max(gains, key=lambda name: gains[name]))
 
