@@ -46,6 +46,7 @@ kp_script_test(up/interruption cli/up/interruption_test.py ARGUMENTS ${KP_PROGRA
 kp_script_test(experiments/combined cli/experiments/combined_report_test.py ARGUMENTS ${KP_PROGRAM})
 kp_script_test(help cli/help/help_test.py)
 kp_script_test(conform/basis cli/conform/basis_test.py)
+kp_script_test(conform/quick cli/conform/quick_test.py TIMEOUT 600)
 kp_script_test(conform/remote cli/conform/remote_test.py TIMEOUT 600 COST 130)
 kp_script_test(conform/job cli/conform/job_test.py TIMEOUT 600 COST 60)
 kp_script_test(conform/survey cli/conform/survey_test.py TIMEOUT 900 COST 100 ARGUMENTS --kubeproof ${KP_PROGRAM} Findings Role)

@@ -26,14 +26,19 @@ std::set<std::string> QuickSelection(const std::vector<std::string>& required_ad
   return ids;
 }
 
-void AddQuickEvidence(const conformance::HealthReport& health, reports::Claim& claim) {
+void AddQuickEvidence(const ClusterShape& shape, const conformance::HealthReport& health, reports::Claim& claim) {
   claim.statement += ", and its components work";
   claim.limits.insert(claim.limits.begin(), "this was a quick run");
   if (!health.outages.empty()) return;
+  for (const std::string& limit : health.limits) claim.Limit(limit);
+  if (shape.allow_no_pods && health.nodes == 0) {
+    for (const std::string& gap : health.gaps) claim.Limit(gap);
+    claim.Limit("no node was checked");
+    return;
+  }
   claim.Needs("nodes passed the health check",
               {.count = health.nodes, .one = "node passed the health check", .why = "none ran its pod"});
   for (const std::string& gap : health.gaps) claim.Doubt(gap);
-  for (const std::string& limit : health.limits) claim.Limit(limit);
 }
 
 }  // namespace kp::cli

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/engine/backend_host.h"
 #include "conformance/guest/health_check.h"
 #include "reports/claim.h"
 
@@ -14,7 +15,8 @@ namespace kp::cli {
 // detecting add-ons takes time.
 std::set<std::string> QuickSelection(const std::vector<std::string>& required_add_ons);
 
-// A quick run passes only if its health check was complete, and ran a pod.
-void AddQuickEvidence(const conformance::HealthReport& health, reports::Claim& claim);
+// A quick run passes only if its health check was complete, and ran a pod. --allow-no-pods waives both
+// if no pod ran.
+void AddQuickEvidence(const ClusterShape& shape, const conformance::HealthReport& health, reports::Claim& claim);
 
 }  // namespace kp::cli

@@ -165,7 +165,7 @@ class ConformRun {
     if (const ClusterRelease* release = hosts_.front()->Release(); release != nullptr && is_planned_)
       release->Qualify(run, run.claim);
     if (const conformance::GuestRun* guest = hosts_.front()->Guest(); options_.shape.quick) {
-      AddQuickEvidence(guest != nullptr ? guest->health() : conformance::HealthReport(), run.claim);
+      AddQuickEvidence(options_.shape, guest != nullptr ? guest->health() : conformance::HealthReport(), run.claim);
     }
     if (baseline_) baseline_->AddToClaim(run);
     AddFlakiness(run);
