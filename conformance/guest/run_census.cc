@@ -79,7 +79,11 @@ void RunCensus::OnNamespaces(const Value& list) {
 void RunCensus::ListPods() {
   pod_timer_.Start(kPodCountPeriod, [this] { ListPods(); });
   if (pod_lists_in_flight_ > 0) return;
+  const Time previous = std::exchange(pods_listed_, cluster_.env().Now());
   for (const auto& entry : pods_) {
+    // No pod can be created or bound in a terminating namespace, so one that was empty since then stays empty.
+    const auto terminating = terminating_.find(entry.first);
+    if (entry.second == 0 && terminating != terminating_.end() && terminating->second < previous) continue;
     const auto on_listed = [this, ns = entry.first](const api::ApiResult<Value>& list) {
       if (list.ok() && pods_.contains(ns)) pods_[ns] = static_cast<int>((*list)["items"].size());
       if (--pod_lists_in_flight_ == 0) most_pods_ = std::max(most_pods_, pods());

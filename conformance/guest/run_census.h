@@ -43,6 +43,7 @@ class RunCensus {
   int most_terminating_ = 0;
   int most_pods_ = 0;
   Time last_progress_;
+  Time pods_listed_{};
   runtime::Timer namespace_timer_;
   runtime::Timer pod_timer_;
   Alive alive_;
