@@ -349,9 +349,8 @@ class Stranger(Conform):
         kubeconfig = self.file("config", self.stand_before(judge))
         ids = ["pods/defaults/of-containers", BEHAVIOUR]
         results, error = self.outcomes(kubeconfig, ids)
-        self.assertEqual(["inconclusive", "pass"], [results[each]["outcome"] for each in ids])
+        self.assertEqual(["pass", "pass"], [results[each]["outcome"] for each in ids])
         self.assertIn("admission on this cluster changes pods: spec.containers[c].imagePullPolicy", error)
-        self.assertIn("imagePullPolicy; this may be why the test failed: ", results[ids[0]]["message"])
 
     def test_policies_are_told_before_the_first_test_or_by_it(self):
         def judge(method, path, _headers, body):
@@ -367,7 +366,7 @@ class Stranger(Conform):
         self.assertIn("denied the request: want label team; if a policy requires labels, set them with "
                       "--namespace-labels", error)
         ids = [BEHAVIOUR, "pods/defaults/of-containers", "apps/replicaset/replaces-a-deleted-pod"]
-        results, _ = self.outcomes(kubeconfig, ids, "--namespace-labels=team=a")
+        results, _ = self.outcomes(kubeconfig, ids, "--namespace-labels=team=a", "--allow-no-pods")
         self.assertEqual(["pass", "not-applicable", "not-applicable"], [results[each]["outcome"] for each in ids])
         for each in ids[1:]:
             self.assertIn('violates PodSecurity "restricted:latest"', results[each]["message"])

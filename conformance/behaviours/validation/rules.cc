@@ -38,7 +38,11 @@ void FailWith(Context& t, const std::string& complaints) {
 bool WasChanged(Context& t, const Context::ApiResult& answer, std::string_view field) {
   if (!IsRemote(t) || !answer.ok() || t.creations().empty() || t.creations().back().made != *answer) return false;
   return std::ranges::any_of(ChangesByAdmission(t.creations().back().sent, *answer), [&](const std::string& path) {
-    return field.find(path.substr(path.rfind('.'))) != std::string_view::npos;
+    // Items that are added to a list, such as env or volumes, do not repair the others.
+    const std::string name = path.substr(path.rfind('.'));
+    const bool is_replaced = name == ".image" || name == ".imagePullPolicy" || name == ".resources" ||
+                             name == ".securityContext" || name == ".dnsConfig" || name == ".dnsPolicy";
+    return is_replaced && field.find(name) != std::string_view::npos;
   });
 }
 

@@ -1,0 +1,162 @@
+#!/usr/bin/python3
+"""The failures that `conform --kubeconfig` excuses by a cluster's configuration, and those that it does not."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+sys.dont_write_bytecode = True
+from harness.cluster import Admin, Cluster  # noqa: E402
+from harness.script import argument_parser  # noqa: E402
+from test_front import Front, creates, refusal  # noqa: E402
+
+PROGRAM = ""
+PLAIN = "api/object/create-answers-201"
+WITH_POD = "pods/status/of-a-running-pod"
+
+
+def changing_pods(change):
+    """A judge for Front that acts as a mutating webhook."""
+    def judge(method, path, _headers, body):
+        if not creates("pods", method, path):
+            return None
+        pod = json.loads(body)
+        change(pod.setdefault("spec", {}))
+        return json.dumps(pod).encode()
+    return judge
+
+
+class Excuses(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = Cluster(PROGRAM, "--nodes=1")
+        cls.addClassCleanup(cls.cluster.end)
+        cls.api = Admin(cls.cluster.kubeconfig)
+
+    def conform(self, judge, ids, *flags, code=0):
+        """The results by ID, and the verdict's line."""
+        front = Front(self.api, judge)
+        self.addCleanup(front.server_close)
+        self.addCleanup(front.shutdown)
+        with tempfile.TemporaryDirectory(prefix="excuses-") as directory:
+            with open(os.path.join(directory, "config"), "w", encoding="utf-8") as file:
+                json.dump({"current-context": "a", "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
+                           "clusters": [{"name": "a", "cluster": {"server": front.url}}],
+                           "users": [{"name": "a", "user": {"token": "t"}}]}, file)
+            run = subprocess.run([PROGRAM, "conform", "--kubeconfig=config", "--out=run", "--id", ",".join(ids), *flags],
+                                 cwd=directory, env={"PATH": os.environ["PATH"], "HOME": directory}, text=True,
+                                 stdin=subprocess.DEVNULL, capture_output=True, timeout=240, check=False)
+            self.assertEqual(code, run.returncode, run.stdout + run.stderr)
+            with open(os.path.join(directory, "run/results.json"), encoding="utf-8") as file:
+                report = json.load(file)
+        return {each["id"]: each for each in report["results"]}, report["verdict"]["line"]
+
+    def assert_outcome(self, result, outcome, words=""):
+        self.assertEqual(outcome, result["outcome"], result.get("message"))
+        self.assertIn(words, result.get("message", ""))
+
+    def furnishing(self, trigger, objects):
+        """A judge that adds `objects` to a namespace just before the first creation of the resource `trigger` in it."""
+        furnished = set()
+
+        def judge(method, path, _headers, _body):
+            namespace = re.search(r"/namespaces/(kubeproof-[^/]+)/", path)
+            if namespace and creates(trigger, method, path) and namespace.group(1) not in furnished:
+                furnished.add(namespace.group(1))
+                for resource, fields in objects.items():
+                    self.api.call(f"/api/v1/namespaces/{namespace.group(1)}/{resource}",
+                                  {"metadata": {"name": "company"}, **fields})
+        return judge
+
+    def test_unrelated_changes_by_admission_do_not_excuse_a_failure(self):
+        classes = "/apis/scheduling.k8s.io/v1/priorityclasses"
+        self.api.call(classes, {"metadata": {"name": "company"}, "value": 1000, "globalDefault": True})
+        self.addCleanup(self.api.call, classes + "/company", None, "DELETE")
+
+        def change(spec):
+            spec["containers"][0].setdefault("env", []).append({"name": "COMPANY", "value": "a"})
+            spec["containers"][0].setdefault("resources", {}).setdefault("limits", {})["ephemeral-storage"] = "1Gi"
+            spec["containers"].append({**spec["containers"][0], "name": "proxy"})
+            spec.setdefault("tolerations", []).append({"key": "team", "operator": "Exists"})
+            spec.setdefault("nodeSelector", {})["kubernetes.io/os"] = "linux"
+            spec.setdefault("volumes", []).append({"name": "certificates", "emptyDir": {}})
+            spec["enableServiceLinks"] = False  # the wrong default, which is the failure
+
+        results, _ = self.conform(changing_pods(change), [PLAIN, "pods/defaults/of-the-pod"], code=1)
+        self.assert_outcome(results["pods/defaults/of-the-pod"], "fail", "enableServiceLinks")
+
+    def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
+        limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
+        ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]
+        results, _ = self.conform(self.furnishing("pods", {"limitranges": limits}), ids)
+        self.assert_outcome(results[ids[0]], "not-applicable", "depends on: spec.containers[c].resources")
+        self.assert_outcome(results[ids[1]], "pass")
+        self.assert_outcome(results[ids[2]], "pass")
+
+    def test_objects_that_arrive_late_in_a_namespace_are_counted(self):
+        behaviour = "config/quota/follows-the-life-of-objects"
+        results, _ = self.conform(self.furnishing("configmaps", {"configmaps": {}, "secrets": {}}), [behaviour])
+        self.assert_outcome(results[behaviour], "pass")
+
+    def test_a_foreign_quota_is_a_policy(self):
+        quota = {"spec": {"hard": {"services.loadbalancers": "0"}}}
+        ids = ["validation/services/changes", "validation/services/load-balancers", "config/quota/refuses-what-does-not-fit"]
+        results, _ = self.conform(self.furnishing("services", {"resourcequotas": quota}), ids)
+        self.assert_outcome(results[ids[0]], "not-applicable", "exceeded quota: company")
+        self.assert_outcome(results[ids[1]], "pass")
+        self.assert_outcome(results[ids[2]], "pass")
+
+    def test_a_test_ends_when_the_pods_of_its_workload_are_rejected(self):
+        behaviour = "gc/workload/orphan-leaves-its-pods"
+        judge = self.furnishing("replicationcontrollers", {"resourcequotas": {"spec": {"hard": {"pods": "0"}}}})
+        results, _ = self.conform(judge, [PLAIN, behaviour])
+        self.assert_outcome(results[behaviour], "not-applicable", "rejects the test's pods: exceeded quota: company")
+        self.assertNotIn("within", results[behaviour]["message"])
+
+    def test_a_setting_is_accepted_or_named(self):
+        def change(spec):
+            for container in spec.get("containers", []):
+                container["imagePullPolicy"] = "Always"
+            tolerations = spec.setdefault("tolerations", [])
+            if all(each.get("key") != "node.kubernetes.io/not-ready" for each in tolerations):
+                tolerations.append({"key": "node.kubernetes.io/not-ready", "operator": "Exists", "effect": "NoExecute",
+                                    "tolerationSeconds": 30})
+
+        def judge(method, path, headers, body):
+            if creates("services", method, path) and json.loads(body)["spec"].get("externalIPs") == ["192.0.2.1"]:
+                return refusal('services "a" is forbidden: Use of external IPs is denied by admission control')
+            return changing_pods(change)(method, path, headers, body)
+
+        expected = {
+            "pods/defaults/of-containers": ("pass", ""),
+            "validation/pods/containers": ("pass", ""),
+            "validation/services/traffic-from-outside": ("pass", ""),
+            "validation/services/fields-without-effect": ("not-applicable", "DenyServiceExternalIPs"),
+            "pods/image/present-is-not-pulled": ("not-applicable", "AlwaysPullImages"),
+            "pods/admission/tolerates-lost-nodes-for-five-minutes":
+                ("not-applicable", "--default-not-ready-toleration-seconds=30")}
+        results, _ = self.conform(judge, list(expected))
+        for behaviour, (outcome, words) in expected.items():
+            self.assert_outcome(results[behaviour], outcome, words)
+
+    def test_a_run_without_pods_needs_consent(self):
+        for message in ('admission webhook "limits.example" denied the request: no limits',
+                        'pods is forbidden: User "ci" cannot create resource "pods" in API group ""'):
+            def judge(method, path, _headers, _body, message=message):
+                return refusal(message) if creates("pods", method, path) else None
+
+            _, line = self.conform(judge, [PLAIN, WITH_POD], code=4)
+            self.assertRegex(line, r"^NO VERDICT: 1 with pods did not run, because .*add --allow-no-pods")
+        _, line = self.conform(judge, [PLAIN, WITH_POD], "--allow-no-pods")
+        self.assertRegex(line, r"^PASS: 1 behaviour passed; 1 with pods did not run, because .*cannot create")
+        self.conform(judge, [PLAIN, WITH_POD], "--allow-no-pods", "--image=kubeproof/testpod", code=4)
+
+
+if __name__ == "__main__":
+    options, rest = argument_parser().parse_known_args()
+    PROGRAM = os.path.realpath(options.kubeproof)
+    unittest.main(argv=[sys.argv[0], *rest])
