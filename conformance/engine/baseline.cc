@@ -98,9 +98,9 @@ void LimitIfAny(reports::Claim& claim, size_t count, const std::string& predicat
 
 }  // namespace
 
-Result<Baseline> Baseline::Of(const RunRecord& earlier, const RunRecord& run) {
+Result<RunBaseline> RunBaseline::Of(const RunRecord& earlier, const RunRecord& run) {
   if (Status usable = CheckUsable(earlier, run); !usable.ok()) return usable;
-  Baseline baseline;
+  RunBaseline baseline;
   baseline.tool_ = earlier.tool;
   baseline.server_ = earlier.server;
   baseline.started_ = earlier.started;
@@ -124,7 +124,7 @@ Result<Baseline> Baseline::Of(const RunRecord& earlier, const RunRecord& run) {
   return baseline;
 }
 
-void Baseline::Add(const TestResult& result) {
+void RunBaseline::Add(const TestResult& result) {
   ids_.insert(result.id);
   Test& test = tests_[KeyOf(result)];
   test.should_run = test.should_run || IsJudged(result) || result.change == reports::kLost;
@@ -133,19 +133,19 @@ void Baseline::Add(const TestResult& result) {
   test.failure = FirstLineOf(OwnMessage(result));
 }
 
-std::string Baseline::Introduction() const {
+std::string RunBaseline::Introduction() const {
   if (tests_.empty()) return "baseline: there is none yet, so every failure counts";
   return reports::Printable("baseline: " + FormatRfc3339(started_) + ", " + tool_ +
                             (server_.empty() ? "" : ", " + server_));
 }
 
-const Baseline::Test* Baseline::FindFailed(const TestResult& result) const {
+const RunBaseline::Test* RunBaseline::FindFailed(const TestResult& result) const {
   const auto found = tests_.find(KeyOf(result));
   return found == tests_.end() || found->second.causes.empty() ? nullptr : &found->second;
 }
 
 // A behaviour that is left out as a whole has one result without a test's name, which stands for all of its tests.
-bool Baseline::ShouldRun(const TestResult& result) const {
+bool RunBaseline::ShouldRun(const TestResult& result) const {
   if (const auto same = tests_.find(KeyOf(result)); same != tests_.end() && !result.test.empty()) {
     return same->second.should_run;
   }
@@ -157,14 +157,14 @@ bool Baseline::ShouldRun(const TestResult& result) const {
   return false;
 }
 
-bool Baseline::Tolerates(const TestResult& result) const {
+bool RunBaseline::Tolerates(const TestResult& result) const {
   const Test* test = result.outcome == Outcome::kFail ? FindFailed(result) : nullptr;
   // The expiry of an expected failure would otherwise mean nothing.
   if (test == nullptr || result.message.starts_with(conformance::kNoLongerTolerated)) return false;
   return !compares_causes_ || test->causes.contains(CauseOf(result, result.message));
 }
 
-void Baseline::MarkFailure(TestResult& result) const {
+void RunBaseline::MarkFailure(TestResult& result) const {
   if (Tolerates(result)) {
     result.change = reports::kSameFailure;
     result.outcome = Outcome::kExpectedFailure;
@@ -176,7 +176,7 @@ void Baseline::MarkFailure(TestResult& result) const {
   if (test != nullptr) result.message += "\nin the baseline, it failed with: " + test->failure;
 }
 
-void Baseline::Mark(RunRecord& run) const {
+void RunBaseline::Mark(RunRecord& run) const {
   // An outage fails the run and explains the rest.
   if (tests_.empty() || std::ranges::any_of(run.results, reports::IsOutage)) return;
   std::set<Key> judged;
@@ -206,7 +206,7 @@ void Baseline::Mark(RunRecord& run) const {
   }
 }
 
-void Baseline::AddToClaim(RunRecord& run) const {
+void RunBaseline::AddToClaim(RunRecord& run) const {
   if (tests_.empty()) {
     run.claim.Limit("there is no baseline yet");
     return;
@@ -234,7 +234,7 @@ void Baseline::AddToClaim(RunRecord& run) const {
 }
 
 // The parts of either run that the comparison leaves out.
-void Baseline::AddCoverage(RunRecord& run) const {
+void RunBaseline::AddCoverage(RunRecord& run) const {
   std::set<std::string_view> selected;
   std::set<std::string_view> retired;
   std::set<std::string_view> unknown;

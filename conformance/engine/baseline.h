@@ -13,14 +13,14 @@
 
 namespace kp::cli {
 
-class Baseline {
+class RunBaseline {
  public:
   // The baseline of a job's first run. It tolerates nothing, and the verdict says that there is none.
-  Baseline() = default;
+  RunBaseline() = default;
 
   // `run` has the tool, backends, mutant and behaviours of the run that is about to start. The error says why a
   // comparison with `earlier` would mean nothing.
-  static Result<Baseline> Of(const reports::RunRecord& earlier, const reports::RunRecord& run);
+  static Result<RunBaseline> Of(const reports::RunRecord& earlier, const reports::RunRecord& run);
 
   // A line for the start of the run.
   std::string Introduction() const;

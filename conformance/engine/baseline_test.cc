@@ -38,7 +38,7 @@ RunRecord RunWith(std::vector<TestResult> results) {
 
 // The earlier run goes through its file, as in a job.
 RunRecord Compared(const RunRecord& earlier, RunRecord run) {
-  const Result<Baseline> baseline = Baseline::Of(*reports::ParseJson(reports::RenderJson(earlier)), run);
+  const Result<RunBaseline> baseline = RunBaseline::Of(*reports::ParseJson(reports::RenderJson(earlier)), run);
   CHECK(baseline.ok()) << baseline.status().message();
   baseline->Mark(run);
   run.claim = reports::ConformanceClaim(run);
@@ -50,7 +50,7 @@ std::string LineAfter(const TestResult& earlier, const TestResult& now) {
   return reports::VerdictOf(Compared(RunWith({earlier}), RunWith({now}))).Line();
 }
 
-TEST(Baseline, JudgesEachChangeOfATest) {
+TEST(RunBaseline, JudgesEachChangeOfATest) {
   const TestResult passes = Ended(Outcome::kPass);
   const TestResult fails = Ended(Outcome::kFail, "expected 403, got 401 in kubeproof-7x2kfq-kp-a\nlog: a");
   const auto left_out = [](const char* why) { return Ended(Outcome::kNotApplicable, why); };
@@ -85,7 +85,7 @@ TEST(Baseline, JudgesEachChangeOfATest) {
   }
 }
 
-TEST(Baseline, PassesOnWhatItToleratedAndWhatHadStoppedRunning) {
+TEST(RunBaseline, PassesOnWhatItToleratedAndWhatHadStoppedRunning) {
   const RunRecord failing = RunWith({Ended(Outcome::kFail, "no owner")});
   const RunRecord tolerant = Compared(failing, failing);
   EXPECT_EQ(Compared(tolerant, failing).results, tolerant.results);
@@ -94,13 +94,13 @@ TEST(Baseline, PassesOnWhatItToleratedAndWhatHadStoppedRunning) {
   EXPECT_TRUE(reports::VerdictOf(Compared(Compared(failing, without), without)).failed());
 }
 
-TEST(Baseline, NoticesThatAllTestsOfABehaviourAreLeftOut) {
+TEST(RunBaseline, NoticesThatAllTestsOfABehaviourAreLeftOut) {
   TestResult variant = Ended(Outcome::kPass);
   variant.test = "late";
   EXPECT_THAT(LineAfter(variant, Ended(Outcome::kNotApplicable, "needs nodes")), HasSubstr("no longer runs"));
 }
 
-TEST(Baseline, NamesAFailureBesideALostTest) {
+TEST(RunBaseline, NamesAFailureBesideALostTest) {
   const RunRecord run =
       Compared(RunWith({Ended(Outcome::kPass)}),
                RunWith({Ended(Outcome::kNotApplicable, "needs nodes"), Ended(Outcome::kFail, "new", "a/b/c")}));
@@ -108,14 +108,14 @@ TEST(Baseline, NamesAFailureBesideALostTest) {
   EXPECT_THAT(reports::RenderJunit(run), HasSubstr("failures=\"2\""));
 }
 
-TEST(Baseline, ToleratesNothingDuringAnOutage) {
+TEST(RunBaseline, ToleratesNothingDuringAnOutage) {
   const TestResult fails = Ended(Outcome::kFail, "within 30s expected: a pod");
   const RunRecord run =
       Compared(RunWith({fails}), RunWith({fails, Ended(Outcome::kFail, "down", "cluster/health/dns")}));
   EXPECT_EQ(reports::CountOutcomes(run)[Outcome::kFail], 2);
 }
 
-TEST(Baseline, SaysThatItIsOfAnotherServerOrRelease) {
+TEST(RunBaseline, SaysThatItIsOfAnotherServerOrRelease) {
   RunRecord earlier = RunWith({Ended(Outcome::kFail, "in other words")});
   earlier.tool = "kubeproof 0.1.0";
   earlier.server = "v1.33.1 at b:6443";
@@ -124,12 +124,12 @@ TEST(Baseline, SaysThatItIsOfAnotherServerOrRelease) {
                                                              HasSubstr("another server, b:6443")));
 }
 
-TEST(Baseline, IsRefusedIfAComparisonWouldMeanNothing) {
+TEST(RunBaseline, IsRefusedIfAComparisonWouldMeanNothing) {
   const RunRecord run = RunWith({Ended(Outcome::kPass), Ended(Outcome::kPass, "", "a/b/c")});
   const auto refusal = [&](const auto& change) {
     RunRecord earlier = run;
     change(earlier);
-    return Baseline::Of(earlier, run).status().message();
+    return RunBaseline::Of(earlier, run).status().message();
   };
   EXPECT_THAT(refusal([](RunRecord& r) { r.aborted = "interrupted"; }), HasSubstr("ended early"));
   EXPECT_THAT(refusal([](RunRecord& r) { r.results.clear(); }), HasSubstr("no test passed"));

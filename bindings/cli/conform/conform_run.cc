@@ -65,7 +65,7 @@ class ConformRun {
     DescribeRun(entries);
     ExpectedFailures lists;
     if (Status read = lists.Read(options_); !read.ok()) return Complain(kUsage, read.message());
-    Result<std::optional<Baseline>> baseline = ReadBaseline(options_, run_);
+    Result<std::optional<RunBaseline>> baseline = ReadBaseline(options_, run_);
     if (!baseline.ok()) return Complain(kUsage, baseline.status().message());
     baseline_ = std::move(*baseline);
     if (Status opened = report_.Open(options_.out, run_.started); !opened.ok()) {
@@ -463,7 +463,7 @@ class ConformRun {
   Time started_;
   RunRecord run_;                        // the results of finished tests, in the order of their ends
   std::map<size_t, size_t> repeatable_;  // the position of a job's result, if its first attempt did not pass
-  std::optional<Baseline> baseline_;
+  std::optional<RunBaseline> baseline_;
   RunReport report_;
   runtime::Timer checkpoint_timer_{env_};
   Duration checkpoint_period_{};

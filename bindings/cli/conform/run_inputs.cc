@@ -59,8 +59,8 @@ std::vector<conformance::KnownDeviation> ExpectedFailures::For(
   return expected;
 }
 
-Result<std::optional<Baseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run) {
-  if (options.baseline.empty()) return std::optional<Baseline>();
+Result<std::optional<RunBaseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run) {
+  if (options.baseline.empty()) return std::optional<RunBaseline>();
   if (WouldReplaceBaseline(options)) {
     return BadBaseline(options, "--out would replace it, so that repeating a failed job would make it pass");
   }
@@ -69,11 +69,11 @@ Result<std::optional<Baseline>> ReadBaseline(const ConformOptions& options, cons
     return BadBaseline(options, "it does not exist; for the first run of a job, create an empty directory");
   }
   if (fs::is_directory(options.baseline, error) && fs::is_empty(options.baseline, error)) {
-    return std::optional(Baseline());
+    return std::optional(RunBaseline());
   }
   const Result<reports::RunRecord> earlier = ReadRun(options.baseline);
   if (!earlier.ok()) return BadBaseline(options, earlier.status().message());
-  Result<Baseline> baseline = Baseline::Of(*earlier, run);
+  Result<RunBaseline> baseline = RunBaseline::Of(*earlier, run);
   if (!baseline.ok()) return BadBaseline(options, baseline.status().message());
   return std::optional(std::move(*baseline));
 }

@@ -28,6 +28,6 @@ class ExpectedFailures {
 };
 
 // Nothing without --baseline. `run` describes the run that is about to start.
-Result<std::optional<Baseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run);
+Result<std::optional<RunBaseline>> ReadBaseline(const ConformOptions& options, const reports::RunRecord& run);
 
 }  // namespace kp::cli
