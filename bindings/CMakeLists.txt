@@ -47,6 +47,7 @@ kp_script_test(experiments/combined cli/experiments/combined_report_test.py ARGU
 kp_script_test(help cli/help/help_test.py)
 kp_script_test(conform/basis cli/conform/basis_test.py)
 kp_script_test(conform/quick cli/conform/quick_test.py TIMEOUT 600)
+kp_script_test(conform/pod-policies cli/conform/pod_policies_test.py TIMEOUT 600 COST 60)
 kp_script_test(conform/remote cli/conform/remote_test.py TIMEOUT 600 COST 130)
 kp_script_test(conform/excuses cli/conform/excuses_test.py TIMEOUT 600 COST 40)
 kp_script_test(conform/job cli/conform/job_test.py TIMEOUT 600 COST 60)
