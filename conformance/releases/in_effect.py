@@ -19,7 +19,8 @@ LABELS = {policies.TEAM_LABEL: "platform"}
 
 def pod(**container: object) -> Object:
     """One that every setup admits and no node takes. Nothing is added to its namespace, such as default limits."""
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "observed", "namespace": "default", "labels": LABELS},
+    return {"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": "observed", "namespace": "default", "labels": LABELS},
             "spec": {"nodeSelector": {"example.com/absent": "yes"},
                      "containers": [{**company.SIDECAR, "name": "main", **container}]}}
 
@@ -54,8 +55,8 @@ def observe_admission(lab: Lab) -> Object:
 
 def status_of(lab: Lab, url: str, *options: str) -> str:
     """Of a request without credentials."""
-    command = lab.client("curl", "--silent", "--insecure", "--noproxy", "*", "--max-time", "10", "--output", "/dev/null",
-                         "--write-out", "%{http_code}", *options, url)
+    command = lab.client("curl", "--silent", "--insecure", "--noproxy", "*", "--max-time", "10",
+                         "--output", "/dev/null", "--write-out", "%{http_code}", *options, url)
     return subprocess.run(command, check=False, capture_output=True, text=True).stdout
 
 

@@ -81,7 +81,8 @@ class Cover:
 
     def of_add_on(self, add_on: str) -> str:
         """These run only with --require-add-ons, and have no recorded durations."""
-        names = [name for name in sorted(self.usual) if needs_of(self.entries[name]) & ADD_ONS == {add_on}]
+        names: list[str] = [name for name in sorted(self.usual)
+                            if needs_of(self.entries[name]) & ADD_ONS == {add_on}]
         return max(names, key=lambda name: (self.entries[name]["level"] == "must", len(self.mutants[name])))
 
     def derive(self) -> list[str]:
@@ -91,7 +92,8 @@ class Cover:
             mutants = self.detected(chosen)
             weight = self.weight(mutants)
             gains = {name: (self.weight(mutants | self.mutants[name]) - weight) / self.costs_s[name]
-                     for name in sorted(self.candidates) if self.costs_s[name] <= left_s and self.mutants[name] - mutants}
+                     for name in sorted(self.candidates)
+                     if self.costs_s[name] <= left_s and self.mutants[name] - mutants}
             if not gains:
                 return sorted(chosen | {self.of_add_on(add_on) for add_on in ADD_ONS})
             chosen.add(max(gains, key=lambda name: gains[name]))

@@ -61,8 +61,9 @@ class Verdict(unittest.TestCase):
         self.addCleanup(front.shutdown)
         with tempfile.TemporaryDirectory(prefix="quick-") as directory:
             with open(f"{directory}/config", "w") as file:
-                file.write("current-context: a\ncontexts: [{name: a, context: {cluster: a, user: a}}]\nusers: [{name: a, "
-                           f"user: {{token: t}}}}]\nclusters: [{{name: a, cluster: {{server: '{front.url}'}}}}]\n")
+                file.write("current-context: a\ncontexts: [{name: a, context: {cluster: a, user: a}}]\n"
+                           "users: [{name: a, user: {token: t}}]\n"
+                           f"clusters: [{{name: a, cluster: {{server: '{front.url}'}}}}]\n")
             found, output = conform("--kubeconfig=config", ONE, *flags, directory=directory)
         self.assertEqual(code, found, output)
         return output.splitlines()[-1]
@@ -71,7 +72,8 @@ class Verdict(unittest.TestCase):
         self.assertRegex(self.last_line(0, "nothing"), "^PASS: .*2 nodes passed the health check; this was a quick run")
 
     def test_a_refused_probe_prevents_a_pass(self):
-        self.assertRegex(self.last_line(4, "statefulsets"), "left out the StatefulSet controller: .*company.example.com")
+        self.assertRegex(self.last_line(4, "statefulsets"),
+                         "left out the StatefulSet controller: .*company.example.com")
 
     def test_a_run_without_pods_passes_only_with_consent(self):
         self.assertRegex(self.last_line(4, "pods"), "left out the scheduler, node-")
