@@ -40,7 +40,7 @@ def is_alive(pid):
 
 
 class Job(unittest.TestCase):
-    """The cluster is behind a front. `self.rules` maps a kind to the responses that its next creations get."""
+    """`self.rules` maps a kind to the responses that its next creations get. A front applies these rules."""
 
     @classmethod
     def setUpClass(cls):
@@ -57,8 +57,8 @@ class Job(unittest.TestCase):
         front = Front(self.api, self.judge)
         for step in (front.server_close, front.shutdown, self.released.set):
             self.addCleanup(step)
-        self.url = front.url
-        (self.directory / "config").write_text(kubeconfig_of(front.url))
+        (self.directory / "front").write_text(kubeconfig_of(front.url))
+        (self.directory / "config").write_text(self.api.text)
 
     def judge(self, method, path, _headers, _body):
         for kind, responses in self.rules.items():
@@ -73,11 +73,12 @@ class Job(unittest.TestCase):
 
     def start(self, *flags, ids=(STEADY, SECRETS)):
         selection = ["--id", ",".join(ids)] if ids else []
-        process = subprocess.Popen([PROGRAM, "conform", "--kubeconfig=config", *selection, *flags], cwd=self.directory,
+        kubeconfig = "--kubeconfig=" + ("front" if any(self.rules.values()) else "config")
+        process = subprocess.Popen([PROGRAM, "conform", kubeconfig, *selection, *flags], cwd=self.directory,
                                    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                    text=True, preexec_fn=die_with_parent)
-        self.addCleanup(process.communicate)
-        self.addCleanup(process.kill)
+        for step in (process.stdout.close, process.wait, process.kill):
+            self.addCleanup(step)
         return process
 
     def conform(self, code, out, *flags, **options):
@@ -207,7 +208,7 @@ class Job(unittest.TestCase):
         plugin.write_text(f"#!/bin/sh\necho $$ > {shlex.quote(str(self.directory / 'pid'))}\nexec sleep 600\n")
         plugin.chmod(0o755)
         user = f"exec: {{apiVersion: client.authentication.k8s.io/v1, command: {plugin}, interactiveMode: Never}}"
-        (self.directory / "config").write_text(kubeconfig_of(self.url, user))
+        (self.directory / "config").write_text(kubeconfig_of(self.api.server, user))
         output = self.conform(4, "out", "--timeout=3s")
         self.assertIn(f"stopped waiting for the credential plugin {plugin}", output)
         self.assertRegex(output, "\nNO VERDICT: the run ended early: timed out after 3s.*\n$")
