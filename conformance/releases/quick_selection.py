@@ -22,8 +22,8 @@ HERE = Path(__file__).resolve().parent
 SELECTION = HERE / "quick.txt"
 DURATIONS = HERE / "durations.txt"
 ADD_ONS = {"default-storage-class", "ingress", "load-balancer", "metrics-api", "network-policies"}
-# Fourteen tests run at once, so this sum of their costs takes about half a minute.
-BUDGET_S = 400.0
+# Of the sum of the costs. Up to fourteen tests run at once, between the health check and the clean-up.
+BUDGET_S = 300.0
 # A run keeps at most 25 namespaces, and each takes about this long to terminate.
 NAMESPACE_S = 5.0
 LONGEST_TEST_S = 20.0
