@@ -46,7 +46,8 @@ struct Thing {
 // A user need not have the right to read every group. Aggregated APIs and conversion webhooks are often down on
 // healthy clusters, so only the failures of Kubernetes' own groups count.
 bool MayHideLeftovers(std::string_view group, const api::ApiStatus& status) {
-  if (status.ok() || status.IsForbidden() || status.IsNotFound()) return false;
+  // The metrics APIs are built into the bundled cluster, but aggregated everywhere else.
+  if (status.ok() || status.IsForbidden() || status.IsNotFound() || group.ends_with("metrics.k8s.io")) return false;
   return std::ranges::any_of(api::BuiltinRegistry().group_versions(),
                              [&](const api::GroupVersion& builtin) { return builtin.group == group; });
 }

@@ -53,6 +53,7 @@ class Job(unittest.TestCase):
         self.addCleanup(directory.cleanup)
         self.directory = Path(directory.name)
         self.rules = {}
+        self.unavailable = ()  # prefixes of paths
         self.released = threading.Event()
         front = Front(self.api, self.judge)
         for step in (front.server_close, front.shutdown, self.released.set):
@@ -61,6 +62,8 @@ class Job(unittest.TestCase):
         (self.directory / "config").write_text(self.api.text)
 
     def judge(self, method, path, _headers, _body):
+        if path.startswith(self.unavailable):
+            return refusal("the server is currently unable to handle the request", 503)
         for kind, responses in self.rules.items():
             if responses and creates(kind, method, path) and "dryRun" not in path and "-kp-" in path:
                 response = responses.pop(0)
@@ -73,7 +76,7 @@ class Job(unittest.TestCase):
 
     def start(self, *flags, ids=(STEADY, SECRETS)):
         selection = ["--id", ",".join(ids)] if ids else []
-        kubeconfig = "--kubeconfig=" + ("front" if any(self.rules.values()) else "config")
+        kubeconfig = "--kubeconfig=" + ("front" if any(self.rules.values()) or self.unavailable else "config")
         process = subprocess.Popen([PROGRAM, "conform", kubeconfig, *selection, *flags], cwd=self.directory,
                                    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                    text=True, preexec_fn=die_with_parent)
@@ -202,6 +205,14 @@ class Job(unittest.TestCase):
         self.check_files("out", 0)
         self.api.call(held[0] + "/held", {"metadata": {"name": "held"}}, "PUT")
         self.assertRegex(process.stdout.read(), "\nPASS: 2 behaviours passed\n$")
+
+    def test_the_clean_up_goes_on_without_the_metrics_api(self):
+        role = "/apis/rbac.authorization.k8s.io/v1/clusterroles"
+        self.api.call(role, {"metadata": {"name": "kubeproof-7x2kfq-role"}})
+        self.unavailable = "/apis/metrics.k8s.io/"
+        process = self.start("--clean-up=kubeproof-7x2kfq", ids=())
+        self.assertIn("nothing created by tests is left", process.communicate(timeout=240)[0])
+        self.assertNotIn("kubeproof-7x2kfq-role", [item["metadata"]["name"] for item in self.api.call(role)["items"]])
 
     def test_the_timeout_covers_a_credential_plugin(self):
         plugin = self.directory / "login"
