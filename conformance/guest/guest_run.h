@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -54,6 +55,8 @@ class GuestRun {
   void Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection);
   // Further tests of the same selection, such as those of the next seed.
   void Add(const std::map<size_t, const Entry*>& tests);
+  // A known deviation explains a timeout of this behaviour, which then neither stops the run nor is repeated.
+  void ExpectFailure(const std::string& id) { expected_.insert(id); }
   // Lets the measurements progress; call it several times a second. Returns whether tests are still waiting.
   bool Poll();
   // The test that may start now.
@@ -96,6 +99,7 @@ class GuestRun {
   std::deque<size_t> waiting_;
   std::map<size_t, Time> running_;          // since when
   std::map<size_t, std::string> repeated_;  // why the first attempt had no verdict
+  std::set<std::string> expected_;
   std::vector<std::string> spares_;
   std::string next_spare_;
   bool next_shares_ = false;

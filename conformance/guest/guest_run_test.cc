@@ -148,6 +148,12 @@ TEST_F(GuestRunTest, ATimeoutUnderLoadIsRepeatedOnceAndThenInconclusive) {
   EXPECT_EQ(attempts_, 2);
 }
 
+TEST_F(GuestRunTest, AnExpectedTimeoutIsNotRepeatedUnderLoad) {
+  guest_.ExpectFailure(api_.id);
+  EXPECT_EQ(RunTests(api_, 1, TimesOutUnderLoad).back().outcome, Outcome::kFail);
+  EXPECT_EQ(attempts_, 1);
+}
+
 TEST_F(GuestRunTest, ASlowNamespaceExcusesATestOfNamespaces) {
   const TestResult result = RunTests({.id = "namespaces/a/b"}, 1, TimesOutAfterSlowNamespace).back();
   EXPECT_EQ(result.outcome, Outcome::kInconclusive);

@@ -191,7 +191,8 @@ class ConformRun {
   void SetLastWords(const RunRecord& run) {
     const reports::Verdict verdict = reports::VerdictOf(run);
     watchdog_.SetLastWords(
-        {verdict.exit_code(), MayLeaveObjects() ? "objects of the run may be left; remove them with --clean-up\n" : "",
+        {verdict.exit_code(),
+         MayLeaveObjects() ? "objects of the run may be left; the --clean-up command above removes them\n" : "",
          "report: " + reports::Printable(report_.directory()) + "/report.html\n" + verdict.Line() + "\n"});
   }
 
@@ -370,6 +371,11 @@ class ConformRun {
 
   void RunJobsAsGuest(BackendHost& host, const std::vector<const Entry*>& entries) {
     conformance::GuestRun& guest = *host.Guest();
+    for (const conformance::KnownDeviation& known : expected_) {
+      reports::TestResult failure{.id = known.id, .outcome = Outcome::kFail};
+      conformance::ApplyDeviations(expected_, run_.started, failure);
+      if (failure.outcome == Outcome::kExpectedFailure) guest.ExpectFailure(known.id);
+    }
     guest.Begin(TestsOf(host, 0), entries);
     std::optional<fixtures::Waiting> waiting;
     const auto poll = [&] {
