@@ -278,11 +278,18 @@ class Findings(Survey):
 
     def test_busybox_replaces_the_bundled_image_only_if_no_image_was_named(self):
         def judge(method, path, _headers, body):
-            return body.replace(b"kubeproof/testpod", b"kubeproof/missing") if creates("pods", method, path) else None
+            if not creates("pods", method, path):
+                return None
+            # Simulated nodes cannot pull an image named "missing", and run the test image's commands without a shell.
+            pod = json.loads(body.replace(b"kubeproof/testpod", b"kubeproof/missing"))
+            for container in pod["spec"]["containers"]:
+                container.pop("command", None)
+            return json.dumps(pod).encode()
 
         kubeconfig = self.behind(judge)
         results, printed = self.check(kubeconfig, "--id", WITH_POD)
         self.assertRegex(printed, r"the tests use busybox, because the nodes cannot pull kubeproof/testpod:latest: Err")
+        self.assertRegex(printed, "PASS: .*pods ran busybox")
         self.assertIn("--image busybox", json.dumps(results[WITH_POD]))
         _, printed = self.check(kubeconfig, "--id", WITH_POD, "--image=kubeproof/testpod:latest", code=4)
         self.assertNotIn("busybox", printed)
