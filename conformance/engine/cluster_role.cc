@@ -95,7 +95,12 @@ std::string PowerOf(const Permission& permission) {
   const std::string& verb = permission.verb;
   if (verb == "escalate" || verb == "bind" || verb == "impersonate" || verb == "approve") return verb;
   if (permission.resource == "nodes/proxy") return permission.resource;
-  return permission.group == "*" && permission.resource == "*" ? "verbs on all resources" : "";
+  return permission.group == "*" && permission.resource == "*" ? "access to all resources" : "";
+}
+
+// The IDs are in order, so the first and the last one differ most.
+std::string CommonBeginning(const Words& ids) {
+  return {ids.begin()->begin(), std::ranges::mismatch(*ids.begin(), *ids.rbegin()).in1};
 }
 
 std::string Warnings(const std::map<std::string, Demands>& demands) {
@@ -113,7 +118,7 @@ std::string Warnings(const std::map<std::string, Demands>& demands) {
   text += "#\n# THIS ROLE EQUALS cluster-admin, because these permissions let its holder obtain all others:\n";
   for (const auto& [power, topics] : users) {
     std::vector<std::string> patterns;
-    for (const auto& [topic, ids] : topics) patterns.push_back(ids.size() == 1 ? *ids.begin() : topic);
+    for (const auto& [topic, ids] : topics) patterns.push_back(CommonBeginning(ids));
     text += "#   " + power + ", unless you add --skip " + Join(patterns, ",") + "\n";
   }
   return text;

@@ -37,6 +37,7 @@ std::string PathPattern(const std::string& path, std::string_view mark) {
 }  // namespace
 
 std::string Permission::ToString() const {
+  if (group == "*" && resource == "*") return verb + " all resources";
   const size_t slash = IsPath() ? std::string::npos : resource.find('/');
   const std::string subresource = slash == std::string::npos ? "" : resource.substr(slash);
   return verb + " " + resource.substr(0, slash) + (group.empty() ? "" : "." + group) + subresource +

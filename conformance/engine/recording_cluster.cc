@@ -117,6 +117,12 @@ void RecordingCluster::Record(std::string_view method, std::string_view target, 
   if (is_whole && !object["metadata"]["finalizers"].empty()) {
     for (const char* verb : {"list", "patch"}) grant(verb);
   }
+  // The author of an admission policy must be able to read its parameters. The API server does not know a new custom
+  // kind yet, and then asks about all resources. Source: authz.go in pkg/registry/admissionregistration of Kubernetes.
+  if (object["spec"]["paramKind"]["apiVersion"].AsString().find(options_.mark) != std::string_view::npos) {
+    Need({"get", "*", "*"});
+    demands_.granted.insert({"list", "*", "*"});
+  }
   if (has_ended_) return;
   if (!request.api.empty()) demands_.apis.insert(request.api);
   const Value& level = object["metadata"]["labels"]["pod-security.kubernetes.io/enforce"];

@@ -126,6 +126,13 @@ std::optional<TestEnd> EndOfGuest(const api::ApiStatus& refusal, bool is_other) 
   if (refusal.code() == 401) {
     return TestEnd{Kind::kInconclusive, "the credentials in the kubeconfig are no longer accepted: " + message};
   }
+  // These come with status 422. Source: authz.go in pkg/registry/admissionregistration of Kubernetes.
+  for (std::string_view words :
+       {"permission on all objects of the referenced paramKind", "permission on the object referenced by paramRef"}) {
+    if (message.find(words) == std::string::npos) continue;
+    return TestEnd{Kind::kInapplicable,
+                   std::string(kUserLacks) + " may not read the parameters of an admission policy"};
+  }
   if (refusal.code() != 403) return std::nullopt;
   for (std::string_view lack : {" cannot ", " is attempting to grant "}) {
     const size_t at = message.find(lack);

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """The survey with which `conform --kubeconfig` begins, and `conform --print-rbac`.
 
-Arguments after `--up` are flags of `kubeproof up`, such as `--kubernetes 1.34.3`."""
+Arguments after `--up` are flags of `kubeproof up`, such as `--kubernetes 1.34.3`. The case WholeRole runs most of the
+catalogue twice, and is not part of `./kubeproof test`."""
 
 import json
 import os
@@ -104,7 +105,8 @@ class Survey(unittest.TestCase):
         reviews = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
         self.assertTrue(wait_until(lambda: self.api.call(reviews, review)["status"]["allowed"], 30))
         config = yaml.safe_load(self.api.text)
-        config["users"][0]["user"] = {"token": self.api.call(f"{accounts}/{name}/token", {"spec": {}})["status"]["token"]}
+        token = self.api.call(f"{accounts}/{name}/token", {"spec": {}})["status"]["token"]
+        config["users"][0]["user"] = {"token": token}
         return self.file(name, json.dumps(config))
 
     def enforce(self, resource, expression, message, sample):
@@ -151,13 +153,15 @@ class Findings(Survey):
         self.create(services, {"metadata": {"name": "v1.down.example.com"}, "spec": {
             "group": "down.example.com", "version": "v1", "groupPriorityMinimum": 100, "versionPriority": 100,
             "insecureSkipTLSVerify": True, "service": {"namespace": "default", "name": "absent"}}})
-        self.assertTrue(wait_until(lambda: self.api.call(services + "/v1.down.example.com")["status"].get("conditions"), 30))
+        path = services + "/v1.down.example.com"
+        self.assertTrue(wait_until(lambda: self.api.call(path)["status"].get("conditions"), 30))
         written = []
         kubeconfig = self.behind(lambda method, path, *_: None if method == "GET" else written.append(path))
         results, _ = self.check(kubeconfig, "--id", f"{PLAIN},{WITH_POD}", code=1)
         self.assertEqual({"cluster/health/aggregated-api": "fail", PLAIN: "skipped", WITH_POD: "skipped"},
                          {key: each["outcome"] for key, each in results.items()})
-        self.assertIn("APIService v1.down.example.com (ServiceNotFound", results["cluster/health/aggregated-api"]["message"])
+        self.assertIn("APIService v1.down.example.com (ServiceNotFound",
+                      results["cluster/health/aggregated-api"]["message"])
         self.assertEqual([], [path for path in written if not path.endswith("reviews")])
 
     def test_a_policy_for_pods_is_named_with_the_flag_that_satisfies_it(self):
@@ -167,7 +171,8 @@ class Findings(Survey):
         selection = ("--id", f"{PLAIN},{WITH_POD},{WITH_WORKLOAD}")
         _, printed = self.check(self.cluster.kubeconfig, *selection, "--allow-no-pods")
         self.assertLeftOutFirst(2, printed)
-        self.assertRegex(printed, r"2  test pods cannot be created: .*pods need a team\n +to include them, .*--pod-patch FILE")
+        self.assertRegex(printed, r"2  test pods cannot be created: .*pods need a team\n"
+                                  r" +to include them, .*--pod-patch FILE")
         self.assertNotRegex(printed, "image push|--etcd")
         _, error = self.conform("--kubeconfig", self.cluster.kubeconfig, *selection, "--dry-run")
         self.assertRegex(error, r"in the namespace default, .*pods need a team\n.*--pod-patch FILE")
@@ -202,7 +207,8 @@ class Findings(Survey):
         _, printed = self.check(self.cluster.kubeconfig, *selection)
         self.assertLeftOutFirst(1, printed)
         self.assertIn("Pod Security: test namespaces start at the level restricted\n", printed)
-        self.assertRegex(printed, r"1  needs the Pod Security level privileged, .*no privileges\n +to include them, allow")
+        self.assertRegex(printed, r"1  needs the Pod Security level privileged, .*no privileges\n"
+                                  r" +to include them, allow")
 
     def test_a_user_that_is_exempt_from_pod_security_does_not_test_it(self):
         def judge(method, path, _headers, body):
@@ -319,6 +325,13 @@ class Role(Survey):
         self.assertTrue(wait_until(lambda: any("/statefulsets/" in event["requestURI"] and event["verb"] == "delete"
                                                for event in self.denied_requests("smallest")[0]), 30))
         self.assertEqual(set(), self.denied_requests("smallest")[1])
+
+    def test_parameters_of_a_new_custom_kind_need_access_to_all_resources(self):
+        """Only a stock API server checks this."""
+        results, _ = self.assertSameVerdicts("parameters", "--focus=api/policy/*parameter")
+        self.assertEqual({"pass"}, {each["outcome"] for each in results.values()})
+        self.assertIn("access to all resources, unless",
+                      self.conform("--print-rbac", "--id=api/policy/takes-parameters")[0])
 
     def test_a_role_that_equals_cluster_admin_says_so_and_what_to_skip(self):
         text = self.conform("--print-rbac", "--focus=auth/rbac/,config/secret/")[0]
