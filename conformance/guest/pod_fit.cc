@@ -188,9 +188,12 @@ Value FitPod(const Value& pod, const FitOptions& options) {
   const Value& own = pod["spec"];
   if (own["containers"].items().empty()) return pod;
   Value spec = WithScheduling(own, options);
+  FitOptions of_containers = options;
+  // The nodes that tests register have no disk.
+  if (IsForOwnNodes(own, options)) of_containers.left_alone.Add(PodAspect::kEphemeralStorage);
   for (const char* list : kContainerLists) {
     for (size_t i = 0; i < own[list].items().size(); ++i) {
-      spec = spec.With(list, spec[list].WithItem(i, Fitted(own[list][i], own, options)));
+      spec = spec.With(list, spec[list].WithItem(i, Fitted(own[list][i], own, of_containers)));
     }
   }
   if (!options.left_alone.Has(PodAspect::kSecurity)) {

@@ -22,8 +22,8 @@ PLAIN = "pods/status/of-a-running-pod"
 NEEDS_ROOT = "pods/files/have-the-asked-modes"
 NEEDS_HOST = "pods/volumes/check-the-type-of-host-paths"
 JOB = "batch/job/gives-up-at-its-backoff-limit"
-# They read pods, logs and the fields of errors, and wait for containers that end.
-NAME_CONTAINERS = [PLAIN, "pods/logs/are-what-a-container-wrote", "pods/defaults/of-containers",
+# They read pods and the fields of errors, run commands, and wait for containers that end.
+NAME_CONTAINERS = [PLAIN, "pods/exec/tells-output-and-exit-code", "pods/defaults/of-containers",
                    "pods/environment/variables-refer-to-earlier-ones", "validation/pods/ports",
                    "pods/events/are-listed-as-they-happened", "api/kubectl/run-and-replace-a-pod"]
 

@@ -79,6 +79,7 @@ BEHAVIOUR("api/forms/items-of-lists-leave-the-kind-to-the-list") {
 }
 
 BEHAVIOUR("api/forms/what-nobody-set-is-written-empty") {
+  t.LeaveAlone(PodAspect::kResources);
   const Value service = t.MustCreate(kServices, Service("a", Obj({{"app", "web"}})));
   t.ExpectEq(service["status"], Obj({{"loadBalancer", Obj({})}}), "the status of a new Service");
   const std::string body = ToJson(Deployment("web", 0, Obj({{"app", "web"}})));

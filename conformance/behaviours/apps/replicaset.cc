@@ -90,6 +90,7 @@ BEHAVIOUR("apps/replicaset/adopts-matching-orphan") {
 }
 
 BEHAVIOUR("apps/replicaset/selects-by-conditions-too") {
+  t.LeaveAlone(PodAspect::kMetadata);
   t.MustCreate(kPods, Pod("canary", Web().With("tier", "canary")));
   // See adopts-matching-orphan.
   AwaitBound(t, "canary");

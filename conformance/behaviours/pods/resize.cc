@@ -18,6 +18,12 @@ Value Requests(std::string_view cpu, std::string_view memory) {
   return Obj({{"requests", Obj({{"cpu", cpu}, {"memory", memory}})}});
 }
 
+// The containers still get a memory limit, which policies often require.
+void KeepOwnRequests(Context& t) {
+  t.LeaveAlone(PodAspect::kCpu);
+  t.LeaveAlone(PodAspect::kEphemeralStorage);
+}
+
 Value Resizable(std::string_view name, std::string_view cpu) {
   return PodOf(name, {Container("c", {"sleep"}).With("resources", Requests(cpu, "16Mi"))});
 }
@@ -41,7 +47,7 @@ Value AwaitResources(Context& t, const std::string& name, const Value& resources
 }  // namespace
 
 BEHAVIOUR("pods/resize/containers-run-on") {
-  t.LeaveAlone(PodAspect::kCpu);
+  KeepOwnRequests(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   const Value before = AwaitReadyPod(t, "p");
@@ -54,7 +60,7 @@ BEHAVIOUR("pods/resize/containers-run-on") {
 }
 
 BEHAVIOUR("pods/resize/containers-restart-that-ask-for-it") {
-  t.LeaveAlone(PodAspect::kCpu);
+  KeepOwnRequests(t);
   t.KeepContainersAlive();
   const Value policy = Arr({Obj({{"resourceName", "memory"}, {"restartPolicy", "RestartContainer"}})});
   const Value container = Container("c", {"sleep"}).With("resources", Requests("10m", "16Mi"));
@@ -67,7 +73,7 @@ BEHAVIOUR("pods/resize/containers-restart-that-ask-for-it") {
 }
 
 BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
-  t.LeaveAlone(PodAspect::kCpu);
+  KeepOwnRequests(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   AwaitReadyPod(t, "p");
@@ -83,7 +89,7 @@ BEHAVIOUR("pods/resize/too-much-for-the-node-is-infeasible") {
 }
 
 BEHAVIOUR("pods/resize/waits-for-room") {
-  t.LeaveAlone(PodAspect::kCpu);
+  KeepOwnRequests(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, Resizable("p", "10m"));
   const std::string node = AwaitReadyPod(t, "p")["spec"]["nodeName"].str();
@@ -99,7 +105,7 @@ BEHAVIOUR("pods/resize/waits-for-room") {
 }
 
 BEHAVIOUR("pods/resize/is-a-generation-of-the-pod") {
-  t.LeaveAlone(PodAspect::kCpu);
+  KeepOwnRequests(t);
   t.KeepContainersAlive();
   t.ExpectEq(t.MustCreate(kPods, Resizable("p", "10m"))["metadata"]["generation"], 1, "generation of a new pod");
   t.ExpectEq(AwaitReadyPod(t, "p")["metadata"]["generation"], 1, "generation of a pod that runs");
