@@ -25,7 +25,7 @@ JOB = "batch/job/gives-up-at-its-backoff-limit"
 # They read pods and the fields of errors, run commands, and wait for containers that end.
 NAME_CONTAINERS = [PLAIN, "pods/exec/tells-output-and-exit-code", "pods/defaults/of-containers",
                    "pods/environment/variables-refer-to-earlier-ones", "validation/pods/ports",
-                   "pods/events/are-listed-as-they-happened", "api/kubectl/run-and-replace-a-pod"]
+                   "pods/admission/mounts-a-token-of-its-account", "api/kubectl/run-and-replace-a-pod"]
 
 
 def container(name, arguments, more=""):

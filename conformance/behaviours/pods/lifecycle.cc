@@ -444,6 +444,8 @@ BEHAVIOUR("pods/events/are-listed-as-they-happened") {
       reasons.clear();
       for (const Value& event : t.MustList(client::kEvents, {.field_selector = "involvedObject.uid=" + UidOf(pod)})) {
         const std::string reason = IsAboutSidecar(event) ? "" : event["reason"].str();
+        // Without this field, the events of injected containers cannot be told from the others.
+        if (reason == "Started" && event["involvedObject"]["fieldPath"].empty()) NeedNoSidecars(t);
         if (reason == "Pulled" || reason == "Created" || reason == "Started") reasons += reason + " ";
       }
       return std::ranges::count(reasons, ' ') == 3;

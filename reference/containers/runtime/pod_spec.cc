@@ -1,5 +1,6 @@
 #include "reference/containers/runtime/pod_spec.h"
 
+#include <algorithm>
 #include <iterator>
 
 namespace kp::containers {
@@ -18,7 +19,9 @@ std::vector<std::string> SysctlsOf(const kubelet::SandboxConfig& config) {
   for (const auto& [name, value] : config.sysctls) {
     std::string path = name;
     for (char& c : path) c = c == '.' ? '/' : c == '/' ? '.' : c;
-    settings.push_back(path + "=" + value);
+    // Repeating a usual setting asks for nothing more, so it also works for traced containers.
+    const std::string setting = path + "=" + value;
+    if (std::find(settings.begin(), settings.end(), "-" + setting) == settings.end()) settings.push_back(setting);
   }
   return settings;
 }
