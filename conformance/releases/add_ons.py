@@ -34,12 +34,16 @@ def traefik(lab: Lab) -> Iterator[None]:
 
 @contextlib.contextmanager
 def metrics_server(lab: Lab) -> Iterator[None]:
-    service = {"apiVersion": "v1", "kind": "Service", "spec": {"type": "ExternalName", "externalName": CLIENT_ADDRESS},
-               "metadata": {"namespace": "kube-system", "name": "metrics-server"}}
+    head = {"apiVersion": "v1", "metadata": {"namespace": "kube-system", "name": "metrics-server"}}
+    ports = [{"name": "https", "port": METRICS_PORT}]
+    # Older API servers read the Endpoints, and newer ones the EndpointSlice that mirrors them.
+    objects = [{**head, "kind": "Service", "spec": {"ports": ports}},
+               {**head, "kind": "Endpoints", "subsets": [{"addresses": [{"ip": CLIENT_ADDRESS}], "ports": ports}]},
+               api_service("metrics.k8s.io", "metrics-server")]
     logins = [f"--{name}kubeconfig={lab.kubeconfig}" for name in ("", "authentication-", "authorization-")]
     # kubeadm's kubelets sign their own serving certificates.
     with lab.running("metrics-server", peers.metrics_server(), *logins, f"--bind-address={CLIENT_ADDRESS}",
                      f"--secure-port={METRICS_PORT}", f"--cert-dir={lab.directory}/metrics-server",
                      "--kubelet-insecure-tls", "--kubelet-preferred-address-types=InternalIP",
-                     "--metric-resolution=15s"), lab.created(service, api_service("metrics.k8s.io", "metrics-server")):
+                     "--metric-resolution=15s"), lab.created(*objects):
         yield

@@ -84,7 +84,7 @@ class Lab:
             yield
         finally:
             if objects:
-                self.kubectl("delete", "-f", "-", body=body)
+                self.kubectl("delete", "--ignore-not-found", f"--timeout={PATIENCE_S}s", "-f", "-", body=body)
 
     @contextlib.contextmanager
     def running(self, name: str, *command: object) -> Iterator[None]:
