@@ -43,6 +43,7 @@ struct Caller {
   bool is_waiting = false;
   std::string error = {};  // of the API server
   int own_failures = 0;
+  bool is_throttled = false;
   bool cannot_tell = false;
 
   bool done() const { return cannot_tell || hop >= hosts.size(); }
@@ -76,7 +77,8 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller
       const bool works = ran.ok() && (*ran)["exitCode"].AsInt() == 0;
       // A server that has just started may not listen yet.
       const bool has_no_network = ran.ok() && !works && caller.hop == 0 && ++caller.own_failures >= kMostOwnFailures;
-      caller.cannot_tell = ran.ok() ? has_no_network : ran.error().code() < 500 && ran.error().code() != 429;
+      caller.is_throttled = !ran.ok() && ran.error().code() == 429;
+      caller.cannot_tell = ran.ok() ? has_no_network : ran.error().code() < 500 && !caller.is_throttled;
       caller.hop += works ? 1 : 0;
       has_advanced = has_advanced || works;
     }));
@@ -113,6 +115,7 @@ void AwaitHops(fixtures::Cluster& cluster, const ProbeSite& site, std::vector<Ca
       cluster.Pump(are_done, 1s);
     }
   }
+  for (Caller& caller : callers) caller.cannot_tell |= caller.is_throttled;
 }
 
 // A sidecar that never becomes ready keeps its pod out of the Service.
