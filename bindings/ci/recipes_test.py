@@ -150,15 +150,16 @@ class GitHub(Recipe):
         return done.returncode, dict(line.split("=", 1) for line in text_of(files["OUTPUT"]).splitlines())
 
     def use_other(self, action: str, settings: dict[str, str]) -> dict[str, str]:
+        path = os.path.join(self.project, settings["path"])
         if action.startswith("actions/upload-artifact@"):
             self.artifact = settings
         elif action.startswith("actions/cache/save@"):
-            self.caches[settings["key"]] = shutil.copytree(settings["path"], tempfile.mktemp(dir=self.folder))
+            self.caches[settings["key"]] = shutil.copytree(path, tempfile.mktemp(dir=self.folder))
         elif settings["key"] in self.caches:
-            shutil.copytree(self.caches[settings["key"]], settings["path"])
+            shutil.copytree(self.caches[settings["key"]], path)
             return {"cache-hit": "true"}
         elif keys := [key for key in self.caches if key.startswith(settings.get("restore-keys", "\0"))]:
-            shutil.copytree(self.caches[keys[-1]], settings["path"], dirs_exist_ok=True)
+            shutil.copytree(self.caches[keys[-1]], path, dirs_exist_ok=True)
         return {}
 
     def test_reports_become_an_artifact_and_a_summary(self) -> None:
