@@ -225,6 +225,11 @@ std::string EffectOfAdmission(const FailedTest& test) {
     if (test.has_foreign_limit_range && ExceedsDefaultLimit(creation)) {
       return "the default limit of a LimitRange is below the request of the test's pod";
     }
+    // A refused pod does not show which defaults it got.
+    const bool is_quoted = !creation.refusal.empty() && Has(test.failure, creation.refusal);
+    if (test.has_foreign_limit_range && is_quoted && IsAbout(test, "resources")) {
+      return "a LimitRange that the test did not create applies to its pod";
+    }
     for (const std::string& path : ChangesByAdmission(creation.sent, creation.made)) {
       if (Explains(test, creation, path)) fields.insert(path);
       if (const std::string added = AddedContainer(path); !added.empty()) sidecars.insert(added);

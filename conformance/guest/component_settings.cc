@@ -106,8 +106,9 @@ bool DependsOnKubeletSetting(std::string_view id) {
 
 std::string SettingAgainst(Context& t, const std::vector<Value>& pods) {
   if (DependsOnApiserverSetting(t.id())) {
-    const Value metrics = ReadDirectly(t.cluster(), "/metrics");
-    return ApiserverSettingAgainst(t.id(), metrics.AsString());
+    // The page has several megabytes, so it needs the patience and the retries of a test's own requests.
+    const auto metrics = t.Raw("GET", "/metrics", "", "*/*");
+    return metrics.ok() ? ApiserverSettingAgainst(t.id(), metrics->body) : "";
   }
   if (!DependsOnKubeletSetting(t.id())) return "";
   for (const Value& pod : pods) {

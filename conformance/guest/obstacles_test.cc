@@ -135,6 +135,16 @@ TEST(EffectOfAdmission, IsNotThatOfTheTestsOwnLimitRange) {
   EXPECT_THAT(EffectOfAdmission(test), HasSubstr("spec.containers[c].resources"));
 }
 
+TEST(EffectOfAdmission, IncludesAnotherRefusalOnlyBesideAForeignLimitRange) {
+  FailedTest test{.id = "config/limits/a", .failure = "expected 403, got: no limit is specified"};
+  test.creations = {{client::kPods, PlainPod(), Value(), "no limit is specified"}};
+  EXPECT_EQ(EffectOfAdmission(test), "");
+  test.has_foreign_limit_range = true;
+  EXPECT_THAT(EffectOfAdmission(test), HasSubstr("LimitRange"));
+  test.id = "pods/update/a";
+  EXPECT_EQ(EffectOfAdmission(test), "");
+}
+
 TEST(EffectOfAdmission, IncludesASidecarThatShowsItsSymptom) {
   const Value pod = PlainPod().With("spec", FromJson(R"({"containers": [{"name": "c"}, {"name": "proxy"}]})"));
   const Value outliving = WithContainerStatuses(pod, R"([{"name": "c", "state": {"terminated": {"exitCode": 0}}},

@@ -111,6 +111,8 @@ BEHAVIOUR("api/list/version-of-the-future-is-504") {
     auto answer = t.List(kConfigMaps, {.resource_version = std::to_string(now + 1'000'000)});
     api::ApiStatus status = t.MustFail(answer, 504, "Timeout", "Too large resource version");
     t.Expect(status.HasCause("ResourceVersionTooLarge"), "cause ResourceVersionTooLarge: " + status.ToString());
+    // Only the watch cache suggests a delay, and --watch-cache=false turns it off.
+    if (IsRemote(t) && status.retry_after_seconds() == 0) return;
     t.ExpectEq(status.retry_after_seconds(), 1, "retryAfterSeconds");
   });
 }
