@@ -21,7 +21,7 @@ using reports::TestResult;
 
 constexpr std::string_view kAsInBaseline = "failed in the baseline too: ";
 
-Status Unusable(std::string why) { return {Code::kInvalidArgument, reports::Printable(why)}; }
+Status Unusable(const std::string& why) { return {Code::kInvalidArgument, reports::Printable(why)}; }
 
 std::string FirstLineOf(std::string_view text) { return std::string(text.substr(0, text.find('\n'))); }
 

@@ -162,7 +162,8 @@ class Job(unittest.TestCase):
         self.assertEqual(3, len(self.result("lasting", SECRETS)["failed_attempts"]))
         self.break_once()
         self.break_once("resourcequotas")
-        self.assertIn("FAIL: 2 of 3 tests are flaky", self.conform(1, "many", "--retries=1", ids=[STEADY, SECRETS, QUOTAS]))
+        output = self.conform(1, "many", "--retries=1", ids=[STEADY, SECRETS, QUOTAS])
+        self.assertIn("FAIL: 2 of 3 tests are flaky", output)
 
     def test_junit_sets_apart_the_skips_that_call_for_no_action(self):
         entry = {"id": SECRETS, "target": "ours", "reason": "r", "link": "l", "expires": "9999-12-31"}
