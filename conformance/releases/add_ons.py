@@ -34,12 +34,13 @@ def traefik(lab: Lab) -> Iterator[None]:
 
 @contextlib.contextmanager
 def metrics_server(lab: Lab) -> Iterator[None]:
-    head = {"apiVersion": "v1", "metadata": {"namespace": "kube-system", "name": "metrics-server"}}
+    head: Object = {"apiVersion": "v1", "metadata": {"namespace": "kube-system", "name": "metrics-server"}}
     ports = [{"name": "https", "port": METRICS_PORT}]
     # Older API servers read the Endpoints, and newer ones the EndpointSlice that mirrors them.
-    objects = [{**head, "kind": "Service", "spec": {"ports": ports}},
-               {**head, "kind": "Endpoints", "subsets": [{"addresses": [{"ip": CLIENT_ADDRESS}], "ports": ports}]},
-               api_service("metrics.k8s.io", "metrics-server")]
+    objects: list[Object] = [
+        {**head, "kind": "Service", "spec": {"ports": ports}},
+        {**head, "kind": "Endpoints", "subsets": [{"addresses": [{"ip": CLIENT_ADDRESS}], "ports": ports}]},
+        api_service("metrics.k8s.io", "metrics-server")]
     logins = [f"--{name}kubeconfig={lab.kubeconfig}" for name in ("", "authentication-", "authorization-")]
     # kubeadm's kubelets sign their own serving certificates.
     with lab.running("metrics-server", peers.metrics_server(), *logins, f"--bind-address={CLIENT_ADDRESS}",
