@@ -40,7 +40,7 @@ std::optional<std::string> LackOfRights(const Demands& demands, const Permission
     if (denied.contains(permission)) lacking.push_back(permission.ToString());
   }
   if (lacking.empty()) return std::nullopt;
-  lacking.erase(std::ranges::unique(lacking).begin(), lacking.end());
+  lacking.erase(std::unique(lacking.begin(), lacking.end()), lacking.end());
   return std::string(conformance::kUserLacks) + " may not " + Join(lacking, ", ");
 }
 

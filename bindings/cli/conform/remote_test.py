@@ -297,8 +297,8 @@ class Stranger(Conform):
         ids = [BEHAVIOUR, "scheduling/priority/comes-with-the-class", "auth/rbac/denies-what-nothing-allows"]
         results, _ = self.outcomes(kubeconfig, ids)
         self.assertEqual(["pass", "not-applicable", "not-applicable"], [results[each]["outcome"] for each in ids])
-        self.assertIn('user cannot create resource "priorityclasses"', results[ids[1]]["message"])
-        self.assertIn("may not impersonate", results[ids[2]]["message"])
+        self.assertIn("create priorityclasses.scheduling.k8s.io", results[ids[1]]["message"])
+        self.assertRegex(results[ids[2]]["message"], "may not .*impersonate")
 
     def test_what_runs_pods_does_not_wait_for_an_image_that_nobody_has(self):
         ids = ["apps/replicaset/replaces-a-deleted-pod", "scheduling/assign/picks-up-pods-without-node"]
