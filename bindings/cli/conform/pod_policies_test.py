@@ -25,7 +25,7 @@ JOB = "batch/job/gives-up-at-its-backoff-limit"
 # They read pods and the fields of errors, run commands, and wait for containers that end.
 NAME_CONTAINERS = [PLAIN, "pods/exec/tells-output-and-exit-code", "pods/defaults/of-containers",
                    "pods/environment/variables-refer-to-earlier-ones", "validation/pods/ports",
-                   "pods/admission/mounts-a-token-of-its-account", "api/kubectl/run-and-replace-a-pod"]
+                   "pods/admission/mounts-a-token-where-asked", "api/kubectl/run-and-replace-a-pod"]
 
 
 def container(name, arguments, more=""):
@@ -60,8 +60,9 @@ class Policies(unittest.TestCase):
         """What admission makes of a plain pod or namespace; None if it rejects it."""
         pod = {"spec": {"containers": [{"name": "c", "image": "i"}]}}
         path = "/api/v1/namespaces/default/pods" if resource == "pods" else "/api/v1/namespaces"
+        body = {"metadata": {"name": "a"}, **(pod if resource == "pods" else {})}
         try:
-            return self.api.call(path + "?dryRun=All", {"metadata": {"name": "a"}, **(pod if resource == "pods" else {})})
+            return self.api.call(path + "?dryRun=All", body)
         except urllib.error.HTTPError:
             return None
 

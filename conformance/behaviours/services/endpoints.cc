@@ -102,6 +102,8 @@ BEHAVIOUR("services/slices/tell-whose-they-are") {
 }
 
 BEHAVIOUR("services/slices/follow-readiness") {
+  // An injected container that exits on SIGTERM makes a terminating pod unready at once.
+  if (!InjectedSidecars().ordinary.empty()) NeedNoSidecars(t);
   t.KeepContainersAlive();
   t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("good", Web(), {"stubborn"}));

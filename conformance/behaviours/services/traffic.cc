@@ -99,6 +99,8 @@ BEHAVIOUR("services/traffic/is-refused-without-pods") {
 }
 
 BEHAVIOUR("services/traffic/uses-ending-pods-when-there-are-no-others") {
+  // An injected container that exits on SIGTERM makes a terminating pod unready at once.
+  if (!InjectedSidecars().ordinary.empty()) NeedNoSidecars(t);
   t.KeepContainersAlive();
   t.MustCreate(kServices, Service("s", Web()));
   const Value slowly = Obj({{"preStop", Obj({{"exec", Obj({{"command", Arr({"sleep", "60"})}})}})}});
