@@ -44,10 +44,12 @@ class Excuses(unittest.TestCase):
         self.addCleanup(front.shutdown)
         with tempfile.TemporaryDirectory(prefix="excuses-") as directory:
             with open(os.path.join(directory, "config"), "w", encoding="utf-8") as file:
-                json.dump({"current-context": "a", "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
+                json.dump({"current-context": "a",
+                           "contexts": [{"name": "a", "context": {"cluster": "a", "user": "a"}}],
                            "clusters": [{"name": "a", "cluster": {"server": front.url}}],
                            "users": [{"name": "a", "user": {"token": "t"}}]}, file)
-            run = subprocess.run([PROGRAM, "conform", "--kubeconfig=config", "--out=run", "--id", ",".join(ids), *flags],
+            run = subprocess.run([PROGRAM, "conform", "--kubeconfig=config", "--out=run", "--id=" + ",".join(ids),
+                                  *flags],
                                  cwd=directory, env={"PATH": os.environ["PATH"], "HOME": directory}, text=True,
                                  stdin=subprocess.DEVNULL, capture_output=True, timeout=240, check=False)
             self.assertEqual(code, run.returncode, run.stdout + run.stderr)
@@ -104,7 +106,8 @@ class Excuses(unittest.TestCase):
 
     def test_a_foreign_quota_is_a_policy(self):
         quota = {"spec": {"hard": {"services.loadbalancers": "0"}}}
-        ids = ["validation/services/changes", "validation/services/load-balancers", "config/quota/refuses-what-does-not-fit"]
+        ids = ["validation/services/changes", "validation/services/load-balancers",
+               "config/quota/refuses-what-does-not-fit"]
         results, _ = self.conform(self.furnishing("services", {"resourcequotas": quota}), ids)
         self.assert_outcome(results[ids[0]], "not-applicable", "exceeded quota: company")
         self.assert_outcome(results[ids[1]], "pass")
