@@ -128,6 +128,8 @@ BEHAVIOUR("services/slices/can-publish-unready-pods") {
 }
 
 BEHAVIOUR("services/slices/can-publish-ending-pods") {
+  // An injected container that exits on SIGTERM makes a terminating pod unready at once.
+  if (!InjectedSidecars().ordinary.empty()) NeedNoSidecars(t);
   t.KeepContainersAlive();
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "publishNotReadyAddresses"}, true));
   t.MustCreate(kPods, Pod("p", Web(), {"stubborn"}));
