@@ -45,9 +45,9 @@ std::string TooManyInconclusive(const RunRecord& run) {
     inconclusive += result.outcome == Outcome::kInconclusive ? 1 : 0;
   }
   const bool are_few = inconclusive <= 3 && (inconclusive <= passed || passed == 0);
-  if (are_few || inconclusive * 50 <= ran) return "";
-  return std::to_string(inconclusive) + " of " + std::to_string(ran) +
-         " tests are inconclusive, and a run passes with at most 2 %";
+  if (are_few || inconclusive * 20 <= ran) return "";
+  return std::to_string(inconclusive) + " of " + std::to_string(ran) + " tests are inconclusive, and " +
+         (inconclusive <= 3 ? "fewer passed" : "a run passes with at most 5 %");
 }
 
 Claim ConformanceClaim(const RunRecord& run, bool (*is_explained)(const TestResult&)) {

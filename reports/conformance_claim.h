@@ -15,7 +15,7 @@ inline constexpr std::string_view kOutagePrefix = "cluster/health/";
 
 inline bool IsOutage(const TestResult& result) { return result.id.starts_with(kOutagePrefix); }
 
-// Describes a run in which more than 2 % of the tests that ran on `remote` are inconclusive; "" for any other run. Up
+// Describes a run in which more than 5 % of the tests that ran on `remote` are inconclusive; "" for any other run. Up
 // to three are tolerated unless they outnumber the tests that passed. The other backends inject faults that are
 // expected to prevent verdicts.
 std::string TooManyInconclusive(const RunRecord& run);

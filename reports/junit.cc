@@ -61,7 +61,7 @@ std::string Body(const TestResult& result) {
   return text;
 }
 
-// The skips that call for no action have a type and a suite of their own, so that they do not hide the others.
+// The skips that call for no action have a type, by which a reader can tell them from the others.
 std::string KindOfSkip(const TestResult& result) {
   return result.outcome == Outcome::kExpectedFailure ? "expected-failure" : IsOutOfScope(result) ? "out-of-scope" : "";
 }
@@ -163,12 +163,9 @@ std::string RenderJunit(const RunRecord& recorded) {
   std::string xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
   xml += "<testsuites name=\"kubeproof\" " + Totals(run) + ">\n";
   std::map<std::string, RunRecord> suites;
-  for (const TestResult& result : run.results) {
-    const std::string kind = KindOfSkip(result);
-    suites[result.backend + (kind.empty() ? "" : " (" + kind + ")")].results.push_back(result);
-  }
-  for (const auto& [suite, part] : suites) {
-    xml += "  <testsuite name=\"" + Xml(suite) + "\" " + Totals(part) + " timestamp=\"" + FormatRfc3339(run.started) +
+  for (const TestResult& result : run.results) suites[result.backend].results.push_back(result);
+  for (const auto& [backend, part] : suites) {
+    xml += "  <testsuite name=\"" + Xml(backend) + "\" " + Totals(part) + " timestamp=\"" + FormatRfc3339(run.started) +
            "\">\n    <properties>\n";
     for (const auto& [name, value] : {std::pair{"tool", run.tool}, {"server", run.server}, {"mutant", run.mutant}}) {
       xml += "      <property name=\"" + std::string(name) + "\" value=\"" + Xml(value) + "\"/>\n";

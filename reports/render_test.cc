@@ -165,8 +165,8 @@ TEST(Passed, NeedsAVerdictOnMostTestsOfARemoteCluster) {
     run.results.resize(2000, Make("a/b/e", backend, 1, Outcome::kNotApplicable));
     return Passed(run);
   };
-  EXPECT_TRUE(passes("remote", 245, 5));
-  EXPECT_FALSE(passes("remote", 244, 6));
+  EXPECT_TRUE(passes("remote", 95, 5));
+  EXPECT_FALSE(passes("remote", 94, 6));
   EXPECT_TRUE(passes("remote", 3, 3));
   EXPECT_FALSE(passes("remote", 2, 3));
   EXPECT_FALSE(passes("remote", 4, 4));

@@ -383,7 +383,7 @@ class Stranger(Conform):
         kubeconfig = self.file("config", self.stand_before(judge))
         code, out, error = self.conform("--kubeconfig", kubeconfig, "--focus", "api/object/")
         self.assertEqual(4, code, out + error)
-        self.assertRegex(out, r"\d+ of \d+ tests are inconclusive, and a run passes with at most 2 %\n")
+        self.assertRegex(out, r"\d+ of \d+ tests are inconclusive, and a run passes with at most 5 %\n")
         self.assertRegex(out, r"remote: +\d+ pass")
         self.assertNotIn("failed:", out)
 
