@@ -75,6 +75,7 @@ class ConformRun {
     const Status started = Start(make_plan);
     // An error that comes with an interruption is probably its effect.
     if (!started.ok() && run_.aborted.empty()) return GiveUp(started.message());
+    report_.Commit();
     if (run_.aborted.empty()) {
       expected_ = lists.For(ServerVersion(), hosts_.front()->Release(),
                             [this](const std::string& line) { progress_.Say(line); });
@@ -139,10 +140,13 @@ class ConformRun {
     return Status::Ok();
   }
 
-  // A run that cannot start must not hide the last report, nor leave an old pass in the place of its own.
+  // A run that cannot start must not take the place of the last report.
   int GiveUp(const std::string& why) {
-    run_.aborted = "it could not start: " + why;
-    report_.has_replaced() ? Checkpoint() : report_.Discard();
+    watchdog_.SetLastWords({.exit_code = kEnvironment});
+    const Status discarded = report_.Discard();
+    if (!discarded.ok()) Complain(kEnvironment, discarded.message());
+    if (discarded.ok() && report_.has_earlier())
+      progress_.Say(report_.directory() + " keeps the report of an earlier run");
     return Complain(kEnvironment, why);
   }
 

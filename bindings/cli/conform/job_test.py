@@ -128,6 +128,13 @@ class Job(unittest.TestCase):
         self.conform(0, "repaired", "--baseline=same")
         self.assertEqual("repaired", self.result("repaired", SECRETS)["change"])
 
+    def test_a_report_of_version_0_1_0_is_a_baseline(self):
+        old = f"--baseline={Path(__file__).with_name('conform_0.1.0.json')}"
+        self.break_once()
+        self.assertIn("1 failed in the baseline too", self.conform(0, "same", old))
+        self.rules["secrets"] = [refusal('admission webhook "no-secrets" denied the request')]
+        self.assertIn(f"FAIL: {SECRETS} no longer runs", self.conform(1, "lost", old))
+
     def test_a_test_that_no_longer_runs_fails_the_job_until_it_runs_again(self):
         self.conform(0, "0")
         for day in (1, 2):
@@ -144,6 +151,10 @@ class Job(unittest.TestCase):
                                      ("config", "new", "not a results.json"), ("aborted", "new", "ended early"),
                                      ("link", "good", "would replace"), ("good/results.json", "link", "would replace")):
             self.assertIn(words, self.conform(2, out, "--baseline=" + baseline))
+        for baseline in ("runs/latest", "./runs/latest/", "runs/latest/results.json"):
+            process = self.start("--baseline=" + baseline)
+            self.assertIn("this run would replace it", process.communicate(timeout=240)[0])
+            self.assertEqual(2, process.returncode)
         self.assertIn("same selection", self.conform(2, "new", "--baseline=good", ids=[QUOTAS]))
         self.assertEqual(before, self.record("good"))
         self.assertFalse((self.directory / "new").exists())
@@ -171,8 +182,9 @@ class Job(unittest.TestCase):
         self.break_once()
         self.rules["resourcequotas"] = [refusal('admission webhook "no-quotas" denied the request')]
         self.conform(0, "out", "--extra-expected-failures=ours.yaml", ids=[STEADY, SECRETS, QUOTAS, ELSEWHERE])
-        self.assertEqual({"remote": "1", "remote (expected-failure)": "1", "remote (out-of-scope)": "1"},
-                         {suite.get("name"): suite.get("skipped") for suite in self.junit("out")})
+        self.assertEqual({"remote": "3"}, {suite.get("name"): suite.get("skipped") for suite in self.junit("out")})
+        self.assertCountEqual([None, "expected-failure", "out-of-scope"],
+                              [each.get("type") for each in self.junit("out").iter("skipped")])
 
     def test_a_killed_run_leaves_a_report_of_what_had_run_and_no_worker(self):
         self.conform(0, "out")
@@ -226,12 +238,16 @@ class Job(unittest.TestCase):
         self.assertRegex(output, "\nNO VERDICT: the run ended early: timed out after 3s.*\n$")
         self.assertTrue(wait_until(lambda: not is_alive((self.directory / "pid").read_text().strip()), 60))
 
-    def test_a_run_that_cannot_start_leaves_no_old_pass(self):
+    def test_a_run_that_cannot_start_keeps_the_earlier_report(self):
+        def files():
+            return {path.name: (path.read_bytes(), path.stat().st_mtime_ns)
+                    for path in (self.directory / "out").iterdir()}
+
         self.conform(0, "out")
+        before = files()
         (self.directory / "config").unlink()
-        self.conform(3, "out")
-        self.assertIn("could not start", self.record("out")["aborted"])
-        self.check_files("out", 4)
+        self.assertIn("out keeps the report of an earlier run", self.conform(3, "out"))
+        self.assertEqual(before, files())
         self.conform(3, "new")
         self.assertFalse((self.directory / "new").exists())
 

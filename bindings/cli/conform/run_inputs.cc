@@ -25,6 +25,14 @@ bool WouldReplaceBaseline(const ConformOptions& options) {
          fs::equivalent(results, fs::path(options.baseline) / "results.json", error);
 }
 
+// Without --out, the link runs/latest will point to this run.
+bool IsLatestLink(const ConformOptions& options) {
+  std::error_code error;
+  const fs::path link = fs::absolute(fs::path("runs") / kLatest, error).lexically_normal();
+  const fs::path baseline = fs::absolute(options.baseline, error).lexically_normal();
+  return options.out.empty() && (baseline == link || baseline.parent_path() == link);
+}
+
 }  // namespace
 
 Status ExpectedFailures::Read(const ConformOptions& options) {
@@ -63,6 +71,11 @@ Result<std::optional<RunBaseline>> ReadBaseline(const ConformOptions& options, c
   if (options.baseline.empty()) return std::optional<RunBaseline>();
   if (WouldReplaceBaseline(options)) {
     return BadBaseline(options, "--out would replace it, so that repeating a failed job would make it pass");
+  }
+  if (IsLatestLink(options)) {
+    return BadBaseline(options,
+                       "this run would replace it, so that repeating a failed job would make it pass; name the earlier "
+                       "run's own directory, or add --out");
   }
   std::error_code error;
   if (!fs::exists(options.baseline, error)) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <string>
 
 #include "reference/base/status.h"
@@ -17,19 +18,26 @@ class RunReport {
  public:
   // Makes the directory `out`, or a new one below runs/ to which runs/latest then points.
   Status Open(const std::string& out, WallTime started);
-  // Removes the report of a run that could not start, and points runs/latest to where it pointed before.
-  void Discard() const;
+  // Removes the report of a run that could not start. The directory gets its earlier report back, and runs/latest
+  // points to where it pointed before.
+  Status Discard() const;
+  // Forgets the earlier report, once the run has started.
+  void Commit() { earlier_.clear(); }
 
-  // Whether the directory had the report of an earlier run.
-  bool has_replaced() const { return has_replaced_; }
+  bool has_earlier() const { return !earlier_.empty(); }
   const std::string& directory() const { return directory_; }
 
  private:
+  struct EarlierFile {
+    std::string text;
+    std::filesystem::file_time_type modified;
+  };
+
   std::string directory_;
   bool is_new_ = false;
-  bool has_replaced_ = false;
   bool is_latest_ = false;
   std::filesystem::path previous_latest_;
+  std::map<std::string, EarlierFile> earlier_;  // by path
 };
 
 // A copy that is cheap to write often. Only tests that did not pass have their steps and their descriptions.
