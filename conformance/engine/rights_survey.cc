@@ -30,6 +30,9 @@ Value ReviewOf(const Permission& permission, const std::string& ns) {
   return Obj({{"apiVersion", "authorization.k8s.io/v1"}, {"kind", "SelfSubjectAccessReview"}, {"spec", spec}});
 }
 
+// An authorizer that has failed, such as a webhook that is away for a moment, may allow the test's own request.
+bool IsDenial(const Value& status) { return !status["allowed"].AsBool() && status["evaluationError"].empty(); }
+
 }  // namespace
 
 Permissions DeniedPermissions(fixtures::Cluster& cluster, const Permissions& wanted, const std::string& ns) {
@@ -44,7 +47,7 @@ Permissions DeniedPermissions(fixtures::Cluster& cluster, const Permissions& wan
                              asked.back().second);
     }
     const auto& review = asked.front().second.Await(cluster, std::max(deadline - cluster.env().Now(), Duration(0)));
-    if (review && review->ok() && !(**review)["status"]["allowed"].AsBool()) denied.insert(asked.front().first);
+    if (review && review->ok() && IsDenial((**review)["status"])) denied.insert(asked.front().first);
     asked.pop_front();
   }
   return denied;

@@ -2,7 +2,7 @@
 """The survey with which `conform --kubeconfig` begins, and `conform --print-rbac`.
 
 Arguments after `--up` are flags of `kubeproof up`, such as `--kubernetes 1.34.3`. The case WholeRole runs most of the
-catalogue twice, and is not part of `./kubeproof test`."""
+catalogue twice, and is part only of `./kubeproof test --all`."""
 
 import json
 import os
@@ -234,6 +234,15 @@ class Findings(Survey):
         kubeconfig = self.behind(lambda method, path, *_: None if method == "GET" else written.append(path))
         self.conform("--kubeconfig", kubeconfig, "--dry-run")
         self.assertEqual([], [path for path in written if not path.endswith(("reviews", "?dryRun=All"))])
+
+    def test_an_authorizer_that_fails_for_a_moment_leaves_out_nothing(self):
+        def judge(method, path, _headers, body):
+            if creates("selfsubjectaccessreviews", method, path) and re.search(rb'\*|configmaps', body):
+                return answer({"status": {"allowed": False, "evaluationError": "the webhook did not answer"}})
+            return None
+
+        results, _ = self.check(self.behind(judge), "--id", PLAIN)
+        self.assertEqual("pass", results[PLAIN]["outcome"])
 
     def test_a_disabled_api_leaves_out_its_tests(self):
         def judge(_method, path, _headers, _body):
