@@ -31,7 +31,10 @@ void AddQuickEvidence(const ClusterShape& shape, const conformance::HealthReport
   claim.limits.insert(claim.limits.begin(), "this was a quick run");
   if (!health.outages.empty()) return;
   for (const std::string& limit : health.limits) claim.Limit(limit);
-  if (shape.allow_no_pods && health.nodes == 0) {
+  // The consent covers neither a check that did not take place, nor an image that the user has named.
+  const auto is_of_a_part = [](const std::string& gap) { return gap.starts_with("the health check left out "); };
+  if (shape.allow_no_pods && health.nodes == 0 && shape.image.empty() &&
+      std::ranges::all_of(health.gaps, is_of_a_part)) {
     for (const std::string& gap : health.gaps) claim.Limit(gap);
     claim.Limit("no node was checked");
     return;

@@ -71,7 +71,11 @@ ReactionTimes GuestRun::AllReactions() const {
 
 bool GuestRun::FindOutage() {
   has_unchecked_failure_ = false;
-  if (!outages_.empty() || Site() == nullptr) return !outages_.empty();
+  if (!outages_.empty()) return true;
+  if (Site() == nullptr) {
+    health_ = {.gaps = {"the health check could not start: " + site_->status().message()}};
+    return false;
+  }
   HealthCheckOptions check{.nodes = checks_nodes_, .interrupted = options_.interrupted};
   if (options_.is_quick) check = {kQuickPatience, true, SIZE_MAX, options_.interrupted};
   const Time now = cluster_.env().Now();

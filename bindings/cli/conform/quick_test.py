@@ -79,6 +79,10 @@ class Verdict(unittest.TestCase):
         self.assertRegex(self.last_line(4, "pods"), "left out the scheduler, node-")
         self.assertRegex(self.last_line(0, "pods", "--allow-no-pods"), "^PASS: .*left out the scheduler, node-")
 
+    def test_the_consent_covers_neither_a_named_image_nor_the_whole_health_check(self):
+        self.assertIn("0 nodes passed", self.last_line(4, "pods", "--allow-no-pods", "--image=kubeproof/testpod"))
+        self.assertIn("the health check could not start", self.last_line(4, "serviceaccounts", "--allow-no-pods"))
+
 
 if __name__ == "__main__":
     options, rest = argument_parser().parse_known_args()
