@@ -40,6 +40,13 @@ constexpr Duration kAway = 30s;
 // The nodes' runtime chooses the registry for a name without one.
 constexpr char kFallbackImage[] = "busybox";
 
+// On a broken cluster, the attempt with plain pods delays the verdict by this long.
+constexpr Duration kFallbackPatience = 15s;
+
+bool BlamesAllKubelets(const conformance::HealthReport& health) {
+  return health.nodes == 0 && health.outages.size() == 1 && health.outages[0].component == "kubelet";
+}
+
 // Source: the errors of pkg/kubelet/images/types.go in Kubernetes.
 bool CannotPull(const std::string& trouble) {
   constexpr std::string_view kReasons[] = {"ErrImagePull", "ImagePullBackOff", "RegistryUnavailable",
@@ -104,10 +111,7 @@ class RemoteHost : public BackendHost {
     auto cluster = Connect();
     if (!cluster.ok()) return cluster.status();
     observed_ = std::move(*cluster);
-    guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
-                                                         .namespace_labels = shape_.namespace_labels,
-                                                         .interrupted = IsInterrupted,
-                                                         .is_quick = shape_.quick});
+    NewGuest();
     // Before any namespace is created, because none could be deleted.
     if (!apis_.down.empty()) {
       guest_->AddOutage({"aggregated-api", apis_.Outage(), conformance::Outage::Blocks::kAll});
@@ -117,6 +121,10 @@ class RemoteHost : public BackendHost {
       return rules;
     // Before anything else that would wait for a broken component.
     is_broken_ = shape_.quick && guest_->FindOutage();
+    if (is_broken_ && BlamesAllKubelets(guest_->health()) &&
+        FallBackToPlainPods(guest_->health().outages[0].evidence)) {
+      is_broken_ = guest_->FindOutage();
+    }
     if (is_broken_) return Status::Ok();
     conformance::Context context(*observed_, "admission", observed_->env().random().Next());
     context.KeepToOwn(mark_, shape_.namespace_labels);
@@ -144,7 +152,8 @@ class RemoteHost : public BackendHost {
     if (!apis_.missing.empty()) {
       remarks.push_back(std::string(kNotServed) + Join({apis_.missing.begin(), apis_.missing.end()}, ", "));
     }
-    for (const std::string& remark : {exclusions_.remark, admitted_.ToText(), image_remark_}) {
+    for (const std::string& remark :
+         {exclusions_.remark, admitted_.ToText(), image_remark_, conformance::CurrentPodRules().fallback}) {
       if (!remark.empty()) remarks.push_back(remark);
     }
     if (is_preview_) {
@@ -253,6 +262,13 @@ class RemoteHost : public BackendHost {
   }
 
  private:
+  void NewGuest() {
+    guest_.emplace(*observed_, conformance::GuestOptions{.mark = mark_,
+                                                         .namespace_labels = shape_.namespace_labels,
+                                                         .interrupted = IsInterrupted,
+                                                         .is_quick = shape_.quick});
+  }
+
   Capabilities AllOffers() const {
     Capabilities offers = RemoteOffers(shape_, options_.nodes);
     if (const auto release = release_.served()) offers["minor-release"] = *release;
@@ -335,6 +351,10 @@ class RemoteHost : public BackendHost {
     if (is_broken_) return {options_.nodes};
     conformance::ImageProbe probe = TryImage();
     if (!probe.broken.empty()) probe = TryImage();  // one container that fails does not show that the node is broken
+    // If one node can run such a pod, the others are broken.
+    if (!probe.has_run && !probe.trouble.empty() && !CannotPull(probe.trouble) && FallBackToPlainPods(probe.trouble)) {
+      return ProbeImage();
+    }
     if (!probe.broken.empty()) {
       guest_->AddOutage({"kubelet", "these nodes cannot start containers: " + probe.broken + "; repair or cordon them",
                          conformance::Outage::Blocks::kPods});
@@ -346,13 +366,36 @@ class RemoteHost : public BackendHost {
     return guest_->FindOutage() ? conformance::ImageProbe{options_.nodes} : TryImage();
   }
 
-  conformance::ImageProbe TryImage() {
+  // Some runtimes have no user but root, or no seccomp, and some images work only for root. Returns whether only
+  // pods without a security context run, in which case the run keeps to those.
+  bool FallBackToPlainPods(const std::string& trouble) {
+    const conformance::PodRules usual = conformance::CurrentPodRules();
+    if (usual.omitted.Has(conformance::PodAspect::kSecurity) || IsInterrupted()) return false;
+    conformance::PodRules plain =
+        conformance::Omitting(usual, conformance::PodAspect::kSecurity, "no node could run the usual pods: " + trouble);
+    if (usual.enforces_restricted) plain.level = "baseline";
+    const auto try_with = [this](const conformance::PodRules& rules) {
+      conformance::UsePodRules(rules);
+      return TryImage(observed_->env().Now() + kFallbackPatience);
+    };
+    const conformance::ImageProbe probe = try_with(plain);
+    const bool works = probe.has_run && probe.trouble.empty() && probe.broken.empty();
+    // The usual pods may have failed only for a while, for example during a slow pull of the image.
+    const bool is_needed = works && !try_with(usual).has_run;
+    conformance::UsePodRules(is_needed ? plain : usual);
+    if (!is_needed) return false;
+    NewGuest();  // its namespace and its findings are for the other pods
+    return true;
+  }
+
+  conformance::ImageProbe TryImage(std::optional<Time> deadline = std::nullopt) {
     auto cluster = Connect();
     if (!cluster.ok()) return {.trouble = cluster.status().message()};
     conformance::Context context(**cluster, "image", (*cluster)->env().random().Next());
     context.KeepToOwn(mark_, shape_.namespace_labels);
     try {
-      return conformance::ProbeTestImage(context, [] { return !IsInterrupted(); });
+      return conformance::ProbeTestImage(
+          context, [&] { return !IsInterrupted() && (!deadline || observed_->env().Now() < *deadline); });
     } catch (const conformance::TestEnd& end) {
       return {.trouble = end.message};
     }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "conformance/guest/guest_run.h"
+#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/refusal.h"
 #include "conformance/test_image.h"
 #include "reports/conformance_claim.h"
@@ -15,6 +16,8 @@ namespace {
 using conformance::Entry;
 using reports::Outcome;
 using reports::TestResult;
+
+constexpr size_t kFewExcuses = 3;
 
 // Null for a result that is not that of a behaviour.
 const Entry* EntryOf(const TestResult& result) {
@@ -27,6 +30,13 @@ bool HasVerdict(const TestResult& result) {
   return result.outcome == Outcome::kPass || result.outcome == Outcome::kFail ||
          result.outcome == Outcome::kExpectedFailure;
 }
+
+// Whether the test failed, and the cluster's configuration or an accident may be the reason.
+bool IsExcused(const TestResult& result) {
+  return !HasVerdict(result) && result.message.find(conformance::kMayBeWhy) != std::string::npos;
+}
+
+bool IsSetAside(const TestResult& result) { return result.outcome == Outcome::kNotApplicable && IsExcused(result); }
 
 bool HasNoNodes(const TestResult& result) {
   return result.message == "needs nodes" || result.message == "needs nodes>=1" ||
@@ -67,7 +77,7 @@ PodTests CountPodTests(const reports::RunRecord& run) {
       tests.lack_image |= result.message.starts_with(kNoImage) || HasNoNodes(result);
       ++reasons[HasNoNodes(result) ? "no node is ready and schedulable"
                                    : result.message.substr(0, result.message.find('\n'))];
-    } else if (conformance::RunsPods(*entry) && result.message.find(conformance::kMayBeWhy) != std::string::npos) {
+    } else if (conformance::RunsPods(*entry) && IsExcused(result)) {
       tests.excused.insert(result.id);
     }
   }
@@ -83,10 +93,14 @@ void AddPods(const ClusterShape& shape, const reports::RunRecord& run, reports::
   const bool has_hardly_any = tests.judged.size() * 10 < tests.left_out.size() + tests.excused.size();
   const bool needs_consent = is_remote && has_hardly_any && !shape.allow_no_pods;
   constexpr char kWithoutThem[] = "; to pass without tests that run pods, add --allow-no-pods";
-  if (tests.left_out.empty()) {
-    if (needs_consent) claim.Doubt(std::to_string(tests.excused.size()) + " with pods met an obstacle" + kWithoutThem);
-    return;
+  // An excuse says only what may have caused a failure. So many of them would also hide a broken cluster.
+  const bool are_most_excused = tests.excused.size() > std::max(kFewExcuses, tests.judged.size());
+  if ((are_most_excused && !shape.allow_no_pods) || (needs_consent && tests.left_out.empty())) {
+    claim.Doubt(std::to_string(tests.excused.size()) +
+                " with pods failed in a way that the cluster's configuration or load may explain, and only " +
+                std::to_string(tests.judged.size()) + " had a verdict" + kWithoutThem);
   }
+  if (tests.left_out.empty()) return;
   const std::string text = std::to_string(tests.left_out.size()) + " with pods did not run, because " + tests.reason;
   // A user who names an image expects it to be used.
   if (!shape.image.empty() && (tests.lack_image || tests.judged.empty())) {
@@ -98,10 +112,12 @@ void AddPods(const ClusterShape& shape, const reports::RunRecord& run, reports::
 
 void AddAddOn(const std::string& add_on, const reports::RunRecord& run, reports::Claim& claim) {
   reports::Amount tests{.one = "test of the required add-on " + add_on + " has a verdict"};
+  int64_t excused = 0;
   for (const TestResult& result : run.results) {
     const Entry* entry = EntryOf(result);
     if (entry == nullptr || Needed(*entry, add_on) == 0) continue;
     ++tests.of;
+    excused += IsExcused(result) ? 1 : 0;
     if (HasVerdict(result)) {
       ++tests.count;
     } else if (tests.why.empty() || LacksPods(result)) {
@@ -112,6 +128,12 @@ void AddAddOn(const std::string& add_on, const reports::RunRecord& run, reports:
     claim.Limit("no selected behaviour tests the required add-on " + add_on);
   } else {
     claim.Needs("tests of the required add-on " + add_on + " have a verdict", tests);
+  }
+  // Without the add-on, a few of its tests may still pass.
+  if (tests.count > 0 && excused > tests.count) {
+    claim.Doubt(std::to_string(excused) + " tests of the required add-on " + add_on +
+                " failed in a way that the cluster's configuration or load may explain, and only " +
+                std::to_string(tests.count) + " had a verdict");
   }
 }
 
@@ -130,8 +152,13 @@ void RunEvidence::Count(const TestResult& result) {
 }
 
 reports::Claim RunEvidence::ClaimOf(const reports::RunRecord& run) const {
-  reports::Claim claim = reports::ConformanceClaim(run, LacksPods);
+  reports::Claim claim =
+      reports::ConformanceClaim(run, [](const TestResult& result) { return LacksPods(result) || IsSetAside(result); });
   AddPods(shape_, run, claim);
+  if (const auto count = std::ranges::count_if(run.results, IsSetAside); count > 0) {
+    claim.Limit(std::to_string(count) + " failed in a way that the cluster's configuration explains");
+  }
+  if (const std::string& fallback = conformance::CurrentPodRules().fallback; !fallback.empty()) claim.Limit(fallback);
   if (shape_.image.empty() && conformance::IsBusybox(conformance::TestImage())) {
     claim.Limit("pods ran busybox, because the nodes cannot pull the test image");
   }

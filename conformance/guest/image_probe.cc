@@ -178,6 +178,7 @@ ImageProbe JudgeImage(const std::vector<Value>& all, const std::vector<Value>& t
   }
   ImageProbe probe{static_cast<int>(all.size())};
   probe.broken = BrokenNodes(tried, troubles);
+  probe.has_run = std::ranges::count(troubles, "") > 0;
   if (able.empty()) probe.trouble = Summary(tried, troubles);
   if (able.empty() || able.size() == trouble_of.size()) return probe;
   const auto& [platform, nodes] = *std::ranges::max_element(able, {}, [](const auto& entry) { return entry.second; });

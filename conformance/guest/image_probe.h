@@ -20,6 +20,7 @@ struct ImageProbe {
   api::Value selector = {};
   std::string others = {};  // what the kubelets of the others report
   std::string broken = {};  // the nodes that have the image and cannot start a container, with their errors
+  bool has_run = false;     // on at least one node
 };
 
 // Combines the results of the pods on `tried`, some of `all` nodes. If a platform cannot run the image, the tests use

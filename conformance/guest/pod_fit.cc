@@ -84,6 +84,7 @@ Value PodSecurityContext(const Value& spec, const FitOptions& options) {
   if (AnyContainer(spec, ListensOnLowPort)) {
     more = more.With("sysctls", Arr({Obj({{"name", "net.ipv4.ip_unprivileged_port_start"}, {"value", "0"}})}));
   }
+  if (options.omitted.Has(PodAspect::kSecurity)) more = Value::EmptyObject();
   more = Patched(more, options.patch["spec"]["securityContext"]);
   if (spec["hostNetwork"].AsBool()) more = more.Without("sysctls");
   const bool has_root = AsksForRoot(spec) || AnyContainer(spec, AsksForRoot) || more["runAsUser"] == Value(0) ||
@@ -98,6 +99,7 @@ Value ContainerSecurityContext(const Value& container, const Value& spec, const 
   const Value& own = container["securityContext"];
   if (IsForWindows(spec)) return own;
   Value more = Obj({{"allowPrivilegeEscalation", false}, {"capabilities", Obj({{"drop", Arr({"ALL"})}})}});
+  if (options.omitted.Has(PodAspect::kSecurity)) more = Value::EmptyObject();
   more = Patched(more, ContainerPatch(options)["securityContext"]);
   // The container's fields would override those that the test has set for the pod.
   for (const api::Member& field : spec["securityContext"].members()) more = more.Without(field.key.text());
@@ -113,6 +115,7 @@ Value UsualResources(const FitOptions& options) {
   Value usual = Obj({{"requests", Obj({{"cpu", "5m"}, {"memory", "16Mi"}})},
                      {"limits", Obj({{"cpu", "500m"}, {"memory", "128Mi"}})}});
   for (const std::string& name : options.defaulted) usual = usual.Without({"requests", name}).Without({"limits", name});
+  if (options.omitted.Has(PodAspect::kResources)) usual = Value::EmptyObject();
   const Value& patch = ContainerPatch(options)["resources"];
   usual = Patched(usual, patch);
   for (const char* name : {"cpu", "memory"}) {

@@ -21,6 +21,7 @@ struct FitOptions {
   std::set<std::string> defaulted = {};  // resources that a LimitRange of the namespace gives to containers
   std::set<std::string> injected = {};   // names of containers that are not the test's
   bool has_own_nodes = false;            // the test has registered nodes
+  PodAspects omitted = {};               // kSecurity or kResources: pods get only those fields of it that the patch has
 };
 
 // `pod` is a Pod or a pod template. One without containers is returned as it is.

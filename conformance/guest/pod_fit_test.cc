@@ -30,6 +30,18 @@ TEST(FitPod, MakesAPlainPodRestricted) {
   EXPECT_EQ(fixtures::StrictestPodLevel(FitPod(pod, {})), "restricted");
 }
 
+TEST(FitPod, AddsOnlyThePatchForAspectsThatAreOmitted) {
+  FitOptions options;
+  options.omitted.Add(PodAspect::kSecurity);
+  options.omitted.Add(PodAspect::kResources);
+  const Value pod = PodWithFields("args: [http]");
+  EXPECT_EQ(FitPod(pod, options), pod);
+  options.patch =
+      WithPatch("spec: {securityContext: {fsGroup: 7}, containers: [{resources: {limits: {cpu: '1'}}}]}").patch;
+  EXPECT_EQ(FitPod(pod, options),
+            PodWithFields("args: [http], resources: {limits: {cpu: '1'}}", "securityContext: {fsGroup: 7}"));
+}
+
 TEST(FitPod, ChangesNothingTheSecondTime) {
   const FitOptions options = WithPatch(R"(
 metadata: {labels: {team: a}}

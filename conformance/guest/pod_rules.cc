@@ -9,6 +9,7 @@
 #include "conformance/test_image.h"
 #include "reference/api/selectors/node_selector.h"
 #include "reference/api/selectors/toleration.h"
+#include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance {
@@ -24,9 +25,9 @@ PodRules& MutableRules() {
 }
 
 // It has an item in each list that injectors add to. Some injectors skip pods without a service account token.
-Value SamplePod() {
+Value SamplePod(const std::vector<std::string>& args = {}) {
   const Value volume = Obj({{"name", "v"}, {"emptyDir", Value::EmptyObject()}});
-  return FitProbePod(ProbePod("sample", "sample", {})
+  return FitProbePod(ProbePod("sample", "sample", args)
                          .Without({"spec", "automountServiceAccountToken"})
                          .With({"spec", "initContainers"}, Arr({TestContainer("first", {"true"})}))
                          .With({"spec", "volumes"}, Arr({volume})));
@@ -53,6 +54,29 @@ api::ApiResult<Value> TryAtLowestLevel(fixtures::Cluster& cluster, const std::st
   return made;
 }
 
+api::ApiResult<Value> TrySample(fixtures::Cluster& cluster, const std::string& ns, const Value& labels,
+                                const Value& pod) {
+  return labels.Has(kEnforceLabel) ? DryRunPod(cluster, ns, pod) : TryAtLowestLevel(cluster, ns, pod);
+}
+
+// A policy may forbid a field that pods get only to satisfy other policies, such as a CPU limit or a sysctl.
+void OmitRejectedFields(fixtures::Cluster& cluster, const std::string& ns, const Value& labels) {
+  const auto try_server = [&] { return TrySample(cluster, ns, labels, SamplePod({"http"})); };
+  const api::ApiResult<Value> made = try_server();
+  const std::string policy = made.ok() ? "" : ForeignPolicyIn(made.error().message(), "", ns, {});
+  if (policy.empty()) return;
+  const std::string why = "a policy rejects the usual pods: " + policy;
+  const PodRules usual = CurrentPodRules();
+  const PodRules without_resources = Omitting(usual, PodAspect::kResources, why);
+  for (PodRules rules : {without_resources, Omitting(usual, PodAspect::kSecurity, why),
+                         Omitting(without_resources, PodAspect::kSecurity, why)}) {
+    rules.level = CurrentPodRules().level;  // an earlier attempt may have raised the namespace
+    UsePodRules(std::move(rules));
+    if (try_server().ok()) return;
+  }
+  UsePodRules(usual);
+}
+
 // A pod that a policy rejects makes its test not applicable, but any other error would fail every test with a pod.
 Status CheckPatchOnCluster(fixtures::Cluster& cluster, const std::string& ns, const api::ApiStatus& refusal) {
   if (!IsVerdict(refusal) || !PolicyIn(refusal.message()).empty()) return Status::Ok();
@@ -70,7 +94,8 @@ void UsePodRules(PodRules rules) { MutableRules() = std::move(rules); }
 
 FitOptions CurrentFitOptions() {
   const PodRules& rules = CurrentPodRules();
-  return {.patch = rules.patch, .defaulted = rules.defaulted, .injected = rules.sidecars.names};
+  return {
+      .patch = rules.patch, .defaulted = rules.defaulted, .injected = rules.sidecars.names, .omitted = rules.omitted};
 }
 
 Value FitProbePod(const Value& pod) { return CurrentPodRules().enabled ? FitPod(pod, CurrentFitOptions()) : pod; }
@@ -96,14 +121,25 @@ std::set<std::string> DefaultedResources(const Value& limit_ranges) {
   return names;
 }
 
+PodRules Omitting(PodRules rules, PodAspect aspect, const std::string& why) {
+  rules.omitted.Add(aspect);
+  std::vector<std::string> fields;
+  if (rules.omitted.Has(PodAspect::kSecurity)) fields.emplace_back("restricted security context");
+  if (rules.omitted.Has(PodAspect::kResources)) fields.emplace_back("default requests and limits");
+  rules.fallback = "pods have no " + Join(fields, " and no ") + ", because " + why;
+  return rules;
+}
+
 Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const Value& namespace_labels) {
   const Result<ProbeSite> site = CreateSiteForRules(cluster, mark, namespace_labels);
   if (!site.ok()) return Status::Ok();
   MutableRules().defaulted = DefaultedResources(ReadDirectly(cluster, site->PathOf(client::kLimitRanges)));
+  OmitRejectedFields(cluster, site->ns, namespace_labels);
   const Value pod = SamplePod();
-  const api::ApiResult<Value> made = namespace_labels.Has(kEnforceLabel) ? DryRunPod(cluster, site->ns, pod)
-                                                                         : TryAtLowestLevel(cluster, site->ns, pod);
+  const api::ApiResult<Value> made = TrySample(cluster, site->ns, namespace_labels, pod);
   if (made.ok()) MutableRules().sidecars = SidecarsIn(pod, *made);
+  MutableRules().enforces_restricted =
+      ViolatesPodSecurity(DryRunPod(cluster, site->ns, pod.Without({"spec", "securityContext"})));
   const bool blames_patch = !made.ok() && !CurrentPodRules().patch.is_null();
   Status status = blames_patch ? CheckPatchOnCluster(cluster, site->ns, made.error()) : Status::Ok();
   (void)CallDirectly(cluster, {"DELETE", "/api/v1/namespaces/" + site->ns});  // the run's clean-up also finds it

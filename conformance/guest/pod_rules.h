@@ -16,6 +16,9 @@ struct PodRules {
   std::string level = {};
   Sidecars sidecars = {};
   std::set<std::string> defaulted = {};  // see FitOptions
+  bool enforces_restricted = false;      // new namespaces reject a pod without a security context
+  PodAspects omitted = {};               // see FitOptions
+  std::string fallback = {};             // says what is omitted, and why
 };
 
 const PodRules& CurrentPodRules();
@@ -33,8 +36,11 @@ bool PodPatchTolerates(const api::Value& taint);
 // The resources for which these LimitRanges give containers a request or a limit.
 std::set<std::string> DefaultedResources(const api::Value& limit_ranges);
 
-// Completes the current rules by dry runs in a namespace of its own. The only error is that the API server rejects the
-// patch; whatever else goes wrong, tests report.
+// `rules` for pods without the usual fields of `aspect`, which is kSecurity or kResources.
+PodRules Omitting(PodRules rules, PodAspect aspect, const std::string& why);
+
+// Completes the current rules by dry runs in a namespace of its own. They omit the usual fields that admission rejects.
+// The only error is that the API server rejects the patch; whatever else goes wrong, tests report.
 Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const api::Value& namespace_labels);
 
 }  // namespace kp::conformance

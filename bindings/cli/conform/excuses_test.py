@@ -94,7 +94,8 @@ class Excuses(unittest.TestCase):
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]
-        results, _ = self.conform(self.furnishing("pods", {"limitranges": limits}), ids)
+        results, line = self.conform(self.furnishing("pods", {"limitranges": limits}), ids)
+        self.assertIn("1 failed in a way that the cluster's configuration explains", line)
         self.assert_outcome(results[ids[0]], "not-applicable", "depends on: spec.containers[c].resources")
         self.assert_outcome(results[ids[1]], "pass")
         self.assert_outcome(results[ids[2]], "pass")
@@ -145,6 +146,15 @@ class Excuses(unittest.TestCase):
         results, _ = self.conform(judge, list(expected))
         for behaviour, (outcome, words) in expected.items():
             self.assert_outcome(results[behaviour], outcome, words)
+
+    def test_pods_run_as_root_if_no_other_user_can_run_the_image(self):
+        def change(spec):
+            if spec.get("securityContext", {}).get("runAsUser"):
+                spec["containers"][0]["args"] = ["exit", "126"]
+
+        results, line = self.conform(changing_pods(change), [WITH_POD], "--image=kubeproof/testpod")
+        self.assert_outcome(results[WITH_POD], "pass")
+        self.assertRegex(line, "pods have no restricted security context, because no node could run .*exit code 126")
 
     def test_a_run_without_pods_needs_consent(self):
         for message in ('admission webhook "limits.example" denied the request: no limits',

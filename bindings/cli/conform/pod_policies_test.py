@@ -134,6 +134,14 @@ class Policies(unittest.TestCase):
         self.require("namespaces", LEVEL + " in ['restricted', 'baseline']")
         self.expect({PLAIN: "pass", "apps/replicaset/replaces-a-deleted-pod": "pass"})
 
+    def test_pods_do_without_the_usual_fields_that_a_policy_forbids(self):
+        # The first condition rejects the sample.
+        self.require("pods", "object.metadata.name != 'a' && !object.spec.?securityContext.?sysctls.hasValue() && "
+                             "object.spec.containers.all(c, !c.?resources.?limits[?'cpu'].hasValue())")
+        run = self.conform([PLAIN])
+        self.assertRegex(run.stdout, r"\nPASS: 1 behaviour passed; pods have no restricted security context and no "
+                                     "default requests and limits, because a policy rejects the usual pods")
+
     def change_node(self, name, change):
         def is_changed():
             node = self.api.call("/api/v1/nodes/" + name)

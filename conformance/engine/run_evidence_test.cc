@@ -1,0 +1,45 @@
+#include "conformance/engine/run_evidence.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "reports/verdict.h"
+
+namespace kp::cli {
+namespace {
+
+// The verdict of a run of tests of NetworkPolicies, some of which pass while the others fail with an excuse.
+std::string LineWithExcuses(const ClusterShape& shape, size_t passed, size_t excused) {
+  reports::RunRecord run{.backends = {"remote"}};
+  for (const auto& [id, entry] : conformance::BuiltinCatalogue().entries) {
+    if (Needed(entry, "network-policies") == 0 || run.results.size() == passed + excused) continue;
+    const bool passes = run.results.size() < passed;
+    run.results.push_back({.id = id,
+                           .backend = "remote",
+                           .outcome = passes ? reports::Outcome::kPass : reports::Outcome::kNotApplicable,
+                           .message = passes ? "" : "a mesh" + std::string(conformance::kMayBeWhy) + "it connected"});
+  }
+  run.claim = RunEvidence(shape).ClaimOf(run);
+  return reports::VerdictOf(run).Line();
+}
+
+TEST(RunEvidence, NeedsMoreVerdictsThanExcusesFromTestsWithPods) {
+  ClusterShape shape;
+  EXPECT_EQ(LineWithExcuses(shape, 4, 4),
+            "PASS: 4 behaviours passed; 4 failed in a way that the cluster's configuration explains");
+  EXPECT_THAT(LineWithExcuses(shape, 1, 3), testing::StartsWith("PASS"));
+  EXPECT_THAT(LineWithExcuses(shape, 3, 4), testing::StartsWith("NO VERDICT: 4 with pods failed"));
+  shape.allow_no_pods = true;
+  EXPECT_THAT(LineWithExcuses(shape, 3, 4), testing::StartsWith("PASS"));
+}
+
+TEST(RunEvidence, DoesNotLetExcusesHideThatARequiredAddOnIsMissing) {
+  ClusterShape shape;
+  shape.required_add_ons = {"network-policies"};
+  shape.allow_no_pods = true;
+  EXPECT_THAT(LineWithExcuses(shape, 2, 2), testing::StartsWith("PASS"));
+  EXPECT_THAT(LineWithExcuses(shape, 1, 2), testing::StartsWith("NO VERDICT: 2 tests of the required add-on"));
+}
+
+}  // namespace
+}  // namespace kp::cli
