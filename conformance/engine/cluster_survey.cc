@@ -5,6 +5,7 @@
 
 #include "conformance/guest/image_probe.h"
 #include "conformance/guest/pod_rules.h"
+#include "conformance/guest/refusal.h"
 #include "fixtures/cluster/await.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/views/conditions.h"
@@ -62,6 +63,9 @@ Status CheckRights(fixtures::Cluster& cluster, const ClusterSurvey& survey) {
     if (answer.ok() && answer->At({"status", "allowed"}).AsBool()) continue;
     if (!answer.ok() && client::IsUnreachable(answer.error())) return {Code::kUnavailable, answer.error().message()};
     if (!answer.ok() && answer.error().code() == 404) return Status::Ok();  // a server without authorization
+    const bool has_failed =
+        answer.ok() ? !answer->At({"status", "evaluationError"}).empty() : !conformance::IsVerdict(answer.error());
+    if (has_failed) continue;  // the first namespace will show it
     if (survey.user == kNobody) {
       return {Code::kUnauthenticated, survey.server +
                                           " does not recognise the user in the kubeconfig: it treats the user as " +

@@ -236,8 +236,8 @@ class Findings(Survey):
         self.assertEqual([], [path for path in written if not path.endswith(("reviews", "?dryRun=All"))])
 
     def test_an_authorizer_that_fails_for_a_moment_leaves_out_nothing(self):
-        def judge(method, path, _headers, body):
-            if creates("selfsubjectaccessreviews", method, path) and re.search(rb'\*|configmaps', body):
+        def judge(method, path, *_):
+            if creates("selfsubjectaccessreviews", method, path):
                 return answer({"status": {"allowed": False, "evaluationError": "the webhook did not answer"}})
             return None
 
