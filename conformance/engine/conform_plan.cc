@@ -69,6 +69,23 @@ std::vector<const Entry*> EntriesOf(const Plan& plan, const BackendHost& host) {
   return entries;
 }
 
+void SettleWhatLacks(Plan& plan, BackendHost& host, std::vector<reports::TestResult>& settled,
+                     const std::function<bool()>& is_stopped) {
+  std::vector<PlannedJob> possible;
+  for (const PlannedJob& planned : plan.jobs) {
+    const auto lack = planned.host == &host && !is_stopped() ? host.Lacks(*planned.entry) : std::nullopt;
+    // A probe that was interrupted shows nothing.
+    if (!lack || is_stopped()) {
+      possible.push_back(planned);
+      continue;
+    }
+    settled.push_back(conformance::ResultOf(planned.job));
+    settled.back().outcome = reports::Outcome::kNotApplicable;
+    settled.back().message = *lack;
+  }
+  plan.jobs = std::move(possible);
+}
+
 Plan MakePlan(const std::vector<const Entry*>& entries, const std::vector<Behaviour>& behaviours,
               const std::vector<std::unique_ptr<BackendHost>>& hosts, SeedRange seeds) {
   std::map<std::string_view, std::vector<Behaviour>> tests;

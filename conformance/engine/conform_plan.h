@@ -1,6 +1,7 @@
 // From what was asked for to a list of jobs. Pure.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -32,6 +33,11 @@ struct Plan {
 
 // The behaviours that have jobs on this host, each of them once.
 std::vector<const conformance::Entry*> EntriesOf(const Plan& plan, const BackendHost& host);
+
+// Removes the jobs that the host's cluster cannot run, and appends their results to `settled`. Once `is_stopped`, all
+// further jobs stay.
+void SettleWhatLacks(Plan& plan, BackendHost& host, std::vector<reports::TestResult>& settled,
+                     const std::function<bool()>& is_stopped);
 
 struct SeedRange {
   uint64_t first = 1;

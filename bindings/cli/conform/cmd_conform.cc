@@ -132,17 +132,7 @@ void PrintDryRun(const Plan& plan) {
 Status Preview(BackendHost& host, Plan& plan) {
   host.Expect(EntriesOf(plan, host));
   if (Status seen = host.Preview(); !seen.ok()) return seen;
-  std::vector<PlannedJob> possible;
-  for (const PlannedJob& planned : plan.jobs) {
-    if (const auto lack = host.Lacks(*planned.entry)) {
-      plan.settled.push_back(conformance::ResultOf(planned.job));
-      plan.settled.back().outcome = reports::Outcome::kNotApplicable;
-      plan.settled.back().message = *lack;
-    } else {
-      possible.push_back(planned);
-    }
-  }
-  plan.jobs = std::move(possible);
+  SettleWhatLacks(plan, host, plan.settled, [] { return false; });
   std::fprintf(stderr, "%s\n%s\n", host.Remarks().c_str(), host.DescribeLeftOut(plan.settled).c_str());
   return Status::Ok();
 }

@@ -131,7 +131,7 @@ class ConformRun {
       if (IsStopped()) break;
       if (!status.ok()) return {status.code(), std::string(host->name()) + ": " + status.message()};
       run_.server += (run_.server.empty() ? "" : "; ") + host->ServerIdentity();
-      SettleWhatLacks(*host);
+      SettleWhatLacks(plan_, *host, run_.results, [this] { return IsStopped(); });
       if (IsStopped()) break;
       if (const std::string remarks = host->Remarks(); !remarks.empty()) progress_.Say(remarks);
     }
@@ -231,23 +231,6 @@ class ConformRun {
 
   bool NeedsHost(const BackendHost& host) const {
     return std::ranges::any_of(plan_.jobs, [&](const PlannedJob& planned) { return planned.host == &host; });
-  }
-
-  void SettleWhatLacks(BackendHost& host) {
-    std::vector<PlannedJob> possible;
-    for (PlannedJob& planned : plan_.jobs) {
-      const auto lack = planned.host == &host && !IsStopped() ? host.Lacks(*planned.entry) : std::nullopt;
-      // A probe that was interrupted shows nothing.
-      if (!lack || IsStopped()) {
-        possible.push_back(std::move(planned));
-        continue;
-      }
-      reports::TestResult result = conformance::ResultOf(planned.job);
-      result.outcome = Outcome::kNotApplicable;
-      result.message = *lack;
-      run_.results.push_back(std::move(result));
-    }
-    plan_.jobs = std::move(possible);
   }
 
   void CleanUp(BackendHost& host, const std::string& aborted) {
