@@ -196,6 +196,7 @@
   given: a DaemonSet with the OnDelete strategy and pods on two nodes
   when: its required node affinity changes, and then the value of a node's label
   then: it has pods on exactly the matching nodes
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/deletes-pods-while-new-ones-are-refused
@@ -248,4 +249,5 @@
   given: a DaemonSet with maxSurge
   when: it starts to select a node with a NoSchedule taint that it does not tolerate, and a node without one
   then: only the node without the taint gets a pod
+  needs: [disruption]
   runs_on: [sim, process, remote]

@@ -69,6 +69,7 @@
   given: a DaemonSet with a pod on a node
   when: a second pod with the same labels is created on that node
   then: the newer pod is deleted
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/pods-wait-for-room-on-their-node
@@ -77,6 +78,7 @@
   given: a node with too little allocatable CPU for a DaemonSet's pod
   when: the DaemonSet is created
   then: the pod is unschedulable, and its node affinity selects that node by name
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/rolls-back-without-restarts

@@ -131,6 +131,7 @@
   given: a DaemonSet that selects nodes by a label
   when: a node with the label is added, and the label is removed from another node
   then: each node with the label has one pod, and the other nodes have none
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/tolerates-trouble-of-nodes
@@ -139,6 +140,7 @@
   given: a cordoned node
   when: a DaemonSet is created
   then: the node gets a pod, which tolerates the not-ready and unreachable NoExecute taints indefinitely
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/leaves-nodes-with-other-taints
@@ -147,6 +149,7 @@
   given: a node with a taint that a DaemonSet does not tolerate
   when: the DaemonSet is created, and a second node is tainted later
   then: the first node gets no pod; the second keeps its pod under NoSchedule and loses it under NoExecute
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: apps/daemonset/replaces-a-failed-pod

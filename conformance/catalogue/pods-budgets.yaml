@@ -17,6 +17,7 @@
   given: a pod protected by a PodDisruptionBudget that allows no disruptions
   when: a NoExecute taint is added to its node
   then: the pod is deleted despite the budget
+  needs: [disruption]
   runs_on: [sim, process, remote]
 
 - id: pods/budget/holds-rollouts-back-when-strict

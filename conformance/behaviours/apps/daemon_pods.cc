@@ -4,7 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/apps/revisions.h"
-#include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 
 namespace kp::conformance {
 
@@ -25,12 +25,8 @@ Value WatcherSet(const Value& pod_spec) {
               {"spec", Obj({{"selector", Obj({{"matchLabels", WatcherLabels()}})}, {"template", pods}})}});
 }
 
-// On so many nodes of its own.
-Value StartIdleSet(Context& t, int nodes, const BareNodeOptions& options = {}) {
-  BareNodeOptions own = options;
-  own.labels = Obj({{"test", t.ns()}});
-  for (int i = 0; i < nodes; ++i) BareNode(t, own);
-  t.MustCreate(kDaemonSets, WatcherSet(PodForLabel("watcher", "test", t.ns())["spec"]));
+Value StartIdleSet(Context& t, int nodes) {
+  t.MustCreate(kDaemonSets, WatcherSet(IdleDaemonSpec(t, nodes)));
   return t.EventuallyObject(kDaemonSets, "watcher", "it has a pod on each of its nodes",
                             [&](const Value& set) { return set["status"]["currentNumberScheduled"].AsInt() == nodes; });
 }
@@ -91,7 +87,7 @@ BEHAVIOUR("apps/daemonset/pods-wait-for-room-on-their-node") {
 
 BEHAVIOUR("apps/daemonset/rolls-back-without-restarts") {
   t.KeepContainersAlive();
-  const Value set = t.MustCreate(kDaemonSets, WatcherSet(PodTemplate(WatcherLabels())["spec"]));
+  const Value set = t.MustCreate(kDaemonSets, WatcherSet(OnFewNodes(t, PodTemplate(WatcherLabels())["spec"])));
   const auto await_pods = [&] {
     return t.EventuallyObject(kDaemonSets, "watcher", "all its pods are new and available", [](const Value& now) {
       const Value& status = now["status"];

@@ -4,7 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/apps/revisions.h"
-#include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 
 namespace kp::conformance {
 
@@ -16,18 +16,19 @@ namespace {
 
 constexpr char kSelector[] = "app=agent";
 
-Value Agent() {
+Value AgentWith(const Value& pod_spec) {
   const Value labels = Obj({{"app", "agent"}});
+  const Value pods = PodTemplate(labels).With("spec", pod_spec);
   return Obj({{"apiVersion", "apps/v1"},
               {"kind", "DaemonSet"},
               {"metadata", Obj({{"name", "agent"}})},
-              {"spec", Obj({{"selector", Obj({{"matchLabels", labels}})}, {"template", PodTemplate(labels)}})}});
+              {"spec", Obj({{"selector", Obj({{"matchLabels", labels}})}, {"template", pods}})}});
 }
 
+Value RunningAgent(Context& t) { return AgentWith(OnFewNodes(t, Pod("agent")["spec"])); }
+
 // For bare nodes that have the test's namespace as a label.
-Value AgentForBareNodes(Context& t) {
-  return Agent().With({"spec", "template", "spec"}, PodForLabel("agent", "test", t.ns())["spec"]);
-}
+Value AgentForBareNodes(Context& t) { return AgentWith(PodForLabel("agent", "test", t.ns())["spec"]); }
 std::string MarkedNode(Context& t) { return BareNode(t, {.labels = Obj({{"test", t.ns()}})}); }
 
 Value Rolling(const Value& limits) { return Obj({{"type", "RollingUpdate"}, {"rollingUpdate", limits}}); }
@@ -120,7 +121,7 @@ BEHAVIOUR("apps/daemonset/leaves-nodes-with-other-taints") {
 }
 
 BEHAVIOUR("apps/daemonset/replaces-a-failed-pod") {
-  t.MustCreate(kDaemonSets, Agent());
+  t.MustCreate(kDaemonSets, RunningAgent(t));
   AwaitAgents(t);
   // See apps/replicaset/replaces-a-failed-pod.
   t.InTime([&] {
@@ -137,7 +138,7 @@ BEHAVIOUR("apps/daemonset/replaces-a-failed-pod") {
 
 BEHAVIOUR("apps/daemonset/replaces-one-pod-at-a-time") {
   t.KeepContainersAlive();
-  t.MustCreate(kDaemonSets, Agent());
+  t.MustCreate(kDaemonSets, RunningAgent(t));
   const size_t nodes = static_cast<size_t>(AwaitAgents(t)["status"]["desiredNumberScheduled"].AsInt());
   const size_t least = LeastServedNodes(t, [&] {
     Restart(t, kDaemonSets, "agent");
@@ -149,8 +150,8 @@ BEHAVIOUR("apps/daemonset/replaces-one-pod-at-a-time") {
 
 BEHAVIOUR("apps/daemonset/starts-new-pods-first-with-a-surge") {
   t.KeepContainersAlive();
-  t.MustCreate(kDaemonSets,
-               Agent().With({"spec", "updateStrategy"}, Rolling(Obj({{"maxSurge", 1}, {"maxUnavailable", 0}}))));
+  t.MustCreate(kDaemonSets, RunningAgent(t).With({"spec", "updateStrategy"},
+                                                 Rolling(Obj({{"maxSurge", 1}, {"maxUnavailable", 0}}))));
   const size_t nodes = static_cast<size_t>(AwaitAgents(t)["status"]["desiredNumberScheduled"].AsInt());
   const size_t least = LeastServedNodes(t, [&] {
     Restart(t, kDaemonSets, "agent");
@@ -161,7 +162,7 @@ BEHAVIOUR("apps/daemonset/starts-new-pods-first-with-a-surge") {
 
 BEHAVIOUR("apps/daemonset/leaves-updates-to-people") {
   t.KeepContainersAlive();
-  t.MustCreate(kDaemonSets, Agent().With({"spec", "updateStrategy"}, Obj({{"type", "OnDelete"}})));
+  t.MustCreate(kDaemonSets, RunningAgent(t).With({"spec", "updateStrategy"}, Obj({{"type", "OnDelete"}})));
   AwaitAgents(t);
   const std::vector<Value> pods = ActivePods(t, kSelector);
   Restart(t, kDaemonSets, "agent");
@@ -175,7 +176,7 @@ BEHAVIOUR("apps/daemonset/leaves-updates-to-people") {
 }
 
 BEHAVIOUR("apps/daemonset/returns-to-an-old-revision") {
-  const Value first = t.MustCreate(kDaemonSets, Agent());
+  const Value first = t.MustCreate(kDaemonSets, RunningAgent(t));
   ExpectOldRevisionAgain(
       t, first, [&] { AwaitAgents(t); }, kDaemonSets);
 }

@@ -4,7 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/gc/collector.h"
 #include "conformance/behaviours/lost_answers.h"
-#include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 
 namespace kp::conformance {
 
@@ -96,8 +96,7 @@ BEHAVIOUR("apps/statefulset/takes-its-pods-back") {
 }
 
 BEHAVIOUR("apps/daemonset/takes-its-pods-back") {
-  BareNode(t, {.labels = Obj({{"test", t.ns()}})});
-  const Value spec = PodForLabel("owner", "test", t.ns())["spec"];
+  const Value spec = IdleDaemonSpec(t, 1);
   const Value wanted = OwnerOf("DaemonSet", -1).With({"spec", "template", "spec"}, spec);
   const auto await_pod = [&](const Value& set) {
     t.Eventually("it has one pod", [&] { return ActivePods(t, kOwned).size() == 1; });

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "conformance/behaviours/nodes/nodes.h"
+#include "conformance/behaviours/nodes/open_nodes.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
@@ -105,11 +105,7 @@ Value IdleWorkload(Context& t, const client::Resource& kind, const std::string& 
     spec = Merged(spec, "replicas: null, selector: null, template: {spec: {restartPolicy: Never}}");
     spec = spec.With("parallelism", pods).With("completions", pods);
   }
-  if (kind == client::kDaemonSets) {
-    const std::string ns = t.ns();
-    for (int i = 0; i < pods; ++i) BareNode(t, {.labels = Obj({{"test", ns}})});
-    spec = spec.Without("replicas").With({"template", "spec"}, PodForLabel(name, "test", ns)["spec"]);
-  }
+  if (kind == client::kDaemonSets) spec = spec.Without("replicas").With({"template", "spec"}, IdleDaemonSpec(t, pods));
   return WithUnscheduledPods(Named(name).With("spec", spec));
 }
 

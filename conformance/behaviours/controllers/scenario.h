@@ -34,8 +34,8 @@ void AwaitNames(Context& t, const client::Resource& resource, const std::string&
 // The time for which a test watches for an unwanted action, if no later action can show that it was omitted.
 inline constexpr Duration kBriefly = 300ms;
 
-// A workload of any kind whose pods have the label app=NAME and are never scheduled. For a DaemonSet, this creates
-// `pods` nodes with the label test=NAMESPACE. A StatefulSet manages its pods in parallel.
+// A workload of any kind whose pods have the label app=NAME and are never scheduled. A DaemonSet gets the
+// nodes of IdleDaemonSpec. A StatefulSet manages its pods in parallel.
 Value IdleWorkload(Context& t, const client::Resource& kind, const std::string& name, int pods);
 // Creates it with more fields in its spec, and returns the names of its pods.
 Words StartWorkload(Context& t, const client::Resource& kind, const std::string& name, int pods,

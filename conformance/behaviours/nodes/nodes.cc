@@ -55,7 +55,10 @@ void ChangeTaints(Context& t, const std::string& name, const std::function<Value
 
 }  // namespace
 
+bool MayRegisterNodes(Context& t) { return !IsRemote(t) || t.cluster().Has("disruption"); }
+
 std::string BareNode(Context& t, const BareNodeOptions& options) {
+  if (!MayRegisterNodes(t)) t.NotApplicable("needs disruption");
   // Tests of the scheduler compute what fits on their nodes.
   if (t.id().starts_with("scheduling/")) {
     t.LeaveAlone(PodAspect::kResources);
@@ -64,6 +67,7 @@ std::string BareNode(Context& t, const BareNodeOptions& options) {
   std::string name = t.UniqueName("bare");
   // Without the label for the operating system: the DaemonSets of most clusters ask for it, and would take room here.
   Value labels = options.labels.is_null() ? Value::EmptyObject() : options.labels;
+  if (IsRemote(t)) labels = labels.With("node.kubernetes.io/exclude-from-external-load-balancers", "");
   // Ready from the start: the controllers of clouds delete nodes that are not and that have no machine.
   KeepAlive(
       t, t.MustCreate(kNodes,

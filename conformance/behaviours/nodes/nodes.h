@@ -21,7 +21,10 @@ struct BareNodeOptions {
   Value labels;
 };
 
-// Ready; deleted at the end of the test. Pods on it are then collected.
+// False on a user's cluster without --allow-disruptive. The scheduler would send other people's pods that tolerate all
+// taints to a new node, and the controllers of a cloud would give it a subnet and routes.
+bool MayRegisterNodes(Context& t);
+// Ready; deleted at the end of the test. Pods on it are then collected. The test's entry needs `disruption`.
 std::string BareNode(Context& t, const BareNodeOptions& options = {});
 // A pod that only that node takes: it selects the node and tolerates its taint.
 Value PodFor(std::string_view name, const std::string& node);

@@ -48,4 +48,20 @@ Value PodOnOneOf(std::string_view name, const std::vector<Value>& nodes) {
   return WithRequiredTerms(Pod(name), Arr({TermFor(nodes)}));
 }
 
+Value IdleDaemonSpec(Context& t, int count) {
+  if (!MayRegisterNodes(t)) {
+    const std::vector<Value> nodes = OpenNodes(t, static_cast<size_t>(count));
+    return PodOnOneOf("p", nodes)["spec"].With("schedulerName", "no-such-scheduler");
+  }
+  const std::string ns = t.ns();
+  for (int i = 0; i < count; ++i) BareNode(t, {.labels = Obj({{"test", ns}})});
+  return PodForLabel("p", "test", ns)["spec"];
+}
+
+Value OnFewNodes(Context& t, const Value& spec) {
+  constexpr int kFew = 3;
+  if (!IsRemote(t) || std::ranges::count_if(t.MustList(client::kNodes), TakesTestPods) <= kFew) return spec;
+  return WithRequiredTerms(Obj({{"spec", spec}}), Arr({TermFor(OpenNodes(t, kFew))}))["spec"];
+}
+
 }  // namespace kp::conformance

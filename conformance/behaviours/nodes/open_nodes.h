@@ -25,5 +25,10 @@ Value TermFor(const std::vector<Value>& nodes);
 Value WithRequiredTerms(const Value& pod, const Value& terms);
 // A pod that only these nodes can run.
 Value PodOnOneOf(std::string_view name, const std::vector<Value>& nodes);
+// The pod spec for a DaemonSet that has `count` pods, which never run. Where MayRegisterNodes allows it, the nodes are
+// new and have the label test=NAMESPACE. Otherwise they are the cluster's, and no scheduler handles the pods.
+Value IdleDaemonSpec(Context& t, int count);
+// The pod spec for a DaemonSet whose pods run. On a large cluster of a user, it selects three nodes.
+Value OnFewNodes(Context& t, const Value& spec);
 
 }  // namespace kp::conformance

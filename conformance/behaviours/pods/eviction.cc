@@ -208,7 +208,9 @@ BEHAVIOUR("pods/eviction/fails-with-two-budgets") {
 }
 
 BEHAVIOUR("pods/eviction/deletes-with-options-and-a-reason") {
-  t.MustCreate(kPods, PodFor("p", BareNode(t)));
+  // No kubelet completes the deletion. A pod whose node does not exist is collected only after 40 seconds.
+  t.MustCreate(kPods, MayRegisterNodes(t) ? PodFor("p", BareNode(t))
+                                          : Pod("p").With({"spec", "nodeName"}, t.UniqueName("no-node")));
   AwaitBound(t, "p");
   t.Must(Evict(t, "p", Obj({{"gracePeriodSeconds", 77}})), "evict the pod");
   const Value pod = t.MustGet(kPods, "p");
