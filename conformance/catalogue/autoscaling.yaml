@@ -89,9 +89,9 @@
   level: must
   source: [UP:HPA-05, RM-3.1-02, "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/"]
   since: "1.23"
-  given: two metrics, one that requires two replicas and one that requires four
+  given: two metrics, one that requires two replicas and one that requires five
   when: a HorizontalPodAutoscaler scales on both metrics
-  then: the Deployment is scaled to four replicas
+  then: the Deployment is scaled to five replicas
   needs: [nodes>=1, disruption]
   runs_on: [sim, process, remote]
 

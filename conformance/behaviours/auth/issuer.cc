@@ -41,6 +41,9 @@ bool AreKeysPublic(Context& t) {
 BEHAVIOUR("auth/issuer/publishes-what-verifies-its-tokens") {
   NeedLogins(t);
   const std::string token = RequestToken(t, "default")["status"]["token"].str();
+  if (IsRemote(t) && !PartOf(t, token, 1)["iss"].AsString().starts_with("https://")) {
+    t.NotApplicable("the API server publishes no keys, because its --service-account-issuer is not an HTTPS URL");
+  }
   Value configuration;
   Value keys;
   t.As({.bearer_token = token}, [&] {

@@ -1,6 +1,7 @@
 // How many replicas an autoscaler asks for.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/autoscaling/scaling.h"
+#include "conformance/guest/manager_settings.h"
 
 namespace kp::conformance {
 
@@ -31,7 +32,13 @@ BEHAVIOUR("autoscaling/replicas/stay-while-a-metric-is-near-its-target") {
   MakeWeb(t, 2);
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("jobs", "AverageValue", "10")}));
   AwaitCondition(t, "ScalingActive", "True ValidMetricFound");
-  t.Always("there are two", [&] { return ReplicasOf(t) == 2; });
+  t.Always("there are two", [&] {
+    const int64_t replicas = ReplicasOf(t);
+    if (IsRemote(t) && replicas == 3 && MayTolerateLessThan(ReadManagerFlags(t.cluster()), 0.05)) {
+      t.NotApplicable("the autoscaler acts as with a --horizontal-pod-autoscaler-tolerance below 0.05");
+    }
+    return replicas == 2;
+  });
 }
 
 BEHAVIOUR("autoscaling/replicas/have-a-tolerance-of-their-own") {
@@ -43,11 +50,11 @@ BEHAVIOUR("autoscaling/replicas/have-a-tolerance-of-their-own") {
 }
 
 BEHAVIOUR("autoscaling/replicas/are-the-most-that-a-metric-asks-for") {
-  ServeMetrics(t, "queue", {"jobs=40", "mails=20"});
+  ServeMetrics(t, "queue", {"jobs=50", "mails=20"});
   MakeWeb(t, 3);
   t.MustCreate(kHorizontalPodAutoscalers, Autoscaler({ExternalMetric("mails", "AverageValue", "10"),
                                                       ExternalMetric("jobs", "AverageValue", "10")}));
-  AwaitReplicas(t, 4);
+  AwaitReplicas(t, 5);
 }
 
 BEHAVIOUR("autoscaling/replicas/do-not-shrink-while-a-metric-is-unknown") {

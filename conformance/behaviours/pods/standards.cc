@@ -64,6 +64,16 @@ void ExpectWarning(Context& t, const std::string& warnings, std::string_view wor
   t.Expect(warnings.find(words) != std::string::npos, "a warning has: " + std::string(words) + "; got: " + warnings);
 }
 
+// --pod-patch or admission can give the test's pods a RuntimeClass, and Pod Security skips those of an exempt class.
+void NeedCheckedRuntimeClass(Context& t, const Value& pod) {
+  const std::string name = pod["spec"]["runtimeClassName"].str();
+  if (name.empty()) return;
+  t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
+  t.Always("Pod Security warns of the existing pods, unless they are exempt",
+           [&] { return !IsRefused(t, Privileged("q")); });
+  t.NotApplicable("the PodSecurityConfiguration exempts the RuntimeClass " + name);
+}
+
 }  // namespace
 
 BEHAVIOUR("pods/standards/refuse-what-their-level-forbids") {
@@ -106,7 +116,9 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
   t.Must(LabelNamespace(t, {{"enforce", "baseline"}}), "label the namespace");
   t.Eventually("a privileged pod is refused", [&] { return IsRefused(t, Privileged("p")); });
   const Value web = Deployment("web", 1, Obj({{"app", "web"}}));
-  const Value privileged = web.With({"spec", "template", "spec"}, Privileged("p")["spec"]);
+  // If the pod is admitted after all, it must not run.
+  const Value idle = Privileged("p").With({"spec", "nodeSelector"}, Obj({{"no", "node"}}));
+  const Value privileged = web.With({"spec", "template", "spec"}, idle["spec"]);
   const std::string warnings = WarningsOf(t, "POST", PathTo(t, kDeployments), privileged);
   // The default for warnings in the cluster's PodSecurityConfiguration can be stricter, or name a version.
   const bool is_stricter = warnings.find(R"(PodSecurity \"restricted:)") != std::string::npos;
@@ -115,7 +127,10 @@ BEHAVIOUR("pods/standards/warn-of-templates") {
                                              : "baseline:";
   ExpectWarning(t, warnings, R"(would violate PodSecurity \")" + standard);
   ExpectWarning(t, warnings, R"(privileged (container \"c\")");
-  t.EventuallyObject(kDeployments, "web", "it says why it has no pods", [](const Value& now) {
+  t.EventuallyObject(kDeployments, "web", "it says why it has no pods", [&](const Value& now) {
+    if (IsRemote(t) && now["status"]["replicas"].AsInt() > 0 && IsRefused(t, idle)) {
+      t.NotApplicable("the PodSecurityConfiguration exempts the user of the ReplicaSet controller");
+    }
     const Value& failure = ConditionOf(now, "ReplicaFailure");
     return failure["message"].AsString().find("violates PodSecurity") != std::string_view::npos;
   });
@@ -152,10 +167,15 @@ BEHAVIOUR("pods/standards/warn-of-existing-pods") {
   const Value labels = Obj({{"pod-security.kubernetes.io/enforce", "baseline"}});
   const std::string path = "/api/v1/namespaces/" + t.ns();
   std::string warnings;
-  t.Eventually("the API server knows of the pods", [&] {
-    warnings = WarningsOf(t, "PATCH", path + "?dryRun=All", Obj({{"metadata", Obj({{"labels", labels}})}}));
-    return warnings.find("other pod") != std::string::npos;
-  });
+  try {
+    t.Eventually("the API server knows of the pods", [&] {
+      warnings = WarningsOf(t, "PATCH", path + "?dryRun=All", Obj({{"metadata", Obj({{"labels", labels}})}}));
+      return warnings.find("other pod") != std::string::npos;
+    });
+  } catch (const TestEnd& end) {
+    if (end.kind == TestEnd::Kind::kFailed && IsRemote(t)) NeedCheckedRuntimeClass(t, t.MustGet(kPods, "a"));
+    throw;
+  }
   ExpectWarning(t, warnings, "violate the new PodSecurity enforce level");
   ExpectWarning(t, warnings, "a (and 1 other pod): privileged");
 }

@@ -22,6 +22,17 @@ const Value& Web() {
   return *labels;
 }
 
+// The Kubernetes DNS specification leaves the priority and the weight of an SRV record open. CoreDNS has 0 and 100, and
+// kube-dns has another priority.
+Words Comparable(Context& t, std::string_view type, Words records) {
+  if (type != "SRV" || !IsRemote(t)) return records;
+  for (std::string& record : records) {
+    const std::vector<std::string_view> fields = Split(record, ' ');
+    if (fields.size() == 4 && ParseInt(fields[0])) record = std::string(fields[2]) + " " + std::string(fields[3]);
+  }
+  return records;
+}
+
 void AwaitAnswer(Context& t, Resolver& dns, const std::string& name, std::string_view type, Words expected) {
   std::sort(expected.begin(), expected.end());
   Words last;
@@ -29,7 +40,7 @@ void AwaitAnswer(Context& t, Resolver& dns, const std::string& name, std::string
   try {
     t.Eventually(what + " is " + (expected.empty() ? "nothing" : Join(expected, ", ")), [&] {
       last = dns.Ask(name, type);
-      return last == expected;
+      return Comparable(t, type, last) == Comparable(t, type, expected);
     });
   } catch (TestEnd& end) {
     end.message += "; last answer: " + Join(last, ", ");
@@ -134,7 +145,13 @@ BEHAVIOUR("services/dns/pods-have-names") {
   std::string label = address;
   std::ranges::replace(label, '.', '-');
   AwaitAnswer(t, dns, label + "." + t.ns() + ".pod." + dns.domain(), "A", {address});
-  AwaitAnswer(t, dns, label + ".no-such-namespace.pod." + dns.domain(), "A", {"NXDOMAIN"});
+  const std::string elsewhere = label + ".no-such-namespace.pod." + dns.domain();
+  t.Eventually("A of " + elsewhere + " is NXDOMAIN", [&] {
+    const Words answer = dns.Ask(elsewhere, "A");
+    if (IsRemote(t) && answer == Words{address})
+      t.NotApplicable("like kube-dns, the DNS ignores the namespace of a pod");
+    return answer == Words{"NXDOMAIN"};
+  });
 }
 
 BEHAVIOUR("services/dns/tells-its-version") {
@@ -171,7 +188,8 @@ BEHAVIOUR("services/dns/short-names-are-found-from-pods") {
     return Words{};
   };
   const auto expect = [&](const std::string& name, std::string_view type, const std::string& answer) {
-    t.Eventually(name + " is " + answer, [&] { return find(name, type) == Words{answer}; });
+    const Words wanted = Comparable(t, type, {answer});
+    t.Eventually(name + " is " + answer, [&] { return Comparable(t, type, find(name, type)) == wanted; });
   };
   const std::string pod = AddressOf(AwaitReadyPod(t, "web"));
   for (const std::string& rest : {std::string(), "." + t.ns(), "." + t.ns() + ".svc"}) {

@@ -118,22 +118,24 @@ BEHAVIOUR("services/proxy/speaks-https-where-asked") {
   NeedPodNetwork(t);
   t.KeepContainersAlive();
   t.MustCreate(kPods, WithLabels(Pod("p"), Web()).With({"spec", "hostNetwork"}, true));
-  constexpr int kKubelet = 10250;
-  const Value ports = Arr({Obj({{"name", "secure"}, {"port", 443}, {"targetPort", kKubelet}})});
+  const std::string node = AwaitReadyPod(t, "p")["spec"]["nodeName"].str();
+  const int64_t kubelet =
+      t.MustGet(client::kNodes, node)["status"]["daemonEndpoints"]["kubeletEndpoint"]["Port"].AsInt();
+  const std::string pod = "p:" + std::to_string(kubelet);
+  const Value ports = Arr({Obj({{"name", "secure"}, {"port", 443}, {"targetPort", kubelet}})});
   t.MustCreate(kServices, Service("s", Web()).With({"spec", "ports"}, ports));
-  AwaitReadyPod(t, "p");
   // Whether it lets strangers in is its own affair.
   const auto is_answered = [&](const client::Resource& resource, const std::string& name) {
     const int status = Visit(t, resource, name, "/healthz").status;
     return status == 200 || status == 401 || status == 403;
   };
-  t.Eventually("the pod answers over HTTPS", [&] { return is_answered(kPods, "https:p:10250"); });
+  t.Eventually("the pod answers over HTTPS", [&] { return is_answered(kPods, "https:" + pod); });
   for (const char* name : {"https:s:secure", "https:s:443"}) {
     t.Eventually(std::string("the Service answers over HTTPS as ") + name,
                  [&] { return is_answered(kServices, name); });
   }
   // The proxy's error cannot be told from that of a fault.
-  t.Once([&] { t.Expect(!is_answered(kPods, "http:p:10250"), "its port does not answer in cleartext"); });
+  t.Once([&] { t.Expect(!is_answered(kPods, "http:" + pod), "its port does not answer in cleartext"); });
 }
 
 }  // namespace kp::conformance

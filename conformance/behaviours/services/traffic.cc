@@ -330,9 +330,15 @@ BEHAVIOUR("services/traffic/the-external-policy-is-not-for-the-clusters-own") {
   AwaitEndpoints(t, 1);
   const Value other = NodeBeside(t, t.MustGet(kPods, "a")["spec"]["nodeName"])["metadata"]["name"];
   const std::string host = OwnNodeAt(t, service);
-  ExpectAnswers(t, host, {"a"}, "it answers a pod of another node", {.spec = Obj({{"nodeName", other}})});
-  ExpectAnswers(t, host, {"a"}, "it answers a program of that node",
+  ExpectAnswers(t, host, {"a"}, "it answers a program of another node",
                 {.spec = Obj({{"nodeName", other}, {"hostNetwork", true}})});
+  const Asker pod{.spec = Obj({{"nodeName", other}})};
+  // The API reference allows this for node ports. Source: the uses of localDetector in pkg/proxy of Kubernetes.
+  if (IsRemote(t) && Asked(t, host, pod) == Names{kNobody}) {
+    ExpectAnswers(t, ServiceAt(t), {"a"}, "a pod of that node reaches the Service's own address", pod);
+    t.NotApplicable("the service proxy treats pods as external clients, as kube-proxy does without a clusterCIDR");
+  }
+  ExpectAnswers(t, host, {"a"}, "it answers a pod of that node", pod);
 }
 
 }  // namespace kp::conformance
