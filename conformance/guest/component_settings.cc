@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "conformance/guest/behaviour_list.h"
 #include "conformance/guest/direct_call.h"
-#include "reference/base/strings.h"
+#include "conformance/guest/manager_settings.h"
+#include "conformance/guest/reaction_times.h"
+#include "reference/api/codecs/yaml.h"
 
 namespace kp::conformance {
 namespace {
@@ -13,18 +16,89 @@ using api::Value;
 // Every kube-apiserver has this metric, for each admission plugin that has seen a request.
 constexpr std::string_view kPluginMetric = "apiserver_admission_controller_admission_duration_seconds_count{";
 
-struct ApiserverSetting {
-  std::string_view behaviours;  // beginnings of IDs, separated by spaces
-  std::string_view sample;      // that is missing with the setting
+constexpr std::string_view kFairnessMetric = "apiserver_flowcontrol_dispatched_requests_total{";
+constexpr std::string_view kOfFairness = "api/fairness/";
+
+struct NamedSwitch {
   std::string_view name;
+  std::string_view behaviours;  // that need it
 };
 
-constexpr ApiserverSetting kOfApiserver[] = {
-    {"auth/node/writes-only-about-itself auth/node/reads-what-its-pods-use", "{name=\"NodeRestriction\"",
-     "the admission plugin NodeRestriction is not enabled"},
-    {"api/fairness/", "apiserver_flowcontrol_dispatched_requests_total{",
-     "the API server runs with --enable-priority-and-fairness=false"},
+constexpr NamedSwitch kNeededPlugins[] = {
+    {"CertificateApproval", "auth/certificates/approval-needs-"},
+    {"CertificateSigning", "auth/certificates/signing-needs-"},
+    {"CertificateSubjectRestriction", "auth/certificates/nobody-asks-"},
+    {"DefaultTolerationSeconds", "pods/admission/tolerates-lost-nodes-"},
+    {"LimitRanger", "config/limits/ config/quota/charges-defaults-"},
+    {"NodeRestriction", "auth/node/writes-only-about-itself auth/node/reads-what-its-pods-use"},
+    {"PersistentVolumeClaimResize", "storage/claim/grows-only-"},
+    {"PodSecurity", "pods/standards/"},
+    {"ResourceQuota", "config/quota/"},
+    {"RuntimeClass", "pods/runtime/ config/quota/charges-defaults-"},
+    {"TaintNodesByCondition", "nodes/registration/keeps-pods-away-"},
 };
+
+// Feature gates that are on by default in a release, but can be turned off there. Source: pkg/features/kube_features.go
+// of Kubernetes 1.37.
+constexpr NamedSwitch kNeededGates[] = {
+    {"AuthorizePodWebsocketUpgradeCreatePermission", "api/streams/reading-is-no-permission-"},
+    {"ConstrainedImpersonation", "auth/authn/impersonation-can-be-limited-"},
+    {"ContainerRestartRules",
+     "pods/restart/a-containers-own- pods/restart/a-rule- pods/restart/rules- validation/pods/restart-rules"},
+    {"EnvFiles", "pods/environment/from-a-file- validation/pods/variables-in-files"},
+    {"HostnameOverride", "validation/pods/host-names-that-hold"},
+    {"HPAScaleToZero", "autoscaling/object/goes-to-zero-"},
+    {"ImageVolume", "pods/volumes/show-an-image pods/volumes/wait-for-their-image"},
+    {"InPlacePodVerticalScaling", "pods/resize/ config/quota/counts-a-shrinking- validation/pods/resize-policies"},
+    {"JobManagedBy", "batch/job/leaves-jobs-of-other-"},
+    {"JobSuccessPolicy", "batch/job/a-success-rule- batch/job/succeeds-by-"},
+    {"MaxUnavailableStatefulSet", "apps/statefulset/replaces-several-"},
+    {"PodLevelResources", "config/quota/takes-a-pod- validation/pods/resources-of-the-pod"},
+    {"PodObservedGenerationTracking", "pods/resize/is-a-generation- scheduling/retry/the-condition-names-"},
+    {"PreferSameTrafficDistribution", "services/traffic/can-prefer-the-node"},
+    {"RelaxedServiceNameValidation", "validation/services/names-with-a-digit-"},
+    {"RestartAllContainersOnContainerExits", "pods/restart/a-rule-restarts-all"},
+    {"UserNamespacesSupport", "validation/pods/user-namespaces"},
+    {"WatchList", "api/watch/bookmark-ends- api/watch/from-a-version-to-come- api/watch/initial-events-"},
+};
+
+// The sample is like: kubernetes_feature_enabled{name="WatchList",stage="BETA"} 0
+bool IsGateOff(std::string_view metrics, std::string_view name) {
+  const size_t at = metrics.find("\nkubernetes_feature_enabled{name=\"" + std::string(name) + "\",");
+  return at != std::string_view::npos && metrics.substr(at, metrics.find('\n', at + 1) - at).ends_with("} 0");
+}
+
+// Source: ValidateSecurityContext in pkg/apis/core/validation/validation.go of Kubernetes.
+bool ForbidsPrivilegedPods(const Context& t, std::string_view failure) {
+  const auto says_so = [](std::string_view text) {
+    return text.find("privileged: Forbidden: disallowed by cluster policy") != std::string_view::npos;
+  };
+  return says_so(failure) ||
+         (t.id().starts_with("pods/standards/") && std::ranges::any_of(t.creations(), says_so, &Creation::refusal));
+}
+
+// The page has several megabytes, so it needs the patience and the retries of a test's own requests.
+std::string ReadApiserverMetrics(Context& t) {
+  try {
+    const auto metrics = t.Raw("GET", "/metrics", "", "*/*");
+    return metrics.ok() ? metrics->body : "";
+  } catch (const TestEnd&) {
+    return "";  // the user may not read it, and other excuses may still apply
+  }
+}
+
+// With the IPVS schedulers sh and dh, one client always reaches the same endpoint.
+constexpr std::string_view kSpreadingOneClient =
+    "services/traffic/affinity-can-be-switched services/traffic/reaches-endpoints-made-by-hand "
+    "services/load-balancer/address-leads-to-its-pods";
+constexpr std::string_view kNeedingClientAddress = "services/policies/allow-what-is-behind-a-service";
+
+// Null unless it is where kubeadm stores it.
+Value ReadProxyConfiguration(fixtures::Cluster& cluster) {
+  const Value map = ReadDirectly(cluster, "/api/v1/namespaces/kube-system/configmaps/kube-proxy");
+  const Result<Value> configuration = api::ParseYaml(map["data"]["config.conf"].AsString());
+  return configuration.ok() ? *configuration : Value();
+}
 
 bool AllowsMessageSysctls(const Value& configuration) {
   return std::ranges::any_of(configuration["allowedUnsafeSysctls"].items(), [](const Value& allowed) {
@@ -71,44 +145,68 @@ constexpr KubeletSetting kOfKubelet[] = {
     {"nodes/images/", ListsFewImages, "nodeStatusMaxImages"},
 };
 
-bool IsAmong(std::string_view beginnings, std::string_view id) {
-  return std::ranges::any_of(Split(beginnings, ' '), [&](std::string_view each) { return id.starts_with(each); });
-}
-
 }  // namespace
 
 std::string ApiserverSettingAgainst(std::string_view id, std::string_view metrics) {
   if (metrics.find(kPluginMetric) == std::string_view::npos) return "";
-  for (const ApiserverSetting& setting : kOfApiserver) {
-    if (IsAmong(setting.behaviours, id) && metrics.find(setting.sample) == std::string_view::npos) {
-      return std::string(setting.name);
+  for (const NamedSwitch& plugin : kNeededPlugins) {
+    const std::string name(plugin.name);
+    const std::string sample = std::string(kPluginMetric) + "name=\"" + name + "\"";
+    if (ListsBehaviour(plugin.behaviours, id) && metrics.find(sample) == std::string_view::npos) {
+      return "the admission plugin " + name + " is not enabled";
     }
+  }
+  for (const NamedSwitch& gate : kNeededGates) {
+    if (ListsBehaviour(gate.behaviours, id) && IsGateOff(metrics, gate.name)) {
+      return "the feature gate " + std::string(gate.name) + " is off";
+    }
+  }
+  if (ListsBehaviour(kOfFairness, id) && metrics.find(kFairnessMetric) == std::string_view::npos) {
+    return "the API server runs with --enable-priority-and-fairness=false";
   }
   return "";
 }
 
 std::string KubeletSettingAgainst(std::string_view id, const Value& configuration) {
   for (const KubeletSetting& setting : kOfKubelet) {
-    if (IsAmong(setting.behaviours, id) && setting.is_set(configuration)) {
+    if (ListsBehaviour(setting.behaviours, id) && setting.is_set(configuration)) {
       return "the kubelet is configured with another " + std::string(setting.name) + " than the default";
     }
   }
   return "";
 }
 
+std::string ProxySettingAgainst(std::string_view id, const Value& configuration) {
+  const std::string mode = configuration["mode"].str();
+  const std::string scheduler = configuration["ipvs"]["scheduler"].str();
+  if (ListsBehaviour(kSpreadingOneClient, id) && mode == "ipvs" && (scheduler == "sh" || scheduler == "dh")) {
+    return "kube-proxy is configured with the ipvs.scheduler " + scheduler;
+  }
+  // Source: pkg/proxy/apis/config/v1alpha1/conversion.go of Kubernetes.
+  const bool masquerades = configuration[mode == "nftables" ? "nftables" : "iptables"]["masqueradeAll"].AsBool();
+  return ListsBehaviour(kNeedingClientAddress, id) && masquerades ? "kube-proxy is configured with masqueradeAll" : "";
+}
+
 bool DependsOnApiserverSetting(std::string_view id) {
-  return std::ranges::any_of(kOfApiserver, [&](const auto& setting) { return IsAmong(setting.behaviours, id); });
+  const auto is_needed = [&](const NamedSwitch& each) { return ListsBehaviour(each.behaviours, id); };
+  return std::ranges::any_of(kNeededPlugins, is_needed) || std::ranges::any_of(kNeededGates, is_needed) ||
+         ListsBehaviour(kOfFairness, id);
 }
 
 bool DependsOnKubeletSetting(std::string_view id) {
-  return std::ranges::any_of(kOfKubelet, [&](const auto& setting) { return IsAmong(setting.behaviours, id); });
+  return std::ranges::any_of(kOfKubelet, [&](const auto& setting) { return ListsBehaviour(setting.behaviours, id); });
 }
 
-std::string SettingAgainst(Context& t, const std::vector<Value>& pods) {
+std::string SettingAgainst(Context& t, std::string_view failure, const std::vector<Value>& pods) {
+  if (ForbidsPrivilegedPods(t, failure)) return "the API server runs with --allow-privileged=false";
   if (DependsOnApiserverSetting(t.id())) {
-    // The page has several megabytes, so it needs the patience and the retries of a test's own requests.
-    const auto metrics = t.Raw("GET", "/metrics", "", "*/*");
-    return metrics.ok() ? ApiserverSettingAgainst(t.id(), metrics->body) : "";
+    if (std::string found = ApiserverSettingAgainst(t.id(), ReadApiserverMetrics(t)); !found.empty()) return found;
+  }
+  if (const std::optional<ManagerFlags> flags = IsTimeout(failure) ? ReadManagerFlags(t.cluster()) : std::nullopt) {
+    if (std::string found = ManagerSettingAgainst(t.id(), t.creations(), *flags); !found.empty()) return found;
+  }
+  if (ListsBehaviour(kSpreadingOneClient, t.id()) || ListsBehaviour(kNeedingClientAddress, t.id())) {
+    return ProxySettingAgainst(t.id(), ReadProxyConfiguration(t.cluster()));
   }
   if (!DependsOnKubeletSetting(t.id())) return "";
   for (const Value& pod : pods) {

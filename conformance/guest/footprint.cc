@@ -62,6 +62,7 @@ std::string Footprint::TakeSpare() { return options_.shares ? std::exchange(opti
 
 void Footprint::Wrote(std::string_view method, std::string_view target, const Value& object) {
   const std::string_view path = target.substr(0, target.find('?'));
+  if (method == "DELETE") deletions_.emplace(path);
   if (method == "POST" && path == "/api/v1/namespaces") return;
   const std::optional<WrittenPath> written = ParseWrittenPath(path);
   if (!written || !written->ns.starts_with(options_.mark)) {

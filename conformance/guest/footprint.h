@@ -39,10 +39,13 @@ class Footprint {
 
   // The namespace that the next test can use; "" if there is none.
   const std::string& spare() const { return options_.spare; }
+  // The paths that the test has sent a DELETE to.
+  const std::set<std::string>& deletions() const { return deletions_; }
 
  private:
   Options options_;
   bool has_side_effects_ = false;
+  std::set<std::string> deletions_;
   std::set<std::string> collections_;  // paths of those with inert objects
   std::set<std::string> held_;         // paths of those whose objects were given finalizers
   std::set<std::string> busy_;         // namespaces that may have pods

@@ -4,6 +4,7 @@
 
 #include "conformance/guest/add_ons.h"
 #include "conformance/guest/admission_effects.h"
+#include "conformance/guest/collected_pods.h"
 #include "conformance/guest/component_settings.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/namespace_level.h"
@@ -137,28 +138,12 @@ bool EnforcesNetworkPolicies(Context& t) {
 }
 
 std::string ConfigurationAgainst(Context& t, std::string_view failure, const std::vector<Value>& pods) {
-  if (std::string found = SettingAgainst(t, pods); !found.empty() || !t.HasNamespace()) return found;
+  if (std::string found = SettingAgainst(t, failure, pods); !found.empty() || !t.HasNamespace()) return found;
   const FailedTest test{
       t.id(), failure, WithPodsOfWorkloads(t), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
   if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
   const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
   return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";
-}
-
-// The pod garbage collector deletes finished pods as soon as the cluster has more of them than its threshold.
-std::string CollectedPod(Context& t, std::string_view failure) {
-  for (const Creation& creation : t.creations()) {
-    if (creation.resource != client::kPods || creation.dry_run) continue;
-    const std::string name = NameIn(creation.made);
-    const auto is_its = [&](const Sighting& each) { return each.object == "Pod " + name; };
-    const auto last = std::find_if(t.sightings().rbegin(), t.sightings().rend(), is_its);
-    const bool had_finished = last != t.sightings().rend() && !Has(last->detail, "being deleted") &&
-                              (last->detail.starts_with("Succeeded") || last->detail.starts_with("Failed"));
-    if (had_finished && Has(failure, "pods \"" + name + "\" not found")) {
-      return "the finished pod " + name + " was deleted, as happens with a low --terminated-pod-gc-threshold";
-    }
-  }
-  return "";
 }
 
 }  // namespace
@@ -230,7 +215,7 @@ std::optional<TestEnd> ObstacleOf(Context& t, std::string_view failure) {
   if (!t.HasNamespace()) return std::nullopt;
   std::string accident = ObstacleInEvents(t.id(), failure, All(t, client::kEvents), pods);
   if (accident.empty()) accident = ObstacleOfPods(t.id(), pods);
-  if (accident.empty()) accident = CollectedPod(t, failure);
+  if (accident.empty()) accident = CollectedPod(t, failure, pods, All(t, client::kEvents));
   if (accident.empty()) return std::nullopt;
   return TestEnd{Kind::kInconclusive, accident};
 }

@@ -156,6 +156,42 @@ class Excuses(unittest.TestCase):
         self.assert_outcome(results[WITH_POD], "pass")
         self.assertRegex(line, "pods have no restricted security context, because no node could run .*exit code 126")
 
+    def test_no_node_is_registered_without_consent(self):
+        registered = []
+
+        def judge(method, path, _headers, _body):
+            if creates("nodes", method, path):
+                registered.append(path)
+
+        expected = {"apps/daemonset/takes-its-pods-back": ("pass", ""),
+                    "apps/workload/pods-get-the-metadata-of-the-template": ("pass", ""),
+                    "pods/eviction/deletes-with-options-and-a-reason": ("pass", ""),
+                    "apps/daemonset/reports-status": ("not-applicable", "needs 2 nodes"),
+                    "apps/daemonset/tolerates-trouble-of-nodes": ("not-applicable", "disruption")}
+        results, _ = self.conform(judge, list(expected))
+        for behaviour, (outcome, words) in expected.items():
+            self.assert_outcome(results[behaviour], outcome, words)
+        self.assertEqual([], registered)
+
+    def test_a_collected_pod_is_an_excuse_unless_the_flags_rule_it_out(self):
+        behaviour = "apps/replicaset/leaves-pods-that-have-ended"
+
+        def collecting(flags):
+            def judge(method, path, _headers, body):
+                if creates("replicasets", method, path) and b'"web"' in body:
+                    self.api.call(re.sub(r"/apis/apps(.*)/replicasets.*", r"/api\1/pods/done", path), None, "DELETE")
+                if flags is not None and "kube-controller-manager" in path:
+                    pod = {"spec": {"containers": [{"command": ["kube-controller-manager", *flags]}]}}
+                    return 200, ["content-type: application/json"], json.dumps({"items": [pod]})
+                return None
+            return judge
+
+        for flags in None, ["--terminated-pod-gc-threshold=10"]:
+            results, _ = self.conform(collecting(flags), [PLAIN, behaviour])
+            self.assert_outcome(results[behaviour], "inconclusive", "--terminated-pod-gc-threshold")
+        results, _ = self.conform(collecting([]), [PLAIN, behaviour], code=1)
+        self.assert_outcome(results[behaviour], "fail", "not found")
+
     def test_a_run_without_pods_needs_consent(self):
         for message in ('admission webhook "limits.example" denied the request: no limits',
                         'pods is forbidden: User "ci" cannot create resource "pods" in API group ""'):
