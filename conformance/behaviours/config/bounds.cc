@@ -30,8 +30,15 @@ void LimitUse(Context& t, const std::string& name, const Value& hard, const Valu
 
 Value HeadlessService(std::string_view name) { return Named(name).With({"spec", "clusterIP"}, "None"); }
 
+void CreateCountableService(Context& t, const Value& service) {
+  t.MustCreate(client::kServices, service.With({"spec", "selector", "app"}, "none"));
+  t.Eventually("the Service " + NameOf(service) + " has an EndpointSlice", [&] {
+    return !t.MustList(client::kEndpointSlices, {"kubernetes.io/service-name=" + NameOf(service)}).empty();
+  });
+}
+
 void AwaitKnown(Context& t, const client::Resource& resource, const std::function<bool(const Value&)>& holds) {
-  t.Eventually("it is in force", [&] {
+  t.Eventually("the API server's cache has the current " + resource.plural, [&] {
     const auto known = t.List(resource, {.resource_version = "0"});
     return known.ok() && std::ranges::any_of((*known)["items"].items(), holds);
   });

@@ -14,6 +14,10 @@ void LimitUse(Context& t, const std::string& name, const Value& hard, const Valu
 // A Service without an address. No cluster puts any Services into a new namespace, as some do with Secrets.
 Value HeadlessService(std::string_view name);
 
+// Creates a Service, and waits until the controller manager has seen it. When the limits of a quota are set, its
+// controller counts from a cache, and it does not count again because a new object arrives there.
+void CreateCountableService(Context& t, const Value& service);
+
 // Admission learns of such objects by watches: waits until a list that may be old has one for which `holds` is true.
 void AwaitKnown(Context& t, const client::Resource& resource, const std::function<bool(const Value&)>& holds);
 

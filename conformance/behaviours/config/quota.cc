@@ -160,7 +160,7 @@ BEHAVIOUR("config/quota/pods-that-ended-hold-nothing") {
 
 BEHAVIOUR("config/quota/can-be-less-than-what-is-used") {
   LimitUse(t, "few", Obj({{"services", "3"}}));
-  for (const char* name : {"a", "b"}) t.MustCreate(kServices, HeadlessService(name));
+  for (const char* name : {"a", "b"}) CreateCountableService(t, HeadlessService(name));
   t.MustPatch(kResourceQuotas, "few", PatchType::kMerge, Obj({{"spec", Obj({{"hard", Obj({{"services", "1"}})}})}}));
   t.EventuallyObject(kResourceQuotas, "few", "the new limit takes effect",
                      [](const Value& quota) { return quota["status"]["hard"]["services"].AsString() == "1"; });

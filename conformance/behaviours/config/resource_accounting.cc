@@ -106,7 +106,7 @@ BEHAVIOUR("config/quota/updates-are-charged-the-difference") {
     for (int i = 1; i <= count; ++i) ports = ports.Append(Obj({{"name", "p" + std::to_string(i)}, {"port", i}}));
     return Named("s").With("spec", Obj({{"type", "NodePort"}, {"ports", ports}}));
   };
-  t.MustCreate(kServices, service(2));
+  CreateCountableService(t, service(2));
   const auto await_limit = [&](const char* limit) {
     AwaitKnown(t, kResourceQuotas, [&](const Value& quota) {
       return quota["status"]["hard"]["services.nodeports"] == Value(limit) &&
