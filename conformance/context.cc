@@ -403,7 +403,7 @@ void Context::Eventually(std::string_view what, FunctionRef<bool()> holds, Durat
   const Time began = cluster_.env().Now();
   const Time deadline = began + within;
   // Polls more and more rarely: quick answers stay quick, long waits stay cheap.
-  Duration pause = 2ms;
+  Duration pause = mark_.empty() ? 2ms : 25ms;
   while (!holds()) {
     CheckWorkloads(began);
     if (fixtures::is_out_of_time) Inconclusive("the run has reached its --timeout");
