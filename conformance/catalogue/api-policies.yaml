@@ -85,7 +85,7 @@
     - "[sig-api-machinery] MutatingAdmissionPolicy [Privileged:ClusterAdmin] should mutate a Deployment with annotations"
   since: "1.36"
   given: MutatingAdmissionPolicies that use an ApplyConfiguration or a JSONPatch
-  when: a pod, a Deployment and a ConfigMap are created
+  when: a pod, a Deployment, a Job and a ConfigMap are created
   then: the objects contain the mutations, and their other fields are unchanged
   runs_on: [sim, process, remote]
 

@@ -23,7 +23,7 @@ Value Patches(std::string_view expression) {
 // About new objects of this resource in the test's namespace.
 Value SpecFor(Context& t, std::string_view resource, const Value& mutations) {
   const Value rule = Obj({{"operations", Arr({"CREATE"})},
-                          {"apiGroups", Arr({"", "apps"})},
+                          {"apiGroups", Arr({"", "apps", "batch"})},
                           {"apiVersions", Arr({"v1"})},
                           {"resources", Arr({resource})}});
   const Value here = Obj({{"matchLabels", Obj({{"kubernetes.io/metadata.name", t.ns()}})}});
@@ -83,6 +83,14 @@ BEHAVIOUR("api/policy/changes-objects") {
     const auto tried = t.Create(client::kDeployments, Deployment("a", 1, Obj({{"app", "a"}})), {.dry_run = true});
     return tried.ok() && (*tried)["spec"]["replicas"] == Value(1337) &&
            (*tried)["metadata"]["annotations"]["mutated-by"] == Value("admission-policy");
+  });
+  t.Step("a Job, whose selector the server generates afterwards");
+  PutIntoEffect(t, SpecFor(t, "jobs", Arr({Applies("Object{spec: Object.spec{backoffLimit: 13}}")})));
+  const Value job = Named("a").With({"spec", "template", "spec"}, Pod("a")["spec"].With("restartPolicy", "Never"));
+  t.Eventually("it has another backoffLimit, and selects its own UID", [&] {
+    const auto tried = t.Create(client::kJobs, job, {.dry_run = true});
+    return tried.ok() && (*tried)["spec"]["backoffLimit"] == Value(13) &&
+           (*tried)["spec"]["selector"]["matchLabels"]["batch.kubernetes.io/controller-uid"] == Value(UidOf(*tried));
   });
   t.Step("a JSON patch");
   const Value patch = Patches(

@@ -148,12 +148,27 @@ ApiResult<Value> AdmittedNew(const HookContext& context, const api::Kind& kind, 
   return hooks.admit_create ? hooks.admit_create(context, built) : built;
 }
 
+// A Job gets labels and a selector from its UID and name, and both are chosen again after a mutation.
+Value WithoutGeneratedLabels(Value job, const Value& sent) {
+  if (job["spec"]["manualSelector"].AsBool()) return job;
+  for (const char* key :
+       {"batch.kubernetes.io/controller-uid", "controller-uid", "batch.kubernetes.io/job-name", "job-name"}) {
+    if (!sent["metadata"]["labels"].Has(key)) job = job.Without({"metadata", "labels", key});
+    if (!sent["spec"]["selector"]["matchLabels"].Has(key)) job = job.Without({"spec", "selector", "matchLabels", key});
+    if (!sent["spec"]["template"]["metadata"]["labels"].Has(key)) {
+      job = job.Without({"spec", "template", "metadata", "labels", key});
+    }
+  }
+  return job;
+}
+
 // What policies and webhooks see that may change it: what only the server writes is still missing.
 Value WithoutServersPart(const HookContext& context, const api::Kind& kind, const Value& built, const Value& sent) {
   Value meta = built["metadata"];
   for (const char* field : {"uid", "creationTimestamp", "generation"}) meta = meta.Without(field);
   const bool hides_name = context.reviews != nullptr && context.reviews->hides_name();
-  const Value seen = built.With("metadata", hides_name ? meta.Without("name") : meta);
+  Value seen = built.With("metadata", hides_name ? meta.Without("name") : meta);
+  if (kind.gvk.group == "batch" && kind.gvk.kind == "Job") seen = WithoutGeneratedLabels(seen, sent);
   return kind.HasStatus() ? api::KeepStatus(kind, seen, sent) : seen;
 }
 
