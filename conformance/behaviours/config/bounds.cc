@@ -20,6 +20,12 @@ void AwaitQuotaAdmission(Context& t) {
 
 }  // namespace
 
+void NeedNoDefaultResources(Context& t) {
+  if (!IsRemote(t)) return;
+  const Value made = t.Must(t.Create(client::kPods, Pod("plain"), {.dry_run = true}), "create a pod");
+  if (!ContainerOf(made, "c")["resources"].empty()) t.NotApplicable("admission gives containers default resources");
+}
+
 void LimitUse(Context& t, const std::string& name, const Value& hard, const Value& spec) {
   t.MustCreate(client::kResourceQuotas, Named(name).With("spec", spec.With("hard", hard)));
   AwaitKnown(t, client::kResourceQuotas, [&](const Value& quota) {

@@ -11,6 +11,10 @@ namespace kp::conformance {
 // Makes a quota and waits until it is in force.
 void LimitUse(Context& t, const std::string& name, const Value& hard, const Value& spec = Obj({}));
 
+// Ends the test as not applicable if a user's cluster gives resources to containers that have none. Call it after
+// LeaveAlone, and before the test has a LimitRange or a quota.
+void NeedNoDefaultResources(Context& t);
+
 // A Service without an address. No cluster puts any Services into a new namespace, as some do with Secrets.
 Value HeadlessService(std::string_view name);
 

@@ -39,6 +39,7 @@ void ExpectRefusal(Context& t, const Value& pod, std::string_view why) {
 BEHAVIOUR("config/limits/give-containers-what-they-do-not-say") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
+  NeedNoDefaultResources(t);
   Limit(t, "sizes",
         ForContainers(Obj({{"default", Obj({{"cpu", "500m"}, {"memory", "128Mi"}})},
                            {"defaultRequest", Obj({{"cpu", "100m"}, {"memory", "64Mi"}})}})));
@@ -147,6 +148,7 @@ BEHAVIOUR("config/limits/of-several-ranges-all-hold") {
 BEHAVIOUR("config/limits/leave-what-exists-alone") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
+  NeedNoDefaultResources(t);
   t.MustCreate(kPods, Pod("old"));
   Limit(t, "sizes", ForContainers(Obj({{"min", Obj({{"cpu", "100m"}})}, {"max", Obj({{"cpu", "1"}})}})));
   const Value old = t.MustPatch(kPods, "old", PatchType::kMerge, WithLabels(Obj({}), Obj({{"x", "y"}})));
@@ -183,6 +185,7 @@ BEHAVIOUR("config/limits/must-make-sense") {
 
 BEHAVIOUR("config/limits/combine-the-defaults-of-several-ranges") {
   t.LeaveAlone(PodAspect::kResources);
+  NeedNoDefaultResources(t);
   Limit(t, "cpu", ForContainers(Obj({{"default", Obj({{"cpu", "200m"}})}})));
   Limit(t, "memory", ForContainers(Obj({{"defaultRequest", Obj({{"memory", "32Mi"}})}})));
   Limit(t, "none", ForContainers(Obj({})));

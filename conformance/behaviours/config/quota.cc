@@ -60,6 +60,7 @@ BEHAVIOUR("config/quota/counts-objects-of-any-kind") {
 BEHAVIOUR("config/quota/containers-must-say-what-is-limited") {
   NeedNoSidecars(t);
   t.LeaveAlone(PodAspect::kResources);
+  NeedNoDefaultResources(t);
   LimitUse(t, "compute", Obj({{"limits.memory", "1Gi"}, {"requests.cpu", "1"}}));
   const Value pod = Pod("a");
   t.ExpectError(t.Create(kPods, pod), 403, "Forbidden",

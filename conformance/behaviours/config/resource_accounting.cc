@@ -180,7 +180,7 @@ BEHAVIOUR("config/limits/do-not-reach-a-namespace-with-a-similar-name") {
       return !result.ok() && result.error().message().find(denial) != std::string::npos;
     });
   };
-  t.Must(t.CreateAt({kLimitRanges, other, "", ""}, RangeOf("[{type: Container, max: {cpu: 10m}}]")), "create a range");
+  t.Must(t.CreateAt({kLimitRanges, other, "", ""}, RangeOf("[{type: Container, max: {cpu: 80m}}]")), "create a range");
   t.Must(t.CreateAt({kResourceQuotas, other, "", ""}, Named("q").With({"spec", "hard", "pods"}, "0")),
          "create a quota");
   const Value pod = IdlePodWith("{limits: {cpu: 100m}}");

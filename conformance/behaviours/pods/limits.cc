@@ -1,6 +1,7 @@
 // What containers may not exceed.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "reference/api/quantity.h"
 
 namespace kp::conformance {
 
@@ -10,7 +11,11 @@ BEHAVIOUR("pods/limits/memory-ends-a-container") {
   t.KeepContainersAlive();
   const Value limits = Obj({{"limits", Obj({{"memory", "64Mi"}})}});
   const Value greedy = Container("greedy", {"allocate", "--megabytes=200"}).With("resources", limits);
-  t.MustCreate(kPods, WithPolicy(PodOf("p", {greedy, Container("modest")}), "Never"));
+  const Value made = t.MustCreate(kPods, WithPolicy(PodOf("p", {greedy, Container("modest")}), "Never"));
+  const Value& limit = ContainerOf(made, "greedy")["resources"]["limits"]["memory"];
+  if (IsRemote(t) && api::Quantity::OrZero(limit) > api::Quantity::FromInt(200'000'000)) {
+    t.NotApplicable("admission raises the memory limit of the test's pod to " + limit.str());
+  }
   const Value pod = t.EventuallyObject(
       kPods, "p", "the greedy container has ended",
       [](const Value& now) { return StatusOf(now, "greedy")["state"].Has("terminated"); }, 60s);

@@ -65,7 +65,7 @@ BEHAVIOUR("validation/pods/warnings") {
     std::string_view fields;  // of the container
     std::string_view warning;
   } odd[] = {
-      {R"({"resources": {"limits": {"memory": "128m"}}})", "fractional byte value"},
+      {R"({"resources": {"limits": {"memory": "134217728500m"}}})", "fractional byte value"},
       {R"({"env": [{"name": "A", "value": "b"}, {"name": "A", "value": "c"}]})", "hides previous definition of"},
       {R"({"ports": [{"containerPort": 1}, {"containerPort": 1, "name": "a"}]})", "duplicate port definition with"},
   };
