@@ -187,7 +187,7 @@ class Excuses(unittest.TestCase):
             return judge
 
         for flags in None, ["--terminated-pod-gc-threshold=10"]:
-            results, _ = self.conform(collecting(flags), [PLAIN, behaviour])
+            results, _ = self.conform(collecting(flags), [PLAIN, behaviour], code=4)
             self.assert_outcome(results[behaviour], "inconclusive", "--terminated-pod-gc-threshold")
         results, _ = self.conform(collecting([]), [PLAIN, behaviour], code=1)
         self.assert_outcome(results[behaviour], "fail", "not found")
