@@ -75,7 +75,8 @@ bool IgnoresPolicies(Context& t, const Value& nodes) {
   const std::string ip = server["status"]["podIP"].str();
   const std::string address = (ip.find(':') == std::string::npos ? ip : "[" + ip + "]") + ":80";
   // The first connection may come before the server listens, or before the policy is in force.
-  if (ProbeConnects(t, address, nodes)) t.Sleep(kTimeToEnforce);
+  const Time in_force = t.cluster().env().Now() + kTimeToEnforce;
+  if (ProbeConnects(t, address, nodes)) t.Sleep(std::max(Duration(0), in_force - t.cluster().env().Now()));
   return ProbeConnects(t, address, nodes);
 }
 
