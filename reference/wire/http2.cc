@@ -343,6 +343,10 @@ Http2Session::Http2Session(Role role, const Http2Limits& limits, Http2Events* ev
   nghttp2_option_set_no_closed_streams(option, 1);
   // nghttp2's own limit reads the system's clock; ours is in Charge.
   nghttp2_option_set_stream_reset_rate_limit(option, uint64_t{1} << 40, uint64_t{1} << 40);
+#if NGHTTP2_VERSION_NUM >= 0x014300 && NGHTTP2_VERSION_NUM < 0x014500
+  // The defaults of 1.69. Those of 1.67 and 1.68 end the session before Charge does, and Receive would not report it.
+  nghttp2_option_set_glitch_rate_limit(option, 10000, 330);
+#endif
   if (limits.any_authority) nghttp2_option_set_no_http_messaging(option, 1);
   if (limits.pausable) nghttp2_option_set_no_auto_window_update(option, 1);
   const int made = role == Role::kServer
