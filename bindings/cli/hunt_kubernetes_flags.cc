@@ -83,9 +83,9 @@ void Confine(bool has_processes) {
   LowerLimit(RLIMIT_FSIZE, rlim_t{1} << 30U);
   containers::DeferInterruptions();
   if (!has_processes) return;
-  const auto isolated = fixtures::MakeNetworkNamespace(0);
+  const Status isolated = fixtures::EnterLoopbackNetwork();
   if (isolated.ok()) return;
-  std::fprintf(stderr, "kubeproof: the cluster shares this host's network: %s\n", isolated.status().message().c_str());
+  std::fprintf(stderr, "kubeproof: the cluster shares this host's network: %s\n", isolated.message().c_str());
 }
 
 }  // namespace

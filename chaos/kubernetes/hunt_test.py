@@ -27,8 +27,8 @@ class Hunt(unittest.TestCase):
         self.addCleanup(scratch.cleanup)
         self.directory = Path(scratch.name)
 
-    def hunt(self, code, *arguments, mutant=None):
-        command = [program, *(["--mutant", mutant] if mutant else []), "hunt", "kubernetes", *arguments]
+    def hunt(self, code, *arguments, mutant=None, enter=()):
+        command = [*enter, program, *(["--mutant", mutant] if mutant else []), "hunt", "kubernetes", *arguments]
         done = subprocess.run(command, cwd=self.directory, text=True, check=False,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         if done.returncode == 3 and "micromamba" in done.stdout:
@@ -107,6 +107,15 @@ class Hunt(unittest.TestCase):
         flags = ["--replay", "success-policy-without-completions-panics"]
         self.assertIn("reproduced: The API server aborts a POST Job", self.hunt(1, *flags, "--kubernetes=1.34.3"))
         self.assertIn("not reproduced", self.hunt(0, *flags))
+
+    def test_needs_no_tun_device(self):
+        hide = 'test ! -d /dev/net || mount -t tmpfs tmpfs /dev/net && exec "$@"'
+        enter = ["unshare", "--map-root-user", "--mount", "sh", "-c", hide, "-"]
+        if subprocess.call([*enter, "true"]) != 0:
+            self.skipTest("not run: this user cannot create namespaces")
+        output = self.hunt(0, "--replay", "daemonset-with-the-longest-name", "--backend=process", enter=enter)
+        self.assertIn("not reproduced", output)
+        self.assertNotIn("shares this host's network", output)
 
     def test_a_replay_says_when_its_objects_were_not_created(self):
         text = (EARLIER / "finding.yaml").read_text()
