@@ -14,7 +14,7 @@ import yaml
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
-from harness.cluster import Admin, Cluster, RealCluster  # noqa: E402
+from harness.cluster import Admin, Cluster, ClusterWithImportedImages  # noqa: E402
 from harness.repository import ROOT  # noqa: E402
 from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
@@ -120,7 +120,7 @@ class Schedules(ChaosCase):
         for words in ["agent", "install", "--image", IMAGE, "--archive=image.tar"], ["image", "import", "image.tar"]:
             subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         try:
-            self.start(RealCluster(chaos_test.program))
+            self.start(ClusterWithImportedImages(chaos_test.program))
         except RuntimeError as error:
             self.skipTest(f"no real containers here: {error}")
         faults = [{"fault": "delete-pods", "objects": {"selector": "app=web"}}]

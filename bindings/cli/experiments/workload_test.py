@@ -14,7 +14,7 @@ from typing import Any
 sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
-from harness.cluster import Admin, Cluster, RealCluster  # noqa: E402
+from harness.cluster import Admin, Cluster, ClusterWithImportedImages  # noqa: E402
 from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
@@ -127,7 +127,7 @@ class Audit(ChaosCase):
         for words in ["agent", "install", "--image", image, "--archive=image.tar"], ["image", "import", "image.tar"]:
             subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         try:
-            cluster = RealCluster(chaos_test.program)
+            cluster = ClusterWithImportedImages(chaos_test.program)
         except RuntimeError as error:
             self.skipTest(f"no real containers here: {error}")
         self.addCleanup(cluster.end)

@@ -36,6 +36,7 @@ std::string Archive(const Files& files) {
   for (const auto& [name, text] : files) {
     TarEntry entry;
     entry.name = name;
+    entry.mode = 0644;
     tar.Add(entry, text);
   }
   return tar.Finish();

@@ -354,6 +354,7 @@ TEST_F(PullTest, TakesLayersFromElsewhereThatTheRegistryMayNotGive) {
 TEST_F(PullTest, AnImageIsInTheStoreOnceItWasPulled) {
   TarEntry file;
   file.name = "file";
+  file.mode = 0644;
   TarWriter layer;
   layer.Add(file, "text");
   layer_ = layer.Finish();

@@ -302,9 +302,12 @@ TEST(MakeBackend, SaysWhatIsWrongWithItsWords) {
   EXPECT_EQ(MakeBackend(env, "dice", "").status().message(),
             "--proxy-mode: expected auto, nftables, iptables, ipvs or userspace, got \"dice\"");
   const std::string missing = "open the network /no/network: no such file or directory";
-  for (const char* mode : {"nftables", kGuestMode, "userspace"}) {
+  for (const char* mode : {"nftables", "userspace"}) {
     EXPECT_EQ(MakeBackend(env, mode, "/no/network").status().message(), missing) << mode;
   }
+  // This mode first tries its rules in a new network.
+  EXPECT_EQ(MakeBackend(env, kGuestMode, "/no/network").status().message(),
+            geteuid() == 0 ? missing : "rules that end with their process: make a network: operation not permitted");
   std::optional<Status> answer;
   const auto iptables = std::move(*MakeBackend(env, "iptables", "/no/network"));
   iptables->Replace({}, [&](const Status& status) { answer = status; });
