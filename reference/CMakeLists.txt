@@ -76,6 +76,7 @@ kp_folder(reference/addons/ingress NO_EXCEPTIONS LIBS ${KP_RE2})
 if(rapidcheck_FOUND)
   kp_test(reference/containers/traced/runtime COMMAND ${KP_PYTHON} ${CMAKE_SOURCE_DIR}/fixtures/ordinary_container.py
           $<TARGET_FILE:kp_reference_containers_test> --gtest_filter=ProcessRuntimeTest.*)
+  set_tests_properties(reference/containers/traced/runtime PROPERTIES SKIP_REGULAR_EXPRESSION "busybox-static is missing")
   kp_script_test(reference/api/upstream api/upstream_test.py PEERS ARGUMENTS $<TARGET_FILE:kp_reference_api_test>)
   kp_script_test(reference/cel/upstream cel/upstream_test.py PEERS ARGUMENTS $<TARGET_FILE:kp_reference_cel_test>)
   kp_script_test(reference/apiserver/admission/upstream apiserver/admission/upstream_test.py PEERS

@@ -64,6 +64,8 @@ class Recipe(unittest.TestCase):
         return path
 
     def serve_program(self) -> str:
+        if not shutil.which("curl"):
+            self.skipTest("not run: curl is not installed")
         handler = functools.partial(Files, directory=os.path.dirname(PROGRAM))
         server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler)
         threading.Thread(target=server.serve_forever, daemon=True).start()

@@ -27,6 +27,7 @@ PODS = ("Volumes*", "HostPaths*", "DevicesAreThereAsSuch", "ContainersOfAPodCanS
 SIMULATED = "apps/deployment/rolls-out-a-new-template"
 ON_PROCESSES = "apps/replicaset/makes-the-asked-number-of-pods"
 arguments = argparse.Namespace()
+needs_busybox = unittest.skipUnless(os.path.exists("/bin/busybox"), "not run: the package busybox-static is missing")
 
 
 class OlderKernel(unittest.TestCase):
@@ -37,11 +38,13 @@ class OlderKernel(unittest.TestCase):
         self.assertEqual(run.returncode, 0, run.stdout)
         return run.stdout
 
+    @needs_busybox
     def test_pods_do_without_each_call(self) -> None:
         for calls in CALLS:
             with self.subTest(calls):
                 self.run_on(calls, arguments.containers, "--gtest_filter=ProcessRuntimeTest." + A_POD)
 
+    @needs_busybox
     def test_pods_do_without_all_of_them(self) -> None:
         chosen = ":".join("ProcessRuntimeTest." + name for name in PODS)
         self.run_on(OLDEST, arguments.containers, "--gtest_filter=" + chosen)

@@ -11,6 +11,7 @@ import json
 import os
 import random
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -119,6 +120,8 @@ def main() -> int:
     parser.add_argument("--pods", type=int, default=40)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
+    if not shutil.which("kubectl"):
+        not_run("kubectl is not installed")
     told = subprocess.run([options.program, "doctor"], stdout=subprocess.PIPE, text=True, check=True).stdout
     if "runs real containers here" not in told:
         not_run(f"this host has no real containers\n{told}")

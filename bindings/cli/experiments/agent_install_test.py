@@ -17,7 +17,7 @@ sys.dont_write_bytecode = True
 import chaos_test  # noqa: E402
 from chaos_test import ChaosCase  # noqa: E402
 from harness.cluster import Admin, Cluster  # noqa: E402
-from harness.registry import Registry  # noqa: E402
+from harness.registry import REGISTRY, Registry  # noqa: E402
 from harness.script import argument_parser  # noqa: E402
 from harness.waiting import wait_until  # noqa: E402
 
@@ -53,6 +53,8 @@ class Install(ChaosCase):
     def pod(self) -> Any:
         return self.admin.call(DAEMON_SET)["spec"]["template"]["spec"]
 
+    @unittest.skipUnless(os.path.exists(REGISTRY) and os.path.exists("/bin/busybox"),
+                         "not run: it needs the packages docker-registry and busybox-static")
     def test_pushes_installs_reports_and_uninstalls(self) -> None:
         cluster = self.start()
         registry = Registry(self.folder + "/registry", login=False)

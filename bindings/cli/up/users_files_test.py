@@ -129,6 +129,7 @@ class Case(unittest.TestCase):
         self.assertEqual(process.wait(240), 0)
 
 
+@unittest.skipUnless(shutil.which("kubectl"), "not run: kubectl is not installed")
 class Kubeconfig(Case):
     def setUp(self):
         super().setUp()

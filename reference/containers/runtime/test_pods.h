@@ -68,6 +68,7 @@ class ProcessRuntimeTest : public testing::Test, public kubelet::ProgramHandler 
     const Status able = CanRunContainers();
     traced_ = !able.ok() && CanTraceContainers().ok();
     if (!able.ok() && !traced_) GTEST_SKIP() << "no real containers here: " << able.message();
+    if (access("/bin/busybox", F_OK) != 0) GTEST_SKIP() << "not run: the package busybox-static is missing";
     AddShell(folder_ / "images");
     network_ =
         std::move(traced_ ? *ClusterNetwork::CreateOnLoopback(folder_ / "network", 2) : *ClusterNetwork::Create(2));
