@@ -188,7 +188,11 @@ class GitHub(Recipe):
     def test_tests_in_python_are_counted(self) -> None:
         with open(os.path.join(self.project, "test_it.py"), "w", encoding="utf-8") as file:
             file.write("def test_good(): pass\ndef test_bad(): assert False\n")
-        self.assertFalse(self.use(program=PROGRAM, run="kubeproof python -m pytest"), self.output)
+        run = "kubeproof python -m pytest"
+        if os.path.exists(python := os.path.join(os.path.dirname(PROGRAM), "python3")):
+            # This build has its own Python, which the action's copy of the binary also needs beside it.
+            run = f'ln -s "{python}" "$(dirname "$(command -v kubeproof)")" && {run}'
+        self.assertFalse(self.use(program=PROGRAM, run=run), self.output)
         self.assertIn("# pytest\n\n2 tests, 1 failures, 0 errors, 0 skipped\n", self.summary, self.output)
 
     def test_downloads_are_checked(self) -> None:
