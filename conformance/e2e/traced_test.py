@@ -4,6 +4,7 @@
 It is started in such a container: fixtures/ordinary_container.py traced_test.py --kubeproof PROGRAM
 """
 
+import os
 import shutil
 import subprocess
 import sys
@@ -45,6 +46,8 @@ def main() -> int:
     program = arguments.kubeproof
     if shutil.which("kubectl") is None:
         not_run("kubectl is not installed")
+    if not os.path.exists("/bin/busybox"):
+        not_run("the package busybox-static is missing")
     verdict = subprocess.run([program, "doctor"], stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines()[-1]
     if "by tracing" not in verdict:
         not_run(verdict)

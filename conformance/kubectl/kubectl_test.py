@@ -109,10 +109,13 @@ def run(programs, options, kubeproof, clusters):
     else:
         print("not run: tests on a stock etcd; the package etcd-server has one")
     try:
-        real = Cluster(kubeproof, "--nodes", "1", "--runtime=process", "--stand-ins")
-        clusters.append(real)
-        static = Cluster(kubeproof, "--nodes", "1", "--runtime=process", "--static-pods")
-        clusters.append(static)
+        if os.path.exists("/bin/busybox"):
+            real = Cluster(kubeproof, "--nodes", "1", "--runtime=process", "--stand-ins")
+            clusters.append(real)
+            static = Cluster(kubeproof, "--nodes", "1", "--runtime=process", "--static-pods")
+            clusters.append(static)
+        else:
+            print("not run: tests of containers that really run; the package busybox-static is missing")
     except RuntimeError as error:
         if "no real containers on this host" not in str(error):
             raise
