@@ -32,6 +32,7 @@ std::string Archive(const Files& files) {
   TarEntry folder;
   folder.name = "blobs/";
   folder.type = TarEntry::Type::kFolder;
+  folder.mode = 0755;
   tar.Add(folder);
   for (const auto& [name, text] : files) {
     TarEntry entry;
