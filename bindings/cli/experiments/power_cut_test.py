@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 import chaos_test
 import yaml
 from harness.repository import ROOT
-from harness.script import argument_parser
+from harness.script import argument_parser, not_run
 
 
 class PowerCut(chaos_test.ChaosCase):
@@ -32,4 +32,6 @@ if __name__ == "__main__":
     parser = argument_parser()
     options, rest = parser.parse_known_args()
     chaos_test.program = os.path.abspath(options.kubeproof)
+    if os.geteuid() != 0 or not os.path.exists("/sbin/mke2fs"):
+        not_run("power cuts need root and the package e2fsprogs")
     unittest.main(argv=[sys.argv[0], *rest])
