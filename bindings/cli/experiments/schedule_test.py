@@ -120,9 +120,11 @@ class Schedules(ChaosCase):
         for words in ["agent", "install", "--image", IMAGE, "--archive=image.tar"], ["image", "import", "image.tar"]:
             subprocess.run([chaos_test.program, *words], cwd=self.folder, check=True, stdout=subprocess.DEVNULL)
         try:
-            self.start(ClusterWithImportedImages(chaos_test.program))
+            self.start(cluster := ClusterWithImportedImages(chaos_test.program))
         except RuntimeError as error:
             self.skipTest(f"no real containers here: {error}")
+        if "containers can only run as root" in cluster.words():
+            self.skipTest("not run: the pod does not run as root, which needs the package uidmap")
         faults = [{"fault": "delete-pods", "objects": {"selector": "app=web"}}]
         self.install(self.write("own", objects=OBJECTS, steadyState=STEADY, faults=faults), "@every 2s")
 

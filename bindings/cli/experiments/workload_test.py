@@ -131,6 +131,8 @@ class Audit(ChaosCase):
         except RuntimeError as error:
             self.skipTest(f"no real containers here: {error}")
         self.addCleanup(cluster.end)
+        if "containers can only run as root" in cluster.words():
+            self.skipTest("not run: the pod does not run as root, which needs the package uidmap")
         admin = Admin(cluster.kubeconfig)
         labels = {"app": "web"}
         container = {"name": "a", "image": "kubeproof/testpod", "args": ["http"],
