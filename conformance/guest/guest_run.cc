@@ -99,9 +99,11 @@ void GuestRun::Add(const std::map<size_t, const Entry*>& tests) {
   tests_.insert(tests.begin(), tests.end());
   for (const auto& [index, entry] : tests) waiting_.push_back(index);
   // Tests with pods take longest, above all those of Services. They start first, and the others fill the gaps.
+  // Only the tests of namespaces come before them, because later they would queue behind the run's own deletions.
   std::ranges::stable_sort(waiting_, {}, [this](size_t index) {
     const Entry& entry = *tests_.at(index);
-    return std::tuple(RunsAlone(entry), !RunsPods(entry), !RunsPods(entry) || entry.area() != "services");
+    return std::tuple(RunsAlone(entry), entry.area() != "namespaces", !RunsPods(entry),
+                      !RunsPods(entry) || entry.area() != "services");
   });
 }
 
