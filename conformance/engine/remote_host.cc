@@ -117,7 +117,12 @@ class RemoteHost : public BackendHost {
       guest_->AddOutage({"aggregated-api", apis_.Outage(), conformance::Outage::Blocks::kAll});
       return Status::Ok();
     }
-    if (Status rules = conformance::LearnPodRules(*observed_, mark_, shape_.namespace_labels); !rules.ok())
+    const auto is_broken = [this] {
+      if (shape_.quick && guest_->FindOutage()) return true;
+      NewGuest();  // its namespace was made before the rules were known
+      return false;
+    };
+    if (Status rules = conformance::LearnPodRules(*observed_, mark_, shape_.namespace_labels, is_broken); !rules.ok())
       return rules;
     // Before anything else that would wait for a broken component.
     is_broken_ = shape_.quick && guest_->FindOutage();

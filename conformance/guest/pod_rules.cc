@@ -130,10 +130,13 @@ PodRules Omitting(PodRules rules, PodAspect aspect, const std::string& why) {
   return rules;
 }
 
-Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const Value& namespace_labels) {
+Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const Value& namespace_labels,
+                     const std::function<bool()>& is_broken) {
   const Result<ProbeSite> site = CreateSiteForRules(cluster, mark, namespace_labels);
   if (!site.ok()) return Status::Ok();
   MutableRules().defaulted = DefaultedResources(ReadDirectly(cluster, site->PathOf(client::kLimitRanges)));
+  const auto first = CallDirectly(cluster, {"POST", site->PathOf(client::kPods) + "?dryRun=All", SamplePod()});
+  if (!first.ok() && first.error().code() >= 500 && is_broken()) return Status::Ok();
   OmitRejectedFields(cluster, site->ns, namespace_labels);
   const Value pod = SamplePod();
   const api::ApiResult<Value> made = TrySample(cluster, site->ns, namespace_labels, pod);

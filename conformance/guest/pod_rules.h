@@ -40,7 +40,9 @@ std::set<std::string> DefaultedResources(const api::Value& limit_ranges);
 PodRules Omitting(PodRules rules, PodAspect aspect, const std::string& why);
 
 // Completes the current rules by dry runs in a namespace of its own. They omit the usual fields that admission rejects.
-// The only error is that the API server rejects the patch; whatever else goes wrong, tests report.
-Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const api::Value& namespace_labels);
+// The only error is that the API server rejects the patch; whatever else goes wrong, tests report. If the first dry
+// run meets a server error, `is_broken` decides whether to give up instead of waiting for each of the others.
+Status LearnPodRules(fixtures::Cluster& cluster, const std::string& mark, const api::Value& namespace_labels,
+                     const std::function<bool()>& is_broken);
 
 }  // namespace kp::conformance

@@ -56,6 +56,9 @@ class Verdict(unittest.TestCase):
         def judge(method, path, *_):
             denial = refusal('admission webhook "company.example.com" denied the request: no')
             return denial if creates(refused, method, path) else None
+        return self.last_line_behind(judge, code, *flags)
+
+    def last_line_behind(self, judge, code, *flags):
         front = Front(Admin(self.cluster.kubeconfig), judge)
         self.addCleanup(front.server_close)
         self.addCleanup(front.shutdown)
@@ -74,6 +77,14 @@ class Verdict(unittest.TestCase):
     def test_a_refused_probe_prevents_a_pass(self):
         self.assertRegex(self.last_line(4, "statefulsets"),
                          "left out the StatefulSet controller: .*company.example.com")
+
+    def test_a_webhook_that_fails_once_is_not_an_outage(self):
+        errors = [refusal('Internal error occurred: failed calling webhook "company.example.com"', 500)]
+
+        def judge(method, path, *_):
+            return errors.pop() if errors and creates("pods", method, path) else None
+        self.assertRegex(self.last_line_behind(judge, 0), "^PASS: .*2 nodes passed the health check")
+        self.assertEqual([], errors)
 
     def test_a_run_without_pods_passes_only_with_consent(self):
         self.assertRegex(self.last_line(4, "pods"), "left out the scheduler, node-")
