@@ -12,6 +12,10 @@ using api::Value;
 
 constexpr Duration kLevelPatience = 30s;
 constexpr Duration kLevelPause = 200ms;
+constexpr Duration kPatienceAfterIgnoredLabel = 2s;
+
+// A cluster that has ignored one label for so long will also ignore the others. Workers inherit the value.
+Duration label_patience = kLevelPatience;
 
 api::ApiResult<Value> CallUntilAnswered(fixtures::Cluster& cluster, const DirectRequest& request) {
   const Time deadline = cluster.env().Now() + kLevelPatience;
@@ -46,11 +50,14 @@ api::ApiStatus RaiseNamespace(fixtures::Cluster& cluster, const std::string& ns,
   if (!labelled.ok()) return labelled.error();
   // Admission reads namespaces from a cache. A policy may also have restored the old label.
   const bool is_labelled = (*labelled)["metadata"]["labels"][kEnforceLabel] == Value(level);
-  const Time deadline = cluster.env().Now() + (is_labelled ? kLevelPatience : Duration(0));
+  const Time deadline = cluster.env().Now() + (is_labelled ? label_patience : Duration(0));
   for (;;) {
     const api::ApiResult<Value> tried = DryRunPod(cluster, ns, pod);
     if (!ViolatesPodSecurity(tried) || IsRejectedWith(tried, "PodSecurity \"" + std::string(level))) return {};
-    if (cluster.env().Now() >= deadline) return tried.error();
+    if (cluster.env().Now() >= deadline) {
+      if (is_labelled) label_patience = kPatienceAfterIgnoredLabel;
+      return tried.error();
+    }
     cluster.Pump([] { return false; }, kLevelPause);
   }
 }
