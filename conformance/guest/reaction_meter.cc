@@ -17,7 +17,7 @@ constexpr char kMeter[] = "meter";
 // With the label of the ReplicaSet, which wants no replicas, the pod would be adopted and deleted.
 constexpr char kMeterPod[] = "meter-pod";
 constexpr Duration kWritePeriod = 2s;
-constexpr Duration kPodPeriod = 20s;
+constexpr Duration kPodPeriod = 10s;
 constexpr Duration kLongestReaction = 3min;
 
 // The error of a measurement stays below a quarter.
