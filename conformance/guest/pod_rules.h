@@ -1,6 +1,7 @@
 // The rules for the test pods of a run on a user's cluster. The parent process sets them, and workers inherit them.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "conformance/guest/pod_fit.h"
