@@ -20,7 +20,7 @@ struct Permission {
   bool IsPath() const { return resource.starts_with('/'); }
   // "create deployments.apps", "get /metrics".
   std::string ToString() const;
-  auto operator<=>(const Permission&) const = default;
+  auto operator<=>(const Permission&) const = default;  // NOLINT: clang-tidy 14 takes it for a null pointer
 };
 using Permissions = std::set<Permission>;
 
