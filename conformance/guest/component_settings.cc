@@ -178,7 +178,6 @@ std::string KubeletSettingAgainst(std::string_view id, const Value& configuratio
 
 std::string ProxySettingAgainst(std::string_view id, const Value& configuration) {
   const std::string mode = configuration["mode"].str();
-  // tidy: allow key, because this is the configuration of kube-proxy
   const std::string scheduler = configuration["ipvs"]["scheduler"].str();
   if (ListsBehaviour(kSpreadingOneClient, id) && mode == "ipvs" && (scheduler == "sh" || scheduler == "dh")) {
     return "kube-proxy is configured with the ipvs.scheduler " + scheduler;
@@ -214,7 +213,6 @@ std::string SettingAgainst(Context& t, std::string_view failure, const std::vect
     const std::string node = pod["spec"]["nodeName"].str();
     if (node.empty()) continue;
     const Value all = ReadDirectly(t.cluster(), "/api/v1/nodes/" + node + "/proxy/configz");
-    // tidy: allow key, because this is the response of the kubelet's /configz
     if (std::string found = KubeletSettingAgainst(t.id(), all["kubeletconfig"]); !found.empty()) return found;
   }
   return "";
