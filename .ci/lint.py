@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "6d693dd439050280eddbba680c0963016234205f"
+CLEAN = "2e8c1ff5895ebc874cbb8014ee282f479710b4d9"
 CLANG_TIDY = "clang-tidy-14"
 
 
