@@ -262,7 +262,7 @@ void GuestRun::CheckFailures() {
   if (has_unchecked_failure_) FindOutage();
 }
 
-std::vector<TestResult> GuestRun::Finish(std::string_view backend) {
+void GuestRun::Finish() {
   const std::string reactions = SummarizeReactions(AllReactions());
   if (!reactions.empty()) summary_ = "median reaction times: " + reactions + "\n";
   summary_ += "peak load: " + std::to_string(census_->most_terminating()) + " terminating namespaces, " +
@@ -273,6 +273,9 @@ std::vector<TestResult> GuestRun::Finish(std::string_view backend) {
   }
   meter_.reset();
   census_.reset();
+}
+
+std::vector<TestResult> GuestRun::Outages(std::string_view backend) const {
   std::vector<TestResult> results;
   for (const Outage& outage : outages_) {
     results.push_back({.id = std::string(reports::kOutagePrefix) + outage.component,

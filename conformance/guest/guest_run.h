@@ -67,8 +67,10 @@ class GuestRun {
   std::optional<reports::TestResult> Judge(size_t index, reports::TestResult result);
   // After the last test: looks for an outage if a test has failed since the latest health check.
   void CheckFailures();
-  // Stops measuring. Returns a failed result for each outage, so that every report shows it.
-  std::vector<reports::TestResult> Finish(std::string_view backend);
+  // Stops measuring.
+  void Finish();
+  // A failed result for each outage that has been found so far.
+  std::vector<reports::TestResult> Outages(std::string_view backend) const;
 
   // Whether an outage kept the test from running.
   bool WasBlocked(size_t index) const { return tests_.contains(index) && IsBlocked(*tests_.at(index)); }

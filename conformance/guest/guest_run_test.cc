@@ -79,7 +79,8 @@ class GuestRunTest : public testing::Test {
       if (auto judged = guest_.Judge(*next, std::move(result))) results.push_back(std::move(*judged));
     }
     guest_.CheckFailures();
-    for (TestResult& outage : guest_.Finish("remote")) results.push_back(std::move(outage));
+    guest_.Finish();
+    for (TestResult& outage : guest_.Outages("remote")) results.push_back(std::move(outage));
     return results;
   }
 

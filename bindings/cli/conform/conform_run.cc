@@ -51,6 +51,18 @@ int Complain(ExitCode code, const std::string& message) {
   return code;
 }
 
+void AddOutages(BackendHost& host, RunRecord& run) {
+  if (host.Guest() == nullptr) return;
+  for (reports::TestResult& outage : host.Guest()->Outages(host.name())) {
+    run.behaviours.push_back({.id = outage.id,
+                              .level = "must",
+                              .given = "a cluster on which tests fail, or whose nodes are not ready",
+                              .when = "its components are checked one by one",
+                              .then = "this component does its work"});
+    run.results.push_back(std::move(outage));
+  }
+}
+
 // One run of the command, after its arguments made sense.
 class ConformRun {
  public:
@@ -160,6 +172,7 @@ class ConformRun {
   // Completes a record of the results so far.
   RunRecord Judged(RunRecord run) const {
     AddUnfinished(run);
+    for (BackendHost* host : started_hosts_) AddOutages(*host, run);
     std::ranges::stable_sort(run.results, {}, [](const reports::TestResult& r) {
       return std::tuple(std::string_view(r.id), std::string_view(r.test), std::string_view(r.backend), r.seed);
     });
@@ -364,6 +377,7 @@ class ConformRun {
       if (failure.outcome == Outcome::kExpectedFailure) guest.ExpectFailure(known.id);
     }
     guest.Begin(TestsOf(host, 0), entries);
+    if (guest.has_outage()) Checkpoint();
     std::optional<fixtures::Waiting> waiting;
     const auto poll = [&] {
       waiting.emplace(guest.DescribeWait());
@@ -399,14 +413,7 @@ class ConformRun {
       has_ended = pool.Run(take_next, work, judge);
     }
     pool_ = nullptr;
-    for (reports::TestResult& outage : guest.Finish(host.name())) {
-      run_.behaviours.push_back({.id = outage.id,
-                                 .level = "must",
-                                 .given = "a cluster on which tests fail, or whose nodes are not ready",
-                                 .when = "its components are checked one by one",
-                                 .then = "this component does its work"});
-      run_.results.push_back(std::move(outage));
-    }
+    guest.Finish();
   }
 
   void Take(size_t index, reports::TestResult result) {
