@@ -91,6 +91,19 @@ class Excuses(unittest.TestCase):
         results, _ = self.conform(changing_pods(change), [PLAIN, "pods/defaults/of-the-pod"], code=1)
         self.assert_outcome(results["pods/defaults/of-the-pod"], "fail", "enableServiceLinks")
 
+    def test_an_apply_may_restore_what_admission_replaced_on_creation(self):
+        applied = []
+
+        def judge(method, path, _headers, body):
+            if method != "PATCH" or "/deployments/" not in path:
+                return None
+            applied.append(path)
+            return body.replace(b"kubeproof/testpod", b"mirror/testpod") if len(applied) == 1 else None
+
+        behaviour = "api/apply/the-same-again-changes-nothing"
+        self.assert_outcome(self.conform(judge, [behaviour])[0][behaviour], "pass")
+        self.assertEqual(3, len(applied))
+
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]
