@@ -71,7 +71,7 @@ std::string RemedyForPolicy(const std::string& reason) {
 // "" if there is none, or if the reason names it.
 std::string RemedyFor(const std::string& reason, const LeftOutOptions& options) {
   if (LacksNodes(reason)) return options.more_nodes;
-  if (reason.starts_with(kExemptUser)) return "run as a user that is not exempt";
+  if (reason.starts_with(kExemptUser)) return "use a user and a RuntimeClass that are not exempt";
   if (Says(reason, conformance::kUserLacks)) {
     return "grant the ClusterRole that `kubeproof conform --print-rbac` prints for this selection";
   }

@@ -217,7 +217,7 @@ class Findings(Survey):
         refuses, validates = "pods/standards/follow-their-version", "pods/standards/have-known-levels-and-versions"
         results, printed = self.check(self.behind(judge), "--id", f"{refuses},{validates}")
         self.assertEqual(["not-applicable", "pass"], [results[each]["outcome"] for each in (refuses, validates)])
-        self.assertIn("to include them, run as a user that is not exempt", printed)
+        self.assertIn("to include them, use a user and a RuntimeClass that are not exempt", printed)
 
     def test_missing_permissions_are_named_and_a_dry_run_creates_nothing(self):
         rule = {"apiGroups": [""], "resources": ["namespaces", "configmaps", "serviceaccounts"], "verbs": ["*"]}
