@@ -56,6 +56,14 @@ bool IsBusybox(std::string_view image) {
 
 const std::string& TestImage() { return Chosen().name; }
 void UseTestImage(std::string name) { Chosen().name = std::move(name); }
+
+std::string MissingImage() {
+  const std::string& image = TestImage();
+  if (image == kBundledImage) return "kubeproof/missing:v1";
+  const size_t name = image.rfind('/') + 1;  // npos + 1 is 0
+  return image.substr(0, image.find_first_of(":@", name)) + ":kubeproof-missing";
+}
+
 const std::string& TestImageLogin() { return Chosen().login; }
 void UseTestImageLogin(std::string docker_config) { Chosen().login = std::move(docker_config); }
 

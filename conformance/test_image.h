@@ -17,6 +17,8 @@ inline constexpr std::string_view kBundledImage = "kubeproof/testpod:latest";
 const std::string& TestImage();
 // For this process and those that it makes, before a test runs.
 void UseTestImage(std::string name);
+// An image that cannot be pulled. It is in the test image's repository, which the cluster's policies allow.
+std::string MissingImage();
 // "busybox", "mirror.example.com:5000/library/busybox:1.36".
 bool IsBusybox(std::string_view image);
 

@@ -156,7 +156,7 @@ std::string ObstacleInEvents(std::string_view id, std::string_view failure, cons
     const auto found = std::ranges::find(pods, event["involvedObject"]["name"].str(), NameIn);
     const Value pod = found == pods.end() ? Value() : *found;
     const bool is_stuck = IsTimeout(failure) && pod["status"]["phase"] == Value("Pending");
-    if (IsTimeout(failure) && WaitsForImage(pod) && Has(message, "Failed to pull image \"" + TestImage()))
+    if (IsTimeout(failure) && WaitsForImage(pod) && Has(message, "Failed to pull image " + Quote(TestImage())))
       return message;
     // Any other sandbox that cannot be created is a failure of the node.
     const std::string handler = "runtime for \"runc\"";

@@ -5,6 +5,7 @@
 
 #include "conformance/guest/admission_effects.h"
 #include "conformance/guest/component_settings.h"
+#include "conformance/test_image.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
@@ -38,6 +39,16 @@ std::string EventSays(std::string_view id, std::string_view reason, std::string_
 
 FailedTest Admitted(std::string_view id, const Value& made, const Value& sent = PlainPod()) {
   return {.id = id, .failure = kTimeout, .creations = {{client::kPods, sent, made, ""}}, .pods = {made}};
+}
+
+TEST(Obstacles, DoNotIncludeThePullOfTheMissingTagOfTheTestImage) {
+  const Value waiting = WithContainerStatuses(PlainPod(), R"([{"state": {"waiting": {"reason": "ErrImagePull"}}}])");
+  for (const std::string suffix : {"", ":1", "@sha256:12"}) {
+    UseTestImage("r.example:5000/ci/testpod" + suffix);
+    EXPECT_EQ(MissingImage(), "r.example:5000/ci/testpod:kubeproof-missing");
+    EXPECT_EQ(EventSays("pods/a/b", "Failed", "Failed to pull image \"" + MissingImage() + "\"", waiting), "");
+  }
+  UseTestImage(std::string(kBundledImage));
 }
 
 TEST(Obstacles, IncludeAFailedPullOnlyWhileThePodWaitsForTheImage) {

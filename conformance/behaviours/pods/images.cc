@@ -54,7 +54,7 @@ Value AwaitRestart(Context& t, const std::string& pod, const std::string& contai
 
 BEHAVIOUR("pods/image/status-says-why-it-is-missing") {
   t.KeepContainersAlive();
-  const std::string image = "kubeproof/missing:v1";
+  const std::string image = MissingImage();
   t.MustCreate(kPods, PodOf("p", {Container("c").With("image", image)}));
   const Value pod = t.EventuallyObject(kPods, "p", "it waits to try again", [](const Value& p) {
     return WaitingOf(p)["reason"].AsString() == "ImagePullBackOff";

@@ -339,7 +339,7 @@ BEHAVIOUR("pods/start/waits-for-the-post-start-hook") {
 
 BEHAVIOUR("pods/image/that-cannot-be-pulled") {
   t.KeepContainersAlive();
-  Value container = Container("c").With("image", "kubeproof/missing:v1");
+  Value container = Container("c").With("image", MissingImage());
   t.MustCreate(kPods, PodOf("p", {container}));
   Value pod = t.EventuallyObject(kPods, "p", "it waits to try again", [](const Value& p) {
     return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
@@ -351,7 +351,7 @@ BEHAVIOUR("pods/image/that-cannot-be-pulled") {
 
 BEHAVIOUR("pods/image/a-good-one-mends-it") {
   t.KeepContainersAlive();
-  t.MustCreate(kPods, PodOf("p", {Container("c").With("image", "kubeproof/missing:v1")}));
+  t.MustCreate(kPods, PodOf("p", {Container("c").With("image", MissingImage())}));
   t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& p) {
     return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
   });
@@ -367,7 +367,7 @@ BEHAVIOUR("pods/image/trouble-delays-no-restart") {
   t.KeepContainersAlive();
   t.Once([&] {
     t.MustCreate(kPods,
-                 PodOf("p", {Container("c", {"exit", "1", "--after=2s"}).With("image", "kubeproof/missing:v1")}));
+                 PodOf("p", {Container("c", {"exit", "1", "--after=2s"}).With("image", MissingImage())}));
     t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& p) {
       return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
     });

@@ -2,6 +2,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
 #include "conformance/behaviours/pods/pods.h"
+#include "conformance/test_image.h"
 #include "reference/base/time.h"
 
 namespace kp::conformance {
@@ -81,7 +82,7 @@ BEHAVIOUR("pods/logs/need-a-container-that-has-started") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, IdlePod("idle"));
   t.ExpectEq(ReadOwnLog(t, "idle").text, "", "the log of a pod without a node");
-  t.MustCreate(kPods, PodOf("p", {Container("c").With("image", "kubeproof/missing:v1")}));
+  t.MustCreate(kPods, PodOf("p", {Container("c").With("image", MissingImage())}));
   t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& pod) {
     return StatusOf(pod, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
   });
