@@ -19,6 +19,9 @@ std::string ConfigsFor(const std::vector<std::string>& logins, const std::string
   return fitting.empty() ? "" : "[" + Join(fitting, ",") + "]";
 }
 
+// Tests use such names for images that must be missing, and anybody could publish them on the default registry.
+bool IsOwnName(const std::string& image) { return image.starts_with("kubeproof/"); }
+
 }  // namespace
 
 void ImagePulls::Pull(const std::string& image, const std::vector<std::string>& logins, Completion<Status> done) {
@@ -28,6 +31,7 @@ void ImagePulls::Pull(const std::string& image, const std::vector<std::string>& 
   const auto running = pulls_.find(key);
   if (running != pulls_.end()) return running->second.waiting.push_back(std::move(done));
   Status status = reference.status();
+  if (status.ok() && IsOwnName(image)) status = {Code::kNotFound, image + ": not found, and never pulled"};
   if (status.ok() && settings_.program.empty()) status = {Code::kUnimplemented, "not on this machine"};
   auto process =
       status.ok() ? PullProcess::Start(settings_, image, config) : Result<std::unique_ptr<PullProcess>>(status);

@@ -89,6 +89,10 @@ TEST_F(ImagePullsTest, SayWhyThereIsNone) {
   EXPECT_EQ(ended, Status(Code::kUnimplemented, "not on this machine"));
 }
 
+TEST_F(ImagePullsTest, NeverAskARegistryForANameOfThisProject) {
+  EXPECT_EQ(Pull("kubeproof/good"), Status(Code::kNotFound, "kubeproof/good: not found, and never pulled"));
+}
+
 TEST_F(ImagePullsTest, AProgramEndsWithWhoWantedIt) {
   WriteProgram("echo $$ > " + folder_ / "pid.new; /bin/mv " + folder_ / "pid.new " +
                folder_ / "pid\nexec /bin/sleep 1000\n");
