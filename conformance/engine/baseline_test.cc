@@ -153,6 +153,12 @@ TEST(CauseOf, HasTheStepAndNothingThatIsGenerated) {
   EXPECT_NE(CauseOf(early, "not ready"), CauseOf(late, "not ready"));
 }
 
+TEST(MergeAttempt, CountsAFailureOnAReleaseThatCannotBeJudged) {
+  auto result = Ended(Outcome::kInconclusive, "kubeproof cannot judge Kubernetes 1.25");
+  MergeAttempt(result, Ended(Outcome::kPass));
+  EXPECT_TRUE(reports::IsFlaky(result));
+}
+
 TEST(MergeAttempt, KeepsAFailureUntilAnAttemptPasses) {
   TestResult result = Ended(Outcome::kFail, "first");
   for (const Outcome outcome : {Outcome::kInconclusive, Outcome::kNotApplicable, Outcome::kFail}) {

@@ -14,8 +14,6 @@ using conformance::Entry;
 using conformance::KnownDeviation;
 using conformance::MinorRelease;
 
-constexpr std::string_view kCannotJudge = "kubeproof cannot judge ";
-
 std::string ReleaseName(int64_t minor) { return "1." + std::to_string(minor); }
 
 std::string WithoutVendor(std::string_view version) {

@@ -14,6 +14,8 @@ namespace kp::cli {
 
 // The lists in conformance/expected begin with this release. The catalogue ends with kNewestRelease.
 inline constexpr int kOldestJudgedRelease = 29;
+// The beginning of the message of a test that has failed on any other release.
+inline constexpr std::string_view kCannotJudge = "kubeproof cannot judge ";
 
 class ClusterRelease {
  public:

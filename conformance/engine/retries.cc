@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/engine/release_survey.h"
 #include "reference/base/strings.h"
 #include "reports/changes.h"
 
@@ -19,8 +20,11 @@ bool IsWorthRepeating(const TestResult& result, bool repeats_inconclusive) {
 
 void MergeAttempt(TestResult& result, TestResult attempt) {
   std::vector<std::string> failures = std::move(result.failed_attempts);
-  if (failures.empty() && result.outcome == Outcome::kFail) failures.push_back(result.message);
-  if (attempt.outcome == Outcome::kFail) failures.push_back(attempt.message);
+  const auto has_failed = [](const TestResult& each) {
+    return each.outcome == Outcome::kFail || each.message.starts_with(kCannotJudge);
+  };
+  if (failures.empty() && has_failed(result)) failures.push_back(result.message);
+  if (has_failed(attempt)) failures.push_back(attempt.message);
   const bool has_passed = attempt.outcome == Outcome::kPass;
   if (has_passed && !failures.empty()) attempt.message = "flaky; the first failure was: " + failures.front();
   if (result.outcome == Outcome::kInconclusive && (has_passed || attempt.outcome == Outcome::kFail)) {
