@@ -57,11 +57,22 @@ bool IsBusybox(std::string_view image) {
 const std::string& TestImage() { return Chosen().name; }
 void UseTestImage(std::string name) { Chosen().name = std::move(name); }
 
-std::string MissingImage() {
+std::string TestRepository() {
   const std::string& image = TestImage();
-  if (image == kBundledImage) return "kubeproof/missing:v1";
-  const size_t name = image.rfind('/') + 1;  // npos + 1 is 0
-  return image.substr(0, image.find_first_of(":@", name)) + ":kubeproof-missing";
+  return image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));  // npos + 1 is 0
+}
+
+std::string UnusedImage(std::string_view tag) { return TestRepository() + ":" + std::string(tag); }
+
+std::string MissingImage() {
+  return TestImage() == kBundledImage ? "kubeproof/missing:v1" : UnusedImage("kubeproof-missing");
+}
+
+std::string TagOf(const Value& image) {
+  std::string_view name = image.AsString();
+  name = name.substr(0, name.find('@'));
+  const size_t colon = name.find(':', name.rfind('/') + 1);
+  return colon == std::string_view::npos ? "" : std::string(name.substr(colon + 1));
 }
 
 const std::string& TestImageLogin() { return Chosen().login; }

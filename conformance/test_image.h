@@ -17,8 +17,14 @@ inline constexpr std::string_view kBundledImage = "kubeproof/testpod:latest";
 const std::string& TestImage();
 // For this process and those that it makes, before a test runs.
 void UseTestImage(std::string name);
-// An image that cannot be pulled. It is in the test image's repository, which the cluster's policies allow.
+// The test image without its tag or digest. Policies that restrict registries allow its repository.
+std::string TestRepository();
+// An image in that repository, for a container that never runs.
+std::string UnusedImage(std::string_view tag);
+// An image that cannot be pulled.
 std::string MissingImage();
+// Tests compare only this part of an image, because admission may replace the registry and add a digest.
+std::string TagOf(const api::Value& image);
 // "busybox", "mirror.example.com:5000/library/busybox:1.36".
 bool IsBusybox(std::string_view image);
 

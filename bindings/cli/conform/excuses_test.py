@@ -104,6 +104,20 @@ class Excuses(unittest.TestCase):
         self.assert_outcome(self.conform(judge, [behaviour])[0][behaviour], "pass")
         self.assertEqual(3, len(applied))
 
+    def test_images_may_be_restricted_to_one_registry_and_rewritten(self):
+        def judge(_method, _path, _headers, body):
+            images = re.findall(rb'"image": ?"([^"]+)"', body or b"")
+            if any(not image.startswith((b"r.example/", b"mirror.example/")) for image in images):
+                return refusal('admission webhook "registries.example.com" denied the request: no')
+            return body.replace(b'"r.example/', b'"mirror.example/r/') if images else None
+
+        ids = ["api/write/unknown-fields-are-warned-of-and-dropped", "api/patch/strategic-merges-lists-by-key",
+               "api/apply/lists-merge-by-key", "api/kubectl/diff-shows-what-would-change",
+               "pods/update/image-may-change-others-may-not", "pods/image/that-cannot-be-pulled",
+               "validation/jobs/defaults"]
+        for result in self.conform(judge, ids, "--image=r.example/testpod:1")[0].values():
+            self.assert_outcome(result, "pass")
+
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]

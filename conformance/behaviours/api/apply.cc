@@ -4,6 +4,7 @@
 
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/test_image.h"
 
 namespace kp::conformance {
 
@@ -100,18 +101,18 @@ BEHAVIOUR("api/apply/conflicts-name-manager-and-field") {
 }
 
 BEHAVIOUR("api/apply/lists-merge-by-key") {
-  const Value one = Obj({{"name", "one"}, {"image", "kubeproof/testpod"}});
-  const Value two = Obj({{"name", "two"}, {"image", "kubeproof/testpod"}});
+  const Value one = Obj({{"name", "one"}, {"image", UnusedImage("v1")}});
+  const Value two = Obj({{"name", "two"}, {"image", UnusedImage("v1")}});
   MustApply(t, kDeployments, WebWith({one}), "ann");
   const Value both = MustApply(t, kDeployments, WebWith({two}), "bob");
   t.ExpectEq(both.At({"spec", "template", "spec", "containers"}).size(), size_t{2}, "containers of two managers");
-  const Value left = MustApply(t, kDeployments, WebWith({two.With("image", "busybox")}), "bob");
+  const Value left = MustApply(t, kDeployments, WebWith({two.With("image", UnusedImage("v2"))}), "bob");
   std::map<std::string, Value> images;
   for (const Value& container : left.At({"spec", "template", "spec", "containers"}).items()) {
-    images[container["name"].str()] = container["image"];
+    images[container["name"].str()] = TagOf(container["image"]);
   }
-  t.ExpectEq(images["one"], "kubeproof/testpod", "the image of the one");
-  t.ExpectEq(images["two"], "busybox", "the image of the other");
+  t.ExpectEq(images["one"], "v1", "the image of the one");
+  t.ExpectEq(images["two"], "v2", "the image of the other");
 }
 
 BEHAVIOUR("api/apply/other-writes-take-fields") {
@@ -129,7 +130,7 @@ BEHAVIOUR("api/apply/other-writes-take-fields") {
 }
 
 BEHAVIOUR("api/apply/scaling-takes-the-replicas") {
-  const Value web = WebWith({Obj({{"name", "c"}, {"image", "kubeproof/testpod"}})});
+  const Value web = WebWith({Obj({{"name", "c"}, {"image", TestImage()}})});
   MustApply(t, kDeployments, web, "ann");
   t.Must(t.Patch(kDeployments, "web", PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 1}})}}), "scale",
                  {.field_manager = "carl"}),
@@ -145,7 +146,7 @@ BEHAVIOUR("api/apply/scaling-takes-the-replicas") {
 }
 
 BEHAVIOUR("api/apply/the-same-again-changes-nothing") {
-  const Value web = WebWith({Obj({{"name", "c"}, {"image", "kubeproof/testpod"}})});
+  const Value web = WebWith({Obj({{"name", "c"}, {"image", TestImage()}})});
   const auto apply = [&] { return MustApply(t, kDeployments, web.Without({"spec", "replicas"}), "ann"); };
   Value first = apply();
   Value again = apply();

@@ -36,7 +36,7 @@ BEHAVIOUR("api/apply/empty-maps-again-change-nothing") {
     apiVersion: v1
     kind: PodTemplate
     metadata: {name: a}
-    template: {spec: {nodeSelector: {}, containers: [{name: c, image: kubeproof/testpod}]}})"));
+    template: {spec: {nodeSelector: {}, containers: [{name: c, image: i}]}})"));
 }
 
 // The Go types of releases before 1.34 write this null for an object that has not been created yet.

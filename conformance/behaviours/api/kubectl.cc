@@ -4,6 +4,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/pods/proxied.h"
+#include "conformance/test_image.h"
 
 namespace kp::conformance {
 
@@ -55,7 +56,7 @@ BEHAVIOUR("api/kubectl/run-and-replace-a-pod") {
   t.ExpectEq(pod["spec"]["restartPolicy"], "Never", "the restart policy");
   pod = AwaitReadyPod(t, "p");
   t.Step("replace it with another image");
-  const std::string other = "example.com/missing/other:1";
+  const std::string other = UnusedImage("kubeproof-missing");
   t.Eventually("the replacement is accepted", [&] {
     const Value now = t.MustGet(kPods, "p");
     Value containers;
@@ -65,7 +66,7 @@ BEHAVIOUR("api/kubectl/run-and-replace-a-pod") {
     return t.Update(kPods, now.With({"spec", "containers"}, containers)).ok();
   });
   const Value changed = t.MustGet(kPods, "p");
-  t.ExpectEq(ContainerOf(changed, "c")["image"], other, "the image");
+  t.ExpectEq(TagOf(ContainerOf(changed, "c")["image"]), "kubeproof-missing", "the image's tag");
   t.ExpectEq(UidOf(changed), UidOf(pod), "the pod is the same");
 }
 
@@ -76,11 +77,11 @@ BEHAVIOUR("api/kubectl/diff-shows-what-would-change") {
     return deployment.At({"spec", "template", "spec"})["containers"][0]["image"].str();
   };
   const std::string before = image(t.MustGet(client::kDeployments, "web"));
-  const Value container = Obj({{"name", "c"}, {"image", "example.com/other:1"}});
+  const Value container = Obj({{"name", "c"}, {"image", UnusedImage("other")}});
   const Value change = Obj({{"spec", Obj({{"template", Obj({{"spec", Obj({{"containers", Arr({container})}})}})}})}});
   const Value merged =
       t.Must(t.Patch(client::kDeployments, "web", PatchType::kStrategic, change, "", {.dry_run = true}), "dry run");
-  t.ExpectEq(image(merged), "example.com/other:1", "the image as it would be");
+  t.ExpectEq(TagOf(image(merged)), "other", "the image's tag as it would be");
   t.ExpectEq(image(t.MustGet(client::kDeployments, "web")), before, "the image as it is");
 }
 

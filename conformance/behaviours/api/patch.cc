@@ -1,6 +1,7 @@
 // The patch types.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/test_image.h"
 
 namespace kp::conformance {
 
@@ -15,16 +16,18 @@ Value Op(std::string_view op, std::string_view path, const Value& value = Value(
   return value.is_null() ? step : step.With("value", value);
 }
 
+Value Tagged(std::string_view name, std::string_view tag) { return Obj({{"name", name}, {"image", UnusedImage(tag)}}); }
+
 // A ReplicaSet that makes no pod, with containers "a" and "b".
 Value TwoContainers() {
-  Value containers = Arr({Obj({{"name", "a"}, {"image", "one"}}), Obj({{"name", "b"}, {"image", "two"}})});
+  Value containers = Arr({Tagged("a", "one"), Tagged("b", "two")});
   return ReplicaSet("web", 0, Obj({{"app", "web"}})).With({"spec", "template", "spec", "containers"}, containers);
 }
 
 std::string Images(const Value& set) {
   std::string text;
   for (const Value& container : set.At({"spec", "template", "spec", "containers"}).items()) {
-    text += container["name"].str() + "=" + container["image"].str() + " ";
+    text += container["name"].str() + "=" + TagOf(container["image"]) + " ";
   }
   return text;
 }
@@ -92,17 +95,17 @@ BEHAVIOUR("api/patch/merge-removes-by-null-and-replaces-lists") {
   Value labels = Obj({{"metadata", Obj({{"labels", Obj({{"x", nullptr}, {"z", "3"}})}})}});
   Value patched = t.MustPatch(kReplicaSets, "web", PatchType::kMerge, labels);
   t.ExpectEq(patched.At({"metadata", "labels"}), Obj({{"app", "web"}, {"y", "2"}, {"z", "3"}}), "labels");
-  Value containers = Arr({Obj({{"name", "c"}, {"image", "three"}})});
+  Value containers = Arr({Tagged("c", "three")});
   patched = t.MustPatch(kReplicaSets, "web", PatchType::kMerge, OfContainers(containers));
   t.ExpectEq(Images(patched), "c=three ", "containers: a merge patch replaces the list");
 }
 
 BEHAVIOUR("api/patch/strategic-merges-lists-by-key") {
   t.MustCreate(kReplicaSets, TwoContainers());
-  Value one = Arr({Obj({{"name", "b"}, {"image", "three"}})});
+  Value one = Arr({Tagged("b", "three")});
   Value patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(one));
   t.ExpectEq(Images(patched), "a=one b=three ", "containers after a patch of b");
-  Value added = Arr({Obj({{"name", "c"}, {"image", "four"}})});
+  Value added = Arr({Tagged("c", "four")});
   patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(added));
   t.Expect(Images(patched).find("c=four") != std::string::npos && Images(patched).find("a=one") != std::string::npos,
            "a container with a new name is added: " + Images(patched));
@@ -110,14 +113,14 @@ BEHAVIOUR("api/patch/strategic-merges-lists-by-key") {
   patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(removal));
   t.Expect(Images(patched).find("a=") == std::string::npos && Images(patched).find("b=three") != std::string::npos,
            "$patch: delete takes one item out: " + Images(patched));
-  Value all = Arr({Obj({{"$patch", "replace"}}), Obj({{"name", "d"}, {"image", "five"}})});
+  Value all = Arr({Obj({{"$patch", "replace"}}), Tagged("d", "five")});
   patched = t.MustPatch(kReplicaSets, "web", PatchType::kStrategic, OfContainers(all));
   t.ExpectEq(Images(patched), "d=five ", "containers after $patch: replace");
   t.Step("$patch: delete takes out all items of the key, as ports of two protocols have it");
   const auto port = [](int number, const char* protocol) {
     return Obj({{"containerPort", number}, {"protocol", protocol}});
   };
-  const Value container = Obj({{"name", "d"}, {"image", "five"}});
+  const Value container = Tagged("d", "five");
   const Value ports = Arr({port(53, "UDP"), port(80, "TCP"), port(53, "TCP")});
   t.MustPatch(kReplicaSets, "web", PatchType::kMerge, OfContainers(Arr({container.With("ports", ports)})));
   const Value none = Arr({Obj({{"containerPort", 53}, {"$patch", "delete"}})});

@@ -2,6 +2,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/api/webhooks.h"
 #include "conformance/guest/pod_rules.h"
+#include "conformance/test_image.h"
 
 namespace kp::conformance {
 
@@ -52,7 +53,7 @@ BEHAVIOUR("api/webhook/changes-objects-in-turn") {
 }
 
 BEHAVIOUR("api/webhook/changed-objects-get-defaults") {
-  const Value plain = Obj({{"name", "added"}, {"image", "example.com/added"}});
+  const Value plain = Obj({{"name", "added"}, {"image", TestImage()}});
   const Value container = CurrentPodRules().enabled ? FitContainer(plain, CurrentFitOptions()) : plain;
   const OwnWebhook webhook(t, [container](const Value& question) {
     return Change(question, Arr({Obj({{"op", "add"}, {"path", "/spec/initContainers"}, {"value", Arr({container})}})}));

@@ -2,6 +2,8 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/config/bounds.h"
 #include "conformance/behaviours/exchange.h"
+#include "conformance/guest/pod_rules.h"
+#include "conformance/test_image.h"
 #include "reference/api/codecs/json.h"
 
 namespace kp::conformance {
@@ -15,13 +17,21 @@ using client::PatchType;
 
 namespace {
 
-// Unknown fields at two depths and a key that stands twice.
-constexpr const char* kSloppy = R"({"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","colour":"red"},"spek":{},)"
-                                R"("spec":{"containers":[{"name":"c","image":"i","image":"j","imgae":"k"}]}})";
+// A pod with unknown fields at three depths and a duplicate key.
+std::string SloppyPod() {
+  const Value container = Obj({{"name", "c"}, {"image", TestImage()}, {"workingDir", "/j"}, {"imgae", "k"}});
+  const Value pod = Obj({{"apiVersion", "v1"},
+                         {"kind", "Pod"},
+                         {"metadata", Obj({{"name", "a"}, {"colour", "red"}})},
+                         {"spek", Value::EmptyObject()},
+                         {"spec", Obj({{"containers", Arr({container})}})}});
+  std::string text = api::ToJson(CurrentPodRules().enabled ? FitProbePod(pod) : pod);
+  return text.insert(text.find(R"("workingDir")"), R"("workingDir":"/i",)");
+}
 
 Exchange Sloppy(Context& t, const std::string& query, int status) {
   return MustSend(t, "POST", PathTo(t, kPods) + "?dryRun=All" + query, status,
-                  {.content_type = "application/json", .body = kSloppy});
+                  {.content_type = "application/json", .body = SloppyPod()});
 }
 
 std::string Warnings(const Exchange& exchange) {
@@ -75,7 +85,7 @@ BEHAVIOUR("api/write/strict-validation-names-unknown-and-duplicate-fields") {
   std::string message = answer.body["message"].str();
   for (const char* part :
        {"strict decoding error", "unknown field \"spek\"", "unknown field \"metadata.colour\"",
-        "unknown field \"spec.containers[0].imgae\"", "duplicate field \"spec.containers[0].image\""}) {
+        "unknown field \"spec.containers[0].imgae\"", "duplicate field \"spec.containers[0].workingDir\""}) {
     t.Expect(message.find(part) != std::string::npos, std::string(part) + " in: " + message);
   }
 }
@@ -106,7 +116,7 @@ BEHAVIOUR("api/write/unknown-fields-are-warned-of-and-dropped") {
     t.Expect(warnings.find("299 ") == 0 && warnings.find("unknown field \\\"spek\\\"") != std::string::npos,
              "a warning about the unknown field: " + warnings);
     t.Expect(!answer.body.Has("spek") && !answer.body["metadata"].Has("colour"), "unknown fields are dropped");
-    t.ExpectEq(ContainerOf(answer.body, "c")["image"], "j", "the last value of a duplicate key is used");
+    t.ExpectEq(ContainerOf(answer.body, "c")["workingDir"], "/j", "the last value of a duplicate key is used");
   }
 }
 

@@ -22,7 +22,7 @@ BEHAVIOUR("auth/node/reads-what-ephemeral-containers-refer-to") {
     t.ExpectError(t.Get(kSecrets, "later"), 403, "Forbidden");
   });
   const Value patch = Json(R"({"spec": {"ephemeralContainers": [
-      {"name": "debug", "image": "kubeproof/testpod", "envFrom": [{"secretRef": {"name": "later"}}]}]}})");
+      {"name": "debug", "image": "i", "envFrom": [{"secretRef": {"name": "later"}}]}]}})");
   t.Must(t.Patch(kPods, "p", PatchType::kStrategic, patch, "ephemeralcontainers"), "add an ephemeral container");
   t.As(kubelet, [&] {
     t.Eventually("the kubelet may read the Secret of the new container", [&] { return t.Get(kSecrets, "later").ok(); });

@@ -5,6 +5,7 @@
 #include "conformance/behaviours/controllers/scenario.h"
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/pods/pull_policy.h"
+#include "conformance/test_image.h"
 #include "reference/client/resources.h"
 
 namespace kp::conformance {
@@ -74,11 +75,11 @@ BEHAVIOUR("pods/defaults/of-the-pod") {
 BEHAVIOUR("pods/defaults/of-containers") {
   const Value cores = Obj({{"resource", "limits.cpu"}});
   Value moving = Obj({{"name", "moving"},
-                      {"image", "kubeproof/testpod"},
+                      {"image", TestRepository()},
                       {"ports", Arr({Obj({{"containerPort", 80}})})},
                       {"env", Arr({Obj({{"name", "A"}, {"valueFrom", Obj({{"resourceFieldRef", cores}})}})})},
                       {"livenessProbe", Obj({{"httpGet", Obj({{"port", 80}})}})}});
-  Value fixed = Obj({{"name", "fixed"}, {"image", "kubeproof/testpod:v1"}});
+  Value fixed = Obj({{"name", "fixed"}, {"image", UnusedImage("v1")}});
   const Value sent = IdlePod("p")
                          .With({"spec", "containers"}, Arr({moving, fixed}))
                          .With({"spec", "volumes"}, Arr({Obj({{"name", "scratch"}})}));
@@ -222,9 +223,9 @@ BEHAVIOUR("pods/resources/class-of-service") {
 
 BEHAVIOUR("pods/update/image-may-change-others-may-not") {
   Value pod = t.MustCreate(kPods, IdlePod("p"));
-  Value image = Arr({Obj({{"name", "c"}, {"image", "kubeproof/testpod:v2"}})});
+  Value image = Arr({Obj({{"name", "c"}, {"image", UnusedImage("v2")}})});
   Value changed = t.MustPatch(kPods, "p", client::PatchType::kStrategic, Obj({{"spec", Obj({{"containers", image}})}}));
-  t.ExpectEq(ContainerOf(changed, "c")["image"], "kubeproof/testpod:v2", "the image");
+  t.ExpectEq(TagOf(ContainerOf(changed, "c")["image"]), "v2", "the image's tag");
   for (const Value& spec : {Obj({{"restartPolicy", "Never"}}), Obj({{"terminationGracePeriodSeconds", 99}}),
                             Obj({{"hostname", "other"}})}) {
     api::ApiStatus status = t.MustFail(t.Patch(kPods, "p", client::PatchType::kMerge, Obj({{"spec", spec}})), 422,

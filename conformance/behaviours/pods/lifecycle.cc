@@ -381,7 +381,7 @@ BEHAVIOUR("pods/image/trouble-delays-no-restart") {
 
 BEHAVIOUR("pods/image/never-pulled") {
   t.KeepContainersAlive();
-  Value container = Container("c").With("image", "kubeproof/absent:v1").With("imagePullPolicy", "Never");
+  Value container = Container("c").With("image", UnusedImage("kubeproof-absent")).With("imagePullPolicy", "Never");
   t.MustCreate(kPods, PodOf("p", {container}));
   Value pod = t.EventuallyObject(kPods, "p", "it waits with ErrImageNeverPull", [](const Value& p) {
     return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ErrImageNeverPull";
