@@ -118,6 +118,12 @@ class Excuses(unittest.TestCase):
         for result in self.conform(judge, ids, "--image=r.example/testpod:1")[0].values():
             self.assert_outcome(result, "pass")
 
+    def test_a_row_of_validation_is_left_out_if_admission_completes_its_field(self):
+        judge = changing_pods(lambda spec: spec.setdefault("dnsConfig", {"options": [{"name": "ndots", "value": "2"}]}))
+        result = self.conform(judge, ["validation/pods/name-servers"])[0]["validation/pods/name-servers"]
+        self.assert_outcome(result, "pass")
+        self.assertEqual(1, json.dumps(result["steps"]).count("left out, because admission changes the field"))
+
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]

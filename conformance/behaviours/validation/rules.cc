@@ -6,6 +6,9 @@
 #include "conformance/behaviours/exchange.h"
 #include "conformance/guest/admission_changes.h"
 #include "conformance/guest/admission_effects.h"
+#include "conformance/guest/direct_call.h"
+#include "conformance/guest/namespace_level.h"
+#include "conformance/guest/pod_rules.h"
 #include "conformance/guest/served_release.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
@@ -34,10 +37,8 @@ void FailWith(Context& t, const std::string& complaints) {
   if (!complaints.empty()) t.Fail(complaints);
 }
 
-// Whether admission has changed the field of a pod that the test has just created. Validation never saw what was sent.
-bool WasChanged(Context& t, const Context::ApiResult& answer, std::string_view field) {
-  if (!IsRemote(t) || !answer.ok() || t.creations().empty() || t.creations().back().made != *answer) return false;
-  return std::ranges::any_of(ChangesByAdmission(t.creations().back().sent, *answer), [&](const std::string& path) {
+bool IsAmongChanges(std::string_view field, const Value& sent, const Value& made) {
+  return std::ranges::any_of(ChangesByAdmission(sent, made), [&](const std::string& path) {
     // Items that are added to a list, such as env or volumes, do not repair the others.
     const std::string name = path.substr(path.rfind('.'));
     const bool is_replaced = name == ".image" || name == ".imagePullPolicy" || name == ".resources" ||
@@ -46,14 +47,54 @@ bool WasChanged(Context& t, const Context::ApiResult& answer, std::string_view f
   });
 }
 
+// Whether admission has changed the field of a pod that the test has just sent. Validation never saw what was sent.
+bool WasChanged(Context& t, const Context::ApiResult& answer, std::string_view field) {
+  if (!IsRemote(t) || t.creations().empty()) return false;
+  const Creation& last = t.creations().back();
+  if (answer.ok()) return last.made == *answer && IsAmongChanges(field, last.sent, last.made);
+  if (last.resource != client::kPods || answer.error().code() != 422) return false;
+  // A refusal does not show the changes, but a valid pod does.
+  const Value valid = FitProbePod(Pod("valid"));
+  const Context::ApiResult made = DryRunPod(t.cluster(), t.ns(), valid);
+  return made.ok() && IsAmongChanges(field, valid, *made);
+}
+
+// False if the user may not list the configurations.
+bool IsDenialOfValidatingWebhook(Context& t, std::string_view message) {
+  const auto has_denied = [&](const char* resource) {
+    const Value list = ReadDirectly(t.cluster(), std::string("/apis/admissionregistration.k8s.io/v1/") + resource);
+    return std::ranges::any_of(list["items"].items(), [&](const Value& configuration) {
+      return std::ranges::any_of(configuration["webhooks"].items(), [&](const Value& webhook) {
+        return message.find("webhook " + Quote(webhook["name"].AsString()) + " denied") != std::string_view::npos;
+      });
+    });
+  };
+  return has_denied("validatingwebhookconfigurations") && !has_denied("mutatingwebhookconfigurations");
+}
+
+// The API server validates an object before Pod Security, admission policies, quotas, and validating plugins and
+// webhooks see it.
+bool IsRejectionAfterValidation(Context& t, const TestEnd& end) {
+  const auto has = [&](std::string_view words) { return end.message.find(words) != std::string::npos; };
+  return end.kind == TestEnd::Kind::kInapplicable &&
+         (has("violates PodSecurity") || has("ValidatingAdmissionPolicy '") || has(" quota: ") ||
+          has("a LimitRange: ") || has("plugin DenyServiceExternalIPs") ||
+          has("plugin LimitPodHardAntiAffinityTopology") || IsDenialOfValidatingWebhook(t, end.message));
+}
+
 // `send` tries one object.
 template <typename Send>
 void ExpectAllAccepted(Context& t, const std::vector<GoodObject>& objects, Send&& send) {
   std::string complaints;
   for (const GoodObject& good : objects) {
     if (!IsSince(t, good.since)) continue;
-    const Context::ApiResult answer = send(good.object);
-    if (!answer.ok()) complaints += "\n  " + std::string(good.what) + ": refused: " + answer.error().ToString();
+    try {
+      const Context::ApiResult answer = send(good.object);
+      if (!answer.ok()) complaints += "\n  " + std::string(good.what) + ": refused: " + answer.error().ToString();
+    } catch (const TestEnd& end) {
+      if (!IsRejectionAfterValidation(t, end)) throw;
+      t.Step("the object is valid, but " + end.message);
+    }
   }
   FailWith(t, complaints.empty() ? "" : "must be accepted:" + complaints);
 }
@@ -64,12 +105,13 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
   for (const BadObject& bad : objects) {
     if (!IsSince(t, bad.since)) continue;
     const Context::ApiResult answer = send(bad.object);
+    const std::string complaint = Complaint(answer, bad);
+    if (complaint.empty()) continue;
     if (WasChanged(t, answer, bad.field)) {
       t.Step("left out, because admission changes the field: " + std::string(bad.what));
-      continue;
+    } else {
+      complaints += "\n  " + std::string(bad.what) + ": " + complaint;
     }
-    const std::string complaint = Complaint(answer, bad);
-    if (!complaint.empty()) complaints += "\n  " + std::string(bad.what) + ": " + complaint;
   }
   FailWith(t, complaints.empty() ? "" : "must be refused:" + complaints);
 }
@@ -77,15 +119,6 @@ void ExpectAllRefused(Context& t, const std::vector<BadObject>& objects, Send&& 
 auto DryCreation(Context& t, const client::Resource& resource) {
   t.LeaveAlone(PodAspect::kNamespaceLevel);
   return [&](const Value& object) { return t.Create(resource, object, {.dry_run = true}); };
-}
-
-// The API server validates an object before Pod Security, admission policies, quotas and validating plugins see it.
-bool IsRejectionAfterValidation(const TestEnd& end) {
-  const auto has = [&](std::string_view words) { return end.message.find(words) != std::string::npos; };
-  return end.kind == TestEnd::Kind::kInapplicable &&
-         (has("violates PodSecurity") || has("ValidatingAdmissionPolicy '") || has(" quota: ") ||
-          has("a LimitRange: ") || has("plugin DenyServiceExternalIPs") ||
-          has("plugin LimitPodHardAntiAffinityTopology"));
 }
 
 auto Change(Context& t, const Changed& changed) {
@@ -102,16 +135,10 @@ bool IsSince(Context& t, int64_t minor) { return ServedRelease(t.cluster().Serve
 void ExpectAccepted(Context& t, const client::Resource& resource, const std::vector<GoodObject>& objects) {
   const auto create = DryCreation(t, resource);
   ExpectAllAccepted(t, objects, [&](const Value& object) -> Context::ApiResult {
-    try {
-      const Context::ApiResult answer = create(object);
-      if (!IsRemote(t) || t.creations().empty() || !ExceedsDefaultLimit(t.creations().back())) return answer;
-      t.Step("left out, because the default limit of a LimitRange is too low: " + answer.error().message());
-      return object;
-    } catch (const TestEnd& end) {
-      if (!IsRejectionAfterValidation(end)) throw;
-      t.Step("the object is valid, but " + end.message);
-      return object;
-    }
+    const Context::ApiResult answer = create(object);
+    if (!IsRemote(t) || t.creations().empty() || !ExceedsDefaultLimit(t.creations().back())) return answer;
+    t.Step("left out, because the default limit of a LimitRange is too low: " + answer.error().message());
+    return object;
   });
 }
 
