@@ -153,7 +153,7 @@
   source: [API-CERTIFICATES, RM-2.8-06]
   given: a client certificate with an administrator's name, issued by a CA that the cluster does not trust
   when: requests are made with it
-  then: the API server returns 401 or the connection fails; no request is served as that administrator
+  then: the API server returns 401, the connection fails, or a proxy drops the certificate; no request is served as that administrator
   needs: [identities]
   runs_on: [sim, process, remote]
 

@@ -79,6 +79,9 @@ BEHAVIOUR("auth/authn/foreign-certificate-names-nobody") {
       t.Expect(!answer.ok(), "a certificate of an unknown CA with an administrator's name has no permissions");
       // Upstream answers; a server that ends the handshake says the same.
       const bool answered = answer.error().message().find("tls") == std::string::npos;
+      // A proxy that terminates TLS refuses the certificate with 400, or passes the request on without it.
+      const bool is_nobody = answer.error().message().find("User \"system:anonymous\"") != std::string::npos;
+      if (IsRemote(t) && (is_nobody || answer.error().code() == 400)) return;
       if (answered) t.ExpectError(answer, 401, "Unauthorized");
     });
   });

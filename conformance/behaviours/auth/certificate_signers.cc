@@ -6,6 +6,7 @@
 #include "conformance/behaviours/auth/certificates.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "fixtures/cluster/await.h"
+#include "fixtures/cluster/remote_cluster.h"
 #include "reference/base/strings.h"
 
 namespace kp::conformance {
@@ -44,6 +45,40 @@ Context::ApiResult WhoIs(Context& t, const wire::Credential& credential) {
   });
 }
 
+// A proxy that terminates TLS keeps client certificates from the API server. It rarely has a certificate of the
+// cluster's CA.
+bool MayBeBehindProxy(Context& t) {
+  const auto* remote = dynamic_cast<fixtures::RemoteCluster*>(&t.cluster());
+  if (!IsRemote(t) || remote == nullptr) return false;
+  const Value map = t.EventuallyObject(client::kConfigMaps, "kube-root-ca.crt", "the cluster's CA is published",
+                                       [](const Value&) { return true; });
+  // The end of a certificate is its signature.
+  const std::string& trusted = remote->trusted_ca_pem();
+  const std::string published = map["data"]["ca.crt"].str();
+  constexpr size_t kCompared = 80;
+  for (size_t end = 0; (end = published.find("-----END", end + 1)) != std::string::npos;) {
+    if (end > kCompared && trusted.find(published.substr(end - kCompared, kCompared)) != std::string::npos)
+      return false;
+  }
+  return true;
+}
+
+// The answer to a SelfSubjectReview with a certificate that the cluster has issued.
+Value AwaitLogin(Context& t, const wire::Credential& credential) {
+  Context::ApiResult who = WhoIs(t, credential);
+  if (!who.ok() && MayBeBehindProxy(t)) {
+    t.NotApplicable("the kubeconfig has another CA than the cluster, so a proxy may hide client certificates: " +
+                    who.error().ToString());
+  }
+  try {
+    t.Eventually("the certificate is accepted", [&] { return who.ok() || (who = WhoIs(t, credential)).ok(); });
+  } catch (TestEnd& end) {
+    end.message += "\nlast response: " + who.error().ToString();
+    throw;
+  }
+  return *who;
+}
+
 wire::Credential CredentialOf(Context& t, const Wanted& wanted) {
   const Requested request = Request(t, wanted);
   Approve(t, request.name);
@@ -56,9 +91,7 @@ BEHAVIOUR("auth/certificates/approved-request-gives-a-login") {
   const std::string user = NewUser(t);
   const wire::Credential credential =
       CredentialOf(t, {.names = {.common_name = user, .organizations = {"readers"}}, .seconds = 3600});
-  Context::ApiResult who = WhoIs(t, credential);
-  t.Eventually("the server answers", [&] { return who.ok() || (who = WhoIs(t, credential)).ok(); });
-  const Value& info = (*who)["status"]["userInfo"];
+  const Value info = AwaitLogin(t, credential)["status"]["userInfo"];
   t.ExpectEq(info["username"], user, "the user");
   const bool in_group =
       std::ranges::any_of(info["groups"].items(), [](const Value& group) { return group.AsString() == "readers"; });
@@ -67,7 +100,7 @@ BEHAVIOUR("auth/certificates/approved-request-gives-a-login") {
 
 BEHAVIOUR("auth/certificates/login-ends-with-its-certificate") {
   const wire::Credential credential = CredentialOf(t, {.names = {.common_name = NewUser(t)}, .seconds = 600});
-  t.Eventually("the certificate is accepted", [&] { return WhoIs(t, credential).ok(); });
+  AwaitLogin(t, credential);
   t.Sleep(11min);
   const Context::ApiResult late = WhoIs(t, credential);
   t.Expect(!late.ok(), "the certificate is refused after 11 minutes");
