@@ -240,8 +240,9 @@ std::optional<TestResult> GuestRun::Judge(size_t index, TestResult result) {
   }
   const bool hit_obstacle = result.message.find(std::string(kMayBeWhy) + "within ") != std::string::npos;
   if (result.outcome != Outcome::kFail && !hit_obstacle) return result;
+  if (expected_.contains(result.id) && !hit_obstacle) return result;
   has_unchecked_failure_ = true;
-  if ((!IsTimeout(result.message) || expected_.contains(result.id)) && !hit_obstacle) return result;
+  if (!IsTimeout(result.message) && !hit_obstacle) return result;
   // No test starts during the check, so that the cluster has less and less to do.
   if (!last_check_ || cluster_.env().Now() - *last_check_ > kBetweenHealthChecks) FindOutage();
   if (!outages_.empty() || hit_obstacle || !meter_) return result;

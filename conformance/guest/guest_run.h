@@ -55,7 +55,7 @@ class GuestRun {
   void Begin(const std::map<size_t, const Entry*>& tests, const std::vector<const Entry*>& selection);
   // Further tests of the same selection, such as those of the next seed.
   void Add(const std::map<size_t, const Entry*>& tests);
-  // A known deviation explains a timeout of this behaviour, which then neither stops the run nor is repeated.
+  // A known deviation explains a failure of this behaviour, which then causes neither a health check nor a repetition.
   void ExpectFailure(const std::string& id) { expected_.insert(id); }
   // Lets the measurements progress; call it several times a second. Returns whether tests are still waiting.
   bool Poll();

@@ -150,9 +150,10 @@ TEST_F(GuestRunTest, ATimeoutUnderLoadIsRepeatedOnceAndThenInconclusive) {
 }
 
 TEST_F(GuestRunTest, AnExpectedTimeoutIsNotRepeatedUnderLoad) {
-  guest_.ExpectFailure(api_.id);
-  EXPECT_EQ(RunTests(api_, 1, TimesOutUnderLoad).back().outcome, Outcome::kFail);
+  guest_.ExpectFailure(pods_.id);
+  EXPECT_EQ(RunTests(pods_, 1, TimesOutUnderLoad).back().outcome, Outcome::kFail);
   EXPECT_EQ(attempts_, 1);
+  EXPECT_EQ(guest_.health().nodes, 0);
 }
 
 TEST_F(GuestRunTest, ASlowNamespaceExcusesATestOfNamespaces) {
