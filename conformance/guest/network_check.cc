@@ -20,21 +20,28 @@ using api::Value;
 
 constexpr Duration kRequestBudget = 15s;
 constexpr size_t kCallersAtOnce = 25;
-constexpr size_t kServiceHop = 2;
+constexpr size_t kServiceHop = 3;
+constexpr int kUnknownCommand = 2;
 constexpr int kMostOwnFailures = 3;
 
 struct Hop {
   const char* component;
   const char* problem;
+  size_t padding_bytes = 0;
+  int requests = 1;
 };
 
 // Each one depends on those before it. The first is a pod's request to itself.
 constexpr Hop kHops[] = {
     {"kubelet-api", "the API server cannot run commands in pods on "},
     {"pod-network", "the pod network does not work: pods on other nodes cannot be reached from "},
+    {"pod-network", "the pod network loses large packets, as with a wrong MTU: only small requests are answered from ",
+     kMoreThanOnePacket},
     {"service-proxy",
      "the Service proxy (kube-proxy) does not work: a pod answers, but its new Service does not, from "},
-    {"dns", "cluster DNS does not work: a Service answers at its address, but its name is not resolved, from "}};
+    {"dns", "cluster DNS does not work: a Service answers at its address, but its name is not resolved, from "},
+    // One of several servers may be broken.
+    {"dns", "cluster DNS is unreliable: only some lookups of a Service's name succeed from ", 0, 16}};
 
 struct Caller {
   Value pod;
@@ -53,8 +60,11 @@ std::string HostOf(const Value& address) {
   return address.AsString().find(':') == std::string_view::npos ? address.str() : "[" + address.str() + "]";
 }
 
-std::vector<std::string> RequestCommand(const std::string& host) {
-  const Value container = TestContainer("c", {"get", host + ":80"});
+std::vector<std::string> RequestCommand(const Hop& hop, const std::string& host) {
+  const std::string padding = hop.padding_bytes == 0 ? "" : "/?" + std::string(hop.padding_bytes, 'x');
+  std::vector<std::string> args = {"get", host + ":80" + padding};
+  if (hop.requests > 1) args.insert(args.begin(), {"repeat", std::to_string(hop.requests)});
+  const Value container = TestContainer("c", args);
   std::vector<std::string> command;
   for (const Value& word : container["command"].items()) command.push_back(word.str());
   if (command.empty()) command.emplace_back("testpod");
@@ -70,11 +80,13 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller
     caller.is_waiting = !caller.done();
     if (caller.done()) continue;
     const client::ExecRequest request{site.ns, caller.pod["metadata"]["name"].str(), "c",
-                                      RequestCommand(caller.hosts[caller.hop]), ""};
+                                      RequestCommand(kHops[caller.hop], caller.hosts[caller.hop]), ""};
     client::Exec(cluster.client(), request, alive.Wrap([&caller, &has_advanced](const api::ApiResult<Value>& ran) {
       caller.is_waiting = false;
       caller.error = ran.ok() ? "" : ran.error().message();
-      const bool works = ran.ok() && (*ran)["exitCode"].AsInt() == 0;
+      const int64_t code = ran.ok() ? (*ran)["exitCode"].AsInt() : -1;
+      // The test image of an earlier release cannot repeat a request.
+      const bool works = code == 0 || (code == kUnknownCommand && kHops[caller.hop].requests > 1);
       // A server that has just started may not listen yet.
       const bool has_no_network = ran.ok() && !works && caller.hop == 0 && ++caller.own_failures >= kMostOwnFailures;
       caller.is_throttled = !ran.ok() && ran.error().code() == 429;
@@ -149,13 +161,15 @@ void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Probe
   }
   std::vector<Caller> callers;
   for (size_t i = 0; i < servers.size(); ++i) {
+    const std::string next = HostOf(servers[(i + 1) % servers.size()]["status"]["podIP"]);
+    const std::string name = service["metadata"]["name"].str();
     callers.push_back(
         {servers[i],
-         {HostOf(servers[i]["status"]["podIP"]), HostOf(servers[(i + 1) % servers.size()]["status"]["podIP"]),
-          HostOf(service["spec"]["clusterIP"]), service["metadata"]["name"].str()}});
+         {HostOf(servers[i]["status"]["podIP"]), next, next, HostOf(service["spec"]["clusterIP"]), name, name}});
   }
   AwaitHops(cluster, site, callers, options);
   NoteUnchecked(callers, report);
+  const size_t earlier = report.outages.size();
   for (size_t hop = 0; hop < std::size(kHops); ++hop) {
     std::vector<std::string> nodes;
     for (const Caller& caller : callers) {
@@ -164,7 +178,9 @@ void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Probe
       nodes.push_back(caller.pod["spec"]["nodeName"].str() + (caller.error.empty() ? "" : " (" + caller.error + ")"));
     }
     if (nodes.empty()) continue;
-    if (hop == kServiceHop && !HasReadyServer(cluster, site, servers)) {
+    if (report.outages.size() > earlier && report.outages.back().component == kHops[hop].component) {
+      report.outages.back().evidence += "; " + (kHops[hop].problem + Join(nodes, ", "));
+    } else if (hop == kServiceHop && !HasReadyServer(cluster, site, servers)) {
       report.gaps.emplace_back("the health check left out Services and DNS: its pods did not become ready");
     } else {
       report.outages.push_back({kHops[hop].component, kHops[hop].problem + Join(nodes, ", ")});

@@ -7,6 +7,9 @@
 
 namespace kp::conformance {
 
+// Bytes, with the MTU of Ethernet.
+inline constexpr size_t kMoreThanOnePacket = 2000;
+
 struct ProbeService {
   api::Value service;
   std::vector<api::Value> servers;  // its running pods, one on each node

@@ -93,6 +93,17 @@ def rejected(nodes: tuple[str, ...], packets: str) -> Change:
     return lambda lab: lab.changed(nodes, f"iptables -I {packets} -j REJECT", f"iptables -D {packets} -j REJECT")
 
 
+def dropped(packets: str) -> Change:
+    """Before kube-proxy's rules, which accept the packets of established connections."""
+    return lambda lab: lab.changed(WORKERS, f"iptables -t mangle -I FORWARD {packets} -j DROP",
+                                   f"iptables -t mangle -D FORWARD {packets} -j DROP")
+
+
+def one_silent_coredns(lab: Lab) -> ContextManager[None]:
+    address = lab.get("-n", "kube-system", "pods", "-l", "k8s-app=kube-dns")["items"][0]["status"]["podIP"]
+    return dropped(f"-d {address} -p udp --dport 53")(lab)
+
+
 class Breakage(NamedTuple):
     name: str
     cause: str  # as in cluster/health/CAUSE
@@ -105,12 +116,15 @@ BREAKAGES = (
     Breakage("no-coredns", "dns", "from node-1, node-2", DNS_TEST, no_dns),
     Breakage("one-node-rejects-dns", "dns", "from node-2", DNS_TEST,
              rejected(ONE_WORKER, "FORWARD -s 10.244.2.0/24 -p udp --dport 53")),
+    Breakage("one-silent-coredns", "dns", "unreliable", DNS_TEST, one_silent_coredns),
     Breakage("kube-proxy-hangs", "service-proxy", "from node-1, node-2", SERVICE_TEST,
              lambda lab: lab.paused(WORKERS, "kube-proxy")),
     Breakage("one-kube-proxy-hangs", "service-proxy", "from node-2", SERVICE_TEST,
              lambda lab: lab.paused(ONE_WORKER, "kube-proxy")),
     Breakage("nodes-reject-other-nodes-pods", "pod-network", "from node-1, node-2", SERVICE_TEST,
              rejected(WORKERS, "FORWARD -i eth0 -s 10.244.0.0/16")),
+    Breakage("large-packets-are-lost", "pod-network", "large packets", SERVICE_TEST,
+             dropped("-i eth0 -s 10.244.0.0/16 -d 10.244.0.0/16 -m length --length 1401:65535")),
     Breakage("kubelet-port-closed", "kubelet-api", "on node-1", "pods/logs/are-what-a-container-wrote",
              rejected(WORKERS, "INPUT -p tcp --dport 10250")),
     Breakage("wrong-cni-configuration", "kubelet", ": node-1 (", POD_TEST, wrong_cni),

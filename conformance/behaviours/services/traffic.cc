@@ -6,6 +6,7 @@
 #include "conformance/behaviours/pods/pods.h"
 #include "conformance/behaviours/services/connections.h"
 #include "conformance/behaviours/services/resolver.h"
+#include "conformance/guest/network_check.h"
 #include "conformance/test_image.h"
 #include "reference/base/strings.h"
 
@@ -208,7 +209,13 @@ BEHAVIOUR("services/traffic/reaches-endpoints-made-by-hand") {
 BEHAVIOUR("pods/network/is-one-for-pods-and-nodes") {
   t.KeepContainersAlive();
   t.MustCreate(kPods, Server("a"));
-  const std::string host = At(AwaitReadyPod(t, "a")["status"]["podIP"].str(), "80");
+  const Value server = AwaitReadyPod(t, "a");
+  const std::string host = At(server["status"]["podIP"].str(), "80");
+  if (t.cluster().nodes() > 1) {
+    const Value beside = Obj({{"nodeName", NodeBeside(t, server["spec"]["nodeName"])["metadata"]["name"]}});
+    ExpectAnswers(t, host + "/?" + std::string(kMoreThanOnePacket, 'x'), {"a"},
+                  "a request that needs several packets is answered from another node", {.spec = beside});
+  }
   for (const Value& spec : {Value::EmptyObject(), Obj({{"hostNetwork", true}})}) {
     const std::string who = spec.empty() ? "another pod" : "its node";
     ExpectAnswers(t, host, {"a"}, "the pod answers connections of " + who, {.spec = spec});
