@@ -182,14 +182,25 @@ BEHAVIOUR("services/dns/short-names-are-found-from-pods") {
   const std::string path = file.substr(start, file.find('\n', start) - start);
   const auto find = [&](const std::string& name, std::string_view type) {
     for (std::string_view domain : Split(path, ' ')) {
-      const Words found = dns.Ask(name + "." + std::string(domain), type);
+      Words found = dns.Ask(name + "." + std::string(domain), type);
+      // CoreDNS's autopath follows the search path itself, and adds a CNAME record with the name that it has found.
+      const auto is_alias = [&](const std::string& record) {
+        return record.starts_with(name + ".") && record.find(' ') == std::string::npos;
+      };
+      if (IsRemote(t)) std::erase_if(found, is_alias);
       if (found != Words{"NXDOMAIN"}) return found;
     }
     return Words{};
   };
   const auto expect = [&](const std::string& name, std::string_view type, const std::string& answer) {
     const Words wanted = Comparable(t, type, {answer});
-    t.Eventually(name + " is " + answer, [&] { return Comparable(t, type, find(name, type)) == wanted; });
+    Words found;
+    try {
+      t.Eventually(name + " is " + answer, [&] { return Comparable(t, type, found = find(name, type)) == wanted; });
+    } catch (TestEnd& end) {
+      end.message += "\nlast answer: " + (found.empty() ? "no record" : Join(found, ", "));
+      throw;
+    }
   };
   const std::string pod = AddressOf(AwaitReadyPod(t, "web"));
   for (const std::string& rest : {std::string(), "." + t.ns(), "." + t.ns() + ".svc"}) {
