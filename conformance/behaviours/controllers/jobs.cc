@@ -69,7 +69,16 @@ Value JobOf(Context& t, const Value& cron, const std::string& name) {
 
 // Creates a Job that no controller manages, and reports that it started and ended at `time`.
 void CreateFinished(Context& t, const Value& job, const std::string& outcome, const std::string& time) {
-  t.MustCreate(kJobs, Merged(job, "spec: {managedBy: kubeproof.test/none}"));
+  // A short default from admission would delete a Job that finished hours ago.
+  const Value created = t.MustCreate(kJobs, Merged(job, "spec: {managedBy: kubeproof.test/none}"));
+  constexpr char kTimeToLive[] = "ttlSecondsAfterFinished";
+  if (IsRemote(t) && created["spec"][kTimeToLive] != job["spec"][kTimeToLive]) {
+    const Value day = Value().With({"spec", kTimeToLive}, 86400);
+    const Value patched = t.MustPatch(kJobs, NameOf(job), client::PatchType::kMerge, day);
+    if (!job["spec"][kTimeToLive].is_null() || patched["spec"][kTimeToLive] != Value(86400)) {
+      t.NotApplicable("admission replaces the ttlSecondsAfterFinished of Jobs");
+    }
+  }
   const std::string rest = ", status: 'True', lastTransitionTime: " + time + "}";
   const std::string start = outcome == "Complete"
                                 ? "completionTime: " + time + ", conditions: [{type: SuccessCriteriaMet"
