@@ -3,6 +3,7 @@
 
 #include "conformance/context.h"
 #include "conformance/explanation.h"
+#include "conformance/guest/foreign_mutations.h"
 
 namespace kp::conformance {
 
@@ -21,6 +22,8 @@ void Context::Expect(bool holds, std::string_view what) {
 
 void Context::ExpectEq(const Value& actual, const Value& expected, std::string_view what) {
   if (actual == expected) return;
+  const bool is_remote = cluster_.backend() == fixtures::Backend::kRemote;
+  if (is_remote && WithoutAddedKeys(actual, expected, creations_) == expected) return;
   Fail(std::string(what) + ": " + DescribeDifference(expected, actual));
 }
 

@@ -7,6 +7,7 @@
 #include "conformance/guest/collected_pods.h"
 #include "conformance/guest/component_settings.h"
 #include "conformance/guest/direct_call.h"
+#include "conformance/guest/foreign_mutations.h"
 #include "conformance/guest/namespace_level.h"
 #include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
@@ -142,6 +143,7 @@ std::string ConfigurationAgainst(Context& t, std::string_view failure, const std
   const FailedTest test{
       t.id(), failure, WithPodsOfWorkloads(t), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
   if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
+  if (std::string found = MutationOfDefault(t, failure); !found.empty()) return found;
   const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
   return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";
 }

@@ -124,6 +124,34 @@ class Excuses(unittest.TestCase):
         self.assert_outcome(result, "pass")
         self.assertEqual(1, json.dumps(result["steps"]).count("left out, because admission changes the field"))
 
+    def changing(self, resource, change):
+        def judge(method, path, _headers, body):
+            if not creates(resource, method, path):
+                return None
+            made = json.loads(body)
+            change(made)
+            return json.dumps(made).encode()
+        return judge
+
+    def test_labels_that_admission_adds_are_ignored(self):
+        judge = self.changing("replicasets", lambda made: made["metadata"]["labels"].update({"example.com/team": "a"}))
+        behaviour = "api/patch/merge-removes-by-null-and-replaces-lists"
+        self.assert_outcome(self.conform(judge, [behaviour])[0][behaviour], "pass")
+
+    def test_another_default_is_excused_only_if_a_webhook_matches_the_kind(self):
+        judge = self.changing("deployments", lambda made: made["spec"].update(revisionHistoryLimit=3))
+        ids = ["apps/deployment/defaults", PLAIN]
+        self.assert_outcome(self.conform(judge, ids, code=1)[0][ids[0]], "fail", "expected 10, got 3")
+        path = "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations"
+        self.api.call(path, {"metadata": {"name": "history"}, "webhooks": [{
+            "name": "history.example.com", "sideEffects": "None", "admissionReviewVersions": ["v1"],
+            "failurePolicy": "Ignore", "clientConfig": {"service": {"namespace": "default", "name": "absent"}},
+            "rules": [{"operations": ["CREATE"], "apiGroups": ["apps"], "apiVersions": ["*"],
+                       "resources": ["deployments"]}]}]})
+        self.addCleanup(self.api.call, path + "/history", method="DELETE")
+        self.assert_outcome(self.conform(judge, ids)[0][ids[0]], "not-applicable",
+                            "history.example.com changes new deployments, and may have set revisionHistoryLimit")
+
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]

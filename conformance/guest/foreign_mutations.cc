@@ -1,0 +1,101 @@
+#include "conformance/guest/foreign_mutations.h"
+
+#include <algorithm>
+
+#include "conformance/guest/direct_call.h"
+#include "reference/api/codecs/json.h"
+
+namespace kp::conformance {
+namespace {
+
+using api::Value;
+
+constexpr std::string_view kAdmissionApi = "/apis/admissionregistration.k8s.io/";
+
+bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+// The API server adds these by itself.
+bool IsOfKubernetes(std::string_view key) {
+  return Has(key, "kubernetes.io/") || Has(key, "k8s.io/") || key == "job-name" || key == "controller-uid" ||
+         key == "deprecated.daemonset.template.generation";
+}
+
+// The name of a field that the test has not set, and whose value the failure quotes; "" if there is none.
+std::string QuotedField(std::string_view name, const Value& sent, const Value& made, std::string_view failure) {
+  if (sent.is_null() && failure.ends_with("got " + api::ToJson(made))) return std::string(name);
+  for (const api::Member& member : made.members()) {
+    std::string found = QuotedField(member.key.text(), sent[member.key.text()], member.value, failure);
+    if (!found.empty()) return found;
+  }
+  for (size_t i = 0; i < made.items().size(); ++i) {
+    if (std::string found = QuotedField(name, sent[i], made[i], failure); !found.empty()) return found;
+  }
+  return "";
+}
+
+bool MatchesCreation(const Value& rules, const client::Resource& resource) {
+  const auto lists = [](const Value& list, std::string_view wanted) {
+    return std::ranges::any_of(list.items(), [&](const Value& each) {
+      return each.AsString() == wanted || each.AsString() == "*" || each.AsString() == "*/*";
+    });
+  };
+  return std::ranges::any_of(rules.items(), [&](const Value& rule) {
+    return lists(rule["operations"], "CREATE") && lists(rule["apiGroups"], resource.group) &&
+           lists(rule["resources"], resource.plural);
+  });
+}
+
+// Those of tests have the run's label.
+std::vector<Value> ForeignObjects(Context& t, std::string_view path) {
+  const Value list = ReadDirectly(t.cluster(), std::string(kAdmissionApi) + std::string(path));
+  std::vector<Value> items(list["items"].items().begin(), list["items"].items().end());
+  std::erase_if(items, [](const Value& item) { return item["metadata"]["labels"].Has(kRunLabel); });
+  return items;
+}
+
+std::string MutatorOf(Context& t, const client::Resource& resource) {
+  for (const Value& configuration : ForeignObjects(t, "v1/mutatingwebhookconfigurations")) {
+    for (const Value& webhook : configuration["webhooks"].items()) {
+      if (MatchesCreation(webhook["rules"], resource)) return "the webhook " + webhook["name"].str();
+    }
+  }
+  for (const std::string version : {"v1", "v1beta1", "v1alpha1"}) {
+    for (const Value& policy : ForeignObjects(t, version + "/mutatingadmissionpolicies")) {
+      if (MatchesCreation(policy["spec"]["matchConstraints"]["resourceRules"], resource)) {
+        return "the MutatingAdmissionPolicy " + policy["metadata"]["name"].str();
+      }
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+Value WithoutAddedKeys(Value map, const Value& expected, const std::vector<Creation>& creations) {
+  if (!map.is_object() || map.empty()) return map;
+  for (const Creation& creation : creations) {
+    for (const char* field : {"labels", "annotations"}) {
+      for (const api::Member& member : creation.made["metadata"][field].members()) {
+        const std::string_view key = member.key.text();
+        const bool is_own = creation.sent["metadata"][field].Has(key) ||
+                            creation.sent["spec"]["template"]["metadata"][field].Has(key) || expected.Has(key);
+        if (!is_own && !IsOfKubernetes(key)) map = map.Without(key);
+      }
+    }
+  }
+  return map.empty() && expected.is_null() ? expected : map;
+}
+
+std::string MutationOfDefault(Context& t, std::string_view failure) {
+  if (!Has(t.id(), "default") && !t.id().starts_with("validation/")) return "";
+  for (const Creation& creation : t.creations()) {
+    const std::string field = QuotedField("spec", creation.sent["spec"], creation.made["spec"], failure);
+    if (field.empty() || creation.made["spec"].is_null()) continue;
+    if (const std::string mutator = MutatorOf(t, creation.resource); !mutator.empty()) {
+      return mutator + " changes new " + creation.resource.plural + ", and may have set " + field;
+    }
+  }
+  return "";
+}
+
+}  // namespace kp::conformance
