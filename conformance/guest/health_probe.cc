@@ -24,6 +24,10 @@ std::string ImageTrouble(const api::Value& pod) {
 // What the cluster itself says about the probe, in parentheses.
 std::string DetailOf(const HealthProbe& probe) {
   std::string detail = probe.warning;
+  const std::string scheduler = probe.last["spec"]["schedulerName"].str();
+  if (probe.component == "scheduler" && !scheduler.empty() && scheduler != "default-scheduler") {
+    detail = "admission has given it to the scheduler " + scheduler;
+  }
   if (probe.component == "nodes") detail = api::ConditionOf(probe.last, "Ready")["message"].str();
   if (probe.component == "aggregated-api") detail = api::ConditionOf(probe.last, "Available")["message"].str();
   if (probe.subject == kNamespaceSubject) {
@@ -82,7 +86,7 @@ Outage OutageOf(const std::string& component, const std::vector<std::string>& su
     return {component, "these aggregated APIs are not available, which keeps namespaces from being deleted: " + list};
   }
   if (component == "scheduler") {
-    return {component, "the scheduler does not work: it did not process a new pod" + within, kPods};
+    return {component, "the scheduler does not work: it did not process a new pod" + within + list, kPods};
   }
   if (component == "nodes") {
     return {component, "these nodes are not ready: " + list + "; repair or cordon them", of_nodes};

@@ -175,7 +175,10 @@ void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Probe
     for (const Caller& caller : callers) {
       // A command that could not be run says nothing about the network.
       if (caller.done() || (caller.error.empty() ? caller.hop : 0) != hop) continue;
-      nodes.push_back(caller.pod["spec"]["nodeName"].str() + (caller.error.empty() ? "" : " (" + caller.error + ")"));
+      std::string detail = caller.error;
+      const std::string policy = caller.pod["spec"]["dnsPolicy"].str();
+      if (hop > kServiceHop && policy != "ClusterFirst") detail = "admission has set the dnsPolicy " + policy;
+      nodes.push_back(caller.pod["spec"]["nodeName"].str() + (detail.empty() ? "" : " (" + detail + ")"));
     }
     if (nodes.empty()) continue;
     if (report.outages.size() > earlier && report.outages.back().component == kHops[hop].component) {
