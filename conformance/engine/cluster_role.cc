@@ -41,6 +41,8 @@ constexpr OwnRule kOwnRules[] = {
     {"", "list", "networking.k8s.io", "networkpolicies"},
     {"", "get", "networking.k8s.io", "servicecidrs"},
     {"", "get list", "apiregistration.k8s.io", "apiservices"},
+    {"", "list", "admissionregistration.k8s.io",
+     "mutatingadmissionpolicies mutatingwebhookconfigurations validatingwebhookconfigurations"},
     {"pods", "create get", "", "pods/exec"},
     {"pods", "create", "networking.k8s.io", "networkpolicies"},
     {"default-storage-class", "list", "storage.k8s.io", "storageclasses"},
