@@ -5,6 +5,7 @@
 
 #include "conformance/catalogue.h"
 #include "conformance/engine/failure_cause.h"
+#include "conformance/guest/foreign_writers.h"
 #include "conformance/known_deviations.h"
 #include "reference/base/strings.h"
 #include "reports/changes.h"
@@ -196,6 +197,8 @@ void RunBaseline::Mark(RunRecord& run) const {
     const bool is_missing =
         (result.outcome == Outcome::kInconclusive && result.backend == "remote") ||
         (result.outcome == Outcome::kNotApplicable && !reports::IsOutOfScope(result) && !IsDeselected(result));
+    // Such a test passes on the days on which it wins the race.
+    if (result.message.starts_with(conformance::kForeignWriter)) continue;
     if (!is_missing || judged.contains(KeyOf(result))) continue;
     // While other tests of its behaviour run, only the test's own past counts.
     const auto own = tests_.find(KeyOf(result));

@@ -14,12 +14,6 @@ constexpr std::string_view kAdmissionApi = "/apis/admissionregistration.k8s.io/"
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
-// The API server adds these by itself.
-bool IsOfKubernetes(std::string_view key) {
-  return Has(key, "kubernetes.io/") || Has(key, "k8s.io/") || key == "job-name" || key == "controller-uid" ||
-         key == "deprecated.daemonset.template.generation";
-}
-
 // The name of a field that the test has not set, and whose value the failure quotes; "" if there is none.
 std::string QuotedField(std::string_view name, const Value& sent, const Value& made, std::string_view failure) {
   if (sent.is_null() && failure.ends_with("got " + api::ToJson(made))) return std::string(name);
@@ -71,6 +65,11 @@ std::string MutatorOf(Context& t, const client::Resource& resource) {
 
 }  // namespace
 
+bool IsKeyOfKubernetes(std::string_view key) {
+  return Has(key, "kubernetes.io/") || Has(key, "k8s.io/") || key == "job-name" || key == "controller-uid" ||
+         key == "deprecated.daemonset.template.generation";
+}
+
 Value WithoutAddedKeys(Value map, const Value& expected, const std::vector<Creation>& creations) {
   if (!map.is_object() || map.empty()) return map;
   for (const Creation& creation : creations) {
@@ -79,7 +78,7 @@ Value WithoutAddedKeys(Value map, const Value& expected, const std::vector<Creat
         const std::string_view key = member.key.text();
         const bool is_own = creation.sent["metadata"][field].Has(key) ||
                             creation.sent["spec"]["template"]["metadata"][field].Has(key) || expected.Has(key);
-        if (!is_own && !IsOfKubernetes(key)) map = map.Without(key);
+        if (!is_own && !IsKeyOfKubernetes(key)) map = map.Without(key);
       }
     }
   }

@@ -10,6 +10,9 @@
 
 namespace kp::conformance {
 
+// Whether Kubernetes adds such labels, annotations or finalizers by itself.
+bool IsKeyOfKubernetes(std::string_view key);
+
 // A map of labels or annotations without the keys that admission has added to the test's objects, unless `expected`
 // has them.
 api::Value WithoutAddedKeys(api::Value map, const api::Value& expected, const std::vector<Creation>& creations);

@@ -8,6 +8,7 @@
 #include "conformance/guest/component_settings.h"
 #include "conformance/guest/direct_call.h"
 #include "conformance/guest/foreign_mutations.h"
+#include "conformance/guest/foreign_writers.h"
 #include "conformance/guest/namespace_level.h"
 #include "conformance/guest/reaction_times.h"
 #include "conformance/guest/refusal.h"
@@ -144,6 +145,7 @@ std::string ConfigurationAgainst(Context& t, std::string_view failure, const std
       t.id(), failure, WithPodsOfWorkloads(t), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
   if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
   if (std::string found = MutationOfDefault(t, failure); !found.empty()) return found;
+  if (std::string found = ForeignWriterAgainst(t, failure); !found.empty()) return found;
   const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
   return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";
 }

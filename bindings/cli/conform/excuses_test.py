@@ -152,6 +152,22 @@ class Excuses(unittest.TestCase):
         self.assert_outcome(self.conform(judge, ids)[0][ids[0]], "not-applicable",
                             "history.example.com changes new deployments, and may have set revisionHistoryLimit")
 
+    def test_a_controller_that_annotates_new_objects_excuses_only_a_conflict(self):
+        def annotating(method, path, _headers, _body):
+            """Acts before the next request for an object, as a controller that always wins the race."""
+            if method in ("GET", "PUT") and re.search(r"-kp-\w+/configmaps/", path):
+                current = self.api.call(path)
+                current["metadata"].setdefault("annotations", {})["example.com/owner"] = "platform"
+                self.api.call(path.partition("?")[0], current, method="PUT")
+
+        def also_broken(method, path, *rest):
+            return refusal("no", 400) if method == "PUT" and "-kp-" in path else annotating(method, path, *rest)
+
+        ids = ["api/object/uid-and-creation-time-never-change", PLAIN]
+        self.assert_outcome(self.conform(annotating, ids)[0][ids[0]], "not-applicable",
+                            "changes new configmaps: it adds example.com/owner to their annotations")
+        self.assert_outcome(self.conform(also_broken, ids, code=1)[0][ids[0]], "fail")
+
     def test_a_foreign_limit_range_excuses_only_tests_of_resources(self):
         limits = {"spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}}]}}
         ids = ["pods/resources/class-of-service", "validation/pods/resources", "pods/defaults/of-the-pod"]
