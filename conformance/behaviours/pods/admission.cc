@@ -147,8 +147,8 @@ BEHAVIOUR("pods/admission/tolerates-lost-nodes-for-five-minutes") {
 }
 
 BEHAVIOUR("pods/admission/mounts-a-token-of-its-account") {
-  // Hardened clusters turn the token off for the default ServiceAccount.
-  t.MustCreate(client::kServiceAccounts, Named("robot"));
+  // Hardened clusters turn the token off for the ServiceAccounts that do not ask for it.
+  t.MustCreate(client::kServiceAccounts, Named("robot").With("automountServiceAccountToken", true));
   Value idle = IdlePod("p").With({"spec", "serviceAccountName"}, "robot");
   const Value container = idle["spec"]["containers"][0];
   idle = idle.With({"spec", "containers"}, Arr({container, container.With("name", "second")}))

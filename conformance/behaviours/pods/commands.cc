@@ -1,4 +1,6 @@
 // What a container runs, and with which variables.
+#include <map>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/auth/grants.h"
 #include "conformance/behaviours/pods/pods.h"
@@ -155,8 +157,8 @@ BEHAVIOUR("pods/admission/gives-each-container-the-files-of-its-account") {
   t.KeepContainersAlive();
   const std::string folder = "/var/run/secrets/kubernetes.io/serviceaccount/";
   const std::vector<std::string> command = {"tell", "cat", folder + "namespace", folder + "ca.crt"};
-  // Hardened clusters turn the token off for the default ServiceAccount.
-  t.MustCreate(client::kServiceAccounts, Named("robot"));
+  // Hardened clusters turn the token off for the ServiceAccounts that do not ask for it.
+  t.MustCreate(client::kServiceAccounts, Named("robot").With("automountServiceAccountToken", true));
   const auto pod = [](const char* name, const std::vector<std::string>& args) {
     return WithPolicy(PodOf(name, {Container("c", args)}), "Never").With({"spec", "serviceAccountName"}, "robot");
   };
@@ -175,10 +177,13 @@ BEHAVIOUR("pods/admission/gives-each-container-the-files-of-its-account") {
 }
 
 BEHAVIOUR("pods/admission/mounts-a-token-where-asked") {
+  std::map<std::string, bool> account_mounts;
   const auto account = [&](const char* name, const Value& mounts) {
     const Value plain = Named(name);
-    t.MustCreate(client::kServiceAccounts,
-                 mounts.is_null() ? plain : plain.With("automountServiceAccountToken", mounts));
+    const Value made = t.MustCreate(client::kServiceAccounts,
+                                    mounts.is_null() ? plain : plain.With("automountServiceAccountToken", mounts));
+    // A company's admission may set the field.
+    account_mounts[name] = (IsRemote(t) ? made["automountServiceAccountToken"] : mounts).AsBool(true);
   };
   account("unset", Value());
   account("yes", true);
@@ -188,7 +193,7 @@ BEHAVIOUR("pods/admission/mounts-a-token-where-asked") {
       const std::string name = of_account + (of_pod.is_null() ? "-unset" : of_pod.AsBool() ? "-yes" : "-no");
       Value pod = IdlePod(name).With({"spec", "serviceAccountName"}, of_account);
       if (!of_pod.is_null()) pod = pod.With({"spec", "automountServiceAccountToken"}, of_pod);
-      const bool expected = of_pod.is_null() ? of_account != "no" : of_pod.AsBool();
+      const bool expected = of_pod.is_null() ? account_mounts[of_account] : of_pod.AsBool();
       const Value made = t.MustCreate(kPods, pod);
       bool mounted = false;
       for (const Value& mount : ContainerOf(made, "c")["volumeMounts"].items()) {
