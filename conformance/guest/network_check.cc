@@ -23,6 +23,8 @@ constexpr size_t kCallersAtOnce = 25;
 constexpr size_t kServiceHop = 3;
 constexpr int kUnknownCommand = 2;
 constexpr int kMostOwnFailures = 3;
+constexpr std::string_view kKubeletRefusals[] = {"unable to upgrade connection", "resource=nodes",
+                                                 "nodes is forbidden"};
 
 struct Hop {
   const char* component;
@@ -72,6 +74,13 @@ std::vector<std::string> RequestCommand(const Hop& hop, const std::string& host)
   return command;
 }
 
+// The API server passes on the refusal of a kubelet that does not accept it.
+bool IsRefusalOfKubelet(const api::ApiStatus& error) {
+  return std::ranges::any_of(kKubeletRefusals, [&](std::string_view words) {
+    return error.message().find(words) != std::string::npos;
+  });
+}
+
 // Tries the next hop of all callers at once. Returns whether one of them advanced.
 bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller> callers) {
   const Alive alive;
@@ -90,7 +99,9 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller
       // A server that has just started may not listen yet.
       const bool has_no_network = ran.ok() && !works && caller.hop == 0 && ++caller.own_failures >= kMostOwnFailures;
       caller.is_throttled = !ran.ok() && ran.error().code() == 429;
-      caller.cannot_tell = ran.ok() ? has_no_network : ran.error().code() < 500 && !caller.is_throttled;
+      caller.cannot_tell = ran.ok()
+                               ? has_no_network
+                               : ran.error().code() < 500 && !caller.is_throttled && !IsRefusalOfKubelet(ran.error());
       caller.hop += works ? 1 : 0;
       has_advanced = has_advanced || works;
     }));

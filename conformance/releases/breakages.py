@@ -89,6 +89,21 @@ def wrong_cni(lab: Lab) -> ContextManager[None]:
     return lab.changed(WORKERS, f"sed -i s/cni0/eth0/ {file}", f"sed -i s/eth0/cni0/ {file}")
 
 
+@contextlib.contextmanager
+def wrong_kubelet_ca(lab: Lab) -> Iterator[None]:
+    """One kubelet does not trust the API server's client certificate."""
+    def trusting(file: str) -> str:
+        return f"sed -i 's|CAFile: .*|CAFile: {file}|' /var/lib/kubelet/config.yaml && kill $(pidof kubelet)"
+
+    def answer() -> str:
+        read = lab.try_kubectl("get", "--raw", "/api/v1/nodes/node-2/proxy/healthz")
+        return read.stdout + read.stderr
+    with lab.changed(ONE_WORKER, trusting("/var/lib/kubelet/pki/kubelet.crt"), trusting("/etc/kubernetes/pki/ca.crt")):
+        expect("the kubelet refuses the API server", lambda: "logged in" in answer())
+        yield
+    expect("the kubelet accepts the API server", lambda: answer() == "ok")
+
+
 def rejected(nodes: tuple[str, ...], packets: str) -> Change:
     return lambda lab: lab.changed(nodes, f"iptables -I {packets} -j REJECT", f"iptables -D {packets} -j REJECT")
 
@@ -127,6 +142,8 @@ BREAKAGES = (
              dropped("-i eth0 -s 10.244.0.0/16 -d 10.244.0.0/16 -m length --length 1401:65535")),
     Breakage("kubelet-port-closed", "kubelet-api", "on node-1", "pods/logs/are-what-a-container-wrote",
              rejected(WORKERS, "INPUT -p tcp --dport 10250")),
+    Breakage("one-kubelet-distrusts-the-api-server", "kubelet-api", "on node-2",
+             "pods/logs/are-what-a-container-wrote", wrong_kubelet_ca),
     Breakage("wrong-cni-configuration", "kubelet", ": node-1 (", POD_TEST, wrong_cni),
     Breakage("one-broken-runtime", "kubelet", ": node-2 (", POD_TEST, broken_runtime),
     Breakage("one-kubelet-hangs", "nodes", ": node-2 (", POD_TEST, dead_node),
