@@ -48,6 +48,7 @@ constexpr Bearing kBearings[] = {
     {"dnsPolicy schedulerName terminationGracePeriodSeconds", "pods/defaults/of-the-pod"},
     {"terminationGracePeriodSeconds", "pods/deletion/ pods/probes/liveness-failure-ends- pods/sidecar/ends-"},
     {"schedulerName", "scheduling/"},
+    {"schedulingGates", "pods/update/ scheduling/assign/leaves- scheduling/gates/ validation/pods/gates"},
     {"nodeSelector", "batch/job/may-be-placed- pods/runtime/takes-over- pods/update/removing-the-last-gate-"},
     {"affinity", "apps/daemonset/ nodes/taints/ scheduling/", "affinity"},
     {"affinity topologySpreadConstraints", "scheduling/neighbours/preferred- scheduling/score/ scheduling/spread/"},

@@ -29,7 +29,13 @@ constexpr char kApiServicesPath[] = "/apis/apiregistration.k8s.io/v1/apiservices
 constexpr char kTerminatingPath[] = "/api/v1/namespaces?fieldSelector=status.phase%3DTerminating";
 
 bool IsObserved(const Value& workload) { return workload["status"]["observedGeneration"].AsInt() > 0; }
-bool HasConditions(const Value& object) { return !object["status"]["conditions"].empty(); }
+// A queueing system may resume the Job before its controller has reported that it is suspended.
+bool HasJobStatus(const Value& job) { return !job["status"]["conditions"].empty() || job["status"].Has("startTime"); }
+// The API server itself reports that a pod has scheduling gates.
+bool WasSeenByScheduler(const Value& pod) {
+  const Value condition = api::ConditionOf(pod, "PodScheduled");
+  return !condition.is_null() && condition["reason"] != Value("SchedulingGated");
+}
 bool IsAbsent(const Value& object) { return object.is_null(); }
 bool IsServed(const Value& api_service) { return !api::HasCondition(api_service, "Available", "False"); }
 
@@ -123,7 +129,7 @@ class HealthCheck {
     const Value job = ProbeWorkload(name_ + "-j", Obj({{"suspend", true}}))
                           .Without({"spec", "selector"})
                           .With({"spec", "template", "spec", "restartPolicy"}, "Never");
-    Probe("controllers", "Job", client::kJobs, job, HasConditions);
+    Probe("controllers", "Job", client::kJobs, job, HasJobStatus);
     const Value owner = Obj({{"apiVersion", "v1"},
                              {"kind", "ConfigMap"},
                              {"name", "absent"},
@@ -170,7 +176,7 @@ class HealthCheck {
   }
 
   void ProbeNodes() {
-    Probe("scheduler", "", client::kPods, UnschedulableProbePod(name_ + "-p"), HasConditions);
+    Probe("scheduler", "", client::kPods, UnschedulableProbePod(name_ + "-p"), WasSeenByScheduler);
     Value nodes;
     bool is_forbidden = false;
     const auto is_answered = [&] {

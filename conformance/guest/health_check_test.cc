@@ -72,6 +72,18 @@ TEST_F(QuickHealthTest, NamesAnAggregatedApiInsteadOfTheNamespaceController) {
   EXPECT_THAT(Check().outages, ElementsAre(IsOutage("aggregated-api", "v1.down.example.com")));
 }
 
+TEST_F(QuickHealthTest, DoesNotTakeASchedulingGateForTheWorkOfTheScheduler) {
+  Create("/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies", R"({"metadata": {"name": "queue"},
+    "spec": {"reinvocationPolicy": "Never", "matchConstraints": {"resourceRules": [
+        {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}]},
+      "matchConditions": [{"name": "unassigned", "expression": "has(object.spec.nodeName) == false"}],
+      "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression":
+        "[JSONPatch{op: 'add', path: '/spec/schedulingGates', value: [{'name': 'example.com/queue'}]}]"}}]}})");
+  Create("/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings",
+         R"({"metadata": {"name": "queue"}, "spec": {"policyName": "queue"}})");
+  EXPECT_THAT(Check().outages, ElementsAre(IsOutage("scheduler", "the scheduling gate example.com/queue")));
+}
+
 HealthProbe KubeletProbe(const char* status) {
   HealthProbe probe{.component = "kubelet", .subject = "n", .last = api::Obj({{"status", *api::ParseJson(status)}})};
   probe.state = WasHandled(probe.last) ? HealthProbe::State::kDone : HealthProbe::State::kWaiting;

@@ -28,6 +28,9 @@ std::string DetailOf(const HealthProbe& probe) {
   if (probe.component == "scheduler" && !scheduler.empty() && scheduler != "default-scheduler") {
     detail = "admission has given it to the scheduler " + scheduler;
   }
+  if (const api::Value& gates = probe.last["spec"]["schedulingGates"]; !gates.empty()) {
+    detail = "nobody has removed the scheduling gate " + gates[0]["name"].str() + ", which admission added";
+  }
   if (probe.component == "nodes") detail = api::ConditionOf(probe.last, "Ready")["message"].str();
   if (probe.component == "aggregated-api") detail = api::ConditionOf(probe.last, "Available")["message"].str();
   if (probe.subject == kNamespaceSubject) {
