@@ -4,6 +4,7 @@
 
 #include "conformance/guest/direct_call.h"
 #include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
 
 namespace kp::conformance {
 namespace {
@@ -11,6 +12,27 @@ namespace {
 using api::Value;
 
 constexpr std::string_view kAdmissionApi = "/apis/admissionregistration.k8s.io/";
+
+// A default on which tests rely without being about it.
+struct ReliedDefault {
+  std::string_view resources;
+  std::string_view field;       // of the spec
+  std::string_view value;       // as JSON
+  std::string_view behaviours;  // parts of IDs
+};
+
+constexpr ReliedDefault kReliedDefaults[] = {
+    {"daemonsets deployments statefulsets", "revisionHistoryLimit", "10", "history revision rollback rolls-back"},
+    {"cronjobs", "concurrencyPolicy", R"("Allow")", "batch/cronjob/"},
+    {"cronjobs", "startingDeadlineSeconds", "null", "batch/cronjob/"},
+    {"cronjobs", "successfulJobsHistoryLimit", "3", "history"},
+    {"cronjobs", "failedJobsHistoryLimit", "1", "history"},
+    {"jobs", "backoffLimit", "6", "fail retr"},
+    {"jobs", "suspend", "false", "suspend batch/job/may-be-placed- validation/jobs/"},
+    {"poddisruptionbudgets", "unhealthyPodEvictionPolicy", "null", "unready-pods pods/budget/has-no-say-"},
+    {"pods", "enableServiceLinks", "true", "pods/environment/names-services"},
+    {"services", "loadBalancerClass", "null", "services/load-balancer/ validation/services/"},
+};
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
@@ -23,6 +45,20 @@ std::string QuotedField(std::string_view name, const Value& sent, const Value& m
   }
   for (size_t i = 0; i < made.items().size(); ++i) {
     if (std::string found = QuotedField(name, sent[i], made[i], failure); !found.empty()) return found;
+  }
+  return "";
+}
+
+// The name of such a field that has another value in the created object; "" if there is none.
+std::string ReplacedDefault(std::string_view id, const Creation& creation) {
+  for (const ReliedDefault& row : kReliedDefaults) {
+    const bool applies =
+        std::ranges::count(Split(row.resources, ' '), creation.resource.plural) > 0 &&
+        std::ranges::any_of(Split(row.behaviours, ' '), [&](std::string_view part) { return Has(id, part); });
+    if (applies && creation.sent["spec"][row.field].is_null() &&
+        api::ToJson(creation.made["spec"][row.field]) != row.value) {
+      return std::string(row.field);
+    }
   }
   return "";
 }
@@ -86,10 +122,14 @@ Value WithoutAddedKeys(Value map, const Value& expected, const std::vector<Creat
 }
 
 std::string MutationOfDefault(Context& t, std::string_view failure) {
-  if (!Has(t.id(), "default") && !t.id().starts_with("validation/")) return "";
+  const bool checks_defaults = Has(t.id(), "default") || t.id().starts_with("validation/");
   for (const Creation& creation : t.creations()) {
-    const std::string field = QuotedField("spec", creation.sent["spec"], creation.made["spec"], failure);
-    if (field.empty() || creation.made["spec"].is_null()) continue;
+    if (creation.made["spec"].is_null()) continue;
+    std::string field = ReplacedDefault(t.id(), creation);
+    if (field.empty() && checks_defaults) {
+      field = QuotedField("spec", creation.sent["spec"], creation.made["spec"], failure);
+    }
+    if (field.empty()) continue;
     if (const std::string mutator = MutatorOf(t, creation.resource); !mutator.empty()) {
       return mutator + " changes new " + creation.resource.plural + ", and may have set " + field;
     }

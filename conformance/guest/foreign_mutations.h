@@ -17,7 +17,8 @@ bool IsKeyOfKubernetes(std::string_view key);
 // has them.
 api::Value WithoutAddedKeys(api::Value map, const api::Value& expected, const std::vector<Creation>& creations);
 
-// The webhook or policy that may have replaced the default which the failure quotes, as a clause; "" if there is none.
+// The webhook or policy that may have replaced a default which the failure quotes, or on which the test relies, as a
+// clause; "" if there is none.
 std::string MutationOfDefault(Context& t, std::string_view failure);
 
 }  // namespace kp::conformance
