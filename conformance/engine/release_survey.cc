@@ -56,6 +56,19 @@ ClusterRelease::ClusterRelease(std::string_view identity, const std::vector<std:
   }
 }
 
+void ClusterRelease::AddServer(std::string_view identity) {
+  std::string version = WithoutVendor(identity);
+  const std::optional<int64_t> served = conformance::ServedRelease(identity);
+  if (!served || !served_) return;
+  if (*served < *served_) {
+    served_ = served;
+    std::swap(version, version_);
+    if (MinorRelease(old_kubelet_) >= served_) old_kubelet_.clear();
+  }
+  other_versions_.insert(version);
+  other_versions_.erase(version_);
+}
+
 bool ClusterRelease::Emulates() const { return served_ && served_ != MinorRelease(version_); }
 
 std::string ClusterRelease::WhyUnjudged() const {
@@ -68,6 +81,10 @@ std::string ClusterRelease::ToText() const {
   std::vector<std::string> lines;
   if (Emulates())
     lines.push_back("release: the API server offers the behaviour of " + ReleaseName(served_.value_or(0)));
+  if (!other_versions_.empty()) {
+    lines.push_back("release: the API servers have several versions: " + version_ + ", " +
+                    Join({other_versions_.begin(), other_versions_.end()}, ", "));
+  }
   if (!old_kubelet_.empty()) lines.push_back("release: the oldest kubelet that takes test pods is " + old_kubelet_);
   if (const std::string why = WhyUnjudged(); !why.empty()) {
     lines.push_back("warning: " + why + "; the tests run, but if one of them fails, the run has no verdict");
@@ -89,6 +106,7 @@ std::vector<KnownDeviation> ClusterRelease::KnownBugs() const {
   if (Emulates() || nearest != *served_) {
     MixIn(known, ReleaseName(nearest) + ".0", [](const KnownDeviation&) { return true; });
   }
+  for (const std::string& version : other_versions_) MixIn(known, version, [](const KnownDeviation&) { return true; });
   if (!old_kubelet_.empty()) {
     MixIn(known, old_kubelet_, [](const KnownDeviation& bug) {
       return DependsOnKubelet(conformance::BuiltinCatalogue().entries.at(bug.id));

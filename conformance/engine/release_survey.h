@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,9 @@ class ClusterRelease {
   ClusterRelease() = default;
   // `identity` is that of the API server, and `kubelets` are the versions of the nodes that take test pods.
   ClusterRelease(std::string_view identity, const std::vector<std::string>& kubelets);
+
+  // Another API server behind the same address, as during an upgrade. The oldest release counts as the served one.
+  void AddServer(std::string_view identity);
 
   // The minor number of the release whose behaviour the API server offers.
   std::optional<int64_t> served() const { return served_; }
@@ -46,6 +50,7 @@ class ClusterRelease {
 
   std::string version_;
   std::optional<int64_t> served_;
+  std::set<std::string> other_versions_;  // of API servers
   std::string old_kubelet_;  // the oldest version, if its release is older than the served one
 };
 

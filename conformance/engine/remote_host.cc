@@ -37,6 +37,8 @@ using reports::TestResult;
 
 // How long a server may be away before a run gives it up.
 constexpr Duration kAway = 30s;
+// A load balancer chooses an API server for each connection.
+constexpr int kSampledConnections = 12;
 // The nodes' runtime chooses the registry for a name without one.
 constexpr char kFallbackImage[] = "busybox";
 
@@ -86,6 +88,11 @@ class RemoteHost : public BackendHost {
     options_.nodes = survey->nodes < 0 ? 1 : survey->open_nodes;  // a test that finds none says so
     more_nodes_ = survey->WayToMoreNodes();
     release_ = ClusterRelease(survey->server, survey->kubelets);
+    for (int i = 0; i < kSampledConnections; ++i) {
+      const auto other = fixtures::RemoteCluster::Connect(options_);
+      if (!other.ok() || IsInterrupted()) break;
+      release_.AddServer((*other)->ServerIdentity());
+    }
     apis_ = SurveyApis(**cluster, release_.served());
     introduction_ = survey->ToText();
     if (const std::string text = release_.ToText(); !text.empty()) introduction_ += "\n" + text;

@@ -4,6 +4,7 @@
 Arguments after `--up` are flags of `kubeproof up`, such as `--kubernetes 1.34.3`. The case WholeRole runs most of the
 catalogue twice, and is part only of `./kubeproof test --all`."""
 
+import itertools
 import json
 import os
 import re
@@ -264,6 +265,14 @@ class Findings(Survey):
             out, error = self.conform("--kubeconfig", kubeconfig, "--id", resize, "--dry-run")
             self.assertIn(f"{resize}: new in Kubernetes 1.33", out)
             self.assertIn("the API server offers the behaviour of 1.32", error)
+
+    def test_the_oldest_of_several_api_servers_decides(self):
+        versions = itertools.cycle(["v1.33.4"] * 4 + ["v1.32.3"])
+        kubeconfig = self.behind(
+            lambda _, path, *rest: answer({"gitVersion": next(versions)}) if path == "/version" else None)
+        out, error = self.conform("--kubeconfig", kubeconfig, "--id", "pods/resize/containers-run-on", "--dry-run")
+        self.assertIn("new in Kubernetes 1.33", out)
+        self.assertIn("the API servers have several versions: 1.32.3, 1.33.4", error)
 
     def test_an_old_kubelet_leaves_out_what_it_lacks(self):
         def judge(_method, path, _headers, _body):
