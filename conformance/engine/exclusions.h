@@ -14,8 +14,7 @@ namespace kp::cli {
 
 // The beginnings of two reasons. A test that finds out by itself gives the first one too.
 inline constexpr std::string_view kNeedsLevel = "needs the Pod Security level ";
-inline constexpr std::string_view kExemptUser =
-    "the user or the RuntimeClass of test pods is exempt from Pod Security";
+inline constexpr std::string_view kExemptUser = "the user or the RuntimeClass of test pods is exempt from Pod Security";
 
 struct Exclusions {
   std::map<std::string, std::string> reasons;  // by ID

@@ -51,7 +51,7 @@ class ClusterRelease {
   std::string version_;
   std::optional<int64_t> served_;
   std::set<std::string> other_versions_;  // of API servers
-  std::string old_kubelet_;  // the oldest version, if its release is older than the served one
+  std::string old_kubelet_;               // the oldest version, if its release is older than the served one
 };
 
 // The beginning of the reasons that Lacks gives.

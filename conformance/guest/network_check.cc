@@ -76,9 +76,8 @@ std::vector<std::string> RequestCommand(const Hop& hop, const std::string& host)
 
 // The API server passes on the refusal of a kubelet that does not accept it.
 bool IsRefusalOfKubelet(const api::ApiStatus& error) {
-  return std::ranges::any_of(kKubeletRefusals, [&](std::string_view words) {
-    return error.message().find(words) != std::string::npos;
-  });
+  return std::ranges::any_of(kKubeletRefusals,
+                             [&](std::string_view words) { return error.message().find(words) != std::string::npos; });
 }
 
 // Tries the next hop of all callers at once. Returns whether one of them advanced.

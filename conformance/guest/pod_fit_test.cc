@@ -15,7 +15,7 @@ Value Yaml(const std::string& text) { return *api::ParseYaml(text); }
 
 // `container` and `spec` are further fields, in YAML.
 Value PodWithFields(const std::string& container = "", const std::string& spec = "") {
-  return Yaml("{spec: {containers: [{name: c, image: i, " + container + "}], " + spec + "}}");
+  return Yaml("{spec: {containers: [{name: c, image: busybox, " + container + "}], " + spec + "}}");
 }
 
 Value ResourcesAfterFit(const std::string& resources, const FitOptions& options = {}) {
@@ -28,6 +28,12 @@ TEST(FitPod, MakesAPlainPodRestricted) {
   const Value pod = PodWithFields("", "initContainers: [{name: i, image: i}]");
   EXPECT_EQ(fixtures::StrictestPodLevel(pod), "baseline");
   EXPECT_EQ(fixtures::StrictestPodLevel(FitPod(pod, {})), "restricted");
+}
+
+TEST(FitPod, ReplacesOnlyAnImageOfOneLetter) {
+  const Value spec = FitPod(PodWithFields("", "initContainers: [{name: i, image: i}]"), {})["spec"];
+  EXPECT_EQ(spec["initContainers"][0]["image"], Value("kubeproof/testpod:latest"));
+  EXPECT_EQ(spec["containers"][0]["image"], Value("busybox"));
 }
 
 TEST(FitPod, AddsOnlyThePatchForAspectsThatAreOmitted) {

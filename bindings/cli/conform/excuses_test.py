@@ -113,7 +113,7 @@ class Excuses(unittest.TestCase):
 
         ids = ["api/write/unknown-fields-are-warned-of-and-dropped", "api/patch/strategic-merges-lists-by-key",
                "api/apply/lists-merge-by-key", "api/kubectl/diff-shows-what-would-change",
-               "pods/update/image-may-change-others-may-not", "pods/image/that-cannot-be-pulled",
+               "pods/update/image-may-change-others-may-not", "pods/logs/need-a-container-that-has-started",
                "validation/jobs/defaults"]
         for result in self.conform(judge, ids, "--image=r.example/testpod:1")[0].values():
             self.assert_outcome(result, "pass")
@@ -134,7 +134,8 @@ class Excuses(unittest.TestCase):
         return judge
 
     def test_labels_that_admission_adds_are_ignored(self):
-        judge = self.changing("replicasets", lambda made: made["metadata"]["labels"].update({"example.com/team": "a"}))
+        judge = self.changing("replicasets",
+                              lambda made: made["metadata"].setdefault("labels", {}).update({"example.com/team": "a"}))
         behaviour = "api/patch/merge-removes-by-null-and-replaces-lists"
         self.assert_outcome(self.conform(judge, [behaviour])[0][behaviour], "pass")
 

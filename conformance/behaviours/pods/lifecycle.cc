@@ -366,8 +366,7 @@ BEHAVIOUR("pods/image/a-good-one-mends-it") {
 BEHAVIOUR("pods/image/trouble-delays-no-restart") {
   t.KeepContainersAlive();
   t.Once([&] {
-    t.MustCreate(kPods,
-                 PodOf("p", {Container("c", {"exit", "1", "--after=2s"}).With("image", MissingImage())}));
+    t.MustCreate(kPods, PodOf("p", {Container("c", {"exit", "1", "--after=2s"}).With("image", MissingImage())}));
     t.EventuallyObject(kPods, "p", "it waits for its image", [](const Value& p) {
       return StatusOf(p, "c")["state"]["waiting"]["reason"].AsString() == "ImagePullBackOff";
     });
