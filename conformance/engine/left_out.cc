@@ -62,8 +62,11 @@ std::string Explained(const std::string& reason) {
 
 std::string RemedyForPolicy(const std::string& reason) {
   const bool is_about_pods = reason.starts_with(kNoPods) || Says(reason, "test's pods: ");
-  if (!is_about_pods) return "exempt namespaces with the label kubeproof.test/run from the policy";
   const std::string lower = Lower(reason);
+  const std::string exemption = "exempt namespaces with the label kubeproof.test/run from the policy";
+  if (!is_about_pods && Says(lower, " label"))
+    return "add labels with --pod-patch or --namespace-labels, or " + exemption;
+  if (!is_about_pods) return exemption;
   if (Says(lower, "image") || Says(lower, "registr")) return "name an image that the policy allows with --image";
   return "give the test pods what the policy asks for with --pod-patch FILE";
 }

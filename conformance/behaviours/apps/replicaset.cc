@@ -90,13 +90,12 @@ BEHAVIOUR("apps/replicaset/adopts-matching-orphan") {
 }
 
 BEHAVIOUR("apps/replicaset/selects-by-conditions-too") {
-  t.LeaveAlone(PodAspect::kMetadata);
-  t.MustCreate(kPods, Pod("canary", Web().With("tier", "canary")));
+  t.MustCreate(kPods, Pod("canary", Web().With("rank", "canary")));
   // See adopts-matching-orphan.
   AwaitBound(t, "canary");
-  const Value stable = Obj({{"key", "tier"}, {"operator", "NotIn"}, {"values", Arr({"canary"})}});
+  const Value stable = Obj({{"key", "rank"}, {"operator", "NotIn"}, {"values", Arr({"canary"})}});
   t.MustCreate(kReplicaSets, ReplicaSet("web", 1, Web()).With({"spec", "selector", "matchExpressions"}, Arr({stable})));
-  AwaitPods(t, 1, "app=web,!tier");
+  AwaitPods(t, 1, "app=web,!rank");
   t.Always(
       "the pod that does not match matchExpressions is not adopted",
       [&] { return ControllerOf(t.MustGet(kPods, "canary")).is_null(); }, 1s);
@@ -163,14 +162,14 @@ BEHAVIOUR("apps/replicaset/deletes-pods-of-lower-deletion-cost-first") {
   // One that is not ready goes before, whatever it costs.
   t.KeepContainersAlive();
   t.MustCreate(kReplicaSets,
-               ReplicaSet("web", 3, Web()).With({"spec", "template", "metadata", "labels", "tier"}, "front"));
+               ReplicaSet("web", 3, Web()).With({"spec", "template", "metadata", "labels", "rank"}, "front"));
   AwaitReady(t, "web", 3);
   // All else being equal, it would be the last one to go.
   const std::vector<Value> pods = ActivePods(t, "app=web");
   const auto last = std::ranges::max_element(pods, {}, [](const Value& pod) { return pod["metadata"]["uid"].str(); });
   const std::string cheap = NameOf(*last);
   Value annotations = Obj({{"controller.kubernetes.io/pod-deletion-cost", "-10"}});
-  Value labels = Obj({{"tier", "back"}});
+  Value labels = Obj({{"rank", "back"}});
   t.MustPatch(kPods, cheap, client::PatchType::kMerge,
               Obj({{"metadata", Obj({{"annotations", annotations}, {"labels", labels}})}}));
   // The cost counts from when it is known, and the label shows that it is.
@@ -237,7 +236,7 @@ BEHAVIOUR("apps/replicaset/template-change-leaves-running-pods") {
   t.MustCreate(kReplicaSets, ReplicaSet("web", 1, Web()));
   AwaitReady(t, "web", 1);
   Value before = ActivePods(t, "app=web")[0];
-  Value labels = Obj({{"spec", Obj({{"template", Obj({{"metadata", Obj({{"labels", Obj({{"tier", "new"}})}})}})}})}});
+  Value labels = Obj({{"spec", Obj({{"template", Obj({{"metadata", Obj({{"labels", Obj({{"rank", "new"}})}})}})}})}});
   t.MustPatch(kReplicaSets, "web", client::PatchType::kStrategic, labels);
   t.Always(
       "the old pod does not change",
@@ -247,7 +246,7 @@ BEHAVIOUR("apps/replicaset/template-change-leaves-running-pods") {
       },
       1s);
   t.MustPatch(kReplicaSets, "web", client::PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 2}})}}));
-  t.Eventually("the next pod has the new label", [&] { return ActivePods(t, "app=web,tier=new").size() == 1; });
+  t.Eventually("the next pod has the new label", [&] { return ActivePods(t, "app=web,rank=new").size() == 1; });
 }
 
 BEHAVIOUR("apps/replicaset/scales-to-zero-and-stays") {

@@ -133,7 +133,7 @@ BEHAVIOUR("services/slices/follow-edits-of-the-service-labels") {
   CreateBackend(t, BareNode(t), UnscheduledPod("a", "app: web"), 1);
   t.MustCreate(kServices, Merged(Service("web", Fields("app: web")), "spec: {clusterIP: None}"));
   AwaitBackends(t, "web", "a:80");
-  for (const std::string labels : {"team: a, tier: b", "team: c, tier: b", "team: c, tier: null"}) {
+  for (const std::string labels : {"crew: a, rank: b", "crew: c, rank: b", "crew: c, rank: null"}) {
     Edit(t, kServices, "web", "metadata: {labels: {" + labels + "}}");
     const std::string expected = "metadata: {labels: {service.kubernetes.io/headless: '', " + labels + "}}";
     AwaitSliceFields(t, expected);
@@ -215,8 +215,8 @@ BEHAVIOUR("services/slices/mirror-edits-of-every-subset") {
     Edit(t, kEndpoints, "web", "subsets: [" + subsets + "]");
     AwaitSliceEntries(t, "web", expected);
   }
-  for (const char* fields : {"metadata: {labels: {team: a}, annotations: {note: b}}",
-                             "metadata: {labels: {team: null}, annotations: {note: null}}"}) {
+  for (const char* fields : {"metadata: {labels: {crew: a}, annotations: {note: b}}",
+                             "metadata: {labels: {crew: null}, annotations: {note: null}}"}) {
     Edit(t, kEndpoints, "web", fields);
     AwaitSliceFields(t, fields);
   }

@@ -77,12 +77,12 @@ BEHAVIOUR("apps/workload/pods-get-the-metadata-of-the-template") {
   for (const auto& kind : {kReplicaSets, kReplicationControllers, kDeployments, kStatefulSets, kDaemonSets, kJobs}) {
     t.MustCreate(kind, Merged(IdleWorkload(t, kind, kind.plural, 1),
                               "metadata: {labels: {own: a}, annotations: {own: a}}, spec: {template: {metadata: "
-                              "{labels: {tier: b}, annotations: {note: c}, finalizers: [kubeproof.test/hold]}}}"));
+                              "{labels: {rank: b}, annotations: {note: c}, finalizers: [kubeproof.test/hold]}}}"));
     const Value pod = t.MustGet(kPods, AwaitActivePods(t, "app=" + kind.plural, 1)[0]);
     t.MustPatch(kPods, NameOf(pod), client::PatchType::kStrategic,
                 Fields("metadata: {$deleteFromPrimitiveList/finalizers: [kubeproof.test/hold]}"));
     ExpectFields(t, pod,
-                 "metadata: {labels: {tier: b, own: null}, annotations: {note: c, own: null}, "
+                 "metadata: {labels: {rank: b, own: null}, annotations: {note: c, own: null}, "
                  "ownerReferences: [{controller: true, blockOwnerDeletion: true}]}");
     t.Expect(std::ranges::count(pod["metadata"]["finalizers"].items(), Value("kubeproof.test/hold")) == 1,
              NameOf(pod) + " has the finalizer of the template");
@@ -206,13 +206,13 @@ BEHAVIOUR("apps/replicaset/ranks-pods-by-each-criterion-in-turn") {
 BEHAVIOUR("apps/replicaset/counts-fully-labeled-pods-after-edits") {
   for (const auto& kind : {kReplicaSets, kReplicationControllers}) {
     const Words pods = StartWorkload(t, kind, kind.plural, 3);
-    Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {tier: a}}}}");
+    Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {rank: a}}}}");
     AwaitStatus(t, kind, kind.plural, "replicas: 3, fullyLabeledReplicas: 0");
-    Edit(t, kPods, pods[0], "metadata: {labels: {tier: b}}");
-    Edit(t, kPods, pods[1], "metadata: {labels: {tier: a, extra: c}}");
+    Edit(t, kPods, pods[0], "metadata: {labels: {rank: b}}");
+    Edit(t, kPods, pods[1], "metadata: {labels: {rank: a, extra: c}}");
     ReportReady(t, pods[2]);
     AwaitStatus(t, kind, kind.plural, "readyReplicas: 1, fullyLabeledReplicas: 1");
-    Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {tier: null}}}}");
+    Edit(t, kind, kind.plural, "spec: {template: {metadata: {labels: {rank: null}}}}");
     AwaitStatus(t, kind, kind.plural, "fullyLabeledReplicas: 3");
   }
 }
