@@ -115,6 +115,13 @@ void GuestRun::Begin(const std::map<size_t, const Entry*>& tests, const std::vec
   const bool is_unknown = !list.ok() && !list.error().IsForbidden() && !list.error().IsNotFound();
   nodes_ = static_cast<int>(std::ranges::count_if(nodes["items"].items(), TakesTestPods));
   if (checks_nodes_ && (is_unknown || std::ranges::any_of(nodes["items"].items(), IsDown))) FindOutage();
+  // The health check tries paths that no behaviour has, and it tries them from several nodes.
+  const auto uses_network = [](const auto& test) {
+    return test.second->area() == "services" && RunsPods(*test.second);
+  };
+  if (cluster_.backend() == fixtures::Backend::kRemote && !last_check_ && std::ranges::any_of(tests_, uses_network)) {
+    FindOutage();
+  }
   // The first check may have come before the choice of an image, or of the nodes that can run it.
   if (options_.is_quick && (health_.nodes == 0 || !health_.gaps.empty())) FindOutage();
   census_.emplace(cluster_, options_.mark);

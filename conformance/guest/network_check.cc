@@ -1,6 +1,7 @@
 #include "conformance/guest/network_check.h"
 
 #include <algorithm>
+#include <map>
 #include <span>
 #include <string>
 
@@ -20,49 +21,67 @@ using api::Value;
 
 constexpr Duration kRequestBudget = 15s;
 constexpr size_t kCallersAtOnce = 25;
-constexpr size_t kServiceHop = 3;
 constexpr int kUnknownCommand = 2;
 constexpr int kMostOwnFailures = 3;
 constexpr std::string_view kKubeletRefusals[] = {"unable to upgrade connection", "resource=nodes",
                                                  "nodes is forbidden"};
 
+enum class Target : unsigned char { kSelf, kNextPod, kService, kServiceName, kOwnNodeService, kApiService };
+
 struct Hop {
+  Target target;
   const char* component;
   const char* problem;
   size_t padding_bytes = 0;
   int requests = 1;
 };
 
-// Each one depends on those before it. The first is a pod's request to itself.
+// A pod tries each one after the one before has worked.
 constexpr Hop kHops[] = {
-    {"kubelet-api", "the API server cannot run commands in pods on "},
-    {"pod-network", "the pod network does not work: pods on other nodes cannot be reached from "},
-    {"pod-network", "the pod network loses large packets, as with a wrong MTU: only small requests are answered from ",
+    {Target::kSelf, "kubelet-api", "the API server cannot run commands in pods on "},
+    {Target::kNextPod, "pod-network", "the pod network does not work: pods on other nodes cannot be reached from "},
+    {Target::kNextPod, "pod-network",
+     "the pod network loses large packets, as with a wrong MTU: only small requests are answered from ",
      kMoreThanOnePacket},
-    {"service-proxy",
+    {Target::kService, "service-proxy",
      "the Service proxy (kube-proxy) does not work: a pod answers, but its new Service does not, from "},
-    {"dns", "cluster DNS does not work: a Service answers at its address, but its name is not resolved, from "},
+    {Target::kServiceName, "dns",
+     "cluster DNS does not work: a Service answers at its address, but its name is not resolved, from "},
     // One of several servers may be broken.
-    {"dns", "cluster DNS is unreliable: only some lookups of a Service's name succeed from ", 0, 16}};
+    {Target::kServiceName, "dns", "cluster DNS is unreliable: only some lookups of a Service's name succeed from ", 0,
+     16},
+    {Target::kOwnNodeService, "hairpin", "a pod cannot reach itself through a Service on "},
+    {Target::kApiService, "in-cluster-api", "pods cannot connect to the API server's Service from "}};
 
 struct Caller {
   Value pod;
-  std::vector<std::string> hosts;  // one for each hop
-  size_t hop = 0;                  // the first one that has not worked yet
+  std::map<Target, std::string> hosts;  // the hops to other targets are left out
+  size_t hop = 0;                       // the first one that has not worked yet
   bool is_waiting = false;
   std::string error = {};  // of the API server
   int own_failures = 0;
   bool is_throttled = false;
   bool cannot_tell = false;
 
-  bool done() const { return cannot_tell || hop >= hosts.size(); }
+  bool done() const { return cannot_tell || hop >= std::size(kHops); }
+  void Advance() {
+    do {
+      ++hop;
+    } while (!done() && !hosts.contains(kHops[hop].target));
+  }
 };
 
 std::string HostOf(const Value& address) {
   return address.AsString().find(':') == std::string_view::npos ? address.str() : "[" + address.str() + "]";
 }
 
-std::vector<std::string> RequestCommand(const Hop& hop, const std::string& host) {
+std::vector<std::string> RequestCommand(const Hop& hop, const std::map<Target, std::string>& hosts) {
+  const std::string& host = hosts.at(hop.target);
+  if (hop.target == Target::kApiService) {
+    // Not every build of busybox has -z.
+    if (IsBusybox(TestImage())) return {"sh", "-c", "nc -w 3 " + host + " 443 < /dev/null"};
+    return {"testpod", "nc", "-z", "-w", "3", host, "443"};
+  }
   const std::string padding = hop.padding_bytes == 0 ? "" : "/?" + std::string(hop.padding_bytes, 'x');
   std::vector<std::string> args = {"get", host + ":80" + padding};
   if (hop.requests > 1) args.insert(args.begin(), {"repeat", std::to_string(hop.requests)});
@@ -88,7 +107,7 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller
     caller.is_waiting = !caller.done();
     if (caller.done()) continue;
     const client::ExecRequest request{site.ns, caller.pod["metadata"]["name"].str(), "c",
-                                      RequestCommand(kHops[caller.hop], caller.hosts[caller.hop]), ""};
+                                      RequestCommand(kHops[caller.hop], caller.hosts), ""};
     client::Exec(cluster.client(), request, alive.Wrap([&caller, &has_advanced](const api::ApiResult<Value>& ran) {
       caller.is_waiting = false;
       caller.error = ran.ok() ? "" : ran.error().message();
@@ -101,7 +120,7 @@ bool TryHops(fixtures::Cluster& cluster, const ProbeSite& site, std::span<Caller
       caller.cannot_tell = ran.ok()
                                ? has_no_network
                                : ran.error().code() < 500 && !caller.is_throttled && !IsRefusalOfKubelet(ran.error());
-      caller.hop += works ? 1 : 0;
+      if (works) caller.Advance();
       has_advanced = has_advanced || works;
     }));
   }
@@ -148,6 +167,17 @@ bool HasReadyServer(fixtures::Cluster& cluster, const ProbeSite& site, const std
   });
 }
 
+// Each node has one probe pod, so this Service leads every pod to itself. Returns null if it is refused.
+Value CreateOwnNodeService(fixtures::Cluster& cluster, const ProbeSite& site, const Value& service) {
+  const Value spec = Obj({{"selector", service["spec"]["selector"]},
+                          {"ports", service["spec"]["ports"]},
+                          {"internalTrafficPolicy", "Local"},
+                          {"publishNotReadyAddresses", true}});
+  const Value local = Obj({{"metadata", Obj({{"name", service["metadata"]["name"].str() + "-own"}})}, {"spec", spec}});
+  const auto made = CallDirectly(cluster, {"POST", site.PathOf(client::kServices), local});
+  return made.ok() ? *made : Value();
+}
+
 void NoteUnchecked(const std::vector<Caller>& callers, HealthReport& report) {
   const auto refused = std::ranges::find_if(callers, [](const Caller& c) { return c.cannot_tell && !c.error.empty(); });
   const auto unchecked = std::ranges::count_if(callers, &Caller::cannot_tell);
@@ -164,18 +194,24 @@ void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Probe
                   const HealthCheckOptions& options, HealthReport& report) {
   const auto& [service, servers] = probe;
   if (servers.empty()) return;
-  if (const std::string policies = site.PathOf(client::kNetworkPolicies);
-      !ReadDirectly(cluster, policies)["items"].empty()) {
+  std::map<Target, std::string> hosts = {{Target::kService, HostOf(service["spec"]["clusterIP"])},
+                                         {Target::kServiceName, service["metadata"]["name"].str()}};
+  const std::string policies = site.PathOf(client::kNetworkPolicies);
+  if (ReadDirectly(cluster, policies)["items"].empty()) {
+    const Value own = CreateOwnNodeService(cluster, site, service)["spec"]["clusterIP"];
+    const Value api = ReadDirectly(cluster, "/api/v1/namespaces/default/services/kubernetes")["spec"]["clusterIP"];
+    if (!own.empty()) hosts[Target::kOwnNodeService] = HostOf(own);
+    if (!api.empty()) hosts[Target::kApiService] = api.str();
+  } else {
+    // No policy can allow those two paths on every network plugin, because their addresses are translated.
     const auto made = CallDirectly(cluster, {"POST", policies, PolicyFor(service)});
     if (!made.ok()) return report.gaps.push_back("the health check left out the network: " + made.error().message());
   }
   std::vector<Caller> callers;
   for (size_t i = 0; i < servers.size(); ++i) {
-    const std::string next = HostOf(servers[(i + 1) % servers.size()]["status"]["podIP"]);
-    const std::string name = service["metadata"]["name"].str();
-    callers.push_back(
-        {servers[i],
-         {HostOf(servers[i]["status"]["podIP"]), next, next, HostOf(service["spec"]["clusterIP"]), name, name}});
+    hosts[Target::kSelf] = HostOf(servers[i]["status"]["podIP"]);
+    hosts[Target::kNextPod] = HostOf(servers[(i + 1) % servers.size()]["status"]["podIP"]);
+    callers.push_back({servers[i], hosts});
   }
   AwaitHops(cluster, site, callers, options);
   NoteUnchecked(callers, report);
@@ -187,13 +223,14 @@ void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Probe
       if (caller.done() || (caller.error.empty() ? caller.hop : 0) != hop) continue;
       std::string detail = caller.error;
       const std::string policy = caller.pod["spec"]["dnsPolicy"].str();
-      if (hop > kServiceHop && policy != "ClusterFirst") detail = "admission has set the dnsPolicy " + policy;
+      if (kHops[hop].target == Target::kServiceName && policy != "ClusterFirst")
+        detail = "admission has set the dnsPolicy " + policy;
       nodes.push_back(caller.pod["spec"]["nodeName"].str() + (detail.empty() ? "" : " (" + detail + ")"));
     }
     if (nodes.empty()) continue;
     if (report.outages.size() > earlier && report.outages.back().component == kHops[hop].component) {
       report.outages.back().evidence += "; " + (kHops[hop].problem + Join(nodes, ", "));
-    } else if (hop == kServiceHop && !HasReadyServer(cluster, site, servers)) {
+    } else if (kHops[hop].target == Target::kService && !HasReadyServer(cluster, site, servers)) {
       report.gaps.emplace_back("the health check left out Services and DNS: its pods did not become ready");
     } else {
       report.outages.push_back({kHops[hop].component, kHops[hop].problem + Join(nodes, ", ")});

@@ -104,6 +104,12 @@ def wrong_kubelet_ca(lab: Lab) -> Iterator[None]:
     expect("the kubelet accepts the API server", lambda: answer() == "ok")
 
 
+def no_hairpin(lab: Lab) -> ContextManager[None]:
+    def setting(value: str) -> str:
+        return f"""sed -i 's/"hairpinMode": [a-z]*/"hairpinMode": {value}/' /etc/cni/net.d/10-bridge.conflist"""
+    return lab.changed(ONE_WORKER, setting("false"), setting("true"))
+
+
 def rejected(nodes: tuple[str, ...], packets: str) -> Change:
     return lambda lab: lab.changed(nodes, f"iptables -I {packets} -j REJECT", f"iptables -D {packets} -j REJECT")
 
@@ -140,6 +146,9 @@ BREAKAGES = (
              rejected(WORKERS, "FORWARD -i eth0 -s 10.244.0.0/16")),
     Breakage("large-packets-are-lost", "pod-network", "large packets", SERVICE_TEST,
              dropped("-i eth0 -s 10.244.0.0/16 -d 10.244.0.0/16 -m length --length 1401:65535")),
+    Breakage("one-node-without-hairpin", "hairpin", "on node-2", SERVICE_TEST, no_hairpin),
+    Breakage("pods-cannot-reach-the-api-server", "in-cluster-api", "from node-1, node-2", SERVICE_TEST,
+             dropped("-i cni0 -p tcp --dport 6443 --syn")),
     Breakage("kubelet-port-closed", "kubelet-api", "on node-1", "pods/logs/are-what-a-container-wrote",
              rejected(WORKERS, "INPUT -p tcp --dport 10250")),
     Breakage("one-kubelet-distrusts-the-api-server", "kubelet-api", "on node-2",

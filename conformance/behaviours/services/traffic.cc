@@ -211,13 +211,14 @@ BEHAVIOUR("pods/network/is-one-for-pods-and-nodes") {
   t.MustCreate(kPods, Server("a"));
   const Value server = AwaitReadyPod(t, "a");
   const std::string host = At(server["status"]["podIP"].str(), "80");
+  Value elsewhere = Value::EmptyObject();
   if (t.cluster().nodes() > 1) {
-    const Value beside = Obj({{"nodeName", NodeBeside(t, server["spec"]["nodeName"])["metadata"]["name"]}});
-    ExpectAnswers(t, host + "/?" + std::string(kMoreThanOnePacket, 'x'), {"a"},
-                  "a request that needs several packets is answered from another node", {.spec = beside});
+    elsewhere = Obj({{"nodeName", NodeBeside(t, server["spec"]["nodeName"])["metadata"]["name"]}});
   }
-  for (const Value& spec : {Value::EmptyObject(), Obj({{"hostNetwork", true}})}) {
-    const std::string who = spec.empty() ? "another pod" : "its node";
+  ExpectAnswers(t, host + "/?" + std::string(kMoreThanOnePacket, 'x'), {"a"},
+                "the pod answers a request that needs several packets", {.spec = elsewhere});
+  for (const Value& spec : {elsewhere, Obj({{"hostNetwork", true}})}) {
+    const std::string who = spec.Has("hostNetwork") ? "a node" : "another pod";
     ExpectAnswers(t, host, {"a"}, "the pod answers connections of " + who, {.spec = spec});
     ExpectAnswers(t, host, {"a"}, "it answers datagrams of " + who, {.spec = spec, .command = kSend});
   }
