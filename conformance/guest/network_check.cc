@@ -197,15 +197,19 @@ void CheckNetwork(fixtures::Cluster& cluster, const ProbeSite& site, const Probe
   std::map<Target, std::string> hosts = {{Target::kService, HostOf(service["spec"]["clusterIP"])},
                                          {Target::kServiceName, service["metadata"]["name"].str()}};
   const std::string policies = site.PathOf(client::kNetworkPolicies);
-  if (ReadDirectly(cluster, policies)["items"].empty()) {
+  // Only a policy that allows everything covers these two paths on every network plugin.
+  const Value all = Arr({Value::EmptyObject()});
+  const Value open = PolicyFor(service).With({"spec", "ingress"}, all).With({"spec", "egress"}, all);
+  if (ReadDirectly(cluster, policies)["items"].empty() || CallDirectly(cluster, {"POST", policies, open}).ok()) {
     const Value own = CreateOwnNodeService(cluster, site, service)["spec"]["clusterIP"];
     const Value api = ReadDirectly(cluster, "/api/v1/namespaces/default/services/kubernetes")["spec"]["clusterIP"];
     if (!own.empty()) hosts[Target::kOwnNodeService] = HostOf(own);
     if (!api.empty()) hosts[Target::kApiService] = api.str();
-  } else {
-    // No policy can allow those two paths on every network plugin, because their addresses are translated.
-    const auto made = CallDirectly(cluster, {"POST", policies, PolicyFor(service)});
-    if (!made.ok()) return report.gaps.push_back("the health check left out the network: " + made.error().message());
+  } else if (const auto made = CallDirectly(cluster, {"POST", policies, PolicyFor(service)}); !made.ok()) {
+    return report.gaps.push_back("the health check left out the network: " + made.error().message());
+  }
+  if (!hosts.contains(Target::kOwnNodeService) || !hosts.contains(Target::kApiService)) {
+    report.limits.emplace_back("the health check was not allowed to try hairpin traffic or the API server's Service");
   }
   std::vector<Caller> callers;
   for (size_t i = 0; i < servers.size(); ++i) {
