@@ -173,6 +173,11 @@ std::string KubeletSettingAgainst(std::string_view id, const Value& configuratio
       return "the kubelet is configured with another " + std::string(setting.name) + " than the default";
     }
   }
+  for (const NamedSwitch& gate : kNeededGates) {
+    if (ListsBehaviour(gate.behaviours, id) && !configuration["featureGates"][gate.name].AsBool(true)) {
+      return "the kubelet's feature gate " + std::string(gate.name) + " is off";
+    }
+  }
   return "";
 }
 
@@ -194,7 +199,9 @@ bool DependsOnApiserverSetting(std::string_view id) {
 }
 
 bool DependsOnKubeletSetting(std::string_view id) {
-  return std::ranges::any_of(kOfKubelet, [&](const auto& setting) { return ListsBehaviour(setting.behaviours, id); });
+  const auto is_needed = [&](const auto& each) { return ListsBehaviour(each.behaviours, id); };
+  return std::ranges::any_of(kOfKubelet, is_needed) ||
+         (id.starts_with("pods/") && std::ranges::any_of(kNeededGates, is_needed));
 }
 
 std::string SettingAgainst(Context& t, std::string_view failure, const std::vector<Value>& pods) {

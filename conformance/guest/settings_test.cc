@@ -19,6 +19,14 @@ ManagerFlags FlagsOfManager(const std::string& arguments) {
   return ManagerFlagsOf(FromYaml("spec: {containers: [" + container + "]}")).value_or(ManagerFlags());
 }
 
+TEST(KubeletSettings, IncludeAFeatureGateThatIsOff) {
+  const api::Value off = api::Value().With({"featureGates", "InPlacePodVerticalScaling"}, false);
+  EXPECT_EQ(KubeletSettingAgainst("pods/resize/containers-run-on", off),
+            "the kubelet's feature gate InPlacePodVerticalScaling is off");
+  EXPECT_EQ(KubeletSettingAgainst("pods/resize/containers-run-on", api::Value()), "");
+  EXPECT_EQ(KubeletSettingAgainst("pods/logs/are-what-a-container-wrote", off), "");
+}
+
 TEST(ManagerSettings, ExplainOnlyTestsThatNeedADisabledController) {
   const std::vector<Creation> cron = {{client::kCronJobs, {}, {}, ""}};
   for (const char* off : {"'--controllers=*,-cronjob'", "--controllers, '*,-cronjob-controller'", "--controllers=job",
