@@ -271,7 +271,7 @@
     - "[sig-network] Networking Granular Checks: Pods should function for node-pod communication: udp [LinuxOnly] [NodeConformance]"
   given: a pod that runs a server
   when: another pod, on another node if there is one, and a hostNetwork pod send requests to its pod IP over TCP and UDP, one of which needs several packets
-  then: the server responds to all of them
+  then: the server responds to all of them, and sees the other pod's own IP address
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
 

@@ -56,6 +56,22 @@ Value NodeBeside(Context& t, const Value& name) {
   t.NotApplicable("no second node takes pods");
 }
 
+// Only the test image of this release tells a client its address, and only in a real container.
+void ExpectNoAddressTranslation(Context& t, const std::string& host, const Value& spec) {
+  Value pod = WithPolicy(PodOf("b", {Container("c", {"tell", kGet, host + "/client"})}), "Never");
+  t.MustCreate(kPods, spec.empty() ? pod : pod.With({"spec", "nodeName"}, spec["nodeName"]));
+  pod = t.EventuallyObject(kPods, "b", "has asked",
+                           [](const Value& now) { return HasPhase(now, "Succeeded") || HasPhase(now, "Failed"); });
+  const std::string answer = StatusOf(pod, "c")["state"]["terminated"]["message"].str();
+  std::string_view seen = Trim(answer);
+  if (!ConsumePrefix(seen, "200\nclient ") || pod["status"]["podIP"].empty()) {
+    return t.Step("left out: the source address, which this server does not report");
+  }
+  // The proxy of a service mesh connects from the server's own pod.
+  if (seen.starts_with("127.") || host.starts_with(std::string(seen) + ":")) return;
+  t.ExpectEq(seen, pod["status"]["podIP"], "the source address that the server sees");
+}
+
 // Clouds name others first.
 std::string InternalAddress(const Value& node) {
   for (const Value& each : node["status"]["addresses"].items()) {
@@ -217,6 +233,7 @@ BEHAVIOUR("pods/network/is-one-for-pods-and-nodes") {
   }
   ExpectAnswers(t, host + "/?" + std::string(kMoreThanOnePacket, 'x'), {"a"},
                 "the pod answers a request that needs several packets", {.spec = elsewhere});
+  if (IsRemote(t)) ExpectNoAddressTranslation(t, host, elsewhere);
   for (const Value& spec : {elsewhere, Obj({{"hostNetwork", true}})}) {
     const std::string who = spec.Has("hostNetwork") ? "a node" : "another pod";
     ExpectAnswers(t, host, {"a"}, "the pod answers connections of " + who, {.spec = spec});
