@@ -88,6 +88,8 @@ class RemoteHost : public BackendHost {
     options_.nodes = survey->nodes < 0 ? 1 : survey->open_nodes;  // a test that finds none says so
     more_nodes_ = survey->WayToMoreNodes();
     release_ = ClusterRelease(survey->server, survey->kubelets);
+    // The survey may have renewed the credentials.
+    if (Status login = LogIn(); !login.ok()) return login;
     for (int i = 0; i < kSampledConnections; ++i) {
       const auto other = fixtures::RemoteCluster::Connect(options_);
       if (!other.ok() || IsInterrupted()) break;
