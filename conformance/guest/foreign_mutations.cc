@@ -55,6 +55,8 @@ std::string ReplacedDefault(std::string_view id, const Creation& creation) {
     const bool applies =
         std::ranges::count(Split(row.resources, ' '), creation.resource.plural) > 0 &&
         std::ranges::any_of(Split(row.behaviours, ' '), [&](std::string_view part) { return Has(id, part); });
+    // The API server has another default then.
+    if (row.field == "backoffLimit" && creation.sent["spec"].Has("backoffLimitPerIndex")) continue;
     if (applies && creation.sent["spec"][row.field].is_null() &&
         api::ToJson(creation.made["spec"][row.field]) != row.value) {
       return std::string(row.field);

@@ -77,7 +77,10 @@ BEHAVIOUR("batch/job/ends-with-too-many-failed-indexes") {
   const Value pods = Task({"exit", "$(JOB_COMPLETION_INDEX)", "--after=$(JOB_COMPLETION_INDEX)s"})["spec"]["template"];
   t.MustCreate(kJobs, TaskByIndex(10, 0).With({"spec", "maxFailedIndexes"}, 1).With({"spec", "template"}, pods));
   const Value job = AwaitEnd(t, "Failed", "MaxFailedIndexesExceeded");
-  t.Expect(job["status"]["failedIndexes"].str().starts_with("1"), "the first one with a failure is 1");
+  // Nodes may start the pods in any order, so any two indexes but 0 can be the first to fail.
+  const std::string failed = job["status"]["failedIndexes"].str();
+  t.Expect(!failed.starts_with("0") && failed.find_first_of(",-") != std::string::npos,
+           "failedIndexes has at least two indexes and not 0, but it is " + failed);
   t.Expect(ActivePods(t, kOfTask).empty(), "no pod runs any more");
 }
 
