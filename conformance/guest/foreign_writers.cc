@@ -17,8 +17,9 @@ using api::Value;
 constexpr Duration kReaction = 3s;
 constexpr size_t kMostKinds = 4;
 // Words of failures that one more write can cause, and those that one more finalizer can.
-constexpr std::string_view kOfWrite[] = {"Conflict (409)", "MODIFIED",    "resourceVersion", "managedFields",
-                                         "the version",    "its version", "after version",   "these fields differ"};
+constexpr std::string_view kOfWrite[] = {"has been modified", "MODIFIED",       "resourceVersion",
+                                         "managedFields",     "the version",    "its version",
+                                         "after version",     "the generation", "these fields differ"};
 constexpr std::string_view kOfFinalizer[] = {"inalizer", "expected 404", "AlreadyExists", "deletionTimestamp"};
 
 struct Probe {
@@ -56,6 +57,10 @@ std::vector<Probe> CreateProbes(Context& t) {
   std::erase_if(models, [](const Creation& each) { return !each.resource.namespaced || each.dry_run; });
   if (t.id().starts_with("api/")) models.push_back({client::kConfigMaps, Value::EmptyObject(), {}, ""});
   std::vector<Probe> probes;
+  if (t.id().starts_with("namespaces/")) {
+    const Value empty = Obj({{"metadata", Obj({{"name", t.UniqueName("kp")}})}});
+    probes.push_back({client::kNamespaces, t.MustCreate(client::kNamespaces, empty)});
+  }
   for (const Creation& model : models) {
     if (probes.size() == kMostKinds || std::ranges::count(probes, model.resource, &Probe::resource) > 0) continue;
     const Value metadata =
@@ -81,7 +86,8 @@ std::string ForeignWriterAgainst(Context& t, std::string_view failure) {
     t.Sleep(250ms);
     for (const auto& [resource, made] : probes) {
       const std::string name = made["metadata"]["name"].str();
-      const Value now = ReadDirectly(t.cluster(), client::PathOf({resource, t.ns(), name, ""}));
+      const Value now =
+          ReadDirectly(t.cluster(), client::PathOf({resource, made["metadata"]["namespace"].str(), name, ""}));
       for (const char* field : {"finalizers", "labels", "annotations"}) {
         const std::string key = AddedKey(made, now, field);
         if (!key.empty()) {

@@ -140,12 +140,12 @@ bool EnforcesNetworkPolicies(Context& t) {
 }
 
 std::string ConfigurationAgainst(Context& t, std::string_view failure, const std::vector<Value>& pods) {
-  if (std::string found = SettingAgainst(t, failure, pods); !found.empty() || !t.HasNamespace()) return found;
+  if (std::string found = SettingAgainst(t, failure, pods); !found.empty()) return found;
+  if (std::string found = ForeignWriterAgainst(t, failure); !found.empty() || !t.HasNamespace()) return found;
   const FailedTest test{
       t.id(), failure, WithPodsOfWorkloads(t), pods, All(t, client::kNodes), !Foreign(t, client::kLimitRanges).empty()};
   if (std::string found = EffectOfAdmission(test); !found.empty()) return found;
   if (std::string found = MutationOfDefault(t, failure); !found.empty()) return found;
-  if (std::string found = ForeignWriterAgainst(t, failure); !found.empty()) return found;
   const std::string policy = ObstacleOfNetworkPolicies(t.id(), failure, Foreign(t, client::kNetworkPolicies), pods);
   return !policy.empty() && EnforcesNetworkPolicies(t) ? policy : "";
 }

@@ -85,7 +85,7 @@ BEHAVIOUR("api/apply/removes-what-is-no-longer-applied") {
   t.ExpectEq(left["data"], Obj({{"both", "1"}, {"other", "1"}}), "what another manager applies");
   t.Step("all labels");
   MustApply(t, kConfigMaps, WithLabels(Config("b", {}), Obj({{"x", "y"}})), "ann");
-  t.Expect(MustApply(t, kConfigMaps, Config("b", {}), "ann").At({"metadata", "labels"}).empty(), "no label is left");
+  t.Expect(!MustApply(t, kConfigMaps, Config("b", {}), "ann")["metadata"]["labels"].Has("x"), "the label is removed");
 }
 
 BEHAVIOUR("api/apply/conflicts-name-manager-and-field") {

@@ -56,7 +56,7 @@ BEHAVIOUR("api/custom/applying-the-status-owns-no-metadata") {
   const Value applied =
       t.Must(t.Patch(kind.resource, "a", PatchType::kApply, configuration, "status", {.field_manager = "operator"}),
              "apply the status");
-  t.Expect(!applied["metadata"].Has("labels"), "the label is ignored");
+  t.Expect(!applied["metadata"]["labels"].Has("tier"), "the label is ignored");
   Value owned;
   for (const Value& entry : applied["metadata"]["managedFields"].items()) {
     if (entry["manager"] == Value("operator")) owned = entry["fieldsV1"];
