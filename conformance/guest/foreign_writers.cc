@@ -75,11 +75,21 @@ std::vector<Probe> CreateProbes(Context& t) {
   return probes;
 }
 
+// The CronJob controller forgets a new Job if its update of the status meets a conflict. That is the known deviation
+// batch/cronjob/records-a-job-that-already-exists.
+bool HasForgottenJob(Context& t) {
+  if (!t.id().starts_with("batch/cronjob/") || t.id().ends_with("/records-a-job-that-already-exists")) return false;
+  const Value events = ReadDirectly(t.cluster(), client::PathOf({client::kEvents, t.ns(), "", ""}));
+  return std::ranges::any_of(events["items"].items(),
+                             [](const Value& event) { return event["reason"] == Value("UnexpectedJob"); });
+}
+
 }  // namespace
 
 std::string ForeignWriterAgainst(Context& t, std::string_view failure) {
-  const bool may_be_write = Has(t.id(), "/watch/") || HasAny(failure, kOfWrite);
-  if (IsTimeout(failure) || (!may_be_write && !HasAny(failure, kOfFinalizer))) return "";
+  const bool is_timeout = IsTimeout(failure);
+  const bool may_be_write = is_timeout ? HasForgottenJob(t) : Has(t.id(), "/watch/") || HasAny(failure, kOfWrite);
+  if (!may_be_write && (is_timeout || !HasAny(failure, kOfFinalizer))) return "";
   const std::vector<Probe> probes = CreateProbes(t);
   const Time end = t.cluster().env().Now() + kReaction;
   while (!probes.empty() && t.cluster().env().Now() < end) {

@@ -1,6 +1,7 @@
 // Jobs and CronJobs apart from their pods.
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/validation/pods.h"
+#include "conformance/guest/foreign_mutations.h"
 
 namespace kp::conformance {
 
@@ -128,7 +129,10 @@ BEHAVIOUR("validation/cronjobs/fields") {
 }
 
 BEHAVIOUR("validation/jobs/get-the-generated-labels-unless-they-have-their-own") {
-  t.MustCreate(kJobs, JobWith("{}"));
+  const Value labels = t.MustCreate(kJobs, JobWith("{}"))["metadata"]["labels"];
+  if (IsRemote(t) && !labels.Has("job-name") && WithoutAddedKeys(labels, Value(), t.creations()) != labels) {
+    t.NotApplicable("admission gives every Job labels of its own");
+  }
   t.ExpectEq(t.MustGet(kJobs, "a")["metadata"]["labels"]["job-name"], "a", "the label of a Job that had none");
   t.MustCreate(kJobs, WithLabels(JobWith("{}").With({"metadata", "name"}, "b"), Obj({{"own", "yes"}})));
   t.ExpectEq(t.MustGet(kJobs, "b")["metadata"]["labels"]["job-name"], Value(), "the label of a Job that had another");
