@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "2e8c1ff5895ebc874cbb8014ee282f479710b4d9"
+CLEAN = "bffde00cede3088d30f35f55abea17866120cb1d"
 CLANG_TIDY = "clang-tidy-14"
 
 
