@@ -26,7 +26,8 @@ REFERENCE = [*COMPONENT, "reference/metrics/state", "reference/store", *STORE, "
              "reference/proxy", "reference/proxy/kernel", "reference/runtime/posix", "reference/runtime/sim",
              "reference/runtime/subprocess", *CONTAINERS, *ADD_ONS]
 # The parts of the experiment runner below the run that joins them. They do not know the run.
-RUNNER = [f"chaos/experiments/runner/{part}" for part in ("cluster", "plan", "probes", "faults", "forecast")]
+RUNNER = [f"chaos/experiments/runner/{part}" for part in ("cluster", "plan", "probes", "faults", "forecast",
+                                                          "traffic")]
 # The folders outside chaos/experiments that experiments use. They read files by a schema and conditions in CEL, and
 # inject faults into simulated containers.
 FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "chaos/operators", "fixtures", "properties",
@@ -118,6 +119,7 @@ ARROWS: dict[str, list[str]] = {
     "chaos/experiments/runner/probes": [*FOR_EXPERIMENTS, *RUNNER[:2]],
     "chaos/experiments/runner/faults": [*FOR_EXPERIMENTS, *RUNNER[:2]],
     "chaos/experiments/runner/forecast": [*FOR_EXPERIMENTS, *RUNNER[:2], "chaos/experiments/runner/faults"],
+    "chaos/experiments/runner/traffic": [*FOR_EXPERIMENTS, *RUNNER[:2], "chaos/experiments/runner/faults"],
     "chaos": ["chaos/search", "fixtures", "properties", "reports", BASE, "reference/api", "reference/runtime",
               "reference/client"],
     "properties": ["fixtures", *REFERENCE],

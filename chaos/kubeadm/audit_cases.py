@@ -1,7 +1,8 @@
-"""`chaos audit` on a sound workload, and on six that each have one weakness; `init` and `--target`."""
+"""`chaos audit` on a sound workload, and on others that each have one weakness and pass with its fix; `init` and `--target`."""
 
 import contextlib
 import json
+import shlex
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -11,6 +12,7 @@ from shared_cluster import Case, Cluster, Json, output_of
 # /cgi-bin/deep asks the backend for each request.
 SERVER = r"""trap exit TERM; sleep $0; cd /tmp; echo ok > index.html; mkdir cgi-bin
 printf '#!/bin/sh\ntimeout 5 wget -qO /dev/null http://backend/ && printf "Status: 200 OK\\r\\n\\r\\n"' > cgi-bin/deep
+[ -z "$LOCK" ] || mkdir "$LOCK" || exit 1
 chmod +x cgi-bin/deep; httpd -p 8080
 while :; do timeout 3 wget -qO- http://backend/ > /dev/null & sleep 1 & wait $!; done"""
 
@@ -20,6 +22,8 @@ class Workload:
     name: str = "web"
     replicas: int = 2
     readiness_path: str = "/"  # "": no probe
+    liveness_path: str = ""
+    has_lock: bool = False  # in a volume, so that it survives a crash
     start_s: int = 3
     pre_stop: bool = True
     budget: bool = True
@@ -34,12 +38,19 @@ class Workload:
         if self.readiness_path:
             container["readinessProbe"] = {"httpGet": {"port": 8080, "path": self.readiness_path},
                                            "periodSeconds": 1, "timeoutSeconds": 2}
+        if self.liveness_path:
+            container["livenessProbe"] = {"httpGet": {"port": 8080, "path": self.liveness_path}, "periodSeconds": 2,
+                                          "timeoutSeconds": 2, "initialDelaySeconds": 20}
+        if self.has_lock:
+            container |= {"env": [{"name": "LOCK", "value": "/run/app/lock"}],
+                          "volumeMounts": [{"name": "run", "mountPath": "/run/app"}]}
         if self.pre_stop:
             container["lifecycle"] = {"preStop": {"sleep": {"seconds": 8}}}
         spread = {"maxSkew": 1, "topologyKey": "kubernetes.io/hostname", "whenUnsatisfiable": "DoNotSchedule",
                   "nodeTaintsPolicy": "Honor", "labelSelector": selector}
         placement: Json = {"nodeName": self.node} if self.node else {"topologySpreadConstraints": [spread]}
-        template = {"metadata": {"labels": labels}, "spec": {"containers": [container], **placement}}
+        volumes = [{"name": "run", "emptyDir": {}}] * self.has_lock
+        template = {"metadata": {"labels": labels}, "spec": {"containers": [container], "volumes": volumes, **placement}}
         budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": metadata,
                   "spec": {"selector": selector, "maxUnavailable": 1}}
         return [{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata,
@@ -58,21 +69,47 @@ def deployed(cluster: Cluster, workload: Workload) -> Iterator[str]:
         yield namespace
 
 
-def audit(workload: Workload, expected: dict[str, str], *flags: str) -> Case:
+def run_audit(cluster: Cluster, namespace: str, expected: dict[str, str], flags: tuple[str, ...]) -> Json:
+    done = cluster.kubeproof("chaos", "audit", "deployment/web", "-n", namespace, "--allow-disruptive",
+                             "--checks", ",".join(expected), "--duration=15s", "--output", namespace, *flags)
+    assert done.returncode == (0 if set(expected.values()) == {"pass"} else 1), done.stdout
+    result: Json = json.loads((cluster.scratch / namespace / "audit.json").read_text())
+    found = {check["name"]: ",".join(cause["id"] for cause in check["causes"]) or check["outcome"]
+             for check in result["checks"]}
+    assert found == expected, done.stdout
+    print(done.stdout[done.stdout.index("results:"):done.stdout.index("report:")], end="")
+    assert not cluster.get("pods", "-n", namespace, "-l", "!part")["items"]
+    assert not cluster.get("configmaps", "-n", namespace, "-l", "chaos.kubeproof/journal")["items"]
+    assert not any(node["spec"].get("unschedulable") for node in cluster.get("nodes")["items"])
+    return result
+
+
+def audit(workload: Workload, expected: dict[str, str], *flags: str, risks: tuple[str, ...] = (),
+          is_fixable: bool = True) -> Case:
     """`expected` has the checks to run, each with "pass" or with the cause of its failure."""
     def case(cluster: Cluster) -> None:
         with deployed(cluster, workload) as namespace:
-            done = cluster.kubeproof("chaos", "audit", "deployment/web", "-n", namespace, "--allow-disruptive",
-                                     "--checks", ",".join(expected), "--duration=15s", "--output", namespace, *flags)
-            assert done.returncode == (0 if set(expected.values()) == {"pass"} else 1), done.stdout
-            result = json.loads((cluster.scratch / namespace / "audit.json").read_text())
-            found = {check["name"]: ",".join(cause["id"] for cause in check["causes"]) or check["outcome"]
-                     for check in result["checks"]}
-            assert (found, result["risks"]) == (expected, []), done.stdout
-            print(done.stdout[done.stdout.index("results:"):done.stdout.index("report:")], end="")
-            assert not cluster.get("pods", "-n", namespace, "-l", "!part")["items"]
-            assert not cluster.get("configmaps", "-n", namespace, "-l", "chaos.kubeproof/journal")["items"]
-            assert not any(node["spec"].get("unschedulable") for node in cluster.get("nodes")["items"])
+            result = run_audit(cluster, namespace, expected, flags)
+            assert tuple(risk["id"] for risk in result["risks"]) == risks, result["risks"]
+            fixes = {cause.get("command", "") for check in result["checks"] for cause in check["causes"]}
+            if not fixes or not is_fixable:
+                assert fixes <= {""}, fixes
+                return
+            for fix in fixes:
+                cluster.kubectl(*shlex.split(fix)[1:])
+            cluster.kubectl("rollout", "status", "deployment/web", "-n", namespace, "--timeout=180s")
+            run_audit(cluster, namespace, dict.fromkeys(expected, "pass"), flags)
+    return case
+
+
+def in_two_zones(inner: Case) -> Case:
+    def case(cluster: Cluster) -> None:
+        try:
+            for node in "node-1", "node-2":
+                cluster.kubectl("label", "node", node, f"topology.kubernetes.io/zone=zone-of-{node}")
+            inner(cluster)
+        finally:
+            cluster.kubectl("label", "node", "node-1", "node-2", "topology.kubernetes.io/zone-")
     return case
 
 
@@ -110,7 +147,8 @@ def single_stateful_pod(cluster: Cluster) -> None:
 
 CASES: dict[str, Case] = {
     "pods/sound": audit(Workload(), dict.fromkeys(
-        ["slow-dependency", "dns-outage", "pod-loss", "eviction", "rollout"], "pass")),
+        ["slow-dependency", "dependency-outage", "dns-outage", "container-crash", "pod-loss", "eviction", "rollout"],
+        "pass")),
     # A terminating pod serves while no other is ready, so these two must take longer to start than to stop.
     "pods/one-replica": audit(Workload(replicas=1, start_s=12), {"pod-loss": "one-replica"}),
     "pods/no-budget": audit(Workload(budget=False, start_s=12), {"eviction": "no-disruption-budget"}),
@@ -118,8 +156,15 @@ CASES: dict[str, Case] = {
     "pods/no-prestop": audit(Workload(replicas=4, pre_stop=False), {"rollout": "no-prestop"}, "--rate=100"),
     "pods/deep-probe": audit(Workload(readiness_path="/cgi-bin/deep"), dict.fromkeys(
         ["slow-dependency", "dns-outage"], "probe-needs-dependency"), "--latency=2s", "--dependency=backend"),
+    "pods/deep-liveness-probe": audit(Workload(liveness_path="/cgi-bin/deep"),
+                                      {"dependency-outage": "probe-needs-dependency"}, "--duration=30s"),
+    "pods/stale-lock": audit(Workload(has_lock=True), {"container-crash": "no-recovery-from-crash"},
+                             "--recover-within=30s", is_fixable=False),
     "pods/namespace-admin": as_namespace_admin,
     "pods/single-stateful-pod": single_stateful_pod,
-    "nodes/sound": audit(Workload(), {"node-loss": "pass", "drain": "pass"}),
-    "nodes/one-node": audit(Workload(node="node-2"), {"node-loss": "all-pods-on-one-node"}),
+    "nodes/sound": in_two_zones(audit(Workload(), {"node-loss": "pass", "zone-loss": "pass", "drain": "pass"})),
+    # The workload names its node, so no patch can spread it.
+    "nodes/one-node": audit(Workload(node="node-2"), {"node-loss": "all-pods-on-one-node"}, is_fixable=False),
+    "nodes/one-zone": in_two_zones(audit(Workload(node="node-2"), {"zone-loss": "all-pods-in-one-zone"},
+                                         risks=("all-pods-on-one-node",), is_fixable=False)),
 }

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "chaos/experiments/install/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/spread/delivery.h"
 #include "reference/api/views/conditions.h"
 #include "reference/client/resources.h"

@@ -121,9 +121,23 @@ function experimentTimeline(result) {
       style: `${scale.between(entry.at_ms, Math.min(entry.at_ms + 1000, end))};height:${Math.max(100 * parseInt(entry.event, 10) / most, 8)}%`,
       title: [time(entry.at_ms), entry.event, entry.detail].filter(Boolean).join(", ")})));
   }
+  // Two lanes with a column for each second: the share of failed requests, and the 99th percentile of the others.
+  function trafficLanes(object, events) {
+    const seconds = events.map((entry, i) => ({entry, until: events[i + 1] ? events[i + 1].at_ms : end,
+      failed: parseInt(entry.detail, 10) / parseInt(entry.event, 10), p99: +(entry.detail.match(/p99 (\d+) ms/) || [0, 0])[1]}));
+    const columns = (kind, heightOf) => seconds.filter(heightOf).map((second) => h("div", {class: "column " + kind,
+      style: `${scale.between(second.entry.at_ms, second.until)};height:${Math.max(100 * heightOf(second), 8)}%`,
+      title: `${time(second.entry.at_ms)}: ${second.entry.event}, ${second.entry.detail}`}));
+    const slowest = Math.max(...seconds.map((second) => second.p99));
+    const worst = Math.ceil(100 * Math.max(...seconds.map((second) => second.failed)));
+    const name = object === "traffic audit" ? "" : object.slice("traffic ".length) + ": ";
+    return [lane(name + (worst ? `up to ${worst}% failed` : "none failed"), "errors", columns("errors", (second) => second.failed)),
+      lane(`${name}p99 up to ${time(slowest)}`, "latency", columns("latency", (second) => second.p99 / slowest))];
+  }
   const warningLane = (object, events) => lane(object === "warnings" ? "Warning Events" : object, "", events.map((entry) => eventDot(scale, entry)));
 
   const KINDS = [[faultLane, (first) => first.event === "begins"],
+    [trafficLanes, (first) => first.object.startsWith("traffic ") && /^\d+ /.test(first.event)],
     [probeLane, (first) => first.event === "holds" || first.event === "fails"],
     [loadLane, (first) => /^\d+ operations$/.test(first.event)], [warningLane, () => true]];
   // All steps that upgrade one component share a lane.
@@ -136,7 +150,8 @@ function experimentTimeline(result) {
   })));
   const view = h("div", {class: "lanes tall"}, shading, lanes, scale.axis);
   const used = [["injected", bands.length ? "fault" : "upgrade step"], ["holding", "no failure seen"], ["failing", "probe failed"],
-    ["tolerated", "probe failed, which was tolerated"], ["recovering", "recovery"], ["column", "successful operations per second"],
+    ["tolerated", "probe failed, which was tolerated"], ["recovering", "recovery"], ["errors", "share of failed requests"],
+    ["latency", "latency"], ["column:not(.errors, .latency)", "successful operations per second"],
     ["troubled", "with unknown outcomes"]].filter(([kind]) => view.querySelector("." + kind));
-  return [view, legend(used)];
+  return [view, legend(used.map(([kind, name]) => [kind.split(":")[0], name]))];
 }

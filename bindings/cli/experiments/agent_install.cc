@@ -8,8 +8,8 @@
 #include "bindings/cli/experiments/image_delivery.h"
 #include "chaos/agent/manifest.h"
 #include "chaos/experiments/host/experiment_cluster.h"
-#include "chaos/experiments/install/cluster_reads.h"
 #include "chaos/experiments/install/installation.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "reference/base/architecture.h"
 #include "reference/base/strings.h"
 

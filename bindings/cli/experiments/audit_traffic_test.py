@@ -53,11 +53,11 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
 
     def test_a_sound_workload_passes_with_its_limits(self):
         self.deploy("sound", {**SERVER, "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}, 2)
-        said = self.audit(0, "--checks=pod-loss", "--tcp")
-        self.assertNotIn("requests", said)
-        self.assertRegex(said.splitlines()[-1],
-                         r"^PASS: 1 check passed; \d+ handshakes succeeded.*left out: slow-dependency, .*rollout; only "
-                         "TCP handshakes were tested.*only new connections were tested; data was not checked$")
+        self.assertRegex(self.audit(0, "--checks=pod-loss").splitlines()[-1],
+                         r"^PASS: 1 check passed; \d+ requests succeeded.*left out: slow-dependency, .*rollout; only "
+                         "GET / was tested; data was not checked")
+        self.assertRegex(self.audit(4, "--checks=pod-loss", "--tcp").splitlines()[-1],
+                         "^NO VERDICT: .*completes handshakes even if the application does not work")
 
     def test_redirects_give_no_verdict(self):
         self.deploy("login", SERVER, 1)

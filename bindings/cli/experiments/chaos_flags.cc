@@ -59,6 +59,7 @@ void DefineChaosFlags(const std::string& action, Flags& parser, ChaosFlags& flag
   parser.Text("etcd", &flags.trial.ground.etcd);
   parser.Text("context", &flags.trial.ground.context);
   parser.Boolean("allow-disruptive", &flags.allow_disruptive);
+  parser.Boolean("allow-data-loss", &flags.allow_data_loss);
   parser.Boolean("json", &flags.json);
   parser.Text("conform", &flags.conform);
   parser.Integer("seed", &raw.seed);
@@ -90,7 +91,8 @@ Status CheckFlagsOfRun(const Flags& parser, const ChaosFlags& flags) {
   if (flags.trial.ground.foreign()) {
     return parser.CheckExceptions({.name = "on your own cluster", .ignores = {"json"}, .refuses = {"backend"}});
   }
-  Flags::Exceptions mode{.name = "on the bundled cluster", .ignores = {"json", "allow-disruptive", "run-id"}};
+  Flags::Exceptions mode{.name = "on the bundled cluster",
+                         .ignores = {"json", "allow-disruptive", "allow-data-loss", "run-id"}};
   if (!flags.conform.empty()) {
     mode.name = "with --conform";
     mode.ignores.emplace_back("namespace");

@@ -13,6 +13,7 @@ struct ChaosFlags {
   std::vector<std::string> experiments;  // files, or names in the library
   TrialOptions trial;
   bool allow_disruptive = false;
+  bool allow_data_loss = false;
   bool json = false;
   std::string conform;  // an area of the catalogue
   bool new_seed = false;

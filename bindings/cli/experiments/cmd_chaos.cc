@@ -40,6 +40,7 @@ Result<Experiment> ReadFor(const ChaosFlags& flags, const std::string& name) {
   if (experiment.ok() && !flags.trial.target.empty()) experiment = PointedAt(flags.trial.target, ground, *experiment);
   if (experiment.ok()) experiment = InNamespaceOf(ground, *experiment);
   if (!experiment.ok()) return experiment;
+  experiment->allows_data_loss |= flags.allow_data_loss;
   if (ground.foreign()) {
     experiment->UseAgents();
   } else if (ground.backend == "process") {
@@ -69,6 +70,13 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
         probe.may_fail_for > Duration(0) ? ", may fail for " + FormatDuration(probe.may_fail_for) : "";
     std::printf("  %s%s\n", probe.name.c_str(), allowed.c_str());
   }
+  for (const chaos::Objective& objective : experiment.objectives) std::printf("  %s\n", objective.name.c_str());
+  if (!experiment.traffic.empty()) std::puts("traffic:");
+  for (const chaos::TrafficSpec& traffic : experiment.traffic) {
+    const std::string target = traffic.service.empty() ? "" : " to " + traffic.service;
+    std::printf("  %s: %d %s per second%s in %s\n", traffic.name.c_str(), traffic.rate, traffic.unit().c_str(),
+                target.c_str(), traffic.ns.c_str());
+  }
   std::puts("faults:");
   for (const chaos::PlannedStep& step : steps) {
     std::printf("  %s, %s\n    %s\n", step.fault.c_str(), step.when.c_str(), step.effect.c_str());
@@ -82,8 +90,9 @@ void Show(const Experiment& experiment, const std::vector<chaos::PlannedStep>& s
 
 int Plan(const ChaosFlags& flags) {
   for (const std::string& name : flags.experiments) {
-    const auto experiment = ReadFor(flags, name);
+    auto experiment = ReadFor(flags, name);
     if (!experiment.ok()) return CannotRead(experiment.status(), flags);
+    experiment->allows_data_loss = true;  // the plan names the data instead
     if (Status known = CheckObjectFields(*experiment, flags.trial.ground); !known.ok()) {
       return Complain("chaos", name + ": " + known.message(), kUsage);
     }

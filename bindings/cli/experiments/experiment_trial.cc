@@ -20,6 +20,7 @@
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/shrink/reduce.h"
+#include "fixtures/user/environment/user_network.h"
 #include "fixtures/user/kubeconfig/user_kubeconfig.h"
 #include "fixtures/user/processes/own_process.h"
 #include "reference/api/codecs/yaml.h"
@@ -60,6 +61,7 @@ reports::BehaviourNote NoteOf(const Experiment& experiment, const TrialOptions& 
   std::vector<std::string> holds;
   std::vector<std::string> broken;
   for (const chaos::Probe& probe : experiment.steady_state) holds.push_back(probe.name);
+  for (const chaos::Objective& objective : experiment.objectives) holds.push_back(objective.name);
   for (const chaos::PlannedBreak& fault : experiment.faults) broken.push_back(fault.ToString());
   return {.id = "chaos/" + experiment.name,
           .level = "must",
@@ -268,7 +270,8 @@ class Trial {
     const client::KubeconfigFiles user = FilesOfUser(ground.cluster->env().disk());
     return chaos::RunExperiment(experiment_, *ground.cluster,
                                 {.seed = seed,
-                                 .reach = {ground.kubeconfig, user.authorities, user.proxy},
+                                 .reach = {ground.kubeconfig, user.authorities, user.proxy,
+                                           [](const std::string& name) { return Variable(name.c_str()); }},
                                  .program_kubeconfig = ground.KubeconfigOfPrograms(),
                                  .api = ground.api.get(),
                                  .keep_journal = foreign,

@@ -1,14 +1,12 @@
 #!/usr/bin/python3
 """`kubeproof chaos init`, `--target`, and `chaos audit` on the bundled cluster."""
 
-import contextlib
 import json
 import os
-import socketserver
 import subprocess
 import sys
 import unittest
-from threading import Thread
+from pathlib import Path
 from typing import Any
 
 sys.dont_write_bytecode = True
@@ -34,9 +32,9 @@ class Workloads(ChaosCase):
         cls.flags = ["-n", "shop", "--kubeconfig", cluster.kubeconfig]
         cls.admin.call("/api/v1/namespaces", {"metadata": {"name": "shop"}})
 
-    def deploy(self, name: str, kind: str = "deployments", **spec: Any) -> None:
+    def deploy(self, name: str, kind: str = "deployments", pod: Any = (), **spec: Any) -> None:
         labels = {"part": name}
-        pod = {"terminationGracePeriodSeconds": 0, "containers": [{"name": "a", "image": "a"}]}
+        pod = {"terminationGracePeriodSeconds": 0, "containers": [{"name": "a", "image": "a"}], **dict(pod)}
         self.admin.call(APPS + kind, {"metadata": {"name": name}, "spec": {
             "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}, **spec}})
         field = "numberAvailable" if kind == "daemonsets" else "availableReplicas"
@@ -91,8 +89,9 @@ class Workloads(ChaosCase):
         audit = ["audit", "deployment/cart", "--image=kubeproof:1"]
         self.assertIn("no Service selects all pods", self.expect(2, *audit))
         self.expose("headless", "cart", clusterIP="None")
-        self.assertIn("the Service headless is headless", self.expect(2, *audit))
-        self.expose("cart", "cart")
+        self.assertIn("per second to headless.shop.svc:80", self.expect(2, *audit))
+        self.expose("cart", "cart", sessionAffinity="ClientIP")
+        self.assertIn("has session affinity, so the audit calls a temporary copy", self.expect(2, *audit))
         before = self.admin.call(CORE + "pods")["items"]
 
         self.assertRegex(self.expect(2, *audit), r"(?s)pod-loss +deletes one pod.*add --allow-disruptive")
@@ -103,19 +102,78 @@ class Workloads(ChaosCase):
         self.assertEqual([risk["id"] for risk in plan["risks"]], ["one-replica", "no-readiness-probe", "no-prestop"])
         self.assertRegex(self.expect(0, *audit, "--plan", "--checks=drain"), r"evicts .*shop/cart-")
         for flag, message in (("--checks=dns-outage", "agent"), ("--port=81", "has no TCP port 81"),
-                              ("--dependency=none", "there is no Service none")):
+                              ("--dependency=none", "there is no Service none"),
+                              ("--dependency=data/db", "there is no Service data/db"),
+                              ("--tls-secret=none", "there is no Secret none"),
+                              ("--ingress=none", "there is no Ingress none"),
+                              ("--header-from-env=Cookie=UNSET_COOKIE", "environment variable UNSET_COOKIE")):
             self.assertIn(message, self.expect(2, *audit, "--allow-disruptive", flag))
         self.assertIn("needs an image of kubeproof", self.expect(2, *audit[:2]))
         self.expose("second", "cart")
         self.assertIn("choose one of the Services cart, second", self.expect(2, *audit))
         self.assertEqual(self.admin.call(CORE + "pods")["items"], before)
 
+    def test_data_is_destroyed_only_with_its_own_consent(self) -> None:
+        container = {"name": "a", "image": "a", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+        self.deploy("redis", "statefulsets", {"containers": [container], "volumes": [{"name": "data", "emptyDir": {}}]},
+                    replicas=3)
+        self.expose("redis", "redis")
+        budgets = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets"
+        self.admin.call(budgets, {"metadata": {"name": "redis"}, "spec": {
+            "maxUnavailable": 1, "selector": {"matchLabels": {"part": "redis"}}}})
+        self.assertTrue(wait_until(lambda: self.admin.call(budgets + "/redis")["status"]["disruptionsAllowed"], 60))
+        pods = CORE + "pods?labelSelector=part%3Dredis"
+        before = self.admin.call(pods)["items"]
+
+        plan = self.expect(0, "plan", "pod-loss", "--target=sts/redis")
+        self.assertIn("loses the data of its volumes data (/data)", plan)
+        self.assertIn("exceeds the PodDisruptionBudget redis: it takes 2 of its pods at once, and the budget allows 1",
+                      plan)
+        run = ["run", "pod-loss", "--target=sts/redis", "--allow-disruptive"]
+        self.assertIn("may destroy all data of shop/redis-0", self.expect(2, *run))
+        said = self.expect(2, "audit", "sts/redis", "--image=a", "--allow-disruptive")
+        self.assertEqual(said.count("may destroy all data of shop/redis-0"), 3, said)
+        self.assertIn("nothing was changed; this plan may destroy data, so it needs --allow-data-loss", said)
+        self.assertEqual(self.admin.call(pods)["items"], before)
+        self.assertIn("delete-pods redis-", self.expect(0, *run, "--allow-data-loss"))
+
+    def test_a_blocked_rollout_fails_with_its_reason_and_is_reverted(self) -> None:
+        apart = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"part": "stuck"}}}
+        self.deploy("stuck", replicas=2, pod={"affinity": {"podAntiAffinity": {
+            "requiredDuringSchedulingIgnoredDuringExecution": [apart]}}})
+        template = self.admin.call(APPS + "deployments/stuck")["spec"]["template"]
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "stuck"}
+        path = self.write("stuck", steadyState=[{"name": "a", "path": "/readyz", "mayFailFor": "1m"}],
+                          recoverWithin="5s", faults=[{"fault": "restart-workload", "object": target}])
+        self.assertRegex(self.expect(1, "run", path, "--allow-disruptive").splitlines()[-1],
+                         "^FAIL: .*cannot proceed .*anti-affinity.*; the restart was reverted")
+        self.assertEqual(self.admin.call(APPS + "deployments/stuck")["spec"]["template"], template)
+        self.assertTrue(wait_until(lambda: len(self.admin.call(CORE + "pods?labelSelector=part%3Dstuck")["items"]) == 2, 60))
+
+    def test_lists_the_risks_of_a_namespace_without_an_image_or_a_service(self) -> None:
+        self.deploy("worker", replicas=1)
+        self.assertRegex(self.expect(0, "audit", "--out=out"), r"deployment/worker +one-replica\n")
+        workloads = json.loads(Path(self.folder, "out/audit.json").read_text())["workloads"]
+        self.assertEqual([risk["patch"] for each in workloads if each["workload"] == "deployment/worker"
+                          for risk in each["risks"]], [{"spec": {"replicas": 2}}])
+        self.assertIn("deployment/worker", Path(self.folder, "out/report.html").read_text())
+        self.assertIn("the namespace empty has none", self.expect(2, "audit", "-n", "empty"))
+        self.assertIn("the command give-job", self.expect(0, "audit", "deploy/worker", "--image=a", "--plan", "--", "give-job"))
+
     def test_refuses_bad_arguments(self) -> None:
-        for words, message in (([], "expected one workload"), (["pod/a"], "expected deployment/NAME"),
+        for words, message in ((["--allow-disruptive"], "expected one workload"),
+                               (["pod/a"], "expected deployment/NAME"),
                                (["deploy/none"], "there is no deployment/none in the namespace shop"),
                                (["deploy/a", "--checks=flood"], "--checks: "), (["deploy/a", "--rate=0"], "--rate: "),
                                (["deploy/a", "-n", ""], "-n must not be empty"), (["deploy/a", "--path=a"], "--path: "),
                                (["deploy/a", "--latency=10s", "--duration=2s"], "--latency must be shorter than"),
+                               (["deploy/a", "--header=Cookie=a"], "would appear in reports"),
+                               (["deploy/a", "--method=POST"], "needs a path"),
+                               (["deploy/a", "--protocol=grpc", "--path=/a"], "mix HTTP and gRPC"),
+                               (["deploy/a", "--success-rate=99"], "--success-rate: "),
+                               (["deploy/a", "--p99=1s", "--tolerate=1s"], "cannot be combined"),
+                               (["deploy/a", "--"], "expected a command"),
+                               (["deploy/a", "--path=/a", "--", "true"], "--path"),
                                (["deploy/a", "--duration=soon"], "--duration: ")):
             self.assertIn(message, self.expect(2, "audit", *words))
 
@@ -167,40 +225,6 @@ class Audit(ChaosCase):
             self.assertTrue(wait_until(lambda: len(left()) >= 2, 60))
             run.kill()
         self.assertTrue(wait_until(lambda: not left(), 60), left())
-
-
-class Responses(socketserver.BaseRequestHandler):
-    def handle(self) -> None:
-        with contextlib.suppress(ConnectionError):  # the test ends the generator while requests are open
-            self.respond()
-
-    def respond(self) -> None:
-        request = self.request.recv(4096)
-        if request.startswith(b"GET /hang "):
-            self.request.recv(1)
-        elif request:
-            status = 503 if request.startswith(b"GET /error ") else 302 if b" /login " in request else 200
-            length = 9 if request.startswith(b"GET /cut ") else 2
-            self.request.sendall(b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\nok" % (status, length))
-
-
-class Traffic(unittest.TestCase):
-    def test_counts_only_complete_and_successful_responses(self) -> None:
-        server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Responses)
-        self.addCleanup(server.server_close)
-        self.addCleanup(server.shutdown)
-        Thread(target=server.serve_forever).start()
-        for path, error in (("/", ""), ("", ""), ("/error", "HTTP status 503"), ("/hang", "no response within 3s"),
-                            ("/login", ""),
-                            ("/cut", "the connection was closed before the end of the response")):
-            command = ["timeout", "60", chaos_test.program, "chaos", "traffic", "--rate=5", "--host=a",
-                       f"--address=127.0.0.1:{server.server_address[1]}", "--path=" + path]
-            with subprocess.Popen(command, stdout=subprocess.PIPE) as generator:
-                assert generator.stdout
-                batch = json.loads(generator.stdout.readline())
-                generator.terminate()
-            self.assertEqual((batch["results"], batch["error"]), ("xxxxx" if error else ".....", error))
-            self.assertEqual(batch["redirects"], 5 if path == "/login" else 0)
 
 
 if __name__ == "__main__":

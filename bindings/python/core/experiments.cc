@@ -3,6 +3,7 @@
 #include "bindings/python/core/method.h"
 #include "chaos/experiments/runner/experiment_run.h"
 #include "chaos/experiments/runner/plan/experiment_library.h"
+#include "fixtures/user/environment/user_network.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reports/render.h"
@@ -40,6 +41,7 @@ reports::BehaviourNote NoteOfExperiment(const chaos::Experiment& experiment) {
   std::vector<std::string> probes;
   std::vector<std::string> faults;
   for (const chaos::Probe& probe : experiment.steady_state) probes.push_back(probe.name);
+  for (const chaos::Objective& objective : experiment.objectives) probes.push_back(objective.name);
   for (const chaos::PlannedBreak& fault : experiment.faults) faults.push_back(fault.ToString());
   return {.id = "chaos/" + experiment.name,
           .level = "must",
@@ -62,7 +64,8 @@ api::Value PlayExperiment(Session& session, const HeldCluster& held, const api::
   const chaos::ExperimentResult result = chaos::RunExperiment(
       experiment, cluster,
       {.seed = seed,
-       .reach = {kubeconfig, [] { return std::string(); }, [](std::string_view) { return std::string(); }},
+       .reach = {kubeconfig, [] { return std::string(); }, [](std::string_view) { return std::string(); },
+                 [](const std::string& name) { return cli::Variable(name.c_str()); }},
        .program_kubeconfig = program_kubeconfig,
        .api = &held->api(),
        .stopped = [&session] { return std::string(session.IsStopped() ? "by Ctrl-C" : ""); }});

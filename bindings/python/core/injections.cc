@@ -83,7 +83,8 @@ api::Value DescribeInjection(Session&, const HeldCluster& held, const api::Value
 }
 
 api::Value CheckInjection(Session&, const HeldCluster& held, const api::Value& source) {
-  const chaos::Experiment experiment = RoutedExperiment(source, *held);
+  chaos::Experiment experiment = RoutedExperiment(source, *held);
+  experiment.allows_data_loss = true;  // a test that deletes a pod checks the data itself
   const chaos::PlannedBreak& plan = experiment.faults.front();
   if (plan.trigger) Raise({Code::kInvalidArgument, "`when` is for experiments; a test waits for the event itself"});
   if (plan.process && chaos::IsComponentBreak(*plan.process, held->cluster().backend())) {

@@ -10,6 +10,7 @@ namespace kp::chaos::audit {
 
 // `ground` lets a guard process reach the cluster if this one dies. `on_step` receives the progress of each check.
 std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& ground, const AuditPlan& plan,
+                              const ReadVariable& variable,
                               const std::function<void(Check, const std::string&)>& on_step);
 
 }  // namespace kp::chaos::audit

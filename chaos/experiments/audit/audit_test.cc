@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "chaos/experiments/audit/advice.h"
 #include "chaos/experiments/audit/retarget.h"
 #include "chaos/experiments/audit/verdict.h"
 #include "chaos/experiments/runner/evidence.h"
@@ -30,13 +31,30 @@ spec:
   template:
     spec:
       containers:
-      - {ports: [{name: http, containerPort: 80}], readinessProbe: {}, lifecycle: {preStop: {}}}
-      - {ports: [{containerPort: 81}]}
+      - {name: a, ports: [{name: http, containerPort: 80}], readinessProbe: {}, lifecycle: {preStop: {}}}
+      - {name: b, ports: [{containerPort: 81}]}
 status: {desiredNumberScheduled: 2}
 )");
   return {.target = {"Deployment", "cart", "shop", object, {Yaml("spec: {nodeName: a}"), Yaml("spec: {nodeName: b}")}},
           .port = Yaml("targetPort: http"),
           .budgets = {Yaml("status: {desiredHealthy: 1, expectedPods: 2}")}};
+}
+
+std::set<Weakness> RisksOf(const Subject& subject) {
+  std::set<Weakness> risks = WeaknessesOf(subject);
+  std::erase_if(risks, [](Weakness each) { return !IsRisk(each); });
+  return risks;
+}
+
+Subject WithPodSpec(std::string_view spec) {
+  Subject subject = Sound();
+  subject.target.object = subject.target.object.With({"spec", "template", "spec"}, Yaml(spec));
+  return subject;
+}
+
+Observation Restarted(Observation observed) {
+  observed.pods_after = {Yaml("{metadata: {uid: a}, status: {containerStatuses: [{restartCount: 1}]}}")};
+  return observed;
 }
 
 Observation Observed(const Measurement& measured) {
@@ -45,36 +63,24 @@ Observation Observed(const Measurement& measured) {
 
 TEST(Weaknesses, AreThoseOfTheContainerWithTheServicePort) {
   Subject subject = Sound();
-  EXPECT_THAT(WeaknessesOf(subject), ElementsAre());
+  EXPECT_THAT(RisksOf(subject), ElementsAre());
   subject.port = Yaml("targetPort: 81");
-  EXPECT_THAT(WeaknessesOf(subject), ElementsAre(kNoReadinessProbe, kNoPreStop));
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kNoReadinessProbe, kNoPreStop));
 }
 
 TEST(Weaknesses, IncludeBudgetsThatKeepAllPodsOrNone) {
   Subject subject = Sound();
   subject.budgets = {Yaml("status: {desiredHealthy: 0, expectedPods: 2}")};
-  EXPECT_THAT(WeaknessesOf(subject), ElementsAre(kNoDisruptionBudget));
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kNoDisruptionBudget));
   subject.budgets = {Yaml("status: {desiredHealthy: 2, expectedPods: 2}")};
-  EXPECT_THAT(WeaknessesOf(subject), ElementsAre(kBlockingBudget));
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kBlockingBudget));
 }
 
 TEST(Weaknesses, IncludePlacementAndStrategy) {
   Subject subject = Sound();
   subject.target.pods[1] = subject.target.pods[0];
   subject.target.object = subject.target.object.With({"spec", "strategy", "type"}, "Recreate");
-  EXPECT_THAT(WeaknessesOf(subject), ElementsAre(kOneNode, kRolloutStopsAllPods));
-}
-
-TEST(Measure, JoinsFailuresThatAreAtMostASecondApart) {
-  const std::string log = TrafficBatch{0s, 1s, ".....x..xx", "refused"}.ToLine() + "\nanother line\n" +
-                          TrafficBatch{1s, 2s, "x........."}.ToLine() + "\n" +
-                          TrafficBatch{2s, 3s, "....x....."}.ToLine();
-  const Measurement measured = Measure(ParseTrafficLog(log));
-  EXPECT_EQ(measured.requests, 30);
-  EXPECT_EQ(measured.failed, 5);
-  EXPECT_EQ(measured.outage, 700ms);
-  EXPECT_EQ(measured.full_outage, 300ms);
-  EXPECT_EQ(measured.error, "refused");
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kOneNode, kRolloutStopsAllPods));
 }
 
 TEST(Judge, BlamesOnlySettingsThatMatterToTheCheck) {
@@ -102,9 +108,10 @@ TEST(Judge, PassesOnlyWithEvidence) {
 }
 
 TEST(Judge, NoCheckPassesWithoutAnEffectOrWithoutTraffic) {
-  const auto checks = ParseChecks({"default", "drain", "node-loss"});
+  const auto checks = ParseChecks(CheckNames());
   for (const Check check : *checks) {
     Observation observed = Observed({.requests = 99});
+    if (check == Check::kContainerCrash) observed = Restarted(observed);
     EXPECT_EQ(Judge(check, observed, {}, {}).outcome, Outcome::kPass) << NameOf(check);
     observed.run.effective_faults = 0;
     EXPECT_EQ(Judge(check, observed, {}, {}).outcome, Outcome::kInconclusive) << NameOf(check);
@@ -120,27 +127,132 @@ TEST(Judge, AnOutageOutranksAFaultThatDidNotGoAsPlanned) {
   EXPECT_EQ(Judge(Check::kRollout, observed, {}, {}).outcome, Outcome::kInconclusive);
 }
 
-TEST(Judge, HandshakesCanFailButNotPassTheChecksOfDependencies) {
-  const AuditOptions tcp{.traffic = {.path = ""}};
-  for (const Check check : {Check::kSlowDependency, Check::kDnsOutage}) {
+TEST(Judge, HandshakesCanFailButNotPass) {
+  const AuditOptions tcp{.traffic = {.protocol = Protocol::kTcp}};
+  for (const Check check : {Check::kSlowDependency, Check::kDnsOutage, Check::kRollout}) {
     EXPECT_EQ(Judge(check, Observed({.requests = 99}), {}, {}).outcome, Outcome::kPass);
     EXPECT_EQ(Judge(check, Observed({.requests = 99}), {}, tcp).outcome, Outcome::kInconclusive);
     EXPECT_EQ(Judge(check, Observed({.requests = 99, .failed = 9, .outage = 1s}), {}, tcp).outcome, Outcome::kFail);
   }
 }
 
-TEST(Judge, APassStatesItsLimits) {
-  const AuditOptions tcp{.traffic = {.path = ""}};
-  const Finding passed = Judge(Check::kRollout, Observed({.requests = 99}), {}, tcp);
-  EXPECT_THAT(passed.message, HasSubstr("no outage in 99 handshakes"));
-  EXPECT_EQ(reports::Decide(ClaimOf({{Check::kDrain}, passed}, tcp.traffic)).Line(),
-            "PASS: 1 check passed; 99 handshakes succeeded during them; these checks were left out: drain; only TCP "
-            "handshakes were tested, and no request was sent; only new connections were tested; data was not checked");
+TEST(Judge, AHealthCheckCannotPassTheChecksOfDependencies) {
+  Observation observed = Observed({.requests = 99});
+  observed.request = TrafficRequest{.is_health_check = true};
+  EXPECT_EQ(Judge(Check::kRollout, observed, {}, {}).outcome, Outcome::kPass);
+  EXPECT_EQ(Judge(Check::kSlowDependency, observed, {}, {}).outcome, Outcome::kInconclusive);
+  observed.run = {.message = kNoFaultHadAnEffect};
+  EXPECT_EQ(Judge(Check::kSlowDependency, observed, {}, {}).outcome, Outcome::kInconclusive);
 }
 
-TEST(Measure, RecognizesTheLogOfAnEarlierRelease) {
-  EXPECT_TRUE(Measure(ParseTrafficLog(R"({"toMs": 1000, "results": ".."})")).is_outdated);
-  EXPECT_FALSE(Measure(ParseTrafficLog(TrafficBatch{0s, 1s, ".."}.ToLine())).is_outdated);
+TEST(Judge, APassStatesItsLimits) {
+  Observation observed = Observed({.requests = 99});
+  observed.request = TrafficRequest{.tls = true};
+  const Finding passed = Judge(Check::kRollout, observed, {}, {});
+  EXPECT_THAT(passed.message, HasSubstr("no outage in 99 requests"));
+  EXPECT_EQ(reports::Decide(ClaimOf({{Check::kDrain}, passed}, {.connections = "new"})).Line(),
+            "PASS: 1 check passed; 99 requests succeeded during them; these checks were left out: drain; only GET / "
+            "over TLS was tested; only new connections were tested; data was not checked");
+}
+
+TEST(Judge, StrayFailuresLikeThoseOfTheBaselineGiveNoVerdict) {
+  Observation observed = Observed({.requests = 700, .failed = 2, .outage = 40ms});
+  observed.baseline = {.requests = 600, .failed = 1};
+  EXPECT_EQ(Judge(Check::kRollout, observed, {}, {}).outcome, Outcome::kInconclusive);
+  observed.measured.failed = 30;
+  EXPECT_EQ(Judge(Check::kRollout, observed, {}, {}).outcome, Outcome::kFail);
+}
+
+TEST(Judge, ALostDependencyMayFailRequestsButMustNotRestartContainers) {
+  Observation observed = Observed({.requests = 99, .failed = 90, .outage = 30s});
+  EXPECT_EQ(Judge(Check::kDependencyOutage, observed, {}, {}).outcome, Outcome::kPass);
+  observed = Restarted(Observed({.requests = 99}));
+  EXPECT_THAT(Judge(Check::kDependencyOutage, observed, {}, {}).causes, ElementsAre(kExitsWithoutDependency));
+  observed.events = {Yaml("{reason: Unhealthy, message: 'Liveness probe failed: timeout'}")};
+  EXPECT_THAT(Judge(Check::kDependencyOutage, observed, {}, {}).causes, ElementsAre(kLivenessNeedsDependency));
+}
+
+TEST(Judge, ACrashMayCostAFewSecondsIfAnotherPodServes) {
+  Observation observed = Restarted(Observed({.requests = 99, .failed = 9, .outage = 2s}));
+  observed.run.recovery = 2s;
+  EXPECT_EQ(Judge(Check::kContainerCrash, observed, {}, {}).outcome, Outcome::kPass);
+  EXPECT_THAT(Judge(Check::kContainerCrash, observed, {kOneReplica}, {}).causes, ElementsAre(kOneReplica));
+  observed.measured.outage = 20s;
+  EXPECT_THAT(Judge(Check::kContainerCrash, observed, {kNoReadinessProbe}, {}).causes, ElementsAre(kNoReadinessProbe));
+}
+
+TEST(Judge, RequestsCannotShowThatDataHasSurvived) {
+  const Observation good = Observed({.requests = 99});
+  EXPECT_EQ(Judge(Check::kRollout, good, {kDataInPods}, {}).outcome, Outcome::kInconclusive);
+  EXPECT_EQ(Judge(Check::kRollout, good, {kDataInPods}, {.traffic = {.protocol = Protocol::kCommand}}).outcome,
+            Outcome::kPass);
+}
+
+TEST(Causes, ANewPodThatIsStartingDoesNotBlameTheProbes) {
+  Observation observed = Observed({.requests = 99, .failed = 9, .outage = 1s});
+  observed.pods_before = {
+      Yaml("{metadata: {uid: a}, status: {conditions: [{type: Ready, status: 'True', lastTransitionTime: early}]}}")};
+  observed.pods_after = {observed.pods_before[0], Yaml("metadata: {uid: b}")};
+  observed.run.timeline = {{5s, kAvailabilityProbe, kFails}};
+  EXPECT_THAT(CausesOf(Check::kSlowDependency, observed, {}), ElementsAre(kWaitsForDependency));
+  observed.pods_after[0] =
+      Yaml("{metadata: {uid: a}, status: {conditions: [{type: Ready, status: 'True', lastTransitionTime: late}]}}");
+  EXPECT_THAT(CausesOf(Check::kSlowDependency, observed, {}), ElementsAre(kReadinessNeedsDependency));
+}
+
+TEST(Causes, ComeFromEventsAndFromTheWayRequestsFailed) {
+  const auto causes = [](const Observation& observed) {
+    return CausesOf(Check::kRollout, observed, {kShallowReadinessProbe});
+  };
+  EXPECT_THAT(causes(Observed({.failed = 9, .cut = 8})), ElementsAre(kExitsDuringWork));
+  EXPECT_THAT(causes(Observed({.failed = 9, .rejected = 8})), ElementsAre(kShallowReadinessProbe));
+  Observation observed = Observed({.failed = 9});
+  EXPECT_THAT(causes(observed), ElementsAre());
+  observed.events = {Yaml("reason: FailedPreStopHook")};
+  EXPECT_THAT(causes(observed), ElementsAre(kFailingPreStop));
+}
+
+TEST(Weaknesses, IncludeAHookThatOutlastsTheGracePeriod) {
+  const Subject subject = WithPodSpec(R"(
+terminationGracePeriodSeconds: 20
+containers: [{readinessProbe: {}, lifecycle: {preStop: {exec: {command: [sh, -c, "sleep 20; nginx -s quit"]}}}}]
+)");
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kShortGracePeriod));
+}
+
+TEST(Weaknesses, IncludeOneZoneOnlyIfThereIsAnother) {
+  Subject subject = Sound();
+  subject.zones = {{"a", "east"}, {"b", "east"}};
+  EXPECT_THAT(RisksOf(subject), ElementsAre());
+  subject.zones["c"] = "west";
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kOneZone));
+}
+
+TEST(Advice, NeverAddsReplicasToAWorkloadWithData) {
+  EXPECT_EQ(AdviceFor(kOneReplica, Sound(), {}).command,
+            R"(kubectl patch deployment/cart -n shop -p '{"spec":{"replicas":2}}')");
+  const Subject database = WithPodSpec(R"(
+containers: [{volumeMounts: [{name: data, mountPath: /db}]}]
+volumes: [{name: data, persistentVolumeClaim: {claimName: a}}]
+)");
+  for (const Weakness weakness : {kOneReplica, kRolloutStopsAllPods}) {
+    EXPECT_EQ(AdviceFor(weakness, database, {}).command, "");
+    EXPECT_THAT(AdviceFor(weakness, database, {}).text, HasSubstr("only with replication"));
+  }
+}
+
+TEST(Advice, ReplacesAShellsSleepButNoOtherHook) {
+  const Subject subject = WithPodSpec(R"(
+containers:
+- {name: a, lifecycle: {preStop: {exec: {command: [sh, -c, sleep 15]}}}}
+- {name: b, lifecycle: {preStop: {exec: {command: [/drain]}}}}
+- {name: c}
+)");
+  EXPECT_EQ(AdviceFor(kFailingPreStop, subject, {}).patch["spec"]["template"]["spec"], Yaml(R"(
+containers:
+- {name: a, lifecycle: {preStop: {exec: null, sleep: {seconds: 15}}}}
+- {name: c, lifecycle: {preStop: {sleep: {seconds: 15}}}}
+)"));
 }
 
 TEST(Judge, AcceptsAPartialOutageUntilALostNodeIsDetected) {

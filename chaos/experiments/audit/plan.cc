@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <map>
 
-#include "chaos/experiments/install/cluster_reads.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
@@ -18,8 +19,11 @@ using api::Value;
 namespace {
 
 const std::map<Check, std::string> kCheckNames = {{Check::kSlowDependency, "slow-dependency"},
+                                                  {Check::kDependencyOutage, "dependency-outage"},
                                                   {Check::kDnsOutage, "dns-outage"},
+                                                  {Check::kContainerCrash, "container-crash"},
                                                   {Check::kNodeLoss, "node-loss"},
+                                                  {Check::kZoneLoss, "zone-loss"},
                                                   {Check::kDrain, "drain"},
                                                   {Check::kPodLoss, "pod-loss"},
                                                   {Check::kEviction, "eviction"},
@@ -27,10 +31,31 @@ const std::map<Check, std::string> kCheckNames = {{Check::kSlowDependency, "slow
 
 // By default a node becomes NotReady after 50 seconds, and its pods are evicted five minutes later.
 constexpr Duration kNodeLossTime = 80s;
+// Longer than a probe with default settings takes to fail, and than runtimes usually cache addresses.
+constexpr Duration kUsualFaultTime = 40s;
+constexpr Duration kShortestFaultTime = 15s;
+constexpr Duration kProbeMargin = 5s;
 
-bool HitsWholeNode(Check check) { return check == Check::kNodeLoss || check == Check::kDrain; }
+bool HitsWholeNode(Check check) { return check >= Check::kNodeLoss && check <= Check::kDrain; }
 
-Result<std::string> BusiestWorker(fixtures::Cluster& cluster, const Target& target) {
+Duration DurationOf(Check check, const AuditPlan& plan) {
+  const Target& target = plan.subject.target;
+  const Duration liveness = PatienceOf(target, "livenessProbe") + kProbeMargin;
+  const Duration probes = std::max(liveness, PatienceOf(target, "readinessProbe") + kProbeMargin);
+  const std::optional<Duration>& wanted = plan.options.duration;
+  switch (check) {
+    case Check::kSlowDependency: return wanted.value_or(std::clamp(probes, kShortestFaultTime, kUsualFaultTime));
+    case Check::kDependencyOutage: return std::max(wanted.value_or(kShortestFaultTime), liveness);
+    case Check::kContainerCrash: return 3s;
+    case Check::kNodeLoss:
+    case Check::kZoneLoss: return kNodeLossTime;
+    case Check::kDnsOutage:
+    case Check::kDrain: return wanted.value_or(kUsualFaultTime);
+    default: return {};
+  }
+}
+
+Result<std::vector<std::string>> BusiestWorker(fixtures::Cluster& cluster, const Target& target) {
   const auto nodes = FetchList(cluster, client::kNodes, "");
   if (!nodes.ok()) return nodes.status();
   if (nodes->size() < 2) return Status(Code::kFailedPrecondition, "the cluster has only one node");
@@ -45,7 +70,27 @@ Result<std::string> BusiestWorker(fixtures::Cluster& cluster, const Target& targ
     busiest = name.str();
   }
   if (busiest.empty()) return Status(Code::kFailedPrecondition, "all pods run on control plane nodes");
-  return busiest;
+  return std::vector{busiest};
+}
+
+Result<std::vector<std::string>> WorkersOfBusiestZone(const Subject& subject) {
+  std::map<std::string, int64_t> pods;
+  for (const auto& [node, zone] : subject.zones) {
+    const Value name(node);
+    pods[zone] +=
+        std::ranges::count_if(subject.target.pods, [&](const Value& pod) { return pod["spec"]["nodeName"] == name; });
+  }
+  if (pods.size() < 2) {
+    return Status(Code::kFailedPrecondition,
+                  "the label topology.kubernetes.io/zone of the workers does not show two zones");
+  }
+  const std::string busiest = std::ranges::max_element(pods, {}, [](const auto& zone) { return zone.second; })->first;
+  if (pods[busiest] == 0) return Status(Code::kFailedPrecondition, "no pod runs on a worker with a zone");
+  std::vector<std::string> nodes;
+  for (const auto& [node, zone] : subject.zones) {
+    if (zone == busiest) nodes.push_back(node);
+  }
+  return nodes;
 }
 
 std::string WhyUnsuited(Check check, const AuditPlan& plan) {
@@ -60,7 +105,7 @@ std::string WhyUnsuited(Check check, const AuditPlan& plan) {
     if (spec["updateStrategy"]["type"].AsString() == "OnDelete") return "the update strategy is OnDelete";
     if (spec["updateStrategy"]["rollingUpdate"]["partition"].AsInt() > 0) return "the update strategy has a partition";
   }
-  if (check == Check::kSlowDependency && plan.subject.dependencies.empty()) {
+  if (check <= Check::kDependencyOutage && plan.subject.dependencies.empty()) {
     return "the namespace has no other Service; name a dependency with --dependency";
   }
   return "";
@@ -68,27 +113,36 @@ std::string WhyUnsuited(Check check, const AuditPlan& plan) {
 
 // Returns a description of the fault, and the fault.
 std::pair<std::string, Value> FaultOf(const PlannedCheck& check, const AuditPlan& plan) {
+  const std::string duration = FormatDuration(check.duration);
+  const std::string latency = FormatDuration(plan.options.latency);
   const Value pod = Obj({{"objects", Obj({{"selector", plan.subject.target.selector()}})}});
   const Value all = pod.With("count", "all");
-  const Value node = Obj({{"objects", Obj({{"kind", "Node"}, {"names", Arr({check.node})}})}});
-  const std::string duration = FormatDuration(plan.options.duration);
-  const std::string latency = FormatDuration(plan.options.latency);
-  const std::vector<std::string>& peers = plan.subject.dependencies;
+  const Value outgoing =
+      all.With("peer", Join(plan.subject.dependencies, ",")).With("direction", "out").With("for", duration);
+  Value nodes =
+      Obj({{"objects", Obj({{"kind", "Node"}, {"names", Value::Array({check.nodes.begin(), check.nodes.end()})}})},
+           {"for", duration}});
+  if (check.nodes.size() > 1) nodes = nodes.With("count", "all");
+  const std::string names = Join(check.nodes, ", ");
+  const std::string container = ServingContainers(plan.subject).front()["name"].str();
   switch (check.check) {
     case Check::kSlowDependency:
       return {"delays the workload's packets to its dependencies by " + latency + " for " + duration,
-              all.With("fault", "delay")
-                  .With("peer", Join(peers, ","))
-                  .With("direction", "out")
-                  .With("amount", latency)
-                  .With("for", duration)};
+              outgoing.With("fault", "delay").With("amount", latency)};
+    case Check::kDependencyOutage:
+      return {"drops the workload's packets to its dependencies for " + duration, outgoing.With("fault", "partition")};
     case Check::kDnsOutage:
       return {"drops the workload's DNS queries for " + duration, all.With("fault", "dns").With("for", duration)};
+    case Check::kContainerCrash:
+      return {"kills the container " + container + " of one pod with SIGKILL",
+              pod.With("fault", "kill").With({"objects", "container"}, container).With("for", duration)};
     case Check::kNodeLoss:
-      return {"cuts " + check.node + " and all its pods off the network for " + FormatDuration(kNodeLossTime),
-              node.With("fault", "partition").With("for", FormatDuration(kNodeLossTime))};
-    case Check::kDrain:
-      return {"drains " + check.node + " for " + duration, node.With("fault", "drain").With("for", duration)};
+      return {"cuts " + names + " and all its pods off the network for " + duration, nodes.With("fault", "partition")};
+    case Check::kZoneLoss:
+      return {"cuts the workers of the zone " + plan.subject.zones.at(check.nodes.front()) + " (" + names +
+                  ") and all their pods off the network for " + duration,
+              nodes.With("fault", "partition")};
+    case Check::kDrain: return {"drains " + names + " for " + duration, nodes.With("fault", "drain")};
     case Check::kPodLoss: return {"deletes one pod", pod.With("fault", "delete-pods")};
     case Check::kEviction:
       return {"evicts all pods that disruption budgets allow, as drains of several nodes do",
@@ -99,12 +153,26 @@ std::pair<std::string, Value> FaultOf(const PlannedCheck& check, const AuditPlan
           Obj({{"fault", "restart-workload"}, {"object", plan.subject.target.Reference()}})};
 }
 
+void AddNotes(const AuditPlan& plan, PlannedCheck& planned) {
+  const Check check = planned.check;
+  if (check <= Check::kDependencyOutage)
+    planned.notes.push_back("dependencies: " + Join(plan.subject.dependencies, ", "));
+  if (check == Check::kEviction && plan.weaknesses.contains(Weakness::kNoDisruptionBudget)) {
+    planned.notes.emplace_back(
+        "no PodDisruptionBudget protects any pod, so expect a full outage until the new pods are ready");
+  }
+  if (check == Check::kContainerCrash && plan.subject.target.kind == "StatefulSet")
+    planned.notes.emplace_back("the container loses the data that it has only in memory, or outside its volumes");
+}
+
 Result<PlannedCheck> PlanCheck(fixtures::Cluster& cluster, Check check, const AuditPlan& plan) {
   if (const std::string why = WhyUnsuited(check, plan); !why.empty()) return Status(Code::kFailedPrecondition, why);
   const Target& target = plan.subject.target;
-  const auto node = HitsWholeNode(check) ? BusiestWorker(cluster, target) : std::string();
-  if (!node.ok()) return node.status();
-  PlannedCheck planned{.check = check, .node = *node};
+  const auto nodes = check == Check::kZoneLoss ? WorkersOfBusiestZone(plan.subject)
+                     : HitsWholeNode(check)    ? BusiestWorker(cluster, target)
+                                               : std::vector<std::string>();
+  if (!nodes.ok()) return nodes.status();
+  PlannedCheck planned{.check = check, .nodes = *nodes, .duration = DurationOf(check, plan)};
   const auto [about, fault] = FaultOf(planned, plan);
   // The traffic decides the verdict. The probes only tell when the workload has recovered.
   const Value spec = Obj({{"about", about},
@@ -114,19 +182,14 @@ Result<PlannedCheck> PlanCheck(fixtures::Cluster& cluster, Check check, const Au
   auto experiment = Experiment::FromValue(target.ExperimentWith("audit-" + target.name + "-" + NameOf(check), spec));
   if (!experiment.ok()) return experiment.status();
   planned.experiment = *std::move(experiment);
+  // The audit asks for consent as a whole, because skipping such checks would let it pass.
+  planned.may_destroy_data = CheckDataLoss(planned.experiment, cluster).code() == Code::kFailedPrecondition;
+  planned.experiment.allows_data_loss = true;
   if (Status able = CheckExperiment(planned.experiment, cluster); !able.ok()) return able;
   const auto steps = PlanExperiment(planned.experiment, cluster);
   if (!steps.ok()) return steps.status();
   planned.notes = steps->front().notes;
-  if (check == Check::kSlowDependency)
-    planned.notes.push_back("dependencies: " + Join(plan.subject.dependencies, ", "));
-  if (plan.subject.traffic.is_tcp() && NeedsResponses(check)) {
-    planned.notes.emplace_back("with --tcp, this check can fail, but cannot pass; leave it out with --checks");
-  }
-  if (check == Check::kEviction && plan.weaknesses.contains(Weakness::kNoDisruptionBudget)) {
-    planned.notes.emplace_back(
-        "no PodDisruptionBudget protects any pod, so expect a full outage until the new pods are ready");
-  }
+  AddNotes(plan, planned);
   return planned;
 }
 
@@ -140,8 +203,6 @@ std::vector<std::string> CheckNames() {
   for (const auto& [check, name] : kCheckNames) names.push_back(name);
   return names;
 }
-
-bool NeedsResponses(Check check) { return check == Check::kSlowDependency || check == Check::kDnsOutage; }
 
 Result<std::set<Check>> ParseChecks(const std::vector<std::string>& names) {
   std::set<std::string> unknown(names.begin(), names.end());
@@ -170,7 +231,7 @@ Result<AuditPlan> PlanAudit(fixtures::Cluster& cluster, const Target& target, co
   for (const auto& [check, name] : kCheckNames) {
     if (!chosen->contains(check)) {
       if (options.checks.empty())
-        plan.checks.push_back({check, "it affects a whole node; add --checks default," + name});
+        plan.checks.push_back({check, "it affects whole nodes; add --checks default," + name});
       continue;
     }
     const auto planned = PlanCheck(cluster, check, plan);

@@ -10,22 +10,35 @@
 namespace kp::chaos::audit {
 
 // The checks run in this order. Those that move pods come last, so that the plan's addresses and nodes stay valid.
-enum class Check : unsigned char { kSlowDependency, kDnsOutage, kNodeLoss, kDrain, kPodLoss, kEviction, kRollout };
+enum class Check : unsigned char {
+  kSlowDependency,
+  kDependencyOutage,
+  kDnsOutage,
+  kContainerCrash,
+  kNodeLoss,
+  kZoneLoss,
+  kDrain,
+  kPodLoss,
+  kEviction,
+  kRollout
+};
 
 std::string NameOf(Check check);
 std::vector<std::string> CheckNames();
-// Whether the fault only shows in the workload's responses. The kernel completes a handshake even for a program that
-// hangs.
-bool NeedsResponses(Check check);
+// Whether the fault shows only in requests that use the workload's dependencies.
+inline bool NeedsRealWork(Check check) { return check <= Check::kDnsOutage; }
+inline bool ReplacesPods(Check check) { return check >= Check::kDrain; }
 // Parses the values of --checks. The word "default" stands for the checks that leave whole nodes alone.
 Result<std::set<Check>> ParseChecks(const std::vector<std::string>& names);
 
 struct PlannedCheck {
   Check check = Check::kPodLoss;
-  std::string skipped;  // the reason; "" if it runs
-  std::string node;     // that the fault hits as a whole
+  std::string skipped;             // the reason; "" if it runs
+  std::vector<std::string> nodes;  // that the fault hits as a whole
   Experiment experiment;
   std::vector<std::string> notes;
+  Duration duration{};  // of the fault, if it has one
+  bool may_destroy_data = false;
 };
 
 struct AuditPlan {

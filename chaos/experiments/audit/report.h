@@ -14,5 +14,12 @@ api::Value PlanValue(const AuditPlan& plan);
 std::string ResultText(const AuditPlan& plan, const std::vector<Finding>& findings);
 api::Value ResultValue(const AuditPlan& plan, const std::vector<Finding>& findings);
 reports::RunRecord WithResults(reports::RunRecord record, const AuditPlan& plan, const std::vector<Finding>& findings);
+// `result` is that of ResultValue, and `record` that of WithResults.
+std::string ResultPage(const api::Value& result, const reports::RunRecord& record);
+
+// The risks of all workloads of a namespace, those with the most risks first.
+api::Value OverviewValue(const std::string& ns, const std::vector<Subject>& subjects);
+std::string OverviewText(const api::Value& overview);
+std::string OverviewPage(const api::Value& overview);
 
 }  // namespace kp::chaos::audit

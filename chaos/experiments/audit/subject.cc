@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "chaos/experiments/install/cluster_reads.h"
-#include "chaos/experiments/install/installation.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -18,66 +17,39 @@ namespace {
 
 Status Unsuitable(const std::string& why) { return {Code::kFailedPrecondition, why}; }
 
-bool Selects(const Value& service, const Value& pod) {
-  const Value& labels = service["spec"]["selector"];
-  return !labels.empty() && api::Selector::FromLabels(labels).Matches(pod["metadata"]["labels"]);
+bool IsHeadless(const Value& service) { return service["spec"]["clusterIP"].AsString("None") == "None"; }
+
+// A headless Service often exists only for the names of a StatefulSet's pods, so others are preferred.
+std::vector<Value> ServicesOf(const Target& target, const std::vector<Value>& services) {
+  std::vector<Value> own;
+  std::ranges::copy_if(services, std::back_inserter(own),
+                       [&](const Value& service) { return ServiceSelects(service, target.pod_template()); });
+  if (!std::ranges::all_of(own, IsHeadless)) std::erase_if(own, IsHeadless);
+  return own;
 }
 
-// The requests of one client must be spread over all pods, or most faults would go unseen.
-std::string WhyUnbalanced(const Value& spec) {
-  if (spec["clusterIP"].AsString("None") == "None") return "is headless";
-  if (spec["sessionAffinity"].AsString() == "ClientIP") return "has session affinity";
-  return spec["internalTrafficPolicy"].AsString() == "Local" ? "has internalTrafficPolicy: Local" : "";
-}
-
-Result<Value> ChooseService(const std::vector<Value>& services, const Target& target, const std::string& wanted) {
-  Value chosen;
+Result<std::string> ChooseService(const std::vector<Value>& services, const Target& target,
+                                  const TrafficSpec& traffic) {
+  const auto is_named = [&](const Value& service) {
+    return service["metadata"]["name"].AsString() == traffic.service && ServiceSelects(service, target.pod_template());
+  };
+  if (!traffic.service.empty()) {
+    if (std::ranges::any_of(services, is_named)) return traffic.service;
+    return Unsuitable("no Service named " + traffic.service + " selects all pods of " + target.ToString());
+  }
   std::vector<std::string> names;
-  std::string problem =
-      "no Service " + (wanted.empty() ? "" : "named " + wanted + " ") + "selects all pods of " + target.ToString();
-  for (const Value& service : services) {
-    const std::string name = service["metadata"]["name"].str();
-    if (!Selects(service, target.pod_template()) || (!wanted.empty() && name != wanted)) continue;
-    if (const std::string why = WhyUnbalanced(service["spec"]); !why.empty()) {
-      problem = "the Service " + name + " " + why;
-      continue;
-    }
-    chosen = service;
-    names.push_back(name);
-  }
-  if (names.empty()) return Unsuitable(problem + "; the audit needs a cluster IP that balances over all pods");
+  for (const Value& service : ServicesOf(target, services)) names.push_back(service["metadata"]["name"].str());
   if (names.size() > 1) return Unsuitable("choose one of the Services " + Join(names, ", ") + " with --service");
-  return chosen;
+  if (!names.empty()) return names.front();
+  if (traffic.protocol == Protocol::kCommand) return std::string();
+  return Unsuitable("no Service selects all pods of " + target.ToString() +
+                    "; to judge a worker, add `-- COMMAND`, which gives it a job and waits for the result");
 }
 
-Result<Value> ChoosePort(const Value& service, const std::string& wanted) {
-  for (const Value& port : service["spec"]["ports"].items()) {
-    if (port["protocol"].AsString() != "TCP") continue;
-    if (wanted.empty() || port["name"].AsString() == wanted || ParseInt(wanted) == port["port"].AsInt()) return port;
-  }
-  return Unsuitable("the Service " + service["metadata"]["name"].str() + " has no TCP port" +
-                    (wanted.empty() ? "" : " " + wanted));
-}
-
-// A pod that lacks a named target port is not an endpoint of that port, so only other pods would get the traffic.
-bool HasTargetPort(const Value& port, const Value& pod) {
-  if (!port["targetPort"].is_string()) return true;
-  for (const char* list : {"containers", "initContainers"}) {
-    for (const Value& container : pod["spec"][list].items()) {
-      const auto is_it = [&](const Value& each) { return each["name"] == port["targetPort"]; };
-      if (std::ranges::any_of(container["ports"].items(), is_it)) return true;
-    }
-  }
-  return false;
-}
-
-Result<size_t> CountOtherPods(fixtures::Cluster& cluster, const Target& target, const Value& service) {
-  const auto pods = FetchList(cluster, client::kPods, target.ns);
-  if (!pods.ok()) return pods.status();
-  const auto own = api::Selector::FromLabelSelector(target.object["spec"]["selector"]);
-  if (!own.ok()) return own.status();
-  return static_cast<size_t>(std::ranges::count_if(*pods, [&](const Value& pod) {
-    return Selects(service, pod) && !api::PodView(pod).HasEnded() && !own->Matches(pod["metadata"]["labels"]);
+size_t CountOtherPods(const std::vector<Value>& pods, const Target& target, const Value& service) {
+  const auto own = api::Selector::Parse(target.selector());
+  return static_cast<size_t>(std::ranges::count_if(pods, [&](const Value& pod) {
+    return ServiceSelects(service, pod) && !api::PodView(pod).HasEnded() && !own->Matches(pod["metadata"]["labels"]);
   }));
 }
 
@@ -86,86 +58,133 @@ std::set<std::string> AddressesOf(const Value& service, const std::vector<Value>
   std::set<std::string> addresses;
   for (const Value& address : service["spec"]["clusterIPs"].items()) addresses.insert(address.str());
   addresses.erase("None");
+  if (!service["spec"]["externalName"].empty()) addresses.insert(service["spec"]["externalName"].str());
   for (const Value& pod : pods) {
     const api::PodView view(pod);
-    if (!Selects(service, pod) || view.HostNetwork() || view.HasEnded() || view.IsBeingDeleted()) continue;
+    if (!ServiceSelects(service, pod) || view.HostNetwork() || view.HasEnded() || view.IsBeingDeleted()) continue;
     for (const Value& address : pod["status"]["podIPs"].items()) addresses.insert(address["ip"].str());
   }
   return addresses;
 }
 
-Result<std::vector<std::string>> FetchDependencies(fixtures::Cluster& cluster, const Target& target,
-                                                   const std::vector<Value>& services,
-                                                   const std::vector<std::string>& named) {
-  const auto pods = FetchList(cluster, client::kPods, target.ns);
+// "db", "data/db", "db.data" and "db.data.svc.cluster.local" are Services, though the third may also be a host.
+Result<std::set<std::string>> AddressesOfDependency(fixtures::Cluster& cluster, const std::string& ns,
+                                                    const std::string& text) {
+  const std::vector<std::string_view> path = Split(text, '/');
+  const std::vector<std::string_view> labels = Split(text, '.');
+  const bool is_service = labels.size() == 1 || (labels.size() > 2 && labels[2] == "svc");
+  if (text.find(':') != std::string::npos || (!is_service && labels.size() != 2)) return std::set{text};
+  const std::string place(labels.size() > 1 ? labels[1] : path.size() > 1 ? path.front() : ns);
+  const std::string name(labels.size() > 1 ? labels[0] : path.back());
+  const auto service = FetchObject(cluster, {client::kServices, place, name, ""});
+  if (!service.ok() && !is_service) return std::set{text};
+  if (service.status().code() == Code::kNotFound) return Unsuitable("--dependency: there is no Service " + text);
+  const auto pods = service.ok() ? FetchList(cluster, client::kPods, place) : service.status();
   if (!pods.ok()) return pods.status();
+  return AddressesOf(*service, *pods);
+}
+
+Result<std::vector<std::string>> FetchDependencies(fixtures::Cluster& cluster, const Target& target,
+                                                   const std::vector<Value>& services, const std::vector<Value>& pods,
+                                                   const std::vector<std::string>& named) {
   std::set<std::string> peers;
-  std::set<std::string> others(named.begin(), named.end());
-  for (const Value& service : services) {
-    const bool is_own = std::ranges::any_of(target.pods, [&](const Value& pod) { return Selects(service, pod); });
-    if (named.empty() ? is_own : others.erase(service["metadata"]["name"].str()) == 0) continue;
-    // The pods of a Service that was not named may be clients, and responses to them are not calls of a dependency.
-    const bool needs_pods = !named.empty() || service["spec"]["clusterIP"].AsString() == "None";
-    peers.merge(AddressesOf(service, needs_pods ? *pods : std::vector<Value>()));
+  for (const std::string& name : named) {
+    const auto addresses = AddressesOfDependency(cluster, target.ns, name);
+    if (!addresses.ok()) return addresses.status();
+    peers.insert(addresses->begin(), addresses->end());
   }
-  for (const std::string& other : others) {
-    if (other.find_first_of(".:") == std::string::npos) return Unsuitable("--dependency: there is no Service " + other);
-    peers.insert(other);
+  for (const Value& service : named.empty() ? services : std::vector<Value>()) {
+    const bool is_own =
+        std::ranges::any_of(target.pods, [&](const Value& pod) { return ServiceSelects(service, pod); });
+    if (is_own || service["spec"].Has("externalName")) continue;
+    // The pods of a Service that was not named may be clients, and responses to them are not calls of a dependency.
+    peers.merge(AddressesOf(service, IsHeadless(service) ? pods : std::vector<Value>()));
   }
   return std::vector(peers.begin(), peers.end());
 }
 
-Status FetchImage(fixtures::Cluster& cluster, Subject& subject) {
-  const auto agents = FetchObject(cluster, AgentDaemonSetRef());
-  if (!agents.ok()) {
-    return Unsuitable(
-        "the traffic pod needs an image of kubeproof: name one with --image, or run `kubeproof agent install` (" +
-        agents.status().message() + ")");
+std::vector<Value> BudgetsOf(const Target& target, const std::vector<Value>& budgets) {
+  std::vector<Value> own;
+  std::ranges::copy_if(budgets, std::back_inserter(own), [&](const Value& budget) {
+    const auto selector = api::Selector::FromLabelSelector(budget["spec"]["selector"]);
+    return selector.ok() && selector->Matches(target.pod_template()["metadata"]["labels"]);
+  });
+  return own;
+}
+
+// A namespace's admin may not list nodes, and then learns nothing about zones.
+Zones FetchZones(fixtures::Cluster& cluster) {
+  Zones zones;
+  const auto nodes =
+      FetchList(cluster, client::kNodes, "",
+                {.label_selector = "topology.kubernetes.io/zone,!node-role.kubernetes.io/control-plane"});
+  for (const Value& node : nodes.ok() ? *nodes : std::vector<Value>())
+    zones[node["metadata"]["name"].str()] = node["metadata"]["labels"]["topology.kubernetes.io/zone"].str();
+  return zones;
+}
+
+struct Surroundings {
+  std::vector<Value> pods;
+  std::vector<Value> services;
+  std::vector<Value> budgets;
+};
+
+Result<Surroundings> FetchSurroundings(fixtures::Cluster& cluster, const std::string& ns) {
+  Surroundings found;
+  for (const auto& [resource, list] : {std::pair(&client::kPods, &found.pods),
+                                       {&client::kServices, &found.services},
+                                       {&client::kPodDisruptionBudgets, &found.budgets}}) {
+    auto objects = FetchList(cluster, *resource, ns);
+    if (!objects.ok()) return objects.status();
+    *list = *std::move(objects);
   }
-  subject.agent_pod = (*agents)["spec"]["template"]["spec"];
-  subject.image = subject.agent_pod["containers"][0]["image"].str();
-  return Status::Ok();
+  return found;
 }
 
 }  // namespace
 
-std::string Subject::Url() const { return (traffic.path.empty() ? "tcp://" : "http://") + traffic.host + traffic.path; }
-
 Result<Subject> FetchSubject(fixtures::Cluster& cluster, const Target& target, const AuditOptions& options) {
-  const auto services = FetchList(cluster, client::kServices, target.ns);
-  if (!services.ok()) return services.status();
-  const auto service = ChooseService(*services, target, options.service);
+  const auto around = FetchSurroundings(cluster, target.ns);
+  const auto service = around.ok() ? ChooseService(around->services, target, options.traffic) : around.status();
   if (!service.ok()) return service.status();
-  const auto port = ChoosePort(*service, options.port);
-  if (!port.ok()) return port.status();
-  if (!std::ranges::all_of(target.pods, [&](const Value& pod) { return HasTargetPort(*port, pod); })) {
-    return Unsuitable("the pods of " + target.ToString() + " have no port named " + (*port)["targetPort"].str() +
-                      ", so the Service sends them no traffic; choose another --port");
-  }
-  const Result<size_t> other_pods = CountOtherPods(cluster, target, *service);
-  if (!other_pods.ok()) return other_pods.status();
-  const auto dependencies = FetchDependencies(cluster, target, *services, options.dependencies);
+  TrafficSpec traffic = options.traffic;
+  traffic.ns = target.ns;
+  traffic.service = *service;
+  const auto route = FindRoute(cluster, traffic, target.pods);
+  if (!route.ok()) return route.status();
+  const auto dependencies = FetchDependencies(cluster, target, around->services, around->pods, options.dependencies);
   if (!dependencies.ok()) return dependencies.status();
-  const auto budgets = FetchList(cluster, client::kPodDisruptionBudgets, target.ns);
-  if (!budgets.ok()) return budgets.status();
+  return Subject{.target = target,
+                 .port = route->port,
+                 .budgets = BudgetsOf(target, around->budgets),
+                 .zones = FetchZones(cluster),
+                 .route = *route,
+                 .dependencies = *dependencies,
+                 .other_pods = CountOtherPods(around->pods, target, route->service)};
+}
 
-  Subject subject{.target = target,
-                  .port = *port,
-                  .traffic = options.traffic,
-                  .dependencies = *dependencies,
-                  .image = options.image,
-                  .other_pods = *other_pods};
-  const std::string ip = (*service)["spec"]["clusterIP"].str();
-  const std::string suffix = ":" + std::to_string((*port)["port"].AsInt());
-  subject.traffic.address = (ip.find(':') == std::string::npos ? ip : "[" + ip + "]") + suffix;
-  subject.traffic.host = (*service)["metadata"]["name"].str() + "." + target.ns + ".svc" + suffix;
-  for (const Value& budget : *budgets) {
-    const auto selector = api::Selector::FromLabelSelector(budget["spec"]["selector"]);
-    if (selector.ok() && selector->Matches(target.pod_template()["metadata"]["labels"]))
-      subject.budgets.push_back(budget);
+Result<std::vector<Subject>> FetchSubjects(fixtures::Cluster& cluster, const std::string& ns) {
+  const auto around = FetchSurroundings(cluster, ns);
+  if (!around.ok()) return around.status();
+  const Zones zones = FetchZones(cluster);
+  std::vector<Subject> subjects;
+  for (const std::string kind : {"Deployment", "StatefulSet", "DaemonSet"}) {
+    const auto objects = FetchList(cluster, {"apps", "v1", Lower(kind) + "s"}, ns);
+    if (!objects.ok()) return objects.status();
+    for (const Value& object : *objects) {
+      Target target{kind, object["metadata"]["name"].str(), ns, object};
+      if (target.replicas() == 0) continue;
+      std::ranges::copy_if(around->pods, std::back_inserter(target.pods), [&](const Value& pod) {
+        return target.Owns(pod) && !api::PodView(pod).HasEnded() && !api::PodView(pod).IsBeingDeleted();
+      });
+      const std::vector<Value> services = ServicesOf(target, around->services);
+      subjects.push_back({.target = target,
+                          .port = services.empty() ? Value() : services.front()["spec"]["ports"][0],
+                          .budgets = BudgetsOf(target, around->budgets),
+                          .zones = zones});
+    }
   }
-  if (Status found = subject.image.empty() ? FetchImage(cluster, subject) : Status::Ok(); !found.ok()) return found;
-  return subject;
+  return subjects;
 }
 
 }  // namespace kp::chaos::audit

@@ -1,42 +1,43 @@
 // The options of an audit, and the objects around its workload.
 #pragma once
 
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "chaos/experiments/audit/target.h"
-#include "chaos/experiments/audit/traffic.h"
+#include "chaos/experiments/runner/traffic/route.h"
 
 namespace kp::chaos::audit {
 
 struct AuditOptions {
   std::vector<std::string> checks;        // empty: all that leave whole nodes alone
-  std::string service;                    // "": the only one that selects the pods
-  std::string port;                       // a name or a number; "": the first TCP port
-  TrafficOptions traffic;                 // without an address
-  std::string image;                      // "": that of the agents
+  TrafficSpec traffic{.name = "audit"};   // without a Service, the only one that selects the pods is called
+  Objective objective;                    // if it is empty, `tolerated` decides
   std::vector<std::string> dependencies;  // empty: the other Services of the namespace
   Duration latency = 500ms;
-  Duration duration = 40s;  // longer than a probe with default settings takes to fail
+  std::optional<Duration> duration;  // by default it depends on the check and on the probes
   Duration tolerated{};
   Duration recover_within = 5min;
 };
 
+using Zones = std::map<std::string, std::string>;  // by node
+
 struct Subject {
   Target target;
-  api::Value port;  // of the Service
-  TrafficOptions traffic;
-  std::vector<api::Value> budgets;        // that select the pods
+  api::Value port;                  // of the Service; null if the workload has none
+  std::vector<api::Value> budgets;  // that select the pods
+  Zones zones;                      // of the workers
+  TrafficRoute route;
   std::vector<std::string> dependencies;  // addresses, ranges and host names
-  std::string image;                      // of the traffic pod
-  api::Value agent_pod;                   // the agents' pod spec, if the image is theirs
-
-  size_t other_pods = 0;  // of other workloads, which the Service also selects
-
-  std::string Url() const;
+  size_t other_pods = 0;                  // of other workloads, which the Service also selects
 };
 
 // Reads the cluster. kFailedPrecondition if traffic cannot be sent to the target.
 Result<Subject> FetchSubject(fixtures::Cluster& cluster, const Target& target, const AuditOptions& options);
+
+// Reads all workloads of a namespace that have replicas, with a few lists. They have no route and no dependencies.
+Result<std::vector<Subject>> FetchSubjects(fixtures::Cluster& cluster, const std::string& ns);
 
 }  // namespace kp::chaos::audit

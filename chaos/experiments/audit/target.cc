@@ -1,6 +1,6 @@
 #include "chaos/experiments/audit/target.h"
 
-#include "chaos/experiments/install/cluster_reads.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "reference/api/names.h"
 #include "reference/api/views/pod.h"
@@ -11,17 +11,6 @@ namespace kp::chaos::audit {
 
 using api::Obj;
 using api::Value;
-
-namespace {
-
-bool Owns(const Target& target, const api::PodView& pod) {
-  const auto owner = pod.ControllerOf();
-  if (!owner) return false;
-  if (target.kind != "Deployment") return owner->kind == target.kind && owner->name == target.name;
-  return owner->kind == "ReplicaSet" && owner->name == target.name + "-" + std::string(pod.Label("pod-template-hash"));
-}
-
-}  // namespace
 
 Result<Target> Target::Parse(const std::string& text, const std::string& ns) {
   if (!api::CheckDns1123Label(ns).empty())
@@ -44,6 +33,14 @@ std::string Target::selector() const { return PodSelectorOf(object, kind).ToStri
 
 int64_t Target::replicas() const {
   return (kind == "DaemonSet" ? object["status"]["desiredNumberScheduled"] : object["spec"]["replicas"]).AsInt();
+}
+
+bool Target::Owns(const Value& pod) const {
+  const api::PodView view(pod);
+  const auto owner = view.ControllerOf();
+  if (!owner) return false;
+  if (kind != "Deployment") return owner->kind == kind && owner->name == name;
+  return owner->kind == "ReplicaSet" && owner->name == name + "-" + std::string(view.Label("pod-template-hash"));
 }
 
 Value Target::Reference() const { return Obj({{"apiVersion", "apps/v1"}, {"kind", kind}, {"name", name}}); }
@@ -97,7 +94,7 @@ Result<Target> FetchTarget(fixtures::Cluster& cluster, Target target) {
   for (const Value& each : *pods) {
     const api::PodView pod(each);
     if (pod.HasEnded() || pod.IsBeingDeleted()) continue;
-    if (!Owns(target, pod)) {
+    if (!target.Owns(each)) {
       return Status(Code::kFailedPrecondition, "the selector of " + target.ToString() + " also matches the pod " +
                                                    std::string(pod.Name()) +
                                                    ", which it does not own; faults would hit that pod, too");

@@ -23,6 +23,7 @@ struct Target {
   std::string ToString() const;  // "deployment/web"
   std::string selector() const;
   int64_t replicas() const;
+  bool Owns(const api::Value& pod) const;
   const api::Value& pod_template() const { return object["spec"]["template"]; }
   api::Value Reference() const;  // as the `object` of a probe or a fault
 

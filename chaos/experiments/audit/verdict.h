@@ -6,15 +6,24 @@
 
 #include "chaos/experiments/audit/plan.h"
 #include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/traffic/traffic_log.h"
 
 namespace kp::chaos::audit {
 
 struct Observation {
   ExperimentResult run;
   Status traffic;  // the result of TrafficPod::AwaitRecovery
+  std::optional<TrafficRequest> request;
+  Measurement baseline;
   Measurement measured;
   std::vector<api::Value> pods_before;
   std::vector<api::Value> pods_after;
+  std::vector<api::Value> events;  // the warnings about `pods_before` since the check began
+
+  // These compare the pods that the fault has hit. New ones, such as those of an autoscaler, do not count.
+  bool LostPod() const;
+  int64_t Restarts() const;
+  bool BecameUnready() const;
 };
 
 struct Finding {
@@ -29,8 +38,13 @@ struct Finding {
 
 Finding Judge(Check check, const Observation& observed, const std::set<Weakness>& weaknesses,
               const AuditOptions& options);
+// Returns the weaknesses that explain a failed check.
+std::vector<Weakness> CausesOf(Check check, const Observation& observed, const std::set<Weakness>& weaknesses);
+
+// The request that the traffic has sent, if any check has run.
+std::optional<TrafficRequest> RequestOf(const std::vector<Finding>& findings);
 
 // An audit passes if a check has passed, and none has failed or is inconclusive.
-reports::Claim ClaimOf(const std::vector<Finding>& findings, const TrafficOptions& traffic);
+reports::Claim ClaimOf(const std::vector<Finding>& findings, const TrafficSpec& traffic);
 
 }  // namespace kp::chaos::audit

@@ -1,22 +1,17 @@
 #include "chaos/experiments/audit/weaknesses.h"
 
+#include <algorithm>
+
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "reference/base/strings.h"
+
 namespace kp::chaos::audit {
 
 using api::Value;
 
 namespace {
 
-// The probes and hooks of a sidecar say nothing about the container that has the Service's port.
-std::vector<Value> ServingContainers(const Subject& subject) {
-  const auto all = subject.target.pod_template()["spec"]["containers"].items();
-  const Value& wanted = subject.port["targetPort"];
-  for (const Value& container : all) {
-    for (const Value& port : container["ports"].items()) {
-      if (port["containerPort"] == wanted || port["name"] == wanted) return {container};
-    }
-  }
-  return std::vector<Value>(all.begin(), all.end());
-}
+bool HasPreStop(const Value& container) { return container["lifecycle"].Has("preStop"); }
 
 bool RolloutStopsAllPods(const Target& target) {
   const Value& strategy = target.object["spec"][target.kind == "Deployment" ? "strategy" : "updateStrategy"];
@@ -25,50 +20,85 @@ bool RolloutStopsAllPods(const Target& target) {
          unavailable.AsInt(target.kind == "StatefulSet" ? 1 : 0) >= target.replicas();
 }
 
+// The probes and hooks of a sidecar say nothing about the container that has the Service's port.
+void AddWeaknessesOfServing(const Subject& subject, std::set<Weakness>& found) {
+  using enum Weakness;
+  const Value& spec = subject.target.pod_template()["spec"];
+  const std::vector<Value> serving = ServingContainers(subject);
+  const auto has_probe = [](const Value& each) { return each.Has("readinessProbe") || each.Has("startupProbe"); };
+  const auto only_connects = [](const Value& each) { return each["readinessProbe"].Has("tcpSocket"); };
+  if (std::ranges::none_of(serving, has_probe)) found.insert(kNoReadinessProbe);
+  if (std::ranges::any_of(serving, only_connects)) found.insert(kShallowReadinessProbe);
+  if (std::ranges::none_of(serving, HasPreStop)) {
+    found.insert(kNoPreStop);
+  } else if (!std::ranges::all_of(spec["containers"].items(), HasPreStop)) {
+    found.insert(kContainerWithoutPreStop);
+  }
+  const int64_t sleep = PreStopSeconds(subject.target);
+  if (sleep > 0 && sleep >= spec["terminationGracePeriodSeconds"].AsInt(30)) found.insert(kShortGracePeriod);
+}
+
+void AddWeaknessesOfPlacement(const Subject& subject, std::set<Weakness>& found) {
+  std::set<std::string> nodes;
+  std::set<std::string> used_zones;
+  std::set<std::string> all_zones;
+  for (const Value& pod : subject.target.pods) {
+    if (!pod["spec"]["nodeName"].empty()) nodes.insert(pod["spec"]["nodeName"].str());
+  }
+  for (const auto& [node, zone] : subject.zones) {
+    all_zones.insert(zone);
+    if (nodes.contains(node)) used_zones.insert(zone);
+  }
+  if (nodes.size() == 1) found.insert(Weakness::kOneNode);
+  if (used_zones.size() == 1 && all_zones.size() > 1) found.insert(Weakness::kOneZone);
+}
+
 }  // namespace
 
-WeaknessText Describe(Weakness weakness) {
-  using enum Weakness;
-  switch (weakness) {
-    case kOneReplica: return {"one-replica", "There is only one replica. Run at least two."};
-    case kNoReadinessProbe:
-      return {"no-readiness-probe", "New pods get requests before they can serve them. Add a readinessProbe."};
-    case kNoPreStop:
-      return {"no-prestop",
-              "Pods get SIGTERM while requests are still routed to them. Add a preStop hook that sleeps."};
-    case kNoDisruptionBudget:
-      return {"no-disruption-budget", "All pods can be evicted at once. Add a PodDisruptionBudget that keeps one."};
-    case kBlockingBudget:
-      return {"blocking-disruption-budget",
-              "No pod can be evicted, so drains never finish. Use one budget that allows a disruption."};
-    case kOneNode: return {"all-pods-on-one-node", "All pods run on one node. Add topologySpreadConstraints."};
-    case kRolloutStopsAllPods:
-      return {"rollout-stops-all-pods",
-              "The update strategy stops all pods at once. Use RollingUpdate with more replicas than maxUnavailable."};
-    case kProbeNeedsDependency:
-      return {"probe-needs-dependency",
-              "Pods became unready or restarted. Keep dependencies out of readiness and liveness probes."};
-    case kWaitsForDependency:
-      return {"waits-for-dependency",
-              "Requests fail when a dependency is slow. Check the timeouts of its calls, and add a fallback."};
-    case kNeedsDns: return {"needs-dns", "Requests fail without DNS. Reuse connections, or cache addresses."};
+std::vector<Value> ServingContainers(const Subject& subject) {
+  const auto all = subject.target.pod_template()["spec"]["containers"].items();
+  const Value serving = ContainerWithPort(subject.target.pod_template(), subject.port);
+  if (std::ranges::count(all, serving) > 0) return {serving};
+  return std::vector<Value>(all.begin(), all.end());
+}
+
+int64_t PreStopSeconds(const Target& target) {
+  int64_t longest = 0;
+  for (const Value& container : target.pod_template()["spec"]["containers"].items()) {
+    const Value& hook = container["lifecycle"]["preStop"];
+    std::string line;
+    for (const Value& word : hook["exec"]["command"].items()) line += word.str() + " ";
+    const size_t at = line.find("sleep ");
+    const std::string rest = at == std::string::npos ? "" : line.substr(at + std::string_view("sleep ").size());
+    longest = std::max({longest, hook["sleep"]["seconds"].AsInt(),
+                        ParseInt(rest.substr(0, rest.find_first_not_of("0123456789"))).value_or(0)});
   }
-  return {};
+  return longest;
+}
+
+Duration PatienceOf(const Target& target, const char* probe) {
+  int64_t longest = 0;
+  for (const char* list : {"containers", "initContainers"}) {
+    for (const Value& container : target.pod_template()["spec"][list].items()) {
+      const Value& settings = container[probe];
+      if (settings.is_null()) continue;
+      const int64_t timeout = settings["timeoutSeconds"].AsInt(1);
+      const int64_t period = std::max(settings["periodSeconds"].AsInt(10), timeout);
+      longest = std::max(longest, settings["failureThreshold"].AsInt(3) * period + timeout);
+    }
+  }
+  return std::chrono::seconds(longest);
 }
 
 std::set<Weakness> WeaknessesOf(const Subject& subject) {
   using enum Weakness;
   const Target& target = subject.target;
-  std::set<Weakness> found = {kNoReadinessProbe, kNoPreStop};
-  for (const Value& container : ServingContainers(subject)) {
-    if (container.Has("readinessProbe") || container.Has("startupProbe")) found.erase(kNoReadinessProbe);
-    if (container["lifecycle"].Has("preStop")) found.erase(kNoPreStop);
-  }
-  std::set<std::string> nodes;
-  for (const Value& pod : target.pods) nodes.insert(pod["spec"]["nodeName"].str());
+  std::set<Weakness> found;
+  if (!subject.port.is_null()) AddWeaknessesOfServing(subject, found);
   if (target.replicas() == 1) found.insert(kOneReplica);
-  if (target.replicas() > 1 && nodes.size() == 1) found.insert(kOneNode);
+  if (target.replicas() > 1) AddWeaknessesOfPlacement(subject, found);
   if (RolloutStopsAllPods(target)) found.insert(kRolloutStopsAllPods);
+  if (std::ranges::any_of(target.pods, KeepsStateInPod)) found.insert(kDataInPods);
   if (target.kind == "DaemonSet") return found;  // drains leave its pods alone
   const Value status = subject.budgets.empty() ? Value() : subject.budgets.front()["status"];
   const int64_t kept = status["desiredHealthy"].AsInt();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <set>
-#include <string_view>
+#include <vector>
 
 #include "chaos/experiments/audit/subject.h"
 
@@ -12,22 +12,37 @@ enum class Weakness : unsigned char {
   kOneReplica,
   kNoReadinessProbe,
   kNoPreStop,
+  kShortGracePeriod,
   kNoDisruptionBudget,
   kBlockingBudget,
   kOneNode,
+  kOneZone,
   kRolloutStopsAllPods,
+  kDataInPods,
+  // These are common in sound workloads, so they are not risks, but they can explain a failure.
+  kContainerWithoutPreStop,
+  kShallowReadinessProbe,
   // These show only under a fault, and not in the manifest.
-  kProbeNeedsDependency,
+  kLivenessNeedsDependency,
+  kReadinessNeedsDependency,
+  kExitsWithoutDependency,
   kWaitsForDependency,
   kNeedsDns,
+  kFailingPreStop,
+  kExitsDuringWork,
+  kNoRecoveryFromCrash,
+  kRolloutHasNoRoom,
 };
 
-struct WeaknessText {
-  std::string_view id;  // part of the JSON output
-  std::string_view advice;
-};
+inline bool IsRisk(Weakness weakness) { return weakness < Weakness::kContainerWithoutPreStop; }
 
-WeaknessText Describe(Weakness weakness);
 std::set<Weakness> WeaknessesOf(const Subject& subject);
+
+// The container that has the Service's port, or all containers if none declares it.
+std::vector<api::Value> ServingContainers(const Subject& subject);
+// The longest time for which a preStop hook is known to sleep.
+int64_t PreStopSeconds(const Target& target);
+// The time after which a failing probe of this kind, such as "livenessProbe", has acted in every container.
+Duration PatienceOf(const Target& target, const char* probe);
 
 }  // namespace kp::chaos::audit

@@ -63,6 +63,19 @@ Status BuildAgentImage(containers::ImageStore& store, const std::string& name) {
                                                {"rootfs", Obj({{"type", "layers"}, {"diff_ids", Arr({*layer})}})}})));
 }
 
+Status CopyOwnBinary(const std::string& directory) {
+  const auto binary = containers::ReadFile("/proc/self/exe");
+  if (!binary.ok()) return binary.status();
+  const std::string loader = DynamicLoaderOf(*binary);
+  for (const std::string& path : LoadedLibraries()) {
+    const auto library = containers::ReadFile(path);
+    const std::string name = path == loader ? "/ld.so" : path.substr(path.rfind('/'));
+    Status copied = library.ok() ? containers::WriteFile(directory + name, *library, 0755) : library.status();
+    if (!copied.ok()) return copied;
+  }
+  return containers::WriteFile(directory + "/kubeproof", *binary, 0755);
+}
+
 std::string DynamicLoaderOf(std::string_view file) {
   Elf64_Ehdr header;
   if (file.size() < sizeof header || !file.starts_with(ELFMAG) || file[EI_CLASS] != ELFCLASS64) return "";

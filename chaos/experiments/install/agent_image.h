@@ -14,4 +14,8 @@ Status BuildAgentImage(containers::ImageStore& store, const std::string& name);
 // Returns the path of the dynamic loader that an ELF binary needs, or "" for static binaries and other files.
 std::string DynamicLoaderOf(std::string_view file);
 
+// Writes the files kubeproof and ld.so, and the libraries. `ld.so --library-path DIRECTORY kubeproof` then runs in any
+// image of the same architecture.
+Status CopyOwnBinary(const std::string& directory);
+
 }  // namespace kp::chaos

@@ -4,8 +4,8 @@
 
 #include "chaos/agent/manifest.h"
 #include "chaos/agent/orders.h"
-#include "chaos/experiments/install/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/operators/world.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/views/conditions.h"
@@ -143,8 +143,6 @@ Result<AgentObjects> FetchAgentObjects(fixtures::Cluster& cluster) {
 }
 
 }  // namespace
-
-client::ObjectRef AgentDaemonSetRef() { return {client::kDaemonSets, kAgentNamespace, "agent", ""}; }
 
 Status ApplyAgents(fixtures::Cluster& cluster, const std::string& manifest, const AgentPodOptions& options) {
   const auto objects = api::ParseYamlDocuments(manifest);

@@ -29,8 +29,6 @@ struct NodeAgent {
   std::map<std::string, std::string> lacks;  // the reasons why faults are unsupported, by fault
 };
 
-client::ObjectRef AgentDaemonSetRef();
-
 // `manifest` is the output of AgentManifest.
 Status ApplyAgents(fixtures::Cluster& cluster, const std::string& manifest, const AgentPodOptions& options);
 

@@ -76,6 +76,7 @@ Evidence EvidenceOfFaults(const std::vector<std::unique_ptr<FaultCourse>>& cours
     const std::string name = course->plan().ToString();
     const bool is_optional = course->plan().optional;
     const std::string deviation = DeviationOf(*course);
+    if (!course->failure().empty()) claim.Refute(name + ": " + course->failure());
     if (!deviation.empty()) {
       is_optional ? claim.Limit(deviation) : claim.Doubt(deviation);
       if (is_optional) evidence.notes.push_back(deviation);
@@ -121,6 +122,10 @@ Evidence EvidenceOfProbes(const Experiment& experiment, const SteadyState& stead
     const bool needs_api = is_intended && (!probe.object.is_null() || experiment.faults.empty());
     const Duration long_wait = std::max(kLongWait, probe.may_fail_for);
     must_observe |= !needs_api && healed - began > long_wait;
+    if (probe.interval > long_wait) {
+      evidence.claim.Limit(probe.name + ": a failure of less than " + FormatDuration(probe.interval) +
+                           " can be missed");
+    }
     if (steady.longest_wait(i) > long_wait) {
       evidence.claim.Limit(probe.name + ": one result took " + RoundedText(steady.longest_wait(i)) +
                            ", which is not counted as a failure");

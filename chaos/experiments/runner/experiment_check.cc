@@ -2,7 +2,9 @@
 #include <algorithm>
 
 #include "chaos/experiments/runner/experiment_run.h"
+#include "chaos/experiments/runner/experiment_traffic.h"
 #include "chaos/experiments/runner/faults/component_break.h"
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
 #include "chaos/experiments/runner/forecast/node_forecast.h"
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
@@ -104,6 +106,8 @@ Status CheckExperiment(const Experiment& experiment, fixtures::Cluster& cluster)
     if (Status able = CheckFault(fault, experiment, cluster); !able.ok()) return able;
   }
   if (Status able = CheckFaults(faults, cluster); !able.ok()) return able;
+  if (Status able = CheckTraffic(experiment, cluster); !able.ok()) return able;
+  if (Status allowed = CheckDataLoss(experiment, cluster); !allowed.ok()) return allowed;
   if (experiment.load) {
     const std::string_view needed = experiment.load->workload.on_api ? "apiserver" : "store";
     if (!cluster.Has(needed)) {

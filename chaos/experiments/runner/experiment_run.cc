@@ -10,6 +10,7 @@
 #include "chaos/experiments/runner/evidence.h"
 #include "chaos/experiments/runner/experiment_history.h"
 #include "chaos/experiments/runner/experiment_timeline.h"
+#include "chaos/experiments/runner/experiment_traffic.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/faults/fault_course.h"
 #include "chaos/experiments/runner/faults/rollout_break.h"
@@ -52,6 +53,7 @@ class Runner {
               [this](const std::string& why) { Abort("aborted: " + why); }),
         radius_(experiment.safety.On(cluster.backend())),
         start_(cluster.env().Now()),
+        traffic_(experiment, cluster, [this] { return IsStopped(); }),
         limit_(cluster.env()),
         stop_(cluster, options.stopped, [this](const std::string& who) { Stop(who); }) {}
 
@@ -61,7 +63,8 @@ class Runner {
     } else {
       Say("the steady state holds");
       claim_.Needs("probes held at the start",
-                   {.count = std::ssize(experiment_.steady_state), .one = "probe held at the start"});
+                   {.count = std::ssize(experiment_.steady_state) + std::ssize(experiment_.objectives),
+                    .one = "probe held at the start"});
       for (const Probe& probe : experiment_.steady_state) timeline_.Add(cluster_.env().Now(), probe.name, kHolds);
       Break();
       Recover();
@@ -70,6 +73,7 @@ class Runner {
     Decide();
     CleanUp();
     timeline_.AddFaults(courses_);
+    traffic_.AddTo(timeline_, start_);
     timeline_.AddFailures(steady_.failures());
     result_.timeline = timeline_.Take();
     return std::move(result_);
@@ -90,6 +94,11 @@ class Runner {
   }
   void Refute(const std::string& why) {
     if (!is_stopped_) claim_.Refute(why);
+  }
+
+  bool IsStopped() {
+    stop_.Look();
+    return is_stopped_;
   }
 
   void Decide() {
@@ -122,6 +131,9 @@ class Runner {
     if (Status started = StartPrograms(); !started.ok()) return started;
     if (Status started = steady_.Start(); !started.ok()) return started;
     if (Status holds = AwaitSteadyState(); !holds.ok()) return holds;
+    const auto baselines = traffic_.Start(run_.number, options_.reach.variable);
+    if (!baselines.ok()) return baselines.status();
+    for (const std::string& line : *baselines) Say(line);
     if (options_.disruption != nullptr) {
       if (Status ready = options_.disruption->Prepare(Parts()); !ready.ok()) return ready;
     }
@@ -187,11 +199,7 @@ class Runner {
             .timeline = timeline_,
             .kubeconfig = options_.reach.kubeconfig,
             .say = [this](reports::Step step) { AddStep(std::move(step)); },
-            .is_stopped =
-                [this] {
-                  stop_.Look();
-                  return is_stopped_;
-                },
+            .is_stopped = [this] { return IsStopped(); },
             .ended_programs = [this] { return EndedPrograms(); },
             // One that cannot be started stays among those that have ended.
             .restart_programs = [this] { (void)StartPrograms(); }};
@@ -201,10 +209,11 @@ class Runner {
     const Random random(options_.seed);
     Duration longest{};
     Duration patience = kMostWaiting;
+    const auto may_be_blocked_for = faults_.size() == 1 ? std::optional(experiment_.recover_within) : std::nullopt;
     for (const PlannedBreak& fault : faults_) {
       courses_.push_back(std::make_unique<FaultCourse>(
-          ExperimentGround{cluster_, radius_, run_.number, options_.api, MayReachPods(experiment_)}, fault,
-          random.Fork("fault/" + fault.draw), [this](const std::string& text, bool ok) { Say(text, ok); }));
+          ExperimentGround{cluster_, radius_, run_.number, options_.api, MayReachPods(experiment_), may_be_blocked_for},
+          fault, random.Fork("fault/" + fault.draw), [this](const std::string& text, bool ok) { Say(text, ok); }));
       client::ObjectRef where;
       if (fault.trigger && fault.trigger->entry == 0) {
         const auto found = world_.RefTo(fault.trigger->object);
@@ -370,8 +379,10 @@ class Runner {
     } else if (recovery.state == Recovery::State::kRecovered) {
       result_.recovery = recovery.at - healed;
       timeline_.Add(recovery.at, kWholeState, kHolds);
-      Say("the steady state holds again after " + RoundedText(*result_.recovery) + ", and has held for " +
-          FormatDuration(SettlingTime(experiment_, cluster_.backend())));
+      if (!experiment_.steady_state.empty()) {
+        Say("the steady state holds again after " + RoundedText(*result_.recovery) + ", and has held for " +
+            FormatDuration(SettlingTime(experiment_, cluster_.backend())));
+      }
     } else {
       Say(recovery.why, false);
       recovery.state == Recovery::State::kMissed ? Refute(recovery.why) : Doubt(recovery.why);
@@ -406,6 +417,7 @@ class Runner {
     record(EvidenceOfPauses(pauses, steady_, began_, *healed_));
     record(of_faults);
     record(EvidenceOfProbes(experiment_, steady_, began_, *healed_, observations_, claim_));
+    if (!is_stopped_) record(traffic_.Judge(courses_, began_, *healed_ + result_.recovery.value_or(0s)));
     if (!of_faults.idle.empty()) result_.message = Join(of_faults.idle, ", ") + " had no effect";
     result_.effective_faults = CountEffective(courses_);
     const std::string returned = "the steady state held again after " + RoundedText(result_.recovery.value_or(0s));
@@ -426,6 +438,8 @@ class Runner {
 
   void CleanUp() {
     programs_.clear();
+    const std::vector<std::string> pods = traffic_.Remove(is_stopped_ ? 500ms : 45s);
+    if (!pods.empty()) Say("still terminating: " + Join(pods, ", "));
     if (run_.number.empty()) return;
     stop_.ReadJournal({});
     if (!options_.is_judged_later) Remember(std::string(reports::OutcomeName(result_.outcome)));
@@ -457,6 +471,7 @@ class Runner {
   std::unique_ptr<ExperimentLoad> load_;
   std::vector<std::unique_ptr<FaultCourse>> courses_;
   std::vector<std::unique_ptr<fixtures::ChildProcess>> programs_;
+  ExperimentTraffic traffic_;
   runtime::Timer limit_;
   bool is_stopped_ = false;
   reports::Claim claim_{"the steady state holds under the faults, and returns after them"};

@@ -98,6 +98,9 @@ class RightsBuilder {
 
   Status AllowProbe(const Probe& probe) {
     if (!probe.path.empty()) AllowPath(probe.path.substr(0, probe.path.find('?')));
+    if (!probe.header_variables.empty() || !probe.ca_file.empty())
+      return NotOnSchedule(probe.name + ": the CronJob has neither your files nor your environment variables");
+    if (!probe.header_secret.name.empty()) Allow(probe.header_secret, {"get"});
     if (probe.object.is_null()) return Status::Ok();
     if (CountsReadyPods(probe.object)) AllowListingPods(probe.object["metadata"]);
     return AllowOn(probe.object, {probe.object["metadata"]["name"].empty() ? "list" : "get"});
@@ -131,6 +134,8 @@ class RightsBuilder {
       Allow(fault.node->on_nodes ? kNodes : ObjectRef{client::kPods, fault.node->ns, "", ""}, {"list"});
       if (MayExhaustNodes(*fault.node)) Allow({client::kPods, "", "", ""}, {"list"});
       if (fault.node->peers) Allow(fault.node->peers->Collection(), {"list"});
+      if (fault.node->peers && !fault.node->peers->are_nodes)
+        Allow({client::kServices, fault.node->peers->ns, "", ""}, {"list"});
       Allow(AgentRef(""), {"list", "watch"});
       Allow(OrderRef(""), {"create", "list", "patch", "delete"});
     }
@@ -167,6 +172,8 @@ class RightsBuilder {
 
 Result<Rights> RightsFor(const Experiment& experiment, const std::string& run, const FindResource& find) {
   if (experiment.load) return NotOnSchedule("spec.load: each run would find the objects that the previous run wrote");
+  if (!experiment.traffic.empty())
+    return NotOnSchedule("spec.traffic: it needs the permission to create any pod, which can read any Secret");
   return RightsBuilder(experiment, find).Build(run);
 }
 

@@ -103,11 +103,21 @@ class AgentBreak : public BreakAtWork {
   // Only an unattended order passes through kAnnounced, in which its agents wait for the first renewal.
   enum class Stage : unsigned char { kIdle, kAnnounced, kBeginning, kOn, kEnding };
 
+  // Pods remain peers without the permission to list Services.
   void FindPeers(const PeerChoice& peers) {
-    client_.List(peers.Collection(), {}, alive_.Wrap([this, &peers](const ApiResult<Value>& list) {
+    if (peers.are_nodes) return DrawPeers(peers, {});
+    client_.List({client::kServices, peers.ns, "", ""}, {}, alive_.Wrap([this, &peers](const ApiResult<Value>& list) {
+      if (list.ok()) return DrawPeers(peers, (*list)["items"]);
+      list.error().code() == 403 && peers.service.empty() ? DrawPeers(peers, {})
+                                                          : begun_(Unavailable(list.error().message()));
+    }));
+  }
+
+  void DrawPeers(const PeerChoice& peers, const Value& services) {
+    client_.List(peers.Collection(), {}, alive_.Wrap([this, &peers, services](const ApiResult<Value>& list) {
       if (!list.ok()) return begun_(Unavailable(list.error().message()));
       Random of_peers = random_.Fork("peers");
-      const Result<std::string> addresses = peers.Draw((*list)["items"], of_peers);
+      const Result<std::string> addresses = peers.Draw((*list)["items"], of_peers, services);
       if (!addresses.ok()) return begun_(addresses);
       plan_.fault.peer = *addresses;
       FindVictims();

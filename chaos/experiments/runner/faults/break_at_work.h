@@ -22,6 +22,8 @@ struct ExperimentGround {
   BrokenApi* api = nullptr;  // where clients go through doors
   // Whether the experiment itself may send requests to pods, which an agent cannot always distinguish from probes.
   bool reaches_pods = false;
+  // The time for which a rollout may be blocked. It is not set if other faults may block it on purpose.
+  std::optional<Duration> may_be_blocked_for = std::nullopt;
 };
 
 class BreakAtWork {
@@ -40,6 +42,8 @@ class BreakAtWork {
   virtual std::string effect() const { return ""; }
   // Why it did not go as planned after it had begun; "": it did.
   virtual std::string problem() const { return ""; }
+  // A defect of the target that the fault itself has run into, such as a rollout that cannot proceed; "": none.
+  virtual std::string failure() const { return ""; }
   // A predicate that says what it covered less than its description claims, such as "spared web-2"; "": nothing.
   virtual std::string limit() const { return ""; }
   // The number of targets that it hits one after another.

@@ -198,6 +198,11 @@ Status Undo(fixtures::Cluster& cluster, const OpenRun& run) {
   }
   if (Status restored = UndoEdits(cluster, run); !restored.ok()) return restored;
   World world(cluster);
+  for (const TrafficSpec& traffic : run.experiment.traffic) {
+    const Value metadata = api::Obj({{"name", traffic.PodName(run.number)}, {"namespace", traffic.ns}});
+    const Value pod = api::Obj({{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}});
+    if (Status deleted = world.Delete(pod); !deleted.ok()) return deleted;
+  }
   const std::vector<Value>& objects = run.experiment.objects;
   for (size_t left = objects.size(); left > 0; --left) {
     if (Status deleted = world.Delete(objects[left - 1]); !deleted.ok()) return deleted;

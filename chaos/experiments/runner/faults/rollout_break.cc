@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/operators/world.h"
 #include "reference/client/resources.h"
@@ -13,11 +14,44 @@ using api::Value;
 
 namespace {
 
+constexpr char kRestartedAt[] = "kubectl.kubernetes.io/restartedAt";
+// For an obstacle that nothing is known to be working on.
+constexpr Duration kLongestBlock = 30s;
+constexpr Duration kObstaclePeriod = 2s;
+
+struct Obstacle {
+  std::string text;
+  std::string pod;
+  bool may_pass = false;  // a container may start at its next attempt, or an autoscaler may add a node
+};
+
+// A terminating pod may still free what a new one is waiting for.
+Obstacle ObstacleOf(const Value& workload, const Value& pods) {
+  const auto is_terminating = [](const Value& pod) { return pod["metadata"].Has("deletionTimestamp"); };
+  if (std::ranges::any_of(pods.items(), is_terminating)) return {};
+  for (const Value& condition : workload["status"]["conditions"].items()) {
+    if (condition["type"].AsString() == "ReplicaFailure" && condition["status"].AsString() == "True")
+      return {condition["message"].str()};
+  }
+  for (const Value& pod : pods.items()) {
+    const std::string why = WhyPodIsNotReady(pod);
+    const std::string name = pod["metadata"]["name"].str();
+    for (const std::string_view reason : {"Unschedulable", "ErrImage", "ImagePullBackOff", "CreateContainer"}) {
+      if (why.starts_with(reason)) return {name + ": " + why, name};
+    }
+    const auto has_restarted = [](const Value& container) { return container["restartCount"].AsInt() > 0; };
+    if (!why.empty() && std::ranges::any_of(pod["status"]["containerStatuses"].items(), has_restarted))
+      return {name + ": " + why, name, true};
+  }
+  return {};
+}
+
 class RolloutBreak : public BreakAtWork {
  public:
   RolloutBreak(const ExperimentGround& ground, const ObjectFault& fault)
       : cluster_(ground.cluster),
         radius_(ground.radius),
+        may_be_blocked_for_(ground.may_be_blocked_for),
         kind_(fault.object["kind"].str()),
         ref_(World(cluster_).RefTo(fault.object)),
         next_(cluster_.env()) {}
@@ -27,6 +61,7 @@ class RolloutBreak : public BreakAtWork {
     begun_ = std::move(done);
     cluster_.client().Get(*ref_, Then([this](const Value& workload) {
       cluster_.client().List({client::kPods, ref_->ns, "", ""}, {}, Then([this, workload](const Value& pods) {
+                               earlier_restart_ = workload["spec"]["template"]["metadata"]["annotations"][kRestartedAt];
                                const Status allowed = Take(workload, pods["items"]);
                                allowed.ok() ? Restart() : begun_(allowed);
                              }));
@@ -43,6 +78,7 @@ class RolloutBreak : public BreakAtWork {
 
   std::optional<bool> had_effect() const override { return pods_ > 0; }
   std::string problem() const override { return problem_; }
+  std::string failure() const override { return failure_; }
   size_t steps() const override { return std::max<size_t>(pods_, 1); }
   bool in_progress() const override { return in_progress_; }
 
@@ -65,32 +101,87 @@ class RolloutBreak : public BreakAtWork {
     return radius_.TakePods(pods_, pods.size());
   }
 
-  void Restart() {
+  void Annotate(const Value& restarted_at, client::ObjectDone done) {
     const Value patch =
-        Value::EmptyObject().With({"spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt"},
-                                  FormatRfc3339Micro(cluster_.env().Wall()));
-    cluster_.client().Patch(*ref_, client::PatchType::kMerge, patch, {}, Then([this](const Value&) {
-      in_progress_ = true;
-      Poll();
-      begun_("restart-workload " + ref_->name);
-    }));
+        Value::EmptyObject().With({"spec", "template", "metadata", "annotations", kRestartedAt}, restarted_at);
+    cluster_.client().Patch(*ref_, client::PatchType::kMerge, patch, {}, std::move(done));
+  }
+
+  void Restart() {
+    Annotate(FormatRfc3339Micro(cluster_.env().Wall()), Then([this](const Value&) {
+               in_progress_ = true;
+               looked_ = unblocked_ = cluster_.env().Now();
+               Poll();
+               begun_("restart-workload " + ref_->name);
+             }));
+  }
+
+  void PollLater() {
+    next_.Start(250ms, [this] { Poll(); });
   }
 
   void Poll() {
     cluster_.client().Get(*ref_, alive_.Wrap([this](const ApiResult<Value>& workload) {
       in_progress_ = !workload.ok() || !IsRolloutComplete(*workload, kind_);
-      if (in_progress_) next_.Start(250ms, [this] { Poll(); });
+      if (!in_progress_) return;
+      const bool is_due = workload.ok() && may_be_blocked_for_ && cluster_.env().Now() >= looked_ + kObstaclePeriod;
+      is_due ? LookForObstacle(*workload) : PollLater();
+    }));
+  }
+
+  void LookForObstacle(const Value& workload) {
+    looked_ = cluster_.env().Now();
+    const client::ListOptions options{.label_selector = PodSelectorOf(workload, kind_).ToString()};
+    const auto judge = [this, workload](const ApiResult<Value>& pods) {
+      const Obstacle obstacle = pods.ok() ? ObstacleOf(workload, (*pods)["items"]) : Obstacle();
+      if (obstacle.text.empty() || std::exchange(blocked_pod_, obstacle.pod) != obstacle.pod) unblocked_ = looked_;
+      if (obstacle.text.empty()) return PollLater();
+      if (looked_ - unblocked_ >= *may_be_blocked_for_) return Revert(obstacle);
+      looked_ - unblocked_ >= kLongestBlock && !obstacle.may_pass ? RevertUnlessScalingUp(obstacle) : PollLater();
+    };
+    cluster_.client().List({client::kPods, ref_->ns, "", ""}, options, alive_.Wrap(judge));
+  }
+
+  // Cluster Autoscaler and Karpenter report these reasons for a pod that will get a new node.
+  void RevertUnlessScalingUp(const Obstacle& obstacle) {
+    const auto judge = [this, obstacle](const ApiResult<Value>& events) {
+      const auto is_scale_up = [](const Value& event) {
+        return event["reason"].AsString() == "TriggeredScaleUp" || event["reason"].AsString() == "Nominated";
+      };
+      !events.ok() || std::ranges::any_of((*events)["items"].items(), is_scale_up) ? PollLater() : Revert(obstacle);
+    };
+    cluster_.client().List({{"", "v1", "events"}, ref_->ns, "", ""},
+                           {.field_selector = "involvedObject.name=" + obstacle.pod}, alive_.Wrap(judge));
+  }
+
+  void Revert(const Obstacle& obstacle) {
+    Annotate(earlier_restart_, alive_.Wrap([this, obstacle](const ApiResult<Value>& reverted) {
+      failure_ = std::string(kRolloutIsBlocked) + " (" + obstacle.text + "); ";
+      if (!reverted.ok()) {
+        failure_ += "it is left unfinished, so run `kubectl rollout undo`: " + reverted.error().message();
+      } else if (kind_ == "StatefulSet" && !obstacle.pod.empty()) {
+        failure_ += "the restart was reverted, but you may have to delete " + obstacle.pod;
+      } else {
+        failure_ += "the restart was reverted";
+      }
+      in_progress_ = false;
     }));
   }
 
   fixtures::Cluster& cluster_;
   BlastRadius& radius_;
+  const std::optional<Duration> may_be_blocked_for_;
   const std::string kind_;
   const Result<client::ObjectRef> ref_;
   Completion<Result<std::string>> begun_;
   size_t pods_ = 0;
   bool in_progress_ = false;
   std::string problem_;
+  std::string failure_;
+  Value earlier_restart_;  // the annotation's value
+  Time looked_{};          // for an obstacle
+  Time unblocked_{};
+  std::string blocked_pod_;
   runtime::Timer next_;
   Alive alive_;
 };

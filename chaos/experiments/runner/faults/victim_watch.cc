@@ -123,7 +123,7 @@ std::string VictimWatch::LossOf(const Value& pod, const Value& current) const {
 }
 
 bool MayReachPods(const Experiment& experiment) {
-  return std::ranges::any_of(experiment.steady_state, [](const Probe& probe) {
+  return !experiment.traffic.empty() || std::ranges::any_of(experiment.steady_state, [](const Probe& probe) {
     return probe.path.find("/proxy") != std::string::npos || !probe.url.empty() || !probe.command.empty();
   });
 }

@@ -5,6 +5,7 @@
 #include "chaos/agent/manifest.h"
 #include "chaos/api/broken_api.h"
 #include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
 #include "chaos/experiments/runner/forecast/node_forecast.h"
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
@@ -113,7 +114,9 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
       step.undone = by_agents ? info.mechanism.undone : "when the fault ends, or when the cluster is deleted";
       if (by_agents) step.needs = Join(CapabilitiesFor({info.kind}), ", ");
     } else if (fault.info().kind == FaultKind::kRestartWorkload) {
-      step.undone = "never: the pod template keeps the annotation kubectl.kubernetes.io/restartedAt";
+      step.undone =
+          "only if it cannot proceed; otherwise the pod template keeps the annotation "
+          "kubectl.kubernetes.io/restartedAt";
     } else if (fault.object && fault.object->of_one()) {
       step.undone =
           fault.object->recreated.empty() ? kByAnnotation : "when the fault ends: the object is created again";
@@ -136,6 +139,9 @@ Result<std::vector<PlannedStep>> PlanExperiment(const Experiment& experiment, fi
                     : fault.api ? "when the fault ends"
                                 : "when the fault ends, or when the cluster is deleted";
     }
+    // The other parts of the plan have reported the errors that matter.
+    if (const auto harm = ForeseeHarm(written, safety, cluster); harm.ok())
+      step.notes.insert(step.notes.end(), harm->notes.begin(), harm->notes.end());
     steps.push_back(std::move(step));
   }
   return steps;

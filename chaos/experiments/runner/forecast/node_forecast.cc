@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/faults/pod_targets.h"
 #include "chaos/experiments/runner/faults/simulated_faults.h"
 #include "chaos/experiments/runner/faults/victims.h"
@@ -10,6 +11,7 @@
 #include "chaos/experiments/runner/forecast/object_forecast.h"
 #include "fixtures/cluster/await.h"
 #include "reference/base/strings.h"
+#include "reference/client/resources.h"
 
 namespace kp::chaos {
 
@@ -123,6 +125,11 @@ Result<NodeForecast> Foresee(const PlannedBreak& fault, const Experiment& experi
   const NodeBreakPlan& plan = *(placed.ok() ? *placed : fault).node;
   for (const Value& pod : FuturePods(plan, experiment)) {
     if (Status confined = CheckConfinedToPod(plan, pod); !confined.ok()) return confined;
+  }
+  if (plan.peers && !plan.peers->service.empty() && experiment.objects.empty() && !MayCreateAnyPod(experiment)) {
+    const auto service = FetchObject(cluster, {client::kServices, plan.peers->ns, plan.peers->service, ""});
+    if (service.status().code() == Code::kNotFound)
+      return Status(Code::kNotFound, plan.peers->ToString() + " does not exist");
   }
   const auto lists = AwaitTargets(plan, cluster);
   if (!lists.ok()) return lists.status();

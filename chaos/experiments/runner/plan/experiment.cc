@@ -6,7 +6,7 @@
 
 #include "chaos/experiments/runner/plan/default_namespace.h"
 #include "chaos/experiments/runner/plan/fault_support.h"
-#include "fixtures/clients/dns_client.h"
+#include "chaos/experiments/runner/plan/observations.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/api/custom_schema.h"
@@ -22,8 +22,6 @@ using api::Value;
 
 namespace {
 
-constexpr int64_t kGood = 200;
-
 Status Wrong(const std::string& field, const std::string& why) { return {Code::kInvalidArgument, field + ": " + why}; }
 
 Value ObjectOf(const Value& text) {
@@ -35,7 +33,7 @@ Value ObjectOf(const Value& text) {
 // The objects that have durations, each with the prefix of its fields' paths.
 std::vector<std::pair<std::string, Value>> TimedParts(const Value& spec) {
   std::vector<std::pair<std::string, Value>> parts = {{"spec.", spec}, {"spec.limits.", spec["limits"]}};
-  for (const std::string list : {"steadyState", "faults"}) {
+  for (const std::string list : {"steadyState", "abortIf", "traffic", "faults"}) {
     for (size_t i = 0; i < spec[list].items().size(); ++i)
       parts.emplace_back("spec." + list + "[" + std::to_string(i) + "].", spec[list][i]);
   }
@@ -45,8 +43,8 @@ std::vector<std::pair<std::string, Value>> TimedParts(const Value& spec) {
 // The schema would only report that a bare number has the wrong type.
 Status CheckUnits(const Value& spec) {
   for (const auto& [path, part] : TimedParts(spec)) {
-    for (const std::string field :
-         {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount", "at", "for"}) {
+    for (const std::string field : {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount", "at",
+                                    "for", "interval", "timeout"}) {
       const std::string number = part[field].is_number() ? api::ToJson(part[field]) : part[field].str();
       if (!part[field].is_number() && ParseInt(number).value_or(0) == 0) continue;
       return Wrong(path + field, number + " has no unit; write " + number + "s for seconds");
@@ -58,7 +56,8 @@ Status CheckUnits(const Value& spec) {
 // The schema's format also allows days, weeks and negative values.
 Status CheckDurations(const Value& spec) {
   for (const auto& [path, part] : TimedParts(spec)) {
-    for (const std::string field : {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount"}) {
+    for (const std::string field :
+         {"recoverWithin", "settle", "time", "mayFailFor", "gracePeriod", "amount", "interval", "timeout"}) {
       const Result<Duration> time = ParseDuration(part[field].AsString("0s"));
       if (!time.ok()) return Wrong(path + field, time.status().message());
       if (*time < Duration(0) && field == "settle") return Wrong(path + field, "must not be negative");
@@ -76,37 +75,6 @@ std::vector<std::string> WordsOf(const Value& list) {
   std::vector<std::string> words;
   for (const Value& word : list.items()) words.push_back(word.str());
   return words;
-}
-
-Result<Probe> ParseProbe(const Value& text, const std::string& path) {
-  Probe probe{.name = reports::Printable(text["name"].str()),
-              .path = text["path"].str(),
-              .may_fail_for = DurationOf(text["mayFailFor"])};
-  if (const Value& object = text["object"]; !object.is_null()) {
-    probe.object = ObjectOf(object);
-    probe.selector = object["selector"].str();
-  }
-  if (!probe.path.empty()) probe.status = kGood;
-  if (const Value& http = text["http"]; !http.is_null()) {
-    probe.url = http["url"].str();
-    probe.status = http["status"].AsInt();
-  }
-  if (const Value& prometheus = text["prometheus"]; !prometheus.is_null()) {
-    const std::string url = prometheus["url"].str();
-    (url.starts_with('/') ? probe.path : probe.url) = url;
-    probe.metrics = prometheus["query"].str();
-  }
-  probe.key = text["key"].str();
-  probe.dns_name = text["dns"]["name"].str();
-  probe.dns_server = text["dns"]["server"].str();
-  if (const auto query = fixtures::DnsQuery(probe.dns_name, "A"); !probe.dns_name.empty() && !query.ok()) {
-    return Wrong(path + ".dns.name", query.status().message());
-  }
-  probe.command = WordsOf(text["command"]);
-  auto expected = Expectation::Parse(text["expect"].str());
-  if (!expected.ok()) return Wrong(path + ".expect", expected.status().message());
-  probe.expected = *std::move(expected);
-  return probe;
 }
 
 Result<Trigger> ParseTrigger(const Value& text, const std::string& path) {
@@ -404,14 +372,8 @@ Result<Experiment> Experiment::FromValue(const Value& value) {
   if (spec.Has("settle")) experiment.settle = DurationOf(spec["settle"]);
   if (experiment.name.empty()) return Wrong("metadata.name", "Required value");
   for (const Value& object : spec["objects"].items()) experiment.objects.push_back(object);
-  for (const auto& [field, probes] :
-       {std::pair("steadyState", &experiment.steady_state), std::pair("abortIf", &experiment.abort_if)}) {
-    for (size_t i = 0; i < spec[field].size(); ++i) {
-      auto probe = ParseProbe(spec[field][i], std::string("spec.") + field + "[" + std::to_string(i) + "]");
-      if (!probe.ok()) return probe.status();
-      probes->push_back(*std::move(probe));
-    }
-  }
+  experiment.allows_data_loss = spec["allowDataLoss"].AsBool();
+  if (Status parsed = ParseObservations(spec, experiment); !parsed.ok()) return parsed;
   for (const Value& program : spec["programs"].items()) {
     experiment.programs.push_back({reports::Printable(program["name"].str()), WordsOf(program["command"])});
   }

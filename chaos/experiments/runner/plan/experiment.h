@@ -13,6 +13,7 @@
 //     - {fault: kill, target: leader, at: 1s-3s, for: 5s}
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +24,7 @@
 #include "chaos/experiments/runner/plan/node_break.h"
 #include "chaos/experiments/runner/plan/object_fault_plan.h"
 #include "chaos/experiments/runner/plan/safety.h"
+#include "chaos/experiments/runner/plan/traffic_spec.h"
 #include "chaos/faults/fault_spec.h"
 #include "fixtures/faults/fault_table.h"
 #include "properties/workloads/workload.h"
@@ -60,6 +62,12 @@ struct Probe {
   std::vector<std::string> command;
   Expectation expected;
   Duration may_fail_for{};
+  Duration interval = 50ms;
+  Duration timeout = 3s;
+  std::map<std::string, std::string> headers = {};           // for `url`
+  std::map<std::string, std::string> header_variables = {};  // the names of environment variables, by header
+  client::ObjectRef header_secret = {};
+  std::string ca_file = {};
 };
 
 // A moment in the life of an object, or of the store.
@@ -131,6 +139,9 @@ struct Experiment {
   std::optional<Duration> settle = {};    // see SettlingTime
   std::string ns = {};                    // spec.namespace; empty if the file has none
   std::vector<std::string> runs_on = {};  // empty if the file does not say
+  std::vector<TrafficSpec> traffic = {};
+  std::vector<Objective> objectives = {};  // the entries of spec.steadyState that are not probes
+  bool allows_data_loss = false;
 
   // Returns the experiment with another spec.namespace.
   Result<Experiment> InNamespace(const std::string& name) const;

@@ -60,6 +60,8 @@ Result<NodeBreakPlan> ParseNodeBreak(const Value& text, const FaultInfo& info) {
     if (!peers.ok()) return peers.status();
     plan.peers = *std::move(peers);
     tried.peer = "0.0.0.0";
+  } else {
+    plan.peers = PeerChoice::OfHostName(plan.fault.peer);
   }
   if (!plan.on_nodes) tried.containers = {"any"};
   if (!plan.on_nodes && !plan.fault.component.empty())

@@ -59,5 +59,26 @@ TEST(PeerChoice, IsRefusedWhereItWouldLimitNothing) {
   EXPECT_TRUE(of_nodes.NeedsAgents(fixtures::Backend::kSim));
 }
 
+TEST(PeerChoice, IncludesTheServicesThatLeadOnlyToItsPods) {
+  const api::Value pods = *api::ParseYaml(R"(
+- {metadata: {name: a, labels: {app: db, tier: data}}, status: {podIPs: [{ip: 10.1.0.1}]}}
+- {metadata: {name: b, labels: {app: queue, tier: data}}, status: {podIPs: [{ip: 10.1.0.2}]}}
+)");
+  const api::Value services = *api::ParseYaml(R"(
+- {metadata: {name: db}, spec: {selector: {app: db}, clusterIPs: [10.96.0.1]}}
+- {metadata: {name: peers}, spec: {selector: {app: db}, clusterIPs: [None]}}
+- {metadata: {name: data}, spec: {selector: {tier: data}, clusterIPs: [10.96.0.2]}}
+)");
+  Random random(1);
+  EXPECT_EQ(*PeerChoice::Parse(*api::ParseYaml("{selector: app=db, count: all}"))->Draw(pods, random, services),
+            "10.1.0.1,10.96.0.1");
+  const auto named = PeerChoice::OfHostName("data.shop.svc.cluster.local");
+  ASSERT_TRUE(named);
+  EXPECT_EQ(named->ToString(), "the Service data in shop");
+  EXPECT_EQ(*named->Draw(pods, random, services), "10.1.0.1,10.1.0.2,10.96.0.2");
+  EXPECT_FALSE(named->Draw(pods, random, {}).ok());
+  EXPECT_FALSE(PeerChoice::OfHostName("db.example.com"));
+}
+
 }  // namespace
 }  // namespace kp::chaos

@@ -93,12 +93,164 @@ properties:
             minimum: 1
             default: 100
             description: The total number of operations per second across all clients.
+      traffic:
+        type: array
+        maxItems: 10
+        description: >-
+          Requests that a pod in the cluster sends at a fixed rate during the experiment. An entry of steadyState sets
+          their objective. Without http, grpc, tcp or command, the protocol is found out by trying.
+        items:
+          type: object
+          required: [name]
+          properties:
+            name:
+              type: string
+              pattern: ^[a-z0-9]([-a-z0-9]{0,18}[a-z0-9])?$
+              description: A unique name of at most 20 characters, such as checkout.
+            service:
+              type: string
+              pattern: ^([^/]+/)?[^/]+$
+              description: >-
+                The Service to call, such as api, or shop/api for another namespace. The pod runs in its namespace.
+            port:
+              x-kubernetes-int-or-string: true
+              description: The name or number of the Service's port. The default is its first TCP port.
+            ingress:
+              type: string
+              minLength: 1
+              description: Sends the requests to the address of this Ingress, by its rule for the Service.
+            http:
+              type: object
+              description: HTTP requests. A status below 400 is a success, but a redirect prevents a verdict.
+              properties:
+                method:
+                  type: string
+                  description: The method, such as POST. The default is GET.
+                path:
+                  type: string
+                  description: The path and query. The default is /, or else the path of the pods' HTTP probe.
+                body:
+                  type: string
+                  description: The request body, of at most 32 KiB.
+                status:
+                  type: integer
+                  minimum: 200
+                  maximum: 599
+                  description: The only status code that is a success.
+                version:
+                  type: string
+                  enum: ["1.1", "2"]
+                  description: The version of HTTP. By default, TLS negotiates it, and other requests use 1.1.
+                headers: &headers
+                  type: object
+                  description: Request headers. Credentials are rejected here, because reports contain the experiment.
+                  additionalProperties:
+                    type: string
+                headersFrom: &headersFrom
+                  type: object
+                  description: Request headers whose values appear in no report.
+                  properties:
+                    secret:
+                      type: string
+                      minLength: 1
+                      description: >-
+                        A Secret whose keys are the names of headers. The key token becomes a bearer token.
+                    env:
+                      type: object
+                      description: "The environment variable of each header, such as {Authorization: SHOP_TOKEN}."
+                      additionalProperties:
+                        type: string
+            grpc:
+              type: object
+              description: Unary gRPC calls, which must return the status OK. The default is the standard health check.
+              properties:
+                method:
+                  type: string
+                  description: The full name of the method, such as /shop.Cart/Get.
+                message:
+                  type: string
+                  description: The request in protobuf's binary format and base64. The default is the empty message.
+                healthService:
+                  type: string
+                  description: The service whose health is checked. The default is that of the pods' gRPC probe.
+                headers: *headers
+                headersFrom: *headersFrom
+            tcp:
+              type: object
+              description: Only opens connections. Such traffic can miss an objective, but cannot meet it.
+            command:
+              type: object
+              required: [run]
+              description: A client's command for any other protocol. The exit code 0 is a success.
+              properties:
+                run:
+                  type: array
+                  minItems: 1
+                  description: >-
+                    The command and its arguments. The variables SERVICE_HOST and SERVICE_PORT hold the address.
+                  items:
+                    type: string
+                image:
+                  type: string
+                  minLength: 1
+                  description: The image that has the command. The default is that of the Service's pods.
+                envFrom:
+                  type: object
+                  required: [secret]
+                  description: Further environment variables of the command.
+                  properties:
+                    secret:
+                      type: string
+                      minLength: 1
+                      description: A Secret whose keys are the names of the variables.
+            tls:
+              type: object
+              description: The use of TLS. By default, it is derived from the pods' probes, or found out by trying.
+              properties:
+                enabled:
+                  type: boolean
+                  description: If false, TLS is not used.
+                secret:
+                  type: string
+                  minLength: 1
+                  description: >-
+                    A Secret with a client certificate in tls.crt and tls.key, or a CA in ca.crt, or both. The server is
+                    verified only if there is a CA.
+                serverName:
+                  type: string
+                  minLength: 1
+                  description: The name in the server's certificate. The default is SERVICE.NAMESPACE.svc.
+            connections:
+              type: string
+              enum: [both, new, persistent]
+              description: Whether requests use new connections, persistent ones, or both, which is the default.
+            rate:
+              type: integer
+              minimum: 1
+              maximum: 5000
+              description: The number of requests per second. The default is 50, or 5 for a command.
+            timeout:
+              type: string
+              format: duration
+              description: A slower request counts as failed. The default is 3s.
+            image:
+              type: string
+              minLength: 1
+              description: An image of kubeproof for the pod. The default is the image of the agents.
+          x-kubernetes-validations:
+          - rule: "[has(self.http), has(self.grpc), has(self.tcp), has(self.command)].filter(given, given).size() <= 1"
+            message: takes only one of http, grpc, tcp and command
+      allowDataLoss:
+        type: boolean
+        description: >-
+          If true, faults may replace stateful pods whose data is only in emptyDir volumes. The flag --allow-data-loss
+          has the same effect.
       steadyState:
         type: array
         minItems: 1
         description: >-
           Probes that must succeed before, during and after the faults. Each probe sets exactly one of object, path,
-          http, prometheus, dns, key and command.
+          http, prometheus, dns, key, command and traffic.
         items:
           type: object
           required: [name]
@@ -160,6 +312,12 @@ properties:
                   minimum: 100
                   maximum: 599
                   description: The expected status code. By default, any successful status code is accepted.
+                headers: *headers
+                headersFrom: *headersFrom
+                caFile: &caFile
+                  type: string
+                  minLength: 1
+                  description: A file with the CA certificates that verify the server. The default is the system's.
             prometheus: &prometheus
               type: object
               required: [url, query]
@@ -177,6 +335,9 @@ properties:
                   type: string
                   minLength: 1
                   description: The query, in PromQL.
+                headers: *headers
+                headersFrom: *headersFrom
+                caFile: *caFile
             dns: &dns
               type: object
               required: [name]
@@ -217,14 +378,49 @@ properties:
               format: duration
               default: 0s
               description: How long the probe may fail for each fault. Failures that follow each other closely add up.
-          x-kubernetes-validations: &probeRules
+            interval: &interval
+              type: string
+              format: duration
+              description: The time between a result and the next check. The default is 50ms.
+            timeout: &timeout
+              type: string
+              format: duration
+              description: The time to wait for a result. The default is 3s, or 30s for a command.
+            traffic:
+              type: string
+              minLength: 1
+              description: >-
+                The name of an entry of spec.traffic. Its requests must meet successRate and the percentiles, from the
+                first fault until the recovery.
+            successRate:
+              type: string
+              description: The share of the traffic's requests that must succeed, such as ">= 99.5%".
+            p50:
+              type: string
+              description: The limit of the traffic's median latency, such as "< 50ms".
+            p90:
+              type: string
+              description: The limit of its 90th percentile.
+            p95:
+              type: string
+              description: The limit of its 95th percentile.
+            p99:
+              type: string
+              description: The limit of its 99th percentile. Without successRate, a failed request counts as too slow.
+          x-kubernetes-validations:
           - rule: >-
               [has(self.object), has(self.path), has(self.http), has(self.prometheus), has(self.dns), has(self.key),
-              has(self.command)].filter(given, given).size() == 1
-            message: needs one of object, path, http, prometheus, dns, key and command
-          - rule: "!has(self.command) || !has(self.expect)"
+              has(self.command), has(self.traffic)].filter(given, given).size() == 1
+            message: needs one of object, path, http, prometheus, dns, key and command, or traffic
+          - rule: >-
+              has(self.traffic) ||
+              !(has(self.successRate) || has(self.p50) || has(self.p90) || has(self.p95) || has(self.p99))
+            message: successRate and percentiles need traffic
+          - &commandRule
+            rule: "!has(self.command) || !has(self.expect)"
             message: expect needs something that answers
-          - rule: "!has(self.prometheus) || has(self.expect)"
+          - &prometheusRule
+            rule: "!has(self.prometheus) || has(self.expect)"
             message: prometheus needs expect
       abortIf:
         type: array
@@ -246,7 +442,15 @@ properties:
             key: *key
             command: *command
             expect: *expect
-          x-kubernetes-validations: *probeRules
+            interval: *interval
+            timeout: *timeout
+          x-kubernetes-validations:
+          - rule: >-
+              [has(self.object), has(self.path), has(self.http), has(self.prometheus), has(self.dns), has(self.key),
+              has(self.command)].filter(given, given).size() == 1
+            message: needs one of object, path, http, prometheus, dns, key and command
+          - *commandRule
+          - *prometheusRule
       limits:
         type: object
         description: >-
@@ -463,8 +667,12 @@ properties:
               type: object
               description: >-
                 Limits a network fault to traffic with these pods or nodes, as an alternative to peer. Their IP
-                addresses are looked up when the fault starts.
+                addresses, and those of the Services that lead only to them, are looked up when the fault starts.
               properties:
+                service:
+                  type: string
+                  pattern: ^([^/]+/)?[^/]+$
+                  description: Selects a Service and its pods, such as db, or data/postgres for another namespace.
                 kind:
                   type: string
                   enum: [Pod, Node]

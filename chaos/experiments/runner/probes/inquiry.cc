@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/cluster/workload_status.h"
 #include "chaos/operators/world.h"
 #include "fixtures/clients/dns_client.h"
@@ -19,9 +20,6 @@ namespace {
 
 using api::Value;
 
-constexpr Duration kPeriod = 50ms;
-constexpr Duration kAnswerTime = 3s;
-constexpr Duration kCommandTime = 30s;
 constexpr Duration kLook = 20ms;
 // While the status of a workload stays the same, its pods are listed less often than it is read.
 constexpr Duration kPodsPeriod = 300ms;
@@ -101,6 +99,8 @@ Status Inquiry::Connect() {
     if (secure) options.tls.mode = transport::TlsOptions::Mode::kTls;
     if (secure && reach_.authorities) options.tls.ca_pem = reach_.authorities();
     if (reach_.proxy) options.proxy = reach_.proxy(probe_.url);
+    if (Status added = AddCredentials(options); !added.ok())
+      return {added.code(), probe_.name + ": " + added.message()};
     auto made = client::KubeClient::Create(cluster_.env(), options);
     if (!made.ok()) return {made.status().code(), probe_.name + ": " + made.status().message()};
     elsewhere_ = std::move(*made);
@@ -112,6 +112,33 @@ Status Inquiry::Connect() {
     target_ += "/api/v1/query?query=" + PercentEncode(probe_.metrics);
   }
   return Status::Ok();
+}
+
+Status Inquiry::AddCredentials(client::KubeClientOptions& options) {
+  auto headers = HeadersFromVariables(probe_.header_variables, reach_.variable);
+  if (!headers.ok()) return headers.status();
+  if (!probe_.header_secret.name.empty()) {
+    const auto secret = FetchObject(cluster_, probe_.header_secret);
+    if (!secret.ok()) return secret.status();
+    std::map<std::string, std::string> entries;
+    for (const api::Member& entry : (*secret)["data"].members())
+      entries[std::string(entry.key.text())] = Base64Decode(entry.value.AsString()).value_or("");
+    const auto of_secret = HeadersOfSecret(entries);
+    if (!of_secret.ok()) return of_secret.status();
+    headers->insert(of_secret->begin(), of_secret->end());
+  }
+  headers->insert(probe_.headers.begin(), probe_.headers.end());
+  options.headers.assign(headers->begin(), headers->end());
+  const std::string_view rest = std::string_view(probe_.url).substr(AuthorityStart(probe_.url));
+  const std::string_view authority = rest.substr(0, rest.find_first_of("/?#"));
+  if (const size_t at = authority.rfind('@'); at != std::string_view::npos && !headers->contains("authorization")) {
+    options.password = PercentDecode(authority.substr(0, at), /*form=*/false).value_or("");
+    if (options.password.find(':') == std::string::npos) options.password += ':';
+  }
+  if (probe_.ca_file.empty()) return Status::Ok();
+  const auto authorities = cluster_.env().disk().ReadAll(probe_.ca_file);
+  if (authorities.ok()) options.tls.ca_pem = *authorities;
+  return authorities.status();
 }
 
 void Inquiry::Ask() {
@@ -137,10 +164,10 @@ void Inquiry::Ask() {
 Duration Inquiry::Waited() const { return cluster_.env().Now() - asked_ - (paused() - paused_before_asked_); }
 
 void Inquiry::AwaitAnswer() {
-  const Duration left = kAnswerTime - Waited();
+  const Duration left = probe_.timeout - Waited();
   if (left > Duration(0)) return limit_.Start(left, [this] { AwaitAnswer(); });
   alive_.Reset();
-  Take(Unanswered("no answer within " + FormatDuration(kAnswerTime)));
+  Take(Unanswered("no answer within " + FormatDuration(probe_.timeout)));
 }
 
 void Inquiry::Resolve() {
@@ -168,7 +195,7 @@ void Inquiry::ReadKey() {
 // the runner, the client may have given up by its own clock.
 Status Inquiry::Unanswered(const std::string& why) const {
   const bool about_itself = probe_.object.is_null() && probe_.metrics.empty();
-  const bool was_paused = paused() - paused_before_asked_ > kAnswerTime && Waited() < kAnswerTime;
+  const bool was_paused = paused() - paused_before_asked_ > probe_.timeout && Waited() < probe_.timeout;
   return {about_itself && !was_paused ? Code::kFailedPrecondition : Code::kUnavailable, why};
 }
 
@@ -283,9 +310,9 @@ void Inquiry::AwaitEnd() {
     return Take(code == 0 ? Status::Ok()
                           : Status(Code::kFailedPrecondition, command + " exited with code " + std::to_string(code)));
   }
-  if (Waited() > kCommandTime) {
+  if (Waited() > probe_.timeout) {
     child_.reset();
-    return Take({Code::kFailedPrecondition, command + " did not finish within " + FormatDuration(kCommandTime)});
+    return Take({Code::kFailedPrecondition, command + " did not finish within " + FormatDuration(probe_.timeout)});
   }
   limit_.Start(kLook, [this] { AwaitEnd(); });
 }
@@ -296,7 +323,7 @@ void Inquiry::Take(Status result) {
   evaluated_ = std::exchange(evaluates_, false);
   answered_for_ = asked_;
   paused_before_answered_ = paused_before_asked_;
-  next_.Start(kPeriod, [this] { Ask(); });
+  next_.Start(probe_.interval, [this] { Ask(); });
   on_answer_();
 }
 

@@ -19,6 +19,7 @@ struct ProbeReach {
   std::string kubeconfig;                              // a file for commands; "": there is none
   std::function<std::string()> authorities;            // that servers of HTTPS are believed by, in PEM
   std::function<std::string(std::string_view)> proxy;  // on the way to a URL; "" for none
+  ReadVariable variable = nullptr;
 };
 
 class Inquiry {
@@ -49,6 +50,7 @@ class Inquiry {
 
  private:
   Status Connect();
+  Status AddCredentials(client::KubeClientOptions& options);
   Status Meets(const api::Value& answer);
   Status Judge(const transport::HttpResponse& answer);
   void TakeObjects(const transport::HttpResponse& answer);

@@ -57,6 +57,12 @@ std::string AwaitKubelets(const std::set<std::string>& nodes, fixtures::Cluster&
   return silent.empty() ? "" : *silent.begin();
 }
 
+Duration LongestInterval(const Experiment& experiment) {
+  Duration longest{};
+  for (const Probe& probe : experiment.steady_state) longest = std::max(longest, probe.interval);
+  return longest;
+}
+
 // If only Prometheus is silent, nothing is known about the recovery.
 Recovery::State StateAtMissedDeadline(const SteadyState& steady) {
   const bool is_unknown = std::ranges::all_of(steady.inquiries(), [](const auto& inquiry) {
@@ -118,7 +124,8 @@ Recovery RecoveryWatch::Await(Time healed) {
     const Duration settle = SettlingTime(experiment_, cluster_.backend());
     const Time settled = cluster_.env().Now() + settle;
     const auto has_settled = [&] { return cluster_.env().Now() >= settled && steady_.NotHolding(settled).empty(); };
-    if (!cluster_.Pump([&] { return is_over() || has_settled(); }, settle + kLastAnswers)) {
+    const Duration patience = settle + kLastAnswers + LongestInterval(experiment_);
+    if (!cluster_.Pump([&] { return is_over() || has_settled(); }, patience)) {
       const auto [probe, why] = steady_.NotHolding(settled).front();
       return {Recovery::State::kUnknown, probe->name + " cannot be evaluated after the faults: " + why};
     }

@@ -1,8 +1,10 @@
-#include "chaos/experiments/install/cluster_reads.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
 
+#include "chaos/agent/orders.h"
 #include "chaos/experiments/runner/cluster/awaited_call.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
+#include "reference/client/resources.h"
 
 namespace kp::chaos {
 
@@ -16,6 +18,8 @@ std::string WithMessage(const std::string& reason, const Value& state) {
 }
 
 }  // namespace
+
+client::ObjectRef AgentDaemonSetRef() { return {client::kDaemonSets, kAgentNamespace, "agent", ""}; }
 
 Result<Value> FetchObject(fixtures::Cluster& cluster, const client::ObjectRef& ref) {
   return AwaitCall(cluster, [&](client::ObjectDone done) { cluster.client().Get(ref, std::move(done)); });
@@ -52,6 +56,12 @@ std::string WhyPodIsNotReady(const Value& pod) {
   if (!view.Reason().empty()) return WithMessage(std::string(view.Reason()), view.PodStatus());
   const Value& scheduled = view.Condition("PodScheduled");
   if (scheduled["status"].AsString() == "False") return WithMessage(scheduled["reason"].str(), scheduled);
+  for (const Value& container : pod["status"]["initContainerStatuses"].items()) {
+    const Value& ended = container["state"]["terminated"];
+    if (ended["exitCode"].AsInt() != 0) return WithMessage("an init container has failed", ended);
+    const Value& waiting = container["state"]["waiting"];
+    if (!waiting["message"].empty()) return WithMessage(waiting["reason"].str(), waiting);
+  }
   for (const Value& container : view.ContainerStatuses()) {
     const Value& state = container["state"];
     const Value& waiting = state["waiting"];

@@ -9,6 +9,8 @@
 
 namespace kp::chaos {
 
+client::ObjectRef AgentDaemonSetRef();
+
 Result<api::Value> FetchObject(fixtures::Cluster& cluster, const client::ObjectRef& ref);
 Result<std::vector<api::Value>> FetchList(fixtures::Cluster& cluster, const client::Resource& resource,
                                           const std::string& ns, const client::ListOptions& options = {});

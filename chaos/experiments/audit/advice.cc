@@ -1,0 +1,238 @@
+#include "chaos/experiments/audit/advice.h"
+
+#include <algorithm>
+
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+#include "reports/replay_command.h"
+
+namespace kp::chaos::audit {
+
+using api::Arr;
+using api::Obj;
+using api::Value;
+
+namespace {
+
+constexpr int64_t kSleepSeconds = 10;
+
+// A second replica of such a workload may have other data than the first, or may corrupt it.
+bool HasState(const Target& target) {
+  return target.kind == "StatefulSet" || HasPersistentVolume(target.pod_template()) ||
+         std::ranges::any_of(target.pods, KeepsStateInPod);
+}
+
+Value PodPatch(const Value& spec) { return Value::EmptyObject().With({"spec", "template", "spec"}, spec); }
+
+// Returns null if `change` returns null for every container.
+Value ContainerPatch(const std::vector<Value>& containers, const std::function<Value(const Value&)>& change) {
+  Value changed;
+  for (const Value& container : containers) {
+    if (const Value patch = change(container); !patch.is_null())
+      changed = changed.Append(patch.With("name", container["name"]));
+  }
+  return changed.is_null() ? changed : PodPatch(Obj({{"containers", changed}}));
+}
+
+std::vector<Value> AllContainers(const Target& target) {
+  const auto all = target.pod_template()["spec"]["containers"].items();
+  return {all.begin(), all.end()};
+}
+
+// A strategic merge would keep the old handler beside the new one.
+Value Replacing(const Value& old, Value handler) {
+  for (const char* kind : {"exec", "httpGet", "tcpSocket", "grpc", "sleep"}) {
+    if (old.Has(kind) && !handler.Has(kind)) handler = handler.With(kind, nullptr);
+  }
+  return handler;
+}
+
+// The sleep action needs no shell in the image. All containers get it, because a proxy is of no use without its
+// backend.
+Value SleepPatch(const Target& target, bool replaces_commands) {
+  const int64_t seconds = std::max(PreStopSeconds(target), kSleepSeconds);
+  const Value patch = ContainerPatch(AllContainers(target), [&](const Value& container) {
+    const Value& hook = container["lifecycle"]["preStop"];
+    const bool only_sleeps = api::ToJson(hook["exec"]).find("sleep") != std::string::npos;
+    if (!hook.is_null() && !(replaces_commands && only_sleeps)) return Value();
+    return Value::EmptyObject().With({"lifecycle", "preStop"},
+                                     Replacing(hook, Obj({{"sleep", Obj({{"seconds", seconds}})}})));
+  });
+  const int64_t grace = target.pod_template()["spec"]["terminationGracePeriodSeconds"].AsInt(30);
+  if (patch.is_null() || grace >= 2 * seconds) return patch;
+  return patch.With({"spec", "template", "spec", "terminationGracePeriodSeconds"}, grace + seconds);
+}
+
+// Returns the handler of a probe that sends what the traffic has sent, or null if the kubelet cannot do that.
+Value HandlerLike(const std::optional<TrafficRequest>& request, const Subject& subject) {
+  const TrafficSpec& spec = subject.route.spec;
+  const bool is_special = !spec.headers.empty() || !spec.header_secret.empty() || !spec.header_variables.empty() ||
+                          !spec.tls_secret.empty() || !spec.ingress.empty();
+  if (!request || is_special) return {};
+  const Value& port = subject.port["targetPort"];
+  if (request->protocol == Protocol::kGrpc && !request->tls && request->path == kGrpcHealthCheck && port.is_int())
+    return Obj({{"grpc", Obj({{"port", port}})}});
+  if (request->protocol != Protocol::kHttp || request->method != "GET" || request->version == "2" ||
+      request->status != 0)
+    return {};
+  return Obj(
+      {{"httpGet", Obj({{"path", request->path}, {"port", port}, {"scheme", request->tls ? "HTTPS" : "HTTP"}})}});
+}
+
+// The request may use dependencies, so it belongs in a startupProbe, which never takes a running pod out of service.
+Value StartupPatch(const Subject& subject, const std::optional<TrafficRequest>& request) {
+  const Value like_traffic = HandlerLike(request, subject);
+  return ContainerPatch({ServingContainers(subject).front()}, [&](const Value& container) {
+    Value patch;
+    if (!container.Has("readinessProbe"))
+      patch = Obj({{"readinessProbe", Obj({{"tcpSocket", Obj({{"port", subject.port["targetPort"]}})}})}});
+    if (like_traffic.is_null()) return patch;
+    const Value probe = like_traffic.With("periodSeconds", 2).With("timeoutSeconds", 3).With("failureThreshold", 150);
+    return patch.With("startupProbe", Replacing(container["startupProbe"], probe));
+  });
+}
+
+Value LocalProbePatch(const Subject& subject, const char* kind) {
+  return ContainerPatch(AllContainers(subject.target), [&](const Value& container) {
+    const Value& probe = container[kind];
+    const Value& port = probe[probe.Has("grpc") ? "grpc" : "httpGet"]["port"];
+    return port.is_null() ? Value() : Obj({{kind, Replacing(probe, Obj({{"tcpSocket", Obj({{"port", port}})}}))}});
+  });
+}
+
+Value SpreadPatch(const Target& target, const char* key) {
+  Value constraint = Obj({{"maxSkew", 1},
+                          {"topologyKey", key},
+                          {"whenUnsatisfiable", "DoNotSchedule"},
+                          {"nodeTaintsPolicy", "Honor"},
+                          {"labelSelector", target.object["spec"]["selector"]}});
+  // Otherwise the old pods count during a rollout, and all new ones can end up together.
+  if (target.kind == "Deployment") constraint = constraint.With("matchLabelKeys", Arr({"pod-template-hash"}));
+  // The volumes of a stateful pod may tie it to its place, where it would then stay Pending.
+  const bool is_tied = target.pod_template()["spec"].Has("nodeName") || HasState(target);
+  return is_tied ? Value() : PodPatch(Obj({{"topologySpreadConstraints", Arr({constraint})}}));
+}
+
+Value StrategyPatch(const Target& target, int surge, int unavailable) {
+  if (target.kind != "Deployment" || HasState(target)) return {};
+  const Value rolling = Obj({{"maxSurge", surge}, {"maxUnavailable", unavailable}});
+  return Value::EmptyObject().With({"spec", "strategy"}, Obj({{"type", "RollingUpdate"}, {"rollingUpdate", rolling}}));
+}
+
+Advice AdviceOnAvailability(Weakness weakness, const Subject& subject) {
+  using enum Weakness;
+  const Target& target = subject.target;
+  const std::string replicate = "It keeps data, so more replicas help only with replication and failover between them.";
+  switch (weakness) {
+    case kOneReplica:
+      if (HasState(target)) return {"one-replica", "There is only one replica. " + replicate};
+      return {"one-replica", "There is only one replica. Run at least two; an autoscaler needs minReplicas: 2.",
+              target.kind == "Deployment" ? Value::EmptyObject().With({"spec", "replicas"}, 2) : Value()};
+    case kNoDisruptionBudget: {
+      const std::string create =
+          reports::ShellLine({"kubectl", "create", "poddisruptionbudget", target.name, "-n", target.ns,
+                              "--selector=" + target.selector(), "--max-unavailable=1"});
+      return {"no-disruption-budget", "All pods can be evicted at once. Use a PodDisruptionBudget that keeps one.",
+              Value(), subject.budgets.empty() ? create : ""};
+    }
+    case kBlockingBudget:
+      return {"blocking-disruption-budget",
+              "No pod can be evicted, so drains never finish. Use one budget that allows a disruption."};
+    case kOneNode:
+      return {"all-pods-on-one-node", "All pods run on one node. Add topologySpreadConstraints.",
+              SpreadPatch(target, "kubernetes.io/hostname")};
+    case kOneZone:
+      return {"all-pods-in-one-zone", "All pods run in one zone. Add topologySpreadConstraints.",
+              SpreadPatch(target, "topology.kubernetes.io/zone")};
+    case kRolloutStopsAllPods:
+      return {"rollout-stops-all-pods",
+              "The update strategy stops all pods at once. " +
+                  (HasState(target) ? replicate : "Use RollingUpdate with more replicas than maxUnavailable."),
+              StrategyPatch(target, 1, 0)};
+    case kRolloutHasNoRoom:
+      return {"rollout-has-no-room",
+              "There is no room for an additional pod. Add capacity, or let the rollout remove an old pod first.",
+              target.replicas() > 1 ? StrategyPatch(target, 0, 1) : Value()};
+    default:
+      return {"data-in-emptydir",
+              "The data ends with its pod. Unless it is a cache, keep it in a PersistentVolumeClaim."};
+  }
+}
+
+Advice AdviceOn(Weakness weakness, const Subject& subject, const std::optional<TrafficRequest>& request) {
+  using enum Weakness;
+  const Target& target = subject.target;
+  switch (weakness) {
+    case kNoReadinessProbe:
+      return {"no-readiness-probe", "New pods get requests before they can serve them. Add a readinessProbe.",
+              StartupPatch(subject, request)};
+    case kShallowReadinessProbe:
+      return {"shallow-readiness-probe",
+              "New pods accept connections before they can serve, and the probe only connects. Probe with a request.",
+              StartupPatch(subject, request)};
+    case kNoPreStop:
+      return {"no-prestop",
+              "Pods get SIGTERM while requests are still routed to them. Add a preStop hook with the sleep action.",
+              SleepPatch(target, /*replaces_commands=*/false)};
+    case kContainerWithoutPreStop:
+      return {"container-without-prestop",
+              "One container waits in its preStop hook, but another one stops at once. Let all of them wait.",
+              SleepPatch(target, /*replaces_commands=*/false)};
+    case kFailingPreStop:
+      return {"failing-prestop",
+              "A preStop hook has failed; see its Event. The sleep action needs no shell in the image.",
+              SleepPatch(target, /*replaces_commands=*/true)};
+    case kShortGracePeriod:
+      return {"short-grace-period",
+              "The preStop hook uses up the grace period, so requests cannot finish. Extend the grace period.",
+              PodPatch(Obj({{"terminationGracePeriodSeconds", PreStopSeconds(target) + 30}}))};
+    case kExitsDuringWork:
+      return {"exits-during-work",
+              "Work in progress is lost when a pod stops. On SIGTERM, the application must take no new work, and "
+              "finish the rest."};
+    case kLivenessNeedsDependency:
+      return {"probe-needs-dependency",
+              "Containers were restarted, which cannot fix a dependency. Keep dependencies out of the livenessProbe.",
+              LocalProbePatch(subject, "livenessProbe")};
+    case kReadinessNeedsDependency:
+      return {"probe-needs-dependency",
+              "Pods became unready, so the Service lost them. Keep dependencies out of the readinessProbe.",
+              LocalProbePatch(subject, "readinessProbe")};
+    case kExitsWithoutDependency:
+      return {
+          "exits-without-dependency",
+          "Containers exit when a dependency fails, and the kubelet delays their restart. Let the application retry."};
+    case kWaitsForDependency:
+      return {"waits-for-dependency",
+              "Requests fail when a dependency is slow. Check the timeouts of its calls, and add a fallback."};
+    case kNeedsDns: return {"needs-dns", "Requests fail without DNS. Reuse connections, or cache addresses."};
+    case kNoRecoveryFromCrash:
+      return {"no-recovery-from-crash",
+              "A container that was killed does not start again. Look for lock files and other state in its volumes."};
+    default: return AdviceOnAvailability(weakness, subject);
+  }
+}
+
+}  // namespace
+
+Value Advice::ToValue() const {
+  Value value = Obj({{"id", id}, {"advice", text}});
+  if (!patch.is_null()) value = value.With("patch", patch);
+  return command.empty() ? value : value.With("command", command);
+}
+
+Advice AdviceFor(Weakness weakness, const Subject& subject, const std::optional<TrafficRequest>& request) {
+  Advice advice = AdviceOn(weakness, subject, request);
+  const Target& target = subject.target;
+  if (advice.patch.is_null()) return advice;
+  // A change of the template replaces the pods.
+  if (advice.patch["spec"].Has("template") && std::ranges::any_of(target.pods, KeepsStateInPod)) {
+    return {advice.id, advice.text + " Save the data first, because the change replaces all pods."};
+  }
+  advice.command =
+      reports::ShellLine({"kubectl", "patch", target.ToString(), "-n", target.ns, "-p", api::ToJson(advice.patch)});
+  return advice;
+}
+
+}  // namespace kp::chaos::audit

@@ -1,0 +1,107 @@
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <map>
+
+#include "chaos/experiments/host/generator/caller.h"
+#include "reference/base/strings.h"
+#include "reference/containers/kernel/files.h"
+#include "reference/runtime/subprocess/subprocess.h"
+#include "reference/transport/handshake.h"
+
+namespace kp::chaos {
+namespace {
+
+constexpr Duration kReapPeriod = 5ms;
+constexpr off_t kQuotedOutput = 4096;
+
+class CommandCall : public TrafficCall {
+ public:
+  CommandCall(runtime::Env& env, const std::vector<std::string>& command, runtime::SubprocessOptions options,
+              std::map<int, CommandCall*>& running)
+      : TrafficCall(env), running_(running), output_(memfd_create("output", MFD_CLOEXEC)) {
+    options.output = options.errors = output_.get();
+    const auto process = runtime::Subprocess::Start(command, options);
+    if (process.ok()) {
+      running_[pid_ = process->pid()] = this;
+    } else {
+      End({.error = "cannot start " + command.front() + ": " + process.status().message()});
+    }
+  }
+
+  ~CommandCall() override {
+    if (running_.erase(pid_) > 0) kill(-pid_, SIGKILL);
+  }
+
+  void Expire(Duration timeout) override {
+    End({.error = "the command did not finish within " + FormatDuration(timeout)});
+  }
+
+  void OnExit(int status) {
+    pid_ = 0;
+    const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+    End({.error = code == 0 ? "" : "exit code " + std::to_string(code) + LastLine()});
+  }
+
+ private:
+  std::string LastLine() const {
+    std::string tail(kQuotedOutput, '\0');
+    const off_t from = std::max<off_t>(lseek(output_.get(), 0, SEEK_END) - kQuotedOutput, 0);
+    tail.resize(static_cast<size_t>(std::max<ssize_t>(pread(output_.get(), tail.data(), tail.size(), from), 0)));
+    const std::string line(Trim(Split(Trim(tail), '\n').back()));
+    return line.empty() ? "" : ": " + line;
+  }
+
+  std::map<int, CommandCall*>& running_;
+  containers::Fd output_;
+  int pid_ = 0;
+};
+
+class CommandCaller : public TrafficCaller {
+ public:
+  CommandCaller(runtime::Env& env, const GeneratorSettings& settings, const TrafficCredentials& credentials)
+      : env_(env),
+        command_(settings.command),
+        options_{.environment = credentials.environment, .has_own_group = true, .unblocks_signals = true},
+        next_(env) {
+    // The pod's user is not in the image's /etc/passwd.
+    if (!settings.directory.empty()) options_.environment.emplace("HOME", settings.directory + "/work");
+    Reap();
+  }
+
+  std::unique_ptr<TrafficCall> Start(const std::string& address, std::optional<int64_t>) override {
+    runtime::SubprocessOptions options = options_;
+    if (!address.empty()) {
+      options.environment["SERVICE_HOST"] = transport::HostOfAddress(address);
+      options.environment["SERVICE_PORT"] = address.substr(address.rfind(':') + 1);
+    }
+    return std::make_unique<CommandCall>(env_, command_, std::move(options), running_);
+  }
+
+ private:
+  // As the first process of the container, this one also inherits the orphans of the commands.
+  void Reap() {
+    int status = 0;
+    for (int pid = 0; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+      if (const auto ended = running_.extract(pid)) ended.mapped()->OnExit(status);
+    }
+    next_.Start(kReapPeriod, [this] { Reap(); });
+  }
+
+  runtime::Env& env_;
+  const std::vector<std::string> command_;
+  runtime::SubprocessOptions options_;
+  std::map<int, CommandCall*> running_;
+  runtime::Timer next_;
+};
+
+}  // namespace
+
+std::unique_ptr<TrafficCaller> MakeCommandCaller(runtime::Env& env, const GeneratorSettings& settings,
+                                                 const TrafficCredentials& credentials) {
+  return std::make_unique<CommandCaller>(env, settings, credentials);
+}
+
+}  // namespace kp::chaos

@@ -1,0 +1,172 @@
+#include "chaos/experiments/host/generator/generator.h"
+
+#include <algorithm>
+
+#include "chaos/agent/host/host_names.h"
+#include "chaos/experiments/host/generator/steady_load.h"
+#include "reference/base/strings.h"
+#include "reference/transport/handshake.h"
+
+namespace kp::chaos {
+namespace {
+
+constexpr Duration kLookUpPeriod = 1s;
+// The network of a new pod, and the rules for a new Service, may need a moment.
+constexpr Duration kSearchTime = 10s;
+constexpr Duration kLookUpTime = 40s;  // longer than CoreDNS caches that a name does not exist
+constexpr Duration kSearchPause = 500ms;
+constexpr Duration kSearchPoll = 5ms;
+constexpr size_t kMostRedirects = 3;
+constexpr size_t kLongestError = 300;
+
+// Returns the path that a redirect leads to, or "" if it leads to another server.
+std::string PathOfRedirect(std::string_view location, const TrafficRequest& request, const std::string& host) {
+  const std::string origin = std::string(request.tls ? "https://" : "http://");
+  if (!ConsumePrefix(location, origin + host)) ConsumePrefix(location, origin + host.substr(0, host.rfind(':')));
+  const bool is_clean = std::ranges::all_of(location, [](char c) { return c > ' ' && c < 127; });
+  const bool is_path = location.starts_with('/') && !location.starts_with("//");
+  return is_clean && is_path ? std::string(location.substr(0, location.find('#'))) : "";
+}
+
+class Generator : public runtime::Actor {
+ public:
+  Generator(runtime::Env& env, GeneratorSettings settings, TrafficCredentials credentials,
+            std::function<void(const std::string&)> print)
+      : env_(env),
+        settings_(std::move(settings)),
+        credentials_(std::move(credentials)),
+        print_(std::move(print)),
+        began_(env.Now()),
+        look_up_(env),
+        next_(env) {
+    if (IsHostName(transport::HostOfAddress(settings_.address))) {
+      LookUp();
+    } else {
+      addresses_ = {settings_.address};
+      BeginRound();
+    }
+  }
+
+ private:
+  // Like most clients, it keeps the old addresses if a lookup fails.
+  void LookUp() {
+    const auto found = std::make_shared<std::vector<std::string>>();
+    const std::string name = transport::HostOfAddress(settings_.address);
+    const auto work = [found, name] {
+      if (auto addresses = AddressesOfHost(name); addresses.ok()) *found = *std::move(addresses);
+    };
+    env_.Compute(work, alive_.Wrap([this, found, name] {
+      if (found->empty() && addresses_.empty() && env_.Now() - began_ > kLookUpTime)
+        return Refuse("the name " + name + " cannot be resolved");
+      look_up_.Start(kLookUpPeriod, [this] { LookUp(); });
+      if (!found->empty()) OnAddresses(*found);
+    }));
+  }
+
+  void OnAddresses(const std::vector<std::string>& found) {
+    const bool is_first = addresses_.empty();
+    addresses_.clear();
+    const std::string port = settings_.address.substr(settings_.address.rfind(':'));
+    for (const std::string& ip : found)
+      addresses_.push_back((ip.find(':') == std::string::npos ? ip : "[" + ip + "]") + port);
+    if (caller_) caller_->KeepOnly(addresses_);
+    if (!is_first) return;
+    began_ = env_.Now();
+    BeginRound();
+  }
+
+  void BeginRound() {
+    left_.assign(settings_.requests.begin(), settings_.requests.end());
+    errors_.clear();
+    redirects_ = 0;
+    TryNext();
+  }
+
+  void TryNext() {
+    call_.reset();
+    if (left_.empty()) {
+      if (env_.Now() - began_ > kSearchTime) return Refuse(Join(errors_, "; "));
+      return next_.Start(kSearchPause, [this] { BeginRound(); });
+    }
+    request_ = left_.front();
+    left_.pop_front();
+    auto caller = MakeCaller();
+    if (!caller.ok()) return Refuse(caller.status().message());
+    caller_ = std::move(*caller);
+    if (settings_.requests.size() == 1 && !request_.may_be_redirected && redirects_ == 0) return Run();
+    call_ = caller_->Start(addresses_.front(), std::nullopt);
+    AwaitTry();
+  }
+
+  Result<std::unique_ptr<TrafficCaller>> MakeCaller() {
+    if (request_.protocol == Protocol::kTcp) return MakeTcpCaller(env_, settings_.timeout);
+    if (request_.protocol == Protocol::kCommand) return MakeCommandCaller(env_, settings_, credentials_);
+    return MakeHttpCaller(env_, settings_, request_, credentials_);
+  }
+
+  void AwaitTry() {
+    if (env_.Now() - call_->sent() > settings_.timeout) call_->Expire(settings_.timeout);
+    if (!call_->result()) return next_.Start(kSearchPoll, [this] { AwaitTry(); });
+    const CallResult result = *call_->result();
+    call_.reset();
+    // A server error shows the right protocol, and a broken workload, which a health check must not hide.
+    const bool is_broken = result.status >= 500 && result.status != 501 && result.status != 505;
+    if ((result.error.empty() && !result.is_redirect) || is_broken) {
+      // An earlier request may have failed only because the network was not ready, so a round must confirm this.
+      const bool is_confirmed = errors_.empty() || std::exchange(found_once_, true);
+      return is_confirmed ? Run() : BeginRound();
+    }
+    const std::string path = PathOfRedirect(result.location, request_, settings_.host);
+    if (request_.may_be_redirected && !path.empty() && redirects_++ < kMostRedirects) {
+      left_.push_front(request_);
+      left_.front().path = path;
+    } else {
+      errors_.push_back(request_.ToString() + ": " +
+                        (result.is_redirect ? "the responses are redirects" : Shown(result.error)));
+    }
+    TryNext();
+  }
+
+  void Run() {
+    if (settings_.requests.size() > 1 || request_.may_be_redirected) print_(TrafficLog::LineOf(request_));
+    load_.emplace(env_, settings_, *caller_, addresses_, [this](TrafficBatch batch) {
+      batch.error = Shown(batch.error);
+      print_(batch.ToLine());
+    });
+  }
+
+  // It keeps running, because the runner reads only the log of a ready pod.
+  void Refuse(const std::string& why) { print_(TrafficLog::LineOfRefusal(why)); }
+
+  std::string Shown(const std::string& error) const { return credentials_.Redacted(error).substr(0, kLongestError); }
+
+  runtime::Env& env_;
+  const GeneratorSettings settings_;
+  const TrafficCredentials credentials_;
+  const std::function<void(const std::string&)> print_;
+  Time began_;
+  std::vector<std::string> addresses_;
+  std::deque<TrafficRequest> left_;  // of this round
+  std::vector<std::string> errors_;  // the same
+  size_t redirects_ = 0;
+  bool found_once_ = false;
+  TrafficRequest request_;
+  std::unique_ptr<TrafficCaller> caller_;
+  std::unique_ptr<TrafficCall> call_;
+  std::optional<SteadyLoad> load_;
+  runtime::Timer look_up_;
+  runtime::Timer next_;
+  Alive alive_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<runtime::Actor>> StartGenerator(runtime::Env& env, const GeneratorSettings& settings,
+                                                       std::function<void(const std::string&)> print) {
+  auto credentials = TrafficCredentials::Read(settings.directory);
+  if (!credentials.ok()) return credentials.status();
+  return std::unique_ptr<runtime::Actor>(
+      std::make_unique<Generator>(env, settings, *std::move(credentials), std::move(print)));
+}
+
+}  // namespace kp::chaos

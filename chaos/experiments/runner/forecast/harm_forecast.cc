@@ -1,0 +1,198 @@
+#include "chaos/experiments/runner/forecast/harm_forecast.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
+#include "chaos/experiments/runner/cluster/node_pods.h"
+#include "chaos/experiments/runner/cluster/workload_status.h"
+#include "chaos/experiments/runner/faults/object_faults.h"
+#include "chaos/experiments/runner/forecast/object_forecast.h"
+#include "chaos/operators/world.h"
+#include "reference/base/strings.h"
+#include "reference/client/object_key.h"
+#include "reference/client/resources.h"
+
+namespace kp::chaos {
+
+using api::Value;
+
+namespace {
+
+constexpr size_t kMostNamedPods = 5;
+
+struct Replacement {
+  std::vector<Value> pods;  // among which the fault chooses
+  size_t at_once = 0;       // the number that it takes without regard to budgets
+};
+
+bool IsOfStatefulSet(const Value& pod) {
+  return std::ranges::any_of(pod["metadata"]["ownerReferences"].items(),
+                             [](const Value& owner) { return owner["kind"].AsString() == "StatefulSet"; });
+}
+
+std::string MountPathOf(const Value& pod, const Value& volume) {
+  for (const Value& container : pod["spec"]["containers"].items()) {
+    for (const Value& mount : container["volumeMounts"].items()) {
+      if (mount["name"] == volume["name"] && !mount["readOnly"].AsBool()) return mount["mountPath"].str();
+    }
+  }
+  return "";
+}
+
+bool IsEphemeral(const Value& volume) { return volume.Has("emptyDir") || volume.Has("ephemeral"); }
+
+bool IsScratchPath(const std::string& path) {
+  return std::ranges::any_of(
+      std::array{"/tmp/", "/var/tmp/", "/run/", "/var/run/", "/dev/", "/etc/", "/var/cache/", "/var/log/"},
+      [&](const char* prefix) { return (path + "/").starts_with(prefix); });
+}
+
+bool IsDatabasePath(const std::string& path) {
+  return std::ranges::any_of(
+      std::array{"/data/", "/var/lib/postgresql/", "/var/lib/mysql/", "/var/lib/redis/", "/var/lib/rabbitmq/"},
+      [&](const char* prefix) { return (path + "/").starts_with(prefix); });
+}
+
+size_t UnavailableInRollout(const Value& workload, const std::string& kind, size_t pods) {
+  const Value& strategy = workload["spec"][kind == "Deployment" ? "strategy" : "updateStrategy"];
+  if (strategy["type"].AsString() == "Recreate") return pods;
+  const Value& most = strategy["rollingUpdate"]["maxUnavailable"];
+  if (!most.is_string()) return static_cast<size_t>(most.AsInt(1));
+  return pods * static_cast<size_t>(ParseInt(Split(most.AsString(), '%').front()).value_or(0)) / 100;
+}
+
+Result<Replacement> ReplacedByRollout(const ObjectFault& fault, fixtures::Cluster& cluster) {
+  const auto ref = World(cluster).RefTo(fault.object);
+  const auto workload = ref.ok() ? FetchObject(cluster, *ref) : ref.status();
+  if (!workload.ok()) return workload.status();
+  const std::string kind = fault.object["kind"].str();
+  const auto pods =
+      FetchList(cluster, client::kPods, ref->ns, {.label_selector = PodSelectorOf(*workload, kind).ToString()});
+  if (!pods.ok()) return pods.status();
+  return Replacement{*pods, UnavailableInRollout(*workload, kind, pods->size())};
+}
+
+Result<Replacement> ReplacedBy(const ObjectFault& fault, const Safety& safety, fixtures::Cluster& cluster) {
+  using enum FaultKind;
+  if (fault.kind == kRestartWorkload) return ReplacedByRollout(fault, cluster);
+  if (fault.kind != kDeletePods && fault.kind != kEvictPods && !EmptiesNodes(fault)) return Replacement();
+  const auto objects = AwaitList(cluster, fault.on_nodes() ? client::ObjectRef{client::kNodes, "", "", ""}
+                                                           : client::ObjectRef{client::kPods, fault.ns, "", ""});
+  const auto candidates = objects.ok() ? CandidatesOf(fault, safety, *objects) : objects.status();
+  if (!candidates.ok()) return candidates.status();
+  if (!fault.on_nodes())
+    return Replacement{*candidates, fault.kind == kDeletePods ? fault.share.Of(candidates->size()) : 0};
+  std::vector<std::string> nodes;
+  for (const Value& node : *candidates) nodes.push_back(node["metadata"]["name"].str());
+  const auto pods =
+      AwaitCall(cluster, [&](client::ObjectDone done) { ListPodsOnNodes(cluster.client(), nodes, std::move(done)); });
+  if (!pods.ok()) return pods.status();
+  Replacement replacement;
+  for (const Value& pod : pods->items()) {
+    if (FateOf(pod, fault, safety) == PodFate::kEvicted) replacement.pods.push_back(pod);
+  }
+  return replacement;
+}
+
+std::string SomeOf(std::vector<std::string> names) {
+  const size_t more = names.size() - std::min(names.size(), kMostNamedPods);
+  names.resize(names.size() - more);
+  return Join(names, ", ") + (more > 0 ? " and " + std::to_string(more) + " more" : "");
+}
+
+// The notes of a drain already mention each pod's emptyDir.
+void AddDataNotes(const Replacement& replacement, bool is_drain, Harm& harm) {
+  std::set<std::string> volumes;
+  bool has_only_memory = false;
+  for (const Value& pod : replacement.pods) {
+    const std::vector<std::string> own = EphemeralVolumesOf(pod);
+    volumes.insert(own.begin(), own.end());
+    if (KeepsStateInPod(pod)) harm.stateful_pods.push_back(client::KeyOf(pod));
+    has_only_memory |= IsOfStatefulSet(pod) && own.empty() && !HasPersistentVolume(pod);
+  }
+  if (!volumes.empty() && !is_drain)
+    harm.notes.push_back("a replaced pod loses the data of its volumes " + SomeOf({volumes.begin(), volumes.end()}));
+  if (has_only_memory && !is_drain)
+    harm.notes.emplace_back("the StatefulSet has no volume, so a replaced pod loses its memory and its files");
+  if (!harm.stateful_pods.empty()) {
+    harm.notes.push_back("may destroy all data of " + SomeOf(harm.stateful_pods) +
+                         ", which no persistent volume holds; this needs --allow-data-loss");
+  }
+}
+
+// Without the permission to list budgets, there is no note.
+void AddBudgetNotes(const Replacement& replacement, fixtures::Cluster& cluster, Harm& harm) {
+  if (replacement.at_once == 0 || replacement.pods.empty()) return;
+  const auto budgets =
+      FetchList(cluster, client::kPodDisruptionBudgets, replacement.pods.front()["metadata"]["namespace"].str());
+  for (const Value& budget : budgets.ok() ? *budgets : std::vector<Value>()) {
+    const auto selector = api::Selector::FromLabelSelector(budget["spec"]["selector"]);
+    const auto is_covered = [&](const Value& pod) {
+      return selector.ok() && selector->Matches(pod["metadata"]["labels"]);
+    };
+    const int64_t taken =
+        std::min(std::ranges::count_if(replacement.pods, is_covered), static_cast<int64_t>(replacement.at_once));
+    const int64_t allowed = budget["status"]["disruptionsAllowed"].AsInt();
+    if (taken <= allowed) continue;
+    harm.notes.push_back("exceeds the PodDisruptionBudget " + budget["metadata"]["name"].str() + ": it takes " +
+                         std::to_string(taken) + " of its pods at once, and the budget allows " +
+                         std::to_string(allowed));
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> EphemeralVolumesOf(const Value& pod) {
+  std::vector<std::string> volumes;
+  for (const Value& volume : pod["spec"]["volumes"].items()) {
+    const std::string path = MountPathOf(pod, volume);
+    if (IsEphemeral(volume) && !path.empty()) volumes.push_back(volume["name"].str() + " (" + path + ")");
+  }
+  return volumes;
+}
+
+bool HasPersistentVolume(const Value& pod) {
+  return std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
+    const bool lasts = volume.Has("persistentVolumeClaim") || volume.Has("hostPath") || volume.Has("nfs");
+    return lasts && !MountPathOf(pod, volume).empty();
+  });
+}
+
+bool KeepsStateInPod(const Value& pod) {
+  return !HasPersistentVolume(pod) && std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
+    const std::string path = IsEphemeral(volume) ? MountPathOf(pod, volume) : "";
+    return !path.empty() && (IsOfStatefulSet(pod) ? !IsScratchPath(path) : IsDatabasePath(path));
+  });
+}
+
+Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster) {
+  Harm harm;
+  if (!fault.object) return harm;
+  const auto placed = WithHostingNodes(fault, cluster);
+  const auto replacement = placed.ok() ? ReplacedBy(*placed->object, safety, cluster) : placed.status();
+  if (replacement.status().code() == Code::kNotFound) return harm;
+  if (!replacement.ok()) return replacement.status();
+  AddDataNotes(*replacement, fault.object->on_nodes(), harm);
+  AddBudgetNotes(*replacement, cluster, harm);
+  return harm;
+}
+
+Status CheckDataLoss(const Experiment& experiment, fixtures::Cluster& cluster) {
+  if (experiment.allows_data_loss || cluster.backend() != fixtures::Backend::kRemote) return Status::Ok();
+  for (const PlannedBreak& fault : experiment.faults) {
+    const auto harm = ForeseeHarm(fault, experiment.safety.On(cluster.backend()), cluster);
+    // The fault itself needs the same permissions, so it cannot do what cannot be foreseen.
+    if (harm.status().code() == Code::kPermissionDenied) continue;
+    if (!harm.ok()) return harm.status();
+    if (harm->stateful_pods.empty()) continue;
+    return {Code::kFailedPrecondition, fault.ToString() + " may destroy all data of " + SomeOf(harm->stateful_pods) +
+                                           ", which no persistent volume holds; if that is acceptable, add "
+                                           "--allow-data-loss, or set spec.allowDataLoss"};
+  }
+  return Status::Ok();
+}
+
+}  // namespace kp::chaos

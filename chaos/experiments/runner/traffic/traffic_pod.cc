@@ -1,0 +1,184 @@
+#include "chaos/experiments/runner/traffic/traffic_pod.h"
+
+#include <algorithm>
+
+#include "chaos/experiments/runner/cluster/awaited_call.h"
+#include "chaos/experiments/runner/cluster/cluster_reads.h"
+#include "chaos/experiments/runner/traffic/objective.h"
+#include "reference/api/views/pod.h"
+#include "reference/client/resources.h"
+
+namespace kp::chaos {
+
+using api::Value;
+
+namespace {
+
+constexpr Duration kLogTime = 20s;
+// The error of TrafficPod::started_.
+constexpr Duration kClockSlack = 600ms;
+// In batches, each of which is a second.
+constexpr size_t kWarmUpBatches = 10;
+constexpr size_t kBaselineBatches = 4;
+constexpr size_t kNoisyBaselineBatches = 12;
+constexpr size_t kCalmBatches = 3;
+
+}  // namespace
+
+TrafficPod::TrafficPod(fixtures::Cluster& cluster, TrafficRoute route, TrafficPlacement placement,
+                       std::function<bool()> is_stopped)
+    : cluster_(cluster),
+      route_(std::move(route)),
+      placement_(std::move(placement)),
+      manifest_(TrafficPodManifest(route_, placement_)),
+      is_stopped_(std::move(is_stopped)) {}
+
+client::ObjectRef TrafficPod::ref() const { return client::RefTo(client::kPods, manifest_); }
+
+Status TrafficPod::Start(const std::vector<Objective>& objectives, const ReadVariable& read) {
+  if (Status created = Create(read); !created.ok()) return created;
+  const Status chosen = Await(kTrafficPodStartTime, [&] { return !log_.refusal.empty() || !log_.batches.empty(); });
+  if (!chosen.ok()) return chosen;
+  if (!log_.refusal.empty()) {
+    return {Code::kFailedPrecondition,
+            "no request works without any fault (" + log_.refusal +
+                "); check the port, the path, credentials and NetworkPolicies, or run a client's command"};
+  }
+  if (Status able = CheckGeneration(objectives); !able.ok()) return able;
+  const auto basic = std::ranges::find_if(route_.requests, &TrafficRequest::is_basic);
+  request_ = log_.request.value_or(log_.batches.front().generation < 3 ? *basic : route_.requests.front());
+  return MeasureBaseline(objectives);
+}
+
+Status TrafficPod::Create(const ReadVariable& read) {
+  const auto create = [&](const client::Resource& resource, const Value& object) {
+    return AwaitCall(cluster_, [&](client::ObjectDone done) {
+      cluster_.client().Create({resource, spec().ns, "", ""}, object, {}, std::move(done));
+    });
+  };
+  const auto headers = HeadersFromVariables(spec().header_variables, read);
+  const auto pod = headers.ok() ? create(client::kPods, manifest_) : headers.status();
+  if (!pod.ok()) return pod.status();
+  for (const Value& object : DependentsOf(*pod, route_, placement_, *headers)) {
+    const auto made = create(object["kind"].AsString() == "Secret" ? client::kSecrets : client::kServices, object);
+    if (!made.ok()) return made.status();
+  }
+  return Status::Ok();
+}
+
+Status TrafficPod::CheckGeneration(const std::vector<Objective>& objectives) const {
+  const bool needs_more = std::ranges::none_of(route_.requests, &TrafficRequest::is_basic) || !spec().headers.empty() ||
+                          !spec().header_secret.empty() || !spec().header_variables.empty() ||
+                          spec().connections == "persistent" || !objectives.empty();
+  if (log_.batches.front().generation >= 3 || !needs_more) return Status::Ok();
+  return {Code::kFailedPrecondition, "the image " + spec().image +
+                                         " is of an earlier release, which sends only plain GET requests; "
+                                         "`kubeproof agent install` builds a new one"};
+}
+
+Status TrafficPod::MeasureBaseline(const std::vector<Objective>& objectives) {
+  // The network of a new pod may need a moment, so the baseline begins with the first second that has a success.
+  size_t first = 0;
+  const auto so_far = [&] { return Measure(std::span(log_.batches).subspan(first)); };
+  const Status measured = Await(kTrafficPodStartTime, [&] {
+    const auto& batches = log_.batches;
+    first = static_cast<size_t>(std::ranges::find(batches, 0, &TrafficBatch::failed) - batches.begin());
+    if (first >= kWarmUpBatches) first = 0;
+    return batches.size() >= first + (so_far().failed == 0 ? kBaselineBatches : kNoisyBaselineBatches);
+  });
+  if (!measured.ok()) return measured;
+  baseline_ = so_far();
+  const std::string of_all = " of " + std::to_string(baseline_.requests) + " ";
+  if (baseline_.redirects > 0) {
+    return {Code::kFailedPrecondition,
+            std::to_string(baseline_.redirects) + of_all +
+                "responses are redirects, which do not show that the workload works; choose another path"};
+  }
+  for (const Objective& objective : objectives) {
+    if (const std::string why = WhyMissedAlready(objective, baseline_, spec().unit()); !why.empty())
+      return {Code::kFailedPrecondition, why};
+  }
+  if (!objectives.empty() || baseline_.failed <= std::max<int64_t>(1, baseline_.requests / 100)) return Status::Ok();
+  return {Code::kFailedPrecondition, std::to_string(baseline_.failed) + of_all + spec().unit() +
+                                         " failed without any fault (" + baseline_.error +
+                                         "); check the port, the path, credentials and NetworkPolicies"};
+}
+
+Status TrafficPod::AwaitRecovery(Duration timeout) {
+  // Results appear in order, so a request that hangs holds back all later ones.
+  const Time since = cluster_.env().Now();
+  return Await(timeout + spec().timeout + kLogTime, [&] {
+    if (log_.batches.size() < kCalmBatches || started_ + log_.batches.back().to < since + kClockSlack) return false;
+    const Measurement last = Measure(std::span(log_.batches).last(kCalmBatches));
+    return last.failed * baseline_.requests <= 2 * baseline_.failed * last.requests;
+  });
+}
+
+std::span<const TrafficBatch> TrafficPod::BatchesBetween(Time from, Time to) const {
+  const auto& all = log_.batches;
+  const auto first = std::ranges::find_if(all, [&](const TrafficBatch& each) { return started_ + each.to >= from; });
+  const auto is_later = [&](const TrafficBatch& each) { return started_ + each.from - kClockSlack > to; };
+  return {first, std::find_if(first, all.end(), is_later)};
+}
+
+std::vector<reports::TimelineEntry> TrafficPod::TimelineSince(Time from, Time origin) const {
+  std::vector<reports::TimelineEntry> entries;
+  for (const TrafficBatch& batch : BatchesBetween(from, Time::max())) {
+    std::string detail = std::to_string(batch.failed) + " failed";
+    const Duration p99 = batch.generation < 3 ? batch.slowest : batch.latencies.Percentile(99);
+    if (batch.failed < batch.requests) detail += ", p99 " + std::to_string(Millis(p99 + 999us)) + " ms";
+    if (batch.failed > 0) detail += ": " + batch.error;
+    entries.push_back({std::max(started_ + batch.from - origin, Duration(0)), "traffic " + spec().name,
+                       std::to_string(batch.requests) + " " + spec().unit(), detail});
+  }
+  return entries;
+}
+
+Status TrafficPod::ReadLog() {
+  const auto pod = FetchObject(cluster_, ref());
+  if (pod.status().code() == Code::kNotFound) return {Code::kAborted, "it was deleted"};
+  if (!pod.ok()) return pod.status();
+  node_ = (*pod)["spec"]["nodeName"].str();
+  if (const std::string why = WhyPodIsNotReady(*pod); !why.empty()) {
+    return {api::PodView(*pod).HasEnded() ? Code::kAborted : Code::kUnavailable, why};
+  }
+  const auto text = AwaitCall(cluster_, [&](const client::ObjectDone& done) {
+    cluster_.client().Raw("GET", client::PathOf(ref()) + "/log?container=traffic", "", "*/*", "",
+                          [done](const auto& answer) {
+                            if (!answer.ok()) return done(answer.error());
+                            done(api::Arr({answer->status, answer->body}));
+                          });
+  });
+  if (!text.ok()) return text.status();
+  if ((*text)[0].AsInt() != 200) return {Code::kUnavailable, "its log cannot be read: " + (*text)[1].str()};
+  const Time now = cluster_.env().Now();
+  TrafficLog log = TrafficLog::Parse((*text)[1].AsString());
+  if (log.batches.size() < log_.batches.size() || (!log.batches.empty() && log.batches.front().from != 0s)) {
+    return {Code::kAborted, "its log was truncated"};
+  }
+  if (!log.batches.empty()) started_ = std::min(started_, now - log.batches.back().to);
+  log_ = std::move(log);
+  return Status::Ok();
+}
+
+Status TrafficPod::Await(Duration timeout, const std::function<bool()>& done) {
+  Status read;
+  std::optional<Time> grown;
+  const bool ended = PollCluster(cluster_, timeout, [&] {
+    if (is_stopped_()) return true;
+    const size_t known = log_.batches.size();
+    read = ReadLog();
+    if (log_.batches.size() > known) grown = cluster_.env().Now();
+    return is_stopped_() || read.code() == Code::kAborted || (read.ok() && done());
+  });
+  if (is_stopped_()) return {Code::kAborted, "the run was stopped"};
+  if (!read.ok()) return {Code::kUnavailable, "the traffic pod: " + read.message()};
+  if (ended) return Status::Ok();
+  if (!grown || cluster_.env().Now() - *grown > kLogTime + spec().timeout)
+    return {Code::kUnavailable, "the traffic pod reports no results"};
+  return {Code::kDeadlineExceeded,
+          spec().unit() + " kept failing after the faults (" +
+              Measure(std::span(log_.batches).last(std::min(kCalmBatches, log_.batches.size()))).error + ")"};
+}
+
+}  // namespace kp::chaos

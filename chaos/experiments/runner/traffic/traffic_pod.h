@@ -1,0 +1,64 @@
+// The pod that runs the traffic generator, so that requests take the same way as those of real callers.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "chaos/experiments/runner/traffic/traffic_log.h"
+#include "chaos/experiments/runner/traffic/traffic_manifests.h"
+#include "reports/results.h"
+
+namespace kp::chaos {
+
+inline constexpr Duration kTrafficPodStartTime = 2min;
+
+class TrafficPod {
+ public:
+  TrafficPod(fixtures::Cluster& cluster, TrafficRoute route, TrafficPlacement placement,
+             std::function<bool()> is_stopped);
+
+  const TrafficSpec& spec() const { return route_.spec; }
+  const api::Value& manifest() const { return manifest_; }
+  client::ObjectRef ref() const;
+  const std::string& node() const { return node_; }
+
+  // Creates the pod, and measures the baseline. kFailedPrecondition if that is too bad to judge any fault by the
+  // objectives, or without any, by its failures. The caller deletes the pod.
+  Status Start(const std::vector<Objective>& objectives, const ReadVariable& read);
+  const Measurement& baseline() const { return baseline_; }
+  // The request that the generator has found to work.
+  const TrafficRequest& request() const { return request_; }
+
+  // Waits until the results of all requests up to now are known, and requests succeed as they did in the baseline.
+  // kDeadlineExceeded if they do not; any other error means that results are missing.
+  Status AwaitRecovery(Duration timeout);
+  // Covers each second that overlaps the period.
+  Measurement Between(Time from, Time to) const { return Measure(BatchesBetween(from, to)); }
+  // An entry for each second from `from` on, with times since `origin`.
+  std::vector<reports::TimelineEntry> TimelineSince(Time from, Time origin) const;
+
+ private:
+  Status Create(const ReadVariable& read);
+  Status MeasureBaseline(const std::vector<Objective>& objectives);
+  Status CheckGeneration(const std::vector<Objective>& objectives) const;
+  std::span<const TrafficBatch> BatchesBetween(Time from, Time to) const;
+  Status ReadLog();
+  // Reads the log until `done` returns true. kDeadlineExceeded only if the log has kept growing.
+  Status Await(Duration timeout, const std::function<bool()>& done);
+
+  fixtures::Cluster& cluster_;
+  const TrafficRoute route_;
+  const TrafficPlacement placement_;
+  const api::Value manifest_;
+  const std::function<bool()> is_stopped_;
+  std::string node_;
+  TrafficLog log_;
+  // The start of the generator on the runner's clock. It is late by at most the time between two reads of the log.
+  Time started_ = Time::max();
+  TrafficRequest request_;
+  Measurement baseline_;
+};
+
+}  // namespace kp::chaos
