@@ -182,6 +182,21 @@ class Agents(unittest.TestCase):
         self.assertEqual(code, 4, said)
         self.assertRegex(said, "did not (go as planned|happen)")
 
+    def test_a_fault_of_all_pods_reaches_a_new_one(self) -> None:
+        self.assertTrue(wait_until(lambda: "stood still" not in self.reports(), 30))
+        late = {"metadata": {"name": "late", "labels": {"app": "late"}}, "spec": {
+            "terminationGracePeriodSeconds": 0,
+            "containers": [{"name": "late", "image": "busybox", "command": ["sleep", "600"]}]}}
+        with ThreadPoolExecutor(1) as thread:
+            fault = {"fault": "pause", "objects": {"selector": "app in (web, late)"}, "count": "all", "for": "15s"}
+            run = thread.submit(self.chaos, "run", fault)
+            self.assertTrue(wait_until(lambda: "stood still" in self.reports(), 60))
+            self.admin.call("/api/v1/namespaces/default/pods", late)
+            self.addCleanup(self.admin.call, "/api/v1/namespaces/default/pods/late", method="DELETE")
+            said = run.result()[1]
+        self.assertRegex(said, "in the new pod late, .*stood still")
+        self.assertEqual(self.admin.call(NAMESPACE + "/configmaps?labelSelector=chaos.kubeproof/run")["items"], [])
+
     def reports(self) -> str:
         return json.dumps(self.admin.call("/apis/coordination.k8s.io/v1/namespaces/kubeproof-agents/leases"))
 

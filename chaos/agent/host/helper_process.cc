@@ -1,6 +1,7 @@
 #include "chaos/agent/host/helper_process.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -83,6 +84,14 @@ HelperProcess::~HelperProcess() {
 Status HelperProcess::Check() const {
   if (StatOf(pid_).state != 'Z') return Status::Ok();
   return {Code::kAborted, "the helper process was killed"};
+}
+
+void HelperProcess::Drain(Duration deadline) const {
+  constexpr int kStepMs = 20;  // the first step lets it accept a connection whose handshake is under way
+  link_->is_draining_ = true;
+  do {
+    poll(nullptr, 0, kStepMs);
+  } while (link_->tasks_ > 0 && SinceBoot() < deadline && Check().ok());
 }
 
 Duration SinceBoot() {

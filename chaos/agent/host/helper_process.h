@@ -22,11 +22,16 @@ class HelperLink {
   void Count(uint64_t hits = 1) { hits_ += hits; }
   // Precedes Count for a hit that is not of the pod's own node.
   void CountOther() { ++others_; }
+  // Changes the number of tasks that HelperProcess::Drain waits for.
+  void AddTasks(int change) { tasks_ += change; }
+  bool is_draining() const { return is_draining_; }
 
  private:
   friend class HelperProcess;
   std::atomic<uint64_t> hits_{0};
   std::atomic<uint64_t> others_{0};
+  std::atomic<int> tasks_{0};
+  std::atomic<bool> is_draining_{false};
   int number_ = 0;
 };
 
@@ -45,6 +50,8 @@ class HelperProcess {
   uint64_t others() const { return link_->others_; }
   // An error when somebody has killed it.
   Status Check() const;
+  // Asks it to finish its tasks, and waits for that until `deadline`, which is a time of SinceBoot.
+  void Drain(Duration deadline) const;
 
  private:
   HelperProcess(std::shared_ptr<HelperLink> link, int pid) : link_(std::move(link)), pid_(pid) {}

@@ -17,6 +17,7 @@
 #include "chaos/agent/host/load.h"
 #include "chaos/agent/host/network_faults.h"
 #include "chaos/agent/host/out_of_memory.h"
+#include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/shared_resources.h"
 #include "chaos/agent/host/slow_disk.h"
 #include "chaos/agent/host/test_victim.h"
@@ -50,6 +51,19 @@ TEST_F(HostFaultTest, ForbidsWrites) {
 TEST_F(HostFaultTest, UsesMemoryWithinTheLimitsOfTheContainer) {
   ExpectWhileOn({.kind = FaultKind::kMemory, .size = 8 << 20},
                 [&] { return group_->Processes().size() == 2 && group_->Usage().memory_bytes >= 8 << 20; });
+}
+
+TEST_F(HostFaultTest, HoldsMemoryJustBelowALimitThatItsSizeExceeds) {
+  constexpr int64_t kLimit = 32 << 20;
+  for (const GroupFolder& group : GroupsOf(victim_)) {
+    if (!group.folder.ends_with(id_)) continue;
+    for (const char* file : {"/memory.limit_in_bytes", "/memory.max"})
+      (void)containers::WriteSetting(group.folder + file, std::to_string(kLimit));
+  }
+  ASSERT_GT(MemoryRoomOf(victim_, {id_}), 0);
+  ExpectWhileOn({.kind = FaultKind::kMemory, .size = 2 * kLimit}, [&] {
+    return group_->OomKills() > 0 && group_->Processes().size() == 2 && group_->Usage().memory_bytes >= kLimit / 10 * 9;
+  });
 }
 
 // Where it sees control groups is no place of this machine.

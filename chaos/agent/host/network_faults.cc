@@ -17,6 +17,7 @@ namespace kp::chaos {
 namespace {
 
 constexpr int kDnsPort = 53;
+constexpr Duration kDrainTime = 5s;
 
 std::string NetworkOf(int pid) { return "/proc/" + std::to_string(pid) + "/ns/net"; }
 
@@ -83,6 +84,14 @@ class HitNetworks : public HostFault {
  public:
   HitNetworks(Fault fault, std::string name) : fault_(std::move(fault)), name_(std::move(name)) {}
 
+  // New connections go to the server again, while those through a proxy finish their requests.
+  ~HitNetworks() override {
+    if (means() != Means::kProxy) return;
+    rules_.clear();
+    const Duration deadline = SinceBoot() + kDrainTime;
+    for (const HelperProcess& helper : helpers_) helper.Drain(deadline);
+  }
+
   Status Add(const IptablesPlace& place, const NodeSources& own_node, UndoRecord& record) {
     auto packets = PacketsOf(fault_, place.network);
     if (!packets.ok()) return packets.status();
@@ -115,6 +124,7 @@ class HitNetworks : public HostFault {
     if (most_ == 0) return "";
     may_have_hit_others_ = may_have_hit_others_ || SawOthers();
     return "hit " + Counted(most_, means() == Means::kProxy ? "connection" : "packet") +
+           (spared_ > 0 ? ", and spared " + Counted(spared_, "open connection") : "") +
            std::string(may_have_hit_others_ ? "" : kOnlyOwnNode);
   }
 
@@ -144,6 +154,14 @@ class HitNetworks : public HostFault {
       packets.bytes_a_second = fault_.size;
     }
     if (by_iptables) return AddIptablesRules(place, name_, packets, record);
+    if (means() == Means::kProxy) {
+      spared_ += CountOpenConnections(place.network, packets);
+      const PacketFault nobody = {
+          .peer = "0.0.0.0/32", .port = packets.port, .direction = packets.direction, .redirect = packets.redirect};
+      auto kept = PacketRules::Make(place.network, name_ + "-nat", nobody);
+      if (!kept.ok()) return kept.status();
+      translations_.push_back(std::move(*kept));
+    }
     auto made = PacketRules::Make(place.network, name_, packets);
     if (made.ok()) rules_.push_back(std::move(*made));
     return made.status();
@@ -152,8 +170,11 @@ class HitNetworks : public HostFault {
   const Fault fault_;
   const std::string name_;
   std::vector<PacketRules> rules_;
+  // They match nothing. Without any NAT rule, the kernel would stop translating the connections through a proxy.
+  std::vector<PacketRules> translations_;
   std::vector<HelperProcess> helpers_;  // end first: clients of a proxy learn of its end through the rules
   uint64_t most_ = 0;
+  uint64_t spared_ = 0;               // by a proxy, which gets only new connections
   bool may_have_hit_others_ = false;  // than the programs of a pod's own node
 };
 

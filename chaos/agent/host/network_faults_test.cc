@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <net/if.h>
 #include <sys/fsuid.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -378,6 +379,43 @@ TEST_F(StreamFaultsTest, AbortDelayOrRewrite) {
   EXPECT_EQ(Ask("GET /"), "HTTP/1.1 500 Injected\r\nContent-Length: 4\r\nAge: 9\r\n\r\nopen");
   Begin(kShop, {.kind = kHttpRewrite, .port = 80, .body = "closed"});
   EXPECT_EQ(Ask("GET /"), "HTTP/1.1 200 OK\r\nContent-Length: 6\r\nConnection: close\r\n\r\nclosed");
+}
+
+TEST_F(StreamFaultsTest, SpareAndCountTheConnectionsThatWereOpen) {
+  const Fd client = Dial(80);
+  const Fd server = network_->AcceptAt(kShop);
+  Begin(kShop, {.kind = kHttpError, .port = 80});
+  Send(client, "GET / HTTP/1.1\r\n\r\n");
+  EXPECT_EQ(Receive(server), "GET / HTTP/1.1\r\n\r\n");
+  EXPECT_TRUE(Ask("GET /", Server::kIsNotAsked).starts_with("HTTP/1.1 503"));
+  EXPECT_EQ(fault_->Effect(), "hit 1 connection, and spared 1 open connection");
+}
+
+TEST_F(StreamFaultsTest, HitAConnectionThatWasIdleBeforeItsFirstRequest) {
+  Begin(kShop, {.kind = kHttpError, .port = 80});
+  const Fd client = Dial(80);
+  const Fd server = network_->AcceptAt(kShop);  // the proxy has given up waiting for a request
+  Send(client, "GET / HTTP/1.1\r\n\r\n");
+  EXPECT_TRUE(Receive(client).starts_with("HTTP/1.1 503"));
+}
+
+TEST_F(StreamFaultsTest, LetARequestInFlightFinishWhenTheyEnd) {
+  Begin(kShop, {.kind = kHttpDelay, .port = 80, .amount = 1h});
+  const Fd client = Dial(80);
+  Send(client, "GET / HTTP/1.1\r\n\r\n");
+  shutdown(client.get(), SHUT_WR);
+  ASSERT_EQ(AwaitEffect(), "hit 1 connection");
+  const pid_t server = fork();
+  if (server == 0) {
+    const Fd accepted = network_->AcceptAt(kShop);
+    Receive(accepted);
+    Send(accepted, kResponse);
+    _exit(0);
+  }
+  End();
+  EXPECT_EQ(Receive(client), kResponse);
+  kill(server, SIGKILL);
+  waitpid(server, nullptr, 0);
 }
 
 TEST_F(StreamFaultsTest, CutSliceOrCloseLate) {

@@ -54,6 +54,17 @@ Status ChangeSetting(const std::string& path, const std::string& text, int owner
 
 }  // namespace
 
+int64_t MemoryRoomOf(int pid, const std::vector<std::string>& containers) {
+  constexpr int64_t kUnlimited = int64_t{1} << 60;
+  const auto files = MemoryFilesOf(pid, containers);
+  const auto number = [&](const std::string& path) {
+    const auto text = ReadFile(path);
+    return text.ok() ? ParseInt(Trim(*text)).value_or(kUnlimited) : kUnlimited;
+  };
+  if (!files.ok() || number(files->limit) >= kUnlimited) return 0;
+  return std::max<int64_t>(number(files->limit) - number(files->usage), 0);
+}
+
 Result<MemorySqueeze> MemorySqueeze::Begin(int pid, const std::vector<std::string>& containers, UndoRecord& record) {
   const auto files = MemoryFilesOf(pid, containers);
   if (!files.ok()) return files.status();

@@ -9,6 +9,9 @@
 
 namespace kp::chaos {
 
+// The bytes that the container of a process may still use. Returns 0 if that is not known.
+int64_t MemoryRoomOf(int pid, const std::vector<std::string>& containers);
+
 class MemorySqueeze {
  public:
   // Lowers the limit of the group to a little more than it uses, and exceeds it. The record restores the limit.

@@ -82,6 +82,7 @@ class Rule {
     if (match.server_port != 0) LoadConntrack(NFT_CT_PROTO_DST).Is(NFT_CMP_EQ, PortBytes(match.server_port));
     if (match.icmp_type != 0) PayloadIs(kTransport, 0, std::string(1, static_cast<char>(match.icmp_type)));
     if (match.is_reset) PayloadIs(kTransport, kTcpFlags, "\x04", "\x04");
+    if (match.is_first) PayloadIs(kTransport, kTcpFlags, "\x02", "\x12");  // SYN without ACK
     if (match.mark != 0) MetaIs(NFT_META_MARK, NumberBytes(match.mark));
     if (!match.of_agent) return *this;
     LoadConntrack(NFT_CT_MARK).Mask(NumberBytes(kAgentConnection));
@@ -315,7 +316,8 @@ std::string Redirects(const std::string& table, const PacketFault& fault, const 
   const char* output = kChains[kOutputHook];
   const bool leaves = fault.direction == Direction::kOut;
   const uint32_t hook = leaves ? kOutputHook : 0;
-  const PacketMatch to_port = {.leaves = leaves, .protocol = kTcp, .destination_port = fault.port};
+  // Conntrack takes a connection that it has not seen before for a new one, and the proxy would reset it.
+  const PacketMatch to_port = {.leaves = leaves, .protocol = kTcp, .destination_port = fault.port, .is_first = true};
   NftBatch batch(NftBatch::kBothVersions);
   MakeChain(batch, table, kChains[hook], "nat", hook, leaves ? kOtherNat - 1 : kOtherNat + 1);
   if (leaves) {

@@ -76,6 +76,7 @@ struct PacketMatch {
   int server_port = 0;
   int icmp_type = 0;
   bool is_reset = false;
+  bool is_first = false;  // of a TCP connection; only nf_tables knows this condition
   uint32_t mark = 0;
   bool of_agent = false;  // the connection has kAgentConnection
 };

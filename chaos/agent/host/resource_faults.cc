@@ -33,19 +33,22 @@ Status NothingRuns() { return {Code::kNotFound, "no process of the containers ru
 
 class UsedUp : public HostFault {
  public:
-  UsedUp(FaultKind kind, std::map<int, HostLoad> loads) : kind_(kind), loads_(std::move(loads)) {}
+  UsedUp(const Fault& fault, std::map<int, HostLoad> loads)
+      : kind_(fault.kind), size_(fault.size), containers_(fault.containers), loads_(std::move(loads)) {}
 
   // A container that has ended must not wait for a load to leave its group.
   Status Renew() override {
     Measure();
     std::erase_if(loads_, [](auto& load) { return HasEnded(load.first); });
+    if (kind_ == FaultKind::kMemory) ReplaceKilledLoads();
     return Status::Ok();
   }
 
   std::string Effect() override {
     Measure();
     if (most_ == 0) return "";
-    if (kind_ == FaultKind::kMemory) return "used " + Size(most_ * kKib) + (is_short_ ? kMemoryRanOut : "");
+    if (kind_ == FaultKind::kMemory)
+      return "used " + Size(most_ * kKib) + (is_short_ ? kMemoryRanOut : was_reduced_ ? kMemoryWasReduced : "");
     return "used " + FormatDuration(std::chrono::milliseconds(most_ * 1000 / sysconf(_SC_CLK_TCK))) + " of CPU time";
   }
 
@@ -55,19 +58,38 @@ class UsedUp : public HostFault {
     return state == 'X' || state == 'Z';
   }
 
+  // The kernel kills the load first when its container reaches its limit. A smaller one keeps the pressure up.
+  void ReplaceKilledLoads() {
+    std::vector<int> killed;
+    for (const auto& [beside, load] : loads_) {
+      if (!load.Runs()) killed.push_back(beside);
+    }
+    for (const int beside : killed) {
+      const int64_t size = containers_.empty() ? 0 : std::min(size_, MemoryRoomOf(beside, containers_) / 20 * 19);
+      auto load = size > 0 ? HostLoad::UsedMemory(size, beside) : NothingRuns();
+      is_short_ = is_short_ || !load.ok();
+      if (!load.ok()) continue;
+      loads_.erase(beside);
+      loads_.emplace(beside, std::move(*load));
+      was_reduced_ = true;
+    }
+  }
+
   void Measure() {
     int64_t now = 0;
     for (const auto& [beside, load] : loads_) {
       now += kind_ == FaultKind::kMemory ? load.MemoryKib() : load.CpuTicks();
-      is_short_ = is_short_ || (!load.Runs() && !HasEnded(beside));
     }
     most_ = std::max(most_, now);
   }
 
   const FaultKind kind_;
+  const int64_t size_;
+  const std::vector<std::string> containers_;
   std::map<int, HostLoad> loads_;  // by the process that they are beside
   int64_t most_ = 0;               // KiB or ticks
   bool is_short_ = false;
+  bool was_reduced_ = false;
 };
 
 class Filled : public HostFault {
@@ -238,7 +260,7 @@ Result<std::unique_ptr<HostFault>> UseUp(const Fault& fault) {
     if (!load.ok()) return load.status();
     loads.emplace(pid, std::move(*load));
   }
-  return std::unique_ptr<HostFault>(std::make_unique<UsedUp>(fault.kind, std::move(loads)));
+  return std::unique_ptr<HostFault>(std::make_unique<UsedUp>(fault, std::move(loads)));
 }
 
 Result<std::unique_ptr<HostFault>> FillDisk(const Fault& fault, const HostPlace& place) {

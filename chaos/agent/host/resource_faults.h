@@ -7,6 +7,7 @@ namespace kp::chaos {
 
 // Part of the reported effect of a memory load that the kernel has killed. The runner looks for these words.
 inline constexpr char kMemoryRanOut[] = ", until memory ran out";
+inline constexpr char kMemoryWasReduced[] = ", and then stayed just below the container's limit";
 
 Result<std::unique_ptr<HostFault>> UseUp(const Fault& fault);
 Result<std::unique_ptr<HostFault>> RunOutOfMemory(const Fault& fault, UndoRecord& record);

@@ -3,6 +3,7 @@
 #include <netinet/tcp.h>
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <charconv>
 #include <map>
 #include <set>
@@ -20,6 +21,7 @@ struct TcpSocket {
   int local_port;
   int remote_port;
   bool listens;
+  bool is_established;
   uint32_t user;
   uint64_t inode;
 };
@@ -46,6 +48,7 @@ std::vector<TcpSocket> TcpSocketsIn(const std::string& network) {
       sockets.push_back({.local_port = LastHexNumber(columns[1]),
                          .remote_port = LastHexNumber(columns[2]),
                          .listens = LastHexNumber(columns[3]) == TCP_LISTEN,
+                         .is_established = LastHexNumber(columns[3]) == TCP_ESTABLISHED,
                          .user = static_cast<uint32_t>(ParseInt(columns[7]).value_or(0)),
                          .inode = static_cast<uint64_t>(ParseInt(columns[9]).value_or(0))});
     }
@@ -79,6 +82,13 @@ std::vector<PacketMatch> AgentConnections(const std::string& network) {
     matches.push_back({.protocol = kTcp, .client_port = socket.remote_port, .server_port = socket.local_port});
   }
   return matches;
+}
+
+uint64_t CountOpenConnections(const std::string& network, const PacketFault& fault) {
+  return static_cast<uint64_t>(std::ranges::count_if(TcpSocketsIn(network), [&](const TcpSocket& socket) {
+    return socket.is_established &&
+           (fault.direction == Direction::kOut ? socket.remote_port : socket.local_port) == fault.port;
+  }));
 }
 
 std::optional<MeshProxy> FindMeshProxy(const std::string& network) {

@@ -69,7 +69,10 @@ class ProxiedStream {
         link_(link),
         client_(client),
         is_of_own_node_(IsOfOwnNode(FirstPacketOf(client), own_node)),
-        is_chosen_(is_chosen) {}
+        is_chosen_(is_chosen) {
+    SetBusy(true);
+  }
+  ~ProxiedStream() { SetBusy(false); }
 
   void Serve() {
     using enum fixtures::FaultKind;
@@ -77,12 +80,12 @@ class ProxiedStream {
     setsockopt(client_, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     const bool is_http = Is(kHttpAbort) || Is(kHttpDelay) || Is(kHttpError) || Is(kHttpRewrite);
     std::string request;
-    if (is_http) is_chosen_ = ReadRequest(request) && is_chosen_;
+    if (is_http) is_chosen_ = ReadRequest(request) && is_chosen_ && !link_.is_draining();
     if (is_chosen_ && is_http && !Is(kHttpRewrite)) Count();
     if (Hits(kHttpAbort)) return Reset();
     if (Hits(kHttpError)) return Respond(HttpHead::OfStatus(kUnavailable));
-    if (Hits(kHttpDelay)) WaitFor(fault_.amount);
-    if (!Connect()) return Reset();
+    if (Hits(kHttpDelay)) Delay();
+    if (!server_ && !Connect()) return Reset();
     // Each direction waits for its own receiver.
     const pid_t sender = ForkTied();
     if (sender < 0) return Reset();
@@ -103,15 +106,39 @@ class ProxiedStream {
     link_.Count();
   }
 
+  // The end of the fault waits for a busy connection.
+  void SetBusy(bool is_busy) {
+    if (std::exchange(is_busy_, is_busy) != is_busy) link_.AddTasks(is_busy ? 1 : -1);
+  }
+
+  // The end of the fault releases what it has delayed.
+  void Delay() const {
+    const Duration end = SinceBoot() + fault_.amount;
+    for (Duration left{}; !link_.is_draining() && (left = end - SinceBoot()) > Duration(0);)
+      WaitFor(std::min<Duration>(left, 20ms));
+  }
+
+  // Returns false if the server speaks first. A pool may open a connection long before its first request.
+  bool AwaitClient() {
+    pollfd ends[] = {{client_, POLLIN, 0}, {-1, POLLIN, 0}};
+    if (poll(ends, 1, kFirstBytesMs) > 0) return true;
+    SetBusy(false);
+    if (!Connect()) return false;
+    ends[1].fd = server_.get();
+    const bool has_request = poll(ends, 2, -1) > 0 && ends[0].revents != 0;
+    SetBusy(has_request);
+    return has_request;
+  }
+
   // Whether it is one that the fault selects. The server is asked to close the connection after it, so that the next
   // request comes by here as well.
   bool ReadRequest(std::string& bytes) {
-    pollfd first{client_, POLLIN, 0};
-    if (poll(&first, 1, kFirstBytesMs) <= 0) return false;
+    if (!AwaitClient()) return false;
     std::optional<HttpHead> head;
     while (!head && bytes.size() < kLongestHead && ReadMore(client_, bytes) && HttpHead::MayBeginRequest(bytes)) {
       head = HttpHead::Take(bytes);
     }
+    SetBusy(head.has_value());
     if (!head) return false;
     if (!head->Has("upgrade")) head->Set("Connection", "close");
     bytes.insert(0, head->Text());
@@ -131,7 +158,8 @@ class ProxiedStream {
     if (ntohs(to.sin6_port) != fault_.port) return false;  // somebody has found the proxy's own port
     server_ = Fd(socket(to.sin6_family, SOCK_STREAM, 0));
     setsockopt(server_.get(), SOL_SOCKET, SO_MARK, &kOwnMark, sizeof kOwnMark);
-    return connect(server_.get(), reinterpret_cast<sockaddr*>(&to), sizeof to) == 0;
+    if (connect(server_.get(), reinterpret_cast<sockaddr*>(&to), sizeof to) != 0) server_.Reset();
+    return static_cast<bool>(server_);
   }
 
   void Reset() const {
@@ -186,7 +214,7 @@ class ProxiedStream {
     } while (ReadMore(server_.get(), bytes));
     if (Hits(FaultKind::kSlowClose)) {
       Count();
-      WaitFor(fault_.amount);
+      Delay();
     }
     shutdown(client_, SHUT_WR);
     waitpid(sender, nullptr, 0);
@@ -206,7 +234,7 @@ class ProxiedStream {
     if (before == 0 && !bytes.empty()) Count();
     for (; !bytes.empty(); bytes.remove_prefix(std::min(size, bytes.size()))) {
       if (!SendAll(client_, bytes.substr(0, size))) return false;
-      WaitFor(fault_.amount);
+      Delay();
     }
     return true;
   }
@@ -216,6 +244,7 @@ class ProxiedStream {
   const int client_;
   const bool is_of_own_node_;
   bool is_chosen_;
+  bool is_busy_ = false;
   bool wants_body_ = true;
   size_t passed_ = 0;  // of the server's bytes
   Fd server_;

@@ -1,5 +1,7 @@
 #include "chaos/experiments/runner/faults/agent_break.h"
 
+#include <algorithm>
+#include <deque>
 #include <set>
 #include <utility>
 
@@ -25,13 +27,15 @@ constexpr Duration kAgentTimeout = 16s;
 // After an outage of the API, an agent's last request may have to time out first.
 constexpr Duration kReconnectTimeout = 46s;
 constexpr Duration kReconnectInterval = 500ms;
+constexpr Duration kShortestFollowing = 1s;
 
 Status Unavailable(const std::string& why) { return {Code::kUnavailable, why}; }
 
 class AgentBreak : public BreakAtWork {
  public:
   AgentBreak(const ExperimentGround& ground, NodeBreakPlan plan, const Random& random)
-      : env_(ground.cluster.env()),
+      : ground_(ground),
+        env_(ground.cluster.env()),
         client_(ground.cluster.client()),
         radius_(ground.radius),
         reaches_pods_(ground.reaches_pods),
@@ -62,8 +66,15 @@ class AgentBreak : public BreakAtWork {
   }
 
   void End(std::function<void()> done) override {
-    ended_ = std::move(done);
     pods_.Stop();
+    const auto left = std::make_shared<size_t>(1 + followers_.size());
+    ended_ = [left, done = std::move(done)] {
+      if (--*left == 0) done();
+    };
+    for (Follower& follower : followers_) {
+      if (follower.is_on) follower.work->End(ended_);
+      if (follower.was_refused) ended_();
+    }
     progress_.OnWithdrawn(env_.Now());
     Enter(Stage::kEnding);
     // A problem of the order itself means that no further report is to be expected.
@@ -72,12 +83,24 @@ class AgentBreak : public BreakAtWork {
   }
 
   std::optional<bool> had_effect() const override {
-    return hit_only_probes() ? pods_.has_reacted() : !progress_.effect().empty();
+    return hit_only_probes() ? pods_.has_reacted() : !effect().empty();
   }
   bool hit_only_probes() const override {
-    return !reaches_pods_ && HitOnlyOwnNode(progress_.effect()) && pods_.has_network_probes();
+    const auto hit_more = [](const Follower& each) {
+      return !each.work->effect().empty() && !each.work->hit_only_probes();
+    };
+    return !reaches_pods_ && std::ranges::none_of(followers_, hit_more) && HitOnlyOwnNode(progress_.effect()) &&
+           pods_.has_network_probes();
   }
-  std::string effect() const override { return progress_.effect(); }
+  std::string effect() const override {
+    std::string text = progress_.effect();
+    for (const Follower& follower : followers_) {
+      const std::string more = follower.work->effect();
+      if (!more.empty())
+        text += (text.empty() ? "" : "; ") + ("in the new pod " + follower.work->plan_.names.front() + ", " + more);
+    }
+    return text;
+  }
   std::optional<Interval> measured() const override { return progress_.measured(); }
   std::string problem() const override {
     if (!pods_.problem().empty()) return pods_.problem();
@@ -93,8 +116,10 @@ class AgentBreak : public BreakAtWork {
     if (effect().find(kMemoryRanOut) != std::string::npos) {
       limits.emplace_back("did not hold the memory for its whole duration, because the kernel killed the load");
     }
+    if (effect().find(kMemoryWasReduced) != std::string::npos)
+      limits.emplace_back("held less memory than its size, which the container's limit does not allow");
     if (InfoOf(plan_.fault.kind, Scope::kNode).mechanism.means == Means::kProxy) {
-      limits.emplace_back("may have spared connections that were already open");
+      limits.emplace_back("spared the connections that were already open");
     }
     return Join(limits, ", and ");
   }
@@ -102,6 +127,14 @@ class AgentBreak : public BreakAtWork {
  private:
   // Only an unattended order passes through kAnnounced, in which its agents wait for the first renewal.
   enum class Stage : unsigned char { kIdle, kAnnounced, kBeginning, kOn, kEnding };
+
+  struct Follower {
+    explicit Follower(std::unique_ptr<AgentBreak> its_work) : work(std::move(its_work)) {}
+
+    std::unique_ptr<AgentBreak> work;
+    bool is_on = false;
+    bool was_refused = false;
+  };
 
   // Pods remain peers without the permission to list Services.
   void FindPeers(const PeerChoice& peers) {
@@ -122,6 +155,21 @@ class AgentBreak : public BreakAtWork {
       plan_.fault.peer = *addresses;
       FindVictims();
     }));
+  }
+
+  // Each new pod gets an order of its own, which ends with the first one.
+  void Follow(const Value& pod, Time due) {
+    if (due - env_.Now() < kShortestFollowing) return;
+    NodeBreakPlan plan = plan_;
+    plan.names = {pod["metadata"]["name"].str()};
+    plan.share = Share();
+    plan.peers.reset();  // their addresses are in the fault
+    Follower& follower = followers_.emplace_back(std::make_unique<AgentBreak>(ground_, std::move(plan), random_));
+    follower.work->Begin(due - env_.Now(), [this, &follower, pod](const Result<std::string>& begun) {
+      (begun.ok() ? follower.is_on : follower.was_refused) = true;
+      if (begun.ok()) pods_.Add(pod);
+      if (ended_) begun.ok() ? follower.work->End(ended_) : ended_();
+    });
   }
 
   void FindVictims() {
@@ -201,8 +249,11 @@ class AgentBreak : public BreakAtWork {
 
   void ReportBegin() {
     Enter(Stage::kOn);
-    if (const auto interval = measured())
+    if (const auto interval = measured()) {
+      const Time due = interval->from + plan_.fault.lasts;
+      if (!plan_.of_control_plane) pods_.OnNewPod([this, due](const Value& pod) { Follow(pod, due); });
       pods_.Start(victims_.followed, interval->from, plan_.fault.lasts, outdated_nodes_);
+    }
     begun_(plan_.name() + " " + Join(victims_.names, ", ") + (plan_.peers ? " with " + plan_.fault.peer : ""));
   }
 
@@ -228,6 +279,7 @@ class AgentBreak : public BreakAtWork {
     }));
   }
 
+  const ExperimentGround ground_;
   runtime::Env& env_;
   client::KubeClient& client_;
   BlastRadius& radius_;
@@ -245,6 +297,7 @@ class AgentBreak : public BreakAtWork {
   std::string problem_;
   client::Informer agents_;
   VictimWatch pods_;
+  std::deque<Follower> followers_;
   Completion<Result<std::string>> begun_;
   std::function<void()> ended_;
   runtime::Timer next_write_;

@@ -55,8 +55,10 @@ void VictimWatch::Poll() {
     const Time now = cluster_.env().Now();
     if (now >= due_) return;
     if (list.ok() && IsOfAllPods()) NoteSpared((*list)["items"]);
+    const auto remains = [&](const Value& pod) { return LossOf(pod, (*list)["items"]).empty(); };
+    const bool goes_on = !list.ok() || (on_new_pod_ && IsOfAllPods() && std::ranges::any_of(pods_, remains));
     for (const Value& pod : pods_) {
-      const std::string loss = list.ok() ? LossOf(pod, (*list)["items"]) : "";
+      const std::string loss = goes_on ? "" : LossOf(pod, (*list)["items"]);
       if (loss.empty()) continue;
       problem_ = "ended after " + RoundedText(now - began_) + ": the pod " + pod["metadata"]["name"].str() + " " + loss;
       return;
@@ -99,12 +101,20 @@ void VictimWatch::NoteSpared(const Value& current) {
     const Value& metadata = pod["metadata"];
     if (!selector.ok() || !selector->Matches(metadata["labels"]) || !IsNamedIn(plan_.names, pod)) continue;
     if (!metadata["deletionTimestamp"].is_null() || RunningContainerIds(plan_, pod).empty()) continue;
-    if (std::ranges::count(pods_, UidOnNode(pod), UidOnNode) == 0) spared_.insert(metadata["name"].str());
+    if (std::ranges::count(pods_, UidOnNode(pod), UidOnNode) > 0) continue;
+    spared_.insert(metadata["name"].str());
+    if (on_new_pod_ && reported_.insert(UidOnNode(pod)).second) on_new_pod_(pod);
   }
 }
 
+void VictimWatch::Add(const Value& pod) {
+  pods_.push_back(pod);
+  spared_.erase(pod["metadata"]["name"].str());
+  ++added_;
+}
+
 std::string VictimWatch::limit() const {
-  if (spared_.empty()) return "";
+  if (spared_.empty()) return added_ == 0 ? "" : "reached new pods only a moment after they had started";
   return "spared matching pods that started later or are protected: " +
          Join(std::vector(spared_.begin(), spared_.end()), ", ");
 }

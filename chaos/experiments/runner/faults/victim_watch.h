@@ -1,5 +1,4 @@
-// A check that the pods of a lasting fault still exist. A fault follows its pod to new containers, but not to a new
-// pod.
+// A check that the pods of a lasting fault still exist, and a watch for new pods that match a fault of all of them.
 #pragma once
 
 #include <functional>
@@ -20,6 +19,10 @@ class VictimWatch {
   // The agents of `outdated_nodes` do not follow pods, so a new container ends the fault there.
   void Start(std::vector<api::Value> pods, Time began, Duration lasts, std::set<std::string> outdated_nodes = {});
   void Stop();
+  // Reports each new matching pod once. The fault then goes on for as long as any of its pods exists.
+  void OnNewPod(std::function<void(const api::Value& pod)> report) { on_new_pod_ = std::move(report); }
+  // The fault has reached such a pod.
+  void Add(const api::Value& pod);
   // Whether the kubelet probes one of the pods over the network.
   bool has_network_probes() const;
   // Finds out whether a pod's readiness has changed, or a container has restarted, since the fault began.
@@ -46,6 +49,9 @@ class VictimWatch {
   std::string problem_;
   bool has_reacted_ = false;
   std::set<std::string> spared_;
+  std::set<std::string> reported_;  // UIDs
+  size_t added_ = 0;
+  std::function<void(const api::Value&)> on_new_pod_;
   runtime::Timer next_;
   Alive alive_;
 };
