@@ -59,6 +59,24 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
         self.assertRegex(self.audit(4, "--checks=pod-loss", "--tcp").splitlines()[-1],
                          "^NO VERDICT: .*completes handshakes even if the application does not work")
 
+    def test_an_experiment_is_judged_by_the_objective_of_its_traffic(self):
+        self.deploy("objective", {**SERVER, "lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}, 2)
+
+        def run(code, fault, **objective):
+            path = self.write("own", namespace="objective", faults=[fault], recoverWithin="2m",
+                              traffic=[{"name": "callers", "service": "web", "rate": 20, "image": self.image}],
+                              steadyState=[{"name": "served", "traffic": "callers", **objective}])
+            found, said = self.chaos("run", path, "--kubeconfig", self.cluster.kubeconfig, "--allow-disruptive")
+            self.assertEqual(found, code, said)
+            self.assertEqual(self.admin.call("/api/v1/namespaces/objective/pods?labelSelector=!app")["items"], [])
+            return said.splitlines()[-1]
+        restart = {"fault": "restart-workload", "object": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}}
+        self.assertRegex(run(0, restart, successRate=">= 90%"), r"served: success rate >= 90% held for \d+ requests")
+        self.assertIn("needs 300000 requests", run(4, restart, successRate=">= 99.999%"))
+        astray = {"fault": "change-object", "object": {"apiVersion": "v1", "kind": "Service", "name": "web"},
+                  "patch": {"spec": {"selector": {"app": "nobody"}}}, "for": "5s"}
+        self.assertRegex(run(1, astray, successRate=">= 90%"), "was missed: .*without a fault, 100% of")
+
     def test_redirects_give_no_verdict(self):
         self.deploy("login", SERVER, 1)
         said = self.audit(4, "--checks=pod-loss", "--path=/redirect?loc=/login")

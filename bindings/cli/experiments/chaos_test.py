@@ -12,6 +12,7 @@ import sys
 import tempfile
 import time
 import unittest
+import unittest.mock
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
@@ -199,6 +200,36 @@ class Chaos(ChaosCase):
             {"name": "the shop is open", "http": {"url": url + "/gone"}}], **small), "--backend=sim")
         self.assertEqual(code, 2, said)
         self.assertIn("the simulator cannot run your programs or reach your servers", said)
+
+    def test_a_probe_sends_credentials_at_its_interval(self) -> None:
+        seen = []
+
+        class Guarded(Shop):
+            def do_GET(self) -> None:
+                seen.append((self.path, self.headers["Authorization"], self.headers["X-Tenant"]))
+                super().do_GET()
+        server = ThreadingHTTPServer(("127.0.0.1", 0), Guarded)
+        Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        address = f"127.0.0.1:{server.server_address[1]}"
+        request = {"url": f"http://{address}/health", "headers": {"X-Tenant": "blue"},
+                   "headersFrom": {"env": {"Authorization": "SHOP_TOKEN"}}}
+        path = self.write("guarded", cluster={"members": 1, "nodes": 0},
+                          faults=[{"fault": "kill", "target": "scheduler", "for": "3s"}],
+                          steadyState=[{"name": "slow", "http": request, "interval": "2s"},
+                                       {"name": "fast", "http": {"url": f"http://a:b%40@{address}/health/2"}}])
+        self.assertIn("environment variable SHOP_TOKEN", self.chaos("run", path, "--backend=process")[1])
+        with unittest.mock.patch.dict(os.environ, SHOP_TOKEN="Bearer hunter22"):
+            code, said = self.chaos("run", path, "--backend=process", "--output=out")
+        self.assertEqual(code, 0, said)
+        self.assertIn("slow: a failure of less than 2s can be missed", said)
+        slow, fast = ("/health", "Bearer hunter22", "blue"), ("/health/2", "Basic YTpiQA==", None)
+        self.assertEqual(set(seen), {slow, fast})
+        self.assertLess(seen.count(slow), seen.count(fast))
+        for name in glob.glob(self.folder + "/out/*.*"):
+            with open(name, encoding="utf-8") as report:
+                self.assertNotIn("hunter22", report.read())
 
     def test_is_stopped_from_another_terminal(self) -> None:
         path = self.write("endless", cluster={"members": 1, "nodes": 0}, faults=[{"fault": "pause", "for": "10m"}],

@@ -82,6 +82,7 @@ class TrafficFlags {
     parser.Choice("connections", {"both", "new", "persistent"}, &spec.connections);
     parser.Integer("rate", &spec.rate);
     parser.Text("image", &spec.image);
+    parser.List("pod-labels", &labels_);
     parser.Text("command-image", &spec.command_image);
     parser.Text("env-from-secret", &spec.command_secret);
   }
@@ -90,6 +91,11 @@ class TrafficFlags {
     if (Status valid = ChooseProtocol(); !valid.ok()) return valid;
     if (Status valid = TakePairs("header", headers_, spec_.headers); !valid.ok()) return valid;
     if (Status valid = TakePairs("header-from-env", variables_, spec_.header_variables); !valid.ok()) return valid;
+    for (const std::string& label : labels_) {
+      const size_t equals = label.find('=');
+      if (equals == std::string::npos) return BadFlag("--pod-labels: expected KEY=VALUE");
+      spec_.labels[label.substr(0, equals)] = label.substr(equals + 1);
+    }
     if (!body_file_.empty()) {
       const auto body = ReadFile(body_file_);
       if (!body.ok()) return BadFlag("--body-file: " + body.status().message());
@@ -161,6 +167,7 @@ class TrafficFlags {
   std::string body_file_;
   std::vector<std::string> headers_;
   std::vector<std::string> variables_;
+  std::vector<std::string> labels_;
 };
 
 Status TakeObjective(const std::string& success_rate, const std::string& p99, chaos::Objective& objective) {

@@ -104,6 +104,7 @@ class Workloads(ChaosCase):
         for flag, message in (("--checks=dns-outage", "agent"), ("--port=81", "has no TCP port 81"),
                               ("--dependency=none", "there is no Service none"),
                               ("--dependency=data/db", "there is no Service data/db"),
+                              ("--pod-labels=part=cart", "would send requests to the traffic pod"),
                               ("--tls-secret=none", "there is no Secret none"),
                               ("--ingress=none", "there is no Ingress none"),
                               ("--header-from-env=Cookie=UNSET_COOKIE", "environment variable UNSET_COOKIE")):

@@ -37,7 +37,7 @@ Value ContainerPatch(const std::vector<Value>& containers, const std::function<V
 
 std::vector<Value> AllContainers(const Target& target) {
   const auto all = target.pod_template()["spec"]["containers"].items();
-  return {all.begin(), all.end()};
+  return std::vector<Value>(all.begin(), all.end());
 }
 
 // A strategic merge would keep the old handler beside the new one.

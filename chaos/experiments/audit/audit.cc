@@ -123,6 +123,9 @@ Result<Observation> Observe(const AuditContext& context, const PlannedCheck& che
                                 .is_judged_later = true});
   observed.traffic = pod.AwaitRecovery(observed.run.recovery ? context.plan.options.recover_within : 0s);
   observed.measured = pod.Between(start, cluster.env().Now());
+  std::erase_if(observed.run.timeline, [&](const reports::TimelineEntry& entry) {
+    return entry.object == "warnings" && entry.detail.find(" " + target.name) == std::string::npos;
+  });
   std::ranges::copy(pod.TimelineSince(start, start), std::back_inserter(observed.run.timeline));
   std::ranges::stable_sort(observed.run.timeline, {}, &reports::TimelineEntry::at);
   const auto after = FetchTarget(cluster, target);
@@ -171,6 +174,7 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
   Check current = Check::kPodLoss;
   const AuditContext context{cluster, ground, plan, [&](const std::string& text) { on_step(current, text); }};
   std::optional<AuditTraffic> traffic;
+  bool is_lopsided = false;
   std::string ended;
   for (const PlannedCheck& check : plan.checks) {
     if (!check.skipped.empty() || !ended.empty()) {
@@ -181,7 +185,7 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
     current = check.check;
     const Time start = cluster.env().Now();
     Status started;
-    if (!traffic || traffic->avoided_nodes() != check.nodes) {
+    if (!traffic || is_lopsided || traffic->avoided_nodes() != check.nodes) {
       if (traffic) traffic->Remove();
       started = traffic.emplace(context, check.nodes).Start(variable);
     }
@@ -190,6 +194,9 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
     findings.back().duration = cluster.env().Now() - start;
     context.say(std::string(OutcomeName(findings.back().outcome)) + ": " + findings.back().message);
     ended = WhyAuditEnds(findings.back());
+    // Persistent connections have left such a pod for good, so they would not see the next fault hit it.
+    const Observation& observed = findings.back().observed;
+    is_lopsided = observed.LostPod() || observed.Restarts() > 0 || observed.BecameUnready();
   }
   if (traffic) traffic->Remove();
   return findings;

@@ -289,7 +289,10 @@ TEST_F(EvidenceTest, ARestartLastsUntilTheRolloutIsComplete) {
   EXPECT_NE(pod()[0]["metadata"]["uid"], before[0]["metadata"]["uid"]);
   for (const std::string node : {"node-1", "node-2"})
     Apply("{apiVersion: v1, kind: Node, metadata: {name: " + node + "}, spec: {unschedulable: true}}");
-  EXPECT_EQ(Play(available_, restart), Outcome::kInconclusive);
+  EXPECT_EQ(Play(available_, restart), Outcome::kFail);
+  EXPECT_THAT(result_.message, HasSubstr("2 node(s) were unschedulable"));
+  // Another fault may be what blocks it.
+  EXPECT_EQ(Play(available_, harmless_ + ", " + restart), Outcome::kInconclusive);
   EXPECT_THAT(result_.message, HasSubstr("the rollout was not complete"));
 }
 

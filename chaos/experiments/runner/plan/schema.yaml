@@ -233,6 +233,11 @@ properties:
               type: string
               format: duration
               description: A slower request counts as failed. The default is 3s.
+            labels:
+              type: object
+              description: Labels of the pod that sends the traffic, such as those that a NetworkPolicy admits.
+              additionalProperties:
+                type: string
             image:
               type: string
               minLength: 1

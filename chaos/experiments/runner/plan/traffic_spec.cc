@@ -152,6 +152,8 @@ Result<TrafficSpec> TrafficSpec::Parse(const Value& text, const std::string& def
        {std::pair("http", kHttp), {"grpc", kGrpc}, {"tcp", kTcp}, {"command", kCommand}}) {
     if (text.Has(key)) spec.protocol = protocol;
   }
+  for (const api::Member& label : text["labels"].members())
+    spec.labels[std::string(label.key.text())] = label.value.str();
   if (text.Has("tls")) spec.tls = text["tls"]["enabled"].AsBool(true);
   for (const Value& word : text["command"]["run"].items()) spec.command.push_back(word.str());
   spec.rate = static_cast<int>(text["rate"].AsInt(spec.protocol == kCommand ? kDefaultCommandRate : spec.rate));

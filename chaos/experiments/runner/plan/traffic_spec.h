@@ -21,10 +21,11 @@ inline constexpr int kDefaultCommandRate = 5;
 struct TrafficSpec {
   std::string name;
   std::string ns;
-  std::string service;  // only a command can do without one
-  std::string port;     // a name or a number; "": the first TCP port
-  std::string ingress;  // "": requests go directly to the Service
-  std::string image;    // of kubeproof; "": that of the agents
+  std::string service;                        // only a command can do without one
+  std::string port;                           // a name or a number; "": the first TCP port
+  std::string ingress;                        // "": requests go directly to the Service
+  std::string image;                          // of kubeproof; "": that of the agents
+  std::map<std::string, std::string> labels;  // of the pod, for admission policies and NetworkPolicies
   Protocol protocol = Protocol::kUnknown;
   std::optional<bool> tls;
   std::string tls_secret;  // with any of ca.crt, tls.crt and tls.key

@@ -150,6 +150,19 @@ Status CheckSecrets(fixtures::Cluster& cluster, const TrafficSpec& spec) {
   return Status::Ok();
 }
 
+// The pod would become an endpoint, and real callers would lose the requests that reach it.
+Status CheckLabels(fixtures::Cluster& cluster, const TrafficSpec& spec) {
+  if (spec.labels.empty()) return Status::Ok();
+  const auto services = FetchList(cluster, client::kServices, spec.ns);
+  if (!services.ok()) return services.status();
+  for (const Value& service : *services) {
+    if (ServiceSelects(service, Value().With({"metadata", "labels"}, TrafficLabels(spec))))
+      return NoRoute("with these labels, the Service " + service["metadata"]["name"].str() +
+                     " would send requests to the traffic pod");
+  }
+  return Status::Ok();
+}
+
 Status FindImages(fixtures::Cluster& cluster, TrafficRoute& route) {
   TrafficSpec& spec = route.spec;
   if (spec.protocol == Protocol::kCommand && spec.command_image.empty()) {
@@ -169,6 +182,12 @@ Status FindImages(fixtures::Cluster& cluster, TrafficRoute& route) {
 }
 
 }  // namespace
+
+Value TrafficLabels(const TrafficSpec& spec) {
+  Value labels;
+  for (const auto& [key, value] : spec.labels) labels = labels.With(key, value);
+  return labels.With("chaos.kubeproof/traffic", "true");
+}
 
 bool ServiceSelects(const Value& service, const Value& pod) {
   const Value& labels = service["spec"]["selector"];
@@ -209,6 +228,7 @@ Result<TrafficRoute> FindRoute(fixtures::Cluster& cluster, const TrafficSpec& sp
   if (Status found = spec.service.empty() ? Status::Ok() : FindService(cluster, route); !found.ok()) return found;
   if (Status found = spec.ingress.empty() ? Status::Ok() : FindIngress(cluster, route); !found.ok()) return found;
   if (Status found = CheckSecrets(cluster, spec); !found.ok()) return found;
+  if (Status safe = CheckLabels(cluster, spec); !safe.ok()) return safe;
   if (Status found = FindImages(cluster, route); !found.ok()) return found;
   // An Ingress does not lead to the paths of probes.
   const bool has_probes = !route.pods.empty() && spec.ingress.empty();

@@ -23,6 +23,7 @@ struct TrafficRoute {
   api::Value agent_pod;          // the agents' pod spec, if spec.image is theirs
 };
 
+api::Value TrafficLabels(const TrafficSpec& spec);
 bool ServiceSelects(const api::Value& service, const api::Value& pod);
 // Returns a predicate such as "has session affinity", or "".
 std::string WhyUnbalanced(const api::Value& service);

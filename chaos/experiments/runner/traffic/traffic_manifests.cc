@@ -20,7 +20,6 @@ constexpr char kPodDirectory[] = "/kubeproof";
 constexpr std::string_view kTrafficPod = R"(
 apiVersion: v1
 kind: Pod
-metadata: {labels: {chaos.kubeproof/traffic: "true"}}
 spec:
   restartPolicy: Never
   terminationGracePeriodSeconds: 1
@@ -141,6 +140,7 @@ Value TrafficPodManifest(const TrafficRoute& route, const TrafficPlacement& plac
     if (!secret.empty()) spec = WithVolume(spec, volume, "secret", Obj({{"secretName", secret}}));
   }
   return pod.With({"metadata", "name"}, placement.name)
+      .With({"metadata", "labels"}, TrafficLabels(traffic))
       .With({"metadata", "namespace"}, traffic.ns)
       .With("spec", Placed(spec, route, placement));
 }
@@ -152,7 +152,7 @@ std::vector<Value> DependentsOf(const Value& pod, const TrafficRoute& route, con
   const auto owned = [&](const char* kind, const std::string& name) {
     const Value metadata = Obj({{"name", name},
                                 {"namespace", route.spec.ns},
-                                {"labels", Obj({{"chaos.kubeproof/traffic", "true"}})},
+                                {"labels", TrafficLabels(route.spec)},
                                 {"ownerReferences", Arr({owner})}});
     return Obj({{"apiVersion", "v1"}, {"kind", kind}, {"metadata", metadata}});
   };
