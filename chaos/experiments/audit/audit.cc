@@ -98,8 +98,8 @@ class AuditTraffic {
 };
 
 // Without the permission for Events, fewer causes are found.
-std::vector<Value> FetchWarnings(fixtures::Cluster& cluster, const std::string& ns) {
-  const auto events = FetchList(cluster, {"", "v1", "events"}, ns, {.field_selector = "type=Warning"});
+std::vector<Value> FetchPodEvents(fixtures::Cluster& cluster, const std::string& ns) {
+  const auto events = FetchList(cluster, {"", "v1", "events"}, ns, {.field_selector = "involvedObject.kind=Pod"});
   return events.ok() ? *events : std::vector<Value>();
 }
 
@@ -109,7 +109,7 @@ Result<Observation> Observe(const AuditContext& context, const PlannedCheck& che
   const Target& target = context.plan.subject.target;
   const auto before = FetchTarget(cluster, target);
   if (!before.ok()) return before.status();
-  const std::vector<Value> old_events = FetchWarnings(cluster, target.ns);
+  const std::vector<Value> old_events = FetchPodEvents(cluster, target.ns);
   TrafficPod& pod = traffic.pod();
   Observation observed{.request = pod.request(), .baseline = pod.baseline(), .pods_before = before->pods};
   const cli::UndoGuard guard(context.GuardFlags(id));
@@ -131,10 +131,13 @@ Result<Observation> Observe(const AuditContext& context, const PlannedCheck& che
   const auto after = FetchTarget(cluster, target);
   if (!after.ok()) return after.status();
   observed.pods_after = after->pods;
-  std::ranges::copy_if(FetchWarnings(cluster, target.ns), std::back_inserter(observed.events), [&](const Value& event) {
-    const auto is_about = [&](const Value& each) { return each["metadata"]["uid"] == event["involvedObject"]["uid"]; };
-    return std::ranges::any_of(before->pods, is_about) && std::ranges::count(old_events, event) == 0;
-  });
+  std::ranges::copy_if(
+      FetchPodEvents(cluster, target.ns), std::back_inserter(observed.events), [&](const Value& event) {
+        const auto is_about = [&](const Value& each) {
+          return each["metadata"]["uid"] == event["involvedObject"]["uid"];
+        };
+        return std::ranges::any_of(before->pods, is_about) && std::ranges::count(old_events, event) == 0;
+      });
   return observed;
 }
 

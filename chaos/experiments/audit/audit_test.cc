@@ -166,6 +166,8 @@ TEST(Judge, StrayFailuresLikeThoseOfTheBaselineGiveNoVerdict) {
 TEST(Judge, ALostDependencyMayFailRequestsButMustNotRestartContainers) {
   Observation observed = Observed({.requests = 99, .failed = 90, .outage = 30s});
   EXPECT_EQ(Judge(Check::kDependencyOutage, observed, {}, {}).outcome, Outcome::kPass);
+  observed.events = {Yaml("{reason: Killing, message: 'Container a failed liveness probe, will be restarted'}")};
+  EXPECT_EQ(Judge(Check::kDependencyOutage, observed, {}, {}).outcome, Outcome::kFail);
   observed = Restarted(Observed({.requests = 99}));
   EXPECT_THAT(Judge(Check::kDependencyOutage, observed, {}, {}).causes, ElementsAre(kExitsWithoutDependency));
   observed.events = {Yaml("{reason: Unhealthy, message: 'Liveness probe failed: timeout'}")};

@@ -70,7 +70,11 @@ int64_t Observation::Restarts() const {
   int64_t restarts = 0;
   for (const Value& pod : pods_before)
     restarts += std::max<int64_t>(RestartsOf(Later(*this, pod)) - RestartsOf(pod), 0);
-  return restarts;
+  // The status shows a restart only after the preStop hook and the grace period.
+  return std::max(restarts, std::ranges::count_if(events, [](const Value& event) {
+                    return event["reason"].AsString() == "Killing" &&
+                           event["message"].str().find("failed liveness probe") != std::string::npos;
+                  }));
 }
 
 bool Observation::BecameUnready() const {

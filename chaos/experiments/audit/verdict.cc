@@ -70,7 +70,7 @@ void JudgeTraffic(Check check, const Observation& observed, const std::set<Weakn
   if (check == Check::kDependencyOutage) {
     if (const int64_t restarts = observed.Restarts(); restarts > 0)
       claim.Refute("containers were restarted " + (restarts == 1 ? "once" : std::to_string(restarts) + " times"));
-    if (has_failures) claim.Limit("no container restarted, and failures without the dependencies are tolerated");
+    if (has_failures) claim.Limit("requests that fail without the dependencies are tolerated");
   } else if (has_failures && loses_nodes && measured.full_outage < kFullOutage) {
     LostAvailability(observed)
         ? claim.Limit("the other pods kept serving, and any workload loses requests until the node is NotReady")

@@ -18,7 +18,7 @@ struct Observation {
   Measurement measured;
   std::vector<api::Value> pods_before;
   std::vector<api::Value> pods_after;
-  std::vector<api::Value> events;  // the warnings about `pods_before` since the check began
+  std::vector<api::Value> events;  // about `pods_before`, since the check began
 
   // These compare the pods that the fault has hit. New ones, such as those of an autoscaler, do not count.
   bool LostPod() const;
