@@ -1,4 +1,4 @@
-"""`chaos audit` on a sound workload, and on others that each have one weakness and pass with its fix; `init` and `--target`."""
+"""`chaos audit` on a sound workload, and on fragile ones before and after their fixes; `init` and `--target`."""
 
 import contextlib
 import json
@@ -50,7 +50,8 @@ class Workload:
                   "nodeTaintsPolicy": "Honor", "labelSelector": selector}
         placement: Json = {"nodeName": self.node} if self.node else {"topologySpreadConstraints": [spread]}
         volumes = [{"name": "run", "emptyDir": {}}] * self.has_lock
-        template = {"metadata": {"labels": labels}, "spec": {"containers": [container], "volumes": volumes, **placement}}
+        template = {"metadata": {"labels": labels},
+                    "spec": {"containers": [container], "volumes": volumes, **placement}}
         budget = {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": metadata,
                   "spec": {"selector": selector, "maxUnavailable": 1}}
         return [{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata,

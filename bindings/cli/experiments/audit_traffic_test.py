@@ -70,7 +70,8 @@ class AuditOfRealTraffic(chaos_test.ChaosCase):
             self.assertEqual(found, code, said)
             self.assertEqual(self.admin.call("/api/v1/namespaces/objective/pods?labelSelector=!app")["items"], [])
             return said.splitlines()[-1]
-        restart = {"fault": "restart-workload", "object": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}}
+        restart = {"fault": "restart-workload",
+                   "object": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}}
         self.assertRegex(run(0, restart, successRate=">= 90%"), r"served: success rate >= 90% held for \d+ requests")
         self.assertIn("needs 300000 requests", run(4, restart, successRate=">= 99.999%"))
         astray = {"fault": "change-object", "object": {"apiVersion": "v1", "kind": "Service", "name": "web"},

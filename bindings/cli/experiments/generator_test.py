@@ -113,7 +113,8 @@ class Generator(unittest.TestCase):
 
     def test_never_repeats_a_request_that_may_change_data(self):
         self.serve()
-        lines = self.send("--rate=10", connections="persistent", clients=1, requests=[{"method": "POST", "path": "/once"}])
+        lines = self.send("--rate=10", connections="persistent", clients=1,
+                          requests=[{"method": "POST", "path": "/once"}])
         self.assertGreater(lines[0]["failed"], 0)
 
     def test_sends_bodies_and_headers_with_credentials(self):
@@ -125,7 +126,8 @@ class Generator(unittest.TestCase):
                   requests=[{"method": "POST", "path": "/orders", "body": base64.b64encode(body).decode()}])
         method, path, headers, received, _ = self.seen[0]
         self.assertEqual((method, path, received), ("POST", "/orders", body))
-        self.assertEqual([headers[name] for name in ("Authorization", "X-Api-Key", "Cookie", "X-Tenant", "Content-Type")],
+        names = "Authorization", "X-Api-Key", "Cookie", "X-Tenant", "Content-Type"
+        self.assertEqual([headers[name] for name in names],
                          ["Bearer hunter22", "key", "a=b", "blue", "application/json"])
 
     def test_verifies_the_server_and_shows_a_client_certificate(self):
@@ -139,12 +141,15 @@ class Generator(unittest.TestCase):
         self.mount("tls", **{"ca.crt": server[0].read_text(), "tls.crt": client[0].read_text(),
                              "tls.key": client[1].read_text()})
         self.assertEqual(self.send(requests=secure)[0]["failed"], 0)
+        refusal = self.send(requests=[{"tls": True, "path": "/missing"}, {"path": "/plain"}])[0]["refusal"]
+        self.assertEqual(refusal, "GET /missing over TLS: HTTP status 404")
         self.assertIn("certificate", self.send(requests=secure, serverName="other")[0]["error"])
 
     def test_chooses_the_first_request_that_works(self):
         self.serve()
         ready = {"path": "/ready", "isHealthCheck": True}
-        for first, chosen in (("/missing", "/ready"), ("/account", "/login"), ("/away", "/ready"), ("/error", "/error")):
+        for first, chosen in (("/missing", "/ready"), ("/account", "/login"), ("/away", "/ready"),
+                              ("/error", "/error")):
             lines = self.send(requests=[{"protocol": "grpc"}, {"path": first, "mayBeRedirected": True}, ready])
             self.assertEqual(lines[0]["request"]["path"], chosen)
         self.assertRegex(self.send(requests=[{"path": "/missing"}, {"path": "/away"}])[0]["refusal"],
@@ -155,7 +160,8 @@ class Generator(unittest.TestCase):
         self.mount("env", PASSWORD="hunter22")
 
         def error(script, *flags, **more):
-            return self.send(*flags, requests=[{"protocol": "command"}], command=["sh", "-c", script], **more)[0]["error"]
+            [batch] = self.send(*flags, requests=[{"protocol": "command"}], command=["sh", "-c", script], **more)
+            return batch["error"]
         self.assertEqual(error("echo a; echo $PASSWORD at $SERVICE_HOST:$SERVICE_PORT >&2; exit 3"),
                          "exit code 3: [redacted] at 127.0.0.1:5432")
         self.assertEqual(error("sleep 1", "--request-timeout=200ms"), "the command did not finish within 200ms")

@@ -114,6 +114,23 @@ class Workloads(ChaosCase):
         self.assertIn("choose one of the Services cart, second", self.expect(2, *audit))
         self.assertEqual(self.admin.call(CORE + "pods")["items"], before)
 
+    def test_traffic_through_an_ingress_must_lead_to_the_workload(self) -> None:
+        self.deploy("front", replicas=1)
+        self.expose("front", "front")
+        paths = [{"path": path, "pathType": "Prefix", "backend": {"service": {"name": name, "port": {"number": 80}}}}
+                 for path, name in (("/", "front"), ("/api", "other"))]
+        ingresses = "/apis/networking.k8s.io/v1/namespaces/shop/ingresses"
+        ingress = self.admin.call(ingresses, {"metadata": {"name": "shop"}, "spec": {
+            "ingressClassName": "none", "tls": [{"hosts": ["*.shop.invalid"]}],
+            "rules": [{"host": "www.shop.invalid", "http": {"paths": paths}}]}})
+        audit = ["audit", "deploy/front", "--image=a", "--plan", "--ingress=shop"]
+        self.assertIn("has no address", self.expect(2, *audit))
+        ingress["status"] = {"loadBalancer": {"ingress": [{"ip": "127.0.0.9"}]}}
+        self.admin.call(ingresses + "/shop/status", ingress, method="PUT")
+        self.assertIn("GET /cart over TLS\n  through the Ingress shop at 127.0.0.9:443",
+                      self.expect(0, *audit, "--path=/cart"))
+        self.assertIn("no rule of the Ingress shop sends /api/orders", self.expect(2, *audit, "--path=/api/orders"))
+
     def test_data_is_destroyed_only_with_its_own_consent(self) -> None:
         container = {"name": "a", "image": "a", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}
         self.deploy("redis", "statefulsets", {"containers": [container], "volumes": [{"name": "data", "emptyDir": {}}]},
@@ -149,7 +166,8 @@ class Workloads(ChaosCase):
         self.assertRegex(self.expect(1, "run", path, "--allow-disruptive").splitlines()[-1],
                          "^FAIL: .*cannot proceed .*anti-affinity.*; the restart was reverted")
         self.assertEqual(self.admin.call(APPS + "deployments/stuck")["spec"]["template"], template)
-        self.assertTrue(wait_until(lambda: len(self.admin.call(CORE + "pods?labelSelector=part%3Dstuck")["items"]) == 2, 60))
+        pods = CORE + "pods?labelSelector=part%3Dstuck"
+        self.assertTrue(wait_until(lambda: len(self.admin.call(pods)["items"]) == 2, 60))
 
     def test_lists_the_risks_of_a_namespace_without_an_image_or_a_service(self) -> None:
         self.deploy("worker", replicas=1)
@@ -159,7 +177,8 @@ class Workloads(ChaosCase):
                           for risk in each["risks"]], [{"spec": {"replicas": 2}}])
         self.assertIn("deployment/worker", Path(self.folder, "out/report.html").read_text())
         self.assertIn("the namespace empty has none", self.expect(2, "audit", "-n", "empty"))
-        self.assertIn("the command give-job", self.expect(0, "audit", "deploy/worker", "--image=a", "--plan", "--", "give-job"))
+        self.assertIn("the command give-job",
+                      self.expect(0, "audit", "deploy/worker", "--image=a", "--plan", "--", "give-job"))
 
     def test_refuses_bad_arguments(self) -> None:
         for words, message in ((["--allow-disruptive"], "expected one workload"),

@@ -138,7 +138,6 @@ class ProxiedStream {
     while (!head && bytes.size() < kLongestHead && ReadMore(client_, bytes) && HttpHead::MayBeginRequest(bytes)) {
       head = HttpHead::Take(bytes);
     }
-    SetBusy(head.has_value());
     if (!head) return false;
     if (!head->Has("upgrade")) head->Set("Connection", "close");
     bytes.insert(0, head->Text());

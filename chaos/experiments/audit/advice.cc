@@ -18,9 +18,14 @@ namespace {
 constexpr int64_t kSleepSeconds = 10;
 
 // A second replica of such a workload may have other data than the first, or may corrupt it.
-bool HasState(const Target& target) {
-  return target.kind == "StatefulSet" || HasPersistentVolume(target.pod_template()) ||
-         std::ranges::any_of(target.pods, KeepsStateInPod);
+// Protocols other than HTTP and gRPC are mostly those of databases, and the strategy Recreate means one pod at a time.
+bool HasState(const Subject& subject) {
+  const Target& target = subject.target;
+  const bool may_be_database = !subject.port.is_null() && subject.route.spec.protocol >= Protocol::kTcp;
+  const bool is_exclusive =
+      target.replicas() == 1 && target.object["spec"]["strategy"]["type"].AsString() == "Recreate";
+  return may_be_database || is_exclusive || target.kind == "StatefulSet" ||
+         HasPersistentVolume(target.pod_template()) || std::ranges::any_of(target.pods, KeepsStateInPod);
 }
 
 Value PodPatch(const Value& spec) { return Value::EmptyObject().With({"spec", "template", "spec"}, spec); }
@@ -48,14 +53,19 @@ Value Replacing(const Value& old, Value handler) {
   return handler;
 }
 
+bool OnlySleeps(const Value& hook) {
+  std::string line;
+  for (const Value& word : hook["exec"]["command"].items()) line += word.str() + " ";
+  return line.find("sleep ") != std::string::npos && line.find_first_of(";&|\n") == std::string::npos;
+}
+
 // The sleep action needs no shell in the image. All containers get it, because a proxy is of no use without its
 // backend.
 Value SleepPatch(const Target& target, bool replaces_commands) {
   const int64_t seconds = std::max(PreStopSeconds(target), kSleepSeconds);
   const Value patch = ContainerPatch(AllContainers(target), [&](const Value& container) {
     const Value& hook = container["lifecycle"]["preStop"];
-    const bool only_sleeps = api::ToJson(hook["exec"]).find("sleep") != std::string::npos;
-    if (!hook.is_null() && !(replaces_commands && only_sleeps)) return Value();
+    if (!hook.is_null() && !(replaces_commands && OnlySleeps(hook))) return Value();
     return Value::EmptyObject().With({"lifecycle", "preStop"},
                                      Replacing(hook, Obj({{"sleep", Obj({{"seconds", seconds}})}})));
   });
@@ -93,15 +103,20 @@ Value StartupPatch(const Subject& subject, const std::optional<TrafficRequest>& 
   });
 }
 
-Value LocalProbePatch(const Subject& subject, const char* kind) {
-  return ContainerPatch(AllContainers(subject.target), [&](const Value& container) {
+// The old readiness probe still guards the start, so that new pods get no requests before they have warmed up.
+Value LocalProbePatch(const Subject& subject, std::string_view kind) {
+  return ContainerPatch(ServingContainers(subject), [&](const Value& container) {
     const Value& probe = container[kind];
     const Value& port = probe[probe.Has("grpc") ? "grpc" : "httpGet"]["port"];
-    return port.is_null() ? Value() : Obj({{kind, Replacing(probe, Obj({{"tcpSocket", Obj({{"port", port}})}}))}});
+    if (port.is_null()) return Value();
+    const Value patch = Obj({{kind, Replacing(probe, Obj({{"tcpSocket", Obj({{"port", port}})}}))}});
+    if (kind != "readinessProbe" || container.Has("startupProbe")) return patch;
+    return patch.With("startupProbe", probe.With("successThreshold", 1).With("failureThreshold", 150));
   });
 }
 
-Value SpreadPatch(const Target& target, const char* key) {
+Value SpreadPatch(const Subject& subject, const char* key) {
+  const Target& target = subject.target;
   Value constraint = Obj({{"maxSkew", 1},
                           {"topologyKey", key},
                           {"whenUnsatisfiable", "DoNotSchedule"},
@@ -110,12 +125,12 @@ Value SpreadPatch(const Target& target, const char* key) {
   // Otherwise the old pods count during a rollout, and all new ones can end up together.
   if (target.kind == "Deployment") constraint = constraint.With("matchLabelKeys", Arr({"pod-template-hash"}));
   // The volumes of a stateful pod may tie it to its place, where it would then stay Pending.
-  const bool is_tied = target.pod_template()["spec"].Has("nodeName") || HasState(target);
+  const bool is_tied = target.pod_template()["spec"].Has("nodeName") || HasState(subject);
   return is_tied ? Value() : PodPatch(Obj({{"topologySpreadConstraints", Arr({constraint})}}));
 }
 
-Value StrategyPatch(const Target& target, int surge, int unavailable) {
-  if (target.kind != "Deployment" || HasState(target)) return {};
+Value StrategyPatch(const Subject& subject, int surge, int unavailable) {
+  if (subject.target.kind != "Deployment" || HasState(subject)) return {};
   const Value rolling = Obj({{"maxSurge", surge}, {"maxUnavailable", unavailable}});
   return Value::EmptyObject().With({"spec", "strategy"}, Obj({{"type", "RollingUpdate"}, {"rollingUpdate", rolling}}));
 }
@@ -123,10 +138,11 @@ Value StrategyPatch(const Target& target, int surge, int unavailable) {
 Advice AdviceOnAvailability(Weakness weakness, const Subject& subject) {
   using enum Weakness;
   const Target& target = subject.target;
-  const std::string replicate = "It keeps data, so more replicas help only with replication and failover between them.";
+  const std::string replicate =
+      "It may keep data, so more replicas help only with replication and failover between them.";
   switch (weakness) {
     case kOneReplica:
-      if (HasState(target)) return {"one-replica", "There is only one replica. " + replicate};
+      if (HasState(subject)) return {"one-replica", "There is only one replica. " + replicate};
       return {"one-replica", "There is only one replica. Run at least two; an autoscaler needs minReplicas: 2.",
               target.kind == "Deployment" ? Value::EmptyObject().With({"spec", "replicas"}, 2) : Value()};
     case kNoDisruptionBudget: {
@@ -141,19 +157,19 @@ Advice AdviceOnAvailability(Weakness weakness, const Subject& subject) {
               "No pod can be evicted, so drains never finish. Use one budget that allows a disruption."};
     case kOneNode:
       return {"all-pods-on-one-node", "All pods run on one node. Add topologySpreadConstraints.",
-              SpreadPatch(target, "kubernetes.io/hostname")};
+              SpreadPatch(subject, "kubernetes.io/hostname")};
     case kOneZone:
       return {"all-pods-in-one-zone", "All pods run in one zone. Add topologySpreadConstraints.",
-              SpreadPatch(target, "topology.kubernetes.io/zone")};
+              SpreadPatch(subject, "topology.kubernetes.io/zone")};
     case kRolloutStopsAllPods:
       return {"rollout-stops-all-pods",
               "The update strategy stops all pods at once. " +
-                  (HasState(target) ? replicate : "Use RollingUpdate with more replicas than maxUnavailable."),
-              StrategyPatch(target, 1, 0)};
+                  (HasState(subject) ? replicate : "Use RollingUpdate with more replicas than maxUnavailable."),
+              StrategyPatch(subject, 1, 0)};
     case kRolloutHasNoRoom:
       return {"rollout-has-no-room",
               "There is no room for an additional pod. Add capacity, or let the rollout remove an old pod first.",
-              target.replicas() > 1 ? StrategyPatch(target, 0, 1) : Value()};
+              target.replicas() > 1 ? StrategyPatch(subject, 0, 1) : Value()};
     default:
       return {"data-in-emptydir",
               "The data ends with its pod. Unless it is a cache, keep it in a PersistentVolumeClaim."};

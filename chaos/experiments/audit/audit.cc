@@ -6,6 +6,7 @@
 #include "chaos/experiments/host/undo_guard.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "chaos/experiments/runner/experiment_history.h"
+#include "chaos/experiments/runner/experiment_timeline.h"
 #include "chaos/experiments/runner/faults/experiment_journal.h"
 #include "chaos/experiments/runner/faults/rollout_break.h"
 #include "chaos/experiments/runner/traffic/objective.h"
@@ -123,6 +124,15 @@ Result<Observation> Observe(const AuditContext& context, const PlannedCheck& che
                                 .is_judged_later = true});
   observed.traffic = pod.AwaitRecovery(observed.run.recovery ? context.plan.options.recover_within : 0s);
   observed.measured = pod.Between(start, cluster.env().Now());
+  // The calm after the recovery would dilute an objective.
+  if (!context.plan.options.objective.empty()) {
+    Time recovered = start;
+    for (const reports::TimelineEntry& entry : observed.run.timeline) {
+      if (entry.object == kWholeState) recovered = start + entry.at;
+    }
+    for (; pod.Between(start, recovered).failed < observed.measured.failed; recovered += 1s) continue;
+    observed.measured = pod.Between(start, recovered);
+  }
   std::erase_if(observed.run.timeline, [&](const reports::TimelineEntry& entry) {
     return entry.object == "warnings" && entry.detail.find(" " + target.name) == std::string::npos;
   });

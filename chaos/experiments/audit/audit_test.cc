@@ -222,6 +222,21 @@ containers: [{readinessProbe: {}, lifecycle: {preStop: {exec: {command: [sh, -c,
   EXPECT_THAT(RisksOf(subject), ElementsAre(kShortGracePeriod));
 }
 
+TEST(Weaknesses, IncludeADatabaseInAnEmptyDirBesideOtherVolumes) {
+  Subject subject = Sound();
+  subject.target.pods[0] = Yaml(R"(
+metadata: {ownerReferences: [{kind: StatefulSet}]}
+spec:
+  nodeName: a
+  containers: [{volumeMounts: [{name: a, mountPath: /tmp}, {name: a, mountPath: /data}, {name: b, mountPath: /backup}]}]
+  volumes: [{name: a, emptyDir: {}}, {name: b, persistentVolumeClaim: {}}]
+)");
+  EXPECT_THAT(RisksOf(subject), ElementsAre(kDataInPods));
+  subject.target.pods[0] = subject.target.pods[0].With(
+      {"spec", "containers"}, Yaml("[{volumeMounts: [{name: a, mountPath: /var/lib/istio/data}]}]"));
+  EXPECT_THAT(RisksOf(subject), ElementsAre());
+}
+
 TEST(Weaknesses, IncludeOneZoneOnlyIfThereIsAnother) {
   Subject subject = Sound();
   subject.zones = {{"a", "east"}, {"b", "east"}};
@@ -247,7 +262,7 @@ TEST(Advice, ReplacesAShellsSleepButNoOtherHook) {
   const Subject subject = WithPodSpec(R"(
 containers:
 - {name: a, lifecycle: {preStop: {exec: {command: [sh, -c, sleep 15]}}}}
-- {name: b, lifecycle: {preStop: {exec: {command: [/drain]}}}}
+- {name: b, lifecycle: {preStop: {exec: {command: [sh, -c, sleep 5 && /drain]}}}}
 - {name: c}
 )");
   EXPECT_EQ(AdviceFor(kFailingPreStop, subject, {}).patch["spec"]["template"]["spec"], Yaml(R"(

@@ -183,7 +183,9 @@ Result<PlannedCheck> PlanCheck(fixtures::Cluster& cluster, Check check, const Au
   if (!experiment.ok()) return experiment.status();
   planned.experiment = *std::move(experiment);
   // The audit asks for consent as a whole, because skipping such checks would let it pass.
-  planned.may_destroy_data = CheckDataLoss(planned.experiment, cluster).code() == Code::kFailedPrecondition;
+  const Status harmless = CheckDataLoss(planned.experiment, cluster);
+  if (!harmless.ok() && harmless.code() != Code::kFailedPrecondition) return harmless;
+  planned.may_destroy_data = !harmless.ok();
   planned.experiment.allows_data_loss = true;
   if (Status able = CheckExperiment(planned.experiment, cluster); !able.ok()) return able;
   const auto steps = PlanExperiment(planned.experiment, cluster);

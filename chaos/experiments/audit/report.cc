@@ -83,7 +83,8 @@ std::string TrafficText(const TrafficRoute& route) {
                      (requests.size() > 1 ? "the first of these that works: " : "") + Join(requests, "; ") + "\n";
   if (!spec.ingress.empty()) text += "  through the Ingress " + spec.ingress + " at " + route.address + "\n";
   if (!route.unbalanced.empty())
-    text += "  the Service " + route.unbalanced + ", so the audit calls a temporary copy of it that reaches all pods\n";
+    text += "  the Service " + route.unbalanced +
+            ", so the audit calls a temporary copy of it that reaches all ready pods\n";
   if (spec.protocol == Protocol::kTcp) text += "  with handshakes, checks can fail, but cannot pass\n";
   return text;
 }

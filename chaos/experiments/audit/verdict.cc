@@ -71,13 +71,14 @@ void JudgeTraffic(Check check, const Observation& observed, const std::set<Weakn
     if (const int64_t restarts = observed.Restarts(); restarts > 0)
       claim.Refute("containers were restarted " + (restarts == 1 ? "once" : std::to_string(restarts) + " times"));
     if (has_failures) claim.Limit("requests that fail without the dependencies are tolerated");
-  } else if (has_failures && loses_nodes && measured.full_outage < kFullOutage) {
+  } else if (loses_nodes && measured.full_outage < kFullOutage) {
+    if (!has_failures) return;
     LostAvailability(observed)
         ? claim.Limit("the other pods kept serving, and any workload loses requests until the node is NotReady")
         : claim.Doubt("the lost node's pods were not marked as unready during the fault");
-  } else if (has_failures && check == Check::kContainerCrash && measured.outage < kCrashOutage &&
+  } else if (check == Check::kContainerCrash && measured.outage < kCrashOutage &&
              !weaknesses.contains(Weakness::kOneReplica)) {
-    claim.Limit("any workload loses requests until a crashed container is out of service");
+    if (has_failures) claim.Limit("any workload loses requests until a crashed container is out of service");
   } else {
     JudgeOutage(observed, options, claim);
   }
@@ -104,8 +105,12 @@ Claim ClaimOfCheck(Check check, const Observation& observed, const std::set<Weak
   if (had_effect) JudgeTraffic(check, observed, weaknesses, options, claim);
   if (ReplacesPods(check)) {
     claim.Needs(observed.LostPod(), "a pod was replaced", "no pod of the workload was replaced");
-    if (weaknesses.contains(Weakness::kDataInPods) && options.traffic.protocol != Protocol::kCommand)
-      claim.Doubt("the replaced pods have lost their data, which only a command that reads it can judge");
+    const std::string lost = "the replaced pods have lost the data of their volumes";
+    if (weaknesses.contains(Weakness::kDataInPods)) {
+      options.traffic.protocol == Protocol::kCommand
+          ? claim.Limit(lost)
+          : claim.Doubt(lost + ", which only a command that reads it can judge");
+    }
   }
   if (check == Check::kContainerCrash)
     claim.Needs(observed.Restarts() > 0, "a container was restarted", "no container was restarted");
@@ -129,7 +134,8 @@ void AddLimits(const std::vector<Finding>& findings, const TrafficSpec& traffic,
         "once for successes");
   }
   if (const auto request = RequestOf(findings)) claim.Limit("only " + request->ToString() + " was tested");
-  if (traffic.protocol == Protocol::kCommand) return;
+  if (traffic.protocol == Protocol::kCommand)
+    return void(claim.Limit("data was checked only as far as the command reads it"));
   if (generation < 3 || traffic.connections != "both")
     claim.Limit("only " + (generation < 3 ? "new" : traffic.connections) + " connections were tested");
   claim.Limit("data was not checked");

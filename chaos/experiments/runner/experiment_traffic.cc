@@ -47,11 +47,15 @@ Status CheckTraffic(const Experiment& experiment, fixtures::Cluster& cluster) {
       return {Code::kUnimplemented,
               name + " needs faults, and a cluster with real containers; name one with --kubeconfig"};
     }
-    const Status found = FindRoute(cluster, spec).status();
+    TrafficSpec checked = spec;
+    for (const api::Value& object : experiment.objects) {
+      for (std::string* secret : {&checked.header_secret, &checked.tls_secret, &checked.command_secret}) {
+        if (object["kind"].AsString() == "Secret" && object["metadata"]["name"].AsString() == *secret) secret->clear();
+      }
+    }
+    const Status found = FindRoute(cluster, checked).status();
     const bool may_appear = found.code() == Code::kNotFound && !experiment.objects.empty();
-    const bool may_be_own = std::ranges::any_of(
-        experiment.objects, [](const api::Value& object) { return object["kind"].AsString() == "Secret"; });
-    if (!found.ok() && !may_appear && !may_be_own) return {found.code(), name + ": " + found.message()};
+    if (!found.ok() && !may_appear) return {found.code(), name + ": " + found.message()};
   }
   return Status::Ok();
 }

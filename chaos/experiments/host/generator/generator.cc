@@ -84,6 +84,7 @@ class Generator : public runtime::Actor {
 
   void TryNext() {
     call_.reset();
+    if (has_tls_) std::erase_if(left_, [](const TrafficRequest& each) { return !each.tls; });
     if (left_.empty()) {
       if (env_.Now() - began_ > kSearchTime) return Refuse(Join(errors_, "; "));
       return next_.Start(kSearchPause, [this] { BeginRound(); });
@@ -116,6 +117,8 @@ class Generator : public runtime::Actor {
       const bool is_confirmed = errors_.empty() || std::exchange(found_once_, true);
       return is_confirmed ? Run() : BeginRound();
     }
+    has_tls_ =
+        has_tls_ || (request_.tls && (result.status != 0 || result.error.find("certificate") != std::string::npos));
     const std::string path = PathOfRedirect(result.location, request_, settings_.host);
     if (request_.may_be_redirected && !path.empty() && redirects_++ < kMostRedirects) {
       left_.push_front(request_);
@@ -150,6 +153,7 @@ class Generator : public runtime::Actor {
   std::vector<std::string> errors_;  // the same
   size_t redirects_ = 0;
   bool found_once_ = false;
+  bool has_tls_ = false;  // credentials must then not be sent without it
   TrafficRequest request_;
   std::unique_ptr<TrafficCaller> caller_;
   std::unique_ptr<TrafficCall> call_;

@@ -33,26 +33,28 @@ bool IsOfStatefulSet(const Value& pod) {
                              [](const Value& owner) { return owner["kind"].AsString() == "StatefulSet"; });
 }
 
-std::string MountPathOf(const Value& pod, const Value& volume) {
+std::vector<std::string> WritableMountsOf(const Value& pod, const Value& volume) {
+  std::vector<std::string> paths;
   for (const Value& container : pod["spec"]["containers"].items()) {
     for (const Value& mount : container["volumeMounts"].items()) {
-      if (mount["name"] == volume["name"] && !mount["readOnly"].AsBool()) return mount["mountPath"].str();
+      if (mount["name"] == volume["name"] && !mount["readOnly"].AsBool()) paths.push_back(mount["mountPath"].str());
     }
   }
-  return "";
+  return paths;
 }
 
 bool IsEphemeral(const Value& volume) { return volume.Has("emptyDir") || volume.Has("ephemeral"); }
 
 bool IsScratchPath(const std::string& path) {
-  return std::ranges::any_of(
-      std::array{"/tmp/", "/var/tmp/", "/run/", "/var/run/", "/dev/", "/etc/", "/var/cache/", "/var/log/"},
-      [&](const char* prefix) { return (path + "/").starts_with(prefix); });
+  return std::ranges::any_of(std::array{"/tmp/", "/var/tmp/", "/run/", "/var/run/", "/dev/", "/etc/", "/var/cache/",
+                                        "/var/log/", "/var/lib/istio/"},
+                             [&](const char* prefix) { return (path + "/").starts_with(prefix); });
 }
 
 bool IsDatabasePath(const std::string& path) {
   return std::ranges::any_of(
-      std::array{"/data/", "/var/lib/postgresql/", "/var/lib/mysql/", "/var/lib/redis/", "/var/lib/rabbitmq/"},
+      std::array{"/data/", "/var/lib/postgresql/", "/var/lib/mysql/", "/var/lib/redis/", "/var/lib/rabbitmq/",
+                 "/pgdata/", "/bitnami/postgresql/", "/bitnami/mariadb/", "/bitnami/mysql/", "/bitnami/mongodb/"},
       [&](const char* prefix) { return (path + "/").starts_with(prefix); });
 }
 
@@ -148,8 +150,8 @@ void AddBudgetNotes(const Replacement& replacement, fixtures::Cluster& cluster, 
 std::vector<std::string> EphemeralVolumesOf(const Value& pod) {
   std::vector<std::string> volumes;
   for (const Value& volume : pod["spec"]["volumes"].items()) {
-    const std::string path = MountPathOf(pod, volume);
-    if (IsEphemeral(volume) && !path.empty()) volumes.push_back(volume["name"].str() + " (" + path + ")");
+    const std::string paths = Join(WritableMountsOf(pod, volume), ", ");
+    if (IsEphemeral(volume) && !paths.empty()) volumes.push_back(volume["name"].str() + " (" + paths + ")");
   }
   return volumes;
 }
@@ -157,15 +159,22 @@ std::vector<std::string> EphemeralVolumesOf(const Value& pod) {
 bool HasPersistentVolume(const Value& pod) {
   return std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
     const bool lasts = volume.Has("persistentVolumeClaim") || volume.Has("hostPath") || volume.Has("nfs");
-    return lasts && !MountPathOf(pod, volume).empty();
+    return lasts && !std::ranges::all_of(WritableMountsOf(pod, volume), IsScratchPath);
   });
 }
 
+// Another persistent volume, such as one for backups, does not protect the directory of a database.
 bool KeepsStateInPod(const Value& pod) {
-  return !HasPersistentVolume(pod) && std::ranges::any_of(pod["spec"]["volumes"].items(), [&](const Value& volume) {
-    const std::string path = IsEphemeral(volume) ? MountPathOf(pod, volume) : "";
-    return !path.empty() && (IsOfStatefulSet(pod) ? !IsScratchPath(path) : IsDatabasePath(path));
-  });
+  bool has_database = false;
+  bool has_data = false;
+  for (const Value& volume : pod["spec"]["volumes"].items()) {
+    const std::vector<std::string> paths = WritableMountsOf(pod, volume);
+    const bool is_of_database = std::ranges::any_of(paths, IsDatabasePath);
+    if (is_of_database && volume.Has("persistentVolumeClaim")) return false;
+    has_database |= IsEphemeral(volume) && is_of_database;
+    has_data |= IsEphemeral(volume) && !std::ranges::all_of(paths, IsScratchPath);
+  }
+  return has_database || (has_data && IsOfStatefulSet(pod) && !HasPersistentVolume(pod));
 }
 
 Result<Harm> ForeseeHarm(const PlannedBreak& fault, const Safety& safety, fixtures::Cluster& cluster) {

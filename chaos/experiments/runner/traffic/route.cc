@@ -90,23 +90,39 @@ Status FindService(fixtures::Cluster& cluster, TrafficRoute& route) {
   return Status::Ok();
 }
 
-// Returns {host, path} of the first rule that leads to the Service's port, and that covers the path if there is one.
+// Returns the most specific of a rule's paths that covers `wanted`, or null.
+Value PathCovering(const Value& rule, const std::string& wanted) {
+  Value best;
+  for (const Value& path : rule["http"]["paths"].items()) {
+    const std::string_view text = path["path"].AsString("/");
+    const std::string_view literal = text.substr(0, text.find_first_of("*([?$"));
+    const bool covers = path["pathType"].AsString() == "Exact" ? wanted.substr(0, wanted.find('?')) == text
+                                                               : wanted.starts_with(literal);
+    if (covers && (best.is_null() || text.size() > best["path"].AsString().size())) best = path;
+  }
+  return best;
+}
+
+// Returns {host, path} of the first request that the Ingress sends to the Service's port, or null.
 Value RuleFor(const Value& ingress, const TrafficRoute& route) {
   const auto leads_there = [&](const Value& backend) {
     const Value& port = backend["service"]["port"];
     return backend["service"]["name"].AsString() == route.spec.service &&
            (port.Has("number") ? port["number"] == route.port["port"] : port["name"] == route.port["name"]);
   };
-  const std::string& wanted = route.spec.path;
+  const TrafficSpec& spec = route.spec;
+  const std::string wanted = spec.protocol != Protocol::kGrpc ? spec.path
+                             : spec.method.empty()            ? kGrpcHealthCheck
+                                                              : spec.method;
   for (const Value& rule : ingress["spec"]["rules"].items()) {
     for (const Value& path : rule["http"]["paths"].items()) {
-      const std::string_view prefix = path["path"].AsString("/");
-      const bool may_be_pattern = path["pathType"].AsString() == "ImplementationSpecific";
-      if (leads_there(path["backend"]) && (wanted.empty() || wanted.starts_with(prefix) || may_be_pattern))
-        return api::Obj({{"host", rule["host"]}, {"path", prefix}});
+      const std::string text(path["path"].AsString("/"));
+      const std::string sent = wanted.empty() ? text.substr(0, text.find_first_of("*([?$")) : wanted;
+      if (leads_there(PathCovering(rule, sent)["backend"])) return api::Obj({{"host", rule["host"]}, {"path", sent}});
     }
   }
-  return leads_there(ingress["spec"]["defaultBackend"]) ? api::Obj({{"path", "/"}}) : Value();
+  const bool is_default = ingress["spec"]["rules"].empty() && leads_there(ingress["spec"]["defaultBackend"]);
+  return is_default ? api::Obj({{"path", wanted.empty() ? "/" : wanted}}) : Value();
 }
 
 Status FindIngress(fixtures::Cluster& cluster, TrafficRoute& route) {
@@ -123,12 +139,21 @@ Status FindIngress(fixtures::Cluster& cluster, TrafficRoute& route) {
   if (address.empty()) return {Code::kNotFound, "the Ingress " + spec.ingress + " has no address in its status"};
   std::string host(rule["host"].AsString(address));
   if (host.starts_with("*.")) host.replace(0, 1, "kubeproof");
+  const auto covers_host = [&](const Value& name) {
+    return name.AsString() == host || name.AsString() == "*" + host.substr(std::min(host.find('.'), host.size()));
+  };
   const bool has_certificate = std::ranges::any_of((*ingress)["spec"]["tls"].items(), [&](const Value& entry) {
-    return entry["hosts"].empty() || std::ranges::count(entry["hosts"].items(), rule["host"]) > 0;
+    return entry["hosts"].empty() || std::ranges::any_of(entry["hosts"].items(), covers_host);
   });
-  spec.tls = spec.tls.value_or(has_certificate);
-  if (spec.path.empty() && rule["path"].AsString() != "/" && spec.protocol != Protocol::kGrpc)
+  // A load balancer may also terminate TLS by an annotation, and its address is often public.
+  const bool has_credentials =
+      !spec.header_secret.empty() || !spec.header_variables.empty() || !spec.tls_secret.empty();
+  spec.tls = spec.tls.value_or(has_certificate || has_credentials);
+  // A redirect, or the gRPC health check, could lead to another Service.
+  if (spec.protocol != Protocol::kGrpc) {
+    spec.protocol = Protocol::kHttp;
     spec.path = rule["path"].str();
+  }
   route.host = host;
   route.address = HostAndPort(address, *spec.tls ? 443 : 80);
   return Status::Ok();
@@ -197,7 +222,9 @@ bool ServiceSelects(const Value& service, const Value& pod) {
 // Source: https://kubernetes.io/docs/reference/networking/virtual-ips/#traffic-distribution
 std::string WhyUnbalanced(const Value& service) {
   const Value& spec = service["spec"];
-  if (spec["clusterIP"].AsString("None") == "None") return "";
+  // Such a Service exists so that the members of a cluster find each other, and not for clients.
+  if (spec["clusterIP"].AsString("None") == "None")
+    return spec["publishNotReadyAddresses"].AsBool() ? "is headless and publishes pods that are not ready" : "";
   if (spec["sessionAffinity"].AsString() == "ClientIP") return "has session affinity";
   if (spec["internalTrafficPolicy"].AsString() == "Local") return "has internalTrafficPolicy: Local";
   if (!spec["trafficDistribution"].empty()) return "has trafficDistribution: " + spec["trafficDistribution"].str();

@@ -159,11 +159,12 @@ std::vector<Value> DependentsOf(const Value& pod, const TrafficRoute& route, con
   std::vector<Value> objects;
   if (!route.unbalanced.empty()) {
     const Value& original = route.service["spec"];
-    objects.push_back(
-        owned("Service", placement.copy)
-            .With("spec", Obj({{"selector", original["selector"]},
-                               {"publishNotReadyAddresses", original["publishNotReadyAddresses"].AsBool()},
-                               {"ports", Arr({route.port.Without("nodePort")})}})));
+    const bool has_unready =
+        original["publishNotReadyAddresses"].AsBool() && original["clusterIP"].AsString() != "None";
+    objects.push_back(owned("Service", placement.copy)
+                          .With("spec", Obj({{"selector", original["selector"]},
+                                             {"publishNotReadyAddresses", has_unready},
+                                             {"ports", Arr({route.port.Without("nodePort")})}})));
   }
   Value data;
   for (const auto& [name, value] : headers) data = data.With(name, Base64Encode(value));
