@@ -49,7 +49,9 @@ void AwaitMountFailure(Context& t, const Value& pod, std::string_view text) {
   // The event may come before the pod's first status.
   const Value waiting =
       t.EventuallyObject(kPods, "p", "it has a status", [](const Value& now) { return !StatusOf(now, "c").is_null(); });
-  t.ExpectEq(StatusOf(waiting, "c")["state"]["waiting"]["reason"], "ContainerCreating", "meanwhile");
+  // Admission may have added a native sidecar.
+  const char* reason = waiting["spec"]["initContainers"].empty() ? "ContainerCreating" : "PodInitializing";
+  t.ExpectEq(StatusOf(waiting, "c")["state"]["waiting"]["reason"], reason, "meanwhile");
 }
 
 // Kubelets measure the volumes of a new pod within a minute; where that comes before its program has written, they do
