@@ -175,10 +175,12 @@ Result<PlannedCheck> PlanCheck(fixtures::Cluster& cluster, Check check, const Au
   PlannedCheck planned{.check = check, .nodes = *nodes, .duration = DurationOf(check, plan)};
   const auto [about, fault] = FaultOf(planned, plan);
   // The traffic decides the verdict. The probes only tell when the workload has recovered.
-  const Value spec = Obj({{"about", about},
-                          {"steadyState", Arr({target.AvailabilityProbe(24h), target.TerminationProbe(24h)})},
-                          {"faults", Arr({fault})},
-                          {"recoverWithin", FormatDuration(plan.options.recover_within)}});
+  const auto slowly = [](const Value& probe) { return probe.With("interval", "250ms"); };
+  const Value spec =
+      Obj({{"about", about},
+           {"steadyState", Arr({slowly(target.AvailabilityProbe(24h)), slowly(target.TerminationProbe(24h))})},
+           {"faults", Arr({fault})},
+           {"recoverWithin", FormatDuration(plan.options.recover_within)}});
   auto experiment = Experiment::FromValue(target.ExperimentWith("audit-" + target.name + "-" + NameOf(check), spec));
   if (!experiment.ok()) return experiment.status();
   planned.experiment = *std::move(experiment);
