@@ -203,6 +203,10 @@ Advice AdviceOn(Weakness weakness, const Subject& subject, const std::optional<T
       return {"short-grace-period",
               "The preStop hook uses up the grace period, so requests cannot finish. Extend the grace period.",
               PodPatch(Obj({{"terminationGracePeriodSeconds", PreStopSeconds(target) + 30}}))};
+    case kProxyOutlivesApplication:
+      return {"proxy-outlives-application",
+              "A native sidecar stops after the application, and meanwhile returns errors on its open connections. Let "
+              "its preStop hook close them."};
     case kExitsDuringWork:
       return {"exits-during-work",
               "Work in progress is lost when a pod stops. On SIGTERM, the application must take no new work, and "

@@ -214,6 +214,15 @@ TEST(Causes, ComeFromEventsAndFromTheWayRequestsFailed) {
   EXPECT_THAT(causes(observed), ElementsAre(kFailingPreStop));
 }
 
+TEST(Causes, IncludeANativeSidecarThatAnswersForAStoppedApplication) {
+  const Subject subject = WithPodSpec(R"(
+initContainers: [{restartPolicy: Always, ports: [{name: http, containerPort: 80}]}]
+containers: [{readinessProbe: {}, lifecycle: {preStop: {}}}]
+)");
+  EXPECT_THAT(CausesOf(Check::kPodLoss, Observed({.failed = 1, .rejected = 1}), WeaknessesOf(subject)),
+              ElementsAre(kProxyOutlivesApplication));
+}
+
 TEST(Weaknesses, IncludeAHookThatOutlastsTheGracePeriod) {
   const Subject subject = WithPodSpec(R"(
 terminationGracePeriodSeconds: 20

@@ -54,7 +54,8 @@ std::vector<Weakness> CausesOfTurnover(const Observation& observed, const std::s
   std::vector<Weakness> causes = Present({kNoReadinessProbe, kNoPreStop, kShortGracePeriod}, weaknesses);
   if (causes.empty()) causes = Present({kContainerWithoutPreStop}, weaknesses);
   if (2 * measured.cut > measured.failed) causes.push_back(kExitsDuringWork);
-  if (causes.empty() && 2 * measured.rejected > measured.failed) causes = Present({kShallowReadinessProbe}, weaknesses);
+  if (causes.empty() && 2 * measured.rejected > measured.failed)
+    causes = Present({kShallowReadinessProbe, kProxyOutlivesApplication}, weaknesses);
   const bool is_command = observed.request && observed.request->protocol == Protocol::kCommand;
   if (causes.empty() && is_command && measured.full_outage < 2s) causes = {kExitsDuringWork};
   return causes;

@@ -34,6 +34,9 @@ void AddWeaknessesOfServing(const Subject& subject, std::set<Weakness>& found) {
   } else if (!std::ranges::all_of(spec["containers"].items(), HasPreStop)) {
     found.insert(kContainerWithoutPreStop);
   }
+  const Value receiver = ContainerWithPort(subject.target.pod_template(), subject.port);
+  if (receiver["restartPolicy"].AsString() == "Always" && std::ranges::count(serving, receiver) == 0)
+    found.insert(kProxyOutlivesApplication);
   const int64_t sleep = PreStopSeconds(subject.target);
   if (sleep > 0 && sleep >= spec["terminationGracePeriodSeconds"].AsInt(30)) found.insert(kShortGracePeriod);
 }

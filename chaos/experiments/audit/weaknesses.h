@@ -22,6 +22,7 @@ enum class Weakness : unsigned char {
   // These are common in sound workloads, so they are not risks, but they can explain a failure.
   kContainerWithoutPreStop,
   kShallowReadinessProbe,
+  kProxyOutlivesApplication,
   // These show only under a fault, and not in the manifest.
   kLivenessNeedsDependency,
   kReadinessNeedsDependency,

@@ -13,6 +13,7 @@ namespace {
 constexpr Duration kLookUpPeriod = 1s;
 // The network of a new pod, and the rules for a new Service, may need a moment.
 constexpr Duration kSearchTime = 10s;
+constexpr Duration kStartTime = 30s;   // of a server without a readiness probe
 constexpr Duration kLookUpTime = 40s;  // longer than CoreDNS caches that a name does not exist
 constexpr Duration kSearchPause = 500ms;
 constexpr Duration kSearchPoll = 5ms;
@@ -86,7 +87,8 @@ class Generator : public runtime::Actor {
     call_.reset();
     if (has_tls_) std::erase_if(left_, [](const TrafficRequest& each) { return !each.tls; });
     if (left_.empty()) {
-      if (env_.Now() - began_ > kSearchTime) return Refuse(Join(errors_, "; "));
+      const bool may_be_starting = errors_.back().ends_with("connection refused");
+      if (env_.Now() - began_ > (may_be_starting ? kStartTime : kSearchTime)) return Refuse(Join(errors_, "; "));
       return next_.Start(kSearchPause, [this] { BeginRound(); });
     }
     request_ = left_.front();
