@@ -7,6 +7,7 @@
 #include "chaos/agent/host/node_links.h"
 #include "chaos/agent/host/packet_queue.h"
 #include "chaos/agent/host/packet_rules.h"
+#include "chaos/agent/host/pooled_connections.h"
 #include "chaos/agent/host/process_faults.h"
 #include "chaos/agent/host/processes.h"
 #include "chaos/agent/host/socket_owners.h"
@@ -82,7 +83,8 @@ Status NeedsNfTables() {
 
 class HitNetworks : public HostFault {
  public:
-  HitNetworks(Fault fault, std::string name) : fault_(std::move(fault)), name_(std::move(name)) {}
+  HitNetworks(Fault fault, std::string name, std::vector<int> processes)
+      : fault_(std::move(fault)), name_(std::move(name)), processes_(std::move(processes)) {}
 
   // New connections go to the server again, while those through a proxy finish their requests.
   ~HitNetworks() override {
@@ -107,6 +109,7 @@ class HitNetworks : public HostFault {
   }
 
   Status Renew() override {
+    pooled_.CloseIdle();
     for (const HelperProcess& helper : helpers_) {
       if (Status runs = helper.Check(); !runs.ok()) return runs;
     }
@@ -124,7 +127,7 @@ class HitNetworks : public HostFault {
     if (most_ == 0) return "";
     may_have_hit_others_ = may_have_hit_others_ || SawOthers();
     return "hit " + Counted(most_, means() == Means::kProxy ? "connection" : "packet") +
-           (spared_ > 0 ? ", and spared " + Counted(spared_, "open connection") : "") +
+           (pooled_.spared() > 0 ? kSparedConnections + Counted(pooled_.spared(), "open connection") : "") +
            std::string(may_have_hit_others_ ? "" : kOnlyOwnNode);
   }
 
@@ -155,7 +158,7 @@ class HitNetworks : public HostFault {
     }
     if (by_iptables) return AddIptablesRules(place, name_, packets, record);
     if (means() == Means::kProxy) {
-      spared_ += CountOpenConnections(place.network, packets);
+      pooled_.Add(OpenConnectionsTo(place.network, packets), processes_, packets.direction);
       const PacketFault nobody = {
           .peer = "0.0.0.0/32", .port = packets.port, .direction = packets.direction, .redirect = packets.redirect};
       auto kept = PacketRules::Make(place.network, name_ + "-nat", nobody);
@@ -169,12 +172,13 @@ class HitNetworks : public HostFault {
 
   const Fault fault_;
   const std::string name_;
+  const std::vector<int> processes_;  // of the pods
   std::vector<PacketRules> rules_;
   // They match nothing. Without any NAT rule, the kernel would stop translating the connections through a proxy.
   std::vector<PacketRules> translations_;
   std::vector<HelperProcess> helpers_;  // end first: clients of a proxy learn of its end through the rules
   uint64_t most_ = 0;
-  uint64_t spared_ = 0;               // by a proxy, which gets only new connections
+  PooledConnections pooled_;
   bool may_have_hit_others_ = false;  // than the programs of a pod's own node
 };
 
@@ -198,7 +202,9 @@ Result<std::unique_ptr<HostFault>> HitPackets(const Fault& fault, const HostPlac
                                               UndoRecord& record) {
   const auto pids = fault.containers.empty() ? std::vector<int>{0} : OneOfEachNetwork(fault, place);
   if (!pids.ok()) return pids.status();
-  auto hit = std::make_unique<HitNetworks>(fault, "kubeproof-" + name);
+  const auto processes = fault.containers.empty() ? std::vector<int>() : VictimsOf(fault, place);
+  if (!processes.ok()) return processes.status();
+  auto hit = std::make_unique<HitNetworks>(fault, "kubeproof-" + name, *processes);
   for (const int pid : *pids) {
     const std::string network = pid == 0 ? place.network : NetworkOf(pid);
     const auto iptables = IptablesFor(network, place, "kubeproof-" + name);

@@ -5,6 +5,9 @@
 
 namespace kp::chaos {
 
+// Part of the effect of a proxy that some connections have bypassed.
+inline constexpr char kSparedConnections[] = ", and spared ";
+
 Result<std::unique_ptr<HostFault>> HitPackets(const Fault& fault, const HostPlace& place, const std::string& name,
                                               UndoRecord& record);
 // Tried in a network that ends with the call. An error says what this machine lacks.

@@ -3,7 +3,6 @@
 #include <netinet/tcp.h>
 #include <sys/stat.h>
 
-#include <algorithm>
 #include <charconv>
 #include <map>
 #include <set>
@@ -84,11 +83,13 @@ std::vector<PacketMatch> AgentConnections(const std::string& network) {
   return matches;
 }
 
-uint64_t CountOpenConnections(const std::string& network, const PacketFault& fault) {
-  return static_cast<uint64_t>(std::ranges::count_if(TcpSocketsIn(network), [&](const TcpSocket& socket) {
-    return socket.is_established &&
-           (fault.direction == Direction::kOut ? socket.remote_port : socket.local_port) == fault.port;
-  }));
+std::set<uint64_t> OpenConnectionsTo(const std::string& network, const PacketFault& fault) {
+  std::set<uint64_t> inodes;
+  for (const TcpSocket& socket : TcpSocketsIn(network)) {
+    const int port = fault.direction == Direction::kOut ? socket.remote_port : socket.local_port;
+    if (socket.is_established && port == fault.port && socket.inode != 0) inodes.insert(socket.inode);
+  }
+  return inodes;
 }
 
 std::optional<MeshProxy> FindMeshProxy(const std::string& network) {

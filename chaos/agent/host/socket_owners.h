@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,8 +13,8 @@ namespace kp::chaos {
 // Returns matches for the open connections of kSparedGroup. `network` is a path, or empty for that of the caller.
 std::vector<PacketMatch> AgentConnections(const std::string& network);
 
-// The number of established connections to the fault's port, in its direction. Its peers are not considered.
-uint64_t CountOpenConnections(const std::string& network, const PacketFault& fault);
+// The inodes of the established connections to the fault's port, in its direction. Its peers are not considered.
+std::set<uint64_t> OpenConnectionsTo(const std::string& network, const PacketFault& fault);
 
 // Recognizes the proxies of Istio and Linkerd by the default ports that they listen on.
 std::optional<MeshProxy> FindMeshProxy(const std::string& network);

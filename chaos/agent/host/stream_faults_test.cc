@@ -1,6 +1,8 @@
 #include <sys/fsuid.h>
 #include <sys/wait.h>
 
+#include "chaos/agent/host/pooled_connections.h"
+#include "chaos/agent/host/socket_owners.h"
 #include "chaos/agent/host/test_networks.h"
 
 namespace kp::chaos {
@@ -66,6 +68,24 @@ TEST_F(StreamFaultsTest, SpareAndCountTheConnectionsThatWereOpen) {
   EXPECT_EQ(Receive(server), "GET / HTTP/1.1\r\n\r\n");
   EXPECT_TRUE(Ask("GET /", Server::kIsNotAsked).starts_with("HTTP/1.1 503"));
   EXPECT_EQ(fault_->Effect(), "hit 1 connection, and spared 1 open connection");
+}
+
+TEST_F(StreamFaultsTest, CloseAPooledConnectionOnlyAfterItsResponse) {
+  const Fd client = Dial(80);
+  const Fd server = network_->AcceptAt(kShop);
+  Send(client, "GET / HTTP/1.1\r\n\r\n");
+  ASSERT_EQ(Receive(server), "GET / HTTP/1.1\r\n\r\n");
+  PooledConnections pooled;
+  pooled.Add(OpenConnectionsTo(PathOf(kShop), {.port = 80, .direction = Direction::kIn}), {getpid()}, Direction::kIn);
+  const auto close_within = [&](int turns) {
+    for (int turn = 0; turn < turns && pooled.spared() > 0; ++turn, poll(nullptr, 0, 1)) pooled.CloseIdle();
+    return pooled.spared() == 0;
+  };
+  EXPECT_FALSE(close_within(50));
+  Send(server, kResponse);
+  EXPECT_TRUE(close_within(5000));
+  EXPECT_EQ(Receive(client), kResponse);
+  EXPECT_EQ(Receive(client), "");
 }
 
 TEST_F(StreamFaultsTest, HitAConnectionThatWasIdleBeforeItsFirstRequest) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "chaos/agent/host/network_faults.h"
 #include "chaos/agent/host/own_node.h"
 #include "chaos/agent/host/resource_faults.h"
 #include "chaos/experiments/runner/faults/order_progress.h"
@@ -118,9 +119,8 @@ class AgentBreak : public BreakAtWork {
     }
     if (effect().find(kMemoryWasReduced) != std::string::npos)
       limits.emplace_back("held less memory than its size, which the container's limit does not allow");
-    if (InfoOf(plan_.fault.kind, Scope::kNode).mechanism.means == Means::kProxy) {
-      limits.emplace_back("spared the connections that were already open");
-    }
+    if (effect().find(kSparedConnections) != std::string::npos)
+      limits.emplace_back("spared connections that were already open, and that the agent could not close");
     return Join(limits, ", and ");
   }
 
