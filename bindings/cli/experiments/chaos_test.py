@@ -203,6 +203,7 @@ class Chaos(ChaosCase):
 
     def test_a_probe_sends_credentials_at_its_interval(self) -> None:
         seen = []
+        self.addCleanup(setattr, Shop, "asked", 0)
 
         class Guarded(Shop):
             def do_GET(self) -> None:

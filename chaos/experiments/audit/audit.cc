@@ -187,7 +187,7 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
   Check current = Check::kPodLoss;
   const AuditContext context{cluster, ground, plan, [&](const std::string& text) { on_step(current, text); }};
   std::optional<AuditTraffic> traffic;
-  bool is_lopsided = false;
+  bool needs_new_pod = false;
   std::string ended;
   for (const PlannedCheck& check : plan.checks) {
     if (!check.skipped.empty() || !ended.empty()) {
@@ -198,7 +198,7 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
     current = check.check;
     const Time start = cluster.env().Now();
     Status started;
-    if (!traffic || is_lopsided || traffic->avoided_nodes() != check.nodes) {
+    if (!traffic || needs_new_pod || traffic->avoided_nodes() != check.nodes) {
       if (traffic) traffic->Remove();
       started = traffic.emplace(context, check.nodes).Start(variable);
     }
@@ -207,9 +207,11 @@ std::vector<Finding> RunAudit(fixtures::Cluster& cluster, const cli::Ground& gro
     findings.back().duration = cluster.env().Now() - start;
     context.say(std::string(OutcomeName(findings.back().outcome)) + ": " + findings.back().message);
     ended = WhyAuditEnds(findings.back());
-    // Persistent connections have left such a pod for good, so they would not see the next fault hit it.
+    // Persistent connections have left such a pod for good, so they would not see the next fault hit it. After a
+    // timeout, the node's connection tracking still leads the traffic pod's source port to the lost endpoint.
     const Observation& observed = findings.back().observed;
-    is_lopsided = observed.LostPod() || observed.Restarts() > 0 || observed.BecameUnready();
+    needs_new_pod =
+        observed.LostPod() || observed.Restarts() > 0 || observed.BecameUnready() || observed.measured.failed > 0;
   }
   if (traffic) traffic->Remove();
   return findings;
