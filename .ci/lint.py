@@ -22,7 +22,7 @@ import batches
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 FIRST = "bfab5c2e"
-CLEAN = "bffde00cede3088d30f35f55abea17866120cb1d"
+CLEAN = "e073541414bf0f0029cefa946883877aaeb3954f"
 CLANG_TIDY = "clang-tidy-14"
 
 
