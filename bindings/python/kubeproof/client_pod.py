@@ -86,6 +86,9 @@ class ClientPod(Deployed):
         except OSError as error:
             raise Unreachable(f"the pod {self.name} does not answer: {error}") from None
 
+    def _reaches(self, host: str, port: int) -> bool:
+        return self._ask(f"probe {_checked(host)} {port}") == "open"
+
     def _answers(self) -> bool:
         return bool(self.resolve("localhost"))
 

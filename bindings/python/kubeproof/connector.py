@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING, Any, Callable, Optional
 
 from .errors import TimedOut
 from .mistakes import may_be_an_outage, name_of
+from .native_routing import route_new_libraries
 from .servers import Stateful
+from .socket_routing import forget_contacts_of_libraries
 from .workload import Workload, resolve
 
 if TYPE_CHECKING:
@@ -36,9 +38,11 @@ class Connector:
         self._earlier_exits: dict[str, int] = {}
         # The name of each client's server, if that is known.
         self.server_names = [self._servers[each % len(self._servers)].name for each in range(clients) if self._servers]
+        forget_contacts_of_libraries()
 
     def open(self, number: int) -> Any:
         """Returns a new connection for a client."""
+        route_new_libraries()
         if self._servers:
             return resolve(self._workload.connect(self._servers[number % len(self._servers)]))
         return resolve(self._workload.client(self._cluster, number))

@@ -1,4 +1,4 @@
-"""Leads Python's connections to the names and addresses of a cluster through a `ClientPod`.
+"""Leads this process's connections to the names and addresses of a cluster through a `ClientPod`.
 
 Drivers that discover the members of a system connect to whatever the system tells them, so a local port cannot be
 passed to them. All other connections of the process are left alone.
@@ -17,11 +17,13 @@ from weakref import WeakKeyDictionary
 
 from .client_pod import ClientPod
 from .errors import Error
+from .forwarding import PortForward
+from .native_routing import routing_libraries
 
 
 @contextmanager
 def routing_through(pod: ClientPod) -> Iterator[None]:
-    """Replaces the functions of the module `socket` while the block runs. Of several pods, the latest is first."""
+    """Routes the module `socket` and shared libraries while the block runs. Of several pods, the latest is first."""
     with ExitStack() as stack:
         if not _pods:
             _patch()
@@ -33,9 +35,10 @@ def routing_through(pod: ClientPod) -> Iterator[None]:
 def take_contacted_pods() -> set[str]:
     """Returns the pods to which this thread has sent data since the last call.
 
-    The name "" stands for a Service, or for sends that may have gone unnoticed, as under TLS.
+    The name "" stands for a Service, or for sends that may have gone unnoticed, as under TLS or in C.
     """
-    pods: set[str] = vars(_thread).pop("contacted", {""} if vars(_thread).get("has_connected") else set())
+    is_routed = vars(_thread).get("has_connected") or _library_has_connected.is_set()
+    pods: set[str] = vars(_thread).pop("contacted", {""} if is_routed else set())
     return pods
 
 
@@ -44,10 +47,16 @@ def forget_contacts() -> None:
     vars(_thread).clear()
 
 
+def forget_contacts_of_libraries() -> None:
+    """For a run that is about to begin. A library's connections belong to no client, because it has its own threads."""
+    _library_has_connected.clear()
+
+
 _pods: list[ClientPod] = []
 _patches = ExitStack()
 _peers: WeakKeyDictionary[socket.socket, str] = WeakKeyDictionary()
 _thread = threading.local()
+_library_has_connected = threading.Event()
 
 
 def _remove(pod: ClientPod) -> None:
@@ -83,6 +92,27 @@ def _patch() -> None:
                                   (socket.socket, "send", noted(socket.socket.send)),
                                   (socket.socket, "sendall", noted(socket.socket.sendall))):
         _patches.enter_context(mock.patch.object(owner, name, function))
+    _patches.enter_context(routing_libraries(_addresses_for_library, _local_port_for_library))
+
+
+def _addresses_for_library(name: str) -> Optional[list[str]]:
+    found = _find(name)
+    return found[1] if found else None
+
+
+def _local_port_for_library(address: str, port: int, kind: int) -> Optional[int]:
+    found = _find(address)
+    if found is None:
+        return None
+    local = _forward(found[0], address, port, kind)
+    # libpq tries its next host only if `connect` fails, and the local port accepts every connection.
+    try:
+        if not found[0]._reaches(address, port):
+            raise OSError(errno.ECONNREFUSED, f"{address} accepts no connection at port {port}")
+    except Error as error:
+        raise OSError(errno.EHOSTUNREACH, str(error)) from None
+    _library_has_connected.set()
+    return local.port
 
 
 def _find(host: Any) -> Optional[tuple[ClientPod, list[str]]]:
@@ -113,17 +143,21 @@ def _find(host: Any) -> Optional[tuple[ClientPod, list[str]]]:
     return None
 
 
+def _forward(pod: ClientPod, address: str, port: int, kind: int) -> PortForward:
+    if kind != socket.SOCK_STREAM:
+        raise OSError(errno.ENETUNREACH, f"kubeproof carries only TCP connections to {address} in the cluster")
+    try:
+        return pod.forward(address, port)
+    except Error as error:
+        raise OSError(errno.EHOSTUNREACH, str(error)) from None
+
+
 def _local_address(caller: socket.socket, address: Any) -> Any:
     is_internet = caller.family in (socket.AF_INET, socket.AF_INET6) and isinstance(address, tuple) and len(address) > 1
     found = _find(address[0]) if is_internet else None
     if found is None:
         return address
-    if caller.type != socket.SOCK_STREAM:
-        raise OSError(errno.ENETUNREACH, f"kubeproof carries only TCP connections to {address[0]} in the cluster")
-    try:
-        local = found[0].forward(found[1][0], address[1])
-    except Error as error:
-        raise OSError(errno.EHOSTUNREACH, str(error)) from None
+    local = _forward(found[0], found[1][0], address[1], caller.type)
     _thread.has_connected = True
     _peers[caller] = found[0]._addresses[found[1][0]]
     return local.host if caller.family == socket.AF_INET else f"::ffff:{local.host}", local.port

@@ -4,6 +4,7 @@ Without fsync, a power cut loses commits.
 Sources: https://github.com/ept/hermitage and https://www.postgresql.org/docs/15/runtime-config-wal.html
 """
 
+from contextlib import closing
 from typing import Any
 
 import pytest
@@ -122,6 +123,22 @@ def test_repeatable_read_keeps_the_total_through_crashes(module_cluster: kp.Clus
     run = module_cluster.run(Accounts("repeatable read"), on=db, rate=50, nemesis=kp.nemesis.kill(db, every=3))
     run.assert_valid()
     assert "automatic recovery in progress" in run.logs["postgres-0"]
+
+
+def test_libpq_moves_to_the_next_host(module_cluster: kp.Cluster) -> None:
+    """The driver resolves the names and connects in C."""
+    pair = module_cluster.stateful(image(), SERVER, name="pair", replicas=2, port=5432)
+
+    def addresses() -> Any:
+        cursor = psycopg2.connect("postgresql://postgres@pair-0.pair,pair-1.pair/?connect_timeout=10").cursor()
+        with closing(cursor.connection):
+            cursor.execute("SELECT inet_client_addr(), inet_server_addr()")
+            return cursor.fetchone()
+
+    client, first, second = (module_cluster.get("pod", name).ip for name in ("client", "pair-0", "pair-1"))
+    assert addresses() == (client, first)
+    with module_cluster.faults.inject("kill", pair.servers[0]):
+        assert addresses() == (client, second)
 
 
 def run_with_power_cut(cluster: kp.Cluster, fsync: str) -> kp.Run:
