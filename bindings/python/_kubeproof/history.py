@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import sys
+from contextlib import suppress
 from typing import Any, Optional, Union
 
 from .cluster import Cluster
@@ -96,6 +97,10 @@ def run(cluster: Cluster, workload: str, faults: str, clients: int, seconds: flo
         history._length, names, recovered, effects = history._ask(
             "run", cluster.number, workload, faults, clients, seconds_of(seconds), float(rate), seed_of(seed),
             runs=cluster.backend == "sim")
+    except KeyboardInterrupt as interrupt:
+        with suppress(Exception):  # the core has no history if the run had not begun
+            setattr(interrupt, "kubeproof_history", History(history.text("jsonl"), "jsonl"))
+        raise
     finally:
         cluster.changed()
     return history, names, recovered, effects

@@ -17,6 +17,7 @@ from .errors import Error, TimedOut, Unsupported
 from .evidence import Tally, need_effect
 from .faults import Faults
 from .history import History
+from .interruption import save_interrupted
 from .kube import Kube
 from .mistakes import refuse_uncalled
 from .nemesis import Nemesis, mix
@@ -63,6 +64,7 @@ class Cluster(Deploying):
         self._containers = ""  # "real", "simulated", or "" if the host decides
         self._programs: list[Program] = []
         self._last_run: Optional[Run] = None
+        self._saves_interrupted_runs = True  # or else the pytest plugin does
         self._traffics: list[object] = []  # those that are running
         self._proxy_uses = 0  # of the API server's proxy, by which `http` and `traffic` reach pods
         self._deferred: deque[Callable[[], None]] = deque()
@@ -302,7 +304,8 @@ class Cluster(Deploying):
             seed: determines the choices of the clients and the nemeses. The default is the seed of the cluster.
 
         A programming error in the workload or the nemesis ends the run, and is raised after the faults are undone.
-        The exception's attribute `kubeproof_run` is then the `Run` so far.
+        The exception's attribute `kubeproof_run` is then the `Run` so far. After Ctrl-C, that run is also saved, and
+        the path of its report is printed.
 
         >>> run = cluster.run(workload=kp.workloads.register(keys=5), nemesis=kp.nemesis.kill("leader", every=5))
         >>> assert run.check(kp.linearizable()), run.explain()
@@ -310,27 +313,40 @@ class Cluster(Deploying):
         Backends: sim, process, remote
         """
         seed = self._seed if seed is None else seed
-        if isinstance(workload, str):
-            if on is not None:
-                raise ValueError("on: a named workload uses the cluster's own store or API; subclass kp.workloads")
-            name = nemesis or ""
-            if not isinstance(name, str):
-                raise ValueError("a named workload needs a nemesis by name, such as nemesis='kill:leader:every=5s'")
-            if self._faults is not None:
-                self._faults._refuse_held_process_faults("a named workload")
-            history, checkers, recovered, effects = _kubeproof.run(self._held, workload, name, clients, seconds,
-                                                                   rate * clients, seed)
-            if not recovered:
-                raise TimedOut("the cluster did not recover from its faults")
-            evidence = Claim("the run has tested the system")
-            for fault, count in effects:
-                need_effect(evidence, fault, count)
-            self._last_run = Run(History._of(history), seed, checkers, about(self, workload, clients),
-                                 evidence=evidence)
-        else:
-            refuse_uncalled(workload, "workload")
-            self._last_run = Runner(self, workload, on, clients, rate, seed).run(mix(nemesis), seconds)
+        try:
+            if isinstance(workload, str):
+                if on is not None:
+                    raise ValueError("on: a named workload uses the cluster's own store or API; subclass kp.workloads")
+                self._last_run = self._run_named(workload, nemesis or "", clients, seconds, rate, seed)
+            else:
+                refuse_uncalled(workload, "workload")
+                self._last_run = Runner(self, workload, on, clients, rate, seed).run(mix(nemesis), seconds)
+        except KeyboardInterrupt as interrupt:
+            if self._saves_interrupted_runs and hasattr(interrupt, "kubeproof_run"):
+                save_interrupted(interrupt.kubeproof_run)
+            raise
         return self._last_run
+
+    def _run_named(self, workload: str, nemesis: object, clients: int, seconds: float, rate: float, seed: int) -> Run:
+        if not isinstance(nemesis, str):
+            raise ValueError("a named workload needs a nemesis by name, such as nemesis='kill:leader:every=5s'")
+        if self._faults is not None:
+            self._faults._refuse_held_process_faults("a named workload")
+        try:
+            history, checkers, recovered, effects = _kubeproof.run(self._held, workload, nemesis, clients, seconds,
+                                                                   rate * clients, seed)
+        except KeyboardInterrupt as interrupt:
+            if hasattr(interrupt, "kubeproof_history"):
+                self._last_run = Run(History._of(interrupt.kubeproof_history), seed, [], about(self, workload, clients),
+                                     aborted="KeyboardInterrupt")
+                setattr(interrupt, "kubeproof_run", self._last_run)
+            raise
+        if not recovered:
+            raise TimedOut("the cluster did not recover from its faults")
+        evidence = Claim("the run has tested the system")
+        for fault, count in effects:
+            need_effect(evidence, fault, count)
+        return Run(History._of(history), seed, checkers, about(self, workload, clients), evidence=evidence)
 
     def _outside_of_turns(self, function: Callable[[], T]) -> T:
         """Calls a function that runs the simulator itself, which the turn of a nemesis must not do."""

@@ -11,7 +11,7 @@ import sys
 import zlib
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
-from typing import Any, Callable, Iterator, Optional
+from typing import Any, Callable, Generator, Iterator, Optional
 
 import pytest
 
@@ -24,7 +24,9 @@ from .errors import Error, Unsupported, UnsupportedFault
 from .faults import Faults
 from .processes import start, start_store
 from .report import Report, note
+from .run import Run
 from .session_claim import SessionEvidence
+from .verbs import cluster_observers
 
 _BACKENDS = ("sim", "process", "remote")
 _PROPERTY = "kubeproof"  # of a test's report: how results come from the workers of pytest-xdist
@@ -71,6 +73,8 @@ def pytest_configure(config: pytest.Config) -> None:
         raise pytest.UsageError(f"--kubeproof-mutant: {error}") from None
     _choose_backend(config)
     config.pluginmanager.import_plugin("kubeproof.pytest_pods")
+    cluster_observers.append(_leave_saving_to_plugin)
+    config.add_cleanup(lambda: cluster_observers.remove(_leave_saving_to_plugin))
     if config.getoption("--kubeproof-target") != "own" and config.getoption("--kubeproof-backend") != "process":
         raise pytest.UsageError("--kubeproof-target etcd needs --kubeproof-backend process")
     if not hasattr(config, "workerinput"):
@@ -296,12 +300,31 @@ def _sections_of(cluster: Cluster, item: pytest.Item, has_failed: bool) -> Itera
         return
     run._is_reported = True
     if (has_failed or wanted) and (run._verdict is not None or run._aborted):
-        name = re.sub(r"[^\w.-]+", "_", item.name)[:100]
-        directory = Path(wanted, name) if wanted else item.config._tmp_path_factory.mktemp(name)
-        try:
-            yield "kubeproof: run", f"report: {run.save(directory)}"
-        except Error as error:
-            yield "kubeproof: run", f"its report could not be written: {error}"
+        yield "kubeproof: run", _save(run, item)
+
+
+def _save(run: Run, item: pytest.Item) -> str:
+    """Returns a line that says where the report is."""
+    name, wanted = re.sub(r"[^\w.-]+", "_", item.name)[:100], item.config.getoption("--kubeproof-report")
+    directory = Path(wanted, name) if wanted else item.config._tmp_path_factory.mktemp(name)
+    try:
+        return f"report: {run.save(directory)}"
+    except Error as error:
+        return f"its report could not be written: {error}"
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, Any, None]:
+    """After Ctrl-C, pytest makes no report of the test."""
+    outcome = yield
+    error = outcome.excinfo and outcome.excinfo[1]
+    if isinstance(error, KeyboardInterrupt) and hasattr(error, "kubeproof_run"):
+        line = f"kubeproof: the run of {item.name} was interrupted; {_save(error.kubeproof_run, item)}"
+        print(f"\n{line}", file=sys.stderr)
+
+
+def _leave_saving_to_plugin(cluster: Cluster) -> None:
+    cluster._saves_interrupted_runs = False
 
 
 def _is_beyond_its_cluster(item: pytest.Item, call: pytest.CallInfo[None]) -> bool:
