@@ -103,7 +103,9 @@ class ClientLoop:
         try:
             answer = resolve(self._workload.invoke(self._client, op))
         except Exception as error:
-            return self._record_error(process, op, error), None
+            outcome = self._record_error(process, op, error)
+            self._connector.restore_client_pods()
+            return outcome, None
         self._complete(process, op, "ok", op.value if answer is None else answer)
         return "ok", answer
 

@@ -7,8 +7,9 @@ import threading
 from contextlib import closing, suppress
 from typing import TYPE_CHECKING
 
-from .errors import Forbidden, Unreachable
+from .errors import Error, Forbidden, NotFound, Unreachable
 from .forwarding import PortForward
+from .objects import Object
 from .pod_ports import Conversation, forward_to_helper, helper_container
 from .targets import Deployed
 
@@ -16,14 +17,17 @@ if TYPE_CHECKING:
     from .cluster import Cluster
 
 _CONTROL_PORT = 1080
+_LABEL = "kubeproof.test/client"
 _ANSWER_TIME = 30.0
+_CHECK_INTERVAL = 1.0
 
 
 class ClientPod(Deployed):
     """A pod that opens connections for the test. `Cluster.client_pod` creates one.
 
     The connections begin in this pod, so its DNS settings, NetworkPolicies and packet faults apply to them. It is also
-    a target of faults, for example on one side of a partition. It is not restarted if it is killed.
+    a target of faults, for example on one side of a partition. If it has ended or was deleted, it is created again
+    when it is next needed, and its local ports stay valid.
 
     Attributes:
         name: the name of the pod.
@@ -34,18 +38,18 @@ class ClientPod(Deployed):
     def __init__(self, cluster: Cluster, name: str, node: str):
         super().__init__("pod", name, cluster.namespace)
         self._cluster = cluster
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()
         self._forwards: dict[tuple[str, int], PortForward] = {}
+        self._ports: dict[tuple[str, int], int] = {}  # in the pod, to which those lead
         self._addresses: dict[str, str] = {}  # with the name of its pod, or "" for a Service
         self._names: set[str] = set()  # that have had such an address
-        spec = {"restartPolicy": "Never", "terminationGracePeriodSeconds": 1, "automountServiceAccountToken": False,
-                "containers": [helper_container(cluster, "dial", "dial", f"--port={_CONTROL_PORT}")],
-                **({"nodeSelector": {"kubernetes.io/hostname": node}} if node else {})}
-        cluster.create({"apiVersion": "v1", "kind": "Pod", "spec": spec,
-                        "metadata": {"name": name, "labels": {"kubeproof.test/client": name}}})
-        cluster.wait_for("pod", name, within=120)
+        self._node = node
+        self._uid = ""  # of the pod in which the ports are open
+        self._replacements = 0
+        self._next_check = 0.0
+        uid = self._create()
         self._control = forward_to_helper(cluster, self.namespace, name, _CONTROL_PORT)
-        cluster.eventually(self._answers, what=f"an answer of the pod {name}")
+        self._open_ports(uid)
 
     def resolve(self, host: str) -> list[str]:
         """Returns the addresses of a name, as the pod resolves it. The list is empty for an unknown name.
@@ -72,13 +76,28 @@ class ClientPod(Deployed):
         """
         if not 0 < port < 65536:
             raise ValueError(f"expected a port from 1 to 65535, got {port}")
+        self._restore_if_suspect()
         with self._lock:
             if (host, port) not in self._forwards:
                 opened = int(self._ask(f"open {_checked(host)} {port}"))
                 self._forwards[host, port] = forward_to_helper(self._cluster, self.namespace, self.name, opened)
+                self._ports[host, port] = opened
             return self._forwards[host, port]._shared()
 
+    def _reaches(self, host: str, port: int) -> bool:
+        return self._ask(f"probe {_checked(host)} {port}") == "open"
+
     def _ask(self, request: str) -> str:
+        uid = self._uid
+        try:
+            return self._ask_once(request)
+        except Unreachable:
+            self._restore()
+            if self._uid == uid:
+                raise
+        return self._ask_once(request)
+
+    def _ask_once(self, request: str) -> str:
         try:
             with closing(Conversation(self._control)) as conversation:
                 conversation.say(request)
@@ -86,11 +105,59 @@ class ClientPod(Deployed):
         except OSError as error:
             raise Unreachable(f"the pod {self.name} does not answer: {error}") from None
 
-    def _reaches(self, host: str, port: int) -> bool:
-        return self._ask(f"probe {_checked(host)} {port}") == "open"
+    def _create(self) -> str:
+        """Returns the UID of the new pod when it is ready."""
+        spec = {"restartPolicy": "Never", "terminationGracePeriodSeconds": 1, "automountServiceAccountToken": False,
+                "containers": [helper_container(self._cluster, "dial", "dial", f"--port={_CONTROL_PORT}")],
+                **({"nodeSelector": {"kubernetes.io/hostname": self._node}} if self._node else {})}
+        metadata = {"name": self.name, "namespace": self.namespace, "labels": {_LABEL: self.name}}
+        self._cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
+        return str(self._cluster.wait_for("pod", self.name, namespace=self.namespace, within=120).at("metadata.uid"))
 
-    def _answers(self) -> bool:
-        return bool(self.resolve("localhost"))
+    def _open_ports(self, uid: str) -> None:
+        """Gives a new pod the ports of its predecessor, so that the local ports stay valid."""
+        self._cluster.eventually(lambda: self._ask_once("resolve localhost"), what=f"an answer of the pod {self.name}")
+        for (host, port), opened in self._ports.items():
+            self._ask_once(f"open {host} {port} {opened}")
+        self._uid = uid
+
+    def _restore(self) -> None:
+        """Creates the pod again if it has ended or was deleted."""
+        with self._lock:
+            try:
+                pod = self._cluster.get("pod", self.name, self.namespace)
+            except NotFound:
+                pod = None
+            except Error:  # without the API server, nothing can be known or done
+                return
+            if pod is not None and pod.at("metadata.uid") == self._uid and not _has_ended(pod):
+                return
+            try:
+                if pod is not None:
+                    self._delete(pod)
+                self._open_ports(self._create())
+            except Error as error:
+                raise Unreachable(f"the pod {self.name}, from which the clients call, has ended and could not be "
+                                  f"created again: {error}") from None
+            self._replacements += 1
+
+    def _delete(self, pod: Object) -> None:
+        if pod.at("metadata.labels", {}).get(_LABEL) != self.name:
+            raise Error("another pod has its name")
+        with suppress(NotFound):
+            self._cluster.delete("pod", self.name, self.namespace, grace=0)
+        self._cluster.wait_gone("pod", self.name, namespace=self.namespace)
+
+    def _restore_if_suspect(self) -> None:
+        """Is cheap enough for every failed operation. Of several threads, only one waits for the new pod."""
+        if self._cluster.now < self._next_check or not self._lock.acquire(blocking=False):
+            return
+        try:
+            if any(each.last_error for each in self._forwards.values()):
+                self._restore()
+        finally:
+            self._next_check = self._cluster.now + _CHECK_INTERVAL
+            self._lock.release()
 
     def _is_in_cluster(self, address: str) -> bool:
         """Whether a pod or a Service has the address, or has had it."""
@@ -109,6 +176,11 @@ class ClientPod(Deployed):
             found = self._cluster.list(plural, self.namespace)
         self._addresses.update({each.ip: each.name if plural == "pods" else "" for each in found
                                 if not each.at("spec.hostNetwork")})
+
+
+def _has_ended(pod: Object) -> bool:
+    return bool(pod.at("metadata.deletionTimestamp") or pod.at("status.phase") in ("Failed", "Succeeded")
+                or pod.at("status.containerStatuses.0.state.terminated"))
 
 
 def _checked(host: str) -> str:

@@ -6,7 +6,8 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any, Callable, Optional
 
-from .errors import TimedOut
+from .client_pod import ClientPod
+from .errors import TimedOut, Unreachable
 from .mistakes import may_be_an_outage, name_of
 from .native_routing import route_new_libraries
 from .servers import Stateful
@@ -36,6 +37,8 @@ class Connector:
             raise ValueError(f"clients: each of the {len(self._servers)} servers needs one, for the final reads")
         self.unsynced: list[str] = []  # the servers that an enclosing fault held during `prepare`
         self._earlier_exits: dict[str, int] = {}
+        self._earlier_replacements: dict[str, int] = {}
+        self._client_pod_error = ""
         # The name of each client's server, if that is known.
         self.server_names = [self._servers[each % len(self._servers)].name for each in range(clients) if self._servers]
         forget_contacts_of_libraries()
@@ -43,6 +46,7 @@ class Connector:
     def open(self, number: int) -> Any:
         """Returns a new connection for a client."""
         route_new_libraries()
+        self.restore_client_pods()
         if self._servers:
             return resolve(self._workload.connect(self._servers[number % len(self._servers)]))
         return resolve(self._workload.client(self._cluster, number))
@@ -54,12 +58,32 @@ class Connector:
 
     def prepare(self) -> None:
         """Initializes the system, and makes the result safe from power cuts."""
+        for pod in self._client_pods():
+            pod._restore()
+            self._earlier_replacements[pod.name] = pod._replacements
         if self._on is None:
             return
         if self._defines("initialize"):
             self._initialize()
         self.unsynced = self._on._sync()
         self._earlier_exits = self._on._exits()
+
+    def restore_client_pods(self) -> None:
+        """Creates those again that have ended, if a failed connection suggests it."""
+        for pod in self._client_pods():
+            try:
+                pod._restore_if_suspect()
+            except Unreachable as error:
+                self._client_pod_error = str(error)
+
+    def client_pod_notes(self) -> list[str]:
+        """Describes what has happened to the client pods since `prepare`."""
+        return [self._client_pod_error, *(
+            f"the pod {pod.name} ended and was created again; packet faults that had begun before do not apply to it"
+            for pod in self._client_pods() if pod._replacements > self._earlier_replacements.get(pod.name, 0))]
+
+    def _client_pods(self) -> list[ClientPod]:
+        return [pod for pod in list(self._cluster._client_pods.values()) if pod.namespace == self._cluster.namespace]
 
     def exits(self) -> str:
         """Describes the containers that have exited since `prepare`, or returns "" if none has."""

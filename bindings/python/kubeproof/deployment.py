@@ -90,8 +90,9 @@ class Deploying(Verbs):
     def client_pod(self, name: str = "client", *, node: str = "") -> ClientPod:
         """Returns the pod of this name from which clients call, and creates it if it is new. It uses `image`.
 
-        From the first call until the cluster closes, Python's `socket` module reaches the cluster's pods and Services
-        through the pod "client", by name or by address. So drivers in Python that discover members work unchanged.
+        From the first call until the cluster closes, this process reaches the cluster's pods and Services through the
+        pod "client", by name or by address. So drivers that discover members work unchanged. Those that connect in C
+        need the extension module.
 
         >>> cluster.client_pod()
         >>> requests.get("http://web:8080/")
@@ -104,6 +105,8 @@ class Deploying(Verbs):
             pod = self._client_pods[key] = ClientPod(self._cluster, name, node)
             if name == "client":
                 self._cleanups.enter_context(routing_through(pod))
+        else:
+            self._client_pods[key]._restore()
         return self._client_pods[key]
 
     def _require_default_storage_class(self) -> None:

@@ -101,6 +101,7 @@ class Runner:
         notes = [f"a client could not connect: {loop.connection_error}" for loop in loops if loop.connection_error]
         notes = [*notes[:1], self._connector.exits(), *(loss for tally in self._tallies for loss in tally.losses)]
         notes += [f"{name} was not synced before the run" for name in self._connector.unsynced]
+        notes += self._connector.client_pod_notes()
         checkers = [self._workload.checker] if self._workload.checker else []
         return Run(self._recorder.history(), self._seed, checkers,
                    about(self._cluster, type(self._workload).__name__, self._clients), evidence=self._evidence,

@@ -169,3 +169,51 @@ def test_a_partition_separates_one_client_pod_and_not_another(cluster, web):
         assert get(other.host, other.port) == "web-0"
     assert get("web-0.web") == "web-0"
     assert said[0] == "start-partition web-0 cut off from client, web-1"
+
+
+def test_a_deleted_client_pod_is_created_again_with_its_ports(cluster, web):
+    cluster.delete("pod", "client")
+    cluster.wait_gone("pod", "client")
+    assert get("web-0.web", path="/client") == "client " + cluster.get("pod", "client").ip
+    assert [get(server.host, server.port) for server in web.servers] == ["web-0", "web-1"]
+
+
+def delete_client_pod(cluster):
+    cluster.delete("pod", "client")
+
+
+def kill_client_pod(cluster):
+    with cluster.faults.inject("kill", "pod/client"):
+        pass
+
+
+@pytest.mark.parametrize("end", [delete_client_pod, pytest.param(kill_client_pod, marks=needs_root)])
+def test_a_run_goes_on_after_its_client_pod_has_ended(cluster, web, end):
+    first = cluster.get("pod", "client").at("metadata.uid")
+
+    class UntilAnotherPodAnswers(Names):
+        def operations(self, random, client):
+            yield kp.Op("generate")
+            end(cluster)
+            while (yield kp.Op("generate")):
+                pass
+            while not (yield kp.Op("generate")):
+                pass
+
+        def client(self, cluster, number):
+            return web.servers[0]
+
+    run = cluster.run(UntilAnotherPodAnswers(), clients=1, seconds=60)
+    assert run.history[-1]["type"] == "ok" and cluster.get("pod", "client").at("metadata.uid") != first
+    assert "the pod client ended and was created again" in str(run)
+
+
+def test_a_client_pod_that_cannot_be_created_again_is_named_before_the_run(cluster, web):
+    cluster.delete("pod", "client")
+    cluster.wait_gone("pod", "client")
+    cluster.create({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "client"},
+                    "spec": {"containers": [{"name": "other", "image": cluster.image, "args": ["http"]}]}})
+    with pytest.raises(kp.Unreachable, match="client, from which the clients call, has ended .* another pod has its"):
+        cluster.run(Names(), on=web)
+    cluster.delete("pod", "client", grace=0)
+    assert cluster.client_pod().resolve("web-0.web")
