@@ -40,6 +40,8 @@ struct KubeletOptions {
   // Called with a pod and its new address, before its first container: its network lets through only what policies
   // allow once `then` is called. None: there is nothing to wait for.
   std::function<void(const api::Value& pod, std::function<void()> then)> isolate;
+  // Changes a pod before it is run. Null: pods run as they are.
+  std::function<api::Value(const api::Value& pod)> adapt;
   // Makes the keys of pods, of the types that their volumes name.
   std::function<Result<std::string>(std::string_view type)> make_pod_key = wire::MakeKeyOf;
 };

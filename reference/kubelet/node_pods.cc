@@ -37,7 +37,8 @@ PodRunner* NodePods::Find(const std::string& uid) const {
   return at == runners_.end() ? nullptr : at->second.get();
 }
 
-void NodePods::Set(const Value& pod) {
+void NodePods::Set(const Value& given) {
+  const Value pod = context_.options.adapt ? context_.options.adapt(given) : given;
   const PodView view(pod);
   const std::string uid(view.Uid());
   if (PodRunner* runner = Find(uid)) return runner->Update(pod);

@@ -29,7 +29,7 @@ class NodePods : private PodOwner {
   PodRunner* Find(const std::string& uid) const;
 
   // The pod is new or has changed.
-  void Set(const api::Value& pod);
+  void Set(const api::Value& given);
   // Its object has been deleted.
   void Drop(const api::Value& pod);
   // The API has these pods, as of `version`: others were deleted, or have ended, while no kubelet looked or while it

@@ -60,6 +60,7 @@ Status PlayedNodes::Play(NodeOptions node) {
   auto browser = options_.browser ? options_.browser(node.name, options.node.ip) : SimRuntime::Browser();
   auto runtime = std::make_unique<SimRuntime>(env_, options.node.ip, std::move(browser));
   if (!options_.rules.empty()) {
+    options.adapt = [this](const Value& pod) { return options_.rules.Adapted(pod); };
     runtime->Follow([this](const std::string& ns, const std::string& name) {
       return options_.rules.PlanFor(pods_.all().Get(client::MakeKey(ns, name)), random_);
     });

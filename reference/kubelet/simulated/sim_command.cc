@@ -18,6 +18,10 @@ class SimCommand final : public Program {
   void Start(const ProgramConfig& config) {
     std::vector<std::string> words = config.command;
     const std::string program = words.empty() ? "" : words[0].substr(words[0].rfind('/') + 1);
+    if (program == "kubeproof-answer" && words.size() == 3) {
+      if (!words[2].empty()) env_.Post(alive_.Wrap([this, text = words[2]] { handler_.OnOutput(text); }));
+      return End(Duration(0), static_cast<int>(ParseInt(words[1]).value_or(0)));
+    }
     static const std::set<std::string_view> kKnown = {"echo", "cat", "sleep", "exit", "true", "false", "sh", "bash"};
     if (!kKnown.contains(program)) {
       const std::string why = "exec: " + Quote(program) + ": executable file not found in $PATH";

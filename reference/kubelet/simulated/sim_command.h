@@ -1,7 +1,8 @@
 // A program that somebody runs in a simulated container.
 //
 // There are `echo WORD...`, `cat` (sends its input back), `sleep T`, `exit CODE`, `true`, `false`, and `sh -c` with
-// what script.h reads. Every other command is missing, and says so.
+// what script.h reads. `kubeproof-answer CODE TEXT` prints the text and exits with the code. Every other command
+// is missing, and says so.
 #pragma once
 
 #include <memory>

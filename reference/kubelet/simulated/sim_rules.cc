@@ -16,7 +16,7 @@ namespace {
 constexpr int kLastExitCode = 255;
 constexpr int64_t kMostCpus = 1'000'000;  // of one container: more is an amount of memory
 constexpr std::string_view kKeys[] = {"pods",     "namespace", "chance", "start",   "ready", "end",
-                                      "exitCode", "cpu",       "memory", "metrics", "load"};
+                                      "exitCode", "cpu",       "memory", "metrics", "load",  "ideal"};
 
 Status Wrong(const std::string& key, const std::string& why) { return {Code::kInvalidArgument, key + ": " + why}; }
 
@@ -107,6 +107,16 @@ Result<double> ParseChance(const std::string& text) {
   return static_cast<double>(*whole) / 100;
 }
 
+Value IdealContainers(const Value& containers) {
+  std::vector<Value> ideal;
+  for (Value container : containers.items()) {
+    for (const char* field : {"command", "args", "lifecycle", "livenessProbe", "readinessProbe", "startupProbe"})
+      container = container.Without(field);
+    ideal.push_back(std::move(container));
+  }
+  return Value::Array(std::move(ideal));
+}
+
 // `path`: "[0].start".
 Status Twice(std::string_view path) {
   ConsumePrefix(path, "[");
@@ -137,6 +147,10 @@ Status SimRules::Take(const std::string& key, const Value& value, Rule& rule) {
     if (code < 0 || code > kLastExitCode) return {Code::kInvalidArgument, "expected 0 to 255"};
     rule.plan.exit_code = static_cast<int>(code);
     return Status::Ok();
+  }
+  if (key == "ideal") {
+    rule.is_ideal = value.AsBool();
+    return value.is_bool() ? Status::Ok() : Status(Code::kInvalidArgument, "expected true or false");
   }
   if (key == "metrics") return TakeMetrics(value, rule.plan);
   if (key == "load") return TakeLoad(value, rule.plan);
@@ -186,6 +200,17 @@ bool SimRules::Fits(const Rule& rule, size_t number, const Value& pod) const {
     if (metadata["labels"][name].AsString() != label) return false;
   }
   return rule.chance >= 1 || Random(StableHash(metadata["uid"].AsString(), number)).Chance(rule.chance);
+}
+
+Value SimRules::Adapted(const Value& pod) const {
+  size_t first = 0;
+  while (first < rules_.size() && !Fits(rules_[first], first, pod)) ++first;
+  if (first == rules_.size() || !rules_[first].is_ideal) return pod;
+  Value adapted = pod;
+  for (const char* list : {"initContainers", "containers"}) {
+    if (pod["spec"].Has(list)) adapted = adapted.With({"spec", list}, IdealContainers(pod["spec"][list]));
+  }
+  return adapted;
 }
 
 std::optional<SimPlan> SimRules::PlanFor(const Value& pod, Random& random) const {

@@ -8,6 +8,7 @@
 //     ready: 5s          # from its start until it answers probes; every probe passes then
 //     end: 10m           # from its start to its end
 //     exitCode: 1        # at its end; 0 when left out
+//     ideal: true        # its commands, probes and hooks are ignored, so that it is ready as soon as it runs
 //     cpu: 250m          # what it uses while it runs
 //     memory: 128Mi
 //     load: 3            # processors that all containers of the rule use together; or {0s: 1, 5m: 3}, by the time
@@ -56,12 +57,15 @@ class SimRules {
   bool empty() const { return rules_.empty(); }
   // The same pod always meets the same chances; times are drawn anew for each run.
   std::optional<SimPlan> PlanFor(const api::Value& pod, Random& random) const;
+  // The pod as its kubelet is to run it.
+  api::Value Adapted(const api::Value& pod) const;
 
  private:
   struct Rule {
     std::map<std::string, std::string> labels;
     std::string ns;
     double chance = 1;
+    bool is_ideal = false;
     std::map<std::string, TimeRange> times;  // start, ready, end
     SimPlan plan;                            // but for these
   };

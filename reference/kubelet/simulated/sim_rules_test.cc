@@ -59,7 +59,7 @@ TEST(SimRules, WhatIsWrongIsNamed) {
            {"- web\n", "rule 1: expected keys and values"},
            {"- start: 2s\n- redy: 2s\n",
             "rule 2: unknown key \"redy\": expected one of pods, namespace, chance, start, ready, end, exitCode, cpu, "
-            "memory, metrics, load"},
+            "memory, metrics, load, ideal"},
            {"- start: 2s\n- end: 2s\n  end: 3s\n", "rule 2: end occurs twice"},
            {"- pods: {v: 1, v: 2}\n", "rule 1: pods.v occurs twice"},
            {"- start: soon\n", "rule 1: start: expected a time like 2s, or 1s-3s, not \"soon\""},
