@@ -8,6 +8,7 @@
 #include "reference/api/cidr.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
+#include "reference/client/tester_endpoint.h"
 
 namespace kp::apiserver {
 
@@ -138,6 +139,9 @@ Result<WebhookClient::Server> WebhookClient::FindService(const Value& service) {
                   "dial tcp " + spec["clusterIP"].str() + ":" + std::to_string(port) + ": connect: connection refused");
   }
   server.address = places[random_.Next() % places.size()];
+  if (std::string_view rest = server.address; ConsumePrefix(rest, client::kTesterEndpoint)) {
+    return Server{.address = "127.0.0.1" + std::string(rest), .host = server.host};
+  }
   return server;
 }
 
