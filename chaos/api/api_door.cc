@@ -46,6 +46,15 @@ std::string Without(std::string target, std::string_view parameter) {
   return target.substr(0, query) + (kept.empty() ? "" : "?" + Join(kept, "&"));
 }
 
+void AskForPlainJson(Headers& headers) {
+  std::vector<std::string> types;
+  for (const std::string_view type : Split(headers.Get("accept"), ',')) {
+    if (type.find("json") != std::string_view::npos || Trim(type) == "*/*") types.emplace_back(Trim(type));
+  }
+  if (!types.empty()) headers.Set("accept", Join(types, ","));
+  headers.Remove("accept-encoding");
+}
+
 std::string WatchKey(const std::string& user_agent, const std::string& path) { return user_agent + " " + path; }
 
 }  // namespace
@@ -60,6 +69,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
     request.method = call_.request.method;
     request.target = std::move(target);
     request.headers = PassedOn(call_.request.headers);
+    if (call_.own.on_whole) AskForPlainJson(request.headers);
     request.body = std::move(call_.request.body);
     request.timeout = Duration(0);
     call_.responder->OnClosed(alive_.Wrap([this] { Leave(); }));
@@ -80,6 +90,10 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
  private:
   void OnHeaders(int status, const Headers& headers) override {
+    if (call_.own.on_whole) {
+      whole_ = {status, headers, ""};
+      return;
+    }
     if (call_.own.on_response && !call_.own.on_response(status)) {
       dropped_ = true;
       return;
@@ -101,6 +115,10 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
   // Objects are changed whole. The events of a watch are lines.
   void OnData(std::string_view bytes) override {
+    if (call_.own.on_whole) {
+      whole_.body += bytes;
+      return;
+    }
     if (is_invalid_) refusal_ += bytes;
     BrokenApi::Entry* tampering = call_.watches ? Tampering() : nullptr;
     if (!collects_ && tampering == nullptr && partial_.empty()) return Pass(bytes);
@@ -129,6 +147,11 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
 
   // A watch that ends with events in its hands is resumed before them.
   void OnEnd(const Status& status) override {
+    if (const auto on_whole = std::exchange(call_.own.on_whole, nullptr)) {
+      if (!on_whole(status.ok() ? whole_.status : 0, whole_.body) || !status.ok()) return Leave();
+      OnHeaders(whole_.status, whole_.headers);
+      OnData(whole_.body);
+    }
     if (is_invalid_ && status.ok()) call_.own.on_invalid(refusal_);
     if (collects_ && status.ok()) Pass(Tamper(Tampering(), std::move(partial_)));
     if (!dropped_ && status.ok()) call_.responder->End();
@@ -152,6 +175,7 @@ class ApiDoor::Relay final : public transport::HttpStreamHandler {
   std::string partial_;
   bool is_invalid_ = false;
   std::string refusal_;
+  transport::HttpResponse whole_;
   Alive alive_;
 };
 
@@ -239,6 +263,9 @@ const BrokenApi::Entry* ApiDoor::Hit(FaultKind kind, const Call& call) {
 }
 
 void ApiDoor::Handle(Call call) {
+  if (const auto take = std::exchange(call.own.take, nullptr)) {
+    return take(call.responder, alive_.Wrap([this, call] { Handle(call); }));
+  }
   if ((call.watches || call.lists_since) && Hit(FaultKind::kMissedEvents, call) != nullptr) {
     held_.push_back(std::move(call));
     return;

@@ -1,6 +1,6 @@
 // The API server as one client sees it: a proxy that passes everything on, but for what is broken at the moment.
 //
-// It lets no connections through that are no longer HTTP, such as those of `kubectl exec`.
+// Connections that are no longer HTTP, such as those of `kubectl exec`, pass only if an Interception takes them.
 #pragma once
 
 #include <deque>
@@ -23,6 +23,11 @@ struct Interception {
   std::function<bool(int status)> on_response;
   // Is given the whole body of a response with the status 422.
   std::function<void(std::string_view body)> on_invalid = nullptr;
+  // Is given the whole response, uncompressed and in JSON if the client accepts that, before the client gets any of it.
+  // If it returns false, the client gets no response.
+  std::function<bool(int status, std::string_view body)> on_whole = nullptr;
+  // Takes the request. It either responds itself, or calls `proceed` at some time.
+  std::function<void(const std::shared_ptr<transport::HttpResponder>& responder, runtime::Task proceed)> take = nullptr;
 };
 
 struct ApiDoorOptions {

@@ -76,7 +76,8 @@ Duration Campaign::TimeNeeded() const {
     total += trial.duration;
     ++measured;
   }
-  return (measured == 0 ? estimate_ : total / measured) * coverage().left();
+  const Duration each = measured == 0 ? estimate_ : total / measured;
+  return std::chrono::duration_cast<Duration>(each * coverage().left() / parallelism_);
 }
 
 }  // namespace kp::search

@@ -63,6 +63,8 @@ class Campaign {
 
   Coverage coverage() const;
   int64_t CountOf(End end) const;
+  // The mean number of trials that run at a time.
+  void set_parallelism(double trials) { parallelism_ = trials; }
   // The time that the planned trials that are left would take, or 0 if that is unknown.
   Duration TimeNeeded() const;
 
@@ -75,6 +77,7 @@ class Campaign {
   std::map<std::string, End> ends_;
   std::set<std::string> plan_;
   Duration estimate_{};
+  double parallelism_ = 1;
   std::optional<Coverage> counted_;
   int64_t resumed_trials_ = 0;
   reports::Claim claim_;
