@@ -101,9 +101,10 @@ ARROWS: dict[str, list[str]] = {
     "conformance": ["fixtures", "reports", BASE, "reference/api", "reference/runtime", "reference/client"],
     # It stands between a client and the API.
     "chaos/api": ["fixtures", BASE, "reference/api", "reference/runtime", "reference/transport", "reference/client"],
-    "chaos/operators": ["chaos/api", "fixtures", "properties", BASE, "reference/api", "reference/runtime",
-                        "reference/runtime/posix", "reference/runtime/subprocess", "reference/transport",
-                        "reference/client", "reference/containers/kernel", "chaos/search"],
+    "chaos/operators": ["chaos/api", "fixtures", "fixtures/user", "properties", "reports", BASE, "reference/api",
+                        "reference/runtime", "reference/runtime/posix", "reference/transport", "reference/wire",
+                        "reference/client", "reference/containers", "reference/containers/kernel",
+                        "reference/addons/dns", "chaos/search"],
     # It knows no generator and no oracle.
     "chaos/search": ["fixtures", "fixtures/user", "reports", "reports/runs", BASE, "reference/api",
                      "reference/containers/kernel"],

@@ -15,7 +15,7 @@ kp_embed(chaos/kubernetes kp::hunt EmbeddedKnownFindings chaos/kubernetes/known/
 kp_folder(chaos/spread SPEED COLD)
 kp_folder(chaos/torture SPEED COLD)
 kp_folder(chaos/api SPEED COLD)
-kp_folder(chaos/operators SPEED COLD)
+kp_folder(chaos/operators SPEED COLD LIBS ${KP_SECCOMP})
 kp_folder(chaos/agent SPEED COLD)
 kp_folder(chaos/experiments SPEED COLD)
 kp_folder(chaos/experiments/audit SPEED COLD)

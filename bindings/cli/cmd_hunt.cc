@@ -7,7 +7,7 @@
 #include "bindings/cli/conclusion.h"
 #include "bindings/cli/hunt_duration.h"
 #include "bindings/cli/hunt_kubernetes_command.h"
-#include "bindings/cli/hunt_operator_command.h"
+#include "bindings/cli/operators/hunt_operator_command.h"
 #include "bindings/cli/search_command.h"
 #include "chaos/hunt/hunt.h"
 #include "chaos/hunt/recipes.h"

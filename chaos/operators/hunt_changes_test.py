@@ -51,6 +51,10 @@ class HuntChanges(unittest.TestCase):
         output = self.hunt(1, "merges", "--fields=spec.extras.key")
         self.assertIn('configmaps default/hello-note: data.key is still "on", but was unset', output)
 
+    def test_finds_a_change_that_only_a_new_object_gets(self) -> None:
+        output = self.hunt(1, "freezes", "--fields=spec.extras.key")
+        self.assertRegex(output, r'configmaps default/hello-note: data.key stays unset, but a new object gets "\w+"')
+
     def test_finds_an_operator_that_never_converges(self) -> None:
         self.assertIn("it never converges: PUT", self.hunt(1, "restless", "--change=Note hello spec.extras: {}"))
 

@@ -42,7 +42,7 @@ class HuntOperator(unittest.TestCase):
             return [(trial["name"], trial["end"]) for trial in json.load(file)["trials"]]
 
     def test_an_interrupted_hunt_keeps_its_finding_and_goes_on_with_the_same_fault(self):
-        flags = "--only=conflict", "--duration=4m"
+        flags = "--only=conflict", "--duration=4m", "--jobs=1"
         with subprocess.Popen(self.command("recovers", *flags), cwd=self.folder, stdout=subprocess.PIPE, text=True,
                               start_new_session=True) as process:
             self.assertTrue(any("again: " in line for line in process.stdout))

@@ -1,4 +1,4 @@
-// All objects of a cluster, of any kind: how hunts and experiments make, change, remove and compare them.
+// All objects of a cluster, of any kind: how hunts and experiments make, change and remove them.
 #pragma once
 
 #include <map>
@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "chaos/operators/state.h"
 #include "fixtures/cluster/cluster.h"
 
 namespace kp::chaos {
@@ -28,13 +27,8 @@ class World {
   // The object at the path of an API call; null if there is none.
   api::Value At(const std::string& path);
 
-  Result<State> Look();
-  // The same as they are, but for what Kubernetes has made for others.
-  Result<std::vector<api::Value>> Objects();
   // The latest revision.
   std::string Revision();
-  // Of processes that have been killed: who comes next need not wait until they run out.
-  void DropLeases();
 
  private:
   struct Kind {
@@ -49,13 +43,8 @@ class World {
   };
 
   Answer Ask(const std::string& method, const std::string& target, const std::string& body = "");
-  std::vector<Answer> GetAll(const std::vector<std::string>& targets);
   Result<Kind> KindOf(const api::Value& object);
   Result<std::string> PathOf(const api::Value& object);
-  // All that can be listed, but for what changes by itself.
-  Result<std::vector<Kind>> Kinds();
-  // In the order of their kinds.
-  Result<std::vector<std::pair<Kind, api::Value>>> Lists();
 
   fixtures::Cluster& cluster_;
   std::map<std::pair<std::string, std::string>, Kind> known_;  // by apiVersion and kind

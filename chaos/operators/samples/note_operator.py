@@ -17,6 +17,7 @@ These bugs need an unusual Note, which `hunt operator --generate` derives from t
   survives   is like divides, but logs the traceback and keeps running
   mislabels  copies the text into a label, and keeps retrying if it is not a valid label value
   merges     adds spec.extras to the ConfigMap, but never removes an entry
+  freezes    puts spec.extras into a new ConfigMap, but never into an existing one
   restless   writes spec.extras as an empty map, which the API server omits, and so keeps correcting the ConfigMap
 """
 
@@ -173,6 +174,8 @@ class Operator:
             metadata["labels"] = {"text": spec["text"]}
         if self.bug == "merges":
             data = {**(found["data"] if found else {}), **spec.get("extras", {}), **data}
+        if self.bug == "freezes":
+            data = {**(found["data"] if found else spec.get("extras", {})), **data}
         if self.bug == "restless" and "extras" in spec:
             metadata["annotations"] = spec["extras"]
         if not found:

@@ -1,0 +1,163 @@
+#include "chaos/operators/search/baseline.h"
+
+#include <algorithm>
+
+#include "chaos/operators/oracles/health.h"
+#include "chaos/operators/oracles/signature.h"
+#include "reference/api/codecs/json.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos::operators {
+namespace {
+
+using Lines = std::vector<std::string>;
+
+constexpr size_t kRunsWithoutFaults = 3;
+constexpr size_t kMostUnreadyShown = 2;
+
+// The number of its records that are of steps without trouble.
+size_t SoundRecords(const RunRecord& run) {
+  return run.trouble == Trouble::kNone ? run.steps.size() : static_cast<size_t>(run.troubled_step);
+}
+
+std::string Counted(int64_t count, const std::string& noun) {
+  return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+class BaselineJudge {
+ public:
+  BaselineJudge(OperatorSearch& search, Baseline& baseline, std::vector<RunRecord> runs)
+      : search_(search), baseline_(baseline), scenario_(baseline.scenario), runs_(std::move(runs)) {}
+
+  void Run() {
+    std::ranges::stable_sort(runs_, std::greater(), SoundRecords);
+    // The second best decides, so that a single mishap neither stops the hunt nor passes for the rule.
+    const RunRecord typical = runs_[1];
+    if (EndsSearch(typical)) return;
+    const size_t records = SoundRecords(typical);
+    const std::string stored = runs_[0].stored;
+    std::vector<RunRecord> troubled;
+    std::ranges::copy_if(runs_, std::back_inserter(troubled), &RunRecord::has_finding);
+    std::erase_if(runs_, [&](const RunRecord& run) { return SoundRecords(run) < records; });
+    for (RunRecord& run : runs_) run.steps.resize(records);
+    if (records > 1) baseline_.reference.emplace(runs_);
+    if (typical.trouble != Trouble::kNone) {
+      baseline_.obstacle = typical.problems.front();
+      baseline_.is_rejected = typical.trouble == Trouble::kInvalidSample;
+    }
+    if (baseline_.reference) CheckReaction();
+    Describe(typical);
+    ReportTroubles(troubled);
+    if (!baseline_.reference) return;
+    ReportProblems();
+    if (const Result<api::Value> parsed = api::ParseJson(stored); parsed.ok()) {
+      baseline_.resources = (*parsed)["resources"];
+      baseline_.created = (*parsed)["created"];
+    }
+  }
+
+ private:
+  bool EndsSearch(const RunRecord& run) {
+    const bool is_input =
+        run.trouble == Trouble::kInvalidInstall || (run.trouble == Trouble::kInvalidSample && scenario_.name.empty());
+    if (!is_input && run.trouble != Trouble::kCannotStart && run.trouble != Trouble::kEnvironment) return false;
+    Lines lines = run.problems;
+    for (const auto& [permission, count] : run.denied_permissions) lines.push_back("  it may not " + permission);
+    search_.Abort({is_input ? Code::kInvalidArgument : Code::kUnavailable, Join(lines, "\n")});
+    return true;
+  }
+
+  void CheckReaction() {
+    const RunRecord& run = runs_[0];
+    size_t writes = 0;
+    for (size_t step = scenario_.name.empty() ? 1 : 0; step < run.steps.size(); ++step)
+      writes += run.steps[step].effective_writes.size();
+    // With faults, a missing permission would show nothing more.
+    if (writes > run.steps[0].effective_writes.size()) return;
+    ReportProblems();
+    baseline_.reference.reset();
+    baseline_.obstacle = writes == 0 || !scenario_.name.empty()
+                             ? "the operator wrote nothing in a run without faults"
+                             : "the operator writes the same with and without --objects, so it may not see them";
+  }
+
+  void Describe(const RunRecord& run) const {
+    const std::string name = scenario_.name.empty() ? "without faults" : scenario_.name;
+    if (baseline_.is_rejected) {
+      return search_.Say(name + ": step " + std::to_string(run.troubled_step) +
+                         " is rejected: " + ShownLine(baseline_.obstacle));
+    }
+    int writes = 0;
+    for (size_t step = 1; step < run.steps.size(); ++step) writes += run.steps[step].writes;
+    const std::set<std::string> unready = run.steps.size() > 1 ? run.steps[1].end.unready : std::set<std::string>();
+    const char* state = !baseline_.obstacle.empty() ? "unhealthy" : unready.empty() ? "healthy" : "not ready";
+    search_.Say(name + ": " + state + ", with " + Counted(writes, "write") + ", " + std::to_string(run.ready_pods) +
+                " of " + Counted(run.pods, "pod") + " ready and " + Counted(run.exits, "exit"));
+    if (!baseline_.obstacle.empty()) search_.Say("  " + ShownLine(baseline_.obstacle));
+    size_t shown = 0;
+    for (const std::string& line : unready) {
+      if (shown++ < kMostUnreadyShown) search_.Say("  " + ShownLine(line));
+    }
+    if ((baseline_.obstacle.empty() && unready.empty()) || run.last_words.empty()) return;
+    if (!baseline_.obstacle.empty() || Lower(run.last_words.back()).find("error") != std::string::npos)
+      search_.Say("  from its log: " + run.last_words.back());
+  }
+
+  static std::string ShownLine(const std::string& text) {
+    constexpr size_t kLongest = 400;
+    return text.size() > kLongest ? text.substr(0, text.rfind(' ', kLongest)) + " ..." : text;
+  }
+
+  // A panic speaks for itself, unless the pods' default answers may have caused it. Other troubles have to recur.
+  void ReportTroubles(const std::vector<RunRecord>& troubled) {
+    for (const RunRecord& run : troubled) {
+      const bool recurs = std::ranges::count(troubled, run.trouble, &RunRecord::trouble) > 1;
+      if (run.trouble == Trouble::kPanic && !run.unscripted.empty()) {
+        search_.Say("  this panic is no finding, because it followed a default answer to " + *run.unscripted.begin());
+        return;
+      }
+      if (run.trouble == Trouble::kPanic || recurs) Report(run.troubled_step, run.problems);
+    }
+  }
+
+  void ReportProblems() {
+    std::map<int, Lines> common = ProblemsWithoutFaults(scenario_, runs_[0], *baseline_.reference);
+    for (const RunRecord& run : runs_) {
+      std::map<int, Lines> problems = ProblemsWithoutFaults(scenario_, run, *baseline_.reference);
+      for (auto& [step, lines] : common) lines = CommonProblems(lines, problems[step]);
+    }
+    for (const auto& [step, lines] : common) Report(step, lines);
+  }
+
+  void Report(int step, const Lines& problems) {
+    const Lines left = search_.Unaccepted(problems);
+    if (left.empty()) return;
+    baseline_.has_finding = true;
+    search_.Report(search_.FindingAt(scenario_, step, left));
+  }
+
+  OperatorSearch& search_;
+  Baseline& baseline_;
+  const Scenario& scenario_;
+  std::vector<RunRecord> runs_;
+};
+
+}  // namespace
+
+void LearnBaseline(OperatorSearch& search, Scenario scenario, std::function<void(std::shared_ptr<Baseline>)> done) {
+  const auto baseline = std::make_shared<Baseline>(Baseline{std::move(scenario)});
+  const auto runs = std::make_shared<std::vector<RunRecord>>();
+  RunPlan plan = search.PlanOf(baseline->scenario);
+  plan.wants_stored = true;
+  for (size_t i = 0; i < kRunsWithoutFaults; ++i) {
+    search.Start(plan, [&search, baseline, runs, done](const RunRecord& run, Duration duration) {
+      runs->push_back(run);
+      if (runs->size() < kRunsWithoutFaults) return;
+      baseline->duration = duration;
+      BaselineJudge(search, *baseline, std::move(*runs)).Run();
+      if (!search.is_aborted()) done(baseline);
+    });
+  }
+}
+
+}  // namespace kp::chaos::operators

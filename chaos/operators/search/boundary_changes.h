@@ -1,0 +1,30 @@
+// Changes of one field of a custom resource, to values at the boundaries of its CRD's schema.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "properties/requests/fields/field_changes.h"
+#include "reference/api/value.h"
+
+namespace kp::chaos::operators {
+
+struct BoundaryChange {
+  std::string field;  // "spec.tls.secretName"
+  std::string text;   // "spec.tls.secretName: 63 characters"; no two changes of an object have the same
+  // If the parent of the field is missing, this sets the outermost missing field, along with the required ones in it.
+  requests::FieldChange edit;
+  bool was_unset = false;
+  bool is_embedded = false;  // the field lies inside a type of Kubernetes, such as a pod template
+};
+
+// `schema` is the openAPIV3Schema of the object's version. The metadata and the status stay. Some changes are invalid,
+// because patterns and validation rules are not evaluated. No number is large unless the schema names it, since it
+// may be a number of pods.
+std::vector<BoundaryChange> BoundaryChangesOf(const api::Value& object, const api::Value& schema);
+
+// Whether `field` is `ancestor` or lies below it.
+bool IsAtOrBelow(std::string_view field, std::string_view ancestor);
+
+}  // namespace kp::chaos::operators
