@@ -168,9 +168,19 @@ Status ReadScripts(const HuntOperatorFlags& wanted, operators::HuntedOperator& h
   return Status::Ok();
 }
 
+// Earlier releases applied all of config/samples together.
+bool ResumesEarlierRelease(HuntOperatorFlags wanted) {
+  if (!wanted.resume || !wanted.objects.empty() || !wanted.samples.empty() || !wanted.install.paths.empty())
+    return false;
+  wanted.objects = {kUsualSamples};
+  return ReadDefinitions(wanted, wanted.hunt.hunted).ok() && ReadScenarios(wanted).ok() &&
+         search::LoadLedger(wanted.out.empty() ? kUsualHuntDirectory : wanted.out, SettingsOf(wanted)).ok();
+}
+
 }  // namespace
 
 Status ReadHuntInputs(HuntOperatorFlags& wanted) {
+  if (ResumesEarlierRelease(wanted)) wanted.objects = {kUsualSamples};
   operators::HuntedOperator& hunted = wanted.hunt.hunted;
   Status status = ReadScripts(wanted, hunted);
   if (status.ok()) status = ReadInstall(wanted);
@@ -200,6 +210,8 @@ std::string SettingsOf(const HuntOperatorFlags& wanted) {
          flag("skip-fields", wanted.changes.skipped_fields) + flag("install", {install}) +
          flag("values", wanted.install.values) + flag("scenario", {hunt.scenario}) +
          flag("upgrade-from", {wanted.upgrade_from}) + flag("shard", {wanted.shard}) +
+         flag("old-install", wanted.old_install) + flag("deployment", {wanted.install.workload}) +
+         flag("answers", {wanted.answers}) + flag("accept", hunt.hunted.accepted.patterns()) +
          (wanted.stock.given() ? " " + Join(wanted.stock.Words(), " ") : "") + " -- " +
          reports::ShellLine(hunt.hunted.release.command) + ", with the CRDs and objects " +
          HexEncode(Sha256(objects)).substr(0, 12) + (ActiveMutant().empty() ? "" : " and the mutant " + ActiveMutant());

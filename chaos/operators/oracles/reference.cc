@@ -120,6 +120,8 @@ void Reference::Learn(const RunRecord& run, size_t steps) {
     Observation& known = run_.steps[step].end;
     const Observation seen = General(run.steps[step].end);
     for (const auto& [place, has_value] : DifferingFields(known.state, seen.state)) {
+      // A single run that lacks an object may have met a bug, and must not end the comparison of that object.
+      if (place.second.empty() && run.trouble == Trouble::kDifferent) continue;
       bool& always = mask_.try_emplace(place, true).first->second;
       always = always && has_value;
     }
@@ -156,6 +158,20 @@ std::vector<std::string> Reference::WrongState(size_t step, const Observation& g
     }
   }
   return Differences(expected, found, mask_);
+}
+
+std::vector<std::string> Reference::WrongStateAfterMissing(size_t step, const Observation& general) const {
+  const auto place = [](const std::string& line) { return line.substr(0, line.find(" is ")); };
+  std::set<std::string> changed;
+  for (const std::string& line : WrongState(step - 2, general)) changed.insert(place(line));
+  std::vector<std::string> lines = WrongState(step, general);
+  std::erase_if(lines, [&](const std::string& line) {
+    const bool is_trace = line.ends_with(" is missing") || line.find(" is nothing, ") != line.npos ||
+                          line.find(": status") != line.npos || line.find(": metadata.") != line.npos ||
+                          line.find("template.metadata.") != line.npos;
+    return is_trace && !changed.contains(place(line));
+  });
+  return lines;
 }
 
 std::string DescribeDeletions(const Observation& seen, const std::string& key, int count, int allowed) {

@@ -24,6 +24,8 @@ class Reference {
 
   // The differences from the state after this step, in objects that the operator writes.
   std::vector<std::string> WrongState(size_t step, const Observation& general) const;
+  // The same for an operator that has missed a change and its reversal. It need not have the traces of those.
+  std::vector<std::string> WrongStateAfterMissing(size_t step, const Observation& general) const;
   // The objects that were deleted more often than in any run without faults. An operator that has read an old
   // specification rightly follows it, so `is_stale` limits this to the objects that hold data.
   std::vector<std::string> NeedlessDeletions(size_t step, const Observation& general, bool is_stale) const;

@@ -193,6 +193,12 @@ void AddTo(State& state, std::string_view resource, bool custom, const Value& ob
   same.insert(std::ranges::upper_bound(same, fields), fields);
 }
 
+size_t ObjectsIn(const State& state) {
+  size_t count = 0;
+  for (const auto& [key, objects] : state) count += objects.size();
+  return count;
+}
+
 Fields Merged(const std::vector<Fields>& objects) {
   if (objects.size() == 1) return objects[0];
   std::map<std::string, std::multiset<std::string>> values;

@@ -34,6 +34,7 @@ Fields FieldsOf(bool custom, const api::Value& object);
 // It also leaves out what controllers of Kubernetes made for another object.
 void AddTo(State& state, std::string_view resource, bool custom, const api::Value& object);
 
+size_t ObjectsIn(const State& state);
 // Each field with the values that it has in these objects.
 Fields Merged(const std::vector<Fields>& objects);
 // The value as a finding shows it.

@@ -55,13 +55,14 @@ TEST(State, CountsObjectsWithGeneratedNames) {
 }
 
 TEST(Plan, IsWrittenAsItIsRead) {
-  const std::string text = "crash@1.2,slow-watch@3";
+  const std::string text =
+      "crash@1.2,slow-watch@3,crash@2.delete-pods,conflict@1.update-notes/status.3,stale-reads@2.at-rest";
   const auto plan = ParsePlan(text);
   ASSERT_TRUE(plan.ok()) << plan.status().message();
   EXPECT_EQ(ToText(*plan), text);
   EXPECT_EQ((*plan)[0], (TimedApiFault{FaultKind::kCrash, 1, 2}));
-  for (const char* wrong :
-       {"", "crash", "crash@1", "crash@x.1", "slow-watch@1.1", "flood@1.1", "crash@0.1", "crash@1.1.1"}) {
+  for (const char* wrong : {"", "crash", "crash@1", "crash@x.1", "slow-watch@1.1", "flood@1.1", "crash@0.1",
+                            "crash@1.1.1", "crash@1.at-rest", "crash@1.delete-pods.0"}) {
     EXPECT_FALSE(ParsePlan(wrong).ok()) << wrong;
   }
 }

@@ -148,12 +148,6 @@ std::optional<Panic> OperatorProcess::FindNewPanic() {
   return panic_;
 }
 
-void OperatorProcess::SkipOutput() {
-  ReadOutput();
-  recent_.clear();
-  panic_.reset();
-}
-
 std::vector<std::string> OperatorProcess::LastWords() {
   FindNewPanic();
   std::vector<std::string> errors;

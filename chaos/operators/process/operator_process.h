@@ -43,8 +43,6 @@ class OperatorProcess {
 
   // Reads the new output, and returns the first panic in the recent output.
   std::optional<Panic> FindNewPanic();
-  // Forgets the output so far, with its panic.
-  void SkipOutput();
   // The last lines of the recent output that report errors, or else the last lines.
   std::vector<std::string> LastWords();
 

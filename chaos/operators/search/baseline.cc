@@ -130,6 +130,9 @@ class BaselineJudge {
   }
 
   void Report(int step, const Lines& problems) {
+    // The bugs of the earlier release do not count against the new one.
+    const auto upgrade = std::ranges::find(scenario_.steps, Step::Kind::kUpgrade, &Step::kind);
+    if (upgrade != scenario_.steps.end() && step <= upgrade - scenario_.steps.begin()) return;
     const Lines left = search_.Unaccepted(problems);
     if (left.empty()) return;
     baseline_.has_finding = true;

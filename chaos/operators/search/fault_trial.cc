@@ -11,6 +11,8 @@ using search::End;
 using Plan = std::vector<TimedApiFault>;
 
 constexpr int kConfirmations = 2;
+// The default patience then outlasts the 60 s after which kopf repeats a handler that has failed.
+constexpr int kLongerPatience = 4;
 
 class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
  public:
@@ -45,7 +47,9 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
   // What goes wrong before the first fault is variation, which the reference has to learn.
   bool PrecedesFaults(const RunRecord& run) {
     const int first = std::ranges::min(plan_, {}, &TimedApiFault::step).step;
-    const bool has_fired = run.unfired.size() < plan_.size();
+    // That fault restarts the operator even if it then reads from no cache.
+    const bool has_fired = run.unfired.size() < plan_.size() ||
+                           std::ranges::count(plan_, std::string(kAtRest), &TimedApiFault::target) > 0;
     if (run.trouble == Trouble::kNone || (run.troubled_step >= first && has_fired)) return false;
     if (run.trouble == Trouble::kDifferent) baseline_->reference->Learn(run, run.steps.size());
     return run.trouble != Trouble::kPanic;
@@ -61,8 +65,8 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
     if (run.trouble == Trouble::kEnvironment) return Finish(End::kNotRun, run.problems.front());
     if (PrecedesFaults(run)) return FinishWithoutVerdict(End::kUndecided, "before any fault, " + run.problems.front());
     if (!run.has_finding()) return FinishWithoutVerdict(End::kUndecided, run.problems.front());
-    if (run.trouble == Trouble::kPanic && !run.unscripted.empty() &&
-        baseline_->reference->run().unscripted != run.unscripted)
+    if (run.trouble == Trouble::kPanic &&
+        !std::ranges::includes(baseline_->reference->run().unscripted, run.unscripted))
       return FinishWithoutVerdict(End::kUndecided, "after a default answer of a pod, " + run.problems.front());
     finding_ = search_.FindingAt(scenario_, run.troubled_step, search_.Unaccepted(run.problems));
     if (finding_.problems.empty()) return Finish(End::kPassed);
@@ -79,7 +83,8 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
   // A finding counts if it recurs with as few faults as will do. The operator then gets more time to recover.
   void Shrink() {
     if (plan_.size() > 1 && left_out_ < plan_.size()) return Start(Fewer(), 1, &FaultTrial::OnFewer);
-    for (int i = 0; i < kConfirmations; ++i) Start(plan_, scenario_.name.empty() ? 1 : 2, &FaultTrial::OnRepetition);
+    for (int i = 0; i < kConfirmations; ++i)
+      Start(plan_, scenario_.name.empty() ? 1 : kLongerPatience, &FaultTrial::OnRepetition);
   }
 
   Plan Fewer() const {
@@ -153,8 +158,13 @@ void TryBystanders(OperatorSearch& search, const std::shared_ptr<Baseline>& base
   if (plan.bystanders.empty()) return;
   // The proxy has seen the write, so the finding needs no repetition.
   search.Start(plan, [&search, baseline](const RunRecord& run, Duration) {
-    if (run.trouble == Trouble::kDifferent && run.problems.front().ends_with("another owner"))
+    if (run.trouble == Trouble::kNone) return;
+    if (run.problems.front().ends_with("another owner")) {
       search.Report(search.FindingAt(baseline->scenario, run.troubled_step, run.problems));
+    } else {
+      search.campaign().claim().Limit("the run beside objects of another owner has no verdict: " +
+                                      run.problems.front());
+    }
   });
 }
 

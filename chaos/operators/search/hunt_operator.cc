@@ -45,7 +45,9 @@ class FaultSearch {
         LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, &sample));
       });
     }
-    const Status status = search_.Run([this] { BeginNext(); });
+    const Status status = search_.Run([this] {
+      while (!search_.pool().has_waiting() && BeginNext()) continue;
+    });
     return status.ok() ? Conclude() : status;
   }
 
@@ -61,21 +63,23 @@ class FaultSearch {
     offered_.push_back({rank, std::move(kind), is_scenario, std::move(begin)});
   }
 
-  void BeginNext() {
+  // Returns whether it has taken a piece of work, which may need no run.
+  bool BeginNext() {
     // The first scenario is examined in any case.
-    if (!campaign_.budget().Remains() && (!begun_.empty() || hunt_.samples.empty())) return;
-    if (offered_.empty()) return BeginCombination();
+    if (!campaign_.budget().Remains() && (!begun_.empty() || hunt_.samples.empty())) return false;
+    if (offered_.empty()) return BeginCombination(), false;
     const auto next = std::ranges::min_element(offered_, {}, [this](const Work& work) {
       const auto earlier = begun_.find(work.kind);
       return work.rank + (work.is_scenario ? kRankOfWaiting * (scenarios_ - static_cast<int>(examined_.size())) : 0) +
              (earlier == begun_.end() ? 0 : kPenalty * earlier->second);
     });
-    if (next->is_scenario && scenarios_ - std::ssize(examined_) >= cli::Cores()) return;
+    if (next->is_scenario && scenarios_ - std::ssize(examined_) >= cli::Cores()) return false;
     const Work work = *next;
     offered_.erase(next);
     ++begun_[work.kind];
     scenarios_ += work.is_scenario ? 1 : 0;
     work.begin();
+    return true;
   }
 
   bool Fits(const Scenario& scenario) {
@@ -106,7 +110,8 @@ class FaultSearch {
       return TryFaults(search_, baseline, faults_.plan, true);
     }
     const std::string kind = baseline->resources[baseline->resources.size() - 1]["object"]["kind"].str();
-    if (search_.IsInShard(scenario.name))
+    const bool is_first = sample != nullptr || scenario.name.empty();
+    if (is_first && search_.IsInShard(scenario.name))
       Offer(kRankOfBystanders, "bystanders " + kind, false, [this, baseline] { TryBystanders(search_, baseline); });
     std::vector<RankedFault> faults = FaultsFor(scenario, baseline->reference->run(), faults_.only);
     random_.Shuffle(faults);

@@ -15,6 +15,9 @@ std::vector<Scenario> UpgradeScenarios(const OperatorHunt& hunt) {
     scenario.steps.insert(scenario.steps.end() - 1, {Step::Kind::kUpgrade, "the operator is upgraded"});
   }
   for (const Sample& sample : hunt.samples) scenarios.push_back(ScenarioOfSample(sample, {Step::Kind::kUpgrade}));
+  // A second creation shows that the new release is at work.
+  for (Scenario& scenario : scenarios)
+    scenario.steps.insert(scenario.steps.end(), {scenario.steps.front(), scenario.steps.back()});
   return scenarios;
 }
 
@@ -23,7 +26,11 @@ std::string TrialOf(const Scenario& scenario) { return scenario.name.empty() ? "
 search::Trial Judged(const Baseline& baseline) {
   const std::string name = TrialOf(baseline.scenario);
   if (baseline.has_finding) return {name, End::kFailed, "", baseline.duration};
-  if (baseline.is_complete()) return {name, End::kPassed, "", baseline.duration};
+  if (baseline.is_complete()) {
+    const bool is_idle = baseline.reference->run().steps[baseline.usable_steps() - 1].writes == 0;
+    return {name, is_idle ? End::kNoEffect : End::kPassed,
+            is_idle ? "the new release wrote nothing for a new sample" : "", baseline.duration};
+  }
   return {name, baseline.is_rejected ? End::kSkipped : End::kUndecided, baseline.obstacle, baseline.duration};
 }
 

@@ -71,7 +71,6 @@ void RunPool::Run(const std::function<void()>& add_more) {
   };
   pool.Run(next, work, [&](size_t job, const cli::JobEnd& end) {
     const Done done = std::move(running_.extract(job).mapped().done);
-    ++runs_;
     busy += end.duration;
     parallelism_ = std::max(1.0, Seconds(busy) / Seconds(env.Now() - begin));
     if (search::IsInterrupted() || is_stopped_) return;

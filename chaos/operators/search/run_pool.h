@@ -30,7 +30,7 @@ class RunPool {
   void Run(const std::function<void()>& add_more);
   void Stop() { is_stopped_ = true; }
 
-  int64_t runs() const { return runs_; }
+  bool has_waiting() const { return !waiting_.empty(); }
   // The mean number of runs at a time.
   double parallelism() const { return parallelism_; }
 
@@ -44,7 +44,6 @@ class RunPool {
   std::deque<Task> waiting_;
   std::map<size_t, Task> running_;
   bool is_stopped_ = false;
-  int64_t runs_ = 0;
   double parallelism_ = 1;
 };
 

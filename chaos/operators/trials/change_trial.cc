@@ -102,8 +102,11 @@ class ChangeTrial {
   ChangeOutcome Try(std::vector<const ObjectChange*>& changes, bool with_creation) {
     const ObjectChange& first = *changes.front();
     const Value original = cluster_.Get(first.object);
+    const std::vector<const ObjectChange*> all = changes;
     const Value wanted = Validated(original, changes);
     BeginStep();
+    // The dry run has reached the operator's webhook.
+    if (cluster_.HasCrashed()) return changes = all, Settle();
     if (changes.empty() || !cluster_.Replace(original, ChangedFields(original, wanted), {}).ok())
       return {ChangeEnd::kInvalid};
     is_dirty_ = true;

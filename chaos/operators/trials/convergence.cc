@@ -130,7 +130,7 @@ class OperatorCluster::Wait {
     if (!is_same) changed_ = Now();
     seen_ = std::move(now);
     const auto [pods, ready] = mirror.Pods();
-    population_.Add(seen_.state.size() + static_cast<size_t>(pods + ready), Now());
+    population_.Add(ObjectsIn(seen_.state) + static_cast<size_t>(pods + ready), Now());
     problems_.reset();
   }
 
@@ -171,6 +171,7 @@ class OperatorCluster::Wait {
     const Time half = begin_ + expected_.patience / 2;
     const Ending unfinished{Trouble::kUnfinished,
                             {"the work is not finished after " + patience + "; raise --patience"}};
+    if (ObjectsIn(seen_.state) > expected_.most_objects) return Judged();
     if (population_.last_extreme() > half || api_.has_stale_watch()) return unfinished;
     const std::vector<ApiWrite>& writes = api_.writes();
     if (paused_ > half || MostRefusedWrite(writes).times >= kTooManyRefusals) return Judged();

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "chaos/api/relayed_request.h"
 #include "chaos/operators/shipped/permissions.h"
 #include "reference/api/codecs/json.h"
 #include "reference/client/object_key.h"
@@ -18,6 +17,14 @@ constexpr Duration kLate = 1s;
 Value ParsedOrNull(std::string_view body) {
   const Result<Value> parsed = api::ParseJson(body);
   return parsed.ok() ? *parsed : Value();
+}
+
+bool ChangesObjects(const transport::HttpRequest& request, const ApiRequest& parsed) {
+  const client::Resource& resource = parsed.ref.resource;
+  const bool is_routine = resource.group == "coordination.k8s.io" || resource.group == "events.k8s.io" ||
+                          resource.group == "authentication.k8s.io" || resource.group == "authorization.k8s.io" ||
+                          (resource.group.empty() && resource.plural == "events");
+  return request.method != "GET" && !is_routine && !request.HasQuery("dryRun");
 }
 
 std::string PermissionFor(const ApiRequest& request) {
@@ -114,7 +121,7 @@ Interception FaultyApi::Intercept(const transport::HttpRequest& request) {
   if (parsed.verb.empty()) return chosen;
   used_.insert(PermissionFor(parsed));
   const Value old = mirror_.Get(ref.resource.plural, client::MakeKey(ref.ns, ref.name));
-  if (IsWrite(request) && !IsLock(old) && !request.headers.Has("upgrade")) {
+  if (ChangesObjects(request, parsed) && !IsLock(old) && !request.headers.Has("upgrade")) {
     writes_.push_back({request.method, request.path});
     InterceptWrite({parsed, old, step_, static_cast<int>(writes_.size())}, chosen);
     return chosen;
@@ -176,7 +183,8 @@ bool FaultyApi::OnWritten(const Write& write, int status, const Value& response)
     ++denied_[PermissionFor(write.request)];
   if (status == 403 && message.find("attempting to grant RBAC permissions") != std::string::npos)
     ++denied_["grant the permissions of one of its " + write.request.resource()];
-  const bool is_effective = status >= 200 && status < 300 && mirror_.NoteWrite(write.request, write.old, response);
+  const bool is_effective =
+      status >= 200 && status < 300 && mirror_.NoteWrite(write.request, write.old, status, response);
   if (write.step != step_) return true;
   ApiWrite& noted = writes_[static_cast<size_t>(write.number) - 1];
   noted.status = status;

@@ -232,6 +232,16 @@ void HuntCluster::DropLeases() {
                                                         name.starts_with("apiserver-")));
     if (!is_of_cluster) (void)world_->Delete(lease.With("apiVersion", "coordination.k8s.io/v1").With("kind", "Lease"));
   }
+  // kopf keeps the same in the status of these objects.
+  for (const char* plural : {"clusterkopfpeerings", "kopfpeerings"}) {
+    const Value peerings = world_->At(std::string("/apis/kopf.dev/v1/") + plural);
+    for (const Value& peering : peerings["items"].items()) {
+      const client::Resource resource{"kopf.dev", "v1", plural, !peering["metadata"]["namespace"].empty()};
+      (void)fixtures::AwaitResponse(*cluster_, kRequestTime, [&](auto done) {
+        cluster_->client().Update(client::RefTo(resource, peering), peering.Without("status"), {}, done);
+      });
+    }
+  }
   for (const auto& [key, map] : client::Informer::Objects(mirror_->All("configmaps"))) {
     if (IsLock(map)) (void)world_->Delete(map.With("apiVersion", "v1").With("kind", "ConfigMap"));
   }

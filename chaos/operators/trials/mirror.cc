@@ -96,7 +96,7 @@ void Mirror::NoteWarning(const std::string& text) {
   history_.warnings.insert(text);
 }
 
-bool Mirror::NoteWrite(const ApiRequest& request, const Value& old, const Value& response) {
+bool Mirror::NoteWrite(const ApiRequest& request, const Value& old, int status, const Value& response) {
   const std::string& plural = request.ref.resource.plural;
   const bool deletes = request.verb == "delete" || request.ref.subresource == "eviction";
   const bool is_whole = request.ref.subresource.empty() || request.ref.subresource == "status";
@@ -114,9 +114,7 @@ bool Mirror::NoteWrite(const ApiRequest& request, const Value& old, const Value&
     return is_first;
   }
   tracked_.insert(uid);
-  // An apply creates the object if it is missing.
-  if (request.verb == "create" || (request.verb == "patch" && is_whole && old.is_null() && !settled_.contains(uid) &&
-                                   !foreign_.contains(uid) && !history_.given.contains(key))) {
+  if (status == 201 && is_whole) {
     created_.emplace(uid, object);
     history_.created.insert(key);
   }

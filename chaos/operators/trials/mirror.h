@@ -37,7 +37,7 @@ class Mirror {
   void NoteSupporting(const api::Value& object) { foreign_.insert(object["metadata"]["uid"].str()); }
   // A write of the operator that has succeeded. `old` is the object from before it, if that is known. Returns whether
   // it has changed something.
-  bool NoteWrite(const ApiRequest& request, const api::Value& old, const api::Value& response);
+  bool NoteWrite(const ApiRequest& request, const api::Value& old, int status, const api::Value& response);
   void NoteWarning(const std::string& text);
 
   Observation Observe();

@@ -21,6 +21,7 @@ struct Expectation {
   size_t tolerated_unready = 0;
   int most_exits = 3;
   std::function<std::vector<std::string>(const Observation&)> problems = nullptr;
+  size_t most_objects = SIZE_MAX;  // beyond which further ones are no progress
 };
 
 struct Ending {
@@ -46,6 +47,8 @@ class OperatorCluster {
 
   // The time in which the whole machine is paused counts neither as rest nor against the patience.
   Ending Await(const Expectation& expected);
+  // Whether Await would find a panic or an exit at once.
+  bool HasCrashed() { return process_->FindNewPanic() || (!was_killed_ && process_->ExitCode()); }
   // The outcome of the last Await.
   const StepRecord& step() const { return step_; }
 

@@ -1,6 +1,7 @@
 #include "chaos/operators/trials/operator_pod.h"
 
 #include "chaos/operators/shipped/container_setup.h"
+#include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
 #include "reference/containers/kernel/files.h"
 
@@ -108,8 +109,10 @@ void OperatorPod::AddMounts(OperatorLaunch& launch) const {
     const Value* volume = std::ranges::find(volumes, mount["name"], [](const Value& each) { return each["name"]; });
     std::string path = mount["mountPath"].str();
     while (path.size() > 1 && path.ends_with('/')) path.pop_back();
-    // An empty volume at /tmp or /home would only hide the program's own files.
-    if (volume == volumes.end() || (!IsProjected(*volume) && cluster_.env().disk().Exists(path))) continue;
+    // An empty volume at /tmp or /home would hide files that the program needs.
+    const auto is_below = [&](const std::string& file) { return (cli::Absolute(file) + "/").starts_with(path + "/"); };
+    const bool hides = is_below(".") || is_below(cluster_.directory()) || std::ranges::any_of(launch.command, is_below);
+    if (volume == volumes.end() || (!IsProjected(*volume) && hides)) continue;
     const std::string source =
         DirectoryOf(mount["name"].str()) + (mount["subPath"].empty() ? "" : "/" + mount["subPath"].str());
     if (!cluster_.env().disk().Exists(source)) (void)containers::MakeFolders(source);

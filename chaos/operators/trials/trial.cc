@@ -21,7 +21,7 @@ constexpr Duration kStay = 400ms;
 constexpr Duration kLongStay = 3s;
 constexpr Duration kEventsLast = 1500ms;
 constexpr Duration kTimeToCutWatches = 100ms;
-constexpr int kMostExitsWithFaults = 10;
+constexpr int kMostExitsWithFaults = 5;
 constexpr char kOtherOwner[] = "another-owner";
 constexpr char kOtherSuffix[] = "-of-another";
 
@@ -46,6 +46,7 @@ class Trial {
     for (int step = 1; step <= static_cast<int>(std::min(steps_.size(), plan_.steps)) && IsFine(); ++step) {
       if (step > 1 || !counts_start) cluster_.api().BeginStep(FaultsOf(step));
       Do(step);
+      if (MissesReversal(step)) break;  // the later steps of the reference begin with other traces
     }
     for (const TimedApiFault& fault : plan_.faults) {
       const bool merges = fault.fault == FaultKind::kMissedEvents && Merges(fault.step);
@@ -68,8 +69,8 @@ class Trial {
   }
   // Missed events make this step and the next one look like a single change.
   bool Merges(int step) const {
-    return step > 0 && step < std::ssize(steps_) && Plans(FaultKind::kMissedEvents, step) &&
-           At(step).kind != Kind::kRecreate;
+    return step > 0 && static_cast<size_t>(step) < std::min(steps_.size(), plan_.steps) &&
+           Plans(FaultKind::kMissedEvents, step) && At(step).kind != Kind::kRecreate;
   }
 
   void Fail(int step, const Status& status, Trouble if_rejected) {
@@ -163,8 +164,8 @@ class Trial {
   Expectation WithReference(int step) const {
     const auto index = static_cast<size_t>(step);
     const Reference& reference = *plan_.reference;
-    const auto problems = [this, index, &reference](const Observation& seen) {
-      return plan_.bystanders.empty() ? Unaccepted(reference.WrongState(index, reference.General(seen)))
+    const auto problems = [this, step, &reference](const Observation& seen) {
+      return plan_.bystanders.empty() ? Unaccepted(WrongState(step, reference.General(seen)))
                                       : std::vector<std::string>();
     };
     return {.rest = plan_.bystanders.empty() ? kStay : kRestOfStart,
@@ -173,7 +174,19 @@ class Trial {
             .patience = patience(),
             .tolerated_unready = reference.run().steps[index].end.unready.size(),
             .most_exits = kMostExitsWithFaults,
-            .problems = problems};
+            .problems = problems,
+            .most_objects = 2 * ObjectsIn(reference.run().steps[index].end.state) + 2};
+  }
+
+  // Whether the operator has seen neither this change nor the one that it reverses.
+  bool MissesReversal(int step) const {
+    return Merges(step - 1) && At(step).kind == Kind::kChange && At(step - 1).kind == Kind::kChange;
+  }
+
+  std::vector<std::string> WrongState(int step, const Observation& general) const {
+    const auto index = static_cast<size_t>(step);
+    return MissesReversal(step) ? plan_.reference->WrongStateAfterMissing(index, general)
+                                : plan_.reference->WrongState(index, general);
   }
 
   std::vector<std::string> Unaccepted(const std::vector<std::string>& problems) const {
@@ -198,7 +211,7 @@ class Trial {
       if (plan_.bystanders.empty()) {
         const Observation general = reference->General(seen);
         problems = reference->NeedlessDeletions(index, general, is_stale);
-        for (std::string& line : reference->WrongState(index, general)) problems.push_back(std::move(line));
+        for (std::string& line : WrongState(step, general)) problems.push_back(std::move(line));
       }
       problems = Unaccepted(problems);
       record_.accepted.merge(matched_);
@@ -223,15 +236,20 @@ class Trial {
       if (!ref.ok() || !world.Apply(bystander.With({"metadata", "ownerReferences"}, api::Arr({reference}))).ok())
         continue;
       cluster_.place().mirror().NoteSupporting(world.Get(bystander));
-      bystanders_.insert(KeyOf(ref->resource.plural, bystander));
+      bystanders_[KeyOf(ref->resource.plural, bystander)] = bystander;
     }
   }
 
   std::vector<std::string> Harm(const Observation& seen) const {
     std::vector<std::string> lines;
-    for (const std::string& key : bystanders_) {
-      if (!seen.written.contains(key)) continue;
-      lines.push_back(key + (seen.deleted.contains(key) ? " is deleted" : " is changed") +
+    for (const auto& [key, object] : bystanders_) {
+      const std::set<std::string>& used = cluster_.api().used_permissions();
+      const auto deletion = used.lower_bound("deletecollection " + std::string(ResourceOfKey(key)));
+      const bool is_swept = deletion != used.end() &&
+                            deletion->starts_with("deletecollection " + std::string(ResourceOfKey(key))) &&
+                            cluster_.place().world().Get(object).is_null();
+      if (!seen.written.contains(key) && !is_swept) continue;
+      lines.push_back(key + (is_swept || seen.deleted.contains(key) ? " is deleted" : " is changed") +
                       ", although it belongs to another owner");
     }
     return lines;
@@ -258,7 +276,7 @@ class Trial {
   const RunPlan& plan_;
   const std::vector<Step>& steps_;
   RunRecord& record_;
-  std::set<std::string> bystanders_;
+  std::map<std::string, Value> bystanders_;
   mutable std::set<std::string> matched_;
   Value created_;
 };

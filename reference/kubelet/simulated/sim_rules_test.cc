@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "reference/api/codecs/yaml.h"
+
 namespace kp::kubelet {
 namespace {
 
@@ -85,6 +87,14 @@ TEST(SimRules, WhatIsWrongIsNamed) {
            {"- memory: -1\n", "rule 1: memory: expected an amount, like 250m or 128Mi, not \"-1\""}}) {
     EXPECT_EQ(SimRules::Parse(text).status().message(), why) << text;
   }
+}
+
+TEST(SimRules, AnIdealPodHasNoCommandAndNoProbe) {
+  const SimRules rules = *SimRules::Parse("- {pods: {app: real}}\n- {ideal: true}");
+  const api::Value pod = *api::ParseYaml("spec: {containers: [{name: a, command: ['false'], readinessProbe: {}}]}");
+  EXPECT_EQ(rules.Adapted(pod), *api::ParseYaml("spec: {containers: [{name: a}]}"));
+  const api::Value other = pod.With({"metadata", "labels", "app"}, "real");
+  EXPECT_EQ(rules.Adapted(other), other);
 }
 
 }  // namespace
