@@ -59,6 +59,15 @@ Lines ProblemsOfStep(const Step& step, const std::vector<Observation>& seen, con
 
 }  // namespace
 
+Lines MissingPermissions(const RunRecord& run) {
+  Lines lines;
+  for (const auto& [permission, count] : run.denied_permissions) {
+    if (count >= kRepeatedDenials && !permission.ends_with(" events") && !permission.ends_with(" events.events.k8s.io"))
+      lines.push_back("the operator lacks the permission to " + permission);
+  }
+  return lines;
+}
+
 std::map<int, Lines> ProblemsWithoutFaults(const Scenario& scenario, const RunRecord& run, const Reference& reference) {
   std::map<int, Lines> problems;
   std::vector<Observation> seen = {reference.General(run.steps[0].end)};
@@ -66,10 +75,7 @@ std::map<int, Lines> ProblemsWithoutFaults(const Scenario& scenario, const RunRe
     seen.push_back(reference.General(run.steps[step].end));
     problems[static_cast<int>(step)] = ProblemsOfStep(scenario.steps[step - 1], seen, reference.mask());
   }
-  for (const auto& [permission, count] : run.denied_permissions) {
-    if (count >= kRepeatedDenials && permission.find(" events") == std::string::npos)
-      problems[static_cast<int>(run.steps.size()) - 1].push_back("the operator lacks the permission to " + permission);
-  }
+  std::ranges::copy(MissingPermissions(run), std::back_inserter(problems[static_cast<int>(run.steps.size()) - 1]));
   return problems;
 }
 

@@ -10,6 +10,9 @@
 
 namespace kp::chaos::operators {
 
+// A line for each that the operator was denied repeatedly.
+std::vector<std::string> MissingPermissions(const RunRecord& run);
+
 // By the number of the step. The reference tells what varies by itself.
 std::map<int, std::vector<std::string>> ProblemsWithoutFaults(const Scenario& scenario, const RunRecord& run,
                                                               const Reference& reference);

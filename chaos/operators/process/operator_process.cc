@@ -26,6 +26,7 @@ using containers::Fd;
 constexpr size_t kOutputKeptBytes = size_t{256} << 10U;
 constexpr size_t kLastWords = 3;
 constexpr size_t kLongestLastWords = 600;
+constexpr size_t kLevelPlace = 60;  // a line names its level before this column
 constexpr int kCannotExecute = 127;
 
 // The directories in /proc of all threads of a process and of its descendants, and the IDs of these processes.
@@ -155,11 +156,15 @@ std::vector<std::string> OperatorProcess::LastWords() {
   for (const std::string_view line : Split(recent_, '\n')) {
     // The lines of a stack are indented, or have no blank.
     if (line.find(' ') == std::string_view::npos || line.starts_with(' ') || line.starts_with('\t')) continue;
-    const bool is_error = Lower(line).find("error") != std::string::npos || line.starts_with("E0") ||
+    const std::string lower = Lower(line);
+    const bool is_info =
+        lower.find("info") < std::min(lower.find("error"), kLevelPlace) || lower.find("debug") < kLevelPlace;
+    const bool is_error = (!is_info && lower.find("error") != std::string::npos) || line.starts_with("E0") ||
                           line.starts_with("E1") || line.starts_with("F0") || line.starts_with("F1");
     (is_error ? errors : others)
         .emplace_back(line.substr(0, std::min(kLongestLastWords, line.find(R"(,"stacktrace")"))));
   }
+  has_logged_error_ = !errors.empty();
   std::vector<std::string>& lines = errors.empty() ? others : errors;
   lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
   if (lines.size() > kLastWords) lines.erase(lines.begin(), lines.end() - kLastWords);

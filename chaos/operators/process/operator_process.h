@@ -45,6 +45,7 @@ class OperatorProcess {
   std::optional<Panic> FindNewPanic();
   // The last lines of the recent output that report errors, or else the last lines.
   std::vector<std::string> LastWords();
+  bool has_logged_error() const { return has_logged_error_; }  // as of the last call of LastWords
 
  private:
   std::string OutputPath() const { return options_.directory + "/operator.output"; }
@@ -57,6 +58,7 @@ class OperatorProcess {
   int pid_ = 0;
   std::optional<int> exit_code_;
   size_t bytes_read_ = 0;
+  bool has_logged_error_ = false;
   std::string recent_;
   std::optional<Panic> panic_;  // in `recent_`
 };

@@ -99,8 +99,7 @@ class BaselineJudge {
       if (shown++ < kMostUnreadyShown) search_.Say("  " + ShownLine(line));
     }
     if ((baseline_.obstacle.empty() && unready.empty()) || run.last_words.empty()) return;
-    if (!baseline_.obstacle.empty() || Lower(run.last_words.back()).find("error") != std::string::npos)
-      search_.Say("  from its log: " + run.last_words.back());
+    search_.Say("  from its log: " + run.last_words.back());
   }
 
   static std::string ShownLine(const std::string& text) {
@@ -116,7 +115,9 @@ class BaselineJudge {
         search_.Say("  this panic is no finding, because it followed a default answer to " + *run.unscripted.begin());
         return;
       }
-      if (run.trouble == Trouble::kPanic || recurs) Report(run.troubled_step, run.problems);
+      // An operator that keeps trying a forbidden request has no other bug for that reason.
+      const Lines missing = run.trouble == Trouble::kPanic ? Lines() : MissingPermissions(run);
+      if (run.trouble == Trouble::kPanic || recurs) Report(run.troubled_step, missing.empty() ? run.problems : missing);
     }
   }
 

@@ -23,9 +23,11 @@ std::vector<TimedApiFault> FaultsOfStep(const Scenario& scenario, int number, co
   const Kind kind = scenario.steps[static_cast<size_t>(number) - 1].kind;
   if (kind == Kind::kRestart || kind == Kind::kUpgrade) return {};
   std::vector<TimedApiFault> faults = {{FaultKind::kSlowWatch, number}};
-  const bool precedes_restart =
-      number < std::ssize(scenario.steps) && scenario.steps[static_cast<size_t>(number)].kind == Kind::kRestart;
-  if (!precedes_restart) faults.push_back({FaultKind::kMissedEvents, number});
+  // A missed step is merged with the next. An operator need not apply a change that is followed by the deletion.
+  const bool precedes_change =
+      number < std::ssize(scenario.steps) && scenario.steps[static_cast<size_t>(number)].kind == Kind::kChange;
+  if (precedes_change || kind == Kind::kRecreate || kind == Kind::kDelete)
+    faults.push_back({FaultKind::kMissedEvents, number});
   if (number > 1) faults.push_back({FaultKind::kStaleReads, number, 1, kAtRest});
   std::map<std::string, int> ordinals;
   for (size_t i = 0; i < writes.size(); ++i) {

@@ -207,6 +207,7 @@ void OperatorCluster::Describe(RunRecord& record) {
   record.unscripted.insert(network_->unscripted().begin(), network_->unscripted().end());
   record.notes = notes_;
   record.last_words = process_->LastWords();
+  if (!process_->has_logged_error()) record.last_words.clear();
   record.command = command_;
   record.exits = static_cast<int>(exit_codes_.size());
 }
