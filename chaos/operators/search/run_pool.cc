@@ -12,7 +12,7 @@ namespace {
 constexpr int kMostRunsPerCore = 10;
 constexpr int kLeastRuns = 3;
 constexpr Duration kBetweenStarts = 200ms;
-constexpr double kMostRunnablePerCore = 2;
+constexpr double kMostRunnablePerCore = 3;
 constexpr int64_t kLeastFreeKilobytes = 1500 << 10;
 
 int64_t NumberAfter(const std::string& file, std::string_view label) {
