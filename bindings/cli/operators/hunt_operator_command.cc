@@ -8,7 +8,6 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conclusion.h"
-#include "bindings/cli/operators/hunt_operator_flags.h"
 #include "bindings/cli/search_command.h"
 #include "fixtures/faults/fault_table.h"
 #include "reference/base/strings.h"
@@ -94,20 +93,12 @@ int HuntWithChanges(const HuntFlags& wanted, search::Campaign& campaign, const r
         std::to_string(campaign.CountOf(End::kRejected)).c_str(),
         std::to_string(coverage.planned - coverage.tried).c_str());
   }
-  const search::Terms terms{"operator",
-                            "the operator handles each generated change and its reversal",
-                            {"change was tried", "changes were tried"},
-                            {"change was handled with a write", "changes were handled with a write"}};
-  return ConcludeSearch("hunt", campaign, status, terms, run);
+  return ConcludeSearch("hunt", campaign, status, TermsOf(wanted), run);
 }
 
 int HuntWithUpgrade(const HuntFlags& wanted, search::Campaign& campaign, const reports::RunRecord& run) {
   const Status status = operators::HuntUpgrade(wanted.hunt, campaign, ListenerFor(wanted));
-  const search::Terms terms{"operator",
-                            "the upgrade of the operator replaces none of its users' objects",
-                            {"sample was tried", "samples were tried"},
-                            {"sample ran through the upgrade", "samples ran through the upgrade"}};
-  return ConcludeSearch("hunt", campaign, status, terms, run);
+  return ConcludeSearch("hunt", campaign, status, TermsOf(wanted), run);
 }
 
 int HuntWithFaults(const HuntFlags& wanted, search::Campaign& campaign, const reports::RunRecord& run) {
@@ -123,15 +114,7 @@ int HuntWithFaults(const HuntFlags& wanted, search::Campaign& campaign, const re
     summary += " was tried at every write";
   }
   if (status.ok()) std::puts(summary.c_str());
-  search::Terms terms{"operator",
-                      "the operator reaches the same state with faults as without",
-                      {"fault was tried", "faults were tried"},
-                      {"run had a fault that fired", "runs had a fault that fired"}};
-  if (wanted.IsReplay()) {
-    terms.tried = {"plan was tried", "plans were tried"};
-    terms.effective = {"run had all of its faults fire", "runs had all of their faults fire"};
-  }
-  return ConcludeSearch("hunt", campaign, status, terms, run);
+  return ConcludeSearch("hunt", campaign, status, TermsOf(wanted), run);
 }
 
 Status CheckLog(const std::string& path) {
@@ -151,7 +134,33 @@ int ListFaults() {
 
 }  // namespace
 
-int RunHuntOperator(int argc, char** argv) {
+search::Terms TermsOf(const HuntFlags& wanted) {
+  if (!wanted.upgrade_from.empty()) {
+    return {"operator",
+            "the upgrade of the operator replaces none of its users' objects",
+            {"sample was tried", "samples were tried"},
+            {"sample ran through the upgrade", "samples ran through the upgrade"}};
+  }
+  if (wanted.generate) {
+    return {"operator",
+            "the operator handles each generated change and its reversal",
+            {"change was tried", "changes were tried"},
+            {"change was handled with a write", "changes were handled with a write"}};
+  }
+  search::Terms terms{"operator",
+                      "the operator reaches the same state with faults as without",
+                      {"fault was tried", "faults were tried"},
+                      {"run had a fault that fired", "runs had a fault that fired"}};
+  if (wanted.IsReplay()) {
+    terms.tried = {"plan was tried", "plans were tried"};
+    terms.effective = {"run had all of its faults fire", "runs had all of their faults fire"};
+  }
+  return terms;
+}
+
+int RunHuntOperator(int argc, char** argv) { return RunHuntOperatorWith({}, argc, argv); }
+
+int RunHuntOperatorWith(const HuntOperatorHooks& hooks, int argc, char** argv) {
   char** const separator = std::find(argv, argv + argc, std::string_view("--"));
   HuntFlags wanted;
   const Status parsed = ParseHuntOperatorFlags(static_cast<int>(separator - argv), argv, wanted);
@@ -161,7 +170,7 @@ int RunHuntOperator(int argc, char** argv) {
   operators::HuntedOperator& hunted = wanted.hunt.hunted;
   hunted.release.command.assign(separator + 1, argv + argc);
   wanted.arguments.assign(argv + 1, argv + argc);
-  if (const Status read = ReadHuntInputs(wanted); !read.ok())
+  if (const Status read = hooks.read_inputs(wanted); !read.ok())
     return Complain("hunt", read.message(), read.code() == Code::kUnavailable ? kEnvironment : kUsage);
   SearchStart start{wanted.out};
   if (!wanted.IsReplay()) start = {wanted.out, kUsualHuntDirectory, wanted.time, SettingsOf(wanted), wanted.resume};
@@ -178,8 +187,10 @@ int RunHuntOperator(int argc, char** argv) {
   reports::RunRecord run = BeginRun(words);
   run.backends = {"process"};
   run.seed = wanted.hunt.seed;
-  if (hunted.earlier) return HuntWithUpgrade(wanted, *campaign, run);
-  return wanted.generate ? HuntWithChanges(wanted, *campaign, run) : HuntWithFaults(wanted, *campaign, run);
+  const auto hunt = hunted.earlier ? HuntWithUpgrade : wanted.generate ? HuntWithChanges : HuntWithFaults;
+  const int code = hunt(wanted, *campaign, run);
+  hooks.on_end(*campaign);
+  return code;
 }
 
 }  // namespace kp::cli
