@@ -32,7 +32,8 @@ int BuildAndSend(std::string_view command, const ImageDelivery& image, const std
   const auto send = [&]() -> int {
     const ImageSource source{directory + "/images", image.name};
     containers::ImageStore store(source.store);
-    if (Status built = chaos::BuildAgentImage(store, image.name); !built.ok()) return CannotDeliver(command, built);
+    const Status built = chaos::BuildAgentImage(store, image.name, image.layer);
+    if (!built.ok()) return CannotDeliver(command, built);
     const auto sent = image.pushes() ? PushImage(source, {image.name, *login, image.ca_file, image.host_folders})
                                      : ExportImage(source, image.name, archive);
     if (sent.status().code() == Code::kInvalidArgument) return Complain(command, sent.status().message(), kUsage);

@@ -17,8 +17,9 @@ struct ImageDelivery {
   std::string docker_config;
   std::string ca_file;
   std::string host_folders = containers::kHostFolders;
+  std::string layer;  // a tar archive of further files; "": none
 
-  // Binds all but the name and the archive.
+  // Binds all but the name, the archive and the layer.
   void AddTo(Flags& flags);
   // `flag` is the one that gave the name. `without_registry` lists the flags that avoid a push.
   Status Check(const std::string& flag, const std::string& without_registry) const;

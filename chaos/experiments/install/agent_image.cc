@@ -48,19 +48,24 @@ Result<std::string> AgentLayer() {
 
 }  // namespace
 
-Status BuildAgentImage(containers::ImageStore& store, const std::string& name) {
+Status BuildAgentImage(containers::ImageStore& store, const std::string& name, std::string_view more_files) {
   const auto archive = AgentLayer();
   if (!archive.ok()) return archive.status();
-  containers::TextSource source(*archive);
-  const auto layer = store.AddLayer(source, "");
-  if (!layer.ok()) return layer.status();
+  api::Value layers;
+  for (const std::string_view files : {std::string_view(*archive), more_files}) {
+    if (files.empty()) continue;
+    containers::TextSource source(files);
+    const auto layer = store.AddLayer(source, "");
+    if (!layer.ok()) return layer.status();
+    layers = layers.Append(*layer);
+  }
   const api::Value config = Obj({{"Entrypoint", Arr({"kubeproof"})},
                                  {"Env", Arr({"PATH=/usr/local/bin", "LD_LIBRARY_PATH=/usr/lib"})},
                                  {"User", "65532"}});
   return store.AddImage(name, api::ToJson(Obj({{"architecture", kArchitecture},
                                                {"os", "linux"},
                                                {"config", config},
-                                               {"rootfs", Obj({{"type", "layers"}, {"diff_ids", Arr({*layer})}})}})));
+                                               {"rootfs", Obj({{"type", "layers"}, {"diff_ids", layers}})}})));
 }
 
 Status CopyOwnBinary(const std::string& directory) {

@@ -9,7 +9,8 @@
 namespace kp::chaos {
 
 // Adds an image that has this binary on its PATH, along with the shared libraries that the binary has loaded.
-Status BuildAgentImage(containers::ImageStore& store, const std::string& name);
+// `more_files` is the tar archive of a second layer, or "".
+Status BuildAgentImage(containers::ImageStore& store, const std::string& name, std::string_view more_files = "");
 
 // Returns the path of the dynamic loader that an ELF binary needs, or "" for static binaries and other files.
 std::string DynamicLoaderOf(std::string_view file);
