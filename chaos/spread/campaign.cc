@@ -64,8 +64,9 @@ class JobRun {
       cluster_.client().Create({client::kJobs, job_.ns, "", ""}, ShardJob(campaign_, job_.name, shards_), {},
                                std::move(done));
     });
-    Status status =
-        created.ok() ? Follow() : Status(Code::kUnavailable, "cannot create the Job: " + created.status().message());
+    Status status = created.ok() ? Isolate(*created)
+                                 : Status(Code::kUnavailable, "cannot create the Job: " + created.status().message());
+    if (status.ok()) status = Follow();
     // A request without a response may have created the Job.
     if (created.ok() || created.status().code() == Code::kUnavailable) Remove();
     return status;
@@ -76,6 +77,17 @@ class JobRun {
   const std::string& last_failure() const { return last_failure_; }
 
  private:
+  // The Job comes first because it owns the policy. Its pods have to start a cluster before an operator runs.
+  Status Isolate(const Value& job) {
+    if (!campaign_.hunted) return Status::Ok();
+    const auto created = chaos::AwaitCall(cluster_, [&](client::ObjectDone done) {
+      cluster_.client().Create({{"networking.k8s.io", "v1", "networkpolicies", true}, job_.ns, "", ""},
+                               IsolationOf(job), {}, std::move(done));
+    });
+    if (created.ok()) return Status::Ok();
+    return {Code::kUnavailable, "cannot create the NetworkPolicy of the pods: " + created.status().message()};
+  }
+
   Status Follow() {
     Say("the Job " + job_.ns + "/" + job_.name + " runs " + std::to_string(shards_.size()) + " shards, " +
         std::to_string(campaign_.parallel) + " at a time");
@@ -144,7 +156,7 @@ class JobRun {
       if (!shard.log.empty() || !finished_.insert(pod["metadata"]["uid"].str()).second) return Status::Ok();
       const bool lacks_memory = ended["reason"] == Value("OOMKilled");
       last_failure_ = lacks_memory ? "it ran out of memory; raise --pod-memory" : reason;
-      Say(shard.seeds.ToString() + ": lost the pod " + pod["metadata"]["name"].str() + ": " + last_failure_);
+      Say(shard.name + ": lost the pod " + pod["metadata"]["name"].str() + ": " + last_failure_);
     } else if (phase == "Running") {
       last_progress_ = cluster_.env().Now();
     } else if (!pod["status"]["conditions"].empty()) {
@@ -167,13 +179,13 @@ class JobRun {
       } else {
         finished_.insert(uid);
         last_failure_ = delivery.status().message();
-        Say(shard.seeds.ToString() + ": lost the results: " + delivery.status().message());
+        Say(shard.name + ": lost the results: " + delivery.status().message());
       }
       return Status::Ok();
     }
     shard.log = std::move(*log);
     const auto missing = std::ranges::count_if(logs_, &std::string::empty, &ShardLog::log);
-    Say(shard.seeds.ToString() + ": " + (delivery->failure.empty() ? "delivered" : delivery->failure) + " (" +
+    Say(shard.name + ": " + (delivery->failure.empty() ? "delivered" : delivery->failure) + " (" +
         std::to_string(std::ssize(logs_) - missing) + " of " + std::to_string(logs_.size()) + " shards)");
     if (pod["status"]["phase"] != Value("Succeeded")) return Status::Ok();
     // This keeps the list of pods short. The Job still counts the pod as succeeded, and removes it if this fails.
@@ -230,7 +242,8 @@ class JobRun {
 
 CampaignEnd RunCampaign(fixtures::Cluster& cluster, const Campaign& campaign, const CampaignEvents& events) {
   CampaignEnd end;
-  for (const SeedRange& seeds : Partition(campaign.seeds, campaign.shards)) end.shards.push_back({seeds, ""});
+  for (const SeedRange& seeds : Partition(campaign.seeds, campaign.shards))
+    end.shards.push_back({seeds, "", campaign.hunted ? "shard " + std::to_string(seeds.first) : seeds.ToString()});
   const auto missing = [&] { return std::ranges::count_if(end.shards, &std::string::empty, &ShardLog::log); };
   for (int attempts = 0; end.status.ok() && missing() > 0;) {
     const auto before = missing();

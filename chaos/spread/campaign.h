@@ -12,7 +12,8 @@ namespace kp::spread {
 
 struct ShardLog {
   SeedRange seeds;
-  std::string log;  // of the first pod that had an intact delivery; "" if there was none
+  std::string log;                      // of the first pod that had an intact delivery; "" if there was none
+  std::string name = seeds.ToString();  // for messages
 };
 
 struct CampaignEnd {

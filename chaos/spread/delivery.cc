@@ -68,6 +68,8 @@ Result<Delivery> Unpack(std::string_view archive, SeedRange seeds) {
 
 }  // namespace
 
+std::string FailureOfExitCode(int code) { return "the command exited with " + std::to_string(code); }
+
 std::string EncodeDelivery(const Delivery& delivery) {
   containers::TarWriter tar;
   tar.Add({.name = std::string(kFailureEntry)}, delivery.failure);

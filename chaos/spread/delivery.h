@@ -16,10 +16,13 @@ inline constexpr size_t kLongestDelivery = 8U << 20U;
 
 struct Delivery {
   SeedRange seeds;
-  std::string failure;                       // why the command has no verdict; "" if it exited with 0 or 1
+  std::string failure;                       // why the command has no verdict; "" if it ran to its end
   std::map<std::string, std::string> files;  // by their paths below the directory of --out
   bool operator==(const Delivery&) const = default;
 };
+
+// The failure of a command that has exited with this code.
+std::string FailureOfExitCode(int code);
 
 // Returns lines of ASCII with a checksum. Files that do not fit into kLongestDelivery are replaced by a failure.
 std::string EncodeDelivery(const Delivery& delivery);

@@ -57,9 +57,35 @@ Value ShardArguments(const Campaign& campaign, const std::vector<int>& shards) {
     words.emplace_back("--only=" + Join(numbers, ","));
   }
   if (!campaign.image.binary_digest.empty()) words.emplace_back("--digest=" + campaign.image.binary_digest);
+  if (campaign.hunted) {
+    words.emplace_back(std::string("--operator=/") + kOperatorDirectory);
+    words.emplace_back("--operator-digest=" + campaign.hunted->digest);
+  }
   words.emplace_back("--");
   for (const std::string& word : campaign.command) words.emplace_back(WithoutExpansion(word));
   return Value::Array(std::move(words));
+}
+
+// The operator must not resolve the Services of the outer cluster. The pod's first process does not reap orphans, but
+// that of a shared namespace does.
+Value ForOperator(Value pod_template, const OperatorInImage& hunted) {
+  pod_template = pod_template.With({"spec", "dnsPolicy"}, "None")
+                     .With({"spec", "dnsConfig", "nameservers"}, api::Arr({"127.0.0.1"}))
+                     .With({"spec", "shareProcessNamespace"}, true);
+  if (hunted.ns.empty()) return pod_template;
+  // Leader election reads the namespace from this file, and the hunt cannot mount it in a restricted pod.
+  const Value volume = *api::ParseYaml(R"(
+name: account
+downwardAPI:
+  items: [{path: namespace, fieldRef: {fieldPath: "metadata.annotations['chaos.kubeproof/operator-namespace']"}}]
+)");
+  const Value mount = api::Obj({{"name", "account"}, {"mountPath", "/var/run/secrets/kubernetes.io/serviceaccount"}});
+  const Value pod = pod_template["spec"];
+  const Value& container = pod["containers"][0];
+  return pod_template.With({"metadata", "annotations", "chaos.kubeproof/operator-namespace"}, hunted.ns)
+      .With({"spec", "volumes"}, pod["volumes"].Append(volume))
+      .With({"spec", "containers"},
+            api::Arr({container.With("volumeMounts", container["volumeMounts"].Append(mount))}));
 }
 
 }  // namespace
@@ -82,13 +108,26 @@ Value ShardJob(const Campaign& campaign, const std::string& name, const std::vec
       {{kShardJobLabel, name}, {"sidecar.istio.io/inject", "false"}, {"kuma.io/sidecar-injection", "disabled"}});
   const Value annotations =
       api::Obj({{"linkerd.io/inject", "disabled"}, {"consul.hashicorp.com/connect-inject", "false"}});
+  const Value pod_template = api::Obj({{"metadata", api::Obj({{"labels", labels}, {"annotations", annotations}})},
+                                       {"spec", pod.With("containers", api::Arr({container}))}});
   return job
       .With("metadata",
             api::Obj({{"name", name}, {"namespace", campaign.ns}, {"labels", api::Obj({{kShardJobLabel, name}})}}))
       .With({"spec", "completions"}, shards.size())
       .With({"spec", "parallelism"}, campaign.parallel)
-      .With({"spec", "template", "metadata"}, api::Obj({{"labels", labels}, {"annotations", annotations}}))
-      .With({"spec", "template", "spec"}, pod.With("containers", api::Arr({container})));
+      .With({"spec", "template"}, campaign.hunted ? ForOperator(pod_template, *campaign.hunted) : pod_template);
+}
+
+Value IsolationOf(const Value& job) {
+  const Value& name = job["metadata"]["name"];
+  const Value labels = api::Obj({{kShardJobLabel, name}});
+  const Value owner =
+      api::Obj({{"apiVersion", "batch/v1"}, {"kind", "Job"}, {"name", name}, {"uid", job["metadata"]["uid"]}});
+  return api::Obj({{"apiVersion", "networking.k8s.io/v1"},
+                   {"kind", "NetworkPolicy"},
+                   {"metadata", api::Obj({{"name", name}, {"labels", labels}, {"ownerReferences", api::Arr({owner})}})},
+                   {"spec", api::Obj({{"podSelector", api::Obj({{"matchLabels", labels}})},
+                                      {"policyTypes", api::Arr({"Ingress", "Egress"})}})}});
 }
 
 std::optional<size_t> CompletionIndexOf(const Value& pod, size_t completions) {
