@@ -31,19 +31,22 @@ constexpr std::pair<std::string_view, std::string_view> kReportSignatures[] = {
     {"results.json", "\n \"tool\": \"kubeproof"},
     {"search.json", R"({"findings":[)"},
     {"shards.log", "=== seed"},
+    {"shards.log", "=== shard "},
     {"summary.md", "# kubeproof: "},
     {"verdicts.json", R"("checkers": [)"}};
 
 bool IsUsersFile(const fs::path& path) {
   std::error_code error;
   if (!fs::is_regular_file(path, error) || fs::is_empty(path, error)) return false;
+  bool is_checked = false;
   for (const auto& [name, signature] : kReportSignatures) {
     if (path.filename() != name) continue;
     std::string start(4096, '\0');
     std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
-    return start.find(signature) == std::string::npos;
+    if (start.find(signature) != std::string::npos) return false;
+    is_checked = true;
   }
-  return false;
+  return is_checked;
 }
 
 }  // namespace

@@ -8,7 +8,8 @@
 
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
-#include "bindings/cli/spread/spread_report.h"
+#include "bindings/cli/spread/operator_shard.h"
+#include "bindings/cli/spread/operator_spread.h"
 #include "chaos/experiments/install/installation.h"
 #include "chaos/experiments/runner/cluster/cluster_reads.h"
 #include "fixtures/user/processes/program_output.h"
@@ -20,6 +21,8 @@
 
 namespace kp::cli {
 namespace {
+
+using Report = std::function<int(const SpreadFlags&, const SpreadResult&)>;
 
 // These keep the results of a shard well below the size of a pod's log.
 constexpr int kMostBehavioursPerShard = 20'000;
@@ -70,11 +73,11 @@ Result<spread::PodImage> ChoosePodImage(const SpreadFlags& wanted) {
 }
 
 int RunOnCluster(std::string_view command, const SpreadFlags& wanted, const spread::Campaign& campaign,
-                 const std::string& typed) {
+                 const Report& report) {
   const auto ground = ReachCluster(wanted.ground);
   if (!ground.ok()) return Complain(command, "--on: " + ground.status().message(), kEnvironment);
   runtime::Env& env = ground->cluster->env();
-  SpreadResult result{.command_line = typed, .started = env.Wall()};
+  SpreadResult result{.command_line = wanted.typed, .started = env.Wall()};
   const Time begin = env.Now();
   const auto is_late = [&] { return wanted.timeout > 0s && env.Now() - begin > wanted.timeout; };
   const auto print = [&](const std::string& line) {
@@ -91,7 +94,51 @@ int RunOnCluster(std::string_view command, const SpreadFlags& wanted, const spre
   if (!status.ok()) {
     result.stopped = !is_broken && is_late() ? "timed out after " + FormatDuration(wanted.timeout) : status.message();
   }
-  return command == kSpreadHunt ? ReportSpreadHunt(wanted, result) : ReportSpreadRun(wanted, result);
+  return report(wanted, result);
+}
+
+int UnlessInterrupted(std::string_view command, int code) {
+  return containers::IsInterrupted() ? Complain(command, "interrupted", reports::Verdict().exit_code()) : code;
+}
+
+// `hunted` is set for `hunt operator`.
+int DeliverAndRun(std::string_view command, const SpreadFlags& wanted, std::optional<spread::OperatorInImage> hunted,
+                  const Report& report) {
+  if (Status writable = CheckWritable(wanted.out.empty() ? "runs" : wanted.out); !writable.ok()) {
+    return Complain(command, writable.message(), kUsage);
+  }
+  const Result<spread::PodImage> image = ChoosePodImage(wanted);
+  if (!image.ok()) return UnlessInterrupted(command, Complain(command, image.status().message(), kEnvironment));
+  const bool delivers = !wanted.image.name.empty() && wanted.image.build;
+  const int delivered = UnlessInterrupted(command, delivers ? DeliverImage(command, wanted.image) : kNothingToJudge);
+  if (delivered != kNothingToJudge) return delivered;
+  return RunOnCluster(command, wanted,
+                      {wanted.command, wanted.seeds, wanted.shards, wanted.parallel, NamespaceOf(wanted.ground), *image,
+                       wanted.memory, std::move(hunted)},
+                      report);
+}
+
+int SpreadSeeds(std::string_view command, SpreadFlags wanted) {
+  const Result<int> most_seeds = CheckCommand(command, wanted);
+  if (!most_seeds.ok() && most_seeds.status().code() == Code::kUnavailable) return UnlessInterrupted(command, kUsage);
+  if (!most_seeds.ok()) return Complain(command, most_seeds.status().message(), kEnvironment);
+  if (wanted.out.empty() && command == kSpreadHunt) wanted.out = "runs/hunt-kubernetes";
+  if (wanted.shards == 0) wanted.shards = spread::DefaultShardCount(wanted.seeds.count, wanted.parallel, *most_seeds);
+  return DeliverAndRun(command, wanted, std::nullopt, command == kSpreadHunt ? ReportSpreadHunt : ReportSpreadRun);
+}
+
+int SpreadOperatorHunt(SpreadFlags wanted) {
+  const Result<HuntOperatorFlags> hunt = ReadSpreadOperatorHunt(wanted);
+  Result<OperatorLayer> layer = hunt.ok() ? LayerFor(*hunt) : hunt.status();
+  if (!layer.ok()) {
+    const int code = layer.status().code() == Code::kUnavailable ? kEnvironment : kUsage;
+    return UnlessInterrupted(kSpreadOperator, Complain(kSpreadOperator, layer.status().message(), code));
+  }
+  wanted.out = hunt->out.empty() ? kUsualHuntDirectory : hunt->out;
+  wanted.image.layer = std::move(layer->archive);
+  const auto& shipped = hunt->hunt.hunted.release.shipped;
+  return DeliverAndRun(kSpreadOperator, wanted, spread::OperatorInImage{layer->digest, shipped ? shipped->ns() : ""},
+                       std::bind_front(ReportSpreadOperatorHunt, std::cref(*hunt)));
 }
 
 }  // namespace
@@ -99,27 +146,9 @@ int RunOnCluster(std::string_view command, const SpreadFlags& wanted, const spre
 int RunSpread(std::string_view command, int argc, char** argv) {
   Result<SpreadFlags> wanted = ParseSpreadFlags(command, argc, argv);
   if (!wanted.ok()) return Complain(command, wanted.status().message(), kUsage);
+  wanted->typed = "kubeproof " + reports::ShellLine({argv, argv + argc});
   containers::DeferInterruptions();
-  const auto stop = [&](int code) {
-    return containers::IsInterrupted() ? Complain(command, "interrupted", reports::Verdict().exit_code()) : code;
-  };
-  const Result<int> most_seeds = CheckCommand(command, *wanted);
-  if (!most_seeds.ok() && most_seeds.status().code() == Code::kUnavailable) return stop(kUsage);
-  if (!most_seeds.ok()) return Complain(command, most_seeds.status().message(), kEnvironment);
-  if (wanted->out.empty() && command == kSpreadHunt) wanted->out = "runs/hunt-kubernetes";
-  if (Status writable = CheckWritable(wanted->out.empty() ? "runs" : wanted->out); !writable.ok()) {
-    return Complain(command, writable.message(), kUsage);
-  }
-  const Result<spread::PodImage> image = ChoosePodImage(*wanted);
-  if (!image.ok()) return stop(Complain(command, image.status().message(), kEnvironment));
-  const bool delivers = !wanted->image.name.empty() && wanted->image.build;
-  const int delivered = stop(delivers ? DeliverImage(command, wanted->image) : kNothingToJudge);
-  if (delivered != kNothingToJudge) return delivered;
-  const int shards = wanted->shards > 0 ? wanted->shards
-                                        : spread::DefaultShardCount(wanted->seeds.count, wanted->parallel, *most_seeds);
-  const spread::Campaign campaign{wanted->command, wanted->seeds, shards, wanted->parallel, NamespaceOf(wanted->ground),
-                                  *image,          wanted->memory};
-  return RunOnCluster(command, *wanted, campaign, "kubeproof " + reports::ShellLine({argv, argv + argc}));
+  return command == kSpreadOperator ? SpreadOperatorHunt(*wanted) : SpreadSeeds(command, *wanted);
 }
 
 }  // namespace kp::cli

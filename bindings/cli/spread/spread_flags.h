@@ -13,11 +13,12 @@ namespace kp::cli {
 
 inline constexpr std::string_view kSpreadConform = "conform";
 inline constexpr std::string_view kSpreadHunt = "hunt kubernetes";
+inline constexpr std::string_view kSpreadOperator = "hunt operator";
 
 struct SpreadFlags {
   std::vector<std::string> command;  // for the pods: the arguments of kubeproof, without the flags below
   Ground ground;
-  spread::SeedRange seeds;
+  spread::SeedRange seeds;  // for kSpreadOperator, the numbers of the shards
   int parallel = 4;
   int shards = 0;       // 0: the default
   ImageDelivery image;  // without a name: that of the agents
@@ -25,10 +26,11 @@ struct SpreadFlags {
   std::string memory = "1Gi";
   Duration timeout{};  // 0: none
   std::string out;
+  std::string typed;  // the whole command line
 };
 
 // In both functions, argv[0] is the first word of the command.
-// Returns kSpreadConform or kSpreadHunt if that command has a flag that only spreading has, and otherwise "".
+// Returns one of the commands above if it has a flag that only spreading has, and otherwise "".
 std::string_view SpreadCommandOf(int argc, char** argv);
 Result<SpreadFlags> ParseSpreadFlags(std::string_view command, int argc, char** argv);
 

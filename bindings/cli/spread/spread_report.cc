@@ -19,15 +19,6 @@
 namespace kp::cli {
 namespace {
 
-Status WriteShardOutput(const std::string& directory, const std::vector<spread::ShardLog>& shards) {
-  std::string text;
-  for (const spread::ShardLog& shard : shards) {
-    if (!shard.log.empty())
-      text += "=== " + shard.seeds.ToString() + "\n" + std::string(spread::OutputIn(shard.log)) + "\n";
-  }
-  return WriteReportFile(directory + "/shards.log", text);
-}
-
 void PrintGaps(const SpreadFlags& wanted, const std::vector<spread::Gap>& gaps) {
   for (const spread::Gap& gap : gaps) {
     std::printf("no verdict on %s: %s\n  again: kubeproof %s\n", gap.seeds.ToString().c_str(),
@@ -102,6 +93,14 @@ reports::RunRecord RecordOf(const spread::MergedHunt& merged, const std::vector<
 }
 
 }  // namespace
+
+Status WriteShardOutput(const std::string& directory, const std::vector<spread::ShardLog>& shards) {
+  std::string text;
+  for (const spread::ShardLog& shard : shards) {
+    if (!shard.log.empty()) text += "=== " + shard.name + "\n" + std::string(spread::OutputIn(shard.log)) + "\n";
+  }
+  return WriteReportFile(directory + "/shards.log", text);
+}
 
 int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result) {
   spread::MergedRun merged;

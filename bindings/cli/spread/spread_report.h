@@ -16,6 +16,9 @@ struct SpreadResult {
   std::string stopped = {};  // why the campaign ended early, or ""
 };
 
+// Writes shards.log.
+Status WriteShardOutput(const std::string& directory, const std::vector<spread::ShardLog>& shards);
+
 // Both write the reports and return the exit code. If a seed has no verdict, the run can only fail or have none.
 int ReportSpreadRun(const SpreadFlags& wanted, const SpreadResult& result);
 int ReportSpreadHunt(const SpreadFlags& wanted, const SpreadResult& result);

@@ -3,9 +3,12 @@
 
 import argparse
 import json
+import os
+import shlex
 import signal
 import subprocess
 import sys
+import tarfile
 import tempfile
 import threading
 import unittest
@@ -15,6 +18,13 @@ from typing import Any
 
 Json = dict[str, Any]
 CONFORM = ("conform", "--backend=sim", "--id=config/configmap/keys-are-checked", "--seed=5", "--seeds=4", "--out=out")
+SAMPLES = Path(__file__).resolve().parents[3] / "chaos/operators/samples"
+# It stands for a statically linked operator, and runs the sample operator. That must not see the outer cluster.
+LAUNCHER = """
+#include <stdlib.h>
+#include <unistd.h>
+int main(int count, char** words) { return getenv("KUBERNETES_SERVICE_HOST") ? 9 : execv(words[1], words + 1); }
+"""
 program = ""
 
 
@@ -29,6 +39,28 @@ class FakeCluster(ThreadingHTTPServer):
         self.template: Json = {}
         self.pods: list[Json] = []
         self.logs: dict[str, bytes] = {}
+        self.policy: Json = {}
+        self.image = Path("image.tar")
+
+    def run_pod(self, words: list[str]) -> bytes:
+        """Runs a shard in a directory that has only the operator's layer of the image, if there is one."""
+        with tempfile.TemporaryDirectory(prefix="kp-spread-pod-") as root:
+            if "--operator=/operator" in words:
+                words[words.index("--operator=/operator")] = f"--operator={root}/operator"
+                with tarfile.open(self.image) as image:
+                    manifest, = json.load(image.extractfile("manifest.json") or sys.exit())
+                    with tarfile.open(fileobj=image.extractfile(manifest["Layers"][-1])) as layer:
+                        layer.extractall(root)
+            return subprocess.check_output([program, "shard", *words], cwd=root,
+                                           env={**os.environ, "KUBERNETES_SERVICE_HOST": "127.0.0.1"})
+
+    def run_job(self, job: Json) -> None:
+        """The pods of an operator take longer than a client waits for a response, so they run in the background."""
+        self.job = {**job, "metadata": {**job["metadata"], "uid": "1"}, "status": {"active": 1}}
+        if "--operator=/operator" in job["spec"]["template"]["spec"]["containers"][0]["args"]:
+            threading.Thread(target=self.create, args=[self.job], daemon=True).start()
+        else:
+            self.create(self.job)
 
     def create(self, job: Json) -> None:
         fates = self.fates.pop(0)
@@ -36,8 +68,7 @@ class FakeCluster(ThreadingHTTPServer):
         self.template = job["spec"]["template"]
         is_open = {"hangs", "held", "held-oom"} & set(fates)
         end = "Suspended" if is_open else "Failed" if "fails" in fates else "Complete"
-        self.job = {**job, "status": {"active": 1, "conditions": [{"type": end, "status": "True"}]}}
-        self.pods = []
+        pods = []
         for index, fate in enumerate(fates):
             words = [word.replace("$(JOB_COMPLETION_INDEX)", str(index))
                      for word in job["spec"]["template"]["spec"]["containers"][0]["args"]]
@@ -50,11 +81,13 @@ class FakeCluster(ThreadingHTTPServer):
                     {"name": "shard", "state": {"terminated": ended}}]}
             for copy in range({"twice": 2, "vanishes": 0}.get(fate, 1)):
                 name = f"{job['metadata']['name']}-{index}-{copy}"
-                self.pods.append({"status": status, "metadata": {
+                pods.append({"status": status, "metadata": {
                     "name": name, "uid": name, "namespace": "default",
                     "annotations": {"batch.kubernetes.io/job-completion-index": str(index)}}})
                 if phase == "Succeeded":
-                    self.logs[name] = subprocess.check_output([program, "shard", *words])
+                    self.logs[name] = self.run_pod(list(words))
+        self.pods = pods
+        self.job = {**job, "status": {"active": 1, "conditions": [{"type": end, "status": "True"}]}}
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -82,7 +115,11 @@ class Handler(BaseHTTPRequestHandler):
             self.reply(self.server.job if parent == "jobs" else {"gitVersion": "v1"} if last == "version" else None)
 
     def do_POST(self) -> None:
-        self.server.create(json.loads(self.body()))
+        created = json.loads(self.body())
+        if created["kind"] == "NetworkPolicy":
+            self.server.policy = created
+            return self.reply(created)
+        self.server.run_job(created)
         self.reply(self.server.job)
 
     def do_DELETE(self) -> None:
@@ -95,7 +132,7 @@ class Handler(BaseHTTPRequestHandler):
         pass
 
 
-class Spread(unittest.TestCase):
+class OnFakeCluster(unittest.TestCase):
     def setUp(self) -> None:
         self.directory = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="kp-spread-")))
 
@@ -125,6 +162,8 @@ class Spread(unittest.TestCase):
     def read(self, name: str) -> Any:
         return json.loads((self.directory / "out" / name).read_text())
 
+
+class Spread(OnFakeCluster):
     def results(self) -> list[Json]:
         return [{**result, "duration_ms": 0} for result in self.read("results.json")["results"]]
 
@@ -197,6 +236,81 @@ class Spread(unittest.TestCase):
                 self.assertIn(message, self.expect(2, *CONFORM, "--on=missing", flag))
         self.assertIn("--parallel needs --on", self.expect(2, *CONFORM, "--parallel=2"))
         self.assertIn("missing", self.expect(3, *CONFORM, "--on=missing"))
+
+
+class Operator(OnFakeCluster):
+    def setUp(self) -> None:
+        super().setUp()
+        if subprocess.run("cc -static -x c - -o manager", shell=True, input=LAUNCHER, text=True, cwd=self.directory,
+                          capture_output=True, check=False).returncode != 0:
+            self.skipTest("not run: there is no C compiler with a static C library")
+        for name in "crd.json", "note.json":
+            (self.directory / name).write_text((SAMPLES / name).read_text())
+
+    def on(self, *fates: str) -> list[str]:
+        self.serve(list(fates))
+        self.cluster.image = self.directory / "image.tar"
+        return ["--on=kubeconfig", "--pod-image=hunt:1", "--load", 'load() { cp "$1" image.tar; }; load',
+                f"--parallel={len(fates)}"]
+
+    def hunt(self, code: int, bug: str, *flags: str) -> str:
+        return self.expect(code, "hunt", "operator", "--nodes=0", "--crds=crd.json", "--objects=note.json", "--out=out",
+                           "--patience=6s", *flags, "--", "./manager", sys.executable, "-B",
+                           str(SAMPLES / "note_operator.py"), bug, "{}")
+
+    def test_the_shards_try_each_fault_once_in_isolated_pods(self) -> None:
+        self.assertIn("PASS: 3 faults were tried", self.hunt(0, "sound", "--only=missed-events", *self.on("ok", "ok")))
+        names = [trial["name"] for trial in self.read("search.json")["trials"]]
+        self.assertEqual(len(names), len(set(names)))
+        self.assertTrue((self.directory / "out/shard-2/operator.log").exists())
+        self.assertEqual(self.cluster.template["spec"]["dnsPolicy"], "None")
+        self.assertEqual(self.cluster.policy["spec"]["policyTypes"], ["Ingress", "Egress"])
+        selected = self.cluster.policy["spec"]["podSelector"]["matchLabels"]
+        self.assertLessEqual(selected.items(), self.cluster.template["metadata"]["labels"].items())
+
+    def test_a_finding_of_both_shards_is_reported_once_and_replays_here(self) -> None:
+        output = self.hunt(1, "recovers", "--only=conflict", "--jobs=4", *self.on("ok", "ok"))
+        self.assertEqual((self.directory / "out/shards.log").read_text().count("  again: "), 2)
+        finding, = self.read("search.json")["findings"]
+        self.assertIn(f"again: {finding['replay']}\n", output)
+        self.assertIn("panics: AttributeError", self.expect(1, *shlex.split(finding["replay"])[1:]))
+
+    def test_a_lost_shard_has_no_verdict_until_it_is_resumed_here(self) -> None:
+        output = self.hunt(4, "sound", "--only=missed-events", *self.on("ok", "fails"))
+        self.assertRegex(output, "no verdict on shard 2/2: .*\n  again: kubeproof hunt operator --shard 2/2 --nodes=0")
+        self.assertIn("PASS: 3 faults were tried", self.hunt(0, "sound", "--only=missed-events", "--resume"))
+
+    def test_says_how_much_is_left(self) -> None:
+        (self.directory / "out").mkdir()
+        (self.directory / "out/shards.log").write_text("=== shard 1\n")
+        output = self.hunt(4, "sound", "--only=missed-events", "--duration=1s", *self.on("ok", "ok"))
+        self.assertNotIn("renamed", output)
+        self.assertRegex(output, "0 of 3 faults were tried, because the time was up.* for the 3 trials that are left")
+
+    def test_shows_why_the_operator_does_not_start(self) -> None:
+        output = self.expect(3, "hunt", "operator", "--nodes=0", "--crds=crd.json", "--objects=note.json",
+                             *self.on("ok"), "--", "./manager", "absent", "--on", "--parallel=x")
+        self.assertRegex(output, "in the pods: .*exit")
+
+    def test_a_pod_refuses_the_inputs_of_another_hunt(self) -> None:
+        (self.directory / "inputs.json").write_text("{}")
+        self.assertIn("other inputs", self.expect(2, "shard", "--operator=.", "--operator-digest=00", "--", "hunt"))
+
+    def test_refuses_what_a_pod_cannot_do(self) -> None:
+        on = "--on=missing", "--pod-image=hunt:1", "--load=true"
+        for flag in ("--confine", "--real-containers", "--kubernetes=1.34.3", "--resume", "--shard=1/2",
+                     "--plan=crash@1.1", "--log=log"):
+            with self.subTest(flag):
+                self.assertIn(f"{flag.partition('=')[0]} cannot be used with --on", self.hunt(2, "sound", *on, flag))
+        (self.directory / "script").write_text("#!/bin/sh\n")
+        for flags, message in (((on[0],), "needs --pod-image"), ((*on, "--shards=0"), "expected 1 to 1000"),
+                               ((*on, "--upgrade-from=./script"), "./script is a script"),
+                               ((*on, "--upgrade-from=env A=B ./manager"), "env is dynamically linked"),
+                               ((*on, "--upgrade-from=crd.json"), "is not a binary"),
+                               ((*on, "--upgrade-from=./absent"), "cannot read ./absent"),
+                               (("--shards=2",), "--shards needs --on")):
+            with self.subTest(message):
+                self.assertIn(message, self.hunt(2, "sound", *flags))
 
 
 if __name__ == "__main__":
