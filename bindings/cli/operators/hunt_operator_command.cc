@@ -20,6 +20,7 @@ using search::End;
 using HuntFlags = HuntOperatorFlags;
 
 constexpr size_t kMostProblemsShown = 8;
+constexpr size_t kMostDetailsShown = 8;
 
 void Say(const std::string& line) {
   std::puts(reports::Printable(line).c_str());
@@ -65,8 +66,13 @@ std::string Show(const HuntFlags& wanted, const operators::OperatorFinding& find
   }
   if (!finding.moment.empty()) Say("  then, after " + finding.moment + ":");
   size_t problems = 0;
+  size_t details = 0;
   for (const std::string& line : finding.problems) {
-    if (line.starts_with(' ') || ++problems <= kMostProblemsShown) Say("    " + line);
+    details = line.starts_with(' ') ? details + 1 : 0;
+    problems += details == 0 ? 1 : 0;
+    // Python's innermost frame is the last.
+    const bool is_traceback = finding.problems.size() > 1 && finding.problems[1].find("File \"") != std::string::npos;
+    if (problems <= kMostProblemsShown && (details <= kMostDetailsShown || is_traceback)) Say("    " + line);
   }
   if (problems > kMostProblemsShown)
     Say("    and " + std::to_string(problems - kMostProblemsShown) + " more, which the reports list");

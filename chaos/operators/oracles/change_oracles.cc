@@ -153,6 +153,13 @@ bool ReportsProblem(const Observation& before, const Observation& after) {
   return false;
 }
 
+std::string NewQuestion(const Observation& before, const Observation& after) {
+  for (const std::string& question : after.unscripted) {
+    if (!before.unscripted.contains(question)) return question;
+  }
+  return "";
+}
+
 std::vector<std::string> Leaks(const Observation& at_start, const Observation& now) {
   std::vector<std::string> lines;
   for (const auto& [key, objects] : now.state) {

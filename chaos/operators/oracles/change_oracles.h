@@ -37,6 +37,9 @@ std::vector<std::string> IgnoredEffects(const State& before, const State& change
 // Whether the operator has told the user of a problem, by a warning or in a status, that it had not reported before.
 bool ReportsProblem(const Observation& before, const Observation& after);
 
+// A question that has got a default answer since `before`, or "". The operator may have relied on that answer.
+std::string NewQuestion(const Observation& before, const Observation& after);
+
 // The objects that the operator created for custom resources that are gone. Claims are kept by design.
 std::vector<std::string> Leaks(const Observation& at_start, const Observation& now);
 

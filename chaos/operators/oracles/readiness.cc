@@ -60,7 +60,7 @@ std::string WhyUnready(std::string_view resource, bool custom, const Value& obje
   if (status["observedGeneration"].AsInt(is_workload ? 0 : generation) < generation) return "has an outdated status";
   if (is_workload) return WhyWorkloadIsUnready(object);
   if (resource == kClaims && status["phase"] == Value("Pending")) return "is not bound";
-  if (resource == "jobs" && status["conditions"].empty()) return "has not finished";
+  if (resource == "jobs" && status["conditions"].empty() && status["ready"].AsInt() == 0) return "has not begun";
   return custom ? WhyCustomResourceIsUnready(status) : "";
 }
 

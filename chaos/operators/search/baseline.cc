@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/operators/oracles/change_oracles.h"
 #include "chaos/operators/oracles/health.h"
 #include "chaos/operators/oracles/signature.h"
 #include "reference/api/codecs/json.h"
@@ -127,7 +128,17 @@ class BaselineJudge {
       std::map<int, Lines> problems = ProblemsWithoutFaults(scenario_, run, *baseline_.reference);
       for (auto& [step, lines] : common) lines = CommonProblems(lines, problems[step]);
     }
-    for (const auto& [step, lines] : common) Report(step, lines);
+    for (const auto& [step, lines] : common) {
+      const std::vector<StepRecord>& steps = runs_[0].steps;
+      const std::string question = step > 1 ? NewQuestion(steps[1].end, steps[static_cast<size_t>(step)].end) : "";
+      if (lines.empty() || question.empty() || lines == MissingPermissions(runs_[0])) {
+        Report(step, lines);
+        continue;
+      }
+      const std::string note = "no verdict after a default answer to " + question + ": " + lines.front();
+      search_.Say("  " + note);
+      search_.campaign().claim().Limit(note);
+    }
   }
 
   void Report(int step, const Lines& problems) {

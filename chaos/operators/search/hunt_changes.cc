@@ -219,6 +219,8 @@ class ChangeSearch {
         found->push_back(has_failed ? CommonProblems(record.outcomes[0].problems, suspicion.problems)
                                     : std::vector<std::string>());
         if (found->size() < kRepetitions) return;
+        if (!record.outcomes.empty() && record.outcomes[0].end == ChangeEnd::kBusy)
+          return Undecided(suspicion.change, record.outcomes[0].problems.front(), duration);
         OperatorFinding finding = suspicion;
         finding.problems = CommonProblems(found->front(), found->back());
         std::erase_if(finding.problems, [&](const std::string& line) {

@@ -52,10 +52,15 @@ class ChangeTrial {
       if (!record.outcomes.empty() && !plan_.goes_on()) return;
       if (std::exchange(is_dirty_, false) && !Restore()) return;
       std::vector<const ObjectChange*> valid = experiment.changes;
-      const ChangeOutcome outcome = Try(valid, experiment.with_creation);
+      ChangeOutcome outcome = Try(valid, experiment.with_creation);
+      const bool has_crashed = outcome.end == ChangeEnd::kCrashed;
+      const std::string question = NewQuestion(record.run.steps.back().end, cluster_.step().end);
+      // Only a run with a single experiment knows which change has led to the question.
+      if (plan_.is_careful && outcome.failed() && !question.empty())
+        outcome = {ChangeEnd::kBusy, {"after a default answer to " + question + ", " + outcome.problems.front()}};
       for (const ObjectChange* each : experiment.changes)
         record.outcomes.push_back(std::ranges::count(valid, each) > 0 ? outcome : ChangeOutcome{ChangeEnd::kInvalid});
-      if (outcome.end == ChangeEnd::kCrashed) return;
+      if (has_crashed) return;
     }
   }
 

@@ -205,6 +205,7 @@ Ending OperatorCluster::Await(const Expectation& expected) {
   Ending ending = Wait(*this, expected).Run();
   step_.writes = static_cast<int>(api_->writes().size());
   step_.effective_writes = api_->effective_writes();
+  step_.end.unscripted = Unscripted();
   if (watches_.empty()) watches_ = api_->watched();
   has_ever_started_ = true;
   return ending;

@@ -62,13 +62,14 @@ client::KubeClientOptions HuntCluster::AdminOptions() const { return cluster_->F
 std::string HuntCluster::WireNetwork() const { return cluster_->WireNetwork(); }
 void HuntCluster::Wait(Duration time) const { env().RunFor(time); }
 
-Result<std::unique_ptr<HuntCluster>> HuntCluster::Start(const HuntedOperator& hunted, Mirror::OnChange on_change) {
+Result<std::unique_ptr<HuntCluster>> HuntCluster::Start(const HuntedOperator& hunted, JobPods job_pods,
+                                                        Mirror::OnChange on_change) {
   std::unique_ptr<HuntCluster> started(new HuntCluster(hunted));
-  if (Status begun = started->Begin(std::move(on_change)); !begun.ok()) return begun;
+  if (Status begun = started->Begin(job_pods, std::move(on_change)); !begun.ok()) return begun;
   return started;
 }
 
-Status HuntCluster::Begin(Mirror::OnChange on_change) {
+Status HuntCluster::Begin(JobPods job_pods, Mirror::OnChange on_change) {
   auto scratch = fixtures::GuardedFolder::Make(hunted_.program);
   if (!scratch.ok()) return scratch.status();
   scratch_ = std::move(*scratch);
@@ -81,7 +82,8 @@ Status HuntCluster::Begin(Mirror::OnChange on_change) {
     options.image_stores = hunted_.image_stores;
   } else if (hunted_.nodes > 0) {
     options.node_rules = directory() + "/rules.yaml";
-    if (Status written = containers::WriteFile(options.node_rules, "- ideal: true\n"); !written.ok()) return written;
+    const char* rules = job_pods == JobPods::kSucceed ? "- ideal: true" : "- endless: true";
+    if (Status written = containers::WriteFile(options.node_rules, rules); !written.ok()) return written;
   }
   auto cluster = fixtures::ProcessCluster::Start(std::move(options));
   if (!cluster.ok()) return {Code::kUnavailable, cluster.status().message()};

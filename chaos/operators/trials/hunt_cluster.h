@@ -25,10 +25,13 @@ struct InstalledOperator {
   std::vector<std::string> notes;
 };
 
+enum class JobPods : unsigned char { kSucceed, kKeepRunning };
+
 class HuntCluster {
  public:
   // `on_change` is told of the changes in the mirror.
-  static Result<std::unique_ptr<HuntCluster>> Start(const HuntedOperator& hunted, Mirror::OnChange on_change);
+  static Result<std::unique_ptr<HuntCluster>> Start(const HuntedOperator& hunted, JobPods job_pods,
+                                                    Mirror::OnChange on_change);
   ~HuntCluster();
 
   fixtures::Cluster& cluster() const;
@@ -56,7 +59,7 @@ class HuntCluster {
 
  private:
   explicit HuntCluster(const HuntedOperator& hunted);
-  Status Begin(Mirror::OnChange on_change);
+  Status Begin(JobPods job_pods, Mirror::OnChange on_change);
   Status AddNodes();
   void AddNodesFor(const api::Value& pod);
   void OfferStorageClass(const std::string& name, bool is_default);

@@ -23,8 +23,8 @@ OperatorCluster::OperatorCluster(const HuntedOperator& hunted, HostAbilities hos
 
 OperatorCluster::~OperatorCluster() = default;
 
-Status OperatorCluster::Start(const OperatorRelease& release) {
-  auto place = HuntCluster::Start(hunted_, [this](const std::string& plural, const Value&) {
+Status OperatorCluster::Start(const OperatorRelease& release, JobPods job_pods) {
+  auto place = HuntCluster::Start(hunted_, job_pods, [this](const std::string& plural, const Value&) {
     if (pod_ && (plural == "secrets" || plural == "configmaps")) (void)pod_->WriteVolumes();
   });
   if (!place.ok()) return place.status();
@@ -198,13 +198,18 @@ Result<Value> OperatorCluster::Replace(const Value& object, const Value& fields,
   });
 }
 
+std::set<std::string> OperatorCluster::Unscripted() const {
+  std::set<std::string> questions = api_->unscripted();
+  questions.insert(network_->unscripted().begin(), network_->unscripted().end());
+  return questions;
+}
+
 void OperatorCluster::Describe(RunRecord& record) {
   if (!api_) return;
   record.watched = watches_;
   record.used_permissions = api_->used_permissions();
   record.denied_permissions = api_->denied_permissions();
-  record.unscripted = api_->unscripted();
-  record.unscripted.insert(network_->unscripted().begin(), network_->unscripted().end());
+  record.unscripted = Unscripted();
   record.notes = notes_;
   record.last_words = process_->LastWords();
   if (!process_->has_logged_error()) record.last_words.clear();

@@ -35,7 +35,7 @@ class OperatorCluster {
   ~OperatorCluster();
 
   // Starts the cluster. It must succeed before any other call.
-  Status Start(const OperatorRelease& release);
+  Status Start(const OperatorRelease& release, JobPods job_pods);
   // Starts the operator, without waiting for its first request. `watches` are the paths that it has to watch before it
   // counts as started; without any, they are learned from this start.
   Status Launch(std::set<std::string> watches);
@@ -72,6 +72,7 @@ class OperatorCluster {
   // Restarts the operator if it has ended. Returns whether it has.
   Result<bool> KeepOperator();
   bool HasStarted();
+  std::set<std::string> Unscripted() const;
   api::Value Placed(const api::Value& object);
   // Returns null if the object does not exist.
   Result<api::Value> Request(const api::Value& object, const Sender& send);

@@ -33,7 +33,10 @@ class Trial {
   void Run() {
     const HuntedOperator& hunted = plan_.hunted;
     const bool upgrades = std::ranges::count(steps_, Kind::kUpgrade, &Step::kind) > 0;
-    Status status = cluster_.Start(upgrades ? *hunted.earlier : hunted.release);
+    // A custom resource that is itself a job would be finished before the second step, and rightly ignore all changes.
+    const bool is_job = steps_.back().objects.back()["kind"].AsString().find("Job") != std::string_view::npos;
+    Status status =
+        cluster_.Start(upgrades ? *hunted.earlier : hunted.release, is_job ? JobPods::kKeepRunning : JobPods::kSucceed);
     if (!status.ok()) return Fail(0, status, Trouble::kInvalidInstall);
     // The plans of earlier releases count the writes of the operator's start as those of step 1.
     const bool counts_start = plan_.scenario.name.empty();

@@ -15,8 +15,8 @@ namespace {
 
 constexpr int kLastExitCode = 255;
 constexpr int64_t kMostCpus = 1'000'000;  // of one container: more is an amount of memory
-constexpr std::string_view kKeys[] = {"pods",     "namespace", "chance", "start",   "ready", "end",
-                                      "exitCode", "cpu",       "memory", "metrics", "load",  "ideal"};
+constexpr std::string_view kKeys[] = {"pods", "namespace", "chance",  "start", "ready", "end",    "exitCode",
+                                      "cpu",  "memory",    "metrics", "load",  "ideal", "endless"};
 
 Status Wrong(const std::string& key, const std::string& why) { return {Code::kInvalidArgument, key + ": " + why}; }
 
@@ -107,12 +107,12 @@ Result<double> ParseChance(const std::string& text) {
   return static_cast<double>(*whole) / 100;
 }
 
-Value IdealContainers(const Value& containers) {
+Value IdealContainers(const Value& containers, const Value& command) {
   std::vector<Value> ideal;
   for (Value container : containers.items()) {
     for (const char* field : {"command", "args", "lifecycle", "livenessProbe", "readinessProbe", "startupProbe"})
       container = container.Without(field);
-    ideal.push_back(std::move(container));
+    ideal.push_back(command.is_null() ? container : container.With("command", command));
   }
   return Value::Array(std::move(ideal));
 }
@@ -148,8 +148,8 @@ Status SimRules::Take(const std::string& key, const Value& value, Rule& rule) {
     rule.plan.exit_code = static_cast<int>(code);
     return Status::Ok();
   }
-  if (key == "ideal") {
-    rule.is_ideal = value.AsBool();
+  if (key == "ideal" || key == "endless") {
+    (key == "ideal" ? rule.is_ideal : rule.is_endless) = value.AsBool();
     return value.is_bool() ? Status::Ok() : Status(Code::kInvalidArgument, "expected true or false");
   }
   if (key == "metrics") return TakeMetrics(value, rule.plan);
@@ -205,12 +205,12 @@ bool SimRules::Fits(const Rule& rule, size_t number, const Value& pod) const {
 Value SimRules::Adapted(const Value& pod) const {
   size_t first = 0;
   while (first < rules_.size() && !Fits(rules_[first], first, pod)) ++first;
-  if (first == rules_.size() || !rules_[first].is_ideal) return pod;
-  Value adapted = pod;
-  for (const char* list : {"initContainers", "containers"}) {
-    if (pod["spec"].Has(list)) adapted = adapted.With({"spec", list}, IdealContainers(pod["spec"][list]));
-  }
-  return adapted;
+  if (first == rules_.size() || !(rules_[first].is_ideal || rules_[first].is_endless)) return pod;
+  const Value& spec = pod["spec"];
+  const Value command = rules_[first].is_endless ? api::Arr({"sleep", "infinity"}) : Value();
+  const Value adapted = pod.With({"spec", "containers"}, IdealContainers(spec["containers"], command));
+  if (!spec.Has("initContainers")) return adapted;
+  return adapted.With({"spec", "initContainers"}, IdealContainers(spec["initContainers"], {}));
 }
 
 std::optional<SimPlan> SimRules::PlanFor(const Value& pod, Random& random) const {

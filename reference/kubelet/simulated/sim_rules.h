@@ -9,6 +9,7 @@
 //     end: 10m           # from its start to its end
 //     exitCode: 1        # at its end; 0 when left out
 //     ideal: true        # its commands, probes and hooks are ignored, so that it is ready as soon as it runs
+//     endless: true      # the same, and it keeps running even in a Job
 //     cpu: 250m          # what it uses while it runs
 //     memory: 128Mi
 //     load: 3            # processors that all containers of the rule use together; or {0s: 1, 5m: 3}, by the time
@@ -66,6 +67,7 @@ class SimRules {
     std::string ns;
     double chance = 1;
     bool is_ideal = false;
+    bool is_endless = false;
     std::map<std::string, TimeRange> times;  // start, ready, end
     SimPlan plan;                            // but for these
   };

@@ -61,7 +61,7 @@ TEST(SimRules, WhatIsWrongIsNamed) {
            {"- web\n", "rule 1: expected keys and values"},
            {"- start: 2s\n- redy: 2s\n",
             "rule 2: unknown key \"redy\": expected one of pods, namespace, chance, start, ready, end, exitCode, cpu, "
-            "memory, metrics, load, ideal"},
+            "memory, metrics, load, ideal, endless"},
            {"- start: 2s\n- end: 2s\n  end: 3s\n", "rule 2: end occurs twice"},
            {"- pods: {v: 1, v: 2}\n", "rule 1: pods.v occurs twice"},
            {"- start: soon\n", "rule 1: start: expected a time like 2s, or 1s-3s, not \"soon\""},
@@ -95,6 +95,8 @@ TEST(SimRules, AnIdealPodHasNoCommandAndNoProbe) {
   EXPECT_EQ(rules.Adapted(pod), *api::ParseYaml("spec: {containers: [{name: a}]}"));
   const api::Value other = pod.With({"metadata", "labels", "app"}, "real");
   EXPECT_EQ(rules.Adapted(other), other);
+  EXPECT_EQ(SimRules::Parse("- endless: true")->Adapted(pod),
+            *api::ParseYaml("spec: {containers: [{name: a, command: [sleep, infinity]}]}"));
 }
 
 }  // namespace

@@ -1,0 +1,105 @@
+"""Installs other people's operators, once, in $XDG_CACHE_HOME/kubeproof/peers.
+
+Their sources are unmodified. Those of go.mod share its versions of the Kubernetes libraries, which are then compiled
+only once.
+"""
+
+import hashlib
+import json
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+PEERS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "kubeproof/peers")
+GO_BUILD = ["-gcflags=all=-l -dwarf=false", "-ldflags=-w"]
+RABBITMQ = "github.com/rabbitmq/cluster-operator@v1.14.0"
+DASK = "dask-kubernetes==2026.3.0"
+
+
+class Missing(Exception):
+    """An operator cannot be installed, so its tests are not run."""
+
+
+@dataclass
+class Operator:
+    directory: Path  # of its project
+    command: list[str]
+    flags: list[str] = field(default_factory=list)  # that name its manifests and samples
+    tools: list[Path] = field(default_factory=list)  # directories for the PATH
+
+
+def run(*command: str | Path, cwd: Path = HERE, **variables: str) -> str:
+    try:
+        return subprocess.run(command, cwd=cwd, env={**os.environ, "CGO_ENABLED": "0", **variables}, check=True,
+                              stdout=subprocess.PIPE, text=True).stdout
+    except (OSError, subprocess.CalledProcessError) as error:
+        raise Missing(str(error)) from None
+
+
+def installed(name: str, install: Callable[[Path], object]) -> Path:
+    directory = PEERS / name
+    if not (directory / "complete").exists():
+        shutil.rmtree(directory, ignore_errors=True)
+        directory.mkdir(parents=True)
+        install(directory)
+        (directory / "complete").touch()
+    return directory
+
+
+def source_of(module: str) -> Path:
+    return Path(json.loads(run("go", "mod", "download", "-json", module))["Dir"])
+
+
+def kustomize() -> list[Path]:
+    def install(directory: Path) -> None:
+        run("micromamba", "create", "-qy", "-p", directory / "prefix", "-c", "conda-forge", "kustomize=5.8.1",
+            "kubernetes-helm=4.2.0")
+    return [installed("kustomize-5.8.1-helm-4.2.0", install) / "prefix/bin"]
+
+
+def of_go_mod(module: str, package: str, *flags: str) -> Operator:
+    version = hashlib.sha256((HERE / "go.mod").read_bytes()).hexdigest()[:12]
+    built = installed(f"{module.rpartition('/')[2]}-{version}",
+                      lambda directory: run("go", "build", *GO_BUILD, "-o", directory / "operator", module + package))
+    return Operator(source_of(module), [str(built / "operator")], list(flags), kustomize())
+
+
+def rabbitmq() -> Operator:
+    """Its kustomization needs the version 4 that the project uses."""
+    def install(directory: Path) -> None:
+        for package in RABBITMQ, "sigs.k8s.io/kustomize/kustomize/v4@v4.5.7":
+            run("go", "install", *GO_BUILD, package, GOBIN=str(directory))
+    built = installed("rabbitmq-operator-1.14.0", install)
+    return Operator(source_of(RABBITMQ), [str(built / "cluster-operator")], tools=[built])
+
+
+def dask() -> Operator:
+    def install(directory: Path) -> None:
+        run(sys.executable, "-m", "venv", directory)
+        run(directory / "bin/pip", "install", "--quiet", DASK)
+    environment = installed(DASK.replace("==", "-"), install)
+    return Operator(next(environment.glob("lib/*/site-packages/dask_kubernetes/operator")),
+                    [str(environment / "bin/kopf"), "run", "-m", "dask_kubernetes.operator.controller"],
+                    ["--install=deployment/helm/dask-kubernetes-operator", "--samples=controller/tests/resources"],
+                    kustomize())
+
+
+OPERATORS: dict[str, Callable[[], Operator]] = {
+    "kuberay": lambda: of_go_mod("github.com/ray-project/kuberay/ray-operator", ""),
+    "lws": lambda: of_go_mod("sigs.k8s.io/lws", "/cmd"),
+    # The module has only an empty scaffold as its sample.
+    "jobset": lambda: of_go_mod("sigs.k8s.io/jobset", "", f"--samples={HERE}/jobset.yaml"),
+    "prometheus": lambda: of_go_mod("github.com/prometheus-operator/prometheus-operator", "/cmd/operator",
+                                    "--install=bundle.yaml", "--samples=example/rbac/prometheus,example/user-guides"),
+    "mpi": lambda: of_go_mod("github.com/kubeflow/mpi-operator", "/cmd/mpi-operator",
+                             "--install=deploy/v2beta1/mpi-operator.yaml", "--samples=examples"),
+    "agent-sandbox": lambda: of_go_mod("sigs.k8s.io/agent-sandbox", "/cmd/agent-sandbox-controller", "--install=k8s",
+                                       "--samples=examples"),
+    "rabbitmq": rabbitmq,
+    "dask": dask,
+}
