@@ -206,7 +206,8 @@ Status ApiDoor::Listen() {
   }
   auto server = transport::HttpServer::Create(
       env_, options, [this](transport::HttpRequest request, std::shared_ptr<HttpResponder> responder) {
-        if (options_.guarded && request.headers.Get("authorization") != "Bearer " + token_) {
+        // The token is in lower case, and the Python client also writes the scheme so.
+        if (options_.guarded && Lower(request.headers.Get("authorization")) != "bearer " + token_) {
           return Refuse(*responder, 401, "Unauthorized", "Unauthorized");
         }
         Call call = CallOf(std::move(request), std::move(responder));

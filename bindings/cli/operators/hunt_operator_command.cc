@@ -111,8 +111,8 @@ int HuntWithFaults(const HuntFlags& wanted, search::Campaign& campaign, const re
   const Status status = operators::HuntOperator(wanted.hunt, wanted.faults, campaign, ListenerFor(wanted));
   if (!wanted.only.empty() && !wanted.IsReplay()) campaign.claim().Limit("--only selected " + Join(wanted.only, ", "));
   const search::Coverage coverage = campaign.coverage();
-  std::string summary =
-      CountFindings(campaign) + " in " + std::to_string(campaign.ledger().trials.size()) + " runs with faults";
+  std::string summary = CountFindings(campaign) + " in " + std::to_string(campaign.ledger().trials.size()) +
+                        (campaign.ledger().trials.size() == 1 ? " run with faults" : " runs with faults");
   if (coverage.left() > 0) {
     summary += "; " + std::to_string(coverage.tried) + " of " + std::to_string(coverage.planned) + " faults were tried";
   } else if (coverage.planned > 0 && !wanted.IsReplay() && !wanted.hunt.objects.empty() && wanted.shard.empty()) {

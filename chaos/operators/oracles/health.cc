@@ -75,7 +75,13 @@ std::map<int, Lines> ProblemsWithoutFaults(const Scenario& scenario, const RunRe
     seen.push_back(reference.General(run.steps[step].end));
     problems[static_cast<int>(step)] = ProblemsOfStep(scenario.steps[step - 1], seen, reference.mask());
   }
-  std::ranges::copy(MissingPermissions(run), std::back_inserter(problems[static_cast<int>(run.steps.size()) - 1]));
+  for (const std::string& line : MissingPermissions(run)) {
+    const auto is_denied = [&](const auto& each) { return line.ends_with(" to " + each.first); };
+    int step = 0;
+    while (step + 1 < std::ssize(seen) && std::ranges::none_of(seen[static_cast<size_t>(step)].denied, is_denied))
+      ++step;
+    problems[step].push_back(line);
+  }
   return problems;
 }
 

@@ -23,6 +23,7 @@ struct Observation {
   std::set<std::string> unready;     // a line for each object that is not ready
   std::set<std::string> warnings;    // the operator's events of this type in this step
   std::set<std::string> unscripted;  // the questions so far to which pods gave a default answer
+  Counts denied;                     // the operator's requests so far that RBAC has denied
 };
 
 struct StepRecord {

@@ -188,7 +188,11 @@ Fields FieldsOf(bool custom, const Value& object) {
 
 void AddTo(State& state, std::string_view resource, bool custom, const Value& object) {
   if (IsMadeByKubernetes(object) && resource != kClaims) return;
-  const Fields fields = FieldsOf(custom, object);
+  Fields fields = FieldsOf(custom, object);
+  for (auto& [name, text] : fields) {
+    if (resource == "secrets" && name.starts_with("data.") && text != "\"\"")
+      text = "a value with the hash " + HexEncode(Sha256(text)).substr(0, 8);
+  }
   std::vector<Fields>& same = state[KeyOf(resource, object)];
   same.insert(std::ranges::upper_bound(same, fields), fields);
 }

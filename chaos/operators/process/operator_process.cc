@@ -1,6 +1,6 @@
 // tidy: allow-file file, because the operator is a real process, which writes its output to a file
 // tidy: allow-file process, because it enters namespaces and installs a filter before it executes its program
-// tidy: allow-file environment, which is that of the child
+// tidy: allow-file environment, because it sets that of the child
 #include "chaos/operators/process/operator_process.h"
 
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 // Source: seccomp_unotify(2).
 // tidy: allow-file socket, because it makes the calls of another process
 // tidy: allow-file process, because the filter is tried in a child
-// tidy: allow-file file, for the same reason
+// tidy: allow-file file, because it waits for that child
 #include "chaos/operators/process/socket_redirect.h"
 
 #include <arpa/inet.h>

@@ -53,7 +53,7 @@ class BaselineJudge {
     ReportProblems();
     if (const Result<api::Value> parsed = api::ParseJson(stored); parsed.ok()) {
       baseline_.resources = (*parsed)["resources"];
-      baseline_.created = (*parsed)["created"];
+      baseline_.created = (*parsed)["items"];
     }
   }
 
@@ -61,7 +61,9 @@ class BaselineJudge {
   bool EndsSearch(const RunRecord& run) {
     const bool is_input =
         run.trouble == Trouble::kInvalidInstall || (run.trouble == Trouble::kInvalidSample && scenario_.name.empty());
-    if (!is_input && run.trouble != Trouble::kCannotStart && run.trouble != Trouble::kEnvironment) return false;
+    const bool cannot_start =
+        run.trouble == Trouble::kCannotStart || (run.trouble == Trouble::kPanic && run.troubled_step == 0);
+    if (!is_input && !cannot_start && run.trouble != Trouble::kEnvironment) return false;
     Lines lines = run.problems;
     for (const auto& [permission, count] : run.denied_permissions) lines.push_back("  it may not " + permission);
     search_.Abort({is_input ? Code::kInvalidArgument : Code::kUnavailable, Join(lines, "\n")});
@@ -91,7 +93,13 @@ class BaselineJudge {
     int writes = 0;
     for (size_t step = 1; step < run.steps.size(); ++step) writes += run.steps[step].writes;
     const std::set<std::string> unready = run.steps.size() > 1 ? run.steps[1].end.unready : std::set<std::string>();
-    const char* state = !baseline_.obstacle.empty() ? "unhealthy" : unready.empty() ? "healthy" : "not ready";
+    const bool is_unhealthy = !baseline_.obstacle.empty() || !MissingPermissions(run).empty();
+    const bool is_cut_off =
+        std::ranges::any_of(run.unscripted, [](const std::string& each) { return each.starts_with("a connection"); });
+    const char* state = is_unhealthy       ? "unhealthy"
+                        : !unready.empty() ? "not ready"
+                        : is_cut_off       ? "cut off from its pods"
+                                           : "healthy";
     search_.Say(name + ": " + state + ", with " + Counted(writes, "write") + ", " + std::to_string(run.ready_pods) +
                 " of " + Counted(run.pods, "pod") + " ready and " + Counted(run.exits, "exit"));
     if (!baseline_.obstacle.empty()) search_.Say("  " + ShownLine(baseline_.obstacle));
@@ -99,7 +107,7 @@ class BaselineJudge {
     for (const std::string& line : unready) {
       if (shown++ < kMostUnreadyShown) search_.Say("  " + ShownLine(line));
     }
-    if ((baseline_.obstacle.empty() && unready.empty()) || run.last_words.empty()) return;
+    if ((!is_unhealthy && !is_cut_off && unready.empty()) || run.last_words.empty()) return;
     search_.Say("  from its log: " + run.last_words.back());
   }
 

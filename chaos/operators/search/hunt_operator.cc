@@ -21,8 +21,8 @@ constexpr size_t kFaultsTogether = 3;
 // After so many combinations in a row that were tried before, hardly any is left.
 constexpr int kMostRepeatedDraws = 1000;
 // The work with the lowest rank comes first. Each earlier piece of work of the same kind adds the penalty.
-constexpr int kRankOfSample = -1;
-constexpr int kRankOfChanges = 0;
+constexpr int kRankOfSample = 1;
+constexpr int kRankOfChanges = 1;
 constexpr int kRankOfBystanders = 2;
 constexpr int kPenalty = 8;
 // A scenario takes three long runs, so each that is under way defers the others.
@@ -40,7 +40,10 @@ class FaultSearch {
       LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, nullptr));
     }
     for (const Sample& sample : hunt_.samples) {
-      const Scenario scenario = ScenarioOfSample(sample, {Step::Kind::kRestart, Step::Kind::kRecreate});
+      // The scenario of a change needs only the sample's defaults from the first one.
+      const Scenario scenario = SelectsChange(sample)
+                                    ? ScenarioOfSample(sample, {})
+                                    : ScenarioOfSample(sample, {Step::Kind::kRestart, Step::Kind::kRecreate});
       Offer(kRankOfSample, "sample " + sample.kind, true, [this, &sample, scenario] {
         LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, &sample));
       });
@@ -81,6 +84,8 @@ class FaultSearch {
     work.begin();
     return true;
   }
+
+  bool SelectsChange(const Sample& sample) const { return !hunt_.scenario.empty() && hunt_.scenario != sample.name; }
 
   bool Fits(const Scenario& scenario) {
     for (const TimedApiFault& fault : faults_.plan) {
@@ -131,9 +136,9 @@ class FaultSearch {
 
   void OfferChanges(const Sample& sample, const Baseline& baseline) {
     const api::Value& main = baseline.resources[baseline.resources.size() - 1];
-    const bool selects_change = !hunt_.scenario.empty() && hunt_.scenario != sample.name;
+
     for (const Scenario& scenario : ChangeScenarios(sample, main["object"], main["schema"])) {
-      if (selects_change ? scenario.name != hunt_.scenario : !faults_.plan.empty()) continue;
+      if (SelectsChange(sample) ? scenario.name != hunt_.scenario : !faults_.plan.empty()) continue;
       Offer(kRankOfChanges, sample.kind + scenario.name.substr(sample.name.size()), true, [this, scenario] {
         LearnBaseline(search_, scenario, std::bind_front(&FaultSearch::OnBaseline, this, nullptr));
       });

@@ -150,7 +150,10 @@ void OperatorSearch::Summarize() {
   reports::Claim& claim = campaign_.claim();
   if (hunt_.hunted.release.shipped && has_described_) SummarizePermissions();
   if (!unscripted_.empty()) {
-    Say("pods gave a default answer to: " + Listed({unscripted_.begin(), unscripted_.end()}) + "; see --answers");
+    Say("pods gave a default answer to: " + Listed({unscripted_.begin(), unscripted_.end()}) +
+        (unscripted_.begin()->starts_with("a connection")
+             ? "; see --answers for HTTP, and --real-containers for other protocols"
+             : "; see --answers"));
     claim.Limit("pods gave default answers to the operator");
   }
   if (!accepted_.empty()) claim.Limit("accepted findings occurred: " + Listed({accepted_.begin(), accepted_.end()}));

@@ -73,7 +73,8 @@ class Installer {
   void IssueCertificates() {
     for (const Value& object : shipped_.objects) {
       if (object["kind"] != Value("Certificate") || ApiGroupOf(object) != "cert-manager.io") continue;
-      Issue(std::string(object["metadata"]["namespace"].AsString("default")), object["spec"]["secretName"].str());
+      const Value& wanted = object["spec"];
+      Issue(std::string(object["metadata"]["namespace"].AsString("default")), wanted["secretName"].str());
     }
     for (const Value& volume : pod_["spec"]["volumes"].items()) {
       const Value& secret = volume["secret"];

@@ -124,6 +124,8 @@ class ChangeTrial {
       outcome = {.reacted = true, .had_effect = true, .declined = true};
     if (outcome.end != ChangeEnd::kConverged) return outcome;
     BeginStep();
+    // A change, such as that of a time to live, may have the object deleted.
+    if (cluster_.Get(original).is_null()) return outcome;
     if (cluster_.Replace(original, ChangedFields(wanted, original), {}).ok()) {
       ChangeOutcome undone = Undo(changed, std::ranges::any_of(changes, MayOutlastItsUndoing));
       undone.reacted = outcome.reacted;
@@ -198,6 +200,9 @@ class ChangeTrial {
       }
       if (IsCustomGroup(ApiGroupOf(latest))) objects.push_back(latest);
     }
+    // The other resources of a sample are only what its last one needs.
+    const bool has_prerequisites = !plan_.base.scenario.name.empty() && objects.size() > 1;
+    if (has_prerequisites) objects = {objects.back()};
     BeginStep();
     for (auto object = objects.rbegin(); object != objects.rend(); ++object) {
       if (!cluster_.Delete(*object).ok()) return false;
@@ -205,7 +210,7 @@ class ChangeTrial {
     const auto remains = [](const Observation& seen) { return Leaks(seen, seen); };
     const Expectation gone{kQuickRest / 2, kQuickLongRest, {}, patience_ / 2, patience_, 0, 1, remains};
     if (cluster_.Await(gone).trouble != Trouble::kNone) return false;
-    if (DeleteLeftovers() && cluster_.Await(gone).trouble != Trouble::kNone) return false;
+    if (!has_prerequisites && DeleteLeftovers() && cluster_.Await(gone).trouble != Trouble::kNone) return false;
     BeginStep();
     return std::ranges::all_of(objects, [&](Value object) {
       if (change != nullptr && IsSameResource(object, change->object)) {

@@ -206,6 +206,7 @@ Ending OperatorCluster::Await(const Expectation& expected) {
   step_.writes = static_cast<int>(api_->writes().size());
   step_.effective_writes = api_->effective_writes();
   step_.end.unscripted = Unscripted();
+  step_.end.denied = api_->denied_permissions();
   if (watches_.empty()) watches_ = api_->watched();
   has_ever_started_ = true;
   return ending;

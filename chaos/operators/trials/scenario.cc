@@ -183,7 +183,7 @@ Scenario ScenarioOfSample(const Sample& sample, const std::vector<Step::Kind>& b
                               kind == Step::Kind::kRestart   ? "the operator is restarted"
                               : kind == Step::Kind::kUpgrade ? "the operator is upgraded"
                                                              : "the sample is deleted and created again",
-                              own});
+                              {own.back()}});
   }
   scenario.steps.push_back({Step::Kind::kDelete, "the sample is deleted", own});
   return scenario;

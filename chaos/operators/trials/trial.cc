@@ -139,6 +139,13 @@ class Trial {
     if (step.kind == Kind::kDelete || !IsFine()) return Status::Ok();
     for (const Value& object : step.objects) {
       if (Status applied = cluster_.Apply(object); !applied.ok()) return applied;
+      // A claim, for example, would otherwise race with the pool that it takes from.
+      if (plan_.scenario.name.empty() || &object == &step.objects.back() || !IsCustomGroup(ApiGroupOf(object)))
+        continue;
+      const Ending ending =
+          cluster_.Await({.rest = kRestOfStart, .patience = patience(), .most_exits = kMostExitsWithFaults});
+      if (ending.trouble != Trouble::kNone && ending.trouble != Trouble::kUnfinished)
+        return End(number, ending), Status::Ok();
     }
     return Status::Ok();
   }
@@ -272,7 +279,7 @@ class Trial {
       }
     }
     if (step == 1) created_ = Value::Array(cluster_.place().mirror().Created());
-    record_.stored = api::ToJson(Obj({{"resources", objects}, {"created", created_}}));
+    record_.stored = api::ToJson(Obj({{"resources", objects}, {"items", created_}}));
   }
 
   OperatorCluster& cluster_;

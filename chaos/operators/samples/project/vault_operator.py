@@ -45,7 +45,7 @@ class Api:
         request = urllib.request.Request("https://{}:{}".format(*self.address) + path,
                                          body and json.dumps(body).encode(), method=method,
                                          headers={"content-type": "application/json",
-                                                  "authorization": f"Bearer {self.token}"})
+                                                  "authorization": f"bearer {self.token}"})
         return urllib.request.urlopen(request, context=self.tls)
 
     def call(self, path: str, body: Any = None, method: str = "GET") -> Any:
