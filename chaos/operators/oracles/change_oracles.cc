@@ -163,7 +163,9 @@ std::string NewQuestion(const Observation& before, const Observation& after) {
 std::vector<std::string> Leaks(const Observation& at_start, const Observation& now) {
   std::vector<std::string> lines;
   for (const auto& [key, objects] : now.state) {
-    if (now.given.contains(key)) {
+    if (now.given.contains(key) && now.created.contains(key)) {
+      lines.push_back(key + " is created again by the operator after its deletion");
+    } else if (now.given.contains(key)) {
       lines.push_back(key + " is never deleted; its finalizers are " + Merged(objects)["metadata.finalizers"]);
     } else if (now.created.contains(key) && ResourceOfKey(key) != kClaims &&
                objects.size() > CountIn(at_start.state, key)) {

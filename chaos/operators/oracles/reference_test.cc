@@ -62,6 +62,11 @@ TEST(Leaks, AreOnlyWhatTheOperatorCreatedAfterItsStart) {
   EXPECT_EQ(Leaks({.state = {{"secrets a/ca", {Fields()}}}}, now), Problems{"services a/web is left behind"});
 }
 
+TEST(Leaks, IncludeACustomResourceThatTheOperatorHasBroughtBack) {
+  const Observation now{.state = {{"notes a/b", {Fields()}}}, .given = {"notes a/b"}, .created = {"notes a/b"}};
+  EXPECT_EQ(Leaks({}, now), Problems{"notes a/b is created again by the operator after its deletion"});
+}
+
 TEST(Signature, IsThatOfTheSymptomAndNotOfTheObjectOrValue) {
   EXPECT_EQ(SignatureOf("services a/web: spec.ports[http].port is 80, not 8080"),
             SignatureOf("services b/db: spec.ports[sql].port is nothing, not 5432"));

@@ -31,7 +31,7 @@ TEST(State, NamesWhatIsDifferent) {
   const State found = StateOf({R"({"metadata": {"name": "a"}, "spec": {"n": 2}})", R"({"metadata": {"name": "c"}})"});
   EXPECT_EQ(Differences(expected, found, {}),
             (Lines{"things a: spec.n is 2, not 1", "things b is missing", "things c exists, but should not"}));
-  EXPECT_EQ(Differences(expected, found, DifferingFields(expected, found)).size(), 2U);
+  EXPECT_EQ(Differences(expected, found, DifferingFields(expected, found)), Lines{});
   EXPECT_TRUE(Differences(expected, expected, {}).empty());
 }
 

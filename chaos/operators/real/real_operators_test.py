@@ -30,7 +30,7 @@ def hunt(program, operator, flags, out):
 def failures_of(program, operator, known, duration):
     with tempfile.TemporaryDirectory(prefix="kp-real-operator-") as out:
         accepted = Path(out, "accepted.txt")
-        patterns = [pattern for each in known["findings"] for pattern in [each["shows"], *each.get("also", [])]]
+        patterns = [each["shows"] for each in known["findings"]]
         accepted.write_text("\n".join(patterns + known.get("accepted", [])), encoding="utf-8")
         flags = [f"--scenario={known['sample']}", f"--duration={duration}", f"--accept={accepted}"]
         code, said = hunt(program, operator, flags, out)

@@ -1,0 +1,41 @@
+# For each operator, the sample that its hunt uses, and the findings of docs/track-record-operators.md. `shows` and
+# `accepted` are patterns as for --accept, and `flags` reproduce the finding.
+kuberay:
+  sample: ray-cluster.sample.yaml
+  findings:
+  - id: pods-of-a-renamed-group
+    shows: pods *-text-worker-* still exists
+    flags: [--generate, --scenario=ray-cluster.sample.yaml,
+            '--change=RayCluster raycluster-kuberay spec.workerGroupSpecs[0].groupName: "text"']
+  - id: stale-observed-generation
+    shows: status.observedGeneration is an earlier one
+    flags: [--scenario=ray-cluster.sample.yaml:spec.suspend, --plan=missed-events@3]
+lws:
+  sample: leaderworkerset_v1_leaderworkerset.yaml
+  findings:
+  - id: webhook-panic
+    shows: the operator panics*validateUpdateSubGroupPolicy
+    flags: [--generate, --scenario=leaderworkerset_v1_leaderworkerset.yaml,
+            '--change=LeaderWorkerSet leaderworkerset-sample spec.leaderWorkerTemplate.subGroupPolicy.subGroupPolicyType: "LeaderExcluded"']
+  - id: surplus-revision
+    shows: controllerrevisions * exists, but should not
+    flags: [--scenario=leaderworkerset_v1_leaderworkerset.yaml, --plan=crash@1.create-controllerrevisions]
+jobset: {sample: jobset.yaml, findings: []}
+prometheus: {sample: prometheus.yaml, findings: []}
+mpi: {sample: v2beta1/pi/pi.yaml, findings: []}
+agent-sandbox: {sample: manual-pdb/sandboxclaim.yaml, findings: []}
+dask: {sample: simplecluster.yaml, findings: []}
+rabbitmq:
+  sample: base/rabbitmq_v1beta1_rabbitmqcluster.yaml
+  # Sieve's issues 648, 758 and 782 are still in this release.
+  accepted: ["statefulsets * is replaced", "statefulsets *: spec.replicas is 1, not 2", "spec.resources.requests.storage is"]
+  findings:
+  - id: annotation-stays
+    shows: "services *: metadata.annotations.key is still"
+    flags: [--generate, --fields=spec.service.annotations.key]
+  - id: storage-class-is-ignored
+    shows: storageClassName stays unset
+    flags: [--generate, --fields=spec.persistence.storageClassName]
+  - id: vault-injection-stays
+    shows: vault.hashicorp.com/agent-inject is still
+    flags: [--generate, --fields=spec.secretBackend.vault.role]
