@@ -271,10 +271,13 @@ void ApiDoor::Handle(Call call) {
     held_.push_back(std::move(call));
     return;
   }
-  const auto expired = call.watches ? expired_.find(WatchKey(call.user_agent, call.request.path)) : expired_.end();
-  if (expired != expired_.end()) {
+  // A version cannot be too old if the client has just listed, or if it names none.
+  const std::string key = WatchKey(call.user_agent, call.request.path);
+  const std::string_view version = call.request.Query("resourceVersion");
+  if (call.request.method == "GET" && !call.watches) expired_.erase(key);
+  if (const auto expired = expired_.find(key); call.watches && expired != expired_.end()) {
     expired_.erase(expired);
-    return Refuse(*call.responder, 410, "Expired", "too old resource version");
+    if (!version.empty() && version != "0") return Refuse(*call.responder, 410, "Expired", "too old resource version");
   }
   if (!Refuses(call)) Forward(std::move(call));
 }

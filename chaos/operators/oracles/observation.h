@@ -31,7 +31,8 @@ struct StepRecord {
   int writes = 0;
   // The writes that changed something, in their order: "update-statefulsets", "patch-notes/status".
   std::vector<std::string> effective_writes;
-  int longest_pause_ms = 0;  // between two changes
+  std::string failing_write;  // the last one, with its error, if it has failed
+  int longest_pause_ms = 0;   // between two changes
 };
 
 enum class Trouble : unsigned char {

@@ -159,8 +159,9 @@ std::vector<std::string> OperatorProcess::LastWords() {
     const std::string lower = Lower(line);
     const bool is_info =
         lower.find("info") < std::min(lower.find("error"), kLevelPlace) || lower.find("debug") < kLevelPlace;
-    const bool is_error = (!is_info && lower.find("error") != std::string::npos) || line.starts_with("E0") ||
-                          line.starts_with("E1") || line.starts_with("F0") || line.starts_with("F1");
+    const bool is_error = line.starts_with("Caused by: ") || (!is_info && lower.find("error") != std::string::npos) ||
+                          line.starts_with("E0") || line.starts_with("E1") || line.starts_with("F0") ||
+                          line.starts_with("F1");
     (is_error ? errors : others)
         .emplace_back(line.substr(0, std::min(kLongestLastWords, line.find(R"(,"stacktrace")"))));
   }

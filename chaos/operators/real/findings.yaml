@@ -21,9 +21,17 @@ lws:
     shows: controllerrevisions * exists, but should not
     flags: [--scenario=leaderworkerset_v1_leaderworkerset.yaml, --plan=crash@1.create-controllerrevisions]
 jobset: {sample: jobset.yaml, findings: []}
-prometheus: {sample: prometheus.yaml, findings: []}
+prometheus:
+  sample: prometheus.yaml
+  accepted: ["prometheus-* is missing", "prometheuses *: status."]
+  findings:
+  - id: recreation-is-missed
+    shows: statefulsets * is missing
+    flags: [--scenario=prometheus.yaml, --plan=missed-events@3]
 mpi: {sample: v2beta1/pi/pi.yaml, findings: []}
-agent-sandbox: {sample: manual-pdb/sandboxclaim.yaml, findings: []}
+agent-sandbox:
+  sample: manual-pdb/sandboxclaim.yaml
+  findings: []
 dask: {sample: simplecluster.yaml, findings: []}
 rabbitmq:
   sample: base/rabbitmq_v1beta1_rabbitmqcluster.yaml

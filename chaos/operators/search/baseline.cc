@@ -21,6 +21,12 @@ size_t SoundRecords(const RunRecord& run) {
   return run.trouble == Trouble::kNone ? run.steps.size() : static_cast<size_t>(run.troubled_step);
 }
 
+std::set<std::string> Added(const std::set<std::string>& before, const std::set<std::string>& after) {
+  std::set<std::string> added;
+  std::ranges::set_difference(after, before, std::inserter(added, added.end()));
+  return added;
+}
+
 std::string Counted(int64_t count, const std::string& noun) {
   return std::to_string(count) + " " + noun + (count == 1 ? "" : "s");
 }
@@ -79,7 +85,9 @@ class BaselineJudge {
     if (writes > run.steps[0].effective_writes.size()) return;
     ReportProblems();
     baseline_.reference.reset();
-    baseline_.obstacle = writes == 0 || !scenario_.name.empty()
+    const bool has_tried = run.steps[1].writes > run.steps[0].writes && !run.steps[1].failing_write.empty();
+    baseline_.obstacle = has_tried ? "none of the operator's writes succeeded"
+                         : writes == 0 || !scenario_.name.empty()
                              ? "the operator wrote nothing in a run without faults"
                              : "the operator writes the same with and without --objects, so it may not see them";
   }
@@ -92,7 +100,9 @@ class BaselineJudge {
     }
     int writes = 0;
     for (size_t step = 1; step < run.steps.size(); ++step) writes += run.steps[step].writes;
-    const std::set<std::string> unready = run.steps.size() > 1 ? run.steps[1].end.unready : std::set<std::string>();
+    const StepRecord first = run.steps.size() > 1 ? run.steps[1] : StepRecord();
+    std::set<std::string> unready = first.end.unready;
+    if (!first.failing_write.empty()) unready.insert(first.failing_write);
     const bool is_unhealthy = !baseline_.obstacle.empty() || !MissingPermissions(run).empty();
     const bool is_cut_off =
         std::ranges::any_of(run.unscripted, [](const std::string& each) { return each.starts_with("a connection"); });
@@ -103,6 +113,11 @@ class BaselineJudge {
     search_.Say(name + ": " + state + ", with " + Counted(writes, "write") + ", " + std::to_string(run.ready_pods) +
                 " of " + Counted(run.pods, "pod") + " ready and " + Counted(run.exits, "exit"));
     if (!baseline_.obstacle.empty()) search_.Say("  " + ShownLine(baseline_.obstacle));
+    if (baseline_.reference &&
+        std::ranges::includes(first.end.given, Added(run.steps[0].end.written, first.end.written))) {
+      search_.Say("  the operator wrote only to the sample itself");
+      search_.campaign().claim().Limit("the operator wrote only to the sample itself in " + name);
+    }
     size_t shown = 0;
     for (const std::string& line : unready) {
       if (shown++ < kMostUnreadyShown) search_.Say("  " + ShownLine(line));

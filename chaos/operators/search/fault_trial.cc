@@ -76,6 +76,7 @@ class FaultTrial : public std::enable_shared_from_this<FaultTrial> {
   }
 
   void FinishWithoutVerdict(End end, const std::string& note) {
+    if (end == End::kUndecided) search_.Say("no verdict on " + name_ + ": " + note);
     if (is_replay_) search_.campaign().claim().Doubt(note);
     Finish(end, note);
   }

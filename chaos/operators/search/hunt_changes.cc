@@ -32,6 +32,7 @@ struct Subject {
 
 struct FieldRecord {
   int probes = 0;
+  bool had_value = false;  // other than an empty one
   bool has_effect = false;
   bool has_finding = false;
 };
@@ -195,6 +196,8 @@ class ChangeSearch {
     has_applied_ = true;
     FieldRecord& field = fields_[FieldOf(change)];
     field.probes += experiment.with_creation ? 1 : 0;
+    field.had_value =
+        field.had_value || !(name.ends_with(": []") || name.ends_with(": {}") || name.ends_with(": \"\""));
     field.has_effect = field.has_effect || outcome.had_effect || outcome.failed();
     const OperatorFinding finding{
         .scenario = subject.baseline->scenario.name,
@@ -251,7 +254,7 @@ class ChangeSearch {
       const auto has_effect = [&name = name](const auto& other) {
         return other.second.has_effect && IsAtOrBelow(other.first, name);
       };
-      if (field.probes > 0 && std::ranges::none_of(fields_, has_effect)) idle.push_back(name);
+      if (field.probes > 0 && field.had_value && std::ranges::none_of(fields_, has_effect)) idle.push_back(name);
     }
     if (!idle.empty()) {
       const std::string& directory = campaign_.directory().path();

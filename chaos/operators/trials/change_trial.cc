@@ -67,22 +67,27 @@ class ChangeTrial {
  private:
   Observation Seen() const { return reference_.General(cluster_.step().end); }
 
+  // In the creation without faults.
+  Duration LongestPause() const {
+    return std::chrono::milliseconds(reference_.run().steps[plan_.base.steps].longest_pause_ms);
+  }
+
   void BeginStep() {
     cluster_.api().BeginStep({});
     cluster_.place().mirror().BeginStep();
   }
 
-  ChangeOutcome Settle(std::function<Lines(const Observation&)> problems = nullptr) {
+  ChangeOutcome Settle(std::function<Lines(const Observation&)> problems = nullptr, Duration further_rest = {}) {
     const bool is_careful = plan_.is_careful;
-    const Duration pause = std::chrono::milliseconds(reference_.run().steps[plan_.base.steps].longest_pause_ms);
-    const Duration long_rest = is_careful ? patience_ / 2 : std::max(kQuickLongRest, pause);
-    const Ending ending = cluster_.Await({.rest = is_careful ? std::min(kCarefulRest, patience_ / 3) : kQuickRest,
-                                          .long_rest = long_rest,
-                                          .first_write = long_rest,
-                                          .for_problems = is_careful ? patience_ : long_rest,
-                                          .patience = patience_,
-                                          .most_exits = 1,
-                                          .problems = std::move(problems)});
+    const Duration long_rest = is_careful ? patience_ / 2 : std::max(kQuickLongRest, LongestPause());
+    const Ending ending =
+        cluster_.Await({.rest = is_careful ? std::min(kCarefulRest, patience_ / 3) : kQuickRest + further_rest,
+                        .long_rest = long_rest,
+                        .first_write = long_rest,
+                        .for_problems = is_careful ? patience_ : long_rest,
+                        .patience = patience_,
+                        .most_exits = 1,
+                        .problems = std::move(problems)});
     static const std::map<Trouble, ChangeEnd> kEnds = {
         {Trouble::kNone, ChangeEnd::kConverged},    {Trouble::kPanic, ChangeEnd::kCrashed},
         {Trouble::kExit, ChangeEnd::kCrashed},      {Trouble::kRefused, ChangeEnd::kRefused},
@@ -170,7 +175,7 @@ class ChangeTrial {
   ChangeOutcome Create(const ObjectChange& change, const Observation& changed, ChangeOutcome outcome) {
     is_dirty_ = true;
     if (!Recreate(&change)) return outcome;
-    ChangeOutcome created = Settle();
+    ChangeOutcome created = Settle(nullptr, std::min(LongestPause(), kCarefulRest));
     const Observation fresh = Seen();
     outcome.had_effect =
         outcome.had_effect || !IgnoredEffects(before_.state, before_.state, fresh.state, reference_.mask()).empty();
@@ -180,14 +185,21 @@ class ChangeTrial {
     }
     if (created.end != ChangeEnd::kConverged || ReportsProblem(before_, fresh)) return outcome;
     // A value that keeps the operator from creating anything is invalid, and an existing object rightly ignores it.
-    if (fresh.state.size() < changed.state.size() && HasFewerPods()) return outcome;
+    // The same goes for one that pauses it.
+    const bool has_fewer_pods = cluster_.place().mirror().Pods().first < reference_.run().pods;
+    if (fresh.state.size() < changed.state.size() && has_fewer_pods) return outcome;
+    const std::string own = cluster_.place().world().RefTo(change.object)->resource.plural;
+    const auto of_others = [&](const StepRecord& step) {
+      return std::ranges::count_if(step.effective_writes,
+                                   [&](const std::string& write) { return write.find("-" + own) == write.npos; });
+    };
+    if (2 * of_others(cluster_.step()) <= of_others(reference_.run().steps[1]) && before_.given.size() == 1)
+      return outcome;
     const Lines ignored = IgnoredEffects(before_.state, changed.state, fresh.state, reference_.mask());
     outcome.problems = plan_.base.hunted.accepted.Without(ignored);
     if (!outcome.problems.empty()) outcome.end = ChangeEnd::kIgnored;
     return outcome;
   }
-
-  bool HasFewerPods() const { return cluster_.place().mirror().Pods().first < pods_; }
 
   // Deletes the custom resources with all that was made for them, and applies them again.
   bool Recreate(const ObjectChange* change) {
@@ -251,7 +263,6 @@ class ChangeTrial {
   const ChangePlan& plan_;
   const Reference& reference_;
   const Duration patience_;
-  const int pods_ = reference_.run().pods;
   Observation at_start_;
   Observation before_;     // the next change
   bool is_dirty_ = false;  // the objects are not as they were created

@@ -205,6 +205,10 @@ Ending OperatorCluster::Await(const Expectation& expected) {
   Ending ending = Wait(*this, expected).Run();
   step_.writes = static_cast<int>(api_->writes().size());
   step_.effective_writes = api_->effective_writes();
+  const std::vector<ApiWrite>& writes = api_->writes();
+  const bool is_failing = EndsWithError(writes) && writes.back().status != 409 && !writes.back().refusal.empty();
+  step_.failing_write =
+      is_failing ? writes.back().method + " " + writes.back().path + " fails: " + writes.back().refusal : "";
   step_.end.unscripted = Unscripted();
   step_.end.denied = api_->denied_permissions();
   if (watches_.empty()) watches_ = api_->watched();

@@ -82,13 +82,15 @@ Status OperatorPod::WriteCredentials(OperatorLaunch& launch) const {
     if (const size_t at = word.find("{}"); at != std::string::npos) word.replace(at, 2, kubeconfig);
   }
   const std::optional<ShippedOperator>& shipped = options_.release.shipped;
-  const std::string tls = shipped ? ", certificate-authority-data: " + Base64Encode(options_.door.tls.ca_pem) : "";
+  // fabric8 takes a file that begins with a brace for JSON.
+  const std::string tls = shipped ? "\n    certificate-authority-data: " + Base64Encode(options_.door.tls.ca_pem) : "";
   const Status written = containers::WriteFile(
-      kubeconfig, "{apiVersion: v1, kind: Config, current-context: hunt,\n clusters: [{name: hunt, cluster: {server: " +
-                      Quote((shipped ? "https://" : "http://") + server) + tls + "}}],\n users: [{name: hunt, user: {" +
-                      (shipped ? "token: " + Quote(options_.door.bearer_token) : "") +
-                      "}}],\n contexts: [{name: hunt, context: {cluster: hunt, user: hunt" +
-                      (shipped ? ", namespace: " + Quote(shipped->ns()) : "") + "}}]}\n");
+      kubeconfig,
+      "apiVersion: v1\nkind: Config\ncurrent-context: hunt\nclusters:\n- name: hunt\n  cluster:\n    server: " +
+          Quote((shipped ? "https://" : "http://") + server) + tls + "\nusers:\n- name: hunt\n  user: {" +
+          (shipped ? "token: " + Quote(options_.door.bearer_token) : "") +
+          "}\ncontexts:\n- name: hunt\n  context: {cluster: hunt, user: hunt" +
+          (shipped ? ", namespace: " + Quote(shipped->ns()) : "") + "}\n");
   if (!written.ok() || !shipped) return written;
   const std::string account = DirectoryOf(kAccountVolume);
   for (const auto& [name, text] : {std::pair("/token", options_.door.bearer_token),
