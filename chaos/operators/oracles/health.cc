@@ -50,8 +50,8 @@ Lines ProblemsOfStep(const Step& step, const std::vector<Observation>& seen, con
     if (ResourceOfKey(key) == "secrets" && has_value && mask.contains(place) && !seen[0].written.contains(key))
       lines.push_back(key + ": " + field + " is generated again");
   }
-  std::ranges::stable_partition(changes,
-                                [](const std::string& line) { return line.find(": spec.template.") != line.npos; });
+  std::stable_partition(changes.begin(), changes.end(),
+                        [](const std::string& line) { return line.find(": spec.template.") != line.npos; });
   changes.resize(lines.empty() ? 0 : std::min(changes.size(), kMostCauses));
   for (const std::string& change : changes) lines.push_back("  " + change);
   return lines;

@@ -31,7 +31,11 @@ prometheus:
 mpi: {sample: v2beta1/pi/pi.yaml, findings: []}
 agent-sandbox:
   sample: manual-pdb/sandboxclaim.yaml
-  findings: []
+  findings:
+  - id: network-policy-is-refused
+    shows: networkpolicies/* is refused repeatedly
+    flags: [--generate, --scenario=manual-pdb/sandboxtemplate.yaml,
+            '--change=SandboxTemplate secure-template spec.networkPolicy.ingress[0].from[0]: {}']
 dask: {sample: simplecluster.yaml, findings: []}
 rabbitmq:
   sample: base/rabbitmq_v1beta1_rabbitmqcluster.yaml

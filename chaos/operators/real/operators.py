@@ -72,8 +72,10 @@ def of_go_mod(module: str, package: str, *flags: str) -> Operator:
 def rabbitmq() -> Operator:
     """Its kustomization needs the version 4 that the project uses."""
     def install(directory: Path) -> None:
-        for package in RABBITMQ, "sigs.k8s.io/kustomize/kustomize/v4@v4.5.7":
-            run("go", "install", *GO_BUILD, package, GOBIN=str(directory))
+        run("go", "mod", "init", "peer", cwd=directory)
+        run("go", "get", RABBITMQ, cwd=directory)
+        run("go", "build", "-mod=mod", *GO_BUILD, "-o", "cluster-operator", RABBITMQ.partition("@")[0], cwd=directory)
+        run("go", "install", *GO_BUILD, "sigs.k8s.io/kustomize/kustomize/v4@v4.5.7", GOBIN=str(directory))
     built = installed("rabbitmq-operator-1.14.0", install)
     return Operator(source_of(RABBITMQ), [str(built / "cluster-operator")], tools=[built])
 

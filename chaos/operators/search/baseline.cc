@@ -182,7 +182,8 @@ class BaselineJudge {
 
 }  // namespace
 
-void LearnBaseline(OperatorSearch& search, Scenario scenario, std::function<void(std::shared_ptr<Baseline>)> done) {
+void LearnBaseline(OperatorSearch& search, Scenario scenario,
+                   const std::function<void(std::shared_ptr<Baseline>)>& done) {
   const auto baseline = std::make_shared<Baseline>(Baseline{std::move(scenario)});
   const auto runs = std::make_shared<std::vector<RunRecord>>();
   RunPlan plan = search.PlanOf(baseline->scenario);

@@ -26,6 +26,7 @@ struct Baseline {
 };
 
 // Reports the findings and describes the run to the user. It aborts the search if the operator cannot start.
-void LearnBaseline(OperatorSearch& search, Scenario scenario, std::function<void(std::shared_ptr<Baseline>)> done);
+void LearnBaseline(OperatorSearch& search, Scenario scenario,
+                   const std::function<void(std::shared_ptr<Baseline>)>& done);
 
 }  // namespace kp::chaos::operators

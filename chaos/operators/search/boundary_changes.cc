@@ -163,9 +163,7 @@ bool IsKubernetesType(const Value& schema) {
       {"hostnames", "ip"},
       {"medium", "sizeLimit"},
       {"backoffLimit", "completionMode"},
-      {"ingressClassName", "defaultBackend"},
-      {"ports", "from"},
-      {"ports", "to"}};
+      {"ingressClassName", "defaultBackend"}};
   const auto has = [&](std::string_view name) { return schema["properties"].Has(name); };
   return std::ranges::any_of(kFields, [&](const auto& fields) { return std::ranges::all_of(fields, has); });
 }

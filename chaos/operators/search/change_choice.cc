@@ -68,7 +68,7 @@ std::vector<ObjectChange> SelectedChanges(std::vector<ObjectChange> changes, con
                                           uint64_t seed) {
   std::erase_if(changes, [&](const ObjectChange& each) { return !IsSelected(each, selection); });
   Random(seed).Shuffle(changes);
-  std::ranges::stable_partition(changes, std::not_fn(IsExtreme));
+  std::stable_partition(changes.begin(), changes.end(), std::not_fn(IsExtreme));
   std::map<std::string, int64_t> turns;
   std::multimap<int64_t, ObjectChange> ranked;
   for (ObjectChange& each : changes) {

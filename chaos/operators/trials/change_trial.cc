@@ -216,9 +216,8 @@ class ChangeTrial {
     const bool has_prerequisites = !plan_.base.scenario.name.empty() && objects.size() > 1;
     if (has_prerequisites) objects = {objects.back()};
     BeginStep();
-    for (auto object = objects.rbegin(); object != objects.rend(); ++object) {
-      if (!cluster_.Delete(*object).ok()) return false;
-    }
+    const auto deletes = [this](const Value& object) { return cluster_.Delete(object).ok(); };
+    if (!std::all_of(objects.rbegin(), objects.rend(), deletes)) return false;
     const auto remains = [](const Observation& seen) { return Leaks(seen, seen); };
     const Expectation gone{kQuickRest / 2, kQuickLongRest, {}, patience_ / 2, patience_, 0, 1, remains};
     if (cluster_.Await(gone).trouble != Trouble::kNone) return false;

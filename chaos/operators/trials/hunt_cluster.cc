@@ -63,13 +63,13 @@ std::string HuntCluster::WireNetwork() const { return cluster_->WireNetwork(); }
 void HuntCluster::Wait(Duration time) const { env().RunFor(time); }
 
 Result<std::unique_ptr<HuntCluster>> HuntCluster::Start(const HuntedOperator& hunted, JobPods job_pods,
-                                                        Mirror::OnChange on_change) {
+                                                        const Mirror::OnChange& on_change) {
   std::unique_ptr<HuntCluster> started(new HuntCluster(hunted));
-  if (Status begun = started->Begin(job_pods, std::move(on_change)); !begun.ok()) return begun;
+  if (Status begun = started->Begin(job_pods, on_change); !begun.ok()) return begun;
   return started;
 }
 
-Status HuntCluster::Begin(JobPods job_pods, Mirror::OnChange on_change) {
+Status HuntCluster::Begin(JobPods job_pods, const Mirror::OnChange& on_change) {
   auto scratch = fixtures::GuardedFolder::Make(hunted_.program);
   if (!scratch.ok()) return scratch.status();
   scratch_ = std::move(*scratch);

@@ -31,7 +31,7 @@ class HuntCluster {
  public:
   // `on_change` is told of the changes in the mirror.
   static Result<std::unique_ptr<HuntCluster>> Start(const HuntedOperator& hunted, JobPods job_pods,
-                                                    Mirror::OnChange on_change);
+                                                    const Mirror::OnChange& on_change);
   ~HuntCluster();
 
   fixtures::Cluster& cluster() const;
@@ -59,7 +59,7 @@ class HuntCluster {
 
  private:
   explicit HuntCluster(const HuntedOperator& hunted);
-  Status Begin(JobPods job_pods, Mirror::OnChange on_change);
+  Status Begin(JobPods job_pods, const Mirror::OnChange& on_change);
   Status AddNodes();
   void AddNodesFor(const api::Value& pod);
   void OfferStorageClass(const std::string& name, bool is_default);

@@ -72,8 +72,9 @@ void Mirror::OnObject(const std::string& plural, const Value& old, const Value& 
 
 void Mirror::BeginOperator() {
   for (const auto& [name, informer] : informers_) {
-    for (const auto& [key, object] : informer->objects()) foreign_.insert(UidOf(object));
+    for (const auto& [key, object] : informer->objects()) installed_.insert(UidOf(object));
   }
+  foreign_ = installed_;
 }
 
 void Mirror::BeginStep() {
@@ -102,7 +103,10 @@ bool Mirror::NoteWrite(const ApiRequest& request, const Value& old, int status, 
   const bool is_whole = request.ref.subresource.empty() || request.ref.subresource == "status";
   const Value& object = is_whole && !UidOf(response).empty() ? response : old;
   const std::string uid = UidOf(object);
-  if (IsLock(object) || request.ref.subresource == "token") return false;
+  // An operator fills in the certificates of its own installation at any time.
+  const bool is_of_installation = installed_.contains(uid) || (plural.ends_with("webhookconfigurations") &&
+                                                               status != 201 && !created_.contains(uid));
+  if (IsLock(object) || request.ref.subresource == "token" || is_of_installation) return false;
   if (uid.empty() || plural == "customresourcedefinitions") return true;
   ++version_;
   Watch(request.ref.resource);

@@ -61,7 +61,8 @@ class Mirror {
   std::map<std::string, std::unique_ptr<client::Informer>> informers_;  // by "deployments.apps"
   std::map<std::string, const client::Informer*> by_plural_;            // the first of each
   // By UID.
-  std::set<std::string> foreign_;
+  std::set<std::string> installed_;
+  std::set<std::string> foreign_;  // those, and the supporting objects
   std::set<std::string> settled_;
   std::set<std::string> tracked_;
   std::set<std::string> deleted_;

@@ -1,5 +1,7 @@
 #include "chaos/operators/trials/operator_pod.h"
 
+#include <algorithm>
+
 #include "chaos/operators/shipped/container_setup.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
@@ -23,11 +25,12 @@ Status WriteWithParents(const std::string& path, const std::string& text) {
 // Without a mount namespace, a program finds its files only if it is told their paths.
 void NameSourcesOfMounts(OperatorLaunch& launch) {
   const auto rewrite = [&](std::string& text) {
-    for (auto mount = launch.mounts.rbegin(); mount != launch.mounts.rend(); ++mount) {
-      const size_t at = text.find('=') + 1;
-      if ((text.substr(at) + "/").starts_with(mount->first + "/"))
-        return void(text.replace(at, mount->first.size(), mount->second));
-    }
+    const size_t at = text.find('=') + 1;
+    // The deepest mount is the last.
+    const auto mount = std::find_if(launch.mounts.rbegin(), launch.mounts.rend(), [&](const auto& each) {
+      return (text.substr(at) + "/").starts_with(each.first + "/");
+    });
+    if (mount != launch.mounts.rend()) text.replace(at, mount->first.size(), mount->second);
   };
   for (std::string& word : launch.command) rewrite(word);
   for (auto& [name, value] : launch.environment) rewrite(value);

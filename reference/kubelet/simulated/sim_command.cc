@@ -49,7 +49,7 @@ class SimCommand final : public Program {
   std::weak_ptr<const runtime::Task> kill() const { return kill_; }
   void PauseOutput(bool) override {}  // it says little
 
-  void End(Duration after, Result<int> outcome) {
+  void End(Duration after, const Result<int>& outcome) {
     timer_.Start(after, [this, outcome] { handler_.OnEnd(outcome); });
   }
 

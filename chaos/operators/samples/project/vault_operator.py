@@ -118,8 +118,9 @@ class Operator:
         owner = {"apiVersion": vault["apiVersion"], "kind": "Vault", "name": name, "uid": vault["metadata"]["uid"]}
         metadata = {"name": name, "ownerReferences": [owner]}
         if not self.api.call(f"{core}/services/{name}"):
-            self.api.call(core + "/services", {"metadata": {"name": name} if self.variant == "leaks" else metadata,
-                                               "spec": {"selector": {"vault": name}, "ports": [{"port": 8200}]}}, "POST")
+            spec = {"selector": {"vault": name}, "ports": [{"port": 8200}]}
+            own = {"name": name} if self.variant == "leaks" else metadata
+            self.api.call(core + "/services", {"metadata": own, "spec": spec}, "POST")
         wanted, found = self.stateful_set(vault, metadata), self.api.call(f"{sets}/{name}")
         if found and found["metadata"].get("deletionTimestamp"):
             return
