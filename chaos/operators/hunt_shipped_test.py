@@ -48,6 +48,11 @@ class HuntShipped(unittest.TestCase):
         self.assertIn("nodes: delete", (self.out / "permissions.txt").read_text(encoding="utf-8"))
         self.assertFalse(Path("/vault-settings").exists())
 
+    def test_work_after_a_pause_is_not_blamed_on_the_next_step(self):
+        said = self.kubeproof(0, "--confine", "--scenario=small.yaml", "--plan=crash@1.create-statefulsets", "--",
+                              *operator("dawdles"))
+        self.assertRegex(said, r"small.yaml: healthy, with \d+ writes, 1 of 1 pod ready")
+
     def test_a_crash_between_two_writes_is_found_and_replayed(self):
         said = self.hunt(1, "stalls", STORAGE, "--only=crash")
         self.assertIn('data-small-0: spec.resources.requests.storage is "1Gi", not "2Gi"', said)
@@ -75,10 +80,19 @@ class HuntShipped(unittest.TestCase):
         self.assertIn('spec.template.metadata.annotations.release is "2", not nothing', said)
 
     def test_pods_give_scripted_answers(self):
-        answers = self.file("answers.yaml", "- {exec: hostname, output: one}\n- {http: 'GET :8200/health', body: two}")
+        answers = self.file("answers.yaml", "- {exec: echo real, output: one}\n- {http: 'GET :8200/host', body: two}")
         said = self.hunt(0, "asks", "--scenario=small.yaml", "--plan=crash@1.create-services", f"--answers={answers}")
         self.assertNotIn("default answer", said)
         self.assertIn("answers: one two", (self.out / "operator.log").read_text(encoding="utf-8"))
+
+    @unittest.skipUnless(os.geteuid() == 0, "real containers need root")
+    def test_real_containers_give_their_own_answers(self):
+        vault = {"apiVersion": "samples.kubeproof.dev/v1", "kind": "Vault", "metadata": {"name": "real"},
+                 "spec": {"storage": "1Gi", "image": "kubeproof/testpod"}}
+        self.kubeproof(0, "--confine", "--real-containers", "--nodes=1", "--install=dist/install.yaml",
+                       f"--objects={self.file('real.json', json.dumps(vault))}", "--plan=crash@1.create-services",
+                       "--", *operator("asks"))
+        self.assertIn("answers: real real-0", (self.out / "operator.log").read_text(encoding="utf-8"))
 
     def test_only_a_confined_operator_cannot_reach_this_machine(self):
         with socket.create_server(("127.0.0.1", 0), backlog=64) as server:

@@ -47,7 +47,9 @@ Fields ComparableFields(const State& state, const std::string& key, const Mask& 
   return comparable;
 }
 
-std::string ShownOrUnset(const std::string& text) { return text.empty() ? "unset" : ShownValue(text); }
+std::string ShownOrUnset(const std::string& text, const std::string& other) {
+  return text.empty() ? "unset" : ShownValue(text, other);
+}
 
 std::vector<std::string> LastingFields(Fields before, Fields changed, Fields undone) {
   std::set<std::string> names;
@@ -58,7 +60,8 @@ std::vector<std::string> LastingFields(Fields before, Fields changed, Fields und
   for (const std::string& name : names) {
     if (undone[name] != changed[name] || undone[name] == before[name]) continue;
     if (name.starts_with(kConditionPrefix) && (before[name].empty() || undone[name].empty())) continue;
-    lines.push_back(name + " is still " + ShownOrUnset(undone[name]) + ", but was " + ShownOrUnset(before[name]));
+    lines.push_back(name + " is still " + ShownOrUnset(undone[name], before[name]) + ", but was " +
+                    ShownOrUnset(before[name], undone[name]));
   }
   return lines;
 }
@@ -133,8 +136,8 @@ std::vector<std::string> IgnoredEffects(const State& before, const State& change
       for (const auto& [name, text] : old) fresh.try_emplace(name);
       for (const auto& [name, text] : fresh) {
         if (name.starts_with(kConditionPrefix) || updated[name] != old[name] || text == old[name]) continue;
-        lines.push_back(key + ": " + name + " stays " + ShownOrUnset(old[name]) + ", but a new object gets " +
-                        ShownOrUnset(text));
+        lines.push_back(key + ": " + name + " stays " + ShownOrUnset(old[name], text) + ", but a new object gets " +
+                        ShownOrUnset(text, old[name]));
       }
     }
   }

@@ -41,6 +41,11 @@ std::string WhyCustomResourceIsUnready(const Value& status) {
     if ((type.ends_with("Ready") || type.ends_with("Available")) && condition["status"] != Value("True"))
       return "has the condition " + std::string(type) + "=" + condition["status"].str();
   }
+  const auto conditions = status["conditions"].items();
+  // As in a Deployment, this condition may stay true once the object is available.
+  if (conditions.size() == 1 && conditions[0]["type"] == Value("Progressing") &&
+      conditions[0]["status"] == Value("True"))
+    return "has only the condition Progressing";
   for (const char* field : {"phase", "state"}) {
     const std::string value = Lower(status[field].AsString());
     if (value.ends_with("ing") && value != "running")

@@ -221,6 +221,14 @@ std::string ShownValue(const std::string& text) {
   return text.substr(0, length) + "...";
 }
 
+std::string ShownValue(const std::string& text, const std::string& other) {
+  auto same = static_cast<size_t>(std::ranges::mismatch(text, other).in1 - text.begin());
+  if (same < kShownValueLength * 3 / 4) return ShownValue(text);
+  same -= kShownValueLength / 4;
+  while ((text[same] & 0xc0) == 0x80) --same;
+  return "..." + ShownValue(text.substr(same));
+}
+
 Mask DifferingFields(const State& a, const State& b) {
   Mask mask;
   for (const std::string& key : KeysIn(a, b)) {
@@ -254,8 +262,9 @@ std::vector<std::string> Differences(const State& expected, const State& found, 
     for (const std::string& field : DifferingNames(wanted, there)) {
       const auto masked = mask.find({key, field});
       if (masked != mask.end() && (!masked->second || HasValue(there, field) || !HasValue(wanted, field))) continue;
-      lines.push_back(key + ": " + field + " is " + ShownValue(ValueIn(there, field)) + ", not " +
-                      (masked == mask.end() ? ShownValue(ValueIn(wanted, field)) : "a value"));
+      lines.push_back(key + ": " + field + " is " + ShownValue(ValueIn(there, field), ValueIn(wanted, field)) +
+                      ", not " +
+                      (masked == mask.end() ? ShownValue(ValueIn(wanted, field), ValueIn(there, field)) : "a value"));
     }
   }
   // A status only reflects the other differences.

@@ -39,6 +39,8 @@ size_t ObjectsIn(const State& state);
 Fields Merged(const std::vector<Fields>& objects);
 // The value as a finding shows it.
 std::string ShownValue(const std::string& text);
+// The same, from near the place where it differs from `other`.
+std::string ShownValue(const std::string& text, const std::string& other);
 
 Mask DifferingFields(const State& a, const State& b);
 

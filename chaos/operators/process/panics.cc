@@ -18,9 +18,10 @@ constexpr size_t kMostMessageLines = 8;
 constexpr std::string_view kObserved = "Observed a panic";
 constexpr std::string_view kTraceback = "Traceback (most recent call last):";
 // Parts of the names of exceptions, in lower case. "temporary" and "permanent" are those that kopf's handlers raise.
-constexpr std::string_view kExpectedExceptions[] = {
-    "apie",       "apiexception", "kopf.",     "kr8s.",     "http",      "urle",      "urllib",   "connection",
-    "brokenpipe", "timeout",      "cancelled", "temporary", "permanent", "interrupt", "requests."};
+constexpr std::string_view kExpectedExceptions[] = {"apie",       "apiexception", "kopf.",     "kr8s.",
+                                                    "http",       "urle",         "urllib",    "connection",
+                                                    "brokenpipe", "timeout",      "cancelled", "temporary",
+                                                    "permanent",  "interrupt",    "requests.", "kubernetes.client."};
 
 bool Has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 

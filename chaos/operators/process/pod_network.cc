@@ -35,8 +35,8 @@ PodNetwork::~PodNetwork() {
 int PodNetwork::Route(const SocketTarget& target) {
   if (target.is_stream) {
     if (!options_.is_in_cluster(target.host)) return 0;
-    return options_.wire.empty() ? ScriptedPort(target.port)
-                                 : PortInto(target.host + ":" + std::to_string(target.port));
+    return options_.network.empty() ? ScriptedPort(target.port)
+                                    : PortInto(target.host + ":" + std::to_string(target.port));
   }
   sockaddr_in server{.sin_family = AF_INET, .sin_port = htons(kDnsPort)};
   if (target.port != kDnsPort || inet_pton(AF_INET, target.host.c_str(), &server.sin_addr) != 1) return 0;
@@ -75,7 +75,7 @@ int PodNetwork::PortInto(const std::string& address) {
   if (listener) return PortIn(listener->Address());
   auto opened = env_.network().Listen("127.0.0.1:0", [this, address](std::unique_ptr<runtime::Stream> accepted) {
     const auto client = std::make_shared<std::unique_ptr<runtime::Stream>>(std::move(accepted));
-    const containers::NetworkVisit visit(options_.wire);
+    const containers::NetworkVisit visit(options_.network);
     if (!visit.status().ok()) return;
     env_.network().Dial(
         address, kPodDialTimeout, alive_.Wrap([this, client](Result<std::unique_ptr<runtime::Stream>> pod) {

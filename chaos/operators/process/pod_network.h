@@ -18,7 +18,7 @@ struct PodNetworkOptions {
   // The address of a name such as "db.shop.svc.cluster.local", or "".
   std::function<std::string(const std::string& name)> resolve;
   std::function<bool(const std::string& address)> is_in_cluster;
-  std::string wire;  // the path of the network of real containers; "": the answers are scripted
+  std::string network;  // the path of the network of real containers; "": the answers are scripted
   bool is_confined = false;
 };
 

@@ -64,6 +64,8 @@ class ChangeSearch {
     ++open_baselines_;
     LearnBaseline(search_, scenario, [this, kind](const std::shared_ptr<Baseline>& baseline) {
       if (baseline->is_complete()) {
+        if (!baseline->reference->run().steps[1].end.unready.empty())
+          campaign_.claim().Limit("the objects never became ready" + (kind.empty() ? "" : " for the kind " + kind));
         const api::Value& all = baseline->resources;
         subjects_.push_back({baseline, ChangesOf(kind.empty() ? all : api::Arr({all[all.size() - 1]}))});
       } else {

@@ -109,7 +109,7 @@ class Installer {
   // Returns null if the operator's program does not serve this webhook.
   Value Reachable(const Value& client, const std::string& name) {
     if (!own_services_.contains(NameIn(client["service"]))) {
-      done_.notes.push_back("left out, because another program serves it: the webhook " + name);
+      done_.notes.push_back("left out, because no Service leads it to the operator: the webhook " + name);
       return {};
     }
     // Scaffolds have a line break as a placeholder.

@@ -70,9 +70,10 @@ TEST(Installation, NamesWhatItLeavesOut) {
   const Installation installation = InstallationOf(
       shipped, {{"", "apps", "admissionregistration.k8s.io"}, [](int port) { return port; }, WallTime(24h)});
   EXPECT_TRUE(installation.webhooks.at(0)["webhooks"].empty());
-  EXPECT_EQ(installation.notes,
-            (std::vector<std::string>{"left out, because another program serves it: the webhook check.db.example",
-                                      "left out, because no CRD defines them: ServiceMonitor"}));
+  EXPECT_EQ(
+      installation.notes,
+      (std::vector<std::string>{"left out, because no Service leads it to the operator: the webhook check.db.example",
+                                "left out, because no CRD defines them: ServiceMonitor"}));
 }
 
 TEST(WithoutDescriptions, KeepsAPropertyOfThatName) {

@@ -14,6 +14,8 @@ using Lines = std::vector<std::string>;
 constexpr Duration kQuickRest = 400ms;
 constexpr Duration kQuickLongRest = 1500ms;
 constexpr Duration kCarefulRest = 4s;
+// A longer pause in the creation is taken for a timer of the operator, which any change may start.
+constexpr Duration kShortestTimer = 2s;
 
 // By convention, an unset number of replicas leaves the current one to an autoscaler.
 bool MayOutlastItsUndoing(const ObjectChange* each) {
@@ -79,13 +81,15 @@ class ChangeTrial {
 
   ChangeOutcome Settle(std::function<Lines(const Observation&)> problems = nullptr, Duration further_rest = {}) {
     const bool is_careful = plan_.is_careful;
+    const Duration timer = LongestPause() > kShortestTimer ? LongestPause() : 0s;
     const Duration long_rest = is_careful ? patience_ / 2 : std::max(kQuickLongRest, LongestPause());
     const Ending ending =
-        cluster_.Await({.rest = is_careful ? std::min(kCarefulRest, patience_ / 3) : kQuickRest + further_rest,
+        cluster_.Await({.rest = std::max(is_careful ? std::min(kCarefulRest, patience_ / 3) : kQuickRest + further_rest,
+                                         timer + timer / 4),
                         .long_rest = long_rest,
                         .first_write = long_rest,
                         .for_problems = is_careful ? patience_ : long_rest,
-                        .patience = patience_,
+                        .patience = patience_ + 4 * timer,
                         .most_exits = 1,
                         .problems = std::move(problems)});
     static const std::map<Trouble, ChangeEnd> kEnds = {
@@ -218,7 +222,7 @@ class ChangeTrial {
     BeginStep();
     const auto deletes = [this](const Value& object) { return cluster_.Delete(object).ok(); };
     if (!std::all_of(objects.rbegin(), objects.rend(), deletes)) return false;
-    const auto remains = [](const Observation& seen) { return Leaks(seen, seen); };
+    const auto remains = cluster_.RemainsOf(objects);
     const Expectation gone{kQuickRest / 2, kQuickLongRest, {}, patience_ / 2, patience_, 0, 1, remains};
     if (cluster_.Await(gone).trouble != Trouble::kNone) return false;
     if (!has_prerequisites && DeleteLeftovers() && cluster_.Await(gone).trouble != Trouble::kNone) return false;

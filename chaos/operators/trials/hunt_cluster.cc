@@ -59,7 +59,9 @@ fixtures::Cluster& HuntCluster::cluster() const { return *cluster_; }
 runtime::posix::PosixEnv& HuntCluster::env() const { return cluster_->posix_env(); }
 const std::string& HuntCluster::directory() const { return scratch_->path(); }
 client::KubeClientOptions HuntCluster::AdminOptions() const { return cluster_->ForWorkers().client; }
-std::string HuntCluster::WireNetwork() const { return cluster_->WireNetwork(); }
+std::string HuntCluster::NodeNetwork() const {
+  return hunted_.has_real_containers && hunted_.nodes > 0 ? cluster_->NetworkOf(1) : "";
+}
 void HuntCluster::Wait(Duration time) const { env().RunFor(time); }
 
 Result<std::unique_ptr<HuntCluster>> HuntCluster::Start(const HuntedOperator& hunted, JobPods job_pods,

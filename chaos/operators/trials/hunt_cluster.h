@@ -40,7 +40,7 @@ class HuntCluster {
   Mirror& mirror() const { return *mirror_; }
   const std::string& directory() const;
   client::KubeClientOptions AdminOptions() const;
-  std::string WireNetwork() const;  // "" unless the containers are real
+  std::string NodeNetwork() const;  // which reaches pods and Services; "" unless the containers are real
   void Wait(Duration time) const;
 
   // Creates the objects, or updates those of an earlier release. Returns kInvalidArgument if one is rejected.

@@ -32,7 +32,7 @@ Status OperatorCluster::Start(const OperatorRelease& release, JobPods job_pods) 
   network_ = std::make_unique<PodNetwork>(place_->env(), hunted_.answers,
                                           PodNetworkOptions{std::bind_front(&HuntCluster::Resolve, place_.get()),
                                                             std::bind_front(&HuntCluster::HasAddress, place_.get()),
-                                                            place_->WireNetwork(), hunted_.is_confined});
+                                                            place_->NodeNetwork(), hunted_.is_confined});
   sockets_ = std::make_unique<SocketRedirect>(place_->env(), host_.sockets,
                                               std::bind_front(&PodNetwork::Route, network_.get()));
   process_ =
@@ -196,6 +196,19 @@ Result<Value> OperatorCluster::Replace(const Value& object, const Value& fields,
   return Request(object, [&](client::KubeClient& client, const client::ObjectRef& ref, client::ObjectDone done) {
     client.Patch(ref, client::PatchType::kJson, patch, options, std::move(done));
   });
+}
+
+std::function<std::vector<std::string>(const Observation&)> OperatorCluster::RemainsOf(
+    const std::vector<Value>& objects) {
+  std::set<std::string> keys;
+  for (const Value& object : objects) {
+    const Result<client::ObjectRef> ref = place_->world().RefTo(Placed(object));
+    if (ref.ok()) keys.insert(KeyOf(ref->resource.plural, object.With({"metadata", "namespace"}, ref->ns)));
+  }
+  return [keys](Observation seen) {
+    seen.given = keys;
+    return Leaks(seen, seen);
+  };
 }
 
 std::set<std::string> OperatorCluster::Unscripted() const {

@@ -60,6 +60,9 @@ class OperatorCluster {
   Result<api::Value> Replace(const api::Value& object, const api::Value& fields, const client::WriteOptions& options);
   api::Value Get(const api::Value& object) { return place_->world().Get(Placed(object)); }
 
+  // The problems of an Expectation that waits until these custom resources are gone.
+  std::function<std::vector<std::string>(const Observation&)> RemainsOf(const std::vector<api::Value>& objects);
+
   // Fills in the parts of the record that belong to no step.
   void Describe(RunRecord& record);
 

@@ -152,7 +152,7 @@ class Trial {
 
   void AwaitRemoval(int step) {
     // What the operator leaves behind is judged after the last step.
-    const auto remains = [](const Observation& seen) { return Leaks(seen, seen); };
+    const auto remains = cluster_.RemainsOf(At(step).objects);
     const Ending ending = cluster_.Await({.rest = kStay,
                                           .long_rest = kLongStay,
                                           .for_problems = patience(),
@@ -165,7 +165,15 @@ class Trial {
   Expectation WithoutReference(int step) const {
     const Duration rest = std::min(step == 0 ? kRestOfStart : kLongestObservation, patience() / 3);
     Expectation expected{.rest = rest, .long_rest = patience() / 2, .for_problems = patience(), .patience = patience()};
-    if (step == 1) expected.first_write = patience() / 2;
+    // The creation is observed for long, and shows how long the operator pauses in its work.
+    if (step == 1) {
+      expected.rest = patience() / 2;
+      expected.patience = 3 * patience();
+    } else if (step > 1) {
+      const Duration pause = std::chrono::milliseconds(record_.steps[1].longest_pause_ms);
+      expected.rest = std::max(rest, pause + pause / 4);
+      expected.patience = patience() + 4 * pause;
+    }
     if (step > 0 && At(step).kind == Kind::kDelete)
       expected.problems = [this](const Observation& seen) { return Unaccepted(Leaks(record_.steps[0].end, seen)); };
     return expected;

@@ -9,6 +9,7 @@ For each Vault it keeps a Service and a StatefulSet with a volume. --variant sel
   relabels  is a sound release with another pod template
   pries     also creates a Secret, which its role does not allow
   leaks     gives the Service no owner
+  dawdles   is sound too, but creates the StatefulSet only five seconds after the Service
   asks      is sound too, and reports what a command and an HTTP server in the pod answer
 """
 
@@ -106,6 +107,9 @@ class Operator:
         notes = {"restarts": {"started": STARTED}, "relabels": {"release": "2"}}.get(self.variant, {})
         container = {"name": "vault", "image": vault["spec"]["image"],
                      "readinessProbe": {"tcpSocket": {"port": 8200}, "initialDelaySeconds": 600}}
+        if "testpod" in container["image"]:  # it can really run
+            container = {"name": "vault", "image": container["image"], "args": ["http", "--port=8200"],
+                         "readinessProbe": {"tcpSocket": {"port": 8200}, "periodSeconds": 1}}
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": vault["spec"]["storage"]}}}
         return {"metadata": metadata, "spec": {
             "selector": {"matchLabels": labels},
@@ -121,6 +125,8 @@ class Operator:
             spec = {"selector": {"vault": name}, "ports": [{"port": 8200}]}
             own = {"name": name} if self.variant == "leaks" else metadata
             self.api.call(core + "/services", {"metadata": own, "spec": spec}, "POST")
+            if self.variant == "dawdles":
+                time.sleep(5)
         wanted, found = self.stateful_set(vault, metadata), self.api.call(f"{sets}/{name}")
         if found and found["metadata"].get("deletionTimestamp"):
             return
@@ -153,8 +159,8 @@ class Operator:
         if self.variant == "pries":
             self.api.call(core + "/secrets", {"metadata": {"name": name}}, "POST")
         if self.variant == "asks" and is_ready:
-            with urllib.request.urlopen(f"http://{name}.{space}.svc:8200/health") as response:
-                print("answers:", self.api.output_of(f"{core}/pods/{name}-0", "hostname").strip(),
+            with urllib.request.urlopen(f"http://{name}.{space}.svc:8200/hostname") as response:
+                print("answers:", self.api.output_of(f"{core}/pods/{name}-0", "echo&command=real").strip(),
                       response.read().decode().strip(), flush=True)
 
 
