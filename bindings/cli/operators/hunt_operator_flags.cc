@@ -14,8 +14,8 @@ Status Wrong(std::string message) { return {Code::kInvalidArgument, std::move(me
 
 Status CheckCombinations(const HuntOperatorFlags& wanted, const Flags& flags) {
   const operators::ChangeSelection& changes = wanted.changes;
-  if (!wanted.generate &&
-      !(changes.fields.empty() && changes.skipped_fields.empty() && changes.change.empty() && changes.has_embedded)) {
+  if (!wanted.generate && !(changes.fields.empty() && changes.skipped_fields.empty() && changes.change.empty() &&
+                            !flags.Given("embedded-fields"))) {
     return Wrong("--fields, --skip-fields, --embedded-fields and --change need --generate");
   }
   if (wanted.generate && !(wanted.only.empty() && wanted.plan.empty())) {

@@ -55,8 +55,7 @@ class BaselineJudge {
     if (baseline_.reference) CheckReaction();
     Describe(typical);
     ReportTroubles(troubled);
-    if (!baseline_.reference) return;
-    ReportProblems();
+    if (baseline_.reference) ReportProblems();
     if (const Result<api::Value> parsed = api::ParseJson(stored); parsed.ok()) {
       baseline_.resources = (*parsed)["resources"];
       baseline_.created = (*parsed)["items"];
@@ -84,7 +83,7 @@ class BaselineJudge {
     // With faults, a missing permission would show nothing more.
     if (writes > run.steps[0].effective_writes.size()) return;
     ReportProblems();
-    baseline_.reference.reset();
+    baseline_.idle = std::exchange(baseline_.reference, std::nullopt);
     const bool has_tried = run.steps[1].writes > run.steps[0].writes && !run.steps[1].failing_write.empty();
     baseline_.obstacle = has_tried ? "none of the operator's writes succeeded"
                          : writes == 0 || !scenario_.name.empty()

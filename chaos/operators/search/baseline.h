@@ -15,7 +15,8 @@ struct Baseline {
   // Of the steps up to the first that failed. Without it, `obstacle` says why no step can be compared.
   std::optional<Reference> reference;
   std::string obstacle;
-  bool is_rejected = false;  // by the API server
+  std::optional<Reference> idle;  // instead, if the operator did not react to the objects
+  bool is_rejected = false;       // by the API server
   bool has_finding = false;
   api::Value resources;  // a list of {object, schema}, for each custom resource as it is stored
   api::Value created;    // the operator's objects after the first step

@@ -63,6 +63,8 @@ class ChangeSearch {
   void Examine(const Scenario& scenario, const std::string& kind) {
     ++open_baselines_;
     LearnBaseline(search_, scenario, [this, kind](const std::shared_ptr<Baseline>& baseline) {
+      // It may still react to a change, and there is no other sample to turn to.
+      if (kind.empty() && baseline->idle) baseline->reference = baseline->idle;
       if (baseline->is_complete()) {
         if (!baseline->reference->run().steps[1].end.unready.empty())
           campaign_.claim().Limit("the objects never became ready" + (kind.empty() ? "" : " for the kind " + kind));
