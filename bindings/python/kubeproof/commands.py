@@ -5,7 +5,9 @@ from __future__ import annotations
 import shlex
 import shutil
 import subprocess
-from typing import Mapping, Optional, Sequence, Union
+import tempfile
+import time
+from typing import Callable, Mapping, Optional, Sequence, Union
 
 from .errors import Error, TimedOut
 from .evidence import Tally
@@ -36,16 +38,50 @@ def run_command(command: Sequence[str], *, environment: Optional[Mapping[str, st
                 stdin: Union[str, bytes] = "", check: bool = True,
                 within: float = 600) -> subprocess.CompletedProcess[str]:
     """Runs a command on this machine, and returns its output as text."""
-    if not shutil.which(command[0]):
-        raise Error(f"{command[0]} is not installed, or is not on PATH")
-    Tally.note_command()
+    _prepare(command)
     try:
         ran = subprocess.run(command, env=environment, capture_output=True, timeout=within, check=False,
                              input=stdin.encode("utf-8", "surrogateescape") if isinstance(stdin, str) else stdin)
     except subprocess.TimeoutExpired:
-        raise TimedOut(f"`{shlex.join(command)}` did not exit within {within:g} s") from None
-    result = subprocess.CompletedProcess(list(command), ran.returncode, ran.stdout.decode("utf-8", "surrogateescape"),
-                                         ran.stderr.decode("utf-8", "surrogateescape"))
+        raise _timed_out(command, within) from None
+    result = _result(command, ran.returncode, ran.stdout, ran.stderr)
     if check and result.returncode != 0:
         raise CommandFailed(result)
     return result
+
+
+def run_command_while(command: Sequence[str], poll: Callable[[], None], *, environment: Mapping[str, str],
+                      within: float) -> subprocess.CompletedProcess[str]:
+    """Like `run_command`, but calls `poll` until the command exits. An exception from `poll` kills the command."""
+    _prepare(command)
+    deadline = time.monotonic() + within
+    with tempfile.TemporaryFile() as stdout, tempfile.TemporaryFile() as stderr:
+        with subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=stdout, stderr=stderr) as ran:
+            try:
+                while ran.poll() is None:
+                    if time.monotonic() > deadline:
+                        raise _timed_out(command, within)
+                    poll()
+            finally:
+                ran.kill()
+        stdout.seek(0)
+        stderr.seek(0)
+        result = _result(command, ran.returncode, stdout.read(), stderr.read())
+    if result.returncode != 0:
+        raise CommandFailed(result)
+    return result
+
+
+def _prepare(command: Sequence[str]) -> None:
+    if not shutil.which(command[0]):
+        raise Error(f"{command[0]} is not installed, or is not on PATH")
+    Tally.note_command()
+
+
+def _timed_out(command: Sequence[str], within: float) -> TimedOut:
+    return TimedOut(f"`{shlex.join(command)}` did not exit within {within:g} s")
+
+
+def _result(command: Sequence[str], code: int, stdout: bytes, stderr: bytes) -> subprocess.CompletedProcess[str]:
+    return subprocess.CompletedProcess(list(command), code, stdout.decode("utf-8", "surrogateescape"),
+                                       stderr.decode("utf-8", "surrogateescape"))

@@ -1,4 +1,4 @@
-"""Helm for the simulator, which has no address for Helm to connect to: charts are rendered and then applied."""
+"""Helm for the simulator: Helm renders a chart, and kubeproof applies the result."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ import subprocess
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple, NoReturn, Sequence
 
-from .commands import run_command
-from .errors import Error, NotFound, Unsupported
+from .errors import AlreadyExists, Error, NotFound, Unsupported
+from .helm_chart import Chart
 from .manifest_files import manifests, prerequisites_first
 from .objects import Object
 from .references import Target
@@ -24,6 +24,7 @@ _INSTEAD = "The process and remote backends run Helm itself: use --kubeproof-bac
 class _Release(NamedTuple):
     values: list[str]  # flags
     objects: set[Target]
+    revision: int
 
 
 class _Parser(argparse.ArgumentParser):
@@ -53,23 +54,37 @@ class SimulatedHelm:
             return subprocess.CompletedProcess(["helm", *arguments], 0, "", "")
         # As in Helm, an upgrade without any values keeps those of the release.
         values = given.values or ([] if before is None or given.reset_values else before.values)
-        rendered = run_command(
-            ["helm", "template", given.name, given.chart, f"--namespace={namespace}", "--skip-tests", *values,
-             f"--kube-version={self._cluster.request('GET', '/version')['gitVersion']}",
-             "--is-upgrade" if before else "--include-crds", *(["--no-hooks"] if given.no_hooks else []),
-             *([f"--version={given.version}"] if given.version else [])], within=within)
+        flags = [*values, *(["--no-hooks"] if given.no_hooks else []),
+                 *([f"--version={given.version}"] if given.version else [])]
+        chart = Chart(self._cluster, name=given.name, namespace=namespace, source=given.chart, flags=flags,
+                      within=within)
+        revision = before.revision + 1 if before else 1
+        defined = set() if before else self._install_definitions(chart)
+        rendered = chart.render_upgrade(revision) if before else chart.render_install()
         if given.create_namespace:
             self._cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
-        applied = self._apply(manifests(rendered.stdout), namespace)
+        objects = [item for item in manifests(rendered.stdout) if (item.get("kind"), item.name) not in defined]
+        applied = self._apply(objects, given.name, namespace)
         owned = {Target(_kind_of(item), item.name, item.namespace) for item in applied if _is_owned(item)}
-        self._releases[namespace, given.name] = _Release(values, owned)
+        self._releases[namespace, given.name] = _Release(values, owned, revision)
         self._delete(before.objects - owned if before else set())
         for item in applied if given.wait else ():
             if item["kind"] in ROLLING_KINDS and not updates_on_delete(item):
                 self._cluster.rollout(item, within=within)
         return rendered
 
-    def _apply(self, objects: list[Object], namespace: str) -> list[Object]:
+    def _install_definitions(self, chart: Chart) -> set[tuple[object, str]]:
+        """Writes the objects of crds/, and returns their kinds and names."""
+        definitions = chart.definitions()
+        for item, overwrites in definitions:
+            if overwrites:
+                self._cluster.apply(item, manager="helm", force=True)
+            else:
+                with suppress(AlreadyExists):
+                    self._cluster.create(item)
+        return {(item["kind"], item.name) for item, _ in definitions}
+
+    def _apply(self, objects: list[Object], release: str, namespace: str) -> list[Object]:
         hooks = [item.name for item in objects if item.at("metadata.annotations.helm.sh/hook")]
         if hooks:
             raise Unsupported(f"the simulator does not run the hooks of a chart ({', '.join(hooks)}); pass --no-hooks "
@@ -78,6 +93,7 @@ class SimulatedHelm:
         for item in prerequisites_first(objects):
             if self._cluster._resources.of(item.get("apiVersion", ""), item.get("kind", "")).namespaced:
                 item["metadata"] = {**item.get("metadata", {}), "namespace": item.namespace or namespace}
+            _mark(item, release, namespace)
             applied.append(self._cluster.apply(item, manager="helm", force=True))
         return applied
 
@@ -85,6 +101,14 @@ class SimulatedHelm:
         for target in sorted(objects):
             with suppress(NotFound):
                 self._cluster.delete(target.kind, target.name, target.namespace, propagation="Background")
+
+
+def _mark(item: Object, release: str, namespace: str) -> None:
+    """Adds Helm's ownership metadata, by which a chart recognizes its own objects in the result of `lookup`."""
+    metadata = item.setdefault("metadata", {})
+    metadata["labels"] = {**(metadata.get("labels") or {}), "app.kubernetes.io/managed-by": "Helm"}
+    metadata["annotations"] = {**(metadata.get("annotations") or {}), "meta.helm.sh/release-name": release,
+                               "meta.helm.sh/release-namespace": namespace}
 
 
 def _kind_of(item: Object) -> str:

@@ -64,9 +64,11 @@ class Verbs(Requests, Forwarding):
     def helm(self, *arguments: Word, check: bool = True, within: float = 600) -> subprocess.CompletedProcess[str]:
         """Runs Helm against this cluster, in its namespace, and returns `stdout`, `stderr` and `returncode`.
 
-        In the simulator, `install` and `upgrade` render the chart with `helm template` and apply the result, and
-        `uninstall` deletes it. Hooks, `lookup` and the other commands are not available there, and every failure
-        raises an exception.
+        In the simulator, `install` and `upgrade` have Helm render the chart and apply the result, and `uninstall`
+        deletes it. Helm reads the simulated cluster through a temporary port on 127.0.0.1, so `.Capabilities`,
+        `.Release` and `lookup` (from Helm 3.13) are as on a real cluster. `install` writes the chart's `crds/` first.
+        Hooks, release Secrets and the other commands are not available there, and every failure raises an exception.
+        Template functions such as `randAlphaNum` and `now` do not follow the seed or the simulated clock.
 
         Raises:
             CommandFailed: the exit code was not 0, unless `check=False`.

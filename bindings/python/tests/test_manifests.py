@@ -1,6 +1,8 @@
 """Directories, lists, kustomizations and Helm charts, and strict fields."""
 import json
+import os
 import shutil
+import subprocess
 
 import pytest
 
@@ -34,6 +36,35 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: {{ .Release.Name }}-extra}
 {{- end }}
+""",
+}
+# The ConfigMap of this chart records what its templates have seen.
+OBSERVER = {
+    "Chart.yaml": "{apiVersion: v2, name: seen, version: 1.0.0, "
+                  "dependencies: [{name: unused, version: 1.0.0, condition: unused.enabled}]}",
+    "values.yaml": "unused: {enabled: false}",
+    "charts/unused/Chart.yaml": "{apiVersion: v2, name: unused, version: 1.0.0}",
+    "charts/unused/crds/crd.yaml": CRD.replace("example.com", "unused.example.com"),
+    "crds/first.yaml": "---".join(CRD.replace("example.com", f"{group}.example.com") for group in "abc"),
+    "crds/second.yaml": CRD,
+    "templates/test.yaml": "apiVersion: v1\nkind: Pod\nmetadata: {name: test, annotations: {helm.sh/hook: test}}",
+    "templates/seen.yaml": """
+{{- if not (.Capabilities.APIVersions.Has "example.com/v1/AllowList") }}{{ fail "the CRD is missing" }}{{ end }}
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: seen}
+data:
+  versions: {{ .Capabilities.APIVersions | sortAlpha | join " " }}
+  kubernetes: {{ .Capabilities.KubeVersion.Version }} {{ .Capabilities.KubeVersion.Minor }}
+  release: {{ .Release.Revision }} {{ .Release.IsInstall }} {{ .Release.IsUpgrade }}
+  given: {{ (lookup "v1" "ConfigMap" "default" "given").data.word }}
+  lists: "{{ len (lookup "example.com/v1" "AllowList" "" "").items }}"
+  {{- $own := lookup "v1" "ConfigMap" "default" "seen" }}
+  owner: {{ $own | dig "metadata" "annotations" "meta.helm.sh/release-name" "-" | quote }}
+---
+apiVersion: example.com/v1
+kind: AllowList
+metadata: {name: a}
 """,
 }
 
@@ -153,3 +184,76 @@ def test_the_simulator_refuses_what_only_helm_itself_can_do(shared, tmp_path):
             shared.helm(*arguments)
     shared.helm("install", "a", chart, "--no-hooks")
     assert shared.get("configmap", "a").at("data.tag") == "1"
+
+
+def observe(cluster, chart):
+    """Returns the data of OBSERVER after an installation and after each of two upgrades."""
+    cluster.create(config_map("given", data={"word": "größe"}))
+    seen = []
+    for verb in ("install", "upgrade", "upgrade"):
+        cluster.helm(verb, "shop", chart)
+        seen.append(cluster.get("configmap", "seen")["data"])
+    return seen
+
+
+def wrap_helm(directory, monkeypatch, line):
+    """Puts a `helm` on PATH that runs a line of shell first, except for `helm version`."""
+    write(directory, {"bin/helm": f'#!/bin/sh\n[ "$1" = version ] || {line}\nexec "{shutil.which("helm")}" "$@"\n'})
+    (directory / "bin/helm").chmod(0o755)
+    monkeypatch.setenv("PATH", str(directory / "bin"), prepend=os.pathsep)
+
+
+@needs_helm
+def test_a_chart_sees_the_same_in_the_simulator_as_on_processes(tmp_path):
+    chart = write(tmp_path, OBSERVER)
+    with kp.simulate(nodes=0, members=1) as simulated, kp.start(nodes=0, members=1) as real:
+        seen = observe(simulated, chart)
+        assert seen == observe(real, chart)
+    versions = set(seen[0]["versions"].split())
+    assert {"policy/v1", "policy/v1/PodDisruptionBudget", "c.example.com/v1/AllowList"} <= versions
+    assert not {"policy/v1beta1", "unused.example.com/v1"} & versions
+    assert [(each["release"], each["given"], each["lists"], each["owner"]) for each in seen] == [
+        ("1 true false", "größe", "0", "-"), ("2 false true", "größe", "1", "shop"),
+        ("3 false true", "größe", "1", "shop")]
+
+
+@needs_helm
+def test_helm_keeps_a_simulation_deterministic(tmp_path):
+    def run():
+        with kp.simulate(nodes=1, seed=7) as cluster:
+            return observe(cluster, write(tmp_path, OBSERVER)), cluster.now, cluster.list("allowlists")
+
+    assert run() == run() == run()
+
+
+@needs_helm
+def test_the_simulator_hides_the_settings_of_the_user_from_helm(tmp_path, monkeypatch):
+    write(tmp_path, {"kubeconfig": "["})
+    for name, value in {"KUBECONFIG": tmp_path / "kubeconfig", "HELM_KUBECONTEXT": "other", "HELM_DRIVER": "other",
+                        "KUBECACHEDIR": tmp_path / "cache"}.items():
+        monkeypatch.setenv(name, str(value))
+    with kp.simulate(nodes=0, members=1) as cluster:
+        assert observe(cluster, write(tmp_path / "chart", OBSERVER))[0]["given"] == "größe"
+    assert not (tmp_path / "cache").exists()
+
+
+@needs_helm
+@pytest.mark.parametrize("files", [CHART, {"Chart.yaml": CHART["Chart.yaml"]}])
+def test_the_output_is_the_rendered_chart_without_status_lines(tmp_path, monkeypatch, files):
+    chart = write(tmp_path / "chart", files)
+    expected = subprocess.run(["helm", "template", "shop", chart, "--namespace=default"], capture_output=True,
+                              text=True, check=True).stdout
+    wrap_helm(tmp_path, monkeypatch, r"printf 'Pulled: example.com/shop:1.0.0\nDigest: sha256:00\n'")
+    with kp.simulate(nodes=0, members=1) as cluster:
+        assert [cluster.helm(verb, "shop", chart).stdout for verb in ("install", "upgrade")] == [expected] * 2
+
+
+@needs_helm
+def test_a_failure_of_helm_raises_an_exception_in_the_simulator(shared, tmp_path, monkeypatch):
+    chart = write(tmp_path / "chart", {**CHART, "templates/fail.yaml": '{{ fail "needs a licence" }}'})
+    with pytest.raises(kp.CommandFailed, match="needs a licence"):
+        shared.helm("install", "failed", chart)
+    assert "failed" not in shared.list("configmaps").names
+    wrap_helm(tmp_path, monkeypatch, "exec sleep 600")
+    with pytest.raises(kp.TimedOut, match="did not exit within 1 s"):
+        shared.helm("install", "failed", chart, within=1)
