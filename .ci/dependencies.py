@@ -34,8 +34,8 @@ FOR_EXPERIMENTS = ["chaos", "chaos/agent", "chaos/agent/host", "chaos/api", "cha
                    "reports", BASE, "reference/api", "reference/api/policy", "reference/cel", "reference/client",
                    "reference/custom", "reference/kubelet", "reference/runtime", "reference/transport"]
 # The engines of commands put together what is in their layer and below it, but do not know the command line.
-ENGINES = ["chaos/experiments/audit", "chaos/experiments/host", "chaos/experiments/install", "chaos/kubernetes",
-           "chaos/spread", "chaos/torture", "conformance/engine", "properties/compare"]
+ENGINES = ["chaos/charts", "chaos/experiments/audit", "chaos/experiments/host", "chaos/experiments/install",
+           "chaos/kubernetes", "chaos/spread", "chaos/torture", "conformance/engine", "properties/compare"]
 TOOLS = ["fixtures", "fixtures/options", "fixtures/user", "conformance", "chaos", "chaos/agent", "chaos/agent/host",
          "chaos/api", "chaos/experiments", "chaos/operators", "chaos/search", "properties", "reports", "reports/runs",
          *RUNNER, *ENGINES, *REFERENCE]

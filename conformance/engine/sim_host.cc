@@ -41,8 +41,8 @@ bool SharesStart(const ClusterShape& shape, const Entry& entry) {
 std::string KeyOfOptions(const fixtures::SimClusterOptions& options) {
   const auto& [seed, members, apiservers, nodes, managers, store_only, dns, static_pods, release, joining, cloud,
                storage_driver, device_driver, ingress, outside_identities, audited, way_to_api, least_severity,
-               kept_draws, tls, metrics_ports, dual_stack] = options;
-  CHECK(!way_to_api && kept_draws == 0);
+               kept_draws, tls, metrics_ports, dual_stack, disabled_admission] = options;
+  CHECK(!way_to_api && kept_draws == 0 && disabled_admission.empty());
   std::string key = std::to_string(seed) + " ";
   for (const int number : {members, apiservers, nodes, managers, release, static_cast<int>(least_severity)}) {
     key += std::to_string(number) + " ";

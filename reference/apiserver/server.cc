@@ -305,7 +305,9 @@ ServerImpl::ServerImpl(runtime::Env& env, const ServerOptions& options, std::uni
       addresses_(env, *store_,
                  {options.service_cidr, options.node_port_first, options.node_port_last,
                   [this] { return ServiceRanges(storage_); }}),
-      webhooks_(env, storage_, webhook_client_, [this](const api::Kind& kind) { return EquivalentsOf(kind); }),
+      webhooks_(
+          env, storage_, webhook_client_, [this](const api::Kind& kind) { return EquivalentsOf(kind); },
+          options.admission),
       kubelets_(storage_, registry_, options.kubelet_tls, options.kubelet_address_types, options.visit_kubelet),
       pod_logs_(env, storage_, kubelets_),
       pod_streams_(env, storage_, kubelets_),

@@ -17,6 +17,8 @@ constexpr std::string_view kGeneratedPage = "Do not edit. To update: ./kubeproof
 // The text near the start of each file. Files with other names are not checked.
 constexpr std::pair<std::string_view, std::string_view> kReportSignatures[] = {
     {"audit.json", R"("checks": [)"},
+    {"audit.json", R"("audited": [)"},
+    {"audit.sarif", "sarif-2.1.0.json"},
     {"checkpoint.json", R"({"avoided":[)"},
     {"commands.md", kGeneratedPage},
     {"experiment-keys.md", kGeneratedPage},

@@ -8,6 +8,7 @@
 #include "bindings/cli/commands.h"
 #include "bindings/cli/component.h"
 #include "bindings/cli/conclusion.h"
+#include "bindings/cli/experiments/file_audit.h"
 #include "bindings/cli/experiments/workload_flags.h"
 #include "chaos/experiments/audit/audit.h"
 #include "chaos/experiments/audit/report.h"
@@ -41,9 +42,14 @@ Result<audit::Target> ReadTarget(const Result<audit::Target>& named, const Groun
 
 std::string ReadUserVariable(const std::string& name) { return Variable(name.c_str()); }
 
+std::vector<std::string> WordsOf(int argc, char** argv) {
+  std::vector<std::string> words = {"chaos"};
+  words.insert(words.end(), argv, argv + argc);
+  return words;
+}
+
 int RunPlannedAudit(fixtures::Cluster& cluster, const AuditCommand& flags, audit::AuditPlan plan,
-                    std::vector<std::string> arguments) {
-  arguments.insert(arguments.begin(), "chaos");
+                    const std::vector<std::string>& arguments) {
   reports::RunRecord record = BeginRun(arguments);
   record.backends = {"remote"};
   record.seed = 1;
@@ -130,6 +136,7 @@ int InitExperiment(int argc, char** argv) {
 int AuditWorkload(int argc, char** argv) {
   const auto flags = ParseAuditCommand(argc, argv);
   if (!flags.ok()) return Refuse(flags.status());
+  if (flags->files) return AuditFiles(*flags, WordsOf(argc, argv));
   const auto reached = ReachCluster(flags->ground);
   if (!reached.ok()) return Complain("chaos", reached.status().message(), kEnvironment);
   fixtures::Cluster& cluster = *reached->cluster;
@@ -141,7 +148,7 @@ int AuditWorkload(int argc, char** argv) {
   if (missing.empty() && !flags->plan) {
     const Status known =
         chaos::HeadersFromVariables(flags->options.traffic.header_variables, ReadUserVariable).status();
-    return known.ok() ? RunPlannedAudit(cluster, *flags, *plan, {argv, argv + argc}) : Refuse(known);
+    return known.ok() ? RunPlannedAudit(cluster, *flags, *plan, WordsOf(argc, argv)) : Refuse(known);
   }
   const std::string shown =
       flags->format == "json" ? api::ToPrettyJson(audit::PlanValue(*plan)) + "\n" : audit::PlanText(*plan);

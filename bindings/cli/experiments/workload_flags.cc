@@ -1,6 +1,7 @@
 #include "bindings/cli/experiments/workload_flags.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 
 #include "chaos/experiments/audit/plan.h"
@@ -24,7 +25,7 @@ Result<std::vector<std::string>> ParseAroundWorkloads(int argc, char** argv, Fla
   std::vector<std::string> workloads;
   for (int i = 1; i < argc; ++i) {
     const std::string word = argv[i];
-    if (!word.starts_with('-')) {
+    if (!word.starts_with('-') || word == "-") {
       workloads.push_back(word);
       continue;
     }
@@ -217,6 +218,27 @@ Status CheckAuditMode(const Flags& parser, const AuditCommand& command) {
                                              "tolerate", "success-rate", "p99", "optional-dependencies"}});
 }
 
+// With a cluster, a word such as deployment/web is a workload even if a directory has that name.
+bool NamesFiles(const std::vector<std::string>& words, const Ground& ground) {
+  if (words.empty()) return false;
+  std::error_code error;
+  const std::string& first = words.front();
+  const bool is_workload = audit::Target::Parse(first, "default").ok();
+  const bool exists = first == "-" || std::filesystem::exists(first, error);
+  return ground.foreign() ? exists && !is_workload : exists || !is_workload;
+}
+
+Result<AuditCommand> WithFiles(AuditCommand command, FileAudit files, const std::vector<std::string>& paths,
+                               const Flags& parser) {
+  if (command.ground.foreign())
+    return BadFlag("files are audited in a cluster of their own; leave out --kubeconfig and --context");
+  if (!command.options.traffic.command.empty()) return BadFlag("a command after `--` needs a workload in your cluster");
+  files.paths = paths;
+  if (Status valid = files.Check(parser, command.options.checks); !valid.ok()) return valid;
+  command.files = std::move(files);
+  return command;
+}
+
 }  // namespace
 
 Result<audit::Target> ParseWorkloadCommand(int argc, char** argv, Flags& parser, Ground& ground) {
@@ -252,7 +274,13 @@ Result<AuditCommand> ParseAuditCommand(int argc, char** argv) {
   parser.Boolean("allow-disruptive", &command.allow_disruptive);
   parser.Boolean("allow-data-loss", &command.allow_data_loss);
   parser.Boolean("plan", &command.plan);
+  FileAudit files;
+  files.AddTo(parser);
   const auto words = ParseAroundWorkloads(static_cast<int>(dashes - argv), argv, parser, command.ground);
+  if (words.ok() && NamesFiles(*words, command.ground)) return WithFiles(command, files, *words, parser);
+  const Status apart =
+      parser.CheckExceptions({.name = "without a chart or manifests", .refuses = FileAudit::FlagNames()});
+  if (words.ok() && !apart.ok()) return apart;
   // A script whose variable for the workload is not set must not get the exit code 0.
   if (words.ok() && words->empty() && !command.allow_disruptive && options.traffic.command.empty()) {
     const Status valid =

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "bindings/cli/experiments/file_flags.h"
 #include "chaos/experiments/audit/subject.h"
 #include "chaos/experiments/host/experiment_cluster.h"
 #include "fixtures/options/flags.h"
@@ -13,6 +14,7 @@ namespace kp::cli {
 struct AuditCommand {
   Ground ground;
   std::optional<chaos::audit::Target> target;  // without one, the risks of the namespace are listed
+  std::optional<FileAudit> files;              // in place of a cluster and a target
   chaos::audit::AuditOptions options;
   std::string format = "text";
   std::string output;

@@ -4,6 +4,7 @@
 
 #include "bindings/cli/benchmark_names.h"
 #include "bindings/cli/help/completion.h"
+#include "chaos/charts/finding.h"
 #include "chaos/experiments/audit/plan.h"
 #include "chaos/experiments/runner/plan/experiment_library.h"
 #include "chaos/faults/fault_spec.h"
@@ -106,6 +107,9 @@ Candidates Benchmarks() {
 Candidates AuditChecks() {
   Candidates candidates = Words({"default"});
   for (const std::string& name : chaos::audit::CheckNames()) candidates.push_back({name, ""});
+  for (const chaos::charts::Step step : chaos::charts::AllSteps()) {
+    if (!chaos::audit::ParseChecks({NameOf(step)}).ok()) candidates.push_back({NameOf(step), ""});
+  }
   return candidates;
 }
 

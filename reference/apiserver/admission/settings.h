@@ -13,7 +13,7 @@
 namespace kp::apiserver {
 
 struct AdmissionSettings {
-  std::vector<std::string> disabled;  // "PodSecurity" and "ServiceAccount" can be
+  std::vector<std::string> disabled;  // "PodSecurity", "ServiceAccount" and those of webhooks can be
   PodSecuritySettings pod_security;
   bool allow_privileged = true;
   // That Services can have, the primary one first. The server takes them from its ranges.

@@ -47,7 +47,8 @@ ApiResult<bool> DoHold(const Webhook& webhook, const AdmissionRequest& request) 
 
 }  // namespace
 
-Webhooks::Webhooks(runtime::Env& env, Storage& storage, WebhookClient& client, Equivalents equivalents)
+Webhooks::Webhooks(runtime::Env& env, Storage& storage, WebhookClient& client, Equivalents equivalents,
+                   const AdmissionSettings& settings)
     : env_(env),
       storage_(storage),
       client_(client),
@@ -55,6 +56,8 @@ Webhooks::Webhooks(runtime::Env& env, Storage& storage, WebhookClient& client, E
       random_(env.random().Fork("apiserver/reviews")) {
   mutating_.kind = &api::BuiltinKind(kConfigurationGroup, "v1", "MutatingWebhookConfiguration");
   validating_.kind = &api::BuiltinKind(kConfigurationGroup, "v1", "ValidatingWebhookConfiguration");
+  mutating_.is_enabled = settings.Runs("MutatingAdmissionWebhook");
+  validating_.is_enabled = settings.Runs("ValidatingAdmissionWebhook");
   for (Configurations* each : {&mutating_, &validating_}) {
     storage.Cache(*each->kind).AddObserver([each](const CacheEvent*) { each->list = nullptr; });
   }
@@ -64,6 +67,7 @@ const std::shared_ptr<const WebhookList>& Webhooks::ListOf(Configurations& confi
   if (configurations.list != nullptr) return configurations.list;
   auto list = std::make_shared<WebhookList>();
   for (const auto& [name, entry] : storage_.Cache(*configurations.kind).objects()) {
+    if (!configurations.is_enabled) break;
     size_t index = 0;
     for (const Value& spec : entry.object["webhooks"].items()) {
       list->push_back(std::make_shared<Webhook>(

@@ -15,6 +15,7 @@
 #include "reference/api/value.h"
 #include "reference/apiserver/admission/admission_request.h"
 #include "reference/apiserver/admission/policy_program.h"
+#include "reference/apiserver/admission/settings.h"
 #include "reference/apiserver/storage/storage.h"
 #include "reference/apiserver/webhooks/webhook_client.h"
 #include "reference/base/random.h"
@@ -37,7 +38,8 @@ class Webhooks {
   // Other kinds that have the same objects as one: its other versions, above all.
   using Equivalents = std::function<std::vector<const api::Kind*>(const api::Kind&)>;
 
-  Webhooks(runtime::Env& env, Storage& storage, WebhookClient& client, Equivalents equivalents);
+  Webhooks(runtime::Env& env, Storage& storage, WebhookClient& client, Equivalents equivalents,
+           const AdmissionSettings& settings);
 
   // Whether one could have a say about this kind. Those that say who may do what, and which webhooks there are, are
   // for none: a mistake in a webhook must not keep anybody from mending it.
@@ -57,6 +59,7 @@ class Webhooks {
  private:
   struct Configurations {
     const api::Kind* kind = nullptr;
+    bool is_enabled = true;
     std::shared_ptr<const WebhookList> list;  // null: to be read again
   };
 

@@ -179,6 +179,7 @@ TEST_F(SimContainers, ImagesAreThereOnceTheyWerePulled) {
   };
   EXPECT_EQ(pull("a/missing:v1"), "a/missing:v1: not found");
   EXPECT_EQ(pull("Upper"), "invalid reference format");
+  EXPECT_EQ(pull("Example.com/web:V1"), "");
   EXPECT_FALSE(has("a/missing:v1") || has("r:5000/web"));
   EXPECT_EQ(pull("r:5000/web"), "");
   EXPECT_EQ(pull("web:v1"), "");

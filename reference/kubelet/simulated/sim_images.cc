@@ -45,7 +45,10 @@ int64_t SimImages::Bytes() const { return static_cast<int64_t>(since_.size()) * 
 
 void SimImages::Pull(const std::string& image, Completion<Status> done) {
   env_.After(kPullTime, alive_.Wrap([this, image, done = std::move(done)] {
-    if (Lower(image) != image) return done(Status(Code::kInvalidArgument, "invalid reference format"));
+    // A registry's name and a tag may have capital letters.
+    const size_t start = image.find('/') + 1;
+    const std::string path = image.substr(start, image.find_first_of(":@", start) - start);
+    if (Lower(path) != path) return done(Status(Code::kInvalidArgument, "invalid reference format"));
     if (image.find("missing") != std::string::npos) return done(Status(Code::kNotFound, image + ": not found"));
     if (!since_.try_emplace(image, env_.Now()).second) return done(Status::Ok());
     Save(done);

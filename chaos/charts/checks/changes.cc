@@ -1,0 +1,156 @@
+#include "chaos/charts/checks/changes.h"
+
+#include <algorithm>
+
+#include "chaos/charts/cluster/needs.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos::charts {
+namespace {
+
+using api::Obj;
+using api::Value;
+
+// The path of the first value that differs.
+std::string FirstDifference(const Value& a, const Value& b, const std::string& path) {
+  for (const Value* side : {&a, &b}) {
+    for (const auto& [key, value] : side->members()) {
+      if (a.Get(key) != b.Get(key))
+        return FirstDifference(a.Get(key), b.Get(key), path + "." + std::string(key.text()));
+    }
+  }
+  for (size_t i = 0; i < a.items().size() && a.size() == b.size(); ++i) {
+    if (a[i] != b[i]) return FirstDifference(a[i], b[i], api::IndexPath(path, i));
+  }
+  return path;
+}
+
+// A new certificate or a new salt need not lock anybody out.
+bool IsRenewable(const Value& encoded) {
+  const std::string text = Base64Decode(encoded.AsString()).value_or("");
+  const auto has = [&](std::string_view part) { return text.find(part) != std::string::npos; };
+  return has("-----BEGIN CERTIFICATE") || has("PRIVATE KEY-----") || has("$2a$") || has("LS0tLS1CRUdJTi");
+}
+
+void CheckSecret(const Entry& secret, const Value& old, const Value& now, Findings& found) {
+  std::map<Level, std::vector<std::string>> keys;
+  for (const auto& [key, value] : old["data"].members()) {
+    if (now["data"].Get(key) != value)
+      keys[IsRenewable(value) ? Level::kRisk : Level::kFailure].emplace_back(key.text());
+  }
+  if (keys.empty()) return;
+  const auto& [level, names] = *keys.begin();
+  found.push_back(secret.Found("replaces-secret", "an upgrade without changes replaces " + Join(names, ", "),
+                               "data." + names[0], "Keep the existing value with `lookup`, or take it from the values.",
+                               level));
+}
+
+}  // namespace
+
+Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest) {
+  Snapshot snapshot;
+  for (const Entry* secret : manifest.OfKind("Secret")) snapshot.objects[Owner::Of(*secret)] = cluster.Live(*secret);
+  for (const Entry* workload : manifest.WithPods()) {
+    if (workload->is_task() || workload->kind() == "Pod") continue;
+    const Owner owner = Owner::Of(*workload);
+    snapshot.objects[owner] = cluster.Live(*workload);
+    for (const Value& pod : PodsOf(cluster, owner)) {
+      for (const Need& need : NeedsOf(pod["spec"])) {
+        if (need.kind == "PersistentVolumeClaim") snapshot.claims[owner].insert(need.name);
+      }
+    }
+  }
+  return snapshot;
+}
+
+std::set<Owner> ScaleUp(ReleaseCluster& cluster, const Manifest& manifest) {
+  std::set<Owner> scaled;
+  for (const Entry* autoscaler : manifest.OfKind("HorizontalPodAutoscaler")) {
+    const Value& spec = autoscaler->object["spec"];
+    const Entry* target = manifest.Find(spec["scaleTargetRef"]["kind"].AsString(), autoscaler->ns,
+                                        spec["scaleTargetRef"]["name"].AsString());
+    if (target == nullptr || target->pod_template().is_null() || !target->object["spec"]["replicas"].is_number())
+      continue;
+    const int64_t written = target->object["spec"]["replicas"].AsInt();
+    const int64_t wanted = std::clamp(written + 1, spec["minReplicas"].AsInt(1), spec["maxReplicas"].AsInt());
+    auto ref = cluster.AwaitRef(*target);
+    if (!ref || written == 0 || wanted == written) continue;
+    ref->subresource = "scale";
+    if (cluster.Patch(*ref, Obj({{"spec", Obj({{"replicas", wanted}})}}), "kube-controller-manager").ok())
+      scaled.insert(Owner::Of(*target));
+  }
+  return scaled;
+}
+
+Findings CheckUnchanged(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before) {
+  Findings found;
+  for (const auto& [owner, old] : before.objects) {
+    const Entry* entry = manifest.Find(owner.kind, owner.ns, owner.name);
+    const Value& now = cluster.Get(owner.kind, owner.ns, owner.name);
+    if (entry == nullptr || old.is_null() || now.is_null()) continue;
+    if (owner.kind == "Secret") {
+      CheckSecret(*entry, old, now, found);
+    } else if (old["spec"]["template"] != now["spec"]["template"] && ReplicasOf(cluster, owner) > 0) {
+      const std::string field = FirstDifference(old["spec"]["template"], now["spec"]["template"], "spec.template");
+      const bool waits = now["spec"]["updateStrategy"]["type"].AsString() == "OnDelete";
+      found.push_back(entry->Found(
+          "restarts-pods",
+          waits ? "an upgrade without changes outdates its pods" : "an upgrade without changes replaces its pods",
+          field, "Derive this field only from the values, and not from a random number, the time or the revision.",
+          waits ? Level::kRisk : Level::kFailure));
+    } else if (old["metadata"]["uid"] != now["metadata"]["uid"]) {
+      found.push_back(entry->Found("restarts-pods", "an upgrade without changes deletes it, because it is a hook",
+                                   "metadata.annotations", "Make it an ordinary object."));
+    }
+  }
+  return found;
+}
+
+Findings CheckReplicas(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before,
+                       const std::set<Owner>& scaled) {
+  Findings found;
+  for (const Owner& owner : scaled) {
+    const Entry* entry = manifest.Find(owner.kind, owner.ns, owner.name);
+    const Value& old = before.objects.at(owner);
+    const Value& now = cluster.Get(owner.kind, owner.ns, owner.name);
+    // The autoscaler may have restored the number already.
+    const bool was_reset = now["spec"]["replicas"] != old["spec"]["replicas"] ||
+                           now["metadata"]["generation"].AsInt() > old["metadata"]["generation"].AsInt() + 1;
+    if (entry == nullptr || !was_reset) continue;
+    found.push_back(entry->Found("resets-replicas",
+                                 "an upgrade scales it from the autoscaler's " +
+                                     std::to_string(old["spec"]["replicas"].AsInt()) + " replicas to " +
+                                     std::to_string(entry->object["spec"]["replicas"].AsInt()),
+                                 "spec.replicas", kReplicasFix));
+  }
+  return found;
+}
+
+Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest,
+                      const Snapshot& before) {
+  std::set<std::string> mounted;
+  const Snapshot after = TakeSnapshot(cluster, manifest);
+  for (const auto& [owner, claims] : after.claims) mounted.insert(claims.begin(), claims.end());
+  std::set<std::string> mounted_before;
+  for (const auto& [owner, claims] : before.claims) mounted_before.insert(claims.begin(), claims.end());
+  const bool has_new_claims = !std::ranges::includes(mounted_before, mounted);
+  Findings found;
+  for (const auto& [owner, claims] : before.claims) {
+    const auto lost = std::ranges::find_if(claims, [&](const std::string& claim) { return !mounted.contains(claim); });
+    if (lost == claims.end()) continue;
+    const Value& claim = cluster.Get("PersistentVolumeClaim", owner.ns, *lost);
+    const bool is_deleted = claim.is_null() || IsTerminating(claim);
+    // A StatefulSet with fewer replicas keeps using its first claims.
+    if (!is_deleted && (!has_new_claims || lost != claims.begin())) continue;
+    const Entry* entry = manifest.Find(owner.kind, owner.ns, owner.name);
+    found.push_back(
+        (entry != nullptr ? entry : earlier.Find(owner.kind, owner.ns, owner.name))
+            ->Found("loses-volume",
+                    is_deleted ? "the upgrade deletes the claim " + *lost + " with its data"
+                               : "the upgrade replaces the claim " + *lost + " with an empty one",
+                    "", "Keep the names of the claims, of the StatefulSets and of their volumeClaimTemplates."));
+  }
+  return found;
+}
+
+}  // namespace kp::chaos::charts

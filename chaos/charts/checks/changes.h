@@ -1,0 +1,29 @@
+// The effects of an upgrade on the pods, the Secrets, the replicas and the volumes of a release.
+#pragma once
+
+#include <map>
+
+#include "chaos/charts/checks/workloads.h"
+
+namespace kp::chaos::charts {
+
+struct Snapshot {
+  std::map<Owner, api::Value> objects;            // the workloads and the Secrets
+  std::map<Owner, std::set<std::string>> claims;  // that the pods of each workload mount
+};
+Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest);
+
+// Adds one replica to each workload whose autoscaler allows that, as the autoscaler would under load. Returns these.
+std::set<Owner> ScaleUp(ReleaseCluster& cluster, const Manifest& manifest);
+
+// Call these as soon as the upgrade has been applied, before an autoscaler can undo its effect.
+Findings CheckUnchanged(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before);
+Findings CheckReplicas(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before,
+                       const std::set<Owner>& scaled);
+// Call it once the pods have been replaced.
+Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest,
+                      const Snapshot& before);
+
+inline constexpr char kReplicasFix[] = "Leave out spec.replicas while the autoscaler is enabled.";
+
+}  // namespace kp::chaos::charts

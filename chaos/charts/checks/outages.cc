@@ -1,0 +1,88 @@
+#include "chaos/charts/checks/outages.h"
+
+#include <algorithm>
+
+#include "chaos/experiments/audit/advice.h"
+
+namespace kp::chaos::charts {
+namespace {
+
+using api::Value;
+using audit::Weakness;
+
+Finding Caused(Weakness weakness, const Entry& workload, const Value& live, const std::string& message,
+               const std::string& field, Level level) {
+  const audit::Subject subject{.target = {workload.kind(), workload.name(), workload.ns, live}};
+  const audit::Advice advice = AdviceFor(weakness, subject, std::nullopt);
+  return workload.Found(advice.id, message, field, advice.text, level);
+}
+
+}  // namespace
+
+OutageWatch::OutageWatch(ReleaseCluster& cluster, const Manifest& manifest) : cluster_(cluster) {
+  for (const Entry* service : manifest.OfKind("Service")) {
+    const Value spec = cluster.Live(*service)["spec"];
+    const auto ready = ReadyOf(Owner::Of(*service));
+    if (!ready.empty() && spec["clusterIP"].AsString() != "None")
+      services_[Owner::Of(*service)] = {ready, spec["selector"]};
+  }
+  cluster.OnEndpoints([this] {
+    for (auto& [service, watched] : services_) watched.was_down |= ReadyOf(service).empty();
+  });
+}
+
+std::map<Owner, int> OutageWatch::ReadyOf(const Owner& service) const {
+  std::map<Owner, int> ready;
+  for (const auto& [key, slice] : cluster_.All("EndpointSlice")) {
+    if (!key.starts_with(service.ns + "/") ||
+        slice["metadata"]["labels"]["kubernetes.io/service-name"].AsString() != service.name)
+      continue;
+    for (const Value& endpoint : slice["endpoints"].items()) {
+      if (endpoint["conditions"]["ready"].AsBool())
+        ++ready[OwnerOf(cluster_, cluster_.Get("Pod", service.ns, endpoint["targetRef"]["name"].str()))];
+    }
+  }
+  return ready;
+}
+
+Findings OutageWatch::Explain(const Manifest& manifest, Step step) const {
+  const bool hits_node = step == Step::kDrain || step == Step::kNodeLoss;
+  Findings found;
+  for (const auto& [service, watched] : services_) {
+    const Entry* entry = manifest.Find(service.kind, service.ns, service.name);
+    if (!watched.was_down || entry == nullptr || ReadyOf(service).empty()) continue;
+    const auto& [owner, count] =
+        *std::ranges::max_element(watched.ready, {}, [](const auto& each) { return each.second; });
+    const std::string outage = "the Service " + service.name + " has no ready endpoints ";
+    const Entry* workload = manifest.Find(owner.kind, owner.ns, owner.name);
+    if (cluster_.Live(*entry)["spec"]["selector"] != watched.selector) {
+      found.push_back(entry->Found(
+          "no-endpoints",
+          "it has no ready endpoints until new pods have started, because its new selector does not match the old pods",
+          "spec.selector", "Add the labels to the pods in one release, and to the selector in the next.",
+          count > 1 ? Level::kFailure : Level::kRisk));
+    } else if (workload == nullptr) {
+      found.push_back(entry->Found(
+          "no-endpoints",
+          "it has no ready endpoints until new pods have started, because " + owner.ToString() + " is deleted", "",
+          "Keep the name and the kind of the workload.", count > 1 ? Level::kFailure : Level::kRisk));
+    } else if (const Value live = cluster_.Live(*workload); count == 1) {
+      if (ReplicasOf(cluster_, owner) == 1)
+        found.push_back(Caused(Weakness::kOneReplica, *workload, live, outage + "while its pod is replaced",
+                               "spec.replicas", Level::kRisk));
+    } else if (hits_node) {
+      found.push_back(Caused(Weakness::kOneNode, *workload, live, outage + "without one node", workload->pod_field(),
+                             Level::kRisk));
+    } else {
+      const bool is_deployment = owner.kind == "Deployment";
+      const bool is_chosen = live["spec"]["strategy"]["type"].AsString() == "Recreate" || owner.kind == "DaemonSet";
+      found.push_back(Caused(Weakness::kRolloutStopsAllPods, *workload, live,
+                             outage + "during a rollout, although it had " + std::to_string(count),
+                             is_deployment ? "spec.strategy" : "spec.updateStrategy",
+                             is_chosen ? Level::kRisk : Level::kFailure));
+    }
+  }
+  return found;
+}
+
+}  // namespace kp::chaos::charts

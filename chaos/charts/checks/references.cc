@@ -1,0 +1,219 @@
+#include "chaos/charts/checks/references.h"
+
+#include <algorithm>
+
+#include "chaos/charts/cluster/ideal_containers.h"
+#include "chaos/charts/cluster/needs.h"
+#include "chaos/charts/inputs/providers.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/selectors/selector.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos::charts {
+namespace {
+
+using api::IndexPath;
+using api::Obj;
+using api::Value;
+
+constexpr int kWebhookPort = 443;
+
+class References {
+ public:
+  References(ReleaseCluster& cluster, const Manifest& manifest, const Entry& entry, Findings& found)
+      : cluster_(cluster), manifest_(manifest), entry_(entry), spec_(entry.object["spec"]), found_(found) {}
+
+  void Check() {
+    const std::string kind = entry_.kind();
+    if (kind == "Ingress" && !entry_.is_custom()) CheckIngress();
+    if (kind.ends_with("Route") && entry_.group() == "gateway.networking.k8s.io") CheckRoute();
+    if (kind.ends_with("WebhookConfiguration")) CheckWebhooks();
+    if (kind == "APIService") CheckClient(spec_["service"], "spec.service");
+    if (kind == "ServiceMonitor") CheckMonitor();
+    if (kind.ends_with("RoleBinding") && !entry_.is_custom()) CheckBinding();
+    for (const char* field : {"scaleTargetRef", "targetRef"}) {
+      if (kind.ends_with("PodAutoscaler") || kind == "ScaledObject")
+        CheckTarget(spec_[field], std::string("spec.") + field);
+    }
+    if (kind == "StatefulSet" && !entry_.is_custom() && !spec_["serviceName"].empty())
+      Resolve("v1", "Service", entry_.ns, spec_["serviceName"].str(), "spec.serviceName", "its pods get no DNS names",
+              Level::kRisk);
+    if (!entry_.pod_template().is_null()) CheckPods();
+  }
+
+ private:
+  // Returns the object. If there is none, and none is expected from elsewhere, that is a finding.
+  Value Resolve(const std::string& version, const std::string& kind, const std::string& ns, const std::string& name,
+                const std::string& field, const std::string& effect, Level level = Level::kFailure) {
+    const Value wanted = Obj({{"apiVersion", version}, {"kind", kind}, {"metadata", Obj({{"name", name}})}});
+    Value live = cluster_.Live({wanted, "", ns});
+    const Entry* own = manifest_.Find(kind, kind.starts_with("Cluster") ? "" : ns, name);
+    if (!live.is_null() || (own != nullptr && !own->hook().empty())) return live;
+    const auto is_used = [&](const Entry* workload) { return workload->ns == ns; };
+    const bool is_foreign = ns != entry_.ns && std::ranges::none_of(manifest_.WithPods(), is_used) &&
+                            manifest_.Find(kind, "", name) == nullptr;
+    const std::string provider = is_foreign ? "which is in another namespace" : ProviderOf(manifest_, kind, ns, name);
+    if (!provider.empty()) {
+      if (level == Level::kFailure) cluster_.Assume("the " + kind + " " + name + ", " + provider);
+      return {};
+    }
+    std::vector<std::string> names;
+    for (const Entry* other : manifest_.OfKind(kind))
+      names.push_back((other->ns == ns ? "" : other->ns + "/") + other->name());
+    const bool lists_them = !names.empty() && names.size() <= 4;
+    found_.push_back(entry_.Found(
+        "missing-object",
+        effect + ", because nothing creates the " + kind + " " + (ns == entry_.ns ? "" : ns + "/") + name, field,
+        "Correct the reference, or create both under the same condition." +
+            (lists_them ? " The release has " + Join(names, ", ") + "." : ""),
+        level));
+    return {};
+  }
+
+  // `port` is a number or a name.
+  void CheckBackend(const std::string& ns, const Value& name, const Value& port, const std::string& field) {
+    // AWS's load balancer controller takes this name to mean an action in an annotation.
+    if (name.empty() || port == Value("use-annotation")) return;
+    const Value service = Resolve("v1", "Service", ns, name.str(), field, "its requests reach no pod");
+    const Value& ports = service["spec"]["ports"];
+    const auto is_it = [&](const Value& each) { return each[port.is_string() ? "name" : "port"] == port; };
+    if (service.is_null() || port.is_null() || ports.empty() || std::ranges::any_of(ports.items(), is_it)) return;
+    std::vector<std::string> known;
+    for (const Value& each : ports.items())
+      known.push_back((each["name"].empty() ? "" : each["name"].str() + "=") + api::ToJson(each["port"]));
+    found_.push_back(entry_.Found(
+        "missing-port",
+        "its requests reach no pod, because the Service " + name.str() + " has no port " + api::ToJson(port), field,
+        "Use a port of the Service, which has " + Join(known, ", ") + "."));
+  }
+
+  void CheckIngress() {
+    const auto check = [this](const Value& service, const std::string& field) {
+      const Value& port = service["port"];
+      CheckBackend(entry_.ns, service["name"], port["name"].empty() ? port["number"] : port["name"], field);
+    };
+    check(spec_["defaultBackend"]["service"], "spec.defaultBackend.service");
+    for (size_t i = 0; i < spec_["rules"].size(); ++i) {
+      const Value& paths = spec_["rules"][i]["http"]["paths"];
+      for (size_t j = 0; j < paths.size(); ++j)
+        check(paths[j]["backend"]["service"],
+              IndexPath(IndexPath("spec.rules", i) + ".http.paths", j) + ".backend.service");
+    }
+  }
+
+  void CheckRoute() {
+    for (size_t i = 0; i < spec_["rules"].size(); ++i) {
+      for (const Value& backend : spec_["rules"][i]["backendRefs"].items()) {
+        if (backend["kind"].AsString("Service") != "Service") continue;
+        CheckBackend(std::string(backend["namespace"].AsString(entry_.ns)), backend["name"], backend["port"],
+                     IndexPath("spec.rules", i) + ".backendRefs");
+      }
+    }
+  }
+
+  void CheckClient(const Value& service, const std::string& field) {
+    CheckBackend(service["namespace"].str(), service["name"], service["port"].AsInt(kWebhookPort), field);
+  }
+
+  void CheckWebhooks() {
+    const Value& webhooks = entry_.object["webhooks"];
+    for (size_t i = 0; i < webhooks.size(); ++i)
+      CheckClient(webhooks[i]["clientConfig"]["service"], IndexPath("webhooks", i) + ".clientConfig.service");
+  }
+
+  void CheckTarget(const Value& target, const std::string& field) {
+    const std::string kind(target["kind"].AsString("Deployment"));
+    if (target["name"].empty() || (kind != "Deployment" && kind != "StatefulSet" && kind != "DaemonSet")) return;
+    Resolve("apps/v1", kind, entry_.ns, target["name"].str(), field, "it scales nothing");
+  }
+
+  void CheckBinding() {
+    const Value& role = entry_.object["roleRef"];
+    // Every cluster has roles with such names.
+    if (!role["name"].str().starts_with("system:") &&
+        role["name"] != Value("extension-apiserver-authentication-reader"))
+      Resolve("rbac.authorization.k8s.io/v1", role["kind"].str(), entry_.ns, role["name"].str(), "roleRef",
+              "it grants nothing");
+    const Value& subjects = entry_.object["subjects"];
+    for (size_t i = 0; i < subjects.size(); ++i) {
+      if (subjects[i]["kind"].AsString() != "ServiceAccount") continue;
+      const std::string ns = subjects[i]["namespace"].empty() ? entry_.ns : subjects[i]["namespace"].str();
+      Resolve("v1", "ServiceAccount", ns, subjects[i]["name"].str(), IndexPath("subjects", i),
+              "no pod gets its permissions", subjects.size() == 1 ? Level::kFailure : Level::kRisk);
+    }
+  }
+
+  void CheckMonitor() {
+    const auto selector = api::Selector::FromLabelSelector(spec_["selector"]);
+    const Value& names = spec_["namespaceSelector"]["matchNames"];
+    const auto is_searched = [&](const std::string& ns) {
+      return spec_["namespaceSelector"]["any"].AsBool() ||
+             (names.empty() ? ns == entry_.ns : std::ranges::count(names.items(), Value(ns)) > 0);
+    };
+    bool has_candidates = false;
+    std::optional<std::set<std::string>> ports;
+    for (const Entry* service : selector.ok() ? manifest_.OfKind("Service") : std::vector<const Entry*>()) {
+      const Value live = cluster_.Live(*service);
+      has_candidates |= is_searched(service->ns) && service->ns == entry_.ns;
+      if (!is_searched(service->ns) || !selector->Matches(live["metadata"]["labels"])) continue;
+      if (!ports) ports.emplace();
+      for (const Value& port : live["spec"]["ports"].items()) ports->insert(port["name"].str());
+    }
+    if (!ports && has_candidates && OperatedResource(manifest_) == nullptr) {
+      found_.push_back(entry_.Found(
+          "selects-nothing", "it scrapes nothing, because no Service has the labels " + selector->ToString(),
+          "spec.selector", "Use the labels of the Service itself, which may differ from those of its pods."));
+    }
+    const auto is_scraped = [&](const Value& endpoint) {
+      return endpoint["port"].empty() || ports->contains(endpoint["port"].str());
+    };
+    if (!ports || spec_["endpoints"].empty() || std::ranges::any_of(spec_["endpoints"].items(), is_scraped)) return;
+    found_.push_back(
+        entry_.Found("missing-port",
+                     "it scrapes nothing, because no selected Service has a port named " +
+                         api::ToJson(spec_["endpoints"][0]["port"]),
+                     "spec.endpoints[0].port",
+                     "Use the name of a port of the Service: " + Join({ports->begin(), ports->end()}, ", ") + "."));
+  }
+
+  void CheckPods() {
+    const Value& containers = entry_.pod_template()["spec"]["containers"];
+    for (size_t i = 0; i < containers.size(); ++i) {
+      const std::string port = UnknownProbePort(containers[i], "livenessProbe");
+      if (port.empty()) continue;
+      found_.push_back(entry_.Found("missing-port",
+                                    "a liveness probe never runs, because its container has no port named " + port,
+                                    IndexPath(entry_.pod_field() + ".containers", i) + ".livenessProbe",
+                                    "Declare the port in this container, or give the probe its number."));
+    }
+    for (const Need& need : entry_.hook().empty() && !entry_.is_task() ? NeedsOf(entry_) : std::vector<Need>()) {
+      const Entry* own = manifest_.Find(need.kind, entry_.ns, need.name);
+      if (need.is_optional || own == nullptr || own->hook().empty() ||
+          own->hook().find("pre-install") != std::string::npos)
+        continue;
+      found_.push_back(entry_.Found("hook-order",
+                                    "an install with --wait never ends, because its pods need the " + need.kind + " " +
+                                        need.name + ", which is a " + own->hook() + " hook",
+                                    entry_.pod_field() + "." + need.field,
+                                    "Make it an ordinary object, or a pre-install hook."));
+    }
+  }
+
+  ReleaseCluster& cluster_;
+  const Manifest& manifest_;
+  const Entry& entry_;
+  const Value& spec_;
+  Findings& found_;
+};
+
+}  // namespace
+
+Findings CheckReferences(ReleaseCluster& cluster, const Manifest& manifest) {
+  Findings found;
+  for (const Entry& entry : manifest.entries) {
+    if (!entry.is_test()) References(cluster, manifest, entry, found).Check();
+  }
+  return found;
+}
+
+}  // namespace kp::chaos::charts

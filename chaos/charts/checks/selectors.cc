@@ -1,0 +1,249 @@
+#include "chaos/charts/checks/selectors.h"
+
+#include <algorithm>
+
+#include "chaos/charts/checks/workloads.h"
+#include "chaos/charts/inputs/providers.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/selectors/selector.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos::charts {
+namespace {
+
+using api::Selector;
+using api::Value;
+
+// A workload with the labels of its pods, or with those of its template while it has none.
+struct Group {
+  const Entry* workload;
+  std::vector<Value> labels;
+  bool has_pods = false;
+};
+using Groups = std::vector<const Group*>;
+
+std::vector<Value> PortsOf(const Entry& workload) {
+  std::vector<Value> ports;
+  for (const char* list : {"containers", "initContainers"}) {
+    for (const Value& container : workload.pod_template()["spec"][list].items()) {
+      if (list == std::string_view("containers") || container.Has("restartPolicy"))
+        ports.insert(ports.end(), container["ports"].items().begin(), container["ports"].items().end());
+    }
+  }
+  return ports;
+}
+
+// `port` is one of a Service, as the server has stored it.
+bool Declares(const Entry& workload, const Value& port) {
+  return std::ranges::any_of(PortsOf(workload), [&](const Value& each) {
+    return each[port["targetPort"].is_string() ? "name" : "containerPort"] == port["targetPort"] &&
+           each["protocol"].AsString("TCP") == port["protocol"].AsString();
+  });
+}
+
+std::string Shown(const Value& value) { return value.is_string() ? value.str() : api::ToJson(value); }
+
+std::string DeclaredPorts(const Groups& groups) {
+  std::set<std::string> ports;
+  for (const Group* group : groups) {
+    for (const Value& port : PortsOf(*group->workload)) {
+      const std::string protocol = port["protocol"].AsString("TCP") == "TCP" ? "" : "/" + port["protocol"].str();
+      ports.insert((port["name"].empty() ? "" : port["name"].str() + "=") + Shown(port["containerPort"]) + protocol);
+    }
+  }
+  return ports.empty() ? "none" : Join({ports.begin(), ports.end()}, ", ");
+}
+
+class Selections {
+ public:
+  Selections(ReleaseCluster& cluster, const Manifest& manifest) : cluster_(cluster), manifest_(manifest) {
+    for (const Entry* workload : manifest.WithPods()) {
+      Group group{workload};
+      for (const Value& pod : PodsOf(cluster, Owner::Of(*workload))) group.labels.push_back(pod["metadata"]["labels"]);
+      group.has_pods = !group.labels.empty();
+      const Value& labels = workload->pod_template()["metadata"]["labels"];
+      if (!group.has_pods)
+        group.labels = {workload->kind() == "Job" ? labels.With("job-name", workload->name()) : labels};
+      groups_.push_back(group);
+    }
+  }
+
+  Findings Run() {
+    for (const Entry& entry : manifest_.entries) {
+      const std::string kind = entry.kind();
+      const bool has_selector = kind == "Service" || kind == "PodDisruptionBudget" || kind == "NetworkPolicy";
+      const Value live = (has_selector && !entry.is_custom()) || kind == "PodMonitor" ? cluster_.Live(entry) : Value();
+      if (live.is_null()) continue;
+      if (kind == "Service") CheckService(entry, live["spec"]);
+      if (kind == "PodDisruptionBudget") CheckBudget(entry, live["spec"]["selector"]);
+      if (kind == "NetworkPolicy") CheckPolicy(entry, live["spec"]);
+      if (kind == "PodMonitor") CheckMonitor(entry, live["spec"]);
+    }
+    return found_;
+  }
+
+ private:
+  // Returns the release's workloads that the selector matches. Reports it if no pod matches, and none is expected to.
+  Groups Select(const Entry& entry, const Selector& selector, const std::string& field) {
+    Groups selected;
+    const Group* closest = nullptr;
+    std::vector<api::Requirement> unmet;
+    for (const Group& group : groups_) {
+      if (group.workload->ns != entry.ns) continue;
+      if (std::ranges::any_of(group.labels, [&](const Value& labels) { return selector.Matches(labels); }))
+        selected.push_back(&group);
+      std::vector<api::Requirement> own = selector.requirements();
+      std::erase_if(own, [&](const api::Requirement& each) { return each.Matches(group.labels.front()); });
+      if (closest == nullptr || own.size() < unmet.size() || (own.size() == unmet.size() && !closest->has_pods))
+        std::tie(closest, unmet) = std::pair(&group, own);
+    }
+    const auto is_selected = [&](const auto& each) {
+      return each.first.starts_with(entry.ns + "/") && selector.Matches(each.second["metadata"]["labels"]);
+    };
+    if (!selected.empty() || std::ranges::any_of(cluster_.All("Pod"), is_selected)) return selected;
+    if (const std::string provider = ProviderOfPods(closest, unmet, selector); !provider.empty()) {
+      cluster_.Assume("pods that " + entry.ToString() + " selects, " + provider);
+      return {};
+    }
+    std::vector<std::string> differences;
+    for (const api::Requirement& each : unmet) {
+      const Value& has = closest->labels.front()[each.key];
+      differences.push_back("it wants " + each.ToString() + ", and the pods of " + closest->workload->ToString() +
+                            " have " + (has.is_null() ? "no such label" : each.key + "=" + has.str()));
+    }
+    found_.push_back(
+        entry.Found("selects-nothing", "it selects no pod" + (differences.empty() ? "" : ": " + differences[0]), field,
+                    "Use the labels of the pods that it is meant for, or create it only together with them."));
+    return {};
+  }
+
+  std::string ProviderOfPods(const Group* closest, const std::vector<api::Requirement>& unmet,
+                             const Selector& selector) const {
+    if (closest == nullptr) return "which come from elsewhere";
+    if (const Entry* resource = OperatedResource(manifest_))
+      return "which the controller of " + resource->ToString() + " may create";
+    const auto is_absent = [&](const api::Requirement& each) { return !closest->labels.front().Has(each.key); };
+    const bool labels_pods =
+        MayDo(manifest_, *closest->workload, "patch", "pods") || MayDo(manifest_, *closest->workload, "update", "pods");
+    if (labels_pods && !unmet.empty() && std::ranges::all_of(unmet, is_absent))
+      return "which the program of " + closest->workload->ToString() + " may label";
+    const auto has_other_label = [&](const api::Requirement& each) { return !is_absent(each); };
+    for (const Entry* workload : manifest_.WithPods()) {
+      const bool is_unrelated =
+          unmet.size() == selector.requirements().size() || std::ranges::any_of(unmet, has_other_label);
+      if (is_unrelated && MayDo(manifest_, *workload, "create", "pods"))
+        return "which the program of " + workload->ToString() + " may create";
+    }
+    return "";
+  }
+
+  void CheckService(const Entry& service, const Value& spec) {
+    if (spec["selector"].empty() || spec["type"].AsString() == "ExternalName") return;
+    const Groups selected = Select(service, Selector::FromLabels(spec["selector"]), "spec.selector");
+    for (size_t i = 0; i < spec["ports"].size() && !selected.empty(); ++i) {
+      const Value& port = spec["ports"][i];
+      const auto declares = [&](const Group* group) { return Declares(*group->workload, port); };
+      const std::string target =
+          Shown(port["targetPort"]) + (port["protocol"].AsString() == "TCP" ? "" : "/" + port["protocol"].str());
+      const std::string field = api::IndexPath("spec.ports", i) + ".targetPort";
+      const std::string advice = "Use a port of the pods, which declare " + DeclaredPorts(selected) + ".";
+      if (std::ranges::none_of(selected, declares)) {
+        if (port["targetPort"].is_string()) {
+          found_.push_back(service.Found(
+              "missing-port",
+              "its port " + Shown(port["port"]) + " has no endpoints, because no pod has a port named " + target, field,
+              advice));
+        } else if (DeclaredPorts(selected) != "none" && spec["clusterIP"].AsString() != "None") {
+          found_.push_back(service.Found("missing-port",
+                                         "it sends traffic to the port " + target + ", which no pod declares", field,
+                                         advice, Level::kRisk));
+        }
+      } else if (port["targetPort"].is_int() && spec["clusterIP"].AsString() != "None") {
+        CheckStrangers(service, selected, port);
+      }
+    }
+  }
+
+  // A pod that lacks a named port gets no traffic, but one that lacks a numbered port does.
+  void CheckStrangers(const Entry& service, const Groups& selected, const Value& port) {
+    for (const Group* group : selected) {
+      if (Declares(*group->workload, port)) continue;
+      const bool is_task = group->workload->is_task();
+      return found_.push_back(
+          service.Found("selects-wrong-pods",
+                        "it also sends traffic to the pods of " + group->workload->ToString() +
+                            ", which do not declare the port " + Shown(port["targetPort"]),
+                        "spec.selector", "Add a label to the selector that only the serving pods have.",
+                        is_task && !group->workload->hook().empty() ? Level::kRisk : Level::kFailure));
+    }
+  }
+
+  void CheckBudget(const Entry& budget, const Value& written) {
+    const auto selector = Selector::FromLabelSelector(written);
+    if (!selector.ok()) return;
+    const Groups selected = Select(budget, *selector, "spec.selector");
+    const auto image_of = [](const Group* group) {
+      return group->workload->pod_template()["spec"]["containers"][0]["image"];
+    };
+    const auto is_server = [](const Group* group) { return !group->workload->is_task(); };
+    const auto main = std::ranges::find_if(selected, is_server);
+    for (const Group* group : main == selected.end() ? Groups() : selected) {
+      if (group == *main || !group->workload->hook().empty()) continue;
+      const bool is_same_program = is_server(group) && image_of(group) == image_of(*main);
+      found_.push_back(budget.Found("selects-wrong-pods",
+                                    "it counts the pods of " + (*main)->workload->ToString() + " and of " +
+                                        group->workload->ToString() + " together",
+                                    "spec.selector", "Add a label to the selector that only the protected pods have.",
+                                    is_same_program ? Level::kRisk : Level::kFailure));
+    }
+  }
+
+  void CheckPolicy(const Entry& policy, const Value& spec) {
+    const auto selector = Selector::FromLabelSelector(spec["podSelector"]);
+    if (!selector.ok() || spec["podSelector"].empty()) return;
+    const Groups selected = Select(policy, *selector, "spec.podSelector");
+    for (size_t i = 0; i < spec["ingress"].size() && !selected.empty(); ++i) {
+      for (const Value& port : spec["ingress"][i]["ports"].items()) {
+        const Value wanted = api::Obj({{"targetPort", port["port"]}, {"protocol", port["protocol"]}});
+        const auto declares = [&](const Group* group) { return Declares(*group->workload, wanted); };
+        if (!port["port"].is_string() || std::ranges::any_of(selected, declares)) continue;
+        found_.push_back(policy.Found("missing-port", "it allows the port " + port["port"].str() + ", which no pod has",
+                                      api::IndexPath("spec.ingress", i) + ".ports",
+                                      "Use a port of the pods, which declare " + DeclaredPorts(selected) + ".",
+                                      Level::kRisk));
+      }
+    }
+  }
+
+  void CheckMonitor(const Entry& monitor, const Value& spec) {
+    const auto selector = Selector::FromLabelSelector(spec["selector"]);
+    const Value& names = spec["namespaceSelector"]["matchNames"];
+    if (!selector.ok() || spec["namespaceSelector"]["any"].AsBool() ||
+        (!names.empty() && names != api::Arr({monitor.ns})))
+      return;
+    const Groups selected = Select(monitor, *selector, "spec.selector");
+    const auto is_scraped = [&](const Value& endpoint) {
+      const Value wanted = api::Obj({{"targetPort", endpoint["port"]}, {"protocol", "TCP"}});
+      return endpoint["port"].empty() ||
+             std::ranges::any_of(selected, [&](const Group* group) { return Declares(*group->workload, wanted); });
+    };
+    const Value& endpoints = spec["podMetricsEndpoints"];
+    if (selected.empty() || endpoints.empty() || std::ranges::any_of(endpoints.items(), is_scraped)) return;
+    found_.push_back(monitor.Found(
+        "missing-port", "it scrapes nothing, because no pod has a port named " + Shown(endpoints[0]["port"]),
+        "spec.podMetricsEndpoints[0].port", "Use a port of the pods, which declare " + DeclaredPorts(selected) + "."));
+  }
+
+  ReleaseCluster& cluster_;
+  const Manifest& manifest_;
+  std::vector<Group> groups_;
+  Findings found_;
+};
+
+}  // namespace
+
+Findings CheckSelectors(ReleaseCluster& cluster, const Manifest& manifest) {
+  return Selections(cluster, manifest).Run();
+}
+
+}  // namespace kp::chaos::charts

@@ -1,0 +1,80 @@
+// The steps in the life of a release, and what an audit observes in them.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "reference/api/value.h"
+#include "reference/base/status.h"
+
+namespace kp::chaos::charts {
+
+// In the order of the report.
+enum class Step : unsigned char {
+  kInstall,
+  kReady,
+  kReapply,
+  kUpgrade,
+  kRollback,
+  kRollout,
+  kDrain,
+  kNodeLoss,
+  kUninstall
+};
+
+std::string NameOf(Step step);
+std::vector<Step> AllSteps();
+// Parses the values of --checks. The result always has kInstall and kReady, on which the other steps depend.
+Result<std::set<Step>> ParseSteps(const std::vector<std::string>& names);
+
+enum class Level : unsigned char { kFailure, kRisk };
+
+struct Finding {
+  std::string id;  // of its kind, such as "selects-nothing"
+  Level level = Level::kFailure;
+  std::string object;  // "StatefulSet/db"; "" if it concerns the whole release
+  std::string file;    // that the object comes from
+  std::string message;
+  std::string field;  // "spec.selector"
+  std::string fix;
+  Step step = Step::kInstall;
+  int line = 0;               // in the file; 0 if the file cannot be read
+  std::string accepted = {};  // the user's reason for accepting it
+
+  bool fails() const { return level == Level::kFailure && accepted.empty(); }
+  api::Value ToValue() const;
+  static Finding FromValue(const api::Value& value);
+};
+using Findings = std::vector<Finding>;
+
+void Append(Findings& findings, const Findings& more);
+// The IDs that findings can have, each with a sentence about its kind.
+const std::map<std::string, std::string>& FindingKinds();
+
+struct StepReport {
+  enum class State : unsigned char { kRan, kNotApplicable, kUndecided };
+  State state = State::kUndecided;
+  std::string text;  // what was observed, or why nothing was
+};
+
+// The observations of one or more lives of a release.
+struct LifeReport {
+  Status error;  // of the input or of the environment; nothing else counts then
+  std::string server;
+  std::map<Step, StepReport> steps;
+  Findings findings;
+  std::set<std::string> assumptions;
+
+  // Leaves out a failure that its step has reported already, and a risk that any step has.
+  void Add(const Finding& finding);
+  void Merge(const LifeReport& other);
+  api::Value ToValue() const;
+  static LifeReport FromValue(const api::Value& value);
+};
+
+// "1 pod" or "3 pods".
+std::string Counted(size_t count, const std::string& noun);
+
+}  // namespace kp::chaos::charts

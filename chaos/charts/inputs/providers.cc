@@ -1,0 +1,153 @@
+#include "chaos/charts/inputs/providers.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "fixtures/options/suggestion.h"
+#include "reference/base/strings.h"
+
+namespace kp::chaos::charts {
+namespace {
+
+using api::Value;
+
+bool Contains(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+// Searches the strings of a value, but not its keys.
+bool HasMention(const Value& value, std::string_view word) {
+  return Mentions(value.AsString(), word) ||
+         std::ranges::any_of(value.items(), [&](const Value& item) { return HasMention(item, word); }) ||
+         std::ranges::any_of(value.members(), [&](const api::Member& each) { return HasMention(each.value, word); });
+}
+
+bool Lists(const Value& list, std::string_view word) {
+  return std::ranges::any_of(list.items(),
+                             [&](const Value& each) { return each.AsString() == word || each == Value("*"); });
+}
+
+// Such a resource only points at the release's own objects.
+bool IsPassive(const Entry& entry) {
+  const std::string kind = entry.kind();
+  for (const char* ending : {"Monitor", "Rule", "Route", "Policy", "Scrape", "Dashboard", "Autoscaler", "ScaledObject",
+                             "VirtualService", "Constraints", "Probe", "Middleware", "Config"}) {
+    if (kind.ends_with(ending)) return true;
+  }
+  return false;
+}
+
+// The arguments and the variables of a workload, and the ConfigMaps that may hold its scripts.
+bool ProgramMentions(const Manifest& manifest, const Entry& workload, const std::string& name) {
+  const Value& spec = workload.pod_template()["spec"];
+  for (const char* list : {"initContainers", "containers"}) {
+    for (const Value& container : spec[list].items()) {
+      const auto names_it = [&](const Value& variable) { return HasMention(variable["value"], name); };
+      if (HasMention(container["command"], name) || HasMention(container["args"], name) ||
+          std::ranges::any_of(container["env"].items(), names_it)) {
+        return true;
+      }
+    }
+  }
+  return std::ranges::any_of(manifest.OfKind("ConfigMap"), [&](const Entry* map) {
+    return HasMention(spec, map->name()) && HasMention(map->object["data"], name);
+  });
+}
+
+// Whether a value such as serviceAccount.create is false.
+bool LeavesCreationToUser(const Value& values, const std::string& kind, const std::string& path = "") {
+  if (values.is_bool()) return !values.AsBool() && Contains(path, "create") && Contains(path, Lower(kind));
+  return std::ranges::any_of(values.members(), [&](const api::Member& each) {
+    // Only the last two keys count.
+    return LeavesCreationToUser(each.value, kind, path.substr(path.rfind('.') + 1) + "." + Lower(each.key.text()));
+  });
+}
+
+}  // namespace
+
+bool Mentions(std::string_view text, std::string_view word) {
+  const auto continues = [&](size_t at) {
+    return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 || text[at] == '-');
+  };
+  for (size_t at = text.find(word); at != std::string_view::npos && !word.empty(); at = text.find(word, at + 1)) {
+    if (!continues(at - 1) && !continues(at + word.size())) return true;
+  }
+  return false;
+}
+
+bool MayDo(const Manifest& manifest, const Entry& workload, std::string_view verb, std::string_view resource) {
+  const Value& spec = workload.pod_template()["spec"];
+  const std::string_view account = spec["serviceAccountName"].AsString(spec["serviceAccount"].AsString("default"));
+  const auto is_own = [&](const Value& subject) { return subject["name"].AsString() == account; };
+  const auto allows = [&](const Value& rule) {
+    return Lists(rule["verbs"], verb) && Lists(rule["resources"], resource);
+  };
+  return std::ranges::any_of(manifest.entries, [&](const Entry& binding) {
+    if (!binding.kind().ends_with("RoleBinding") || std::ranges::none_of(binding.object["subjects"].items(), is_own))
+      return false;
+    const Value& reference = binding.object["roleRef"];
+    const Entry* role = manifest.Find(reference["kind"].AsString(), "", reference["name"].AsString());
+    if (role == nullptr) return reference["name"].str().ends_with("admin") || reference["name"] == Value("edit");
+    return std::ranges::any_of(role->object["rules"].items(), allows);
+  });
+}
+
+const Entry* OperatedResource(const Manifest& manifest) {
+  const auto found = std::ranges::find_if(manifest.entries, [](const Entry& entry) {
+    const bool is_about_secrets = entry.group().ends_with("cert-manager.io") || Contains(entry.kind(), "Secret");
+    return entry.is_custom() && !entry.is_test() && !IsPassive(entry) && !is_about_secrets;
+  });
+  return found == manifest.entries.end() ? nullptr : &*found;
+}
+
+std::string ProgramThatWrites(const Manifest& manifest, const std::string& kind, const std::string& name) {
+  for (const Entry& entry : manifest.entries) {
+    if (entry.is_test()) continue;
+    const bool is_source = entry.is_custom() && !IsPassive(entry);
+    const bool names_it = HasMention(entry.object["spec"], name) || name.starts_with(entry.name());
+    // A Certificate creates only the Secret that it names.
+    const bool is_certificate = entry.group() == "cert-manager.io";
+    if (is_source && (is_certificate ? entry.object["spec"]["secretName"] == Value(name) : names_it))
+      return "which the controller of " + entry.ToString() + " would write";
+    if (entry.kind() == "Service" && kind == "Secret" && HasMention(entry.object["metadata"]["annotations"], name))
+      return "which an annotation of " + entry.ToString() + " asks for";
+  }
+  const std::string resource = Lower(kind) + (kind.ends_with('s') ? "es" : "s");
+  for (const Entry* workload : manifest.WithPods()) {
+    const bool may_write = std::ranges::any_of(std::array{"create", "update", "patch"}, [&](const char* verb) {
+      return MayDo(manifest, *workload, verb, resource);
+    });
+    const auto is_in_role = [&](const Entry& role) { return HasMention(role.object["rules"], name); };
+    if (may_write && (workload->is_task() || ProgramMentions(manifest, *workload, name) ||
+                      std::ranges::any_of(manifest.entries, is_in_role))) {
+      return "which the program of " + workload->ToString() + " would write";
+    }
+  }
+  return "";
+}
+
+const Entry* SimilarUnused(const Manifest& manifest, const std::string& kind, const std::string& name) {
+  for (const Entry* other : manifest.OfKind(kind)) {
+    const std::string own = other->name();
+    const bool is_similar =
+        own.ends_with("-" + name) || name.ends_with("-" + own) || !cli::ClosestName(name, {own}).empty();
+    const auto uses_it = [&](const Entry& entry) {
+      // Labels often equal the names of objects.
+      const Value spec = entry.object["spec"].Without("selector").Without({"template", "metadata"});
+      return &entry != other && !entry.kind().ends_with("RoleBinding") && HasMention(spec, own);
+    };
+    if (own != name && is_similar && std::ranges::none_of(manifest.entries, uses_it)) return other;
+  }
+  return nullptr;
+}
+
+std::string ProviderOf(const Manifest& manifest, const std::string& kind, const std::string& ns,
+                       const std::string& name) {
+  if (std::string writer = ProgramThatWrites(manifest, kind, name); !writer.empty()) return writer;
+  const Entry* elsewhere = manifest.Find(kind, "", name);
+  if ((elsewhere != nullptr && elsewhere->ns != ns) || SimilarUnused(manifest, kind, name) != nullptr) return "";
+  if (!manifest.is_chart() || kind.ends_with("Class")) return "which the manifests refer to";
+  if (HasMention(manifest.values, name)) return "which the values name";
+  if (Mentions(manifest.instructions, name)) return "which the chart's README or notes name";
+  return LeavesCreationToUser(manifest.values, kind) ? "which the values tell the chart not to create" : "";
+}
+
+}  // namespace kp::chaos::charts
