@@ -18,6 +18,17 @@
 namespace kp::api {
 namespace {
 
+// Go ignores line breaks, and the unused bits of the last digit. Source: encoding/base64, Encoding.Strict.
+std::optional<Value> CanonicalBase64(const Value& text) {
+  if (Base64Decode(text.AsString())) return text;
+  std::string digits = text.str();
+  std::erase_if(digits, [](char c) { return c == '\n' || c == '\r'; });
+  const size_t padding = digits.ends_with("==") ? 2 : digits.ends_with('=') ? 1 : 0;
+  const std::optional<std::string> bytes = Base64Decode(digits.replace(digits.size() - padding, padding, padding, 'A'));
+  if (!bytes || (padding > 0 && bytes->size() < 3) || digits.ends_with('=')) return std::nullopt;
+  return Base64Encode(bytes->substr(0, bytes->size() - padding));
+}
+
 // Go's zero time, which stands for none and which Go itself writes as null.
 constexpr std::string_view kNoTime = "0001-01-01T00:00:00Z";
 constexpr std::string_view kNoMicroTime = "0001-01-01T00:00:00.000000Z";
@@ -120,9 +131,10 @@ class Canonicalizer {
       case FieldType::kIntOrString:
         return value.is_int() || value.is_string() ? value : Mismatch("integer or string", value, path);
       case FieldType::kQuantity: return Amount(value, path);
-      case FieldType::kBytes:
-        if (!value.is_string() || !Base64Decode(value.AsString())) return Mismatch("base64 string", value, path);
-        return value;
+      case FieldType::kBytes: {
+        const std::optional<Value> bytes = value.is_string() ? CanonicalBase64(value) : std::nullopt;
+        return bytes ? *bytes : Mismatch("base64 string", value, path);
+      }
       case FieldType::kTime:
       case FieldType::kMicroTime: return Instant(field, value, path);
       case FieldType::kDuration:

@@ -76,6 +76,12 @@ TEST_F(Canonical, ValuesOfTheRightTypeStay) {
   }
 }
 
+TEST_F(Canonical, Base64MayHaveLineBreaksAndUnusedBits) {
+  EXPECT_EQ(Of(R"({"bytes":"bnVs\r\nbA==\n"})"), R"({"bytes":"bnVsbA=="})");
+  EXPECT_EQ(Of(R"({"bytes":"bnVsbB=="})"), R"({"bytes":"bnVsbA=="})");
+  EXPECT_THAT(report_.type_errors, IsEmpty());
+}
+
 TEST_F(Canonical, ValuesOfAnotherTypeAreErrors) {
   const std::string go = "json: cannot unmarshal ";
   const struct {
