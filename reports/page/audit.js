@@ -1,4 +1,4 @@
-// The page of `chaos audit`: one workload's checks, or the risks of a namespace.
+// The page of `chaos audit`: one workload's checks, the risks of a namespace, or the lives of releases.
 (() => {
   const {audit, run, overview} = JSON.parse(document.getElementById("run").textContent);
   const sentence = (text) => text[0].toUpperCase() + text.slice(1) + (text.endsWith(".") ? "" : ".");
@@ -67,6 +67,42 @@
     ];
   }
 
+  function findingBox(finding) {
+    const place = [finding.file + (finding.line ? ":" + finding.line : ""), finding.field].filter(Boolean).join(", ");
+    return h("div", {class: "advice"},
+      h("p", {}, h("b", {}, finding.object || "The release"), ": ", finding.message + " ", h("code", {}, finding.id)),
+      h("p", {class: "muted"}, place), h("p", {}, finding.accepted ? "Accepted: " + finding.accepted : "Fix: " + finding.advice));
+  }
+
+  function releaseCard(release, index) {
+    const rows = release.checks.map((check) => {
+      const failures = release.findings.filter((each) => each.check === check.name && each.level === "failure");
+      return [[outcomeSign(check.outcome), check.name], failures.length ? failures.map(findingBox) : sentence(check.message)];
+    });
+    const risks = release.findings.filter((each) => each.level === "risk");
+    return h("section", {class: "panel check release " + release.outcome, id: "release-" + index},
+      h("h3", {}, outcomeSign(release.outcome), release.name, h("b", {}, outcomeText(release.outcome))),
+      table(["Check", "Result"], rows),
+      risks.length ? h("details", {}, h("summary", {}, plural(risks.length, "risk")), risks.map(findingBox)) : null,
+      release.assumptions.length ? h("details", {}, h("summary", {}, "The cluster was assumed to have"),
+        h("ul", {}, release.assumptions.map((each) => h("li", {}, each)))) : null);
+  }
+
+  function releasesPage() {
+    const verdict = {pass: "passed the audit", fail: "failed the audit"}[audit.outcome] || "no verdict";
+    const counted = audit.audited.filter((each) => each.outcome === audit.outcome).length;
+    const name = audit.audited.length === 1 ? audit.audited[0].name : `${counted} of ${audit.audited.length} releases`;
+    document.title = `${name}: ${verdict} · kubeproof`;
+    return [
+      h("section", {class: "verdict experiment " + audit.outcome},
+        h("div", {class: "eyebrow"}, startedText(run.started)), h("h1", {}, name + ": ", h("b", {}, verdict))),
+      [...audit.audited].sort((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome)).map(releaseCard),
+      section("What this audit does not show"),
+      h("div", {class: "panel details"}, h("ul", {}, audit.limits.map((limit) => h("li", {}, sentence(limit)))),
+        h("dl", {class: "facts"}, fact("Server", run.server), fact("Tool", run.tool), fact("Command", h("code", {}, run.command), "wide"))),
+    ];
+  }
+
   document.getElementById("page").replaceChildren(
-    ...[pageHeader(), overview ? namespacePage() : workloadPage()].flat(Infinity).filter(Boolean));
+    ...[pageHeader(), overview ? namespacePage() : audit.audited ? releasesPage() : workloadPage()].flat(Infinity).filter(Boolean));
 })();

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/charts/cluster/needs.h"
+#include "chaos/charts/inputs/needs.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {

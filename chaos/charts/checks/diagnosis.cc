@@ -5,7 +5,7 @@
 #include "chaos/charts/checks/workloads.h"
 #include "chaos/charts/cluster/disks.h"
 #include "chaos/charts/cluster/ideal_containers.h"
-#include "chaos/charts/cluster/needs.h"
+#include "chaos/charts/inputs/needs.h"
 #include "chaos/charts/inputs/providers.h"
 #include "reference/base/strings.h"
 
@@ -82,8 +82,9 @@ class Diagnosis {
     Add("missing-object", "its pods never start, because nothing creates the " + named, need.field,
         elsewhere != nullptr ? "It is in the namespace " + elsewhere->ns + ", and the pods are in " + workload_.ns +
                                    ". Use one namespace."
-        : similar != nullptr ? "Use the name " + similar->name() + ", which the release creates."
-                             : "Create it, or refer to it only under the condition on which it is created.");
+        : similar != nullptr
+            ? "Use the name " + similar->name() + ", which the release creates."
+            : "Create it, or refer to it only if it is created. If users provide it, pass it with --with.");
   }
 
   void CheckContainer(const Value& container, const std::string& path) {

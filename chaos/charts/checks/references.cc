@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "chaos/charts/cluster/ideal_containers.h"
-#include "chaos/charts/cluster/needs.h"
+#include "chaos/charts/inputs/needs.h"
 #include "chaos/charts/inputs/providers.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/selectors/selector.h"

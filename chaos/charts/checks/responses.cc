@@ -56,6 +56,12 @@ Finding ExplainStatus(const Entry& entry, const Value& status) {
     field =
         Contains(message, "unknown field") ? Between(message, "unknown field \"", "\"") : Between(message, " .", ": ");
   if (field.starts_with('.')) field.erase(0, 1);
+  if (cause["reason"].AsString() == "FieldManagerConflict") {
+    return entry.Found("refused",
+                       "the server refuses the update, because a controller has changed " + field + " (" +
+                           cause["message"].str() + ")",
+                       field, "Leave this field out of the manifest.");
+  }
   const bool is_immutable = Contains(message, "immutable") || Contains(message, "may not change") ||
                             Contains(message, "updates to statefulset spec");
   if (is_immutable) {
@@ -101,7 +107,7 @@ Findings ExplainWarnings(const Manifest& manifest, const std::vector<Write>& wri
       if (text.starts_with("unknown field")) {
         found.push_back(entry->Found("refused", "the server drops a field: " + text, Between(text, "\"", "\""),
                                      "Correct the name or the indentation of this field."));
-      } else if (!text.empty()) {
+      } else if (!text.empty() && !text.ends_with("has no effect in this cluster")) {
         const bool has_field = text.starts_with("spec.") || text.starts_with("metadata.");
         found.push_back(entry->Found("server-warning", Shortened(text),
                                      has_field ? text.substr(0, text.find_first_of(": ")) : "",

@@ -119,7 +119,8 @@ class Selections {
 
   std::string ProviderOfPods(const Group* closest, const std::vector<api::Requirement>& unmet,
                              const Selector& selector) const {
-    if (closest == nullptr) return "which come from elsewhere";
+    const auto is_cluster_dns = [](const api::Requirement& each) { return each.ToString() == "k8s-app=kube-dns"; };
+    if (closest == nullptr || std::ranges::any_of(unmet, is_cluster_dns)) return "which come from elsewhere";
     if (const Entry* resource = OperatedResource(manifest_))
       return "which the controller of " + resource->ToString() + " may create";
     const auto is_absent = [&](const api::Requirement& each) { return !closest->labels.front().Has(each.key); };
@@ -142,26 +143,64 @@ class Selections {
     const Groups selected = Select(service, Selector::FromLabels(spec["selector"]), "spec.selector");
     for (size_t i = 0; i < spec["ports"].size() && !selected.empty(); ++i) {
       const Value& port = spec["ports"][i];
-      const auto declares = [&](const Group* group) { return Declares(*group->workload, port); };
-      const std::string target =
-          Shown(port["targetPort"]) + (port["protocol"].AsString() == "TCP" ? "" : "/" + port["protocol"].str());
-      const std::string field = api::IndexPath("spec.ports", i) + ".targetPort";
-      const std::string advice = "Use a port of the pods, which declare " + DeclaredPorts(selected) + ".";
-      if (std::ranges::none_of(selected, declares)) {
-        if (port["targetPort"].is_string()) {
-          found_.push_back(service.Found(
-              "missing-port",
-              "its port " + Shown(port["port"]) + " has no endpoints, because no pod has a port named " + target, field,
-              advice));
-        } else if (DeclaredPorts(selected) != "none" && spec["clusterIP"].AsString() != "None") {
-          found_.push_back(service.Found("missing-port",
-                                         "it sends traffic to the port " + target + ", which no pod declares", field,
-                                         advice, Level::kRisk));
-        }
-      } else if (port["targetPort"].is_int() && spec["clusterIP"].AsString() != "None") {
-        CheckStrangers(service, selected, port);
+      const bool is_balanced = port["targetPort"].is_int() && spec["clusterIP"].AsString() != "None";
+      if (Reaches(selected, port)) {
+        if (is_balanced) CheckStrangers(service, selected, port);
+        continue;
       }
+      const std::string protocol = port["protocol"].AsString() == "TCP" ? "" : "/" + port["protocol"].str();
+      const std::string target = Shown(port["targetPort"]) + protocol;
+      const bool is_named = port["targetPort"].is_string();
+      if (!is_named && (!is_balanced || DeclaredPorts(selected) == "none")) continue;
+      found_.push_back(service.Found(
+          "missing-port",
+          is_named ? "its port " + Shown(port["port"]) + " has no endpoints, because no pod has a port named " + target
+                   : "it sends traffic to the port " + target + ", which no pod declares",
+          api::IndexPath("spec.ports", i) + ".targetPort",
+          "Use a port of the pods, which declare " + DeclaredPorts(selected) + ".",
+          IsMistaken(selected, spec["ports"], port) ? Level::kFailure : Level::kRisk));
     }
+  }
+
+  static bool Reaches(const Groups& selected, const Value& port) {
+    return std::ranges::any_of(selected, [&](const Group* group) { return Declares(*group->workload, port); });
+  }
+
+  // Many Services have a port for a feature that is turned off, and a program may listen on a port that it does not
+  // declare. It is a mistake if the Service has no working port, or if the pods have a port that was meant instead.
+  bool IsMistaken(const Groups& selected, const Value& ports, const Value& port) const {
+    const auto works = [&](const Value& each) { return Reaches(selected, each); };
+    const bool is_dead = std::ranges::none_of(ports.items(), works);
+    const std::string target = Shown(port["targetPort"]);
+    if (port["targetPort"].is_int() && IsConfigured(selected, target)) return false;
+    return is_dead || std::ranges::any_of(selected, [&](const Group* group) {
+             return std::ranges::any_of(PortsOf(*group->workload), [&](const Value& declared) {
+               const bool is_similar = declared["containerPort"] == port["port"] ||
+                                       declared["name"] == port["targetPort"] ||
+                                       (!port["name"].empty() && declared["name"] == port["name"]);
+               const auto leads_there = [&](const Value& each) {
+                 return each["targetPort"] == declared["name"] || each["targetPort"] == declared["containerPort"];
+               };
+               return (is_similar && std::ranges::none_of(ports.items(), leads_there)) ||
+                      declared["name"] == port["targetPort"];
+             });
+           });
+  }
+
+  // Whether the number occurs in the pods' specs, or in a ConfigMap or a Secret.
+  bool IsConfigured(const Groups& selected, const std::string& number) const {
+    const auto has_it = [&](const Value& value) { return Mentions(api::ToJson(value), number); };
+    const auto in_pod = [&](const Group* group) {
+      return std::ranges::any_of(group->workload->pod_template()["spec"]["containers"].items(),
+                                 [&](const Value& container) { return has_it(container.Without("ports")); });
+    };
+    return std::ranges::any_of(selected, in_pod) || std::ranges::any_of(manifest_.entries, [&](const Entry& entry) {
+             const auto is_encoded = [&](const api::Member& each) {
+               return Mentions(Base64Decode(each.value.AsString()).value_or(""), number);
+             };
+             return has_it(entry.object["data"]) || has_it(entry.object["stringData"]) ||
+                    std::ranges::any_of(entry.object["data"].members(), is_encoded);
+           });
   }
 
   // A pod that lacks a named port gets no traffic, but one that lacks a numbered port does.

@@ -36,7 +36,9 @@ class Gateway::Call : public transport::HttpStreamHandler {
   }
 
   bool is_over() const { return has_ended_ || responder_->closed(); }
-  bool is_watch() const { return is_watch_; }
+  bool Watches(std::string_view plural) const {
+    return is_watch_ && write_.status != 0 && write_.path.ends_with(plural);
+  }
   bool is_answered() const { return is_over() || (is_watch_ && write_.status != 0); }
 
   void OnHeaders(int status, const transport::Headers& headers) override {
@@ -102,7 +104,9 @@ void Gateway::Serve(Duration time, const std::function<void()>& before_write) {
   calls_.remove_if([](const Call& call) { return call.is_over(); });
 }
 
-bool Gateway::is_watched() const { return std::ranges::any_of(calls_, &Call::is_watch); }
+bool Gateway::Watches(std::string_view plural) const {
+  return std::ranges::any_of(calls_, [&](const Call& call) { return call.Watches(plural); });
+}
 
 std::vector<Write> Gateway::Reset() {
   calls_.clear();

@@ -32,8 +32,8 @@ class Gateway {
 
   // Waits at most `time` for requests, and forwards them. `before_write` may use the cluster.
   void Serve(Duration time, const std::function<void()>& before_write);
-  // Whether the client waits for something to happen in the cluster.
-  bool is_watched() const;
+  // Whether the client watches a resource with this name, or any if the name is empty.
+  bool Watches(std::string_view plural) const;
   const std::vector<Write>& writes() const { return writes_; }
   // Ends all calls, and returns the writes since the last time.
   std::vector<Write> Reset();

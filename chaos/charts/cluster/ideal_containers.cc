@@ -47,8 +47,8 @@ Value IdealVolume(const Value& pod, const Value& volume) {
 
 class IdealRuntime : public kubelet::SimRuntime {
  public:
-  IdealRuntime(runtime::Env& env, const std::string& node_ip, IsAttached is_attached)
-      : SimRuntime(env, node_ip), env_(env), is_attached_(std::move(is_attached)) {
+  IdealRuntime(runtime::Env& env, const std::string& node_ip, NodeQueries queries)
+      : SimRuntime(env, node_ip), env_(env), queries_(std::move(queries)) {
     Follow([](const std::string&, const std::string&) { return kubelet::SimPlan{.start = kContainerStart}; });
   }
 
@@ -57,8 +57,13 @@ class IdealRuntime : public kubelet::SimRuntime {
     std::string_view claim = place.path;
     if (!ConsumePrefix(claim, kClaims)) return SimRuntime::SetUpVolume(pod_uid, volume, place);
     const std::vector<std::string_view> parts = Split(claim, '/');
-    if (is_attached_(std::string(parts[0]), std::string(parts[1]))) return Status::Ok();
+    if (queries_.is_attached(std::string(parts[0]), std::string(parts[1]))) return Status::Ok();
     return {Code::kUnavailable, "the volume is not attached to this node"};
+  }
+
+  void StartContainer(const kubelet::ContainerConfig& config, Completion<Result<std::string>> done) override {
+    if (!config.is_task || !queries_.holds_tasks()) return SimRuntime::StartContainer(config, std::move(done));
+    env_.After(kContainerStart, alive_.Wrap([this, config, done = std::move(done)] { StartContainer(config, done); }));
   }
 
   void PullImage(const std::string& image, const std::vector<std::string>&, Completion<Status> done) override {
@@ -73,7 +78,7 @@ class IdealRuntime : public kubelet::SimRuntime {
 
  private:
   runtime::Env& env_;
-  IsAttached is_attached_;
+  NodeQueries queries_;
   Alive alive_;
 };
 
@@ -107,8 +112,8 @@ Value IdealPod(const Value& pod) {
 }
 
 std::unique_ptr<kubelet::ContainerRuntime> MakeIdealRuntime(runtime::Env& env, const std::string& node_ip,
-                                                            IsAttached is_attached) {
-  return std::make_unique<IdealRuntime>(env, node_ip, std::move(is_attached));
+                                                            NodeQueries queries) {
+  return std::make_unique<IdealRuntime>(env, node_ip, std::move(queries));
 }
 
 }  // namespace kp::chaos::charts

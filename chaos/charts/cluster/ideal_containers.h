@@ -14,11 +14,14 @@ namespace kp::chaos::charts {
 // The pod without what only a program or a particular machine could satisfy.
 api::Value IdealPod(const api::Value& pod);
 
-// Whether the volume of a claim is attached to the runtime's node.
-using IsAttached = std::function<bool(const std::string& ns, const std::string& claim)>;
+struct NodeQueries {
+  // Whether the volume of a claim is attached to the runtime's node.
+  std::function<bool(const std::string& ns, const std::string& claim)> is_attached;
+  std::function<bool()> holds_tasks;
+};
 // A runtime for the pods of IdealPod. It has all host paths, and all images with a valid name.
 std::unique_ptr<kubelet::ContainerRuntime> MakeIdealRuntime(runtime::Env& env, const std::string& node_ip,
-                                                            IsAttached is_attached);
+                                                            NodeQueries queries);
 
 // The port name that the container's probe of this kind uses, if the container does not declare it; otherwise "".
 std::string UnknownProbePort(const api::Value& container, const char* probe);

@@ -118,9 +118,11 @@ void Nodes::StartKubelet(const std::string& name) {
   Node& node = nodes_.at(name);
   kubelet::KubeletOptions options{.node = node.options, .only_warnings = true, .adapt = IdealPod};
   options.resolver = {{"10.96.0.10"}, "cluster.local", ""};
-  auto runtime = MakeIdealRuntime(cluster_.env(), node.options.ip, [this, name](const auto& ns, const auto& claim) {
+  const auto is_attached = [this, name](const auto& ns, const auto& claim) {
     return CanMount(cluster_, ns, claim, name);
-  });
+  };
+  auto runtime =
+      MakeIdealRuntime(cluster_.env(), node.options.ip, {is_attached, [this] { return cluster_.holds_tasks(); }});
   auto client = ShareWatches(cluster_.env(), cluster_.cluster().client(), {&pods_, &all_nodes_, &services_, &volumes_});
   auto kubelet = kubelet::Kubelet::Create(cluster_.env(), options, std::move(client), std::move(runtime));
   CHECK(kubelet.ok()) << kubelet.status().ToString();

@@ -25,6 +25,13 @@ constexpr Duration kToBeServed = 10s;
 // The programs behind webhooks do not run, so they could not answer.
 const std::vector<std::string> kWebhookPlugins = {"MutatingAdmissionWebhook", "ValidatingAdmissionWebhook"};
 
+// The kubelet reports each new attempt to start a container.
+Value Essence(const Value& object) {
+  Value essence = object.Without({"metadata", "resourceVersion"});
+  for (const char* list : {"containerStatuses", "initContainerStatuses"}) essence = essence.Without({"status", list});
+  return essence;
+}
+
 }  // namespace
 
 ReleaseCluster::~ReleaseCluster() = default;
@@ -93,9 +100,9 @@ void ReleaseCluster::Watch(const std::string& kind, const client::Resource& reso
   // Helm's own records are large.
   const client::InformerOptions options{.field_selector = kind == "Secret" ? "type!=helm.sh/release.v1" : ""};
   auto& informer = informers_[kind] = std::make_unique<client::Informer>(env(), cluster_->client(), resource, options);
-  informer->AddHandler([this, shows_progress, is_slice = kind == "EndpointSlice"](const Value&, const Value&) {
+  informer->AddHandler([this, shows_progress, is_slice = kind == "EndpointSlice"](const Value& old, const Value& now) {
     ++changes_;
-    if (shows_progress) last_change_ = env().Now();
+    if (shows_progress && Essence(old) != Essence(now)) last_change_ = env().Now();
     if (is_slice && on_endpoints_) on_endpoints_();
   });
   informer->Start();

@@ -59,6 +59,10 @@ class ReleaseCluster {
                                    const std::string& manager = "kubeproof");
   api::ApiResult<api::Value> Delete(const client::ObjectRef& ref, const client::DeleteOptions& options = {});
 
+  // While it is set, the containers of Jobs do not start. They end so fast that a client could miss them.
+  void HoldTasks(bool holds) { holds_tasks_ = holds; }
+  bool holds_tasks() const { return holds_tasks_; }
+
   // The first request that the cluster did not answer.
   const Status& trouble() const { return trouble_; }
   // Records something that the cluster has because the release needs it. `what` is a noun phrase.
@@ -81,6 +85,7 @@ class ReleaseCluster {
   std::function<void()> on_endpoints_;
   Time last_change_;
   uint64_t changes_ = 0;
+  bool holds_tasks_ = false;
   Status trouble_;
   std::set<std::string> assumptions_;
 };

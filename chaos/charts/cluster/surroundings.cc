@@ -169,7 +169,7 @@ void Surroundings::TendUnscheduled(const Value& pod) {
   const auto placed = std::ranges::count_if(pods, is_placed);
   const auto has_helped = [&] { return std::ranges::count_if(PodsOf(cluster_, owner), is_placed) > placed; };
   if (!cluster_.cluster().Pump(has_helped, kSchedulingTime)) return void(hopeless_.insert(owner.ToString()));
-  cluster_.Assume("as many nodes as the replicas of " + owner.ToString() + " need");
+  cluster_.Assume("an additional node whenever the replicas of " + owner.ToString() + " do not fit");
 }
 
 void Surroundings::Tend() {

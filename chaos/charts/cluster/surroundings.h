@@ -5,8 +5,8 @@
 #include <string>
 
 #include "chaos/charts/cluster/disks.h"
-#include "chaos/charts/cluster/needs.h"
 #include "chaos/charts/cluster/nodes.h"
+#include "chaos/charts/inputs/needs.h"
 
 namespace kp::chaos::charts {
 

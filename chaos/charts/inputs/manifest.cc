@@ -140,8 +140,10 @@ Result<Manifest> ParseStoredRelease(const Value& secret) {
     if (values->is_object()) manifest->values = Merged(manifest->values, *values);
   }
   manifest->instructions = (*release)["info"]["notes"].str();
+  // The notes fit the values, but the README may describe a feature that they turn off.
+  const bool turns_off = api::ToJson((*release)["config"]).find(R"("enabled":false)") != std::string::npos;
   for (const Value& file : chart["files"].items()) {
-    if (Lower(file["name"].AsString()) == "readme.md")
+    if (Lower(file["name"].AsString()) == "readme.md" && !turns_off)
       manifest->instructions += Base64Decode(file["data"].AsString()).value_or("");
   }
   return manifest;

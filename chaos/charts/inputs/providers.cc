@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "chaos/charts/inputs/needs.h"
 #include "fixtures/options/suggestion.h"
 #include "reference/base/strings.h"
 
@@ -50,6 +51,20 @@ bool ProgramMentions(const Manifest& manifest, const Entry& workload, const std:
   return std::ranges::any_of(manifest.OfKind("ConfigMap"), [&](const Entry* map) {
     return HasMention(spec, map->name()) && HasMention(map->object["data"], name);
   });
+}
+
+bool Uses(const Entry& user, const Entry& used) {
+  if (!user.pod_template().is_null()) {
+    const auto is_it = [&](const Need& need) { return need.kind == used.kind() && need.name == used.name(); };
+    return std::ranges::any_of(NeedsOf(user), is_it) ||
+           (used.kind() == "Service" && user.object["spec"]["serviceName"].str() == used.name());
+  }
+  if (user.kind().ends_with("RoleBinding"))
+    return used.kind().ends_with("Role") && HasMention(user.object["roleRef"], used.name());
+  // Labels often equal the names of objects.
+  const bool only_selects =
+      user.kind() == "Service" || user.kind() == "PodDisruptionBudget" || user.kind() == "NetworkPolicy";
+  return !only_selects && HasMention(user.object["spec"].Without("selector"), used.name());
 }
 
 // Whether a value such as serviceAccount.create is false.
@@ -111,7 +126,9 @@ std::string ProgramThatWrites(const Manifest& manifest, const std::string& kind,
       return "which an annotation of " + entry.ToString() + " asks for";
   }
   const std::string resource = Lower(kind) + (kind.ends_with('s') ? "es" : "s");
-  for (const Entry* workload : manifest.WithPods()) {
+  std::vector<const Entry*> workloads = manifest.WithPods();
+  std::ranges::stable_sort(workloads, std::greater(), &Entry::is_task);
+  for (const Entry* workload : workloads) {
     const bool may_write = std::ranges::any_of(std::array{"create", "update", "patch"}, [&](const char* verb) {
       return MayDo(manifest, *workload, verb, resource);
     });
@@ -125,16 +142,14 @@ std::string ProgramThatWrites(const Manifest& manifest, const std::string& kind,
 }
 
 const Entry* SimilarUnused(const Manifest& manifest, const std::string& kind, const std::string& name) {
+  // Users often provide what pods need, but rarely the backend of an Ingress or the target of an autoscaler.
+  const bool any_will_do = !manifest.is_chart() && (kind == "Service" || kind == "Deployment" || kind == "StatefulSet");
   for (const Entry* other : manifest.OfKind(kind)) {
     const std::string own = other->name();
     const bool is_similar =
         own.ends_with("-" + name) || name.ends_with("-" + own) || !cli::ClosestName(name, {own}).empty();
-    const auto uses_it = [&](const Entry& entry) {
-      // Labels often equal the names of objects.
-      const Value spec = entry.object["spec"].Without("selector").Without({"template", "metadata"});
-      return &entry != other && !entry.kind().ends_with("RoleBinding") && HasMention(spec, own);
-    };
-    if (own != name && is_similar && std::ranges::none_of(manifest.entries, uses_it)) return other;
+    const auto uses_it = [&](const Entry& entry) { return &entry != other && Uses(entry, *other); };
+    if (own != name && (is_similar || any_will_do) && std::ranges::none_of(manifest.entries, uses_it)) return other;
   }
   return nullptr;
 }

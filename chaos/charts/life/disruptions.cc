@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/charts/cluster/needs.h"
+#include "chaos/charts/inputs/needs.h"
 #include "chaos/charts/life/settling.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/selectors/selector.h"

@@ -10,6 +10,7 @@
 #include "chaos/charts/life/settling.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/base/strings.h"
+#include "reports/literal_text.h"
 
 namespace kp::chaos::charts {
 namespace {
@@ -66,6 +67,7 @@ class Helm : public Installer {
     const bool is_rendered = Contains(why, "unable to build kubernetes objects") ||
                              Contains(why, "resource mapping not found") ||
                              Contains(why, "invalid ownership metadata") || Contains(why, "failed to create: ");
+    if (!is_rendered && verb == "upgrade") return ExplainUnrendered(failed);
     if (!is_rendered)
       return {.error = {Code::kInvalidArgument, "Helm cannot render " + version.paths.front() + ": " + why}};
     Render(verb, version);
@@ -83,6 +85,22 @@ class Helm : public Installer {
     }
     if (has_assumed && failed.findings.empty()) return Deploy(verb, version);
     if (failed.findings.empty()) failed.findings.push_back(ExplainMessage(why));
+    return failed;
+  }
+
+  // A template may demand values for an upgrade, such as the passwords that the install has generated.
+  static Applied ExplainUnrendered(Applied failed) {
+    const std::string why = std::string(Trim(failed.unexplained.substr(0, failed.unexplained.find('\n', 200))));
+    failed.wants_values = why.starts_with("execution error at");
+    failed.unexplained = reports::PrintableProse(why);
+    const size_t start = why.find('/') + 1;
+    const std::string file = why.substr(start, why.find_first_of(": )", start) - start);
+    if (!failed.wants_values) {
+      failed.findings.push_back({.id = "refused",
+                                 .file = Contains(file, "templates/") ? file : "",
+                                 .message = "Helm cannot render the upgrade: " + failed.unexplained,
+                                 .fix = "Let the template handle what `lookup` and .Release return in an upgrade."});
+    }
     return failed;
   }
 
@@ -163,10 +181,15 @@ class Helm : public Installer {
     while (process.Running()) {
       gateway_->Serve(1ms, [this] { ReadRevision(); });
       surroundings_.Tend();
+      cluster_.HoldTasks(!gateway_->Watches("/jobs") && !gateway_->Watches("/pods"));
       std::vector<const Entry*> pending = PendingHooks();
-      if (pending.empty()) waiting_since = cluster_.env().Now();
-      if (cluster_.is_simulated() && (gateway_->is_watched() || !pending.empty()))
-        cluster_.Wait(pending.empty() ? 5ms : 100ms);
+      // Helm 3 polls for the deletion of a hook.
+      const auto is_claim = [](const Entry* hook) { return hook->kind() == "PersistentVolumeClaim"; };
+      const bool waits_for_hook =
+          std::ranges::any_of(pending, is_claim) || (!pending.empty() && !cluster_.holds_tasks());
+      if (!waits_for_hook) waiting_since = cluster_.env().Now();
+      if (cluster_.is_simulated() && (waits_for_hook || gateway_->Watches("")))
+        cluster_.Wait(waits_for_hook ? 100ms : 5ms);
       if (cluster_.env().Now() - std::max(waiting_since, cluster_.last_change()) > kPatience) {
         process.Kill();
         return pending;
@@ -182,6 +205,7 @@ class Helm : public Installer {
     const int64_t before = revision_;
     seen_writes_ = 0;
     const std::vector<const Entry*> stuck = Attend(*process);
+    cluster_.HoldTasks(false);
     ReadRevision();
     const std::vector<Write> writes = gateway_->Reset();
     Applied applied{.error = error_, .has_failed = !process->Succeeded()};

@@ -14,7 +14,8 @@ struct Applied {
   Status error;  // of the input or of the environment
   Findings findings;
   bool has_failed = false;
-  std::string unexplained;  // the installer's message, if it has failed and there is no finding that says why
+  bool wants_values = false;  // the chart itself has refused the upgrade
+  std::string unexplained;    // the installer's message, if it has failed and there is no finding that says why
 };
 
 struct InstallerOptions {

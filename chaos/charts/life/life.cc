@@ -43,11 +43,11 @@ class Life {
     Ran(Counted(objects, "object") + " installed");
     installed_ = manifest().entries;
     BecomeReady();
-    const bool can_be_uninstalled = !Starts(Step::kReapply) || Reapply(release.current);
+    if (Starts(Step::kReapply)) Reapply(release.current);
     if (Starts(Step::kRollout)) RestartAll();
     if (Starts(Step::kDrain)) DrainAll();
     if (Starts(Step::kNodeLoss)) LoseBusiestNode();
-    if (can_be_uninstalled && Starts(Step::kUninstall)) Uninstall();
+    if (Starts(Step::kUninstall)) Uninstall();
   }
 
   void FromUpgrade(const Release& release) {
@@ -192,20 +192,42 @@ class Life {
     Ran(Counted(CountPods(Sound()), "pod") + " ready; selectors and references resolved");
   }
 
-  // Returns false if Helm was left in the middle of the upgrade.
-  bool Reapply(const Version& version) {
+  void Reapply(const Version& version) {
     const std::set<Owner> scaled = ScaleUp(*cluster_, manifest());
     if (!scaled.empty()) Await();
     const Snapshot before = TakeSnapshot(*cluster_, manifest());
     const Applied applied = installer_->Upgrade(version);
+    if (applied.wants_values) {
+      report_.steps[step_] = {State::kNotApplicable,
+                              "the chart wants more values for an upgrade: " + applied.unexplained};
+      return;
+    }
     const bool has_ended = Took(applied);
     cluster_->Sync();
-    Add(CheckUnchanged(*cluster_, manifest(), before));
+    Findings changes = CheckUnchanged(*cluster_, manifest(), before);
     Add(CheckReplicas(*cluster_, manifest(), before, scaled));
     installed_.insert(installed_.end(), manifest().entries.begin(), manifest().entries.end());
     if (has_ended) Await();
+    const auto restarts = [](const Finding& finding) { return finding.id == "restarts-pods" && finding.fails(); };
+    if (has_ended && std::ranges::any_of(changes, restarts)) ExcuseSingleRestarts(version, changes);
+    Add(changes);
     Ran("applied again; pods, Secrets and replicas compared");
-    return applied.error.ok();
+  }
+
+  // The checksum of a generated password often differs between the install and all later revisions.
+  void ExcuseSingleRestarts(const Version& version, Findings& changes) {
+    const Snapshot before = TakeSnapshot(*cluster_, manifest());
+    if (!Took(installer_->Upgrade(version))) return;
+    cluster_->Sync();
+    const Findings again = CheckUnchanged(*cluster_, manifest(), before);
+    for (Finding& change : changes) {
+      const auto is_same = [&](const Finding& each) { return each.id == change.id && each.object == change.object; };
+      if (change.id != "restarts-pods" || std::ranges::any_of(again, is_same)) continue;
+      change.level = Level::kRisk;
+      change.message = "the first upgrade without changes replaces its pods; later ones do not";
+    }
+    installed_.insert(installed_.end(), manifest().entries.begin(), manifest().entries.end());
+    Await();
   }
 
   bool Change(const std::function<Applied()>& change, const std::string& done) {

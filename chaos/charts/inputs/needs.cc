@@ -1,4 +1,4 @@
-#include "chaos/charts/cluster/needs.h"
+#include "chaos/charts/inputs/needs.h"
 
 #include <algorithm>
 
