@@ -33,6 +33,13 @@ kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900 COST 24
 kp_script_test(hunt/operator/changes operators/hunt_changes_test.py TIMEOUT 900 COST 140)
 kp_script_test(hunt/operator/shipped operators/hunt_shipped_test.py TIMEOUT 1500 COST 300)
 kp_script_test(hunt/operator/real operators/real/real_operators_test.py ALONE PEERS TIMEOUT 10800)
+kp_script_test(charts/manifests charts/manifests_test.py)
+kp_script_test(charts/helm charts/charts_test.py TIMEOUT 900 COST 60)
+kp_script_test(charts/helm-3 charts/charts_test.py PEERS TIMEOUT 900 ARGUMENTS --kubeproof ${KP_PROGRAM} --helm-3)
+foreach(form manifests charts)
+  kp_script_test(charts/stock-${form} charts/${form}_test.py BUSY PEERS TIMEOUT 7200
+                 ARGUMENTS --kubeproof ${KP_PROGRAM} --kubernetes 1.34.3 Life)
+endforeach()
 if(KP_MUTANTS)
   kp_script_test(experiments/library experiments/library_test.py BACKGROUND)
 endif()

@@ -6,23 +6,17 @@ only once.
 
 import hashlib
 import json
-import os
-import shutil
-import subprocess
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from harness.peers import installed, kustomize_and_helm, run
+
 HERE = Path(__file__).resolve().parent
-PEERS = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "kubeproof/peers")
 GO_BUILD = ["-gcflags=all=-l -dwarf=false", "-ldflags=-w"]
 RABBITMQ = "github.com/rabbitmq/cluster-operator@v1.14.0"
 DASK = "dask-kubernetes==2026.3.0"
-
-
-class Missing(Exception):
-    """An operator cannot be installed, so its tests are not run."""
 
 
 @dataclass
@@ -33,40 +27,16 @@ class Operator:
     tools: list[Path] = field(default_factory=list)  # directories for the PATH
 
 
-def run(*command: str | Path, cwd: Path = HERE, **variables: str) -> str:
-    try:
-        return subprocess.run(command, cwd=cwd, env={**os.environ, "CGO_ENABLED": "0", **variables}, check=True,
-                              stdout=subprocess.PIPE, text=True).stdout
-    except (OSError, subprocess.CalledProcessError) as error:
-        raise Missing(str(error)) from None
-
-
-def installed(name: str, install: Callable[[Path], object]) -> Path:
-    directory = PEERS / name
-    if not (directory / "complete").exists():
-        shutil.rmtree(directory, ignore_errors=True)
-        directory.mkdir(parents=True)
-        install(directory)
-        (directory / "complete").touch()
-    return directory
-
-
 def source_of(module: str) -> Path:
-    return Path(json.loads(run("go", "mod", "download", "-json", module))["Dir"])
-
-
-def kustomize() -> list[Path]:
-    def install(directory: Path) -> None:
-        run("micromamba", "create", "-qy", "-p", directory / "prefix", "-c", "conda-forge", "kustomize=5.8.1",
-            "kubernetes-helm=4.2.0")
-    return [installed("kustomize-5.8.1-helm-4.2.0", install) / "prefix/bin"]
+    return Path(json.loads(run("go", "mod", "download", "-json", module, cwd=HERE))["Dir"])
 
 
 def of_go_mod(module: str, package: str, *flags: str) -> Operator:
     version = hashlib.sha256((HERE / "go.mod").read_bytes()).hexdigest()[:12]
     built = installed(f"{module.rpartition('/')[2]}-{version}",
-                      lambda directory: run("go", "build", *GO_BUILD, "-o", directory / "operator", module + package))
-    return Operator(source_of(module), [str(built / "operator")], list(flags), kustomize())
+                      lambda directory: run("go", "build", *GO_BUILD, "-o", directory / "operator", module + package,
+                                            cwd=HERE))
+    return Operator(source_of(module), [str(built / "operator")], list(flags), [kustomize_and_helm()])
 
 
 def rabbitmq() -> Operator:
@@ -75,7 +45,7 @@ def rabbitmq() -> Operator:
         run("go", "mod", "init", "peer", cwd=directory)
         run("go", "get", RABBITMQ, cwd=directory)
         run("go", "build", "-mod=mod", *GO_BUILD, "-o", "cluster-operator", RABBITMQ.partition("@")[0], cwd=directory)
-        run("go", "install", *GO_BUILD, "sigs.k8s.io/kustomize/kustomize/v4@v4.5.7", GOBIN=str(directory))
+        run("go", "install", *GO_BUILD, "sigs.k8s.io/kustomize/kustomize/v4@v4.5.7", cwd=HERE, GOBIN=str(directory))
     built = installed("rabbitmq-operator-1.14.0", install)
     return Operator(source_of(RABBITMQ), [str(built / "cluster-operator")], tools=[built])
 
@@ -88,7 +58,7 @@ def dask() -> Operator:
     return Operator(next(environment.glob("lib/*/site-packages/dask_kubernetes/operator")),
                     [str(environment / "bin/kopf"), "run", "-m", "dask_kubernetes.operator.controller"],
                     ["--install=deployment/helm/dask-kubernetes-operator", "--samples=controller/tests/resources"],
-                    kustomize())
+                    [kustomize_and_helm()])
 
 
 OPERATORS: dict[str, Callable[[], Operator]] = {

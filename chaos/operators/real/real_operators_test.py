@@ -12,8 +12,9 @@ import tempfile
 from pathlib import Path
 
 import yaml
+from harness.peers import Missing
 from harness.script import NOT_RUN, argument_parser
-from operators import HERE, OPERATORS, Missing
+from operators import HERE, OPERATORS
 
 
 def hunt(program, operator, flags, out):
