@@ -113,6 +113,32 @@ class Life(Charts):
         audited = self.expect(self.of(workload(), kept, hook("pre-install", thing("v1", "ConfigMap", "a"))))
         self.assertEqual(audited.found("risk"), {"uninstall left-behind ConfigMap/a"})
 
+    def test_hooks_that_pile_up(self):
+        numbered = hook("pre-install,pre-upgrade", job(ttlSecondsAfterFinished=86400))
+        text = yaml.safe_dump(numbered).replace("name: migrate", "name: migrate-{{ .Release.Revision }}")
+        self.expect(self.of(text), "uninstall left-behind Job/migrate-*")
+        self.expect(self.of(numbered, merged(numbered, {"metadata": {"name": "other"}})))
+
+    def test_an_object_that_lookup_hides(self):
+        text = '{{ if not (lookup "v1" "ConfigMap" .Release.Namespace "a") }}\n%s{{ end }}\n'
+        self.expect(self.of(text % yaml.safe_dump(thing("v1", "ConfigMap", "a"))), "reapply deletes-object ConfigMap/a")
+
+    def test_a_rollback_without_an_earlier_version(self):
+        self.expect(self.of(hook("pre-rollback", job(container={"image": "A"}))), "rollback pod-never-starts Job/migrate")
+
+    def test_settings_that_do_not_reach_the_pods(self):
+        def version(colour, **spec):
+            reader = workload(container={"envFrom": [{"configMapRef": {"name": "a"}}]}, **spec)
+            return thing("v1", "ConfigMap", "a", data={"COLOUR": colour}), reader
+        flags = ["--upgrade-from", self.chart(*version("red"), path="old")]
+        self.expect(self.of(*version("blue"), flags=flags), "upgrade stale-settings Deployment/web")
+        self.expect(self.of(*version("blue", template={"metadata": {"annotations": {"sum": "1"}}}), flags=flags))
+
+    def test_a_service_account_whose_name_is_another_value(self):
+        objects = workload(pod={"serviceAccountName": "shop"}), thing("v1", "ServiceAccount", "other")
+        self.expect(self.of(*objects, values="cluster: shop"), "ready missing-object Deployment/web")
+        self.expect(self.of(*objects, values="serviceAccount: {name: shop}"))
+
     def test_custom_resources(self):
         widget = thing("example.com/v1", "Widget", "a")
         self.assertIn("the CRD of Widget", self.expect(self.of(widget)).assumptions)

@@ -59,6 +59,9 @@ const std::map<std::string, std::string>& FindingKinds() {
       {"selects-wrong-pods", "A selector also matches the pods of another workload."},
       {"restarts-pods", "An upgrade without changes replaces pods."},
       {"replaces-secret", "An upgrade without changes replaces a value of a Secret."},
+      {"deletes-object", "An upgrade without changes deletes an object."},
+      {"stale-settings", "An upgrade changes a ConfigMap or a Secret, but the pods keep its old content."},
+      {"missing-metric", "An autoscaler can never compute one of its metrics."},
       {"resets-replicas", "An upgrade overwrites the replicas that an autoscaler has set."},
       {"loses-volume", "An upgrade deletes or abandons a PersistentVolumeClaim."},
       {"rollout-has-no-room", "A rollout never ends, because its additional pod has no room."},
@@ -109,7 +112,7 @@ void LifeReport::Add(const Finding& finding) {
 
 void LifeReport::Merge(const LifeReport& other) {
   if (error.ok()) error = other.error;
-  steps.insert(other.steps.begin(), other.steps.end());
+  for (const auto& [step, report] : other.steps) steps[step] = report;
   for (const Finding& finding : other.findings) Add(finding);
   assumptions.insert(other.assumptions.begin(), other.assumptions.end());
 }

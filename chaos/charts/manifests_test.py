@@ -114,6 +114,10 @@ class Life(Files):
             "minReplicas": 2, "maxReplicas": 5})
         self.expect(self.of(workload(), scaler), "reapply resets-replicas Deployment/web")
         self.expect(self.of(workload(replicas=None), scaler))
+        metric = {"name": "cpu", "container": "mian", "target": {"type": "AverageValue", "averageValue": "1"}}
+        metrics = {"spec": {"metrics": [{"type": "ContainerResource", "containerResource": metric}]}}
+        self.expect(self.of(workload(replicas=None), merged(scaler, metrics)),
+                    "ready missing-metric HorizontalPodAutoscaler/web")
 
     def test_a_rollout_without_room(self):
         full = workload(replicas=3, pod=APART)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/charts/inputs/needs.h"
+#include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {
@@ -49,7 +50,9 @@ void CheckSecret(const Entry& secret, const Value& old, const Value& now, Findin
 
 Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest) {
   Snapshot snapshot;
-  for (const Entry* secret : manifest.OfKind("Secret")) snapshot.objects[Owner::Of(*secret)] = cluster.Live(*secret);
+  for (const char* kind : {"Secret", "ConfigMap"}) {
+    for (const Entry* entry : manifest.OfKind(kind)) snapshot.objects[Owner::Of(*entry)] = cluster.Live(*entry);
+  }
   for (const Entry* workload : manifest.WithPods()) {
     if (workload->is_task() || workload->kind() == "Pod") continue;
     const Owner owner = Owner::Of(*workload);
@@ -87,7 +90,7 @@ Findings CheckUnchanged(ReleaseCluster& cluster, const Manifest& manifest, const
   for (const auto& [owner, old] : before.objects) {
     const Entry* entry = manifest.Find(owner.kind, owner.ns, owner.name);
     const Value& now = cluster.Get(owner.kind, owner.ns, owner.name);
-    if (entry == nullptr || old.is_null() || now.is_null()) continue;
+    if (entry == nullptr || old.is_null() || now.is_null() || owner.kind == "ConfigMap") continue;
     if (owner.kind == "Secret") {
       CheckSecret(*entry, old, now, found);
     } else if (old["spec"]["template"] != now["spec"]["template"] && ReplicasOf(cluster, owner) > 0) {
@@ -122,6 +125,55 @@ Findings CheckReplicas(ReleaseCluster& cluster, const Manifest& manifest, const 
                                      std::to_string(old["spec"]["replicas"].AsInt()) + " replicas to " +
                                      std::to_string(entry->object["spec"]["replicas"].AsInt()),
                                  "spec.replicas", kReplicasFix));
+  }
+  return found;
+}
+
+// A workload or a Secret whose name has the revision in it is replaced, and not lost.
+Findings CheckKept(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest) {
+  Findings found;
+  for (const Entry& entry : earlier.entries) {
+    if (!entry.hook().empty() || entry.kind() == "Job" ||
+        manifest.Find(entry.kind(), entry.ns, entry.name()) != nullptr)
+      continue;
+    const Value live = cluster.Live(entry);
+    if (!live.is_null() && !IsTerminating(live)) continue;
+    const bool is_renamed = manifest.OfKind(entry.kind()).size() == earlier.OfKind(entry.kind()).size();
+    if (is_renamed && entry.pod_template().is_null() && entry.kind() != "PersistentVolumeClaim") continue;
+    found.push_back(entry.Found("deletes-object", "an upgrade without changes deletes it", "",
+                                "Render it in each revision, even if `lookup` finds it."));
+  }
+  return found;
+}
+
+Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before) {
+  Findings found;
+  for (const Entry* workload : manifest.WithPods()) {
+    const auto old = before.objects.find(Owner::Of(*workload));
+    const Value live = old == before.objects.end() ? Value() : cluster.Live(*workload);
+    // A controller such as Reloader restarts the workloads that have its annotation.
+    if (live.is_null() || old->second["spec"]["template"] != live["spec"]["template"] ||
+        PodsOf(cluster, old->first).empty() ||
+        api::ToJson(live["metadata"]["annotations"]).find("reload") != std::string::npos) {
+      continue;
+    }
+    for (const Need& need : NeedsOf(*workload)) {
+      const auto source = before.objects.find({need.kind, workload->ns, need.name});
+      if (source == before.objects.end() || source->second.is_null()) continue;
+      const Value& was = source->second["data"];
+      const Value& is = cluster.Get(need.kind, workload->ns, need.name)["data"];
+      const auto differs = [&](const std::string& key) { return was[key] != is[key]; };
+      if (need.keys.empty() ? was == is : std::ranges::none_of(need.keys, differs)) continue;
+      // A program may notice that a mounted file has changed, and users of kubectl know that they have to restart.
+      const bool is_variable = !need.field.starts_with("volumes");
+      found.push_back(workload->Found(
+          "stale-settings",
+          "the upgrade changes the " + need.kind + " " + need.name + ", but does not replace the pods that " +
+              (is_variable ? "have its old values as variables" : "mount it"),
+          workload->pod_field() + "." + need.field, "Put a checksum of it into an annotation of the pod template.",
+          is_variable && manifest.is_chart() ? Level::kFailure : Level::kRisk));
+      break;
+    }
   }
   return found;
 }

@@ -8,7 +8,7 @@
 namespace kp::chaos::charts {
 
 struct Snapshot {
-  std::map<Owner, api::Value> objects;            // the workloads and the Secrets
+  std::map<Owner, api::Value> objects;            // the workloads, the ConfigMaps and the Secrets
   std::map<Owner, std::set<std::string>> claims;  // that the pods of each workload mount
 };
 Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest);
@@ -20,9 +20,11 @@ std::set<Owner> ScaleUp(ReleaseCluster& cluster, const Manifest& manifest);
 Findings CheckUnchanged(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before);
 Findings CheckReplicas(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before,
                        const std::set<Owner>& scaled);
-// Call it once the pods have been replaced.
+Findings CheckKept(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest);
+// Call these once the pods have been replaced.
 Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest,
                       const Snapshot& before);
+Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before);
 
 inline constexpr char kReplicasFix[] = "Leave out spec.replicas while the autoscaler is enabled.";
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/charts/checks/workloads.h"
 #include "chaos/charts/cluster/ideal_containers.h"
 #include "chaos/charts/inputs/needs.h"
 #include "chaos/charts/inputs/providers.h"
@@ -35,6 +36,7 @@ class References {
       if (kind.ends_with("PodAutoscaler") || kind == "ScaledObject")
         CheckTarget(spec_[field], std::string("spec.") + field);
     }
+    if (kind == "HorizontalPodAutoscaler") CheckMetrics();
     if (kind == "StatefulSet" && !entry_.is_custom() && !spec_["serviceName"].empty())
       Resolve("v1", "Service", entry_.ns, spec_["serviceName"].str(), "spec.serviceName", "its pods get no DNS names",
               Level::kRisk);
@@ -125,6 +127,38 @@ class References {
     const std::string kind(target["kind"].AsString("Deployment"));
     if (target["name"].empty() || (kind != "Deployment" && kind != "StatefulSet" && kind != "DaemonSet")) return;
     Resolve("apps/v1", kind, entry_.ns, target["name"].str(), field, "it scales nothing");
+  }
+
+  // The live pods have the requests that a LimitRange adds.
+  void CheckMetrics() {
+    const Value& target = spec_["scaleTargetRef"];
+    const Entry* workload = manifest_.Find(target["kind"].AsString(), entry_.ns, target["name"].AsString());
+    const std::vector<Value> pods = workload == nullptr ? std::vector<Value>() : PodsOf(cluster_, Owner::Of(*workload));
+    if (pods.empty()) return;
+    const Value& spec = pods.front()["spec"];
+    for (size_t i = 0; i < spec_["metrics"].size(); ++i) {
+      const Value& source = spec_["metrics"][i];
+      const Value& metric = source[source.Has("containerResource") ? "containerResource" : "resource"];
+      const auto counts = [&](const Value& container) {
+        return !metric.Has("container") || container["name"] == metric["container"];
+      };
+      const auto lacks_request = [&](const Value& container) {
+        return counts(container) && !container["resources"]["requests"].Has(metric["name"].AsString());
+      };
+      const std::string field = IndexPath("spec.metrics", i);
+      if (std::ranges::none_of(spec["containers"].items(), counts) &&
+          std::ranges::none_of(spec["initContainers"].items(), counts)) {
+        found_.push_back(entry_.Found(
+            "missing-metric", "it scales nothing, because the pods have no container " + metric["container"].str(),
+            field, "Name a container of " + workload->ToString() + "."));
+      } else if (metric["target"].Has("averageUtilization") && !spec.Has("resources") &&
+                 std::ranges::any_of(spec["containers"].items(), lacks_request)) {
+        found_.push_back(
+            entry_.Found("missing-metric",
+                         "it cannot compute the utilization, because a container requests no " + metric["name"].str(),
+                         field, "Give each container a request.", Level::kRisk));
+      }
+    }
   }
 
   void CheckBinding() {

@@ -128,11 +128,10 @@ class Selections {
         MayDo(manifest_, *closest->workload, "patch", "pods") || MayDo(manifest_, *closest->workload, "update", "pods");
     if (labels_pods && !unmet.empty() && std::ranges::all_of(unmet, is_absent))
       return "which the program of " + closest->workload->ToString() + " may label";
-    const auto has_other_label = [&](const api::Requirement& each) { return !is_absent(each); };
+    // A selector that matches most labels of the release's own pods was meant for those.
+    const size_t met = selector.requirements().size() - unmet.size();
     for (const Entry* workload : manifest_.WithPods()) {
-      const bool is_unrelated =
-          unmet.size() == selector.requirements().size() || std::ranges::any_of(unmet, has_other_label);
-      if (is_unrelated && MayDo(manifest_, *workload, "create", "pods"))
+      if (met <= unmet.size() && MayDo(manifest_, *workload, "create", "pods"))
         return "which the program of " + workload->ToString() + " may create";
     }
     return "";

@@ -135,6 +135,7 @@ Result<Manifest> ParseStoredRelease(const Value& secret) {
     const Status added = AddDocument(hook["manifest"].AsString(), hook["path"].AsString(), ns, *manifest);
     if (!added.ok()) return added;
   }
+  for (Entry& entry : manifest->entries) entry.revision = (*release)["version"].AsInt();
   const Value& chart = (*release)["chart"];
   for (const Value* values : {&chart["values"], &(*release)["config"]}) {
     if (values->is_object()) manifest->values = Merged(manifest->values, *values);

@@ -12,7 +12,8 @@ namespace kp::chaos::charts {
 struct Entry {
   api::Value object;
   std::string file;
-  std::string ns;  // the object's own or the release's, even if its kind has no namespaces
+  std::string ns;        // the object's own or the release's, even if its kind has no namespaces
+  int64_t revision = 0;  // of the Helm release that has it
 
   std::string kind() const { return object["kind"].str(); }
   std::string name() const { return object["metadata"]["name"].str(); }

@@ -67,6 +67,28 @@ bool Uses(const Entry& user, const Entry& used) {
   return !only_selects && HasMention(user.object["spec"].Without("selector"), used.name());
 }
 
+// The values below all keys that contain `word`.
+Value Below(const Value& values, std::string_view word) {
+  Value found;
+  for (const auto& [key, value] : values.members())
+    found = found.Append(Contains(Lower(key.text()), word) ? value : Below(value, word));
+  for (const Value& item : values.items()) found = found.Append(Below(item, word));
+  return found;
+}
+
+// The name of a release is in many places, so it counts only near the kind.
+bool Instructs(std::string_view text, const std::string& kind, const std::string& name) {
+  constexpr size_t kNear = 300;
+  const std::string word = kind == "ServiceAccount"          ? "account"
+                           : kind == "PersistentVolumeClaim" ? "claim"
+                                                             : Lower(kind);
+  const std::string lower = Lower(text);
+  for (size_t at = lower.find(word); at != std::string::npos; at = lower.find(word, at + 1)) {
+    if (Mentions(text.substr(at - std::min(at, kNear), 2 * kNear), name)) return true;
+  }
+  return false;
+}
+
 // Whether a value such as serviceAccount.create is false.
 bool LeavesCreationToUser(const Value& values, const std::string& kind, const std::string& path = "") {
   if (values.is_bool()) return !values.AsBool() && Contains(path, "create") && Contains(path, Lower(kind));
@@ -160,8 +182,9 @@ std::string ProviderOf(const Manifest& manifest, const std::string& kind, const 
   const Entry* elsewhere = manifest.Find(kind, "", name);
   if ((elsewhere != nullptr && elsewhere->ns != ns) || SimilarUnused(manifest, kind, name) != nullptr) return "";
   if (!manifest.is_chart() || kind.ends_with("Class")) return "which the manifests refer to";
-  if (HasMention(manifest.values, name)) return "which the values name";
-  if (Mentions(manifest.instructions, name)) return "which the chart's README or notes name";
+  if (HasMention(kind == "ServiceAccount" ? Below(manifest.values, "account") : manifest.values, name))
+    return "which the values name";
+  if (Instructs(manifest.instructions, kind, name)) return "which the chart's README or notes name";
   return LeavesCreationToUser(manifest.values, kind) ? "which the values tell the chart not to create" : "";
 }
 

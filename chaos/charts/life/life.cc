@@ -43,7 +43,9 @@ class Life {
     Ran(Counted(objects, "object") + " installed");
     installed_ = manifest().entries;
     BecomeReady();
+    const Manifest first = manifest();
     if (Starts(Step::kReapply)) Reapply(release.current);
+    if (Starts(Step::kRollback) && report_.steps.contains(Step::kReapply)) UndoReapply(first);
     if (Starts(Step::kRollout)) RestartAll();
     if (Starts(Step::kDrain)) DrainAll();
     if (Starts(Step::kNodeLoss)) LoseBusiestNode();
@@ -67,6 +69,7 @@ class Life {
     const Snapshot before = TakeSnapshot(*cluster_, old);
     if (!Change([&] { return installer_->Upgrade(release.current); }, "upgraded")) return;
     if (broken_.empty()) Add(CheckVolumes(*cluster_, old, manifest(), before));
+    Add(CheckSettings(*cluster_, manifest(), before));
     if (!Starts(Step::kRollback)) return;
     broken_ = broken_before;
     Change([&] { return installer_->RollBack(); }, "rolled back");
@@ -143,6 +146,7 @@ class Life {
 
   bool Took(const Applied& applied) {
     report_.error = applied.error;
+    has_failed_ |= applied.has_failed;
     // Later steps would repeat the warnings of the install.
     if (applied.has_failed || step_ == Step::kInstall) Add(applied.findings);
     if (applied.has_failed) {
@@ -187,6 +191,7 @@ class Life {
                              Obj({{"metadata", metadata}, {"spec", live["spec"]["jobTemplate"]["spec"]}}));
     }
     Await();
+    never_ready_ = broken_;
     Add(CheckSelectors(*cluster_, manifest()));
     Add(CheckReferences(*cluster_, manifest()));
     Ran(Counted(CountPods(Sound()), "pod") + " ready; selectors and references resolved");
@@ -196,6 +201,7 @@ class Life {
     const std::set<Owner> scaled = ScaleUp(*cluster_, manifest());
     if (!scaled.empty()) Await();
     const Snapshot before = TakeSnapshot(*cluster_, manifest());
+    const Manifest earlier = manifest();
     const Applied applied = installer_->Upgrade(version);
     if (applied.wants_values) {
       report_.steps[step_] = {State::kNotApplicable,
@@ -205,6 +211,7 @@ class Life {
     const bool has_ended = Took(applied);
     cluster_->Sync();
     Findings changes = CheckUnchanged(*cluster_, manifest(), before);
+    if (has_ended) Add(CheckKept(*cluster_, earlier, manifest()));
     Add(CheckReplicas(*cluster_, manifest(), before, scaled));
     installed_.insert(installed_.end(), manifest().entries.begin(), manifest().entries.end());
     if (has_ended) Await();
@@ -228,6 +235,22 @@ class Life {
     }
     installed_.insert(installed_.end(), manifest().entries.begin(), manifest().entries.end());
     Await();
+  }
+
+  // There is something to roll back only if the same values have rendered other objects, or if a hook waits for it.
+  void UndoReapply(const Manifest& first) {
+    const auto is_new = [&](const Entry& entry) {
+      const Entry* old = first.Find(entry.kind(), entry.ns, entry.name());
+      return entry.hook().empty() ? old == nullptr || old->object != entry.object
+                                  : entry.hook().find("rollback") != std::string::npos;
+    };
+    if (has_failed_ ||
+        (manifest().entries.size() == first.entries.size() && std::ranges::none_of(manifest().entries, is_new)))
+      return;
+    if (!Took(installer_->RollBack())) return;
+    broken_ = never_ready_;
+    Await();
+    Ran("rolled back to the first revision");
   }
 
   bool Change(const std::function<Applied()>& change, const std::string& done) {
@@ -335,7 +358,11 @@ class Life {
           *cluster_, *surroundings_, [] { return false; }, 2s);
       left = Leftovers(*cluster_, installed_);
     }
-    for (const Entry* entry : left) Add({ExplainLeftover(*cluster_, *entry)});
+    // A hook that is stuck has been reported.
+    std::erase_if(left, [this](const Entry* each) {
+      return each->is_task() && !IsSettled(*cluster_, Owner::Of(*each)) && has_failed_;
+    });
+    for (const Entry* entry : left) Add({ExplainLeftover(*cluster_, *entry, left)});
     Ran("uninstalled");
   }
 
@@ -346,6 +373,8 @@ class Life {
   LifeReport report_;
   Step step_ = Step::kInstall;
   std::set<Owner> broken_;
+  std::set<Owner> never_ready_;
+  bool has_failed_ = false;       // the installer
   std::vector<Entry> installed_;  // by any revision
 };
 

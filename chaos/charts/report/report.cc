@@ -49,7 +49,8 @@ reports::TestResult ResultOf(const Audited& audited, Step step) {
   const bool has_failure = std::ranges::any_of(life.findings, &Finding::fails);
   if (!life.error.ok()) return {.outcome = Outcome::kInconclusive, .message = life.error.message()};
   if (!audited.wanted.contains(step)) return {.message = "--checks does not name it"};
-  if ((step == Step::kUpgrade || step == Step::kRollback) && !audited.why_no_upgrade.empty())
+  if ((step == Step::kUpgrade || step == Step::kRollback) && !audited.why_no_upgrade.empty() &&
+      found == life.steps.end())
     return {.message = audited.why_no_upgrade};
   if (claim.refutations.empty()) {
     if (report.state == State::kNotApplicable) return {.outcome = Outcome::kNotApplicable, .message = report.text};
