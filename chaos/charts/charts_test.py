@@ -55,7 +55,8 @@ class Life(Charts):
     def test_a_sound_chart_passes_each_step(self):
         hooks = hook("pre-install,post-upgrade,pre-rollback,pre-delete", job(ttlSecondsAfterFinished=0))
         test = hook("test", thing("v1", "Pod", "test", spec=job(container={"image": "A"})["spec"]["template"]["spec"]))
-        audited = self.expect(self.of(workload(), service(), hooks, test, flags=["--upgrade-from=chart"]))
+        pod = hook("post-install", thing("v1", "Pod", "once", spec=job()["spec"]["template"]["spec"]))
+        audited = self.expect(self.of(workload(), service(), hooks, pod, test, flags=["--upgrade-from=chart"]))
         self.assertEqual(set(audited.outcomes.values()), {"pass"})
 
     def test_a_chart_without_objects_gives_no_verdict(self):

@@ -157,6 +157,38 @@ class Life(Files):
         self.expect(self.upgrade([workload(), service()], [labelled, service(selector={"tier": "front"})]),
                     "upgrade no-endpoints Service/web")
 
+    def test_an_upgrade_that_takes_something_from_the_pods(self):
+        pods = workload(replicas=1, strategy={"type": "Recreate"}, **WITH_CLAIM)
+        flags = ["--upgrade-from", self.write("old.yaml", pods, claim()), "--checks=upgrade"]
+        moved = [merged(each, {"metadata": {"namespace": "other"}}) for each in (pods, claim())]
+        for new in ([pods], moved, [workload(**mounting(emptyDir={})), claim()]):
+            self.expect(self.of(*new, flags=flags), "upgrade loses-volume Deployment/web")
+        account = workload(pod={"serviceAccountName": "web"}), thing("v1", "ServiceAccount", "web")
+        audited = self.expect(self.upgrade(account, [workload()]), "upgrade missing-object Deployment/web")
+        self.assertIn("Set serviceAccountName to default", audited.output)
+
+    def test_a_job_changes_only_if_it_has_expired(self):
+        new = {"container": {"image": "shop/web:2"}}
+        self.expect(self.upgrade([job()], [job(**new)]), "upgrade refused Job/migrate")
+        self.expect(self.upgrade([job(ttlSecondsAfterFinished=60)], [job(ttlSecondsAfterFinished=60, **new)]))
+
+    def test_local_and_shared_volumes(self):
+        single = workload(replicas=1, **WITH_CLAIM)
+        self.expect(self.of(single, claim(storageClassName="local-path")))
+        term = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["nas"]}]}
+        volume = thing("v1", "PersistentVolume", "a", spec={
+            "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "own",
+            "local": {"path": "/a"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}})
+        self.expect(self.of(single, claim(storageClassName="own"), volume))
+
+    def test_namespaces_and_kinds_that_are_mistaken(self):
+        away = {"metadata": {"namespace": "other"}}
+        self.expect(self.of(workload(), merged(service(), away)), "ready selects-nothing Service/web")
+        monitor = thing("monitoring.coreos.com/v1", "ServiceMonitor", "web", spec={"selector": {"matchLabels": {"a": "b"}}})
+        self.expect(self.of(workload(), merged(service(), {"metadata": {"labels": {"a": "b"}}}), merged(monitor, away)),
+                    "ready selects-nothing ServiceMonitor/web")
+        self.expect(self.of(thing("networking.k8.io/v1", "Ingress", "a")), "install removed-api Ingress/a")
+
     def test_a_rollback_that_is_refused(self):
         pods = workload(replicas=1, strategy={"type": "Recreate"}, **WITH_CLAIM)
         larger = claim(resources={"requests": {"storage": "2Gi"}})

@@ -59,7 +59,7 @@ Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest) {
     snapshot.objects[owner] = cluster.Live(*workload);
     for (const Value& pod : PodsOf(cluster, owner)) {
       for (const Need& need : NeedsOf(pod["spec"])) {
-        if (need.kind == "PersistentVolumeClaim") snapshot.claims[owner].insert(need.name);
+        if (need.kind == "PersistentVolumeClaim") snapshot.claims[owner].insert({need.kind, owner.ns, need.name});
       }
     }
   }
@@ -68,14 +68,19 @@ Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest) {
 
 std::set<Owner> ScaleUp(ReleaseCluster& cluster, const Manifest& manifest) {
   std::set<Owner> scaled;
-  for (const Entry* autoscaler : manifest.OfKind("HorizontalPodAutoscaler")) {
+  std::vector<const Entry*> autoscalers = manifest.OfKind("HorizontalPodAutoscaler");
+  std::ranges::copy(manifest.OfKind("ScaledObject"), std::back_inserter(autoscalers));
+  for (const Entry* autoscaler : autoscalers) {
     const Value& spec = autoscaler->object["spec"];
-    const Entry* target = manifest.Find(spec["scaleTargetRef"]["kind"].AsString(), autoscaler->ns,
+    const Entry* target = manifest.Find(spec["scaleTargetRef"]["kind"].AsString("Deployment"), autoscaler->ns,
                                         spec["scaleTargetRef"]["name"].AsString());
     if (target == nullptr || target->pod_template().is_null() || !target->object["spec"]["replicas"].is_number())
       continue;
     const int64_t written = target->object["spec"]["replicas"].AsInt();
-    const int64_t wanted = std::clamp(written + 1, spec["minReplicas"].AsInt(1), spec["maxReplicas"].AsInt());
+    // The second names are those of KEDA, which has no limit by default that a test would reach.
+    const int64_t least = spec["minReplicas"].AsInt(spec["minReplicaCount"].AsInt(1));
+    const int64_t most = spec["maxReplicas"].AsInt(spec["maxReplicaCount"].AsInt(written + least + 1));
+    const int64_t wanted = std::min(std::max(written + 1, least), most);
     auto ref = cluster.AwaitRef(*target);
     if (!ref || written == 0 || wanted == written) continue;
     ref->subresource = "scale";
@@ -178,29 +183,72 @@ Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const 
   return found;
 }
 
+// Running pods do not notice this, but their successors would never start.
+Findings CheckNeeds(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest) {
+  Findings found;
+  for (const Entry* workload : manifest.WithPods()) {
+    const Value live = workload->hook().empty() && workload->kind() != "Job" ? cluster.Live(*workload) : Value();
+    const Entry stored{live.With("kind", workload->kind()), workload->file, workload->ns};
+    for (const Need& need : NeedsOf(stored)) {
+      if (need.is_optional || !need.is_namespaced() || earlier.Find(need.kind, workload->ns, need.name) == nullptr)
+        continue;
+      const Value& object = cluster.Get(need.kind, workload->ns, need.name);
+      if (!object.is_null() && !IsTerminating(object)) continue;
+      const bool is_claim = need.kind == "PersistentVolumeClaim";
+      const bool is_inherited =
+          need.kind == "ServiceAccount" && workload->pod_template()["spec"]["serviceAccountName"].empty();
+      found.push_back(workload->Found(
+          is_claim ? "loses-volume" : "missing-object",
+          "the " + need.kind + " " + need.name + " is deleted, although its pods still need it",
+          workload->pod_field() + "." + need.field,
+          is_inherited ? kInheritedAccountFix
+                       : "Keep it in the release, or give it helm.sh/resource-policy: keep in an earlier one."));
+    }
+  }
+  return found;
+}
+
 Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest,
                       const Snapshot& before) {
-  std::set<std::string> mounted;
+  const auto all_of = [](const Snapshot& snapshot) {
+    std::set<Owner> all;
+    for (const auto& [owner, claims] : snapshot.claims) all.insert(claims.begin(), claims.end());
+    return all;
+  };
+  const auto empty_dirs = [](const Entry& workload) {
+    return std::ranges::count_if(workload.pod_template()["spec"]["volumes"].items(),
+                                 [](const Value& each) { return each.Has("emptyDir"); });
+  };
   const Snapshot after = TakeSnapshot(cluster, manifest);
-  for (const auto& [owner, claims] : after.claims) mounted.insert(claims.begin(), claims.end());
-  std::set<std::string> mounted_before;
-  for (const auto& [owner, claims] : before.claims) mounted_before.insert(claims.begin(), claims.end());
-  const bool has_new_claims = !std::ranges::includes(mounted_before, mounted);
+  const std::set<Owner> mounted = all_of(after);
+  const std::set<Owner> mounted_before = all_of(before);
+  const auto successor = std::ranges::find_if(
+      after.claims, [&](const auto& each) { return !mounted_before.contains(*each.second.begin()); });
   Findings found;
   for (const auto& [owner, claims] : before.claims) {
-    const auto lost = std::ranges::find_if(claims, [&](const std::string& claim) { return !mounted.contains(claim); });
+    const auto lost = std::ranges::find_if(claims, [&](const Owner& claim) { return !mounted.contains(claim); });
     if (lost == claims.end()) continue;
-    const Value& claim = cluster.Get("PersistentVolumeClaim", owner.ns, *lost);
-    const bool is_deleted = claim.is_null() || IsTerminating(claim);
-    // A StatefulSet with fewer replicas keeps using its first claims.
-    if (!is_deleted && (!has_new_claims || lost != claims.begin())) continue;
+    const Value& claim = cluster.Get(lost->kind, lost->ns, lost->name);
+    const Entry& old = *earlier.Find(owner.kind, owner.ns, owner.name);
     const Entry* entry = manifest.Find(owner.kind, owner.ns, owner.name);
-    found.push_back(
-        (entry != nullptr ? entry : earlier.Find(owner.kind, owner.ns, owner.name))
-            ->Found("loses-volume",
-                    is_deleted ? "the upgrade deletes the claim " + *lost + " with its data"
-                               : "the upgrade replaces the claim " + *lost + " with an empty one",
-                    "", "Keep the names of the claims, of the StatefulSets and of their volumeClaimTemplates."));
+    const bool is_deleted = claim.is_null() || IsTerminating(claim);
+    const bool has_empty_dir = entry != nullptr && empty_dirs(*entry) > empty_dirs(old);
+    // A StatefulSet with fewer replicas keeps using its first claims.
+    const bool is_scaled_down = owner.kind == "StatefulSet" && lost != claims.begin();
+    const bool is_replaced =
+        !is_scaled_down && (entry != nullptr ? after.claims.contains(owner) &&
+                                                   !std::ranges::includes(mounted_before, after.claims.at(owner))
+                                             : successor != after.claims.end());
+    if (!is_deleted && !is_replaced && !has_empty_dir) continue;
+    if (entry == nullptr && is_replaced)
+      entry = manifest.Find(successor->first.kind, successor->first.ns, successor->first.name);
+    Finding finding = old.Found(
+        "loses-volume",
+        is_deleted ? "the upgrade deletes the claim " + lost->name + " with its data"
+                   : "the upgrade replaces the claim " + lost->name + " with an empty volume",
+        "", "Keep the namespace, and the names of the claims, the StatefulSets and their volumeClaimTemplates.");
+    finding.file = entry != nullptr ? entry->file : "";
+    found.push_back(finding);
   }
   return found;
 }

@@ -8,8 +8,8 @@
 namespace kp::chaos::charts {
 
 struct Snapshot {
-  std::map<Owner, api::Value> objects;            // the workloads, the ConfigMaps and the Secrets
-  std::map<Owner, std::set<std::string>> claims;  // that the pods of each workload mount
+  std::map<Owner, api::Value> objects;      // the workloads, the ConfigMaps and the Secrets
+  std::map<Owner, std::set<Owner>> claims;  // that the pods of each workload mount
 };
 Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest);
 
@@ -24,8 +24,12 @@ Findings CheckKept(ReleaseCluster& cluster, const Manifest& earlier, const Manif
 // Call these once the pods have been replaced.
 Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest,
                       const Snapshot& before);
+Findings CheckNeeds(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest);
 Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before);
 
+inline constexpr char kInheritedAccountFix[] =
+    "Set serviceAccountName to default. If it is only removed, the server restores it from the old field "
+    "serviceAccount.";
 inline constexpr char kReplicasFix[] = "Leave out spec.replicas while the autoscaler is enabled.";
 
 }  // namespace kp::chaos::charts

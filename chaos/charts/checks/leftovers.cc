@@ -7,15 +7,14 @@
 namespace kp::chaos::charts {
 
 std::vector<const Entry*> Leftovers(ReleaseCluster& cluster, const std::vector<Entry>& installed) {
-  constexpr int64_t kSoon = 3600;
   std::vector<const Entry*> left;
   for (const Entry& entry : installed) {
     const bool is_kept = entry.object["metadata"]["annotations"]["helm.sh/resource-policy"].AsString() == "keep";
     if (is_kept || entry.is_test() || entry.kind() == "CustomResourceDefinition") continue;
     const api::Value live = cluster.Live(entry);
     // The programs that would remove finalizers do not run.
-    const bool expires = live["spec"]["ttlSecondsAfterFinished"].AsInt(kSoon + 1) <= kSoon;
-    if (!live.is_null() && !IsTerminating(live) && !expires) left.push_back(&entry);
+
+    if (!live.is_null() && !IsTerminating(live) && !ExpiresSoon(live)) left.push_back(&entry);
   }
   return left;
 }

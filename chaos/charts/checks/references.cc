@@ -185,15 +185,25 @@ class References {
              (names.empty() ? ns == entry_.ns : std::ranges::count(names.items(), Value(ns)) > 0);
     };
     bool has_candidates = false;
+    const Entry* misplaced = nullptr;
     std::optional<std::set<std::string>> ports;
     for (const Entry* service : selector.ok() ? manifest_.OfKind("Service") : std::vector<const Entry*>()) {
       const Value live = cluster_.Live(*service);
       has_candidates |= is_searched(service->ns) && service->ns == entry_.ns;
-      if (!is_searched(service->ns) || !selector->Matches(live["metadata"]["labels"])) continue;
+      if (!selector->Matches(live["metadata"]["labels"])) continue;
+      if (!is_searched(service->ns)) {
+        misplaced = service;
+        continue;
+      }
       if (!ports) ports.emplace();
       for (const Value& port : live["spec"]["ports"].items()) ports->insert(port["name"].str());
     }
-    if (!ports && has_candidates && OperatedResource(manifest_) == nullptr) {
+    if (!ports && misplaced != nullptr && !spec_["selector"].empty()) {
+      found_.push_back(
+          entry_.Found("selects-nothing",
+                       "it scrapes nothing, because " + misplaced->ToString() + " is in the namespace " + misplaced->ns,
+                       "spec.namespaceSelector", "Name that namespace."));
+    } else if (!ports && has_candidates && OperatedResource(manifest_) == nullptr) {
       found_.push_back(entry_.Found(
           "selects-nothing", "it scrapes nothing, because no Service has the labels " + selector->ToString(),
           "spec.selector", "Use the labels of the Service itself, which may differ from those of its pods."));

@@ -4,6 +4,7 @@
 
 #include "chaos/charts/checks/changes.h"
 #include "chaos/charts/inputs/result_or.h"
+#include "fixtures/options/suggestion.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -67,6 +68,11 @@ Finding ExplainStatus(const Entry& entry, const Value& status) {
   if (is_immutable) {
     return entry.Found("refused", "the server refuses the update, because " + field + " cannot change", field,
                        "Keep this field as it was. Otherwise users must delete the object before they upgrade.");
+  }
+  if (Contains(message, "can not be less than")) {
+    return entry.Found(
+        "refused", "the server refuses the update, because a volume cannot shrink", field,
+        "Keep its size. If only the rollback fails, accept this finding for the release that enlarges it.");
   }
   const bool is_unknown = Contains(message, "unknown field") || Contains(message, "not declared in schema");
   const size_t start = message.find(" is invalid: ");
@@ -133,6 +139,17 @@ Findings FindDuplicates(const Manifest& manifest) {
   return found;
 }
 
+bool IsMisspeltKind(ReleaseCluster& cluster, const Entry& entry) {
+  std::vector<std::string> groups;
+  const Value served = cluster.Read("/apis");
+  for (const Value& group : served["groups"].items()) {
+    if (IsBuiltInGroup(group["name"].AsString())) groups.push_back(group["name"].str());
+  }
+  const std::string meant = cli::ClosestName(entry.group(), groups);
+  const std::string version = entry.object["apiVersion"].str().substr(entry.group().size());
+  return !meant.empty() && cluster.ResourceOf(entry.object.With("apiVersion", meant + version)).has_value();
+}
+
 bool DefinesKind(const Manifest& manifest, const Entry& entry) {
   return std::ranges::any_of(manifest.OfKind("CustomResourceDefinition"), [&](const Entry* definition) {
     const Value& spec = definition->object["spec"];
@@ -147,10 +164,11 @@ Finding ExplainUnknownKind(const Manifest& manifest, const Entry& entry, int rel
                        "the first install fails, because the CRD of " + kind + " is a template of the same release",
                        "apiVersion", "Move the CRD to the crds directory, or to a chart of its own.");
   }
-  return entry.Found("removed-api",
-                     (entry.is_custom() ? "its CRD has" : "Kubernetes 1." + std::to_string(release) + " has") +
-                         std::string(" no ") + kind,
-                     "apiVersion", "Use an API version that is served.");
+  return entry.Found(
+      "removed-api",
+      (DefinesKind(manifest, entry) ? "its CRD has" : "Kubernetes 1." + std::to_string(release) + " has") +
+          std::string(" no ") + kind,
+      "apiVersion", "Use an API version that is served.");
 }
 
 }  // namespace kp::chaos::charts

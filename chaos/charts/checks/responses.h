@@ -13,6 +13,8 @@ Findings ExplainWarnings(const Manifest& manifest, const std::vector<Write>& wri
 Findings FindDuplicates(const Manifest& manifest);
 // For a kind that the server does not have.
 Finding ExplainUnknownKind(const Manifest& manifest, const Entry& entry, int release);
+// Whether a built-in group with a similar name has the kind.
+bool IsMisspeltKind(ReleaseCluster& cluster, const Entry& entry);
 // Whether the manifests have the CRD of the entry's kind.
 bool DefinesKind(const Manifest& manifest, const Entry& entry);
 

@@ -4,6 +4,7 @@
 
 #include "chaos/charts/checks/workloads.h"
 #include "chaos/charts/inputs/providers.h"
+#include "fixtures/options/suggestion.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/selectors/selector.h"
 #include "reference/base/strings.h"
@@ -21,6 +22,13 @@ struct Group {
   bool has_pods = false;
 };
 using Groups = std::vector<const Group*>;
+
+// How a selector fails to match a group.
+struct Miss {
+  const Group* group = nullptr;
+  std::vector<api::Requirement> unmet = {};
+  size_t typos = 0;  // among those: the label has a similar value
+};
 
 std::vector<Value> PortsOf(const Entry& workload) {
   std::vector<Value> ports;
@@ -86,22 +94,26 @@ class Selections {
   // Returns the release's workloads that the selector matches. Reports it if no pod matches, and none is expected to.
   Groups Select(const Entry& entry, const Selector& selector, const std::string& field) {
     Groups selected;
-    const Group* closest = nullptr;
-    std::vector<api::Requirement> unmet;
+    const Group* misplaced = nullptr;
     for (const Group& group : groups_) {
-      if (group.workload->ns != entry.ns) continue;
-      if (std::ranges::any_of(group.labels, [&](const Value& labels) { return selector.Matches(labels); }))
-        selected.push_back(&group);
-      std::vector<api::Requirement> own = selector.requirements();
-      std::erase_if(own, [&](const api::Requirement& each) { return each.Matches(group.labels.front()); });
-      if (closest == nullptr || own.size() < unmet.size() || (own.size() == unmet.size() && !closest->has_pods))
-        std::tie(closest, unmet) = std::pair(&group, own);
+      if (std::ranges::none_of(group.labels, [&](const Value& labels) { return selector.Matches(labels); })) continue;
+      group.workload->ns == entry.ns ? selected.push_back(&group) : void(misplaced = &group);
     }
     const auto is_selected = [&](const auto& each) {
       return each.first.starts_with(entry.ns + "/") && selector.Matches(each.second["metadata"]["labels"]);
     };
     if (!selected.empty() || std::ranges::any_of(cluster_.All("Pod"), is_selected)) return selected;
-    if (const std::string provider = ProviderOfPods(closest, unmet, selector); !provider.empty()) {
+    // A release may protect namespaces in which others run the same program.
+    if (misplaced != nullptr && entry.kind() != "NetworkPolicy") {
+      found_.push_back(entry.Found("selects-nothing",
+                                   "it selects no pod, because it is in the namespace " + entry.ns + ", and " +
+                                       misplaced->workload->ToString() + " is in " + misplaced->workload->ns,
+                                   "metadata.namespace", "Use one namespace."));
+      return {};
+    }
+    const Miss miss = ClosestMiss(entry.ns, selector);
+    const auto& [closest, unmet, typos] = miss;
+    if (const std::string provider = ProviderOfPods(miss, selector); !provider.empty()) {
       cluster_.Assume("pods that " + entry.ToString() + " selects, " + provider);
       return {};
     }
@@ -117,10 +129,29 @@ class Selections {
     return {};
   }
 
-  std::string ProviderOfPods(const Group* closest, const std::vector<api::Requirement>& unmet,
-                             const Selector& selector) const {
+  Miss ClosestMiss(const std::string& ns, const Selector& selector) const {
+    Miss best;
+    const auto distance = [](const Miss& miss) {
+      return std::tuple(miss.unmet.size() - miss.typos, miss.typos, !miss.group->has_pods);
+    };
+    for (const Group& group : groups_) {
+      Miss miss{&group, selector.requirements()};
+      const Value& labels = group.labels.front();
+      std::erase_if(miss.unmet, [&](const api::Requirement& each) { return each.Matches(labels); });
+      for (const api::Requirement& each : miss.unmet)
+        miss.typos +=
+            labels.Has(each.key) && !cli::ClosestName(labels[each.key].AsString(), each.values).empty() ? 1 : 0;
+      if (group.workload->ns == ns && (best.group == nullptr || distance(miss) < distance(best))) best = miss;
+    }
+    return best;
+  }
+
+  std::string ProviderOfPods(const Miss& miss, const Selector& selector) const {
+    const Group* closest = miss.group;
+    const std::vector<api::Requirement>& unmet = miss.unmet;
     const auto is_cluster_dns = [](const api::Requirement& each) { return each.ToString() == "k8s-app=kube-dns"; };
     if (closest == nullptr || std::ranges::any_of(unmet, is_cluster_dns)) return "which come from elsewhere";
+    if (miss.typos == unmet.size() && !unmet.empty()) return "";
     if (const Entry* resource = OperatedResource(manifest_))
       return "which the controller of " + resource->ToString() + " may create";
     const auto is_absent = [&](const api::Requirement& each) { return !closest->labels.front().Has(each.key); };
@@ -169,9 +200,14 @@ class Selections {
   // declare. It is a mistake if the Service has no working port, or if the pods have a port that was meant instead.
   bool IsMistaken(const Groups& selected, const Value& ports, const Value& port) const {
     const auto works = [&](const Value& each) { return Reaches(selected, each); };
-    const bool is_dead = std::ranges::none_of(ports.items(), works);
-    const std::string target = Shown(port["targetPort"]);
-    if (port["targetPort"].is_int() && IsConfigured(selected, target)) return false;
+    bool is_dead = std::ranges::none_of(ports.items(), works);
+    if (port["targetPort"].is_int()) {
+      const bool has_other_protocol =
+          Reaches(selected, port.With("protocol", port["protocol"] == Value("TCP") ? "UDP" : "TCP"));
+      if (is_dead && has_other_protocol) return true;
+      if (IsConfigured(selected, Shown(port["targetPort"]))) return false;
+      is_dead &= !IsServedOtherwise(selected);
+    }
     return is_dead || std::ranges::any_of(selected, [&](const Group* group) {
              return std::ranges::any_of(PortsOf(*group->workload), [&](const Value& declared) {
                const bool is_similar = declared["containerPort"] == port["port"] ||
@@ -184,6 +220,16 @@ class Selections {
                       declared["name"] == port["targetPort"];
              });
            });
+  }
+
+  // Whether another Service leads to a port of these pods.
+  bool IsServedOtherwise(const Groups& selected) const {
+    return std::ranges::any_of(manifest_.OfKind("Service"), [&](const Entry* service) {
+      const Value spec = cluster_.Live(*service)["spec"];
+      return spec["clusterIP"].AsString() != "None" &&
+             Selector::FromLabels(spec["selector"]).Matches(selected.front()->labels.front()) &&
+             std::ranges::any_of(spec["ports"].items(), [&](const Value& port) { return Reaches(selected, port); });
+    });
   }
 
   // Whether the number occurs in the pods' specs, or in a ConfigMap or a Secret.

@@ -29,6 +29,10 @@ int64_t ReplicasOf(const ReleaseCluster& cluster, const Owner& owner);
 bool IsSettled(const ReleaseCluster& cluster, const Owner& owner);
 
 inline bool Holds(const api::Value& object, std::string_view type) { return HasCondition(object, type, "True"); }
+inline bool ExpiresSoon(const api::Value& job) {
+  constexpr int64_t kHour = 3600;
+  return job["spec"]["ttlSecondsAfterFinished"].AsInt(kHour + 1) <= kHour;
+}
 inline bool IsTerminating(const api::Value& object) { return object["metadata"].Has("deletionTimestamp"); }
 
 }  // namespace kp::chaos::charts

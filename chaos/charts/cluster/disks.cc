@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "reference/base/strings.h"
 #include "reference/client/resources.h"
 
 namespace kp::chaos::charts {
@@ -69,6 +70,21 @@ bool Disks::IsForOwnVolume(const Value& claim) {
   return static_classes_.contains(claim["spec"]["storageClassName"].str());
 }
 
+// Shared file systems need no attachment, and a pod follows a local volume to its node.
+bool Disks::IsAttachable(const std::string& storage_class) {
+  if (storage_class.empty()) return true;
+  const std::string provisioner =
+      cluster_.Read(client::PathOf({client::kStorageClasses, "", storage_class, ""}))["provisioner"].str();
+  if (!provisioner.empty() && provisioner != kDriver) {
+    const Value driver = cluster_.Read(client::PathOf({client::kCSIDrivers, "", provisioner, ""}));
+    if (!driver.is_null()) return driver["spec"]["attachRequired"].AsBool(true);
+  }
+  const std::string names = Lower(provisioner + " " + storage_class);
+  return std::ranges::none_of(
+      std::array{"local", "hostpath", "no-provisioner", "lvm", "zfs", "nfs", "efs", "smb", "file", "cephfs"},
+      [&](const char* word) { return names.find(word) != std::string::npos; });
+}
+
 void Disks::Provision(const Value& claim) {
   const Value& spec = claim["spec"];
   const Value& metadata = claim["metadata"];
@@ -84,7 +100,11 @@ void Disks::Provision(const Value& claim) {
                  {"claimRef",
                   Obj({{"namespace", metadata["namespace"]}, {"name", metadata["name"]}, {"uid", metadata["uid"]}})},
                  {"csi", Obj({{"driver", kDriver}, {"volumeHandle", name}})}})}});
-  (void)cluster_.Create({client::kPersistentVolumes, "", "", ""}, volume);
+  const bool attaches = IsAttachable(spec["storageClassName"].str()) || spec["volumeMode"].AsString() == "Block";
+  const Value shared = volume.Without({"spec", "csi"}).With({"spec", "hostPath", "path"}, "/" + name);
+  (void)cluster_.Create({client::kPersistentVolumes, "", "", ""}, attaches ? volume : shared);
+  if (!attaches)
+    return cluster_.Assume("volumes of the class " + spec["storageClassName"].str() + " that need no attachment");
   const bool is_static =
       !spec["volumeName"].empty() || !spec["selector"].empty() || spec["storageClassName"] == Value("");
   cluster_.Assume(is_static ? "a PersistentVolume for the claim " + metadata["name"].str()

@@ -21,6 +21,7 @@ class Disks {
  private:
   void OfferClass(const std::string& name, bool is_default);
   bool IsForOwnVolume(const api::Value& claim);
+  bool IsAttachable(const std::string& storage_class);
   void Provision(const api::Value& claim);
 
   ReleaseCluster& cluster_;

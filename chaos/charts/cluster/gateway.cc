@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "chaos/charts/inputs/result_or.h"
+#include "reference/api/codecs/json.h"
+#include "reference/api/views/conditions.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {
@@ -43,6 +46,7 @@ class Gateway::Call : public transport::HttpStreamHandler {
 
   void OnHeaders(int status, const transport::Headers& headers) override {
     write_.status = status;
+    is_json_ = headers.Get("content-type").starts_with("application/json");
     for (const auto& [name, value] : headers.fields()) {
       if (name == "warning") write_.warnings.emplace_back(value);
     }
@@ -51,7 +55,13 @@ class Gateway::Call : public transport::HttpStreamHandler {
 
   void OnData(std::string_view bytes) override {
     if (write_.status >= 400) write_.refusal += bytes;
-    responder_->Write(std::make_shared<const std::string>(bytes));
+    if (!Watches("/jobs") || !is_json_) return responder_->Write(wire::Share(std::string(bytes)));
+    events_ += bytes;
+    for (size_t end = events_.find('\n'); end != std::string::npos; end = events_.find('\n')) {
+      std::string line = events_.substr(0, end + 1);
+      events_.erase(0, end + 1);
+      if (!IsExpiry(Or(api::ParseJson(line)))) responder_->Write(wire::Share(std::move(line)));
+    }
   }
 
   void OnEnd(const Status& status) override {
@@ -62,11 +72,25 @@ class Gateway::Call : public transport::HttpStreamHandler {
   }
 
  private:
+  // Helm 4 fails if it reads the deletion of a Job before it has reacted to its completion. With a TTL of zero, that
+  // would depend on the load of this machine.
+  bool IsExpiry(const api::Value& event) {
+    const api::Value& job = event["object"];
+    const std::string uid = job["metadata"]["uid"].str();
+    if (!job["spec"].Has("ttlSecondsAfterFinished")) return false;
+    if (!HasCondition(job, "Complete", "True")) seen_running_.insert(uid);
+    return event["type"].AsString() == "DELETED" && HasCondition(job, "Complete", "True") &&
+           seen_running_.contains(uid);
+  }
+
   Gateway& gateway_;
   const std::shared_ptr<transport::HttpResponder> responder_;
   const bool is_watch_;
   Write write_;
   bool has_ended_ = false;
+  bool is_json_ = false;
+  std::string events_;  // an incomplete line
+  std::set<std::string> seen_running_;
   std::unique_ptr<transport::HttpCall> call_;
 };
 

@@ -62,7 +62,8 @@ class IdealRuntime : public kubelet::SimRuntime {
   }
 
   void StartContainer(const kubelet::ContainerConfig& config, Completion<Result<std::string>> done) override {
-    if (!config.is_task || !queries_.holds_tasks()) return SimRuntime::StartContainer(config, std::move(done));
+    const bool is_task = config.is_task || !config.command.empty();
+    if (!is_task || !queries_.holds_tasks()) return SimRuntime::StartContainer(config, std::move(done));
     env_.After(kContainerStart, alive_.Wrap([this, config, done = std::move(done)] { StartContainer(config, done); }));
   }
 
@@ -106,6 +107,10 @@ Value IdealPod(const Value& pod) {
     std::vector<Value> ideal;
     for (const Value& each : pod["spec"][list].items())
       ideal.push_back(list == "volumes" ? IdealVolume(pod, each) : IdealContainer(each));
+    // The runtime ends only the containers of Jobs by itself.
+    if (list == "containers" && spec["restartPolicy"].AsString() != "Always") {
+      for (Value& container : ideal) container = container.With("command", api::Arr({"true"}));
+    }
     if (!ideal.empty()) spec = spec.With(list, Value::Array(std::move(ideal)));
   }
   return pod.With("spec", spec).Without({"metadata", "labels", "kubernetes.io/os"});

@@ -134,6 +134,11 @@ void Surroundings::Prepare(const Manifest& manifest) {
     if (EnsureNamespace(entry.ns)) cluster_.Assume("the namespace " + entry.ns);
   }
   disks_.Prepare(manifest);
+  for (const Entry* volume : manifest.OfKind("PersistentVolume")) {
+    const Value& required = volume->object["spec"]["nodeAffinity"]["required"];
+    nodes_.Offer(Value().With({"affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution"}, required),
+                 volume->ToString());
+  }
   for (const Entry* workload : manifest.WithPods()) {
     nodes_.Offer(workload->pod_template()["spec"], workload->ToString());
     AssumeFeatures(*workload, cluster_);

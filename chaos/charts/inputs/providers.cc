@@ -178,9 +178,15 @@ const Entry* SimilarUnused(const Manifest& manifest, const std::string& kind, co
 
 std::string ProviderOf(const Manifest& manifest, const std::string& kind, const std::string& ns,
                        const std::string& name) {
-  if (std::string writer = ProgramThatWrites(manifest, kind, name); !writer.empty()) return writer;
   const Entry* elsewhere = manifest.Find(kind, "", name);
-  if ((elsewhere != nullptr && elsewhere->ns != ns) || SimilarUnused(manifest, kind, name) != nullptr) return "";
+  const bool is_misplaced = elsewhere != nullptr && elsewhere->ns != ns;
+  // Some controllers copy Secrets and ConfigMaps to other namespaces.
+  if (is_misplaced && kind != "Secret" && kind != "ConfigMap") return "";
+  if (std::string writer = ProgramThatWrites(manifest, kind, name); !writer.empty()) return writer;
+  const auto has_name = [&](const Entry* workload) { return workload->name() == name && workload->ns == ns; };
+  const bool has_other_kind =
+      (kind == "Deployment" || kind == "StatefulSet") && std::ranges::any_of(manifest.WithPods(), has_name);
+  if (is_misplaced || has_other_kind || SimilarUnused(manifest, kind, name) != nullptr) return "";
   if (!manifest.is_chart() || kind.ends_with("Class")) return "which the manifests refer to";
   if (HasMention(kind == "ServiceAccount" ? Below(manifest.values, "account") : manifest.values, name))
     return "which the values name";

@@ -86,7 +86,8 @@ class Applier : public Installer {
   }
 
   std::optional<client::ObjectRef> RefOf(const Entry& entry) {
-    if (entry.is_custom() && !DefinesKind(manifest_, entry) && !cluster_.ResourceOf(entry.object))
+    if (entry.is_custom() && !DefinesKind(manifest_, entry) && !cluster_.ResourceOf(entry.object) &&
+        !IsMisspeltKind(cluster_, entry))
       surroundings_.AssumeKind(entry.object["apiVersion"].str(), entry.kind());
     return cluster_.AwaitRef(entry);
   }

@@ -77,7 +77,7 @@ class Helm : public Installer {
     for (size_t i = 0; i < std::min(kinds.size(), versions.size()); ++i) {
       Entry entry{Obj({{"apiVersion", versions[i]}, {"kind", kinds[i]}})};
       for (const Entry* each : manifest_.OfKind(kinds[i])) entry = each->group() == entry.group() ? *each : entry;
-      if (entry.is_custom() && !DefinesKind(manifest_, entry) && Assume(entry)) {
+      if (entry.is_custom() && !DefinesKind(manifest_, entry) && !IsMisspeltKind(cluster_, entry) && Assume(entry)) {
         has_assumed = true;
       } else if (!cluster_.ResourceOf(entry.object)) {
         failed.findings.push_back(ExplainUnknownKind(manifest_, entry, cluster_.release()));

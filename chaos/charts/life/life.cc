@@ -202,6 +202,7 @@ class Life {
     if (!scaled.empty()) Await();
     const Snapshot before = TakeSnapshot(*cluster_, manifest());
     const Manifest earlier = manifest();
+    ExpireJobs();
     const Applied applied = installer_->Upgrade(version);
     if (applied.wants_values) {
       report_.steps[step_] = {State::kNotApplicable,
@@ -224,12 +225,17 @@ class Life {
   // The checksum of a generated password often differs between the install and all later revisions.
   void ExcuseSingleRestarts(const Version& version, Findings& changes) {
     const Snapshot before = TakeSnapshot(*cluster_, manifest());
+    ExpireJobs();
     if (!Took(installer_->Upgrade(version))) return;
     cluster_->Sync();
     const Findings again = CheckUnchanged(*cluster_, manifest(), before);
     for (Finding& change : changes) {
       const auto is_same = [&](const Finding& each) { return each.id == change.id && each.object == change.object; };
-      if (change.id != "restarts-pods" || std::ranges::any_of(again, is_same)) continue;
+      if (change.id != "restarts-pods") continue;
+      if (const auto lasting = std::ranges::find_if(again, is_same); lasting != again.end()) {
+        change = *lasting;
+        continue;
+      }
       change.level = Level::kRisk;
       change.message = "the first upgrade without changes replaces its pods; later ones do not";
     }
@@ -253,9 +259,26 @@ class Life {
     Ran("rolled back to the first revision");
   }
 
+  // Releases are further apart than the audit's steps.
+  void ExpireJobs() {
+    for (const Entry* job : manifest().OfKind("Job")) {
+      const Value live = cluster_->Live(*job);
+      if (ExpiresSoon(live) && Holds(live, "Complete"))
+        (void)cluster_->Delete(client::RefTo(client::kJobs, live), {.propagation = client::Propagation::kBackground});
+    }
+  }
+
   bool Change(const std::function<Applied()>& change, const std::string& done) {
     const OutageWatch outages(*cluster_, manifest());
+    const Manifest earlier = manifest();
+    ExpireJobs();
     if (!Took(change())) return false;
+    cluster_->Sync();
+    const Findings deleted = CheckNeeds(*cluster_, earlier, manifest());
+    Add(deleted);
+    for (const Entry* workload : manifest().WithPods()) {
+      if (std::ranges::count(deleted, workload->ToString(), &Finding::object) > 0) broken_.insert(Owner::Of(*workload));
+    }
     Await();
     Add(outages.Explain(manifest(), step_));
     Ran(done + "; " + Counted(CountPods(Sound()), "pod") + " ready");
