@@ -167,6 +167,43 @@ class Life(Files):
         audited = self.expect(self.upgrade(account, [workload()]), "upgrade missing-object Deployment/web")
         self.assertIn("Set serviceAccountName to default", audited.output)
 
+    def test_an_upgrade_that_hides_data(self):
+        def remounted(**mount):
+            changed = database()
+            pod = changed["spec"]["template"]["spec"]
+            pod["containers"][0]["volumeMounts"][0].update(mount)
+            pod["volumes"] = [{"name": "scratch", "emptyDir": {}}]
+            return self.of(changed, flags=["--upgrade-from", self.write("old.yaml", database()), "--checks=upgrade"])
+        self.expect(remounted(name="scratch"), "upgrade loses-volume StatefulSet/db")
+        self.expect(remounted(subPath="data"), "upgrade loses-volume StatefulSet/db")
+        self.expect(remounted())
+
+    def test_an_upgrade_that_renames_a_port(self):
+        renamed = workload(container={"ports": [{"name": "main", "containerPort": 8080}]}), service(target="main")
+        self.expect(self.of(*renamed, flags=["--upgrade-from", self.write("old.yaml", workload(), service()),
+                                             "--checks=upgrade"]), "upgrade no-endpoints Service/web")
+
+    def test_an_autoscaler_whose_second_pod_cannot_start(self):
+        scaler = thing("autoscaling/v2", "HorizontalPodAutoscaler", "web", spec={
+            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}, "maxReplicas": 5})
+        pods = workload(replicas=None, container=WITH_CLAIM["container"], pod={**WITH_CLAIM["pod"], **APART})
+        self.expect(self.of(pods, claim(), scaler, flags=["--checks=reapply"]), "reapply volume-in-use Deployment/web")
+
+    def test_secrets_that_controllers_write(self):
+        reader = workload(container={"env": [{"name": "A", "valueFrom": {"secretKeyRef": {"name": "a", "key": "b"}}}]})
+        generated = {"annotations": {"secret-generator.v1.mittwald.de/autogenerate": "b"}}
+        self.expect(self.of(reader, thing("v1", "Secret", "a", metadata=generated)))
+        old = self.write("old.yaml", reader, thing("v1", "Secret", "a", stringData={"b": "c"}))
+        self.expect(self.of(reader, thing("external-secrets.io/v1", "ExternalSecret", "a"),
+                            flags=["--upgrade-from", old, "--checks=upgrade"]))
+
+    def test_a_misspelt_pull_secret(self):
+        login = thing("v1", "Secret", "reg-cred", type="kubernetes.io/dockerconfigjson",
+                      stringData={".dockerconfigjson": "{}"})
+        pods = workload(pod={"imagePullSecrets": [{"name": "regcred"}]})
+        self.expect(self.of(pods, login), "ready missing-object Deployment/web")
+        self.expect(self.of(pods))
+
     def test_a_job_changes_only_if_it_has_expired(self):
         new = {"container": {"image": "shop/web:2"}}
         self.expect(self.upgrade([job()], [job(**new)]), "upgrade refused Job/migrate")

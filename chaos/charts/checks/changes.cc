@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "chaos/charts/inputs/needs.h"
+#include "chaos/charts/inputs/providers.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/strings.h"
 
@@ -46,6 +47,36 @@ void CheckSecret(const Entry& secret, const Value& old, const Value& now, Findin
                                level));
 }
 
+void AddMounts(const Value& pod, const Owner& owner, Snapshot& snapshot) {
+  for (const Value& volume : pod["spec"]["volumes"].items()) {
+    const Value& claim = volume["persistentVolumeClaim"]["claimName"];
+    for (const Value& container : claim.is_null() ? api::View<Value>() : pod["spec"]["containers"].items()) {
+      for (const char* list : {"volumeMounts", "volumeDevices"}) {
+        for (const Value& mount : container[list].items()) {
+          if (mount["name"] != volume["name"]) continue;
+          snapshot.claims[owner].insert({"PersistentVolumeClaim", owner.ns, claim.str()});
+          snapshot.sub_paths[owner][container["name"].str() + ":" + mount["mountPath"].str()] = mount["subPath"].str();
+        }
+      }
+    }
+  }
+}
+
+void CheckSubPaths(const Manifest& manifest, const Snapshot& before, const Snapshot& after, Findings& found) {
+  for (const auto& [owner, mounts] : after.sub_paths) {
+    const auto old = before.sub_paths.find(owner);
+    for (const auto& [mount, path] : mounts) {
+      if (old == before.sub_paths.end() || !old->second.contains(mount) || old->second.at(mount) == path) continue;
+      const Entry& entry = *manifest.Find(owner.kind, owner.ns, owner.name);
+      found.push_back(entry.Found(
+          "loses-volume",
+          "the upgrade hides the data at " + mount.substr(mount.find(':') + 1) + ", because its subPath changes",
+          entry.pod_field() + ".containers",
+          "Keep the subPath, or move the data in an init container and accept this finding."));
+    }
+  }
+}
+
 }  // namespace
 
 Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest) {
@@ -57,11 +88,7 @@ Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest) {
     if (workload->is_task() || workload->kind() == "Pod") continue;
     const Owner owner = Owner::Of(*workload);
     snapshot.objects[owner] = cluster.Live(*workload);
-    for (const Value& pod : PodsOf(cluster, owner)) {
-      for (const Need& need : NeedsOf(pod["spec"])) {
-        if (need.kind == "PersistentVolumeClaim") snapshot.claims[owner].insert({need.kind, owner.ns, need.name});
-      }
-    }
+    for (const Value& pod : PodsOf(cluster, owner)) AddMounts(pod, owner, snapshot);
   }
   return snapshot;
 }
@@ -74,9 +101,8 @@ std::set<Owner> ScaleUp(ReleaseCluster& cluster, const Manifest& manifest) {
     const Value& spec = autoscaler->object["spec"];
     const Entry* target = manifest.Find(spec["scaleTargetRef"]["kind"].AsString("Deployment"), autoscaler->ns,
                                         spec["scaleTargetRef"]["name"].AsString());
-    if (target == nullptr || target->pod_template().is_null() || !target->object["spec"]["replicas"].is_number())
-      continue;
-    const int64_t written = target->object["spec"]["replicas"].AsInt();
+    if (target == nullptr || target->pod_template().is_null()) continue;
+    const int64_t written = target->object["spec"]["replicas"].AsInt(ReplicasOf(cluster, Owner::Of(*target)));
     // The second names are those of KEDA, which has no limit by default that a test would reach.
     const int64_t least = spec["minReplicas"].AsInt(spec["minReplicaCount"].AsInt(1));
     const int64_t most = spec["maxReplicas"].AsInt(spec["maxReplicaCount"].AsInt(written + least + 1));
@@ -124,7 +150,7 @@ Findings CheckReplicas(ReleaseCluster& cluster, const Manifest& manifest, const 
     // The autoscaler may have restored the number already.
     const bool was_reset = now["spec"]["replicas"] != old["spec"]["replicas"] ||
                            now["metadata"]["generation"].AsInt() > old["metadata"]["generation"].AsInt() + 1;
-    if (entry == nullptr || !was_reset) continue;
+    if (entry == nullptr || !was_reset || !entry->object["spec"]["replicas"].is_number()) continue;
     found.push_back(entry->Found("resets-replicas",
                                  "an upgrade scales it from the autoscaler's " +
                                      std::to_string(old["spec"]["replicas"].AsInt()) + " replicas to " +
@@ -151,6 +177,20 @@ Findings CheckKept(ReleaseCluster& cluster, const Manifest& earlier, const Manif
   return found;
 }
 
+Findings CheckHandover(const Manifest& earlier, const Manifest& manifest) {
+  Findings found;
+  for (const Entry* workload : manifest.WithPods()) {
+    const Entry* old = earlier.Find(workload->kind(), workload->ns, workload->name());
+    const int64_t had = old == nullptr ? 0 : old->object["spec"]["replicas"].AsInt();
+    if (had <= 1 || workload->object["spec"]["replicas"].is_number()) continue;
+    found.push_back(workload->Found(
+        "resets-replicas",
+        "the upgrade removes its " + std::to_string(had) + " replicas, which leaves one until an autoscaler acts",
+        "spec.replicas", "Add the autoscaler in one release, and remove the field in the next.", Level::kRisk));
+  }
+  return found;
+}
+
 Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before) {
   Findings found;
   for (const Entry* workload : manifest.WithPods()) {
@@ -164,7 +204,10 @@ Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const 
     }
     for (const Need& need : NeedsOf(*workload)) {
       const auto source = before.objects.find({need.kind, workload->ns, need.name});
-      if (source == before.objects.end() || source->second.is_null()) continue;
+      if (source == before.objects.end() || source->second.is_null() || need.field.starts_with("imagePull") ||
+          manifest.Find(need.kind, workload->ns, need.name) == nullptr) {
+        continue;
+      }
       const Value& was = source->second["data"];
       const Value& is = cluster.Get(need.kind, workload->ns, need.name)["data"];
       const auto differs = [&](const std::string& key) { return was[key] != is[key]; };
@@ -193,8 +236,10 @@ Findings CheckNeeds(ReleaseCluster& cluster, const Manifest& earlier, const Mani
       if (need.is_optional || !need.is_namespaced() || earlier.Find(need.kind, workload->ns, need.name) == nullptr)
         continue;
       const Value& object = cluster.Get(need.kind, workload->ns, need.name);
-      if (!object.is_null() && !IsTerminating(object)) continue;
       const bool is_claim = need.kind == "PersistentVolumeClaim";
+      const bool is_taken_over = (need.kind == "Secret" || need.kind == "ConfigMap") &&
+                                 !ProgramThatWrites(manifest, need.kind, need.name).empty();
+      if ((!object.is_null() && !IsTerminating(object)) || is_taken_over) continue;
       const bool is_inherited =
           need.kind == "ServiceAccount" && workload->pod_template()["spec"]["serviceAccountName"].empty();
       found.push_back(workload->Found(
@@ -225,6 +270,7 @@ Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Ma
   const auto successor = std::ranges::find_if(
       after.claims, [&](const auto& each) { return !mounted_before.contains(*each.second.begin()); });
   Findings found;
+  CheckSubPaths(manifest, before, after, found);
   for (const auto& [owner, claims] : before.claims) {
     const auto lost = std::ranges::find_if(claims, [&](const Owner& claim) { return !mounted.contains(claim); });
     if (lost == claims.end()) continue;
@@ -232,7 +278,9 @@ Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Ma
     const Entry& old = *earlier.Find(owner.kind, owner.ns, owner.name);
     const Entry* entry = manifest.Find(owner.kind, owner.ns, owner.name);
     const bool is_deleted = claim.is_null() || IsTerminating(claim);
-    const bool has_empty_dir = entry != nullptr && empty_dirs(*entry) > empty_dirs(old);
+    const bool is_unmounted = !after.claims.contains(owner) && entry != nullptr && ReplicasOf(cluster, owner) > 0;
+    const bool has_empty_dir =
+        entry != nullptr && (empty_dirs(*entry) > empty_dirs(old) || (is_unmounted && empty_dirs(*entry) > 0));
     // A StatefulSet with fewer replicas keeps using its first claims.
     const bool is_scaled_down = owner.kind == "StatefulSet" && lost != claims.begin();
     const bool is_replaced =

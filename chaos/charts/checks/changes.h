@@ -8,8 +8,9 @@
 namespace kp::chaos::charts {
 
 struct Snapshot {
-  std::map<Owner, api::Value> objects;      // the workloads, the ConfigMaps and the Secrets
-  std::map<Owner, std::set<Owner>> claims;  // that the pods of each workload mount
+  std::map<Owner, api::Value> objects;                            // the workloads, the ConfigMaps and the Secrets
+  std::map<Owner, std::set<Owner>> claims;                        // that the pods of each workload mount
+  std::map<Owner, std::map<std::string, std::string>> sub_paths;  // of these claims, by the path of the mount
 };
 Snapshot TakeSnapshot(ReleaseCluster& cluster, const Manifest& manifest);
 
@@ -25,6 +26,8 @@ Findings CheckKept(ReleaseCluster& cluster, const Manifest& earlier, const Manif
 Findings CheckVolumes(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest,
                       const Snapshot& before);
 Findings CheckNeeds(ReleaseCluster& cluster, const Manifest& earlier, const Manifest& manifest);
+// The server resets the replicas of a workload that stops stating them.
+Findings CheckHandover(const Manifest& earlier, const Manifest& manifest);
 Findings CheckSettings(ReleaseCluster& cluster, const Manifest& manifest, const Snapshot& before);
 
 inline constexpr char kInheritedAccountFix[] =

@@ -68,7 +68,9 @@ class Diagnosis {
       return Add("hook-order",
                  "its pods never start, because the " + named + " is a " + own->hook() +
                      " hook that does not exist at that time",
-                 need.field, "Make it an ordinary object, or correct its events, its weight and its delete policy.");
+                 need.field,
+                 "Make it an ordinary object, or correct its events, its delete policy and its weight. Hooks of equal "
+                 "weight run in the order of their names.");
     }
     if (own != nullptr && !workload_.hook().empty()) {
       return Add(

@@ -23,8 +23,7 @@ OutageWatch::OutageWatch(ReleaseCluster& cluster, const Manifest& manifest) : cl
   for (const Entry* service : manifest.OfKind("Service")) {
     const Value spec = cluster.Live(*service)["spec"];
     const auto ready = ReadyOf(Owner::Of(*service));
-    if (!ready.empty() && spec["clusterIP"].AsString() != "None")
-      services_[Owner::Of(*service)] = {ready, spec["selector"]};
+    if (!ready.empty() && spec["clusterIP"].AsString() != "None") services_[Owner::Of(*service)] = {ready, spec};
   }
   cluster.OnEndpoints([this] {
     for (auto& [service, watched] : services_) watched.was_down |= ReadyOf(service).empty();
@@ -37,6 +36,7 @@ std::map<Owner, int> OutageWatch::ReadyOf(const Owner& service) const {
     if (!key.starts_with(service.ns + "/") ||
         slice["metadata"]["labels"]["kubernetes.io/service-name"].AsString() != service.name)
       continue;
+    if (slice["ports"].empty()) continue;  // its pods lack the named port
     for (const Value& endpoint : slice["endpoints"].items()) {
       if (endpoint["conditions"]["ready"].AsBool())
         ++ready[OwnerOf(cluster_, cluster_.Get("Pod", service.ns, endpoint["targetRef"]["name"].str()))];
@@ -55,7 +55,14 @@ Findings OutageWatch::Explain(const Manifest& manifest, Step step) const {
         *std::ranges::max_element(watched.ready, {}, [](const auto& each) { return each.second; });
     const std::string outage = "the Service " + service.name + " has no ready endpoints ";
     const Entry* workload = manifest.Find(owner.kind, owner.ns, owner.name);
-    if (cluster_.Live(*entry)["spec"]["selector"] != watched.selector) {
+    const Value spec = cluster_.Live(*entry)["spec"];
+    if (spec["ports"][0]["targetPort"] != watched.spec["ports"][0]["targetPort"] &&
+        spec["selector"] == watched.spec["selector"]) {
+      found.push_back(entry->Found(
+          "no-endpoints",
+          "it has no ready endpoints until new pods have started, because the old pods lack its new target port",
+          "spec.ports[0].targetPort", "Keep the name of the port.", count > 1 ? Level::kFailure : Level::kRisk));
+    } else if (spec["selector"] != watched.spec["selector"]) {
       found.push_back(entry->Found(
           "no-endpoints",
           "it has no ready endpoints until new pods have started, because its new selector does not match the old pods",

@@ -21,7 +21,7 @@ class OutageWatch {
  private:
   struct Watched {
     std::map<Owner, int> ready;  // at first
-    api::Value selector;
+    api::Value spec;
     bool was_down = false;
   };
 

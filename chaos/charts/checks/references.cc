@@ -89,11 +89,46 @@ class References {
         "Use a port of the Service, which has " + Join(known, ", ") + "."));
   }
 
+  // Such a Secret usually comes from elsewhere.
+  void CheckSpelling(const std::string& secret, const std::string& field) {
+    if (secret.empty() || !cluster_.Get("Secret", entry_.ns, secret).is_null() ||
+        !ProgramThatWrites(manifest_, "Secret", secret).empty())
+      return;
+    const Entry* similar = SimilarUnused(manifest_, "Secret", secret);
+    const bool has_same_purpose = similar != nullptr && similar->object["type"].str().starts_with("kubernetes.io/");
+    if (!has_same_purpose) return;
+    found_.push_back(entry_.Found("missing-object", "nothing creates the Secret " + secret, field,
+                                  "Use the name " + similar->name() + ", which the release creates."));
+  }
+
+  // The kubelet mounts an empty directory in place of such a file.
+  void CheckSubPaths(const Value& container, const std::string& path) {
+    for (size_t i = 0; i < container["volumeMounts"].size(); ++i) {
+      const Value& mount = container["volumeMounts"][i];
+      for (const Value& volume : entry_.pod_template()["spec"]["volumes"].items()) {
+        const std::string name = volume["configMap"]["name"].str();
+        const std::string key = mount["subPath"].str();
+        const Entry* map =
+            volume["name"] == mount["name"] && !key.empty() ? manifest_.Find("ConfigMap", entry_.ns, name) : nullptr;
+        if (map == nullptr || volume["configMap"].Has("items") || map->object["data"].Has(key) ||
+            map->object["binaryData"].Has(key))
+          continue;
+        found_.push_back(entry_.Found("missing-key",
+                                      "it gets an empty directory at " + mount["mountPath"].str() +
+                                          ", because the ConfigMap " + name + " has no key " + key,
+                                      IndexPath(path + ".volumeMounts", i) + ".subPath", "Use a key of the ConfigMap.",
+                                      Level::kRisk));
+      }
+    }
+  }
+
   void CheckIngress() {
     const auto check = [this](const Value& service, const std::string& field) {
       const Value& port = service["port"];
       CheckBackend(entry_.ns, service["name"], port["name"].empty() ? port["number"] : port["name"], field);
     };
+    for (size_t i = 0; i < spec_["tls"].size(); ++i)
+      CheckSpelling(spec_["tls"][i]["secretName"].str(), IndexPath("spec.tls", i) + ".secretName");
     check(spec_["defaultBackend"]["service"], "spec.defaultBackend.service");
     for (size_t i = 0; i < spec_["rules"].size(); ++i) {
       const Value& paths = spec_["rules"][i]["http"]["paths"];
@@ -222,7 +257,11 @@ class References {
 
   void CheckPods() {
     const Value& containers = entry_.pod_template()["spec"]["containers"];
+    for (const Need& need : NeedsOf(entry_)) {
+      if (need.field.starts_with("imagePull")) CheckSpelling(need.name, entry_.pod_field() + "." + need.field);
+    }
     for (size_t i = 0; i < containers.size(); ++i) {
+      CheckSubPaths(containers[i], IndexPath(entry_.pod_field() + ".containers", i));
       const std::string port = UnknownProbePort(containers[i], "livenessProbe");
       if (port.empty()) continue;
       found_.push_back(entry_.Found("missing-port",

@@ -51,8 +51,8 @@ Finding ExplainStatus(const Entry& entry, const Value& status) {
   std::string field = cause["field"].str();
   if (cause["reason"].AsString() == "FieldManagerConflict" && field == ".spec.replicas")
     return entry.Found("resets-replicas",
-                       "an upgrade fails with a conflict once the autoscaler has changed its replicas", "spec.replicas",
-                       kReplicasFix);
+                       "the server refuses the update with a conflict, because an autoscaler has changed its replicas",
+                       "spec.replicas", kReplicasFix);
   if (field.empty())
     field =
         Contains(message, "unknown field") ? Between(message, "unknown field \"", "\"") : Between(message, " .", ": ");

@@ -43,6 +43,12 @@ std::vector<Value> PortsOf(const Entry& workload) {
 
 // `port` is one of a Service, as the server has stored it.
 bool Declares(const Entry& workload, const Value& port) {
+  // A webhook would add a container, with ports of its own.
+  const std::string metadata = api::ToJson(workload.pod_template()["metadata"]);
+  const auto has = [&](const char* text) { return metadata.find(text) != std::string::npos; };
+  const bool is_injected = has("/inject\":\"true") || has("/inject\":\"enabled");
+  const std::string name = port["targetPort"].str();
+  if (is_injected && (name.find("envoy") != std::string::npos || name.starts_with("linkerd"))) return true;
   return std::ranges::any_of(PortsOf(workload), [&](const Value& each) {
     return each[port["targetPort"].is_string() ? "name" : "containerPort"] == port["targetPort"] &&
            each["protocol"].AsString("TCP") == port["protocol"].AsString();

@@ -177,9 +177,12 @@ bool Nodes::Grow(const Value& spec) {
   const NodeOptions plain = Plain(number, number);
   model->name = model->labels[kHostname] = plain.name;
   model->ip = plain.ip;
-  NodeOptions in_new_zone = *model;
-  in_new_zone.labels[kZone] = plain.labels.at(kZone);
-  if (!replaces && Suits(in_new_zone, spec)) model = in_new_zone;
+  const auto is_by_zone = [](const Value& term) { return term["topologyKey"].AsString() == kZone; };
+  const bool needs_zone = std::ranges::any_of(spec["affinity"]["podAntiAffinity"][kRequired].items(), is_by_zone);
+  NodeOptions elsewhere = *model;
+  elsewhere.labels[kZone] = "zone-" + std::to_string(needs_zone ? number : (number - 1) % kZones + 1);
+  if (!replaces && Suits(elsewhere, spec)) model = elsewhere;
+  if (!replaces && needs_zone) cluster_.Assume("more than three zones, which few regions have");
   if (!Suits(*model, spec) || nodes_.contains(model->name)) return false;
   Add(*model);
   return AwaitReady().ok();

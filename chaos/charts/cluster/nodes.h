@@ -21,7 +21,8 @@ class Nodes {
   // Adds a pool if no node has what a pod with this spec requires.
   void Offer(const api::Value& pod_spec, const std::string& workload);
   // Adds a node on which such a pod may run, as an autoscaler would. It replaces a cordoned one in its zone, and
-  // otherwise is in a new zone. Returns false if the pod is tied to particular nodes, or if there are too many.
+  // gets a new zone only if the pod needs one. Returns false if the pod is tied to particular nodes, or if there are
+  // too many.
   bool Grow(const api::Value& pod_spec);
   // The schedulable node with the fewest pods among those that the pod may use, or "".
   std::string Choose(const api::Value& pod_spec) const;

@@ -55,6 +55,8 @@ std::vector<Need> NeedsOf(const Value& spec) {
         std::pair("RuntimeClass", "runtimeClassName")}) {
     if (!spec[field].empty()) needs.push_back({kind, spec[field].str(), field});
   }
+  for (size_t i = 0; i < spec["imagePullSecrets"].size(); ++i)
+    Add("Secret", spec["imagePullSecrets"][i].With("optional", true), IndexPath("imagePullSecrets", i), "name", needs);
   for (size_t i = 0; i < spec["volumes"].size(); ++i) {
     const Value& volume = spec["volumes"][i];
     const std::string path = IndexPath("volumes", i);

@@ -89,6 +89,19 @@ bool Instructs(std::string_view text, const std::string& kind, const std::string
   return false;
 }
 
+// Controllers issue certificates for Services and Ingresses, and fill Secrets and ConfigMaps.
+bool IsAskedForBy(const Entry& entry, const std::string& kind, const std::string& name) {
+  const Value& annotations = entry.object["metadata"]["annotations"];
+  const auto has = [&](std::initializer_list<std::string_view> words) {
+    return std::ranges::any_of(annotations.members(), [&](const api::Member& each) {
+      return std::ranges::any_of(words, [&](std::string_view word) { return Contains(each.key.text(), word); });
+    });
+  };
+  if (entry.kind() == "Service" && kind == "Secret") return HasMention(annotations, name);
+  if (entry.kind() == kind && entry.name() == name) return has({"reflect", "replicat", "generat", "inject", "sync"});
+  return kind == "Secret" && has({"cert-manager.io/", "tls-acme"}) && HasMention(entry.object["spec"]["tls"], name);
+}
+
 // Whether a value such as serviceAccount.create is false.
 bool LeavesCreationToUser(const Value& values, const std::string& kind, const std::string& path = "") {
   if (values.is_bool()) return !values.AsBool() && Contains(path, "create") && Contains(path, Lower(kind));
@@ -144,12 +157,12 @@ std::string ProgramThatWrites(const Manifest& manifest, const std::string& kind,
     const bool is_certificate = entry.group() == "cert-manager.io";
     if (is_source && (is_certificate ? entry.object["spec"]["secretName"] == Value(name) : names_it))
       return "which the controller of " + entry.ToString() + " would write";
-    if (entry.kind() == "Service" && kind == "Secret" && HasMention(entry.object["metadata"]["annotations"], name))
-      return "which an annotation of " + entry.ToString() + " asks for";
+    if (IsAskedForBy(entry, kind, name)) return "which an annotation of " + entry.ToString() + " asks for";
   }
   const std::string resource = Lower(kind) + (kind.ends_with('s') ? "es" : "s");
   std::vector<const Entry*> workloads = manifest.WithPods();
-  std::ranges::stable_sort(workloads, std::greater(), &Entry::is_task);
+  std::ranges::stable_sort(workloads, {},
+                           [](const Entry* each) { return std::pair(!each->is_task(), each->kind() == "CronJob"); });
   for (const Entry* workload : workloads) {
     const bool may_write = std::ranges::any_of(std::array{"create", "update", "patch"}, [&](const char* verb) {
       return MayDo(manifest, *workload, verb, resource);

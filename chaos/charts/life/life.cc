@@ -69,6 +69,7 @@ class Life {
     const Snapshot before = TakeSnapshot(*cluster_, old);
     if (!Change([&] { return installer_->Upgrade(release.current); }, "upgraded")) return;
     if (broken_.empty()) Add(CheckVolumes(*cluster_, old, manifest(), before));
+    Add(CheckHandover(old, manifest()));
     Add(CheckSettings(*cluster_, manifest(), before));
     if (!Starts(Step::kRollback)) return;
     broken_ = broken_before;
@@ -212,6 +213,7 @@ class Life {
     const bool has_ended = Took(applied);
     cluster_->Sync();
     Findings changes = CheckUnchanged(*cluster_, manifest(), before);
+    if (has_ended) CheckDeletions(earlier);
     if (has_ended) Add(CheckKept(*cluster_, earlier, manifest()));
     Add(CheckReplicas(*cluster_, manifest(), before, scaled));
     installed_.insert(installed_.end(), manifest().entries.begin(), manifest().entries.end());
@@ -268,17 +270,25 @@ class Life {
     }
   }
 
+  void CheckDeletions(const Manifest& earlier) {
+    for (const Finding& finding : CheckNeeds(*cluster_, earlier, manifest())) {
+      for (const Entry* workload : Sound()) {
+        if (workload->ToString() != finding.object) continue;
+        Add({finding});
+        broken_.insert(Owner::Of(*workload));
+      }
+    }
+    // A controller may take over what the release has deleted.
+    surroundings_->Prepare(manifest());
+  }
+
   bool Change(const std::function<Applied()>& change, const std::string& done) {
     const OutageWatch outages(*cluster_, manifest());
     const Manifest earlier = manifest();
     ExpireJobs();
     if (!Took(change())) return false;
     cluster_->Sync();
-    const Findings deleted = CheckNeeds(*cluster_, earlier, manifest());
-    Add(deleted);
-    for (const Entry* workload : manifest().WithPods()) {
-      if (std::ranges::count(deleted, workload->ToString(), &Finding::object) > 0) broken_.insert(Owner::Of(*workload));
-    }
+    CheckDeletions(earlier);
     Await();
     Add(outages.Explain(manifest(), step_));
     Ran(done + "; " + Counted(CountPods(Sound()), "pod") + " ready");

@@ -59,6 +59,20 @@ size_t ItemOf(const Lines& lines, size_t begin, size_t end, int64_t index) {
   return begin;
 }
 
+// Makes "charts/db-1.2.0.tgz/templates/a.yaml" of "charts/db/templates/a.yaml", if that archive exists.
+std::string InArchive(const std::string& file) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  fs::path missing = file;
+  while (missing.has_parent_path() && !fs::exists(missing.parent_path(), error)) missing = missing.parent_path();
+  for (const auto& each : fs::directory_iterator(missing.has_parent_path() ? missing.parent_path() : ".", error)) {
+    const std::string name = each.path().filename();
+    if (name.starts_with(missing.filename().string() + "-") && name.ends_with(".tgz"))
+      return each.path().string() + file.substr(missing.string().size());
+  }
+  return file;
+}
+
 }  // namespace
 
 int LineOf(std::string_view text, std::string_view object, std::string_view field) {
@@ -84,8 +98,11 @@ void Locate(const Version& version, Finding& finding) {
   if (version.form == Version::Form::kChart)
     finding.file = (std::filesystem::path(version.paths.front()) / (finding.file.empty() ? "Chart.yaml" : finding.file))
                        .lexically_normal();
-  if (const auto text = cli::ReadText(finding.file); text.ok())
+  if (const auto text = cli::ReadText(finding.file); text.ok()) {
     finding.line = LineOf(*text, finding.object, finding.field);
+  } else if (version.form == Version::Form::kChart) {
+    finding.file = InArchive(finding.file);
+  }
 }
 
 }  // namespace kp::chaos::charts
