@@ -124,6 +124,8 @@ void RecordingCluster::Record(std::string_view method, std::string_view target, 
     demands_.granted.insert({"list", "*", "*"});
   }
   if (has_ended_) return;
+  if (options_.keeps_writes && method != "GET")
+    demands_.writes.push_back(api::ToJson(api::Obj({{"method", method}, {"target", target}, {"body", object}})));
   if (!request.api.empty()) demands_.apis.insert(request.api);
   const Value& level = object["metadata"]["labels"]["pod-security.kubernetes.io/enforce"];
   if (permission.resource == "namespaces" && !level.is_null()) demands_.levels.insert(level.str());

@@ -4,6 +4,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "conformance/engine/permission.h"
 #include "fixtures/simulated/sim_cluster.h"
@@ -11,10 +12,11 @@
 namespace kp::cli {
 
 struct Demands {
-  Permissions needed;            // the test cannot do without them
-  Permissions granted;           // these and all that it may use, for example to clean up
-  std::set<std::string> apis;    // as ApiRequest has them
-  std::set<std::string> levels;  // of Pod Security, with which it labels namespaces
+  Permissions needed;               // the test cannot do without them
+  Permissions granted;              // these and all that it may use, for example to clean up
+  std::set<std::string> apis;       // as ApiRequest has them
+  std::set<std::string> levels;     // of Pod Security, with which it labels namespaces
+  std::vector<std::string> writes;  // in their order, as JSON with the keys method, target and body
 };
 
 class RecordingCluster : public fixtures::Cluster, public fixtures::CertificateLogin {
@@ -25,6 +27,7 @@ class RecordingCluster : public fixtures::Cluster, public fixtures::CertificateL
     fixtures::Backend backend = fixtures::Backend::kRemote;
     bool slow = false;
     bool disruptive = false;
+    bool keeps_writes = false;
   };
 
   RecordingCluster(fixtures::SimCluster& cluster, Options options);

@@ -43,6 +43,7 @@ std::string ToText(const Rehearsed& rehearsed) {
   for (const Permission& permission : rehearsed.demands.granted) text += "G" + Serialize(permission) + "\n";
   for (const std::string& api : rehearsed.demands.apis) text += "A" + api + "\n";
   for (const std::string& level : rehearsed.demands.levels) text += "L" + level + "\n";
+  for (const std::string& write : rehearsed.demands.writes) text += "W" + write + "\n";
   return text;
 }
 
@@ -59,6 +60,8 @@ Rehearsed FromText(std::string_view text) {
       rehearsed.demands.apis.emplace(line);
     } else if (ConsumePrefix(line, "L")) {
       rehearsed.demands.levels.emplace(line);
+    } else if (ConsumePrefix(line, "W")) {
+      rehearsed.demands.writes.emplace_back(line);
     }
   }
   return rehearsed;
@@ -160,7 +163,8 @@ std::map<std::string, Demands> Rehearse(const std::vector<const Entry*>& entries
   runtime::posix::PosixEnv env({.name = "kubeproof"});
   const Time deadline = env.Now() + options.limit;
   const std::vector<Rehearsal> rehearsals = PlanRehearsals(entries, options);
-  RecordingCluster::Options recording{kRehearsalMark, Backend::kRemote, options.slow, options.disruptive};
+  RecordingCluster::Options recording{kRehearsalMark, Backend::kRemote, options.slow, options.disruptive,
+                                      options.keeps_writes};
   std::vector<std::optional<Rehearsed>> results = PlayAll(env, rehearsals, recording, deadline);
   std::vector<Rehearsal> incomplete;
   for (size_t i = 0; i < results.size(); ++i) {
@@ -179,6 +183,8 @@ std::map<std::string, Demands> Rehearse(const std::vector<const Entry*>& entries
       missing.insert(entry.id);
       continue;
     }
+    const std::vector<std::string>& writes = (second != nullptr ? **second : *result).demands.writes;
+    std::ranges::copy(writes, std::back_inserter(demands[entry.id].writes));
     if (second != nullptr) Combine(entry, result->demands, (*second)->demands);
     Add(demands[entry.id], result->demands);
   }

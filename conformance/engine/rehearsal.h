@@ -16,6 +16,7 @@ struct RehearsalOptions {
   bool slow = false;
   bool disruptive = false;
   Duration limit{};
+  bool keeps_writes = false;
 };
 
 // The demands of each behaviour, by its ID. A behaviour is missing if one of its tests crashed, or had not ended within

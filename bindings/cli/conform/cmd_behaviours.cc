@@ -6,11 +6,13 @@
 #include <set>
 
 #include "bindings/cli/commands.h"
+#include "bindings/cli/component.h"
 #include "conformance/behaviour.h"
 #include "conformance/catalogue.h"
 #include "conformance/engine/confirmations.h"
 #include "conformance/engine/kill_matrix.h"
 #include "conformance/engine/official_tests.h"
+#include "conformance/engine/rehearsal.h"
 #include "conformance/engine/uncited_ids.h"
 #include "conformance/selection.h"
 #include "fixtures/options/flags.h"
@@ -175,6 +177,15 @@ void PrintTable(const std::vector<Row>& rows, bool with_matrix) {
   }
 }
 
+int PrintRequests(const conformance::Selection& selection) {
+  const Result<std::vector<const Entry*>> entries = conformance::Select(conformance::BuiltinCatalogue(), selection);
+  if (!entries.ok()) return Complain("behaviours", entries.error().message(), kUsage);
+  for (const auto& [id, demands] :
+       Rehearse(*entries, {.slow = true, .disruptive = true, .limit = 1h, .keeps_writes = true}))
+    std::printf("{\"id\":\"%s\",\"requests\":[%s]}\n", id.c_str(), Join(demands.writes, ",").c_str());
+  return kPass;
+}
+
 }  // namespace
 
 int RunBehaviours(int argc, char** argv) {
@@ -186,12 +197,14 @@ int RunBehaviours(int argc, char** argv) {
   std::string results;
   bool official = false;
   bool uncited = false;
+  bool requests = false;
   conformance::Selection selection;
   Flags flags("behaviours");
   flags.List("basis", &selection.bases);
   flags.Text("o", &output);
   flags.Boolean("official", &official);
   flags.Boolean("uncited", &uncited);
+  flags.Boolean("requests", &requests);
   flags.Text("results", &results);
   if (Status status = flags.Parse(argc, argv); !status.ok()) {
     return complain(kUsage, status.message());
@@ -200,6 +213,10 @@ int RunBehaviours(int argc, char** argv) {
   if (official && uncited) return complain(kUsage, "--official and --uncited cannot be used together");
   if ((official || uncited) && !selection.bases.empty()) {
     return complain(kUsage, "--basis cannot be used with --official or --uncited");
+  }
+  if (requests) {
+    const Status alone = flags.CheckMode({.name = "with --requests", .uses = {"requests", "basis"}});
+    return alone.ok() ? PrintRequests(selection) : complain(kUsage, alone.message());
   }
   if (uncited) {
     const std::vector<UncitedId> ids = UncitedIds(conformance::BuiltinCatalogue());
