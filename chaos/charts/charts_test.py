@@ -210,6 +210,55 @@ class Inputs(Charts):
         new = self.expect(self.audit(self.chart(workload(), path="new"), "--upgrade-from", "HEAD"))
         self.assertIn("it does not exist at HEAD", new.output)
 
+    def test_a_chart_that_has_moved_is_upgraded(self):
+        self.chart(workload(), service(), path="old")
+        self.commit()
+        self.run_in_root("git", "mv", "old", "chart")
+        moved = self.of(workload(), service(clusterIP="None"), flags=["--upgrade-from=HEAD"])
+        self.expect(moved, "upgrade refused Service/web")
+        self.write(".kubeproof-accepted.yaml", "- {finding: refused, reason: It is a new major version.}")
+        accepted = self.audit("chart", "--upgrade-from=HEAD")
+        self.assertEqual((accepted.code, accepted.outcomes["upgrade"]), (0, "expected-failure"), accepted.output)
+
+    def test_an_upgrade_does_not_install_a_new_crd(self):
+        self.chart(workload(), path="old")
+        self.write("chart/crds/widgets.yaml", WIDGETS)
+        self.expect(self.of(workload(), thing("example.com/v1", "Widget", "one"), flags=["--upgrade-from=old"]),
+                    "upgrade hook-order Widget/one")
+        self.expect(self.audit("chart", "--upgrade-from=old", "--with=chart/crds"))
+
+    def test_a_values_file_as_the_argument(self):
+        self.chart(workload(), BUDGET, values="kept: 1")
+        self.expect(self.audit(self.write("chart/values-prod.yaml", "kept: 2")), BLOCKED)
+
+    def test_a_library_stands_for_its_users(self):
+        for path in ("charts/common", "charts/web/charts/common"):
+            self.chart("", path=path, name="common", type="library")
+        self.refuses(self.audit("charts/common"), 2, "found no installable chart")
+        self.chart(workload(), path="charts/web", dependencies=[{"name": "common", "version": "1.0.0"}])
+        for argument in ("charts", "charts/common/templates/all.yaml"):
+            self.assertEqual([each["name"] for each in self.expect(self.audit(argument)).releases], ["charts/web"])
+
+    def test_the_version_of_the_server_is_a_valid_tag(self):
+        text = yaml.safe_dump(workload()).replace("web:1", "web:{{ .Capabilities.KubeVersion.Version }}")
+        self.expect(self.of(text))
+
+    def test_a_proxy_does_not_declare_its_ports(self):
+        self.expect(self.of(workload(container={"image": "auto"}), service(target=80)))
+        self.expect(self.of(workload(), service(ports=[{"name": "a", "port": 80}, {"name": "b", "port": 443}])))
+
+    def test_the_service_of_a_conversion_webhook(self):
+        def converted_by(name):
+            client = {"service": {"name": name, "namespace": "audit", "port": 80}}
+            (first,) = WIDGETS["spec"]["versions"]
+            return merged(WIDGETS, {"spec": {
+                "versions": [first, {**first, "name": "v2", "storage": False}],
+                "conversion": {"strategy": "Webhook",
+                               "webhook": {"conversionReviewVersions": ["v1"], "clientConfig": client}}}})
+        self.expect(self.of(workload(), service(), converted_by("web")))
+        self.expect(self.of(workload(), service(), converted_by("hooks")),
+                    "ready missing-object CustomResourceDefinition/widgets.example.com")
+
     def test_the_chart_and_the_kubeconfig_are_left_alone(self):
         self.chart(workload())
         before = sorted((self.root / "chart").rglob("*"))

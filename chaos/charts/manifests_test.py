@@ -294,7 +294,7 @@ class Inputs(Files):
 
     def test_bad_input(self):
         self.refuses(self.audit("missing"), 2, "missing: no such file")
-        self.refuses(self.of("# nothing\n"), 2, "found no chart, kustomization or Kubernetes object")
+        self.refuses(self.of("# nothing\n"), 2, "found no installable chart, kustomization or Kubernetes object")
         self.refuses(self.of("a: [\n"), 2, "all.yaml: line")
         for flag, words in [("--kubeconfig=a", "a cluster of their own"), ("--set=a=b", "need a Helm chart"),
                             ("--checks=upgrade", "need --upgrade-from"), ("--checks=pod-loss", "no check \"pod-loss\""),

@@ -30,6 +30,10 @@ class References {
     if (kind.ends_with("Route") && entry_.group() == "gateway.networking.k8s.io") CheckRoute();
     if (kind.ends_with("WebhookConfiguration")) CheckWebhooks();
     if (kind == "APIService") CheckClient(spec_["service"], "spec.service");
+    // The server calls it only to convert between versions, and a release of CRDs alone leaves it to another one.
+    if (kind == "CustomResourceDefinition" && spec_["versions"].size() > 1 && !manifest_.WithPods().empty())
+      CheckClient(spec_["conversion"]["webhook"]["clientConfig"]["service"],
+                  "spec.conversion.webhook.clientConfig.service");
     if (kind == "ServiceMonitor") CheckMonitor();
     if (kind.ends_with("RoleBinding") && !entry_.is_custom()) CheckBinding();
     for (const char* field : {"scaleTargetRef", "targetRef"}) {
@@ -66,17 +70,18 @@ class References {
     found_.push_back(entry_.Found(
         "missing-object",
         effect + ", because nothing creates the " + kind + " " + (ns == entry_.ns ? "" : ns + "/") + name, field,
-        "Correct the reference, or create both under the same condition." +
+        "Correct the reference, or create both under the same condition. If another release creates it, use --with." +
             (lists_them ? " The release has " + Join(names, ", ") + "." : ""),
         level));
     return {};
   }
 
   // `port` is a number or a name.
-  void CheckBackend(const std::string& ns, const Value& name, const Value& port, const std::string& field) {
+  void CheckBackend(const std::string& ns, const Value& name, const Value& port, const std::string& field,
+                    Level level = Level::kFailure) {
     // AWS's load balancer controller takes this name to mean an action in an annotation.
     if (name.empty() || port == Value("use-annotation")) return;
-    const Value service = Resolve("v1", "Service", ns, name.str(), field, "its requests reach no pod");
+    const Value service = Resolve("v1", "Service", ns, name.str(), field, "its requests reach no pod", level);
     const Value& ports = service["spec"]["ports"];
     const auto is_it = [&](const Value& each) { return each[port.is_string() ? "name" : "port"] == port; };
     if (service.is_null() || port.is_null() || ports.empty() || std::ranges::any_of(ports.items(), is_it)) return;
@@ -148,14 +153,18 @@ class References {
     }
   }
 
-  void CheckClient(const Value& service, const std::string& field) {
-    CheckBackend(service["namespace"].str(), service["name"], service["port"].AsInt(kWebhookPort), field);
+  void CheckClient(const Value& service, const std::string& field, Level level = Level::kFailure) {
+    CheckBackend(service["namespace"].str(), service["name"], service["port"].AsInt(kWebhookPort), field, level);
   }
 
   void CheckWebhooks() {
     const Value& webhooks = entry_.object["webhooks"];
-    for (size_t i = 0; i < webhooks.size(); ++i)
-      CheckClient(webhooks[i]["clientConfig"]["service"], IndexPath("webhooks", i) + ".clientConfig.service");
+    for (size_t i = 0; i < webhooks.size(); ++i) {
+      // A release without pods may register a webhook that a later one serves.
+      const bool may_wait = webhooks[i]["failurePolicy"] == Value("Ignore") && manifest_.WithPods().empty();
+      CheckClient(webhooks[i]["clientConfig"]["service"], IndexPath("webhooks", i) + ".clientConfig.service",
+                  may_wait ? Level::kRisk : Level::kFailure);
+    }
   }
 
   void CheckTarget(const Value& target, const std::string& field) {

@@ -48,6 +48,9 @@ bool Declares(const Entry& workload, const Value& port) {
   const auto has = [&](const char* text) { return metadata.find(text) != std::string::npos; };
   const bool is_injected = has("/inject\":\"true") || has("/inject\":\"enabled");
   const std::string name = port["targetPort"].str();
+  // Istio's webhook replaces this container with a gateway, which listens on the ports of its Services.
+  const bool is_gateway = workload.pod_template()["spec"]["containers"][0]["image"] == Value("auto");
+  if (is_gateway && port["targetPort"].is_int()) return true;
   if (is_injected && (name.find("envoy") != std::string::npos || name.starts_with("linkerd"))) return true;
   return std::ranges::any_of(PortsOf(workload), [&](const Value& each) {
     return each[port["targetPort"].is_string() ? "name" : "containerPort"] == port["targetPort"] &&
@@ -212,7 +215,11 @@ class Selections {
           Reaches(selected, port.With("protocol", port["protocol"] == Value("TCP") ? "UDP" : "TCP"));
       if (is_dead && has_other_protocol) return true;
       if (IsConfigured(selected, Shown(port["targetPort"]))) return false;
-      is_dead &= !IsServedOtherwise(selected);
+      // A proxy opens the ports of its routes without declaring them, and a typo does not hit several numbers.
+      const auto is_other_number = [&](const Value& each) {
+        return each["targetPort"].is_int() && each["targetPort"] != port["targetPort"];
+      };
+      is_dead &= !IsServedOtherwise(selected) && std::ranges::none_of(ports.items(), is_other_number);
     }
     return is_dead || std::ranges::any_of(selected, [&](const Group* group) {
              return std::ranges::any_of(PortsOf(*group->workload), [&](const Value& declared) {

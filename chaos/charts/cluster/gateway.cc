@@ -11,6 +11,7 @@ namespace kp::chaos::charts {
 namespace {
 
 constexpr size_t kLargestRequest = size_t{64} << 20;  // the API server has the limit that counts
+constexpr std::string_view kSuffix = "+kubeproof";
 
 // Compression would only cost time.
 bool IsForwarded(std::string_view name) {
@@ -55,6 +56,7 @@ class Gateway::Call : public transport::HttpStreamHandler {
 
   void OnData(std::string_view bytes) override {
     if (write_.status >= 400) write_.refusal += bytes;
+    if (write_.path == "/version") return void(version_ += bytes);
     if (!Watches("/jobs") || !is_json_) return responder_->Write(wire::Share(std::string(bytes)));
     events_ += bytes;
     for (size_t end = events_.find('\n'); end != std::string::npos; end = events_.find('\n')) {
@@ -68,6 +70,9 @@ class Gateway::Call : public transport::HttpStreamHandler {
     has_ended_ = true;
     if (write_.status == 0) return responder_->Send(502, {}, status.message());
     if (write_.method != "GET") gateway_.writes_.push_back(write_);
+    // Charts use the server's version as the tag of an image, which cannot have a plus sign.
+    if (const size_t at = version_.find(kSuffix); at != std::string::npos) version_.erase(at, kSuffix.size());
+    if (!version_.empty()) responder_->Write(wire::Share(std::move(version_)));
     responder_->End();
   }
 
@@ -89,6 +94,7 @@ class Gateway::Call : public transport::HttpStreamHandler {
   Write write_;
   bool has_ended_ = false;
   bool is_json_ = false;
+  std::string version_;
   std::string events_;  // an incomplete line
   std::set<std::string> seen_running_;
   std::unique_ptr<transport::HttpCall> call_;

@@ -55,6 +55,17 @@ class Revision {
         {{"GIT_INDEX_FILE", directory_.string() + ".index"}});
     return copied.ok() ? Result<std::string>(copy.string()) : copied;
   }
+  // The directory that had a chart with this name, and no longer has it; "" if there is none.
+  std::string FormerPlaceOf(const api::Value& name) const {
+    const std::string listed = Or(cli::OutputOf({"git", "-C", root_, "ls-tree", "-rz", "--name-only", commit_}, {}));
+    for (const std::string_view line : Split(listed, '\0')) {
+      const fs::path file = root_ / line;
+      if (file.filename() != "Chart.yaml" || Exists(file)) continue;
+      const auto text = cli::OutputOf({"git", "-C", root_, "show", commit_ + ":" + std::string(line)}, {});
+      if (Or(api::ParseYaml(Or(text)))["name"] == name) return file.parent_path();
+    }
+    return "";
+  }
   const fs::path& root() const { return root_; }
 
  private:
@@ -66,9 +77,7 @@ class Revision {
   fs::path directory_;
 };
 
-api::Value DependenciesOf(const fs::path& chart) {
-  return Or(api::ParseYaml(Or(cli::ReadText(chart / "Chart.yaml"))))["dependencies"];
-}
+api::Value DependenciesOf(const fs::path& chart) { return MetadataOf(chart)["dependencies"]; }
 
 bool HasLinks(const fs::path& directory) {
   std::error_code error;
@@ -110,7 +119,11 @@ Status AddFromRevision(const std::string& name, const std::string& directory, co
   }
   std::vector<std::string> paths;
   for (const std::string& path : current.paths) {
-    const auto copy = revision->Copy(path);
+    auto copy = revision->Copy(path);
+    if (copy.ok() && copy->empty() && current.form == Form::kChart) {
+      const std::string former = revision->FormerPlaceOf(MetadataOf(path)["name"]);
+      if (!former.empty()) copy = revision->Copy(former);
+    }
     if (!copy.ok()) return copy.status();
     if (!copy->empty()) paths.push_back(*copy);
   }

@@ -61,6 +61,8 @@ bool Uses(const Entry& user, const Entry& used) {
   }
   if (user.kind().ends_with("RoleBinding"))
     return used.kind().ends_with("Role") && HasMention(user.object["roleRef"], used.name());
+  // The descriptions in a schema have many words.
+  if (user.kind() == "CustomResourceDefinition") return HasMention(user.object["spec"]["conversion"], used.name());
   // Labels often equal the names of objects.
   const bool only_selects =
       user.kind() == "Service" || user.kind() == "PodDisruptionBudget" || user.kind() == "NetworkPolicy";

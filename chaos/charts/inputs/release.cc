@@ -5,8 +5,10 @@
 #include <filesystem>
 
 #include "chaos/charts/inputs/kustomization.h"
+#include "chaos/charts/inputs/result_or.h"
 #include "fixtures/user/files/whole_file.h"
 #include "fixtures/user/manifests/manifests.h"
+#include "reference/api/codecs/yaml.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::charts {
@@ -48,10 +50,24 @@ struct Found {
   std::set<std::string> charts;
   std::set<std::string> kustomizations;
   std::vector<std::string> files;
+  std::map<std::string, std::set<std::string>> values = {};  // by chart, the files that the arguments name
 };
+
+// A library cannot be installed, so it stands for the charts beside it that use it.
+void AddUsers(const fs::path& library, Found& found) {
+  std::error_code error;
+  const Value name = MetadataOf(library)["name"];
+  const auto is_it = [&](const Value& dependency) { return dependency["name"] == name; };
+  for (const auto& sibling : fs::directory_iterator(library / "..", error)) {
+    const Value metadata = MetadataOf(sibling.path());
+    if (metadata["type"] != Value("library") && std::ranges::any_of(metadata["dependencies"].items(), is_it))
+      found.charts.insert(Tidy(sibling.path()));
+  }
+}
 
 void Search(const std::string& path, Found& found) {
   std::error_code error;
+  if (MetadataOf(path)["type"] == Value("library")) return AddUsers(path, found);
   if (IsChart(path)) return void(found.charts.insert(path));
   if (!KustomizationFile(path).empty()) return void(found.kustomizations.insert(path));
   if (!fs::is_directory(path, error)) return found.files.push_back(path);
@@ -73,6 +89,11 @@ Result<Found> SearchAll(const std::vector<std::string>& paths) {
     const std::string chart = path == "-" || IsChart(path) ? "" : ChartAround(path);
     const bool names_kustomization = KustomizationFile(fs::path(path).parent_path()) == path;
     Search(!chart.empty() ? chart : names_kustomization ? Tidy(fs::path(path).parent_path()) : path, found);
+    const fs::path file = path;
+    const bool is_yaml = file.extension() == ".yaml" || file.extension() == ".yml";
+    if (!chart.empty() && is_yaml && Tidy(file.parent_path()) == chart && file.stem() != "values" &&
+        file.stem() != "Chart")
+      found.values[chart].insert(path);
   }
   // A base is audited as a part of its overlays.
   for (const std::string& overlay : std::set(found.kustomizations)) {
@@ -108,6 +129,8 @@ void AddChart(const std::string& chart, const ReleaseOptions& options, std::vect
 }
 
 }  // namespace
+
+Value MetadataOf(const std::string& chart) { return Or(api::ParseYaml(Or(cli::ReadText(chart + "/Chart.yaml")))); }
 
 Result<Manifest> ReadFiles(const std::vector<std::string>& paths, const std::string& ns) {
   Manifest manifest;
@@ -147,6 +170,13 @@ Result<std::vector<Release>> FindReleases(const std::vector<std::string>& paths,
     return BadInput("--values and --set need a Helm chart");
   std::vector<Release> releases;
   for (const std::string& chart : found->charts) AddChart(chart, options, releases);
+  for (const auto& [chart, files] : found->values) {
+    for (const std::string& file : found->charts.contains(chart) ? files : std::set<std::string>()) {
+      Version version{Form::kChart, {chart}, options.values_files, options.settings};
+      version.values_files.push_back(file);
+      releases.push_back({chart + " with " + fs::path(file).filename().string(), version});
+    }
+  }
   for (const std::string& directory : found->kustomizations) {
     const auto manifest = BuildKustomization(directory, options.ns);
     if (!manifest.ok()) return manifest.status();
@@ -160,7 +190,8 @@ Result<std::vector<Release>> FindReleases(const std::vector<std::string>& paths,
     const std::string title = own == std::vector<std::string>{"-"} ? "the standard input" : Join(own, " ");
     releases.push_back({title, {.form = Form::kFiles, .paths = own, .manifest = *manifest}});
   }
-  if (releases.empty()) return BadInput(Join(paths, " ") + ": found no chart, kustomization or Kubernetes object");
+  if (releases.empty())
+    return BadInput(Join(paths, " ") + ": found no installable chart, kustomization or Kubernetes object");
   return releases;
 }
 

@@ -43,4 +43,7 @@ Result<std::vector<Release>> FindReleases(const std::vector<std::string>& paths,
 Result<Version> ReadVersion(const std::string& path, const std::string& ns);
 Result<Manifest> ReadFiles(const std::vector<std::string>& paths, const std::string& ns);
 
+// The content of Chart.yaml in a directory, or null.
+api::Value MetadataOf(const std::string& chart);
+
 }  // namespace kp::chaos::charts

@@ -80,12 +80,23 @@ class Helm : public Installer {
       if (entry.is_custom() && !DefinesKind(manifest_, entry) && !IsMisspeltKind(cluster_, entry) && Assume(entry)) {
         has_assumed = true;
       } else if (!cluster_.ResourceOf(entry.object)) {
-        failed.findings.push_back(ExplainUnknownKind(manifest_, entry, cluster_.release()));
+        const bool is_new = verb == "upgrade" && DefinesKind(manifest_, entry);
+        failed.findings.push_back(is_new ? ExplainNewKind(entry)
+                                         : ExplainUnknownKind(manifest_, entry, cluster_.release()));
       }
     }
     if (has_assumed && failed.findings.empty()) return Deploy(verb, version);
     if (failed.findings.empty()) failed.findings.push_back(ExplainMessage(why));
     return failed;
+  }
+
+  static Finding ExplainNewKind(const Entry& entry) {
+    return entry.Found("hook-order",
+                       "the upgrade fails, because the cluster does not have " + entry.kind() + " in " +
+                           entry.object["apiVersion"].str() + " yet",
+                       "apiVersion",
+                       "Helm installs the crds directory only with the first install. Apply the CRD before the "
+                       "upgrade, and pass it with --with.");
   }
 
   // A template may demand values for an upgrade, such as the passwords that the install has generated.
@@ -130,6 +141,7 @@ class Helm : public Installer {
     words.insert(words.end(),
                  {"--namespace=" + options_.ns, "--kube-version=" + KubernetesVersion(cluster_.release())});
     if (verb == "upgrade") words.emplace_back("--is-upgrade");
+    if (verb == "upgrade" && !options_.skips_crds) words.emplace_back("--include-crds");
     auto process = HelmProcess::Start(words, gateway_->url(), options_.scratch);
     if (!process.ok()) return;
     while (process->Running()) gateway_->Serve(2ms, [] {});

@@ -54,7 +54,11 @@ reports::TestResult ResultOf(const Audited& audited, Step step) {
     return {.message = audited.why_no_upgrade};
   if (claim.refutations.empty()) {
     if (report.state == State::kNotApplicable) return {.outcome = Outcome::kNotApplicable, .message = report.text};
-    if (found == life.steps.end() && has_failure) return {.message = report.text};
+    const auto stops_upgrade = [](const Finding& each) {
+      return each.step == Step::kUpgrade && !each.accepted.empty();
+    };
+    const bool has_nothing_to_undo = step == Step::kRollback && std::ranges::any_of(life.findings, stops_upgrade);
+    if (found == life.steps.end() && (has_failure || has_nothing_to_undo)) return {.message = report.text};
     if (report.state == State::kRan && !accepted.empty())
       return {.outcome = Outcome::kExpectedFailure, .message = Join(accepted, "\n")};
   }
