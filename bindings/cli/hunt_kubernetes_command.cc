@@ -160,7 +160,8 @@ std::string SummaryOf(const hunt::Progress& progress) {
   return std::to_string(progress.findings) + (progress.findings == 1 ? " finding in " : " findings in ") +
          std::to_string(progress.trials) + " trials; " + std::to_string(progress.faults) + " of " +
          std::to_string(progress.rounds) + " rounds had an effective fault, " + std::to_string(progress.states) +
-         " states were reached, and " + std::to_string(progress.unconfirmed) + " suspicions were not confirmed";
+         " states were reached, and " + std::to_string(progress.unconfirmed) + " suspicions were not confirmed; " +
+         std::to_string(progress.faulted) + " trials met a fault";
 }
 
 void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, search::Campaign& campaign) {
@@ -191,7 +192,8 @@ void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, sear
 Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::Checkpoint& start,
                    search::Campaign& campaign, hunt::Progress& progress) {
   hunt::SearchOptions options{
-      arenas.tested.front(), wanted.focus, !wanted.no_faults, arenas.peer, wanted.seeds > 0, {}, start};
+      arenas.tested.front(), wanted.focus, !wanted.no_faults, arenas.peer, wanted.seeds > 0, {}, start,
+      wanted.rounds == 0};
   for (const hunt::Finding& known : hunt::KnownFindings()) {
     if (!wanted.skip_known) break;
     options.ignored.insert(hunt::GroupOf(known.symptom));
@@ -216,7 +218,11 @@ Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::
     checkpoint.settings = SettingsOf(wanted);
     return campaign.directory().Save("checkpoint.json", hunt::ToJson(checkpoint));
   };
-  return hunt::Search(options, {goes_on, on_suspicion, on_finding, on_checkpoint}, progress);
+  const auto on_coverage = [&](const hunt::Coverage& coverage) {
+    return campaign.directory().Save("coverage.md", coverage.ToMarkdown());
+  };
+  const auto elapsed = [&] { return budget.Elapsed(); };
+  return hunt::Search(options, {goes_on, on_suspicion, on_finding, on_checkpoint, on_coverage, elapsed}, progress);
 }
 
 int SearchForBugs(SearchFlags wanted, reports::RunRecord run) {

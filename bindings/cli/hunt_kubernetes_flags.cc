@@ -27,6 +27,8 @@ Status CheckCombination(SearchFlags& wanted) {
   const std::pair<bool, const char*> conflicts[] = {
       {wanted.backend == "sim" && needs_processes, "--kubernetes, --etcd and --real-containers need --backend process"},
       {wanted.releases.size() > 1 && !replays, "only --replay takes several releases"},
+      {wanted.real_containers && std::ranges::count(wanted.focus, hunt::kDerived) > 0,
+       "--focus derived cannot be used with --real-containers"},
       {wanted.resume && replays, "--resume cannot be used with --replay"},
       {!wanted.patience.empty() && !replays, "--patience needs --replay"},
       {wanted.seeds > 0 && wanted.backend != "sim", "--seeds needs --backend sim"},

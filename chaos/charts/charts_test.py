@@ -125,7 +125,8 @@ class Life(Charts):
         self.expect(self.of(text % yaml.safe_dump(thing("v1", "ConfigMap", "a"))), "reapply deletes-object ConfigMap/a")
 
     def test_a_rollback_without_an_earlier_version(self):
-        self.expect(self.of(hook("pre-rollback", job(container={"image": "A"}))), "rollback pod-never-starts Job/migrate")
+        self.expect(self.of(hook("pre-rollback", job(container={"image": "A"}))),
+                    "rollback pod-never-starts Job/migrate")
 
     def test_settings_that_do_not_reach_the_pods(self):
         def version(colour, **spec):
@@ -273,7 +274,8 @@ class Inputs(Charts):
         self.write("deploy/base/web.yaml", workload(), budget(minAvailable=1))
         self.write("deploy/prod/kustomization.yaml", {"resources": ["../base"]})
         self.commit()
-        self.write("deploy/prod/kustomization.yaml", {"resources": ["../base"], "replicas": [{"name": "web", "count": 1}],
+        self.write("deploy/prod/kustomization.yaml", {"resources": ["../base"],
+                                                      "replicas": [{"name": "web", "count": 1}],
                                                       "labels": [{"pairs": {"a": "b"}, "includeSelectors": True}]})
         audited = self.expect(self.audit("deploy", "--upgrade-from=HEAD"), BLOCKED, "upgrade refused Deployment/web")
         self.assertEqual([each["name"] for each in audited.releases], ["deploy/prod"])

@@ -75,7 +75,8 @@ class Life(Files):
         self.expect(self.of(workload(container=container)))
 
     def test_selectors(self):
-        policy = thing("networking.k8s.io/v1", "NetworkPolicy", "web", spec={"podSelector": {"matchLabels": {"a": "b"}}})
+        policy = thing("networking.k8s.io/v1", "NetworkPolicy", "web",
+                       spec={"podSelector": {"matchLabels": {"a": "b"}}})
         nothing = self.of(workload(), service(selector={"app": "wed"}), policy,
                           budget(maxUnavailable=1, selector={"matchLabels": {"app": "wed"}}))
         self.expect(nothing, *(f"ready selects-nothing {kind}/web"
@@ -221,7 +222,8 @@ class Life(Files):
     def test_namespaces_and_kinds_that_are_mistaken(self):
         away = {"metadata": {"namespace": "other"}}
         self.expect(self.of(workload(), merged(service(), away)), "ready selects-nothing Service/web")
-        monitor = thing("monitoring.coreos.com/v1", "ServiceMonitor", "web", spec={"selector": {"matchLabels": {"a": "b"}}})
+        monitor = thing("monitoring.coreos.com/v1", "ServiceMonitor", "web",
+                        spec={"selector": {"matchLabels": {"a": "b"}}})
         self.expect(self.of(workload(), merged(service(), {"metadata": {"labels": {"a": "b"}}}), merged(monitor, away)),
                     "ready selects-nothing ServiceMonitor/web")
         self.expect(self.of(thing("networking.k8.io/v1", "Ingress", "a")), "install removed-api Ingress/a")
@@ -271,8 +273,10 @@ class Assumptions(Files):
         rule = {"apiGroups": ["apps"], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["deployments"]}
         self.expect(under(
             thing(group, "ValidatingAdmissionPolicy", "a", spec={
-                "matchConstraints": {"resourceRules": [rule]}, "validations": [{"expression": "object.spec.replicas > 2"}]}),
-            thing(group, "ValidatingAdmissionPolicyBinding", "a", spec={"policyName": "a", "validationActions": ["Deny"]})),
+                "matchConstraints": {"resourceRules": [rule]},
+                "validations": [{"expression": "object.spec.replicas > 2"}]}),
+            thing(group, "ValidatingAdmissionPolicyBinding", "a",
+                  spec={"policyName": "a", "validationActions": ["Deny"]})),
             "install refused Deployment/web")
         self.refuses(under(workload("other", replicas=-1)), 2, "--with: platform.yaml: Deployment/other")
 
@@ -284,7 +288,8 @@ class Assumptions(Files):
 
 class Inputs(Files):
     def test_standard_input(self):
-        self.expect(self.audit("-", text=text_of([workload(), service(target="web")])), "ready missing-port Service/web")
+        self.expect(self.audit("-", text=text_of([workload(), service(target="web")])),
+                    "ready missing-port Service/web")
 
     def test_a_directory_is_one_release(self):
         self.write("deploy/a/web.yaml", workload())

@@ -4,6 +4,7 @@
 #include "chaos/api/relayed_request.h"
 #include "chaos/kubernetes/budget.h"
 #include "chaos/kubernetes/real_node.h"
+#include "chaos/kubernetes/scenario.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"
 #include "reference/api/codecs/json.h"
@@ -111,6 +112,12 @@ class Arena::KindWatch final : public client::KubeWatchHandler {
 Arena::Arena(ArenaOptions options) : options_(std::move(options)) {}
 Arena::~Arena() = default;
 
+bool IsWatched(std::string_view kind) {
+  return std::ranges::any_of(WatchedResources(), [plural = ResourceOfKind(kind)](const client::Resource& each) {
+    return each.plural == plural;
+  });
+}
+
 Result<std::unique_ptr<Arena>> Arena::Start(const ArenaOptions& options) {
   std::unique_ptr<Arena> arena(new Arena(options));
   if (Status started = arena->StartCluster(); !started.ok()) return started;
@@ -127,6 +134,7 @@ Result<std::unique_ptr<Arena>> Arena::Start(const ArenaOptions& options) {
 void Arena::SetWatching(bool watches) {
   watches_.clear();
   if (!watches) return;
+  for (auto& [ns, seen] : observations_) seen.was_relisted = true;
   for (const client::Resource& resource : WatchedResources()) {
     if (calls_->Serves(resource)) watches_.push_back(std::make_unique<KindWatch>(*this, resource));
   }
@@ -251,6 +259,7 @@ void Arena::Settle(Duration quiet) {
     (void)cluster_->faults()->Kill(fault_.component + "-0");
   }
   calls_->Finish();
+  for (auto& [ns, seen] : observations_) seen.now = env.Now();
 }
 
 chaos::Interception Arena::Intercept(const std::string& process, const transport::HttpRequest& request) {
@@ -269,7 +278,8 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
     if (status >= 400 && status < 500 && is_creation && !is_own_object) seen->second.blocked = true;
     if (status >= 300) return true;
     seen->second.refusals.erase(key);
-    if (ordered_crash_ != Crash::kArmed || process != fault_.component + "-0" || resource != fault_.resource)
+    if (ordered_crash_ != Crash::kArmed || process != fault_.component + "-0" ||
+        (resource != fault_.resource && !fault_.resource.empty()) || resource == "events")
       return true;
     ordered_crash_ = Crash::kDue;
     return false;
@@ -295,6 +305,7 @@ void Arena::OnObject(const Value& object, bool deleted) {
   const auto seen = observations_.find(NamespaceOfTrial(object));
   if (seen == observations_.end()) return;
   if (object["kind"].AsString() == "Node") {
+    seen->second.nodes[object["metadata"]["name"].str()] = object;
     if (object["metadata"]["name"].AsString() != seen->first) return;
     seen->second.node_is_unreachable = api::HasCondition(object, "Ready", "Unknown");
     return;

@@ -33,6 +33,9 @@ struct ArenaOptions {
   bool has_spares = false;       // a simulated cluster must know this from its start
 };
 
+// Whether an Observation has the objects of this kind.
+bool IsWatched(std::string_view kind);
+
 class Arena {
  public:
   static Result<std::unique_ptr<Arena>> Start(const ArenaOptions& options);

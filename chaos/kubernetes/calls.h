@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "chaos/kubernetes/coverage.h"
 #include "fixtures/cluster/cluster.h"
 #include "properties/requests/servers.h"
 
@@ -49,6 +50,8 @@ class Calls {
   // The path of the collection to which the object belongs, or nothing if the server lacks its kind. A kind of a group
   // under .test is a custom one, which is namespaced and whose plural ends in "s".
   std::optional<std::string> CollectionOf(const api::Value& object, const std::string& ns) const;
+  const Verbs& offered() const { return offered_; }
+  const Verbs& sent() const { return sent_; }
   bool Serves(const client::Resource& resource) const;
   bool IsNamespaced(const api::Value& object) const { return CollectionOf(object, "x") != CollectionOf(object, "y"); }
   // All values of apiVersion in which the object's kind is served.
@@ -72,6 +75,8 @@ class Calls {
   std::map<std::pair<std::string, std::string>, client::Resource> resources_;  // by apiVersion and kind
   std::map<std::string, api::Value> documents_;
   std::map<std::string, std::unique_ptr<client::KubeClient>> users_;  // by their JSON
+  Verbs offered_;
+  Verbs sent_;
   Alive alive_;
 };
 

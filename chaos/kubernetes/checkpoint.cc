@@ -16,8 +16,11 @@ constexpr std::pair<const char*, int Progress::*> kCounters[] = {{"rounds", &Pro
                                                                  {"faults", &Progress::faults},
                                                                  {"findings", &Progress::findings},
                                                                  {"unconfirmed", &Progress::unconfirmed}};
-constexpr std::pair<const char*, int Progress::*> kOptionalCounters[] = {
-    {"lost", &Progress::lost}, {"compared", &Progress::compared}, {"upgrades", &Progress::upgrades}};
+constexpr std::pair<const char*, int Progress::*> kOptionalCounters[] = {{"lost", &Progress::lost},
+                                                                         {"compared", &Progress::compared},
+                                                                         {"upgrades", &Progress::upgrades},
+                                                                         {"faulted", &Progress::faulted},
+                                                                         {"derived", &Progress::derived}};
 constexpr std::pair<const char*, std::set<std::string> Checkpoint::*> kTextSets[] = {{"found", &Checkpoint::found},
                                                                                      {"avoided", &Checkpoint::avoided},
                                                                                      {"states", &Checkpoint::states},

@@ -23,6 +23,8 @@ struct Progress {
   int lost = 0;      // trials of rounds in which a component crashed, which no other oracle has judged
   int compared = 0;  // trials that were also played on the peer
   int upgrades = 0;  // rounds with an upgrade
+  int faulted = 0;   // trials that changed what an effective fault concerned, while it lasted
+  int derived = 0;   // rounds of derived trials
 };
 
 struct Checkpoint {

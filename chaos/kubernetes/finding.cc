@@ -5,6 +5,7 @@
 
 #include "chaos/kubernetes/played_servers.h"
 #include "chaos/kubernetes/real_node.h"
+#include "chaos/kubernetes/related.h"
 #include "fixtures/user/files/whole_file.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/yaml.h"
@@ -71,6 +72,7 @@ std::string AsScript(const Trial& trial) {
               " nodes with that label: NODE and NODE1 in one zone, and the others in a second one.\n";
   }
   if (trial.slow_kubelets) script += "# The kubelets start and end pods only where this script says so.\n";
+  if (!trial.relation.empty()) script += "# The outcome is another one " + TwinPhrase(trial.relation) + ".\n";
   const auto acts_on_pod = [](const Step& step) {
     return step.verb >= Verb::kReportPod && step.verb <= Verb::kEvictPod;
   };
@@ -91,7 +93,8 @@ std::string AsScript(const Trial& trial) {
     if (is_stale && i == conditions.from) {
       script += "# Cut a second API server off from etcd after the next step, before a controller reacts.\n";
     } else if (has_fault && i == conditions.from && !conditions.Restarts()) {
-      script += "# Inject " + conditions.fault + " for the " + conditions.resource + " of the " + conditions.component +
+      script += "# Inject " + conditions.fault + " for the " +
+                (conditions.resource.empty() ? "requests" : conditions.resource) + " of the " + conditions.component +
                 ".\n";
     }
     if (trial.steps[i].verb != Verb::kWait) script += AsCommand(trial.steps[i]) + "\n";

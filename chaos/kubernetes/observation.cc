@@ -15,6 +15,17 @@ Value WithoutBookkeeping(const Value& object) {
   return object.Without({"metadata", "managedFields"}).Without({"metadata", "resourceVersion"});
 }
 
+std::string StateOf(const Value& object) {
+  std::string state = object["kind"].str() + (object["metadata"].Has("deletionTimestamp") ? " deleting" : "");
+  for (const api::Member& field : object["status"].members()) {
+    if (field.value != Value(0)) state += " " + std::string(field.key.text());
+  }
+  for (const Value& condition : api::ConditionsOf(object)) {
+    state += " " + condition["type"].str() + "=" + condition["status"].str() + "/" + condition["reason"].str();
+  }
+  return state;
+}
+
 }  // namespace
 
 void Observation::Apply(Time at, const Value& object, bool deleted) {
@@ -56,18 +67,17 @@ std::vector<Value> Observation::Pods() const {
 
 std::set<std::string> Observation::States() const {
   std::set<std::string> states;
-  for (const Change& change : changes) {
-    const Value& object = change.after;
-    std::string state = object["kind"].str() + (object["metadata"].Has("deletionTimestamp") ? " deleting" : "");
-    for (const api::Member& field : object["status"].members()) {
-      if (field.value != Value(0)) state += " " + std::string(field.key.text());
-    }
-    for (const Value& condition : api::ConditionsOf(object)) {
-      state += " " + condition["type"].str() + "=" + condition["status"].str() + "/" + condition["reason"].str();
-    }
-    states.insert(std::move(state));
-  }
+  for (const Change& change : changes) states.insert(StateOf(change.after));
   return states;
+}
+
+std::set<std::string> Observation::Transitions() const {
+  std::set<std::string> transitions;
+  for (const Change& change : changes) {
+    const std::string owner = change.before["metadata"]["ownerReferences"][0]["kind"].str();
+    transitions.insert(owner + ": " + StateOf(change.before) + " > " + StateOf(change.after));
+  }
+  return transitions;
 }
 
 std::string Observation::Timeline() const {

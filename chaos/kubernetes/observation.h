@@ -34,6 +34,9 @@ struct Observation {
   std::map<std::string, Refusal> refusals;  // by method and path
   // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
   bool blocked = false;
+  std::map<std::string, api::Value> nodes;  // by name
+  Time now;                                 // of the last wait
+  bool was_relisted = false;                // the watches have begun again, and have repeated the objects
   bool node_is_silent = false;
   bool node_is_unreachable = false;  // as its condition Ready says
 
@@ -44,6 +47,8 @@ struct Observation {
   std::vector<api::Value> Pods() const;
   // The states that objects have been in: their kinds, with the conditions and the fields of their status.
   std::set<std::string> States() const;
+  // The pairs of those states that an object has gone through, which tell more trials apart.
+  std::set<std::string> Transitions() const;
   // One line for each change.
   std::string Timeline() const;
 };

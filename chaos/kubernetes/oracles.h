@@ -1,13 +1,25 @@
 // The oracles that judge a namespace. They state what Kubernetes promises in general, and know no particular bug.
 #pragma once
 
+#include "chaos/kubernetes/exemptions.h"
 #include "chaos/kubernetes/observation.h"
 #include "chaos/kubernetes/symptom.h"
 
 namespace kp::hunt {
 
 // The work that controllers have not done yet. Such a symptom counts only if it persists.
-Symptoms UnfinishedWork(const Observation& seen);
+Symptoms UnfinishedWork(const Observation& seen, Exemptions& exemptions);
+inline Symptoms UnfinishedWork(const Observation& seen) {
+  Exemptions uncounted;
+  return UnfinishedWork(seen, uncounted);
+}
+// The part of that which is not about workloads and Services.
+Symptoms UnfinishedSupport(const Observation& seen, Exemptions& exemptions);
+
+// Ownership, exclusive allocations and limits, at every moment of the trial.
+Symptoms BrokenInvariants(const Observation& seen, bool had_fault, Exemptions& exemptions);
+// The objections of the checkers kube-watch, kube-binding and kube-quota.
+Symptoms InvalidHistories(const Observation& seen, Exemptions& exemptions);
 
 // Changes that must never happen.
 Symptoms ForbiddenChanges(const Observation& seen);

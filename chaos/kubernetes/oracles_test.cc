@@ -76,6 +76,60 @@ TEST(Oracles, RefusalsOfOneFieldAreGroupedByTheirReason) {
   EXPECT_EQ(group("must be no more than 63 characters"), group("must be no more than 63 bytes"));
 }
 
+Signatures Broken(const std::vector<std::string>& objects, bool had_fault = false) {
+  Exemptions exemptions;
+  return SignaturesOf(BrokenInvariants(Seen(objects), had_fault, exemptions));
+}
+
+TEST(Oracles, AnAddressBelongsToOneServiceAtATime) {
+  const auto service = [](const std::string& name, const std::string& address) {
+    return "{kind: Service, metadata: {name: " + name + "}, spec: {clusterIPs: [" + address + "]}}";
+  };
+  EXPECT_EQ(Broken({service("a", "10.0.0.1"), service("a", "None"), service("b", "10.0.0.1")}), Signatures());
+  EXPECT_EQ(Broken({service("a", "10.0.0.1"), service("b", "10.0.0.1"), service("a", "None")}),
+            Signatures{"invariant/exclusive address"});
+}
+
+TEST(Oracles, AControllerMustReleaseAPodBeforeAnotherAdoptsIt) {
+  const std::string adopted = "{kind: Pod, metadata: {name: pod, ownerReferences: [{uid: other, controller: true}]}}";
+  EXPECT_EQ(Broken({OwnedPod("{}"), "{kind: Pod, metadata: {name: pod}}", adopted}), Signatures());
+  EXPECT_EQ(Broken({OwnedPod("{}"), adopted}), Signatures{"invariant/ownership of Pod"});
+}
+
+TEST(Oracles, OnlyAFaultExcusesMorePodsThanWereEverWanted) {
+  const std::vector<std::string> objects = {"{kind: ReplicaSet, metadata: {name: owner}, spec: {replicas: 0}}",
+                                            OwnedPod("{}")};
+  EXPECT_EQ(Broken(objects), Signatures{"invariant/pods of ReplicaSet"});
+  EXPECT_EQ(Broken(objects, /*had_fault=*/true), Signatures());
+}
+
+TEST(Oracles, TheCheckersSeeAPodThatChangesItsNode) {
+  const auto objections = [](const std::string& second) {
+    const std::string start = "{kind: Pod, metadata: {name: pod, namespace: a}, spec: {nodeName: ";
+    Exemptions exemptions;
+    return SignaturesOf(InvalidHistories(Seen({start + "one}}", start + second + "}, status: {a: b}}"}), exemptions));
+  };
+  EXPECT_EQ(objections("one"), Signatures());
+  EXPECT_EQ(objections("two"), Signatures{"history/kube-binding"});
+}
+
+TEST(Oracles, SupportingControllersMustFinishTheirWork) {
+  const std::map<std::string, std::string> unfinished = {
+      {"PodDisruptionBudget status.currentHealthy", "spec: {selector: {}}, status: {currentHealthy: 1}"},
+      {"ResourceQuota status.hard", "spec: {hard: {pods: '1'}}"},
+      {"CronJob status.active", "status: {active: [{uid: gone}]}"},
+      {"ResourceClaim reservation", "status: {reservedFor: [{uid: gone}]}"},
+      {"Pod scheduling", "spec: {schedulerName: default-scheduler}"},
+      {"Secret token", "type: kubernetes.io/service-account-token"}};
+  for (const auto& [what, fields] : unfinished) {
+    const std::string start = "{kind: " + what.substr(0, what.find(' ')) + ", metadata: {name: a}";
+    Exemptions exemptions;
+    EXPECT_EQ(SignaturesOf(UnfinishedSupport(Seen({start + "}"}), exemptions)), Signatures());
+    EXPECT_EQ(SignaturesOf(UnfinishedSupport(Seen({start + ", " + fields + "}"}), exemptions)),
+              Signatures{"converges/" + what});
+  }
+}
+
 TEST(Oracles, AFinishedPodStaysFinished) {
   const std::string running = OwnedPod("{phase: Running}");
   const std::string failed = OwnedPod("{phase: Failed}");

@@ -24,10 +24,13 @@ Value ContainerStatus(const Value& container, bool runs, bool ready, int exit_co
 
 Value StatusIn(std::string_view state, const api::PodView& pod, const std::string& now) {
   const bool ready = state == "Ready";
-  const bool runs = ready || state == "Unready";
-  Value status = Obj({{"phase", runs ? std::string_view("Running") : state}});
+  const bool runs = ready || state == "Unready" || state == "Restarted";
+  const bool has_failed = state == "Failed" || state == "Disrupted";
+  const int64_t restarts =
+      pod.object()["status"]["containerStatuses"][0]["restartCount"].AsInt() + (state == "Restarted" ? 1 : 0);
+  Value status = Obj({{"phase", runs ? "Running" : has_failed ? "Failed" : "Succeeded"}});
   for (const Value& container : pod.Containers()) {
-    const Value entry = ContainerStatus(container, runs, ready, state == "Failed" ? 1 : 0, now);
+    const Value entry = ContainerStatus(container, runs, ready, has_failed ? 1 : 0, now).With("restartCount", restarts);
     status = status.With("containerStatuses", status["containerStatuses"].Append(entry));
   }
   for (const Value& container : pod.InitContainers()) {
@@ -37,7 +40,9 @@ Value StatusIn(std::string_view state, const api::PodView& pod, const std::strin
   const auto condition = [&now](const char* type, bool holds) {
     return Obj({{"type", type}, {"status", holds ? "True" : "False"}, {"lastTransitionTime", now}});
   };
-  return status.With("conditions", Arr({condition("ContainersReady", ready), condition("Ready", ready)}));
+  const Value conditions = Arr({condition("ContainersReady", ready), condition("Ready", ready)});
+  const Value disruption = condition("DisruptionTarget", true).With("reason", "TerminationByKubelet");
+  return status.With("conditions", state == "Disrupted" ? conditions.Append(disruption) : conditions);
 }
 
 }  // namespace
@@ -122,7 +127,8 @@ void PlayedKubelets::Report(const Value& object, std::string_view state) {
   if (!nodes_.contains(std::string(pod.NodeName()))) return;
   if (pod.Phase() != "Running" || pod.IsBeingDeleted() || ended_.contains(uid)) return;
   if (state == "Succeeded" && pod.RestartPolicy() == "Always") return;
-  if (state == "Succeeded" || state == "Failed") ended_.insert(uid);
+  if (state == "Restarted" && pod.RestartPolicy() == "Never") return;
+  if (state == "Succeeded" || state == "Failed" || state == "Disrupted") ended_.insert(uid);
   WriteStatus(object, state);
 }
 

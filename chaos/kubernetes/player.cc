@@ -2,6 +2,7 @@
 
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/real_node.h"
+#include "chaos/kubernetes/related.h"
 #include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
@@ -83,6 +84,10 @@ void Player::Send(const Request& request, const std::function<void(const Respons
     }
     if (done) done(response);
   });
+}
+
+void Player::SendChange(const Request& request, const std::function<void(const Response&)>& done) {
+  trial_.is_twin ? SendAsTwin(arena_.calls(), trial_.relation, request, done) : Send(request, done);
 }
 
 std::function<void(const Response&)> Player::Recording(const std::string& request) {
@@ -213,12 +218,12 @@ void Player::ActOnObject(const Step& step) {
     if (step.body["metadata"].Has("ownerReferences")) protected_.erase(uid);
     if (step.body["metadata"].Has("finalizers") || step.body["metadata"].Has("ownerReferences"))
       ReleaseDependents(uid);  // it may replace the finalizer `orphan`
-    return Send(PatchOf(path, Resolved(step.body)), Recording("PATCH " + object["kind"].str()));
+    return SendChange(PatchOf(path, Resolved(step.body)), Recording("PATCH " + object["kind"].str()));
   }
   protected_.erase(uid);
   is_namespace_deleted_ |= object["kind"].AsString() == "Namespace";
   if (step.body["propagationPolicy"].AsString() != "Orphan") ReleaseDependents(uid);
-  Send({"DELETE", path, step.body}, Recording("DELETE " + object["kind"].str()));
+  SendChange({"DELETE", path, step.body}, Recording("DELETE " + object["kind"].str()));
 }
 
 void Player::ActOnPod(const Step& step) {
@@ -245,7 +250,7 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
   const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition ||
                        object["metadata"]["labels"][kOwnerLabel].AsString() == ns_;
   const auto record = Recording("POST " + kind);
-  Send({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
+  SendChange({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
     record(response);
     // The CRD of a custom resource may have been edited.
     const bool is_plain = trial_.objects[index].edits.empty() && collection.find(".test/") == std::string::npos;
@@ -361,6 +366,14 @@ Symptoms Player::Certain() const {
   return symptoms;
 }
 
+Symptoms Player::Final(Exemptions& exemptions) const {
+  if (trial_.OnlyAsks() || is_namespace_deleted_) return {};
+  UnfinishedWork(seen(), exemptions);
+  Symptoms symptoms = BrokenInvariants(seen(), !trial_.conditions.fault.empty(), exemptions);
+  std::ranges::copy(InvalidHistories(seen(), exemptions), std::back_inserter(symptoms));
+  return symptoms;
+}
+
 Symptoms Player::Unfinished() const {
   if (trial_.OnlyAsks() || is_namespace_deleted_) return {};
   Symptoms symptoms = UnfinishedWork(seen());
@@ -375,6 +388,7 @@ Symptoms Player::Unfinished() const {
 
 Facts Player::facts() const {
   Facts facts = trial_.OnlyAsks() || trial_.conditions.pace == Pace::kClock ? Facts() : FactsOf(seen());
+  if (!trial_.relation.empty()) facts.objects = ObjectsOf(seen(), ns_);
   facts.replies = replies_;
   facts.is_unfinished = !Unfinished().empty();
   return facts;

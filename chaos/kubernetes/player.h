@@ -30,6 +30,8 @@ class Player {
   const Observation& seen() const { return arena_.seen(ns_); }
   // The symptoms that no later event can take back.
   Symptoms Certain() const;
+  // The same of the oracles that read the whole history, which are asked once. It counts the exemptions of all.
+  Symptoms Final(Exemptions& exemptions) const;
   // The symptoms that count if they persist.
   Symptoms Unfinished() const;
   Facts facts() const;
@@ -42,6 +44,8 @@ class Player {
   api::Value PendingPod() const;
   // Also checks the status code.
   void Send(const Request& request, const std::function<void(const Response&)>& done = nullptr);
+  // The same for a request that a twin sends in its own way.
+  void SendChange(const Request& request, const std::function<void(const Response&)>& done);
   // Returns a callback that keeps the response as the reply to the current step.
   std::function<void(const Response&)> Recording(const std::string& request);
   void Record(size_t step, const std::string& request, const Response& response);

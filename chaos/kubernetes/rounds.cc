@@ -6,6 +6,7 @@
 
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/player.h"
+#include "chaos/kubernetes/related.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/containers/kernel/interruption.h"
@@ -52,9 +53,11 @@ class Round {
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
       Symptoms symptoms = players_[i].Certain();
+      Exemptions exemptions;
+      std::ranges::copy(players_[i].Final(exemptions), std::back_inserter(symptoms));
       std::ranges::copy(unfinished[i], std::back_inserter(symptoms));
       result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : symptoms, players_[i].seen(), facts[i],
-                                 players_[i].unserved_kind()});
+                                 players_[i].unserved_kind(), exemptions});
       if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
@@ -150,6 +153,8 @@ void AddDifferences(const std::vector<Trial>& trials, const std::map<size_t, Fac
   for (const auto& [key, indexes] : copies) {
     const auto differences = [&](size_t index) {
       if (!outcomes[index].symptoms.empty()) return Symptoms();
+      if (!trials[index].relation.empty())
+        return FindDifferencesFromTwin(trials[index], outcomes[index].facts, baselines.at(index));
       return FindDifferences(trials[index], outcomes[index].facts, baselines.at(index), other_server);
     };
     Symptoms steady = differences(indexes[0]);
@@ -260,7 +265,8 @@ Result<RoundResult> Rounds::PlayOnPeer(const std::vector<Trial>& trials, const R
 Result<std::map<size_t, Facts>> Rounds::Baselines(const std::vector<Trial>& trials, const RoundOptions& options) {
   const bool has_fault = !trials.front().conditions.fault.empty();
   std::map<size_t, Facts> baselines;
-  if (!options.compares || (!has_fault && peer_ == nullptr)) return baselines;
+  const bool has_twins = !trials.front().relation.empty();
+  if (!options.compares || (!has_fault && !has_twins && peer_ == nullptr)) return baselines;
   std::vector<size_t> indexes;
   std::vector<Trial> missing;
   for (size_t i = 0; i < trials.size(); ++i) {
@@ -270,11 +276,11 @@ Result<std::map<size_t, Facts>> Rounds::Baselines(const std::vector<Trial>& tria
       baselines[i] = known->second;
     } else {
       indexes.push_back(i);
-      missing.push_back(trials[i].WithoutFault());
+      missing.push_back(has_twins ? TwinOf(trials[i]) : trials[i].WithoutFault());
     }
   }
   if (missing.empty()) return baselines;
-  const Result<RoundResult> result = has_fault ? PlayOnce(missing, options) : PlayOnPeer(missing, options);
+  const Result<RoundResult> result = has_fault || has_twins ? PlayOnce(missing, options) : PlayOnPeer(missing, options);
   if (!result.ok()) return result.status();
   for (size_t i = 0; i < missing.size() && !result->crashed; ++i) baselines[indexes[i]] = result->outcomes[i].facts;
   return baselines;
@@ -291,7 +297,8 @@ Result<RoundResult> Rounds::Play(const std::vector<Trial>& trials, const RoundOp
     AddDifferences(trials, *baselines, peer_ == nullptr ? "" : peer_->server(), result->outcomes);
   }
   for (size_t i = 0; i < trials.size() && !has_fault && known_.size() < kMostKnownFacts; ++i) {
-    if (!IsComparable(trials[i]) || trials[i].OnlyAsks() || trials[i].Has(Verb::kProbe)) continue;
+    if (!IsComparable(trials[i]) || trials[i].OnlyAsks() || trials[i].Has(Verb::kProbe) || !trials[i].relation.empty())
+      continue;
     Facts& known = known_[KeyOf(trials[i])] = result->outcomes[i].facts;
     known.states.clear();
   }

@@ -18,6 +18,7 @@ struct Outcome {
   Observation seen;
   Facts facts;
   std::string unserved_kind = {};
+  Exemptions exemptions = {};
 };
 
 struct RoundResult {
@@ -30,7 +31,7 @@ struct RoundOptions {
   Duration patience;  // for unfinished work
   // The round does not wait for symptoms of which this is false, and does not report unfinished work of that kind.
   std::function<bool(const Symptom&)> is_wanted;
-  // Each trial is compared with a play without its fault, or, if it has none, with a play on the peer.
+  // Each trial is compared with a play without its fault, or, if it has none, with its twin or a play on the peer.
   bool compares = false;
   // The round waits for all of its patience, and relies on no earlier round.
   bool is_thorough = false;
@@ -55,6 +56,7 @@ class Rounds {
   void Renew();
   // Of the cluster of the last round.
   std::map<std::string, std::string> Logs() const { return arena_->Logs(); }
+  const Calls& calls() const { return arena_->calls(); }
   const std::string& server() const { return server_; }
 
  private:

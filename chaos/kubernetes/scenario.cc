@@ -56,6 +56,7 @@ std::vector<std::string> ScenarioNames() {
   std::vector<std::string> names;
   for (const api::Member& scenario : Scenarios().members()) names.emplace_back(scenario.key.text());
   names.emplace_back(kSamples);
+  names.emplace_back(kDerived);
   return names;
 }
 
@@ -69,7 +70,8 @@ Trial TrialOfScenario(const std::string& name) {
 }
 
 std::vector<std::string> PlainScenarios(std::vector<std::string> names) {
-  std::erase_if(names, [](const std::string& name) { return Scenarios()[name]["onlyFeatures"].AsBool(); });
+  std::erase_if(names,
+                [](const std::string& name) { return name == kDerived || Scenarios()[name]["onlyFeatures"].AsBool(); });
   return names;
 }
 
@@ -78,7 +80,7 @@ std::vector<std::string> WeightedScenarios(const std::vector<std::string>& names
   for (const std::string& name : names) {
     const Value& scenario = Scenarios()[name];
     const int64_t weight = pace == Pace::kClock ? scenario["clockWeight"].AsInt() : scenario["weight"].AsInt(1);
-    if (name != kSamples) weighted.insert(weighted.end(), static_cast<size_t>(weight), name);
+    if (name != kSamples && name != kDerived) weighted.insert(weighted.end(), static_cast<size_t>(weight), name);
   }
   return weighted;
 }

@@ -13,6 +13,9 @@ namespace kp::hunt {
 // The scenario that has one object of each kind. It is not in scenarios.yaml.
 inline constexpr std::string_view kSamples = "samples";
 
+// The trials that follow no scenario. See derived/derived_trials.h.
+inline constexpr std::string_view kDerived = "derived";
+
 // The names that --focus takes.
 std::vector<std::string> ScenarioNames();
 // Returns a trial with the objects of a scenario in scenarios.yaml, and without steps.

@@ -1,7 +1,11 @@
 #include "chaos/kubernetes/search.h"
 
 #include <algorithm>
+#include <deque>
+#include <span>
 
+#include "chaos/kubernetes/derived/derived_trials.h"
+#include "chaos/kubernetes/derived/scout.h"
 #include "chaos/kubernetes/generator.h"
 #include "chaos/kubernetes/request_trials.h"
 #include "chaos/kubernetes/sweep.h"
@@ -34,6 +38,21 @@ constexpr size_t kFieldTrialsPerRound = 64;
 constexpr size_t kCycle = std::size(kComparingRounds);
 static_assert(kCycle == kRandomEvery * std::size(kRandomRounds));
 
+// The simulator plays so many rounds for each derived one of real processes.
+constexpr size_t kScoutedRounds = 4;
+
+// Whether the trial changed an object that the fault concerned, while the fault lasted.
+bool MetFault(const Conditions& conditions, const Observation& seen) {
+  const std::vector<size_t>& steps = seen.changes_before_step;
+  if (conditions.until + 1 >= steps.size()) return false;
+  const size_t first = conditions.Restarts() ? 0 : steps[conditions.from];
+  return std::ranges::any_of(
+      std::span(seen.changes).subspan(first, steps[conditions.until + 1] - first), [&](const Change& change) {
+        const api::Value& object = change.after.is_null() ? change.before : change.after;
+        return conditions.resource.empty() || ResourceOfKind(object["kind"].AsString()) == conditions.resource;
+      });
+}
+
 class Searcher {
  public:
   Searcher(const SearchOptions& options, const SearchEvents& events, Progress& progress)
@@ -56,7 +75,18 @@ class Searcher {
   Status Run() {
     Status status;
     while (status.ok() && events_.goes_on(progress_)) status = PlayRound();
-    return status;
+    // Without a finding, the verdict depends on the suspects that are left.
+    while (status.ok() && progress_.findings == 0 && !suspects_.empty()) status = ExamineNext();
+    std::set<std::string> left;
+    for (const Suspect& suspect : suspects_) {
+      if (IsWanted(suspect.symptom)) left.insert(GroupOf(suspect.symptom));
+    }
+    progress_.unconfirmed += static_cast<int>(left.size());
+    if (derived_)
+      std::tie(coverage_.covered_pairs, coverage_.possible_pairs) =
+          std::pair(derived_->covered_pairs(), derived_->possible_pairs());
+    const Status reported = events_.on_coverage(coverage_);
+    return status.ok() ? reported : status;
   }
 
  private:
@@ -80,7 +110,7 @@ class Searcher {
 
   // Returns no trials if the round is to be random.
   std::vector<Trial> SweepRound(Arena& arena) {
-    const int number = options_.peer ? progress_.rounds / static_cast<int>(kCycle) : progress_.rounds;
+    const int number = options_.peer ? ScenarioRounds() / static_cast<int>(kCycle) : ScenarioRounds();
     if (options_.independent_rounds || number % kRandomEvery == 0) return {};
     for (const std::string& name : PlainScenarios(scenarios_)) {
       if (number > 1 || progress_.planned > 0 || name == kSamples) continue;
@@ -113,7 +143,7 @@ class Searcher {
 
   // Returns no trials for a round of events.
   std::vector<Trial> SpecialRound(Arena& arena, uint64_t seed) {
-    const uint64_t number = options_.independent_rounds ? seed : static_cast<uint64_t>(progress_.rounds);
+    const uint64_t number = options_.independent_rounds ? seed : static_cast<uint64_t>(ScenarioRounds());
     const RoundKind kind = KindOfRound(number);
     if (kind == RoundKind::kFeatures) return generator_.DrawFeatureRound(RoundSize());
     if (kind == RoundKind::kClock) return generator_.DrawFeatureRound(RoundSize() / 2, Pace::kClock);
@@ -134,31 +164,69 @@ class Searcher {
     return trials;
   }
 
+  int ScenarioRounds() const { return progress_.rounds - progress_.derived; }
+
+  // Two rounds in three are derived, and one in three beside another release.
+  bool IsDerivedRound(uint64_t seed) const {
+    if (std::ranges::count(scenarios_, kDerived) == 0 || options_.arena.real_containers) return false;
+    const uint64_t turn = (options_.independent_rounds ? seed : static_cast<uint64_t>(progress_.rounds)) % 3;
+    const bool is_special = options_.peer || !options_.arena.stock.next.directory.empty();
+    return scenarios_.size() == 1 || turn == 2 || (turn == 1 && !is_special);
+  }
+
+  std::vector<Trial> DerivedRound(Arena& arena, uint64_t seed) {
+    if (!derived_)
+      derived_.emplace(LoadVocabulary(arena), DerivedOptions{options_.with_faults, options_.peer.has_value()});
+    if (options_.independent_rounds) derived_->Forget();
+    Random random(seed);
+    if (options_.arena.simulated) return derived_->DrawRound(RoundSize(), random);
+    const int release =
+        options_.arena.stock.any() ? options_.arena.stock.release.EmulatedMinor() : options_.arena.release;
+    // The cluster's proxies stand still while this process waits, so the first round does without the simulator.
+    std::vector<Trial> trials =
+        scout_ && scout_->HasEnded() ? scout_->Choose(RoundSize(), scouted_) : derived_->DrawRound(RoundSize(), random);
+    if (!scout_ || scout_->HasEnded())
+      scout_.emplace(derived_->DrawRound(kScoutedRounds * RoundSize(), random), release, seed);
+    return trials;
+  }
+
+  void LearnDerived(const Trial& trial, const Observation& seen) {
+    const size_t before = transitions_.size();
+    transitions_.merge(seen.Transitions());
+    if (transitions_.size() > before) derived_->Keep(trial);
+  }
+
   Status PlayRound() {
     const Result<Arena*> arena = rounds_.arena();
     if (!arena.ok()) return arena.status();
     progress_.server = rounds_.server();
     const uint64_t seed = options_.arena.seed + static_cast<uint64_t>(progress_.rounds);
     if (options_.independent_rounds) generator_.Reseed(seed);
-    std::vector<Trial> trials = SpecialRound(**arena, seed);
+    const bool is_derived = IsDerivedRound(seed);
+    std::vector<Trial> trials = is_derived ? DerivedRound(**arena, seed) : SpecialRound(**arena, seed);
     const bool is_special = !trials.empty();
     if (!is_special) trials = SweepRound(**arena);
     const bool is_sweep = !is_special && !trials.empty();
     if (trials.empty()) trials = generator_.DrawRound(**arena, RoundSize(), options_.with_faults);
     if (options_.independent_rounds) rounds_.Reset(seed);
-    for (Trial& trial : trials) Adapt(trial);
+    for (Trial& trial : trials) {
+      if (is_derived) trial = generator_.Harmless(trial);
+      Adapt(trial);
+    }
     const auto result = rounds_.Play(
         trials,
         {.patience = kSearchPatience, .is_wanted = std::bind_front(&Searcher::IsWanted, this), .compares = true});
     if (!result.ok()) return result.status();
     for (size_t i = 0; i < trials.size() && !result->crashed; ++i) {
       generator_.Learn(trials[i], result->outcomes[i].seen);
+      if (is_derived) LearnDerived(trials[i], result->outcomes[i].seen);
       if (is_sweep && result->outcomes[i].symptoms.empty()) sweep_.Learn(trials[i], result->outcomes[i].seen);
     }
     CountRound(trials, *result);
     const Status status =
         result->crashed ? ExamineCrash(trials, result->outcomes[0].symptoms[0]) : Examine(trials, *result);
     ++progress_.rounds;
+    progress_.derived += is_derived ? 1 : 0;
     if (!status.ok()) return status;
     // After an interruption, the last checkpoint still has this round's trials.
     saved_ = {};
@@ -173,6 +241,13 @@ class Searcher {
     progress_.trials += static_cast<int>(trials.size());
     progress_.faults += result.fault_had_effect ? 1 : 0;
     progress_.states = generator_.states();
+    for (size_t i = 0; i < trials.size(); ++i) {
+      progress_.faulted += result.fault_had_effect && MetFault(trials[i].conditions, result.outcomes[i].seen) ? 1 : 0;
+      coverage_.exemptions.Add(result.outcomes[i].exemptions);
+    }
+    coverage_.offered = rounds_.calls().offered();
+    for (const auto& [resource, verbs] : rounds_.calls().sent())
+      coverage_.sent[resource].insert(verbs.begin(), verbs.end());
     if (result.crashed) {
       progress_.lost += static_cast<int>(trials.size());
     } else if (fault == "upgrade" && result.fault_had_effect) {
@@ -198,14 +273,28 @@ class Searcher {
       if (first != symptoms.end()) suspects.push_back({Trimmed(trials[i], *first), *first});
     }
     if (Status status = DropChanceDifferences(rounds_, suspects); !status.ok()) return status;
-    for (const auto& [trial, symptom] : suspects) {
-      // Two releases may differ in so many ways that examining them all would go on long after the time is up.
-      const bool can_wait = symptom.signature.starts_with("differs/") && progress_.findings > 0;
-      if (!IsWanted(symptom) || (can_wait && !events_.goes_on(progress_))) continue;
-      events_.on_suspicion(symptom);
-      if (Status status = Confirm(trial, symptom); !status.ok()) return status;
+    for (const Suspect& suspect : suspects) {
+      const auto is_alike = [&](const Suspect& other) { return GroupOf(other.symptom) == GroupOf(suspect.symptom); };
+      if (!options_.rations_triage || std::ranges::count_if(suspects_, is_alike) < kMostAttempts)
+        suspects_.push_back(suspect);
+    }
+    while (!suspects_.empty() && (!options_.rations_triage || 3 * triage_time_ <= events_.elapsed())) {
+      if (Status status = ExamineNext(); !status.ok()) return status;
     }
     return Status::Ok();
+  }
+
+  Status ExamineNext() {
+    const auto [trial, symptom] = suspects_.front();
+    suspects_.pop_front();
+    // Two releases may differ in so many ways that examining them all would go on long after the time is up.
+    const bool can_wait = symptom.signature.starts_with("differs/") && progress_.findings > 0;
+    if (!IsWanted(symptom) || (can_wait && !events_.goes_on(progress_))) return Status::Ok();
+    events_.on_suspicion(symptom);
+    const Duration start = events_.elapsed();
+    Status status = Confirm(trial, symptom);
+    triage_time_ += events_.elapsed() - start;
+    return status;
   }
 
   Status ExamineCrash(const std::vector<Trial>& trials, const Symptom& crash) {
@@ -254,6 +343,13 @@ class Searcher {
   std::set<std::string> found_;
   Checkpoint saved_ = options_.start;
   std::map<std::string, int> attempts_;
+  std::optional<DerivedTrials> derived_;
+  std::optional<Scout> scout_;
+  std::set<std::string> transitions_;  // that derived trials have shown
+  std::set<std::string> scouted_;      // the same in the simulator, for a search of real processes
+  std::deque<Suspect> suspects_;
+  Duration triage_time_{};
+  Coverage coverage_;
 };
 
 }  // namespace

@@ -22,15 +22,20 @@ struct SearchOptions {
   bool independent_rounds = false;
   std::set<std::string> ignored = {};  // groups of symptoms
   Checkpoint start = {};               // of an earlier search with the same settings
+  // Confirming and shrinking get a third of the time. Other suspects wait for their turn.
+  bool rations_triage = false;
 };
 
 struct SearchEvents {
-  // Is asked before each round. The suspicions of a round are always examined.
+  // Is asked before each round.
   std::function<bool(const Progress&)> goes_on;
   std::function<void(const Symptom&)> on_suspicion;
   std::function<Status(const Finding&)> on_finding;
   // Is called after each round and each finding. The checkpoint lacks its settings.
   std::function<Status(Checkpoint)> on_checkpoint;
+  // Is called at the end.
+  std::function<Status(const Coverage&)> on_coverage;
+  std::function<Duration()> elapsed;
 };
 
 // Returns kAborted after Ctrl-C, and kUnavailable if no cluster works. `progress` is valid in every case.

@@ -22,7 +22,8 @@ constexpr int kMostCrashes = 8;  // each needs a new cluster
 RoundOptions LookingFor(const std::string& signature, Duration patience) {
   return {.patience = patience,
           .is_wanted = [signature](const Symptom& symptom) { return symptom.signature == signature; },
-          .compares = signature.starts_with("recovers/") || signature.starts_with("differs/")};
+          .compares = signature.starts_with("recovers/") || signature.starts_with("related/") ||
+                      signature.starts_with("differs/")};
 }
 
 bool IsDifference(const Symptom& symptom) { return symptom.signature.starts_with("differs/"); }
@@ -102,6 +103,7 @@ class Shrinker {
 
   Result<Trial> Run() {
     const bool compares = LookingFor(signature_, {}).compares;
+    if (!compares) trial_.relation = "";
     if (!compares && !trial_.conditions.fault.empty()) {
       const Trial calm = trial_.WithoutFault();
       if (Shows({calm})[0]) trial_ = calm;

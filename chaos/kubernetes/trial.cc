@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/kubernetes/related.h"
 #include "fixtures/faults/fault_table.h"
 #include "properties/requests/request.h"
 #include "reference/api/codecs/json.h"
@@ -19,7 +20,7 @@ constexpr int64_t kMostNodes = 4;
 const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",       "write-back",
                                              "request",    "probe",     "list",       "report-pod",   "patch-pod",
                                              "delete-pod", "evict-pod", "patch-node", "silence-node", "sync-pods"};
-const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed"};
+const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed", "Restarted", "Disrupted"};
 
 Status Malformed(const std::string& message) { return {Code::kInvalidArgument, message}; }
 
@@ -133,6 +134,7 @@ Value ToValue(const Trial& trial) {
                           {"nodeCapacity", trial.node_capacity}});
   if (trial.real_containers) value = value.With("realContainers", true);
   if (trial.nodes != 1) value = value.With("nodes", trial.nodes);
+  if (!trial.relation.empty()) value = value.With("relation", trial.relation);
   if (trial.slow_kubelets) value = value.With("slowKubelets", true);
   if (conditions.pace == Pace::kClock) value = value.With("byClock", true);
   if (conditions.fault.empty()) return value;
@@ -144,9 +146,9 @@ Value ToValue(const Trial& trial) {
 }
 
 Result<Trial> ParseTrial(const Value& value) {
-  const Status keys = CheckKeys(
-      value, "trial",
-      {"objects", "steps", "pause", "nodeCapacity", "nodes", "realContainers", "slowKubelets", "byClock", "fault"});
+  const Status keys = CheckKeys(value, "trial",
+                                {"objects", "steps", "pause", "nodeCapacity", "nodes", "realContainers", "slowKubelets",
+                                 "byClock", "fault", "relation"});
   if (!keys.ok()) return keys;
   Trial trial;
   for (const Value& entry : value["objects"].items()) {
@@ -181,6 +183,9 @@ Result<Trial> ParseTrial(const Value& value) {
     if (value.Has(key) && !value[key].is_bool()) return Malformed("trial." + key + ": expected true or false");
   }
   if (value["byClock"].AsBool()) trial.conditions.pace = Pace::kClock;
+  trial.relation = value["relation"].str();
+  if (value.Has("relation") && (std::ranges::count(Relations(), trial.relation) == 0 || value.Has("fault")))
+    return Malformed("trial.relation: expected one of " + Join(Relations(), ", ") + ", in a trial without a fault");
   trial.slow_kubelets = value["slowKubelets"].AsBool();
   trial.real_containers = value["realContainers"].AsBool();
   const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();

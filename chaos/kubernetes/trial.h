@@ -40,7 +40,7 @@ enum class Verb : unsigned char {
   kRequest,    // to the collection of the object's kind; the body is a request as in properties/requests/request.h
   kProbe,      // like kRequest, but a write is always a dry run, and a collection has only the trial's objects
   kList,       // lists the object's kind
-  kReportPod,  // as its kubelet; the body is "Ready", "Unready", "Succeeded" or "Failed"
+  kReportPod,  // as its kubelet; the body is "Ready", "Unready", "Restarted", "Succeeded", "Failed" or "Disrupted"
   kPatchPod,
   kDeletePod,
   kEvictPod,
@@ -96,6 +96,8 @@ struct Trial {
   // Until the last step has ended, the kubelets act only in the steps kSyncPods. This holds rollouts in their
   // intermediate states.
   bool slow_kubelets = false;
+  std::string relation = {};  // to the twin with which it is compared, see related.h; "" if it has none
+  bool is_twin = false;
 
   bool Has(Verb verb) const;
   // Whether it has no nodes, and is about requests or probes of its own. Then only the responses are judged.

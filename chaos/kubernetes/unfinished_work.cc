@@ -37,19 +37,12 @@ void AddBackends(std::set<std::string>& backends, const Value& address, const Va
 
 class WorkCheck {
  public:
-  explicit WorkCheck(const Observation& seen) : seen_(seen), pods_(seen.OfKind("Pod")) {
-    unhindered_ = !seen.blocked && std::ranges::all_of(pods_, [](const Value& object) {
-      const PodView pod(object);
-      return !pod.IsBeingDeleted() && (pod.HasEnded() || pod.IsReady());
-    });
+  WorkCheck(const Observation& seen, Exemptions& exemptions)
+      : seen_(seen), exemptions_(exemptions), pods_(seen.OfKind("Pod")) {
     held_ = std::ranges::any_of(seen.objects,
                                 [](const auto& entry) { return MetadataView(entry.second).HasFinalizer(kHold); });
     held_ |= seen.node_is_silent &&
              std::ranges::any_of(pods_, [](const Value& pod) { return PodView(pod).IsBeingDeleted(); });
-    lost_pods_ = std::ranges::any_of(seen.changes, [](const Change& change) {
-      return change.before["kind"].AsString() == "Pod" &&
-             (change.after.is_null() || PodView(change.after).Phase() == "Failed");
-    });
   }
 
   Symptoms Run() {
@@ -73,7 +66,37 @@ class WorkCheck {
  private:
   const Value& spec() const { return object_["spec"]; }
   const Value& status() const { return object_["status"]; }
-  bool CanProgress() const { return unhindered_ && spec()["minReadySeconds"].AsInt() == 0; }
+  bool IsExempt(const std::string& why, bool applies) {
+    return exemptions_.Ask(object_["kind"].str() + ": " + why, applies);
+  }
+
+  // Whether the object's selector matches the pod, or the object owns it, or needs its name.
+  bool Concerns(const Value& pod) const {
+    const auto selector = api::Selector::FromLabelSelector(spec()["selector"]);
+    const MetadataView view(pod);
+    return !selector.ok() || selector->Matches(view.Labels()) || view.IsControlledBy(MetadataView(object_).Uid()) ||
+           view.Name().starts_with(MetadataView(object_).Name());
+  }
+
+  // No pod waits for anything, so rollouts can go on.
+  bool IsUnhindered() {
+    return !IsExempt("a pod is not ready, or is being deleted", std::ranges::any_of(pods_, [this](const Value& object) {
+                       const PodView pod(object);
+                       return Concerns(object) && (pod.IsBeingDeleted() || !(pod.HasEnded() || pod.IsReady()));
+                     }));
+  }
+
+  bool CanProgress() {
+    return IsUnhindered() && !IsExempt("it has minReadySeconds", spec()["minReadySeconds"].AsInt() != 0);
+  }
+
+  // Failed pods are replaced after a backoff.
+  bool IsBackingOff() {
+    return IsExempt("it may be backing off", std::ranges::any_of(seen_.changes, [this](const Change& change) {
+                      const bool is_lost = change.after.is_null() || PodView(change.after).Phase() == "Failed";
+                      return change.before["kind"].AsString() == "Pod" && is_lost && Concerns(change.before);
+                    }));
+  }
 
   void Report(const std::string& what, const std::string& sentence) {
     symptoms_.push_back({"converges/" + object_["kind"].str() + " " + what, Named(object_) + " " + sentence + "."});
@@ -90,7 +113,7 @@ class WorkCheck {
 
   // Returns false if the controller may be unable to report.
   bool IsObserved() {
-    if (seen_.blocked) return false;
+    if (IsExempt("a creation was refused", seen_.blocked)) return false;
     const int64_t generation = MetadataView(object_).Generation();
     ExpectStatus("observedGeneration", generation);
     return status()["observedGeneration"].AsInt() == generation;
@@ -152,7 +175,7 @@ class WorkCheck {
   }
 
   void DaemonSet() {
-    if (!IsObserved() || !CanProgress() || lost_pods_) return;  // failed pods are replaced after a backoff
+    if (!IsObserved() || !CanProgress() || IsBackingOff()) return;
     const int64_t desired = status()["desiredNumberScheduled"].AsInt();
     ExpectStatus("numberReady", desired);
     if (spec()["updateStrategy"]["type"].AsString() == "RollingUpdate") ExpectStatus("updatedNumberScheduled", desired);
@@ -163,7 +186,7 @@ class WorkCheck {
     if (api::HasCondition(object_, "Complete", "True") || api::HasCondition(object_, "Failed", "True")) {
       return ExpectCount("active pods after its end", active, 0);
     }
-    if (seen_.blocked) return;
+    if (IsExempt("a creation was refused", seen_.blocked)) return;
     const bool suspended = spec()["suspend"].AsBool();
     ExpectStatus("active", active);
     if (suspended) ExpectCount("active pods while suspended", active, 0);
@@ -171,17 +194,17 @@ class WorkCheck {
       return Report("condition Suspended",
                     suspended ? "is never reported as suspended" : "is still reported as suspended");
     }
-    if (!unhindered_ || active > 0) return;
+    if (active > 0 || !IsUnhindered()) return;
     if (spec().Has("completions") && status()["succeeded"].AsInt() >= spec()["completions"].AsInt()) {
       Report("condition Complete", "has all of its completions, but never completes");
-    } else if (!suspended && !lost_pods_ && spec()["parallelism"].AsInt() > 0) {
+    } else if (!suspended && spec()["parallelism"].AsInt() > 0 && !IsBackingOff()) {
       Report("pods", "is neither finished nor suspended, but runs no pod");
     }
   }
 
   void Service() {
-    if (spec()["selector"].empty() || spec()["type"].AsString() == "ExternalName" || held_ ||
-        spec()["publishNotReadyAddresses"].AsBool()) {
+    if (spec()["selector"].empty() || spec()["type"].AsString() == "ExternalName" ||
+        IsExempt("a finalizer holds an object", held_) || spec()["publishNotReadyAddresses"].AsBool()) {
       return;
     }
     const api::Selector selector = api::Selector::FromLabels(spec()["selector"]);
@@ -229,16 +252,19 @@ class WorkCheck {
   }
 
   const Observation& seen_;
+  Exemptions& exemptions_;
   const std::vector<Value> pods_;
-  bool unhindered_ = false;  // no pod waits for anything, so rollouts can go on
   bool held_ = false;
-  bool lost_pods_ = false;
   Value object_;
   Symptoms symptoms_;
 };
 
 }  // namespace
 
-Symptoms UnfinishedWork(const Observation& seen) { return WorkCheck(seen).Run(); }
+Symptoms UnfinishedWork(const Observation& seen, Exemptions& exemptions) {
+  Symptoms symptoms = WorkCheck(seen, exemptions).Run();
+  std::ranges::copy(UnfinishedSupport(seen, exemptions), std::back_inserter(symptoms));
+  return symptoms;
+}
 
 }  // namespace kp::hunt

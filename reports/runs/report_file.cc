@@ -21,6 +21,7 @@ constexpr std::pair<std::string_view, std::string_view> kReportSignatures[] = {
     {"audit.sarif", "sarif-2.1.0.json"},
     {"checkpoint.json", R"({"avoided":[)"},
     {"commands.md", kGeneratedPage},
+    {"coverage.md", "# kubeproof: "},
     {"experiment-keys.md", kGeneratedPage},
     {"experiment.yaml", kReportComment},
     {"faults.md", kGeneratedPage},

@@ -17,7 +17,7 @@ struct Owner {
 
   static Owner Of(const Entry& entry) { return {entry.kind(), entry.ns, entry.name()}; }
   std::string ToString() const { return kind + "/" + name; }
-  auto operator<=>(const Owner&) const = default;
+  auto operator<=>(const Owner&) const = default;  // NOLINT: takes it for a null pointer
 };
 
 Owner OwnerOf(const ReleaseCluster& cluster, const api::Value& pod);

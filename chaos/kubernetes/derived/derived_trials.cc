@@ -1,0 +1,92 @@
+#include "chaos/kubernetes/derived/derived_trials.h"
+
+#include <algorithm>
+
+#include "chaos/kubernetes/comparison.h"
+#include "chaos/kubernetes/derived/trial_builder.h"
+#include "chaos/kubernetes/related.h"
+#include "chaos/kubernetes/scenario.h"
+
+namespace kp::hunt {
+namespace {
+
+constexpr size_t kMostKept = 500;
+
+template <typename T>
+const T& Pick(const std::vector<T>& choices, Random& random) {
+  return choices[random.Below(choices.size())];
+}
+
+Conditions ConditionsOf(const Choice& choice, const std::vector<Trial>& trials, Random& random) {
+  const std::string& schedule = choice.at("schedule");
+  Conditions conditions{.pause = schedule == "at once" ? 0ms : schedule == "quick" ? 150ms : kComparingPause};
+  if (choice.at("fault") == "none") return conditions;
+  conditions.fault = choice.at("fault");
+  // An empty resource stands for all.
+  const std::string drawn = ResourceOfKind(Pick(trials, random).objects.front().manifest["kind"].AsString());
+  conditions.resource = Pick<std::string>({"pods", "pods", "pods", "", "", drawn}, random);
+  // A component that cannot renew its Lease would exit.
+  if (conditions.resource.empty() && (conditions.fault == "conflict" || conditions.fault == "lost-answer"))
+    conditions.resource = "pods";
+  const bool concerns_pods = conditions.resource == "pods" || conditions.resource.empty();
+  conditions.component = conditions.Restarts()                 ? "control-plane"
+                         : concerns_pods && random.Chance(0.2) ? "scheduler"
+                                                               : "controller-manager";
+  conditions.from = random.Below(kDerivedSteps / 2);
+  conditions.until = std::min(conditions.from + 2 + random.Below(kDerivedSteps / 2), kDerivedSteps - 1);
+  if (conditions.Restarts()) conditions.from = conditions.until;
+  if (conditions.Restarts()) conditions.resource = "";
+  return conditions;
+}
+
+}  // namespace
+
+Dimensions DerivedTrials::OfRounds() const {
+  if (options_.is_compared) return {{"schedule", {"quiet"}}, {"fault", {"none"}}};
+  const std::vector<std::string> faults = {"none",        "none",        "none",          "none",
+                                           "stale-reads", "stale-reads", "missed-events", "conflict",
+                                           "crash",       "restart",     "lost-answer",   "failover"};
+  return {{"schedule", {"at once", "quick", "quiet"}},
+          {"fault", options_.with_faults ? faults : std::vector<std::string>{"none"}}};
+}
+
+Dimensions DerivedTrials::OfTrials() const {
+  // A kind with many features has more to show.
+  constexpr size_t kFeaturesPerTurn = 25;
+  std::vector<std::string> kinds;
+  for (const auto& [kind, words] : vocabulary_)
+    kinds.insert(kinds.end(), 1 + words.features.size() / kFeaturesPerTurn, kind);
+  return {{"objects", kinds}, {"history", Histories()}, {"environment", Environments()}};
+}
+
+size_t DerivedTrials::possible_pairs() const {
+  Dimensions all = OfTrials();
+  all.merge(OfRounds());
+  return Pairs::Possible(all);
+}
+
+std::vector<Trial> DerivedTrials::DrawRound(size_t count, Random& random) {
+  Choice round = pairs_.Draw(OfRounds(), {}, random);
+  // Only calm rounds can be compared with related ones, so they get more than a third of those without a fault.
+  if (round.at("fault") == "none" && random.Chance(0.5)) round["schedule"] = "quiet";
+  const bool has_relations = round.at("fault") == "none" && round.at("schedule") == "quiet" && !options_.is_compared;
+  const Dimensions dimensions = OfTrials();
+  std::vector<Trial> trials;
+  while (trials.size() < count) {
+    const bool varies = !kept_.empty() && random.Chance(0.3);
+    Trial& trial =
+        trials.emplace_back(varies ? VaryTrial(vocabulary_, Pick(kept_, random), random)
+                                   : BuildTrial(vocabulary_, pairs_.Draw(dimensions, round, random), random));
+    trial.relation = !has_relations ? "" : HasDirectTwin(trial) ? "history" : random.Chance(0.5) ? "repeat" : "verb";
+  }
+  const Conditions conditions = ConditionsOf(round, trials, random);
+  for (Trial& trial : trials) trial.conditions = conditions;
+  return trials;
+}
+
+void DerivedTrials::Keep(const Trial& trial) {
+  if (kept_.size() == kMostKept) kept_.erase(kept_.begin());
+  kept_.push_back(trial);
+}
+
+}  // namespace kp::hunt

@@ -1,0 +1,47 @@
+#include "chaos/kubernetes/derived/derived_trials.h"
+
+#include <gtest/gtest.h>
+
+#include "chaos/kubernetes/derived/scout.h"
+#include "chaos/kubernetes/rounds.h"
+
+namespace kp::hunt {
+namespace {
+
+TEST(DerivedTrials, FewDrawsCoverAllPairs) {
+  const std::vector<std::string> values = {"a", "b", "c"};
+  const Dimensions dimensions = {{"w", values}, {"x", values}, {"y", values}, {"z", values}};
+  Pairs pairs;
+  Random random(1);
+  for (int i = 0; i < 20; ++i) pairs.Draw(dimensions, {}, random);  // of 81 combinations
+  EXPECT_EQ(Pairs::Possible(dimensions), 54U);
+  EXPECT_EQ(pairs.covered(), 54U);
+}
+
+TEST(DerivedTrials, TheMostNovelTrialsAddTheMostStates) {
+  std::set<std::string> known = {"a", "b", "c"};
+  EXPECT_EQ(MostNovel({{"a", "b", "c"}, {"d", "e"}, {"c", "d", "e"}, {"f"}}, 2, known), (std::vector<size_t>{1, 3}));
+  EXPECT_EQ(known.size(), 6U);
+}
+
+TEST(DerivedTrials, RoundsHaveManyKindsAndFaultsAndCanBeStored) {
+  Rounds rounds({});
+  DerivedTrials derived(LoadVocabulary(**rounds.arena()), {});
+  Random random(1);
+  std::set<std::string> kinds;
+  std::set<std::string> faults;
+  for (int round = 0; round < 40; ++round) {
+    for (const Trial& trial : derived.DrawRound(8, random)) {
+      kinds.insert(trial.objects.front().manifest["kind"].str());
+      faults.insert(trial.conditions.fault);
+      const auto stored = ParseTrial(ToValue(trial));
+      ASSERT_TRUE(stored.ok()) << stored.status().message();
+      EXPECT_EQ(ToValue(*stored), ToValue(trial));
+    }
+  }
+  EXPECT_GE(kinds.size(), 30U);
+  EXPECT_EQ(faults.size(), 8U);
+}
+
+}  // namespace
+}  // namespace kp::hunt

@@ -1,0 +1,185 @@
+#!/usr/bin/python3
+"""Makes vocabulary.json from the requests that the catalogue's tests send.
+
+    kubeproof behaviours --requests | chaos/kubernetes/derived/distill.py > chaos/kubernetes/derived/vocabulary.json
+
+For each kind, the result has its `objects` in a plain form, the `features` that tests add to them as JSON merge
+patches, and the kinds that tests create `beside` it. The features of pods and of containers apply to each kind with a
+template. A name that refers to another object becomes "@KIND", and a label becomes "@label".
+"""
+
+import collections
+import json
+import re
+import sys
+from typing import Any, Iterator, NamedTuple
+
+import yaml
+
+Json = Any
+MOST_OBJECTS = 12
+MOST_VALUES = 8  # of one field
+MOST_BYTES = 900
+MOST_PODS = 6
+# These would tie a trial to the test's own cluster, let it reach other trials, or concern only a real kubelet.
+LEFT_OUT = {"status", "nodeName", "nodeSelector", "namespaceSelector", "namespaces", "namespace", "schedulerName",
+            "securityContext", "command", "args", "image", "imagePullPolicy", "lifecycle", "livenessProbe",
+            "readinessProbe", "startupProbe", "nodePort", "healthCheckNodePort", "clusterIPs", "externalIPs",
+            "globalDefault", "uid", "resourceVersion", "nodeAffinity", "allNodes", "terminationMessagePath"}
+HOLD = "example.test/hold"  # the oracles know that nobody removes this finalizer
+CONTAINER = {"name": "main", "image": "example.test/main:1"}
+TARGET = re.compile(r"/apis?/(?P<version>(?:[^/]+/)?v\d\w*)/(?:namespaces/[^/]+/)?(?P<plural>[a-z]+)(?P<rest>/[^?]*)?$")
+
+
+class Write(NamedTuple):
+    version: str
+    kind: str
+    body: Json
+    is_creation: bool
+
+
+def walk(value: Json, path: str = "") -> Iterator[tuple[str, dict[str, Json], str]]:
+    """Yields the path, the parent and the key of each string."""
+    if isinstance(value, list):
+        for item in value:
+            yield from walk(item, path)
+    elif isinstance(value, dict):
+        for key, member in value.items():
+            if isinstance(member, str):
+                yield f"{path}.{key}", value, key
+            yield from walk(member, f"{path}.{key}")
+
+
+def reference_key(path: str) -> str:
+    return ".".join(path.split(".")[-2:])
+
+
+def learn_references(tests: list[list[Write]]) -> dict[str, str]:
+    """A field refers to a kind if it mostly has the name of such an object in the same test."""
+    votes: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
+    for test in tests:
+        names = {(write.body["metadata"].get("name"), write.kind) for write in test if write.is_creation}
+        for write in test:
+            for path, parent, key in walk({"spec": write.body.get("spec"), "roleRef": write.body.get("roleRef")}):
+                if key.lower().endswith("name") and not path.endswith(("metadata.name", "ontainers.name")):
+                    votes[reference_key(path)].update([kind for name, kind in names if name == parent[key]
+                                                       and kind != write.kind] + ["*"])
+    likeliest = {key: [each for each in counts.most_common() if each[0] != "*"][:1] for key, counts in votes.items()}
+    return {key: best[0][0] for key, best in likeliest.items() if best and best[0][1] > 0.4 * votes[key]["*"]}
+
+
+def cleaned(value: Json, key: str = "") -> Json:
+    if isinstance(value, list):
+        return [cleaned(item, key) for item in value]
+    if not isinstance(value, dict):
+        is_count = key.endswith(("eplicas", "parallelism", "completions")) and isinstance(value, int)
+        return min(value, MOST_PODS) if is_count else value
+    if value.get("finalizers"):
+        value = {**value, "finalizers": [HOLD]}
+    is_plain_selector = key == "selector" and not {"matchLabels", "matchExpressions"} & value.keys()
+    if value and (key in ("labels", "matchLabels") or is_plain_selector):
+        return {"app": "@label"}
+    kept = {name: cleaned(member, name) for name, member in value.items()
+            if name not in LEFT_OUT and not name.startswith("$") and "kubeproof.test" not in name
+            and (name != "clusterIP" or member == "None") and "is-default" not in name}
+    return {**kept, "image": CONTAINER["image"]} if key.endswith("ontainers") else kept
+
+
+def normalized(write: Write, references: dict[str, str]) -> Json:
+    body = cleaned({key: value for key, value in write.body.items() if key not in ("apiVersion", "kind", "metadata")})
+    for path, parent, key in walk(body):
+        if key == "name" and isinstance(parent.get("kind"), str) and parent["kind"] not in ("User", "Group"):
+            parent[key] = "@" + parent["kind"]
+        elif reference_key(path) in references and parent[key]:
+            parent[key] = "@" + references[reference_key(path)]
+    return json.loads(re.sub(r"kubeproof-r2h4r5[\w-]*", "hunt-namespace", json.dumps(body)))
+
+
+def nested(path: list[str], value: Json) -> Json:
+    return nested(path[:-1], {path[-1]: value}) if path else value
+
+
+def take_features(kind: str, holder: Json, path: list[str], features: dict[str, dict[str, list[Json]]]) -> None:
+    """Collects the fields below `path`, and reduces the pod templates among them to their plain form."""
+    for key, value in list(holder.items()):
+        if isinstance(value, dict) and (key in ("spec", "jobTemplate") or (key == "template" and "spec" in value)):
+            is_pod = key == "template" or kind == "Pod"
+            pod = value.get("spec") if key == "template" else value
+            if is_pod and isinstance(pod, dict):
+                take_pod(pod, features)
+            else:
+                take_features(kind, value, [*path, key], features)
+        elif key != "metadata":
+            features[kind][".".join([*path, key])].append(nested([*path, key], value))
+
+
+def take_pod(pod: Json, features: dict[str, dict[str, list[Json]]]) -> None:
+    containers = pod.get("containers")
+    for key, value in containers[0].items() if isinstance(containers, list) and containers else ():
+        if key not in CONTAINER and key != "volumeMounts":
+            features["Container"][key].append({key: value})
+    for key in [key for key in pod if key != "restartPolicy"]:
+        value = pod.pop(key)
+        if key != "containers":
+            features["PodSpec"][key].append({key: value})
+    pod["containers"] = [CONTAINER]
+
+
+def shape(value: Json) -> str:
+    return re.sub(r'(?<=: )"[^"@]{14,}"', '""', json.dumps(value, sort_keys=True))
+
+
+def varied(values: list[Json], most: int) -> list[Json]:
+    """The most common ones, which are likely to be valid, and a spread of the others."""
+    examples = {shape(value): value for value in reversed(values) if len(json.dumps(value)) <= MOST_BYTES}
+    counts = collections.Counter(shape(value) for value in values if shape(value) in examples)
+    ranked = sorted(counts, key=lambda each: (-counts[each], len(each), each))
+    rest = ranked[most // 2:]
+    return [examples[each] for each in ranked[:most // 2] + rest[::max(1, -(-len(rest) // (most // 2)))]]
+
+
+def read_tests(lines: Iterator[str], kinds: dict[str, str]) -> list[list[Write]]:
+    tests = []
+    for line in lines:
+        behaviour = json.loads(line)
+        writes = []
+        for request in behaviour["requests"]:
+            target = TARGET.match(request["target"])
+            body = request["body"]
+            is_object = target and (target["rest"] or "").count("/") < 2
+            if target and is_object and target["plural"] in kinds and isinstance(body, dict):
+                is_creation = request["method"] == "POST" and isinstance(body.get("metadata"), dict)
+                writes.append(Write(target["version"], kinds[target["plural"]], body, is_creation))
+        # Most objects of that area are invalid on purpose.
+        if not behaviour["id"].startswith("validation/"):
+            tests.append(writes)
+    return tests
+
+
+def main() -> None:
+    with open(__file__.replace("distill.py", "kinds.yaml"), encoding="utf-8") as file:
+        kinds = {re.sub("y$", "ie", re.sub("ss$", "sse", kind.lower())).removesuffix("s") + "s": kind
+                 for kind in yaml.safe_load(file)}
+    tests = read_tests(sys.stdin, kinds)
+    references = learn_references(tests)
+    objects: dict[str, list[Json]] = collections.defaultdict(list)
+    features: dict[str, dict[str, list[Json]]] = collections.defaultdict(lambda: collections.defaultdict(list))
+    beside: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
+    for test in tests:
+        created = {write.kind for write in test if write.is_creation}
+        for kind in created:
+            beside[kind].update(created - {kind})
+        for write in test:
+            body = normalized(write, references)
+            take_features(write.kind, body, [], features)
+            if write.is_creation:
+                objects[write.kind].append({"apiVersion": write.version, "kind": write.kind, **body})
+    entries = [f'"{kind}": ' + json.dumps({
+        "objects": varied(objects[kind], MOST_OBJECTS), "beside": dict(sorted(beside[kind].items())),
+        "features": [each for field in sorted(features[kind]) for each in varied(features[kind][field], MOST_VALUES)]
+    }, sort_keys=True).replace("}, {", "},\n  {") for kind in sorted(features)]
+    print("{\n" + ",\n".join(entries) + "\n}")
+
+
+if __name__ == "__main__":
+    main()
