@@ -136,7 +136,9 @@ TEST(Comparison, EveryScenarioGivesFeatureTrialsThatAFindingCanStore) {
   for (const std::string& name : ScenarioNames()) {
     std::vector<Trial> trials = Generator(1, {name}).DrawFeatureRound(4);
     std::ranges::copy(Generator(1, {name}).DrawFeatureRound(2, Pace::kClock), std::back_inserter(trials));
-    EXPECT_EQ(trials.empty(), name == kSamples || name == "cronjob" || name == "autoscaler" || name == "crd") << name;
+    EXPECT_EQ(trials.empty(),
+              name == kSamples || name == kDerived || name == "cronjob" || name == "autoscaler" || name == "crd")
+        << name;
     for (const Trial& trial : trials) {
       const Result<Trial> parsed = ParseTrial(ToValue(trial));
       ASSERT_TRUE(parsed.ok()) << name << ": " << parsed.status().message();

@@ -189,7 +189,7 @@ TEST_F(SimContainers, ImagesAreThereOnceTheyWerePulled) {
     for (const NodeImage& image : images) names.insert(names.end(), image.names.begin(), image.names.end());
   });
   world_.RunFor(100ms);
-  EXPECT_THAT(names, ElementsAre("r:5000/web:latest", "web:v1"));
+  EXPECT_THAT(names, ElementsAre("Example.com/web:V1", "r:5000/web:latest", "web:v1"));
 }
 
 TEST_F(SimContainers, AHostPathIsWhatItsTypeSays) {
