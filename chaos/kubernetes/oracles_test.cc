@@ -130,6 +130,15 @@ TEST(Oracles, SupportingControllersMustFinishTheirWork) {
   }
 }
 
+TEST(Oracles, AVolumeStaysAttachedWhileItsNodeUsesIt) {
+  Observation seen = Seen({"{kind: PersistentVolume, metadata: {name: disk}, spec: {claimRef: {name: data}}}",
+                           "{kind: VolumeAttachment, metadata: {name: a}, "
+                           "spec: {nodeName: one, source: {persistentVolumeName: disk}}}"});
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/VolumeAttachment detachment"});
+  seen.nodes["one"] = *api::ParseYaml("{status: {volumesInUse: [disk]}}");
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
+}
+
 TEST(Oracles, AFinishedPodStaysFinished) {
   const std::string running = OwnedPod("{phase: Running}");
   const std::string failed = OwnedPod("{phase: Failed}");

@@ -196,7 +196,10 @@ class SupportCheck {
 
   void Attachment() {
     const Value claim = Find("PersistentVolume", spec()["source"]["persistentVolumeName"])["spec"]["claimRef"]["name"];
-    if (!IsDeleted() && !claim.is_null() && !IsUsedByPod(claim) && !seen_.node_is_silent)
+    const auto node = seen_.nodes.find(spec()["nodeName"].str());
+    const bool is_mounted = node != seen_.nodes.end() && !node->second["status"]["volumesInUse"].empty();
+    if (!IsDeleted() && !claim.is_null() && !IsUsedByPod(claim) &&
+        !exemptions_.Ask("VolumeAttachment: the node is silent, or uses a volume", seen_.node_is_silent || is_mounted))
       Report("detachment", "stays, although no pod uses its volume");
   }
 
