@@ -75,6 +75,14 @@ class Hunt(unittest.TestCase):
         output = self.hunt(1, *flags, mutant="apiserver-takes-any-config-key")
         self.assertIn("POST ConfigMap, causes.data[Not valid!] is null", output)
 
+    def test_derived_trials_find_a_mutant_and_say_what_they_never_sent(self):
+        flags = ["--focus=derived", "--skip-known", "--no-faults", "--rounds=1"]
+        self.hunt(0, *flags)
+        coverage = (self.directory / "runs/hunt-kubernetes/coverage.md").read_text()
+        self.assertRegex(coverage, r"\| customresourcedefinitions \| create")
+        self.assertNotRegex(coverage, r"\| deployments \| create")
+        self.assertIn("FAIL: converges/", self.hunt(1, *flags, mutant="apiserver-lists-every-namespace"))
+
     def test_a_resumed_hunt_goes_on_with_the_trials_that_have_faults(self):
         flags = ["--focus=job", "--skip-known", "--rounds=2"]
         self.assertIn("checkpoint.json", self.hunt(2, *flags, "--resume"))

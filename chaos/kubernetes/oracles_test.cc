@@ -135,7 +135,7 @@ TEST(Oracles, AVolumeStaysAttachedWhileItsNodeUsesIt) {
                            "{kind: VolumeAttachment, metadata: {name: a}, "
                            "spec: {nodeName: one, source: {persistentVolumeName: disk}}}"});
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/VolumeAttachment detachment"});
-  seen.nodes["one"] = *api::ParseYaml("{status: {volumesInUse: [disk]}}");
+  seen.nodes.emplace("one", *api::ParseYaml("{status: {volumesInUse: [disk]}}"));
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
 }
 
