@@ -29,8 +29,6 @@ Status CheckCombination(SearchFlags& wanted) {
       {wanted.releases.size() > 1 && !replays, "only --replay takes several releases"},
       {wanted.real_containers && std::ranges::count(wanted.focus, hunt::kDerived) > 0,
        "--focus derived cannot be used with --real-containers"},
-      {!wanted.upgrade_to.empty() && wanted.focus == std::vector<std::string>{std::string(hunt::kDerived)},
-       "--upgrade-to needs a scenario in --focus, because derived rounds have no upgrade"},
       {wanted.resume && replays, "--resume cannot be used with --replay"},
       {!wanted.patience.empty() && !replays, "--patience needs --replay"},
       {wanted.seeds > 0 && wanted.backend != "sim", "--seeds needs --backend sim"},

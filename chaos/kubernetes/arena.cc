@@ -57,7 +57,7 @@ const std::vector<client::Resource>& WatchedResources() {
 
 std::string NamespaceOfTrial(const Value& object) {
   const Value& metadata = object["metadata"];
-  if (metadata.Has("namespace")) return metadata["namespace"].str();
+  if (metadata.Has("namespace")) return FirstNamespace(metadata["namespace"].AsString());
   if (metadata["labels"].Has(kOwnerLabel)) return metadata["labels"][kOwnerLabel].str();
   const std::string_view node = object["spec"]["nodeName"].AsString();  // of a VolumeAttachment
   return std::string(node.substr(0, node.find("-node")));
@@ -181,6 +181,13 @@ std::string Arena::OpenNamespace(const Trial& trial) {
   nodes_ += trial.nodes;
   const std::string ns = "hunt-" + std::to_string(++namespaces_);
   observations_[ns] = {};
+  CreateNamespace(ns);
+  if (trial.HasNeighbour()) CreateNamespace(ns + std::string(kNeighbour));
+  if (!options_.real_containers) kubelets_->AddNodes(ns, trial);
+  return ns;
+}
+
+void Arena::CreateNamespace(const std::string& ns) {
   const auto named = [](const char* kind, const std::string& name) {
     return Obj({{"apiVersion", "v1"}, {"kind", kind}, {"metadata", Obj({{"name", name}})}});
   };
@@ -191,8 +198,6 @@ std::string Arena::OpenNamespace(const Trial& trial) {
     calls_->Send({"POST", "/api/v1/namespaces/" + ns + "/serviceaccounts", named("ServiceAccount", "default")});
     if (options_.real_containers) calls_->Send(ConfiningLimitRange(ns));
   });
-  if (!options_.real_containers) kubelets_->AddNodes(ns, trial);
-  return ns;
 }
 
 const fixtures::WebhookServer* Arena::Webhooks() {
@@ -222,6 +227,7 @@ void Arena::ServeMetrics() {
 void Arena::MarkStep(const std::string& ns) {
   Observation& seen = observations_.at(ns);
   seen.changes_before_step.push_back(seen.changes.size());
+  seen.writes.clear();
 }
 
 void Arena::AwaitSecond(Duration second) {
@@ -235,7 +241,7 @@ void Arena::CloseNamespace(const std::string& ns) {
   for (const auto& [uid, object] : observations_.at(ns).objects) {
     const std::string name = object["metadata"]["name"].str();
     if (name == "kube-root-ca.crt") continue;
-    const std::string path = *calls_->CollectionOf(object, ns) + "/" + name;
+    const std::string path = *calls_->CollectionOf(object, object["metadata"]["namespace"].str()) + "/" + name;
     calls_->Send({"DELETE", path, options});
   }
   observations_.erase(ns);
@@ -266,7 +272,7 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
   const std::vector<std::string_view> words = Split(request.path, '/');
   const auto place = std::ranges::find(words, "namespaces");
   if (!chaos::IsWrite(request) || words.end() - place < 3) return {};
-  const std::string ns(place[1]);
+  const std::string ns = FirstNamespace(place[1]);
   const std::string resource(place[2]);
   const std::string key = request.method + " " + request.path;
   const std::string what =
@@ -275,7 +281,9 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
     const auto seen = observations_.find(ns);
     if (seen == observations_.end()) return true;
     const bool is_own_object = resource == "serviceaccounts" || resource == "configmaps";  // of every namespace
-    if (status >= 400 && status < 500 && is_creation && !is_own_object) seen->second.blocked = true;
+    if (resource != "events") seen->second.writes.emplace_back(cluster_->env().Now(), what);
+    if (status >= 400 && status < 500 && is_creation && !is_own_object && resource != "events")
+      seen->second.blocked = true;
     if (status >= 300) return true;
     seen->second.refusals.erase(key);
     if (ordered_crash_ != Crash::kArmed || process != fault_.component + "-0" ||
@@ -294,7 +302,7 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
 }
 
 void Arena::OnEvent(const Value& event) {
-  const auto seen = observations_.find(event["metadata"]["namespace"].str());
+  const auto seen = observations_.find(NamespaceOfTrial(event));
   if (seen == observations_.end()) return;
   seen->second.events.emplace(event["involvedObject"]["kind"].str() + " " + event["reason"].str(),
                               seen->second.changes_before_step.size());
@@ -306,6 +314,7 @@ void Arena::OnObject(const Value& object, bool deleted) {
   if (seen == observations_.end()) return;
   if (object["kind"].AsString() == "Node") {
     seen->second.nodes[object["metadata"]["name"].str()] = object;
+    if (deleted) seen->second.nodes.erase(object["metadata"]["name"].str());
     if (object["metadata"]["name"].AsString() != seen->first) return;
     seen->second.node_is_unreachable = api::HasCondition(object, "Ready", "Unknown");
     return;

@@ -54,6 +54,9 @@ class Arena {
   const Observation& seen(const std::string& ns) const { return observations_.at(ns); }
   // Notes in its observation that the next step begins.
   void MarkStep(const std::string& ns);
+  void NoteOwnWrite(const std::string& ns, const api::Value& object) {
+    observations_.at(ns).own_kinds.insert(object["kind"].str());
+  }
   // Starts to delete its objects and its nodes. The namespace stays, because deleting it costs more than a trial.
   void CloseNamespace(const std::string& ns);
 
@@ -74,6 +77,9 @@ class Arena {
   // Returns whether the fault had an effect.
   bool EndFault();
 
+  // Restarts the controller manager and the scheduler, and waits until they work again.
+  void RestartControllers();
+
   // A component has exited by itself.
   const std::optional<Symptom>& crash() const { return crash_; }
   // The reason why nothing can be judged here any more, or "".
@@ -90,6 +96,7 @@ class Arena {
 
   explicit Arena(ArenaOptions options);
   Status StartCluster();
+  void CreateNamespace(const std::string& ns);
   // Starts or ends the watches of the hunt.
   void SetWatching(bool watches);
   // These are in arena_faults.cc.

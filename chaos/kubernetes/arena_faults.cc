@@ -38,7 +38,8 @@ void Arena::SilenceNode(const std::string& ns) {
 void Arena::AwaitSilentNodes() {
   AwaitUntil("the silent nodes are reported as unreachable", [this] {
     return ordered_crash_ == Crash::kDone || std::ranges::all_of(observations_, [](const auto& entry) {
-             return !entry.second.node_is_silent || entry.second.node_is_unreachable;
+             const Observation& seen = entry.second;
+             return !seen.node_is_silent || seen.node_is_unreachable || !seen.nodes.contains(entry.first);
            });
   });
 }
@@ -144,6 +145,14 @@ void Arena::AwaitControllers() {
   calls_->Ask({"DELETE", account});
   AwaitUntil("the controllers work again", [&] { return calls_->Ask({"GET", account}).ok(); });
   Settle(kQuietAfterStart);
+}
+
+void Arena::RestartControllers() {
+  fault_ = {};
+  Kill("controller-manager-0");
+  Kill("scheduler-0");
+  StartLeaders({"controller-manager", "scheduler"});
+  AwaitControllers();
 }
 
 // Nothing changes an object while the watches of the hunt are interrupted.

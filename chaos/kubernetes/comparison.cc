@@ -294,10 +294,12 @@ bool IsComparable(const Trial& trial) {
   for (const Subject& subject : trial.objects) {
     const std::string_view kind = subject.manifest["kind"].AsString();
     if (kind == "CronJob" || kind == "HorizontalPodAutoscaler") return false;
+    // A round does not wait for the deletion of a namespace.
+    if (kind == "Namespace" && !(trial.relation.empty() && trial.conditions.fault.empty())) return false;
     if (HasRacingTimer(subject.Edited(), trial.conditions.pause)) return false;
   }
   const auto races = [&trial](const Step& step) {
-    return !step.IsDryRun() && HasRacingTimer(step.body, trial.conditions.pause);
+    return step.races || (!step.IsDryRun() && HasRacingTimer(step.body, trial.conditions.pause));
   };
   if (std::ranges::any_of(trial.steps, races)) return false;
   if (trial.Has(Verb::kSilenceNode)) return false;

@@ -21,6 +21,7 @@ bool IsOffLimits(const FieldChange& change) {
   const std::string field = change.Field();
   const auto has = [&field](std::string_view part) { return field.find(part) != std::string::npos; };
   if (field.starts_with("status") || has("nodeSelector") || has("nodeName") || has("namespaceSelector")) return true;
+  if (has("globalDefault") || has("allNodes")) return true;
   if (has("metadata") && !has("metadata.labels") && !has("metadata.annotations")) return true;
   return (field.ends_with("eplicas") || field.ends_with("parallelism")) && change.value.AsInt() > kMostPods;
 }
@@ -99,6 +100,23 @@ Edits ValidEdits(Calls& calls, const Value& manifest, const std::string& ns, Ran
     if (accepted[i]) AddCandidate(edits, candidates[i]);
   }
   return edits;
+}
+
+BoundaryValues::BoundaryValues(const Value& document, Value object) : object_(std::move(object)) {
+  for (FieldChange& change : requests::FieldChangesOf(object_, {document})) {
+    const auto is_far = [](const FieldChange::Step& step) {
+      return std::holds_alternative<size_t>(step) || step == FieldChange::Step("template");
+    };
+    if (change.path.front() == FieldChange::Step("metadata")) continue;
+    (std::ranges::any_of(change.path, is_far) ? far_ : near_).push_back(std::move(change));
+  }
+}
+
+Edit BoundaryValues::Draw(Random& random) const {
+  const std::vector<FieldChange>& changes = near_.empty() || (!far_.empty() && random.Chance(0.5)) ? far_ : near_;
+  const FieldChange change = changes.empty() ? FieldChange() : changes[random.Below(changes.size())];
+  const Value changed = IsOffLimits(change) ? object_ : change.ApplyTo(object_);
+  return {api::DiffMergePatch(object_, changed), api::DiffMergePatch(changed, object_)};
 }
 
 Edits AllEdits(Calls& calls, const Value& manifest) {

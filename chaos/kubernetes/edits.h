@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "chaos/kubernetes/calls.h"
+#include "properties/requests/fields/field_changes.h"
 #include "reference/base/random.h"
 
 namespace kp::hunt {
@@ -25,6 +26,18 @@ struct Edits {
 // Returns the edits that the API server accepts in a dry run in the namespace `ns`: all near ones, and a sample of the
 // far ones.
 Edits ValidEdits(Calls& calls, const api::Value& manifest, const std::string& ns, Random& random);
+// Draws one of the changes of `object` that its schema suggests, without asking whether it is valid. Half of them are
+// near ones.
+class BoundaryValues {
+ public:
+  BoundaryValues(const api::Value& document, api::Value object);
+  Edit Draw(Random& random) const;
+
+ private:
+  api::Value object_;
+  std::vector<requests::FieldChange> near_, far_;
+};
+
 // Returns all edits, most of which are invalid.
 Edits AllEdits(Calls& calls, const api::Value& manifest);
 

@@ -27,8 +27,11 @@ std::string AsCommand(const Step& step) {
   const std::string file = " -f " + ManifestFile(step.target);
   const std::string body = api::ToJson(step.body);
   const std::string pod = " \"$(pod " + std::to_string(step.target) + ")\"";
-  const std::string patch = std::string(step.body.Has("status") ? " --subresource status" : " --type merge") +
+  const std::string patch = (!step.subresource.empty() ? " --subresource " + step.subresource
+                             : step.body.Has("status") ? " --subresource status"
+                                                       : " --type merge") +
                             " --patch " + reports::ShellWord(body);
+  const std::string node = "\"$NODE" + (step.target == 0 ? "" : std::to_string(step.target)) + "\"";
   const std::string policy = step.body["propagationPolicy"].str();
   switch (step.verb) {
     case Verb::kWait: return ":";
@@ -48,8 +51,12 @@ std::string AsCommand(const Step& step) {
     case Verb::kPatchPod: return "k patch" + pod + patch;
     case Verb::kDeletePod: return "k delete" + pod + " --wait=false" + (step.body.empty() ? "" : " --force");
     case Verb::kEvictPod: return "# Evict" + pod + ".";
-    case Verb::kPatchNode:
-      return "kubectl patch node \"$NODE" + (step.target == 0 ? "" : std::to_string(step.target)) + "\"" + patch;
+    case Verb::kPatchNode: return "kubectl patch node " + node + patch;
+    case Verb::kDeleteNode: return "kubectl delete node " + node;
+    case Verb::kAddNode: return "# Restart the kubelet of " + node + ", so that it registers the node again.";
+    case Verb::kWriteBackAll: return "k get all -o json | k replace --dry-run=server -f -";
+    case Verb::kDisturb:
+      return "# An object that a controller has made is " + Lower(step.body.AsString()) + ". timeline.txt shows which.";
     case Verb::kSilenceNode: return "# Stop the kubelet of $NODE, and wait until the node is unreachable.";
     case Verb::kSyncPods: return "# The kubelets now start the new pods, and end those that are being deleted.";
   }
@@ -67,6 +74,10 @@ std::string AsScript(const Trial& trial) {
   }
   script += "\nkubectl create namespace " + ns + "\nkubectl label node \"$NODE\" hunt=" + ns +
             "\nk() { kubectl --namespace " + ns + " \"$@\" && sleep 2; }\n";
+  if (trial.HasNeighbour()) {
+    script +=
+        "kubectl create namespace " + ns + std::string(kNeighbour) + "  # pass it for the manifests that name it\n";
+  }
   if (trial.nodes > 1) {
     script += "# The trial has " + std::to_string(trial.nodes) +
               " nodes with that label: NODE and NODE1 in one zone, and the others in a second one.\n";
@@ -97,7 +108,9 @@ std::string AsScript(const Trial& trial) {
                 (conditions.resource.empty() ? "requests" : conditions.resource) + " of the " + conditions.component +
                 ".\n";
     }
-    if (trial.steps[i].verb != Verb::kWait) script += AsCommand(trial.steps[i]) + "\n";
+    if (trial.steps[i].verb != Verb::kWait)
+      script += (trial.steps[i].races ? "# Run this at the same time as the next step.\n" : "") +
+                AsCommand(trial.steps[i]) + "\n";
     if (conditions.pace == Pace::kClock) script += "sleep 57\n";
     if (!has_fault || i != conditions.until) continue;
     if (is_stale) script += "# Restart the " + conditions.component + ", and let that server answer its informers.\n";
@@ -105,6 +118,7 @@ std::string AsScript(const Trial& trial) {
     const std::string action = conditions.fault == "upgrade" ? "Upgrade" : "Restart";
     script += conditions.Restarts() ? "# " + action + " the " + component + ".\n" : "# End the fault.\n";
   }
+  if (conditions.resyncs) script += "# Wait a minute, and restart the controller manager and the scheduler.\n";
   return script;
 }
 

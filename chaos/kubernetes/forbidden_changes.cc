@@ -8,9 +8,6 @@ namespace {
 
 using api::Value;
 
-// Ten steps on a few objects cause a few hundred changes.
-constexpr size_t kMostChanges = 3000;
-
 bool HasFinished(const Value& job) {
   return api::HasCondition(job, "Complete", "True") || api::HasCondition(job, "Failed", "True");
 }
@@ -67,7 +64,7 @@ Symptoms ForbiddenChanges(const Observation& seen) {
     if (job == finished.end() || RevisionOf(change.after) < job->second) continue;
     symptoms.push_back({"final/Job pods", Named(change.after) + " was created after its Job had finished."});
   }
-  if (seen.changes.size() > kMostChanges) {
+  if (seen.IsEndless()) {
     symptoms.push_back({"converges/endless changes", "The controllers never stop changing objects."});
   }
   return symptoms;

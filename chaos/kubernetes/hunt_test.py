@@ -157,7 +157,6 @@ class Hunt(unittest.TestCase):
                                  (["--kubernetes=1.34.3", "--backend=sim"], "--backend process"),
                                  (["--seeds=0"], "at least 1"), (["--seeds=2", "--rounds=1"], "cannot be used"),
                                  (["--upgrade-to=1.34.3"], "needs --kubernetes"), (["--patience=1m"], "needs --replay"),
-                                 (["--kubernetes=1.33.4", "--upgrade-to=1.34.3", "--focus=derived"], "a scenario"),
                                  (["--compare-with="], "--compare-with must not be empty")):
             self.assertIn(words, self.hunt(2, *arguments))
 

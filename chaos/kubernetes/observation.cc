@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/kubernetes/trial.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/views/conditions.h"
@@ -36,6 +37,21 @@ void Observation::Apply(Time at, const Value& object, bool deleted) {
   } else {
     objects[uid] = object;
   }
+}
+
+Observation Observation::In(bool neighbour) const {
+  const auto is_foreign = [neighbour](const Value& object) {
+    const Value& own = object["metadata"]["namespace"];
+    return (own.is_null() ? object["spec"]["claimRef"]["namespace"] : own).AsString().ends_with(kNeighbour) !=
+           neighbour;
+  };
+  Observation part = *this;
+  std::erase_if(part.objects, [&](const auto& entry) { return is_foreign(entry.second); });
+  std::erase_if(part.changes, [&](const Change& change) {
+    const Value& object = change.after.is_null() ? change.before : change.after;
+    return object["metadata"].Has("namespace") && is_foreign(object);
+  });
+  return part;
 }
 
 std::vector<Value> Observation::OfKind(std::string_view kind) const {
@@ -100,7 +116,9 @@ std::string Named(const Value& object) {
   constexpr size_t kLongest = 40;
   const std::string name = object["metadata"]["name"].str();
   const std::string rest = name.size() > kLongest ? "... (" + std::to_string(name.size()) + " characters)" : "";
-  return object["kind"].str() + " " + name.substr(0, rest.empty() ? kLongest : kLongest / 4) + rest;
+  const char* place =
+      object["metadata"]["namespace"].AsString().ends_with(kNeighbour) ? " of the second namespace" : "";
+  return object["kind"].str() + " " + name.substr(0, rest.empty() ? kLongest : kLongest / 4) + rest + place;
 }
 
 }  // namespace kp::hunt

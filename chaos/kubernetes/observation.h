@@ -32,6 +32,9 @@ struct Observation {
   // Such as "Pod Scheduled", with the number of steps that had begun when it was first reported.
   std::map<std::string, size_t> events;
   std::map<std::string, Refusal> refusals;  // by method and path
+  // The writes of the components since the last step began, such as "PUT jobs/status".
+  std::vector<std::pair<Time, std::string>> writes;
+  std::set<std::string> own_kinds;  // of the objects that the trial itself has written
   // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
   bool blocked = false;
   std::map<std::string, api::Value> nodes;  // by name
@@ -41,6 +44,10 @@ struct Observation {
   bool node_is_unreachable = false;  // as its condition Ready says
 
   void Apply(Time at, const api::Value& object, bool deleted);
+  // The steps of a trial cause at most about a thousand changes.
+  bool IsEndless() const { return changes.size() > 3000; }
+  // The objects and changes of one namespace, and those without a namespace that do not belong to the other one.
+  Observation In(bool neighbour) const;
   // In the order of their creation.
   std::vector<api::Value> OfKind(std::string_view kind) const;
   // Pods that were created during one step are ordered by their index and node, which is the same on all clusters.

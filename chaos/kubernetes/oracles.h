@@ -16,6 +16,9 @@ inline Symptoms UnfinishedWork(const Observation& seen) {
 // The part of that which is not about workloads and Services.
 Symptoms UnfinishedSupport(const Observation& seen, Exemptions& exemptions);
 
+// The same after the deletion of the trial's first namespace.
+Symptoms UnfinishedTeardown(const Observation& seen);
+
 // Ownership, exclusive allocations and limits, at every moment of the trial.
 Symptoms BrokenInvariants(const Observation& seen, bool had_fault, Exemptions& exemptions);
 // The objections of the checkers kube-watch, kube-binding and kube-quota.

@@ -68,12 +68,18 @@ void PlayedKubelets::AddNode(const std::string& name, const Value& labels, const
   const Value ready = Obj({{"type", "Ready"}, {"status", "True"}, {"lastHeartbeatTime", now}});
   const Value status = Obj({{"capacity", resources}, {"allocatable", resources}, {"conditions", Arr({ready})}});
   const Value annotations = Obj({{"volumes.kubernetes.io/controller-managed-attach-detach", "true"}});
-  const Value node = Obj({{"apiVersion", "v1"},
+  manifests_[name] = Obj({{"apiVersion", "v1"},
                           {"kind", "Node"},
                           {"metadata", Obj({{"name", name}, {"labels", labels}, {"annotations", annotations}})},
                           {"status", status}});
+  Register(name);
+}
+
+void PlayedKubelets::Register(const std::string& name) {
+  if (!nodes_.contains(name)) return;
   // A new node is tainted as not ready, until the controller manager has looked at it.
-  calls_.Send({"POST", "/api/v1/nodes", node}, [this, name](const Response&) {
+  calls_.Send({"POST", "/api/v1/nodes", manifests_.at(name)}, [this, name](const Response& response) {
+    if (!response.ok()) return;
     calls_.Send({"PATCH", "/api/v1/nodes/" + name, Obj({{"spec", Obj({{"taints", nullptr}})}}), kMergePatch});
   });
 }
@@ -81,6 +87,7 @@ void PlayedKubelets::AddNode(const std::string& name, const Value& labels, const
 void PlayedKubelets::RemoveNodes(const std::string& ns) {
   for (size_t i = 0; i < counts_[ns]; ++i) {
     nodes_.erase(NodeName(ns, i));
+    manifests_.erase(NodeName(ns, i));
     calls_.Send({"DELETE", "/api/v1/nodes/" + NodeName(ns, i)});
   }
   counts_.erase(ns);
@@ -109,16 +116,27 @@ void PlayedKubelets::OnPod(const Value& object) {
   const api::PodView pod(object);
   const std::string uid(pod.Uid());
   if (!nodes_.contains(std::string(pod.NodeName()))) return;
-  if (slow_.contains(std::string(pod.Namespace())) && !synced_.contains({uid, pod.IsBeingDeleted()})) return;
+  if (slow_.contains(FirstNamespace(pod.Namespace())) && !synced_.contains({uid, pod.IsBeingDeleted()})) return;
   if (!pod.IsBeingDeleted()) {
     if (started_.insert(uid).second) WriteStatus(object, "Ready");
-    return;
+    return Resize(object);
   }
   // Each write waits until the one before it has been seen, or it could overtake that one.
   const bool is_starting = started_.contains(uid) && pod.Phase() == "Pending";
   if (!pod.HasEnded() && !is_starting && ended_.insert(uid).second) WriteStatus(object, "Failed");
   if (!pod.HasEnded() || !deleted_.insert(uid).second) return;
   calls_.Send({"DELETE", PathOfPod(object), Obj({{"gracePeriodSeconds", 0}, {"preconditions", Obj({{"uid", uid}})}})});
+}
+
+// Each resize is granted at once.
+void PlayedKubelets::Resize(const Value& pod) {
+  Value statuses = pod["status"]["containerStatuses"];
+  for (size_t i = 0; i < statuses.size() && statuses[i].Has("resources"); ++i)
+    statuses = statuses.WithItem(i, statuses[i].With("resources", pod["spec"]["containers"][i]["resources"]));
+  if (statuses == pod["status"]["containerStatuses"] || api::PodView(pod).HasEnded()) return;
+  const Value patch = Obj({{"metadata", Obj({{"resourceVersion", pod["metadata"]["resourceVersion"]}})},
+                           {"status", Obj({{"containerStatuses", statuses}})}});
+  calls_.Send({"PATCH", PathOfPod(pod) + "/status", patch, kMergePatch});
 }
 
 void PlayedKubelets::Report(const Value& object, std::string_view state) {
@@ -136,6 +154,12 @@ void PlayedKubelets::WriteStatus(const Value& object, std::string_view state) {
   const api::PodView pod(object);
   const std::string now = FormatRfc3339(env_.Wall());
   Value status = StatusIn(state, pod, now);
+  // The kubelets of the releases that cannot resize pods do not report this.
+  for (size_t i = 0; i < pod.Containers().size() && calls_.offered().contains("pods/resize"); ++i) {
+    const Value& statuses = status["containerStatuses"];
+    status = status.With("containerStatuses",
+                         statuses.WithItem(i, statuses[i].With("resources", pod.Containers()[i]["resources"])));
+  }
   if (pod.PodIp().empty()) {
     const int number = addresses_++;
     const std::string address = "10.245." + std::to_string(number / 250 % 250) + "." + std::to_string(number % 250 + 1);

@@ -20,6 +20,8 @@ class PlayedKubelets {
 
   // Adds the nodes of a trial. Several nodes differ in size, so that the scheduler has few ties to break.
   void AddNodes(const std::string& ns, const Trial& trial);
+  // Has no effect if the node exists.
+  void Register(const std::string& name);
   void RemoveNodes(const std::string& ns);
   // The node sends no more heartbeats, and reports no more pods.
   void Silence(const std::string& name) { nodes_.erase(name); }
@@ -36,6 +38,7 @@ class PlayedKubelets {
  private:
   void AddNode(const std::string& name, const api::Value& labels, const api::Value& resources);
   void Beat();
+  void Resize(const api::Value& pod);
   void WriteStatus(const api::Value& pod, std::string_view state);
 
   runtime::Env& env_;
@@ -43,6 +46,7 @@ class PlayedKubelets {
   const Duration heartbeat_period_;
   runtime::Timer heartbeat_;
   std::set<std::string> nodes_;
+  std::map<std::string, api::Value> manifests_;    // of nodes
   std::map<std::string, size_t> counts_;           // of nodes, by namespace
   std::set<std::string> slow_;                     // namespaces
   std::set<std::pair<std::string, bool>> synced_;  // UIDs, and whether the pod was being deleted

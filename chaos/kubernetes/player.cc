@@ -1,11 +1,11 @@
 #include "chaos/kubernetes/player.h"
 
+#include "chaos/kubernetes/disturbances.h"
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/real_node.h"
 #include "chaos/kubernetes/related.h"
 #include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/json.h"
-#include "reference/api/patch/merge_patch.h"
 #include "reference/api/schema.h"
 #include "reference/api/views/pod.h"
 
@@ -21,18 +21,12 @@ constexpr Duration kPromptly = 10s;
 constexpr char kDefinition[] = "CustomResourceDefinition";
 constexpr const char* kExpectedWarnings[] = {"deprecated", "unknown field", "ValidatingAdmissionPolicy"};
 
-// "spec.replicas" for the patch {"spec": {"replicas": 1}}.
-std::string FirstFieldOf(const Value& patch) {
-  if (patch.members().empty()) return "";
-  const std::string rest = FirstFieldOf(patch.members()[0].value);
-  return std::string(patch.members()[0].key.text()) + (rest.empty() ? "" : "." + rest);
-}
-
 // The conditions of a built-in kind are merged with those that it has.
-Request PatchOf(const std::string& path, const Value& patch) {
-  if (!patch.Has("status")) return {"PATCH", path, patch, kMergePatch};
+Request PatchOf(const std::string& path, const Value& patch, std::string subresource = "") {
+  if (subresource.empty() && patch.Has("status")) subresource = "status";
+  if (subresource.empty()) return {"PATCH", path, patch, kMergePatch};
   const bool is_custom = path.find(".test/") != std::string::npos;
-  return {"PATCH", path + "/status", patch, is_custom ? kMergePatch : "application/strategic-merge-patch+json"};
+  return {"PATCH", path + "/" + subresource, patch, is_custom ? kMergePatch : "application/strategic-merge-patch+json"};
 }
 
 void MakeDryRun(requests::Request& request) {
@@ -74,16 +68,32 @@ Value Player::Resolved(const Value& value) const {
 }
 
 void Player::Send(const Request& request, const std::function<void(const Response&)>& done) {
-  arena_.calls().Send(request, [this, method = request.method, done](const Response& response) {
-    const std::string message = response.body["message"].str();
-    // An eviction gets a 500 by design if several disruption budgets select the pod. 503 and 504 mean overload.
-    if (response.status == 500 && message.find("PodDisruptionBudget") == std::string::npos) {
-      const std::string gist = Gist(message);
-      symptoms_.push_back({"status-code/" + method + " " + gist.substr(0, gist.find(':')),
-                           "A " + method + " got the status 500: " + message});
+  arena_.calls().Send(request, [this, request, done](const Response& response) {
+    const std::string& method = request.method;
+    if (response.status == 0 && request.body.is_object() && request.target.find('?') == std::string::npos) {
+      Request again = request;
+      again.target += "?dryRun=All";
+      const std::string kind = KindAt(request);
+      if (!kind.empty() && method != "DELETE") AskAgain(again, method + " " + kind, step_);
     }
+    CheckStatusCode(method, response);
     if (done) done(response);
   });
+}
+
+void Player::CheckStatusCode(const std::string& method, const Response& response) {
+  const std::string message = response.body["message"].str();
+  // An eviction gets a 500 by design if several disruption budgets select the pod. 503 and 504 mean overload.
+  if (response.status != 500 || message.find("PodDisruptionBudget") != std::string::npos) return;
+  const std::string gist = Gist(message);
+  symptoms_.push_back({"status-code/" + method + " " + gist.substr(0, gist.find(':')),
+                       "A " + method + " got the status 500: " + message});
+}
+
+std::string Player::KindAt(const Request& request) const {
+  if (request.body.Has("kind")) return request.body["kind"].str();
+  if (request.target.find("/pods/") != std::string::npos) return "Pod";
+  return paths_.contains(request.target) ? paths_.at(request.target) : "";
 }
 
 void Player::SendChange(const Request& request, const std::function<void(const Response&)>& done) {
@@ -105,8 +115,12 @@ bool Player::PerformStep() {
   arena_.MarkStep(ns_);
   if (!HasSteps()) return false;
   step_ = next_++;
+  // The steps of a race are performed with the first one, and then pass their turns, so that a fault keeps its place.
+  if (step_ > 0 && trial_.steps[step_ - 1].races) return false;
   const Step& step = trial_.steps[step_];
   Perform(step);
+  while (trial_.steps[step_].races && step_ + 1 < trial_.steps.size()) Perform(trial_.steps[++step_]);
+  if (step.races) return true;
   return step.verb != Verb::kWait && !step.IsDryRun();
 }
 
@@ -118,11 +132,24 @@ void Player::Perform(const Step& step) {
   if (step.verb == Verb::kWait) return;
   if (step.verb == Verb::kSilenceNode) return arena_.SilenceNode(ns_);
   if (step.verb == Verb::kSyncPods) return SyncPods();
-  if (step.verb == Verb::kPatchNode) {
-    const size_t node = step.target % static_cast<size_t>(std::max<int64_t>(trial_.nodes, 1));
-    return Send(PatchOf("/api/v1/nodes/" + NodeName(ns_, node), Resolved(step.body)));
-  }
+  if (step.verb == Verb::kDisturb) return Disturb(step);
+  if (step.verb == Verb::kWriteBackAll) return WriteBackAll();
+  const std::string node = NodeName(ns_, step.target % static_cast<size_t>(std::max<int64_t>(trial_.nodes, 1)));
+  if (step.verb == Verb::kPatchNode) return Send(PatchOf("/api/v1/nodes/" + node, Resolved(step.body)));
+  if (step.verb == Verb::kDeleteNode) return Send({"DELETE", "/api/v1/nodes/" + node});
+  if (step.verb == Verb::kAddNode) return arena_.kubelets().Register(node);
   step.NamesObject() ? ActOnObject(step) : ActOnPod(step);
+}
+
+void Player::Disturb(const Step& step) {
+  const std::vector<Value> made = MadeByControllers(seen(), own_);
+  if (made.empty()) return;
+  const Value& object = made[step.target % made.size()];
+  const std::string path = *arena_.calls().CollectionOf(object, object["metadata"]["namespace"].str()) + "/" +
+                           object["metadata"]["name"].str();
+  ReleaseDependents(object["metadata"]["uid"].str());
+  if (step.body != Value("Deleted")) arena_.NoteOwnWrite(ns_, object);
+  Send(Disturbance(path, object, step.body.AsString()));
 }
 
 void Player::SyncPods() {
@@ -136,7 +163,8 @@ void Player::EndSteps() {
   SyncPods();
 }
 
-// The oracle `status-code` does not apply, because Kubernetes answers some of these wrong requests with a 500.
+// The oracle `status-code` applies only in trials without probes or sequences, because Kubernetes answers some of their
+// wrong requests with a 500.
 void Player::SendOwnRequest(const Step& step, const Value& object, const std::string& collection) {
   const api::GroupVersionKind kind = api::GroupVersionKind::Of(object);
   const requests::Subject subject{kind.group, kind.version, collection.substr(collection.rfind('/') + 1), kind.kind,
@@ -165,6 +193,7 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
   arena_.calls().Send(sent, [=, this, &dialogue, &step, index = step_](const Response& response) {
     Record(index, what, response);
     Reply& reply = replies_[index];
+    if (!has_probes_ && !trial_.OnlyAsks()) CheckStatusCode(sent.method, response);
     if (response.status == 0 && step.IsDryRun()) AskAgain(sent, what, index);
     if (!step.IsDryRun() && response.body["status"].Has("token")) token_ = response.body["status"]["token"].str();
     if (is_plain || !response.ok()) return;
@@ -196,21 +225,29 @@ void Player::ActOnObject(const Step& step) {
   const Value object =
       Resolved(is_request ? Obj({{"apiVersion", subject.manifest["apiVersion"]}, {"kind", subject.manifest["kind"]}})
                           : subject.Edited());
-  const std::optional<std::string> collection = arena_.calls().CollectionOf(object, ns_);
+  const bool is_neighbour = subject.manifest["metadata"]["namespace"].AsString().ends_with(kNeighbour);
+  const std::optional<std::string> collection =
+      arena_.calls().CollectionOf(object, is_neighbour ? ns_ + std::string(kNeighbour) : ns_);
   if (!collection) {
     if (unserved_kind_.empty()) unserved_kind_ = object["kind"].str() + " in " + object["apiVersion"].str();
     return;
   }
+  arena_.NoteOwnWrite(ns_, object);
   if (step.verb == Verb::kCreate) return Create(step.target, object, *collection);
+  // An apply may drop a finalizer, such as `orphan`, or name an owner that is gone.
+  if (step.verb == Verb::kRequest && !step.IsDryRun() && created_.contains(step.target)) {
+    const std::string uid = created_[step.target]["metadata"]["uid"].str();
+    if (step.body["body"]["metadata"].Has("ownerReferences")) protected_.erase(uid);
+    if (!protected_.contains(uid)) ReleaseDependents(uid);
+  }
   if (is_request) return SendOwnRequest(step, object, *collection);
   if (step.verb == Verb::kList) {
-    return Send({"GET", *collection}, [this, kind = object["kind"].str()](const Response& list) {
-      if (!list.ok() || list.body["items"].is_array()) return;
-      symptoms_.push_back({"response/list of " + kind, "A list of the kind " + kind + " has no field items."});
-    });
+    const bool is_shared = collection->find("/namespaces/") == std::string::npos;
+    return CompareLists(Examiner(), *collection, object, is_shared ? std::string(kOwnerLabel) + "=" + ns_ : "");
   }
   const auto created = created_.find(step.target);
   if (created == created_.end()) return;
+  if (step.verb == Verb::kWriteBack && has_new_schema_ && collection->find(".test/") != std::string::npos) return;
   if (step.verb == Verb::kWriteBack) return WriteBack(object);
   const std::string uid(MetadataView(created->second).Uid());
   const std::string path = *collection + "/" + object["metadata"]["name"].str();
@@ -218,7 +255,7 @@ void Player::ActOnObject(const Step& step) {
     if (step.body["metadata"].Has("ownerReferences")) protected_.erase(uid);
     if (step.body["metadata"].Has("finalizers") || step.body["metadata"].Has("ownerReferences"))
       ReleaseDependents(uid);  // it may replace the finalizer `orphan`
-    return SendChange(PatchOf(path, Resolved(step.body)), Recording("PATCH " + object["kind"].str()));
+    return SendChange(PatchOf(path, Resolved(step.body), step.subresource), Recording("PATCH " + object["kind"].str()));
   }
   protected_.erase(uid);
   is_namespace_deleted_ |= object["kind"].AsString() == "Namespace";
@@ -231,7 +268,7 @@ void Player::ActOnPod(const Step& step) {
   if (pods.empty()) return;
   const Value& pod = pods[step.target % pods.size()];
   if (step.verb == Verb::kReportPod) return arena_.kubelets().Report(pod, step.body.AsString());
-  if (step.verb == Verb::kPatchPod) return Send(PatchOf(PathOfPod(pod), step.body));
+  if (step.verb == Verb::kPatchPod) return Send(PatchOf(PathOfPod(pod), step.body, step.subresource));
   if (step.verb == Verb::kDeletePod) return Send({"DELETE", PathOfPod(pod), step.body});
   const Value metadata = Obj({{"name", pod["metadata"]["name"]}});
   Send({"POST", PathOfPod(pod) + "/eviction",
@@ -247,7 +284,7 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
     return Send(PatchOf(path, object), Recording("PATCH " + kind));
   }
   // Other cluster-scoped objects would affect all trials.
-  const bool is_real = collection.find("/namespaces/" + ns_ + "/") != std::string::npos || kind == kDefinition ||
+  const bool is_real = collection.find("/namespaces/") != std::string::npos || kind == kDefinition ||
                        object["metadata"]["labels"][kOwnerLabel].AsString() == ns_;
   const auto record = Recording("POST " + kind);
   SendChange({"POST", collection + (is_real ? "" : "?dryRun=All"), object}, [=, this](const Response& response) {
@@ -261,7 +298,7 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
       symptoms_.push_back({"response/warning for " + kind, Named(object) + " caused the warning " + response.warning});
     }
     if (response.ok() && is_real) {
-      paths_.insert(path);
+      paths_[path] = kind;
       OnCreated(index, response.body);
     }
     if (response.status != 403 && response.status != 405 && response.status != 422) return;
@@ -283,6 +320,7 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
 void Player::OnCreated(size_t index, const Value& object) {
   created_[index] = object;
   const MetadataView view(object);
+  own_.emplace(view.Uid());
   const std::vector<api::OwnerReference> owners = view.OwnerReferences();
   const bool has_lost_owner = std::ranges::any_of(owners, [this](const api::OwnerReference& owner) {
     return !protected_.contains(owner.uid) || MetadataView(protected_.at(owner.uid)).Name() != owner.name;
@@ -308,27 +346,27 @@ void Player::ReleaseDependents(const std::string& owner) {
 }
 
 void Player::WriteBack(const Value& object) {
+  const std::string ns =
+      object["metadata"]["namespace"].AsString().ends_with(kNeighbour) ? ns_ + std::string(kNeighbour) : ns_;
   for (const std::string& version : arena_.calls().VersionsOf(object)) {
     const std::string path =
-        *arena_.calls().CollectionOf(object.With("apiVersion", version), ns_) + "/" + object["metadata"]["name"].str();
-    const std::string what = object["kind"].str() + " in " + version.substr(version.find('/') + 1);
-    Send({"GET", path}, [=, this](const Response& read) {
-      if (!read.ok()) return;
-      Send({"PUT", path + "?dryRun=All", read.body}, [=, this](const Response& written) {
-        const std::string prefix = Named(object) + " was read in " + version + " and written back. ";
-        if (written.status == 422 || written.status == 400) {
-          const std::string field = written.body["details"]["causes"][0]["field"].str();
-          symptoms_.push_back({"round-trip/" + what + " refused " + Gist(field),
-                               prefix + "That was refused: " + written.body["message"].str()});
-        }
-        const Value patch = api::DiffMergePatch(read.body.Without({"metadata", "managedFields"}),
-                                                written.body.Without({"metadata", "managedFields"}));
-        if (written.status != 200 || patch.empty()) return;
-        symptoms_.push_back({"round-trip/" + what + " changed " + FirstFieldOf(patch),
-                             prefix + "That changed it: " + api::ToJson(patch)});
-      });
-    });
+        *arena_.calls().CollectionOf(object.With("apiVersion", version), ns) + "/" + object["metadata"]["name"].str();
+    CompareEmptyWrites(Examiner(), path, object.With("apiVersion", version));
   }
+}
+
+void Player::WriteBackAll() {
+  std::set<std::string> kinds;
+  for (const auto& [uid, object] : seen().objects) {
+    if (object["metadata"]["name"].AsString() != requests::kPublishedName &&
+        (own_.contains(uid) || kinds.insert(object["kind"].str()).second))
+      WriteBack(object);
+  }
+}
+
+Examination Player::Examiner() {
+  return {[this](const Request& request, const std::function<void(const Response&)>& done) { Send(request, done); },
+          [this](const Symptom& symptom) { symptoms_.push_back(symptom); }};
 }
 
 Value Player::PendingPod() const {
@@ -351,15 +389,17 @@ void Player::CopyPendingPod() {
 
 Symptoms Player::Certain() const {
   // Its own webhooks and policies may cause any warning, change or status code.
-  if (has_probes_ && trial_.OnlyAsks()) return unanswered_;
+  if ((has_probes_ && trial_.OnlyAsks()) || has_policy_) return unanswered_;
   Symptoms symptoms = symptoms_;
   std::ranges::copy(unanswered_, std::back_inserter(symptoms));
   if (trial_.OnlyAsks()) return symptoms;
   std::ranges::copy(ForbiddenChanges(seen()), std::back_inserter(symptoms));
-  std::ranges::copy(RepeatedRefusals(seen(), kRepeatedRefusals), std::back_inserter(symptoms));
+  if (!has_new_schema_) std::ranges::copy(RepeatedRefusals(seen(), kRepeatedRefusals), std::back_inserter(symptoms));
   for (const Change& change : seen().changes) {
     const bool is_deleted = change.after.is_null() || MetadataView(change.after).IsBeingDeleted();
-    if (!is_deleted || is_namespace_deleted_ || !protected_.contains(change.before["metadata"]["uid"].str())) continue;
+    const bool is_torn_down =
+        is_namespace_deleted_ && !change.before["metadata"]["namespace"].AsString().ends_with(kNeighbour);
+    if (!is_deleted || is_torn_down || !protected_.contains(change.before["metadata"]["uid"].str())) continue;
     symptoms.push_back({"bystander/" + change.before["kind"].str(),
                         Named(change.before) + " was deleted, although no request asked for that."});
   }
@@ -367,15 +407,16 @@ Symptoms Player::Certain() const {
 }
 
 Symptoms Player::Final(Exemptions& exemptions) const {
-  if (trial_.OnlyAsks() || is_namespace_deleted_) return {};
+  if (trial_.OnlyAsks() || is_namespace_deleted_ || has_policy_) return {};
   UnfinishedWork(seen(), exemptions);
-  Symptoms symptoms = BrokenInvariants(seen(), !trial_.conditions.fault.empty(), exemptions);
+  Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
   std::ranges::copy(InvalidHistories(seen(), exemptions), std::back_inserter(symptoms));
   return symptoms;
 }
 
 Symptoms Player::Unfinished() const {
-  if (trial_.OnlyAsks() || is_namespace_deleted_) return {};
+  if (trial_.OnlyAsks() || has_policy_ || has_new_schema_) return {};
+  if (is_namespace_deleted_) return UnfinishedTeardown(seen());
   Symptoms symptoms = UnfinishedWork(seen());
   const auto& objects = seen().objects;
   if (objects.contains(copied_) && objects.contains(copy_) && objects.at(copy_)["spec"].Has("nodeName") &&
@@ -400,7 +441,7 @@ std::vector<Value> Player::States() const {
 
 void Player::Close() {
   const Value release = Obj({{"metadata", Obj({{"finalizers", nullptr}})}});
-  for (const std::string& path : paths_) {
+  for (const auto& [path, kind] : paths_) {
     // The finalizer of a CRD removes its custom resources.
     if (!path.starts_with("/apis/apiextensions")) arena_.calls().Send({"PATCH", path, release, kMergePatch});
     arena_.calls().Send({"DELETE", path, Obj({{"propagationPolicy", "Background"}})});

@@ -7,6 +7,7 @@
 
 #include "chaos/kubernetes/arena.h"
 #include "chaos/kubernetes/comparison.h"
+#include "chaos/kubernetes/equivalent_requests.h"
 #include "properties/requests/normal_form.h"
 
 namespace kp::hunt {
@@ -44,7 +45,8 @@ class Player {
   api::Value PendingPod() const;
   // Also checks the status code.
   void Send(const Request& request, const std::function<void(const Response&)>& done = nullptr);
-  // The same for a request that a twin sends in its own way.
+  void CheckStatusCode(const std::string& method, const Response& response);
+  // Sends a request, which a twin does in its own way.
   void SendChange(const Request& request, const std::function<void(const Response&)>& done);
   // Returns a callback that keeps the response as the reply to the current step.
   std::function<void(const Response&)> Recording(const std::string& request);
@@ -53,18 +55,24 @@ class Player {
   void ActOnObject(const Step& step);
   void SendOwnRequest(const Step& step, const api::Value& object, const std::string& collection);
   void AskAgain(const Request& request, const std::string& what, size_t step);
+  // Returns "" for a request that is not about one of the trial's objects or pods.
+  std::string KindAt(const Request& request) const;
+  void Disturb(const Step& step);
   void SyncPods();
   void ActOnPod(const Step& step);
   void Create(size_t index, const api::Value& object, const std::string& collection);
   void OnCreated(size_t index, const api::Value& object);
   void WriteBack(const api::Value& object);
+  void WriteBackAll();
+  Examination Examiner();
   void ReleaseDependents(const std::string& owner);
 
   Arena& arena_;
   const Trial& trial_;
   const std::string ns_;
   std::map<size_t, api::Value> created_;         // by the index of the object
-  std::set<std::string> paths_;                  // of all objects that were created
+  std::map<std::string, std::string> paths_;     // of all objects that were created, with their kinds
+  std::set<std::string> own_;                    // their UIDs
   std::map<std::string, api::Value> protected_;  // by UID: nobody has asked for their deletion, or for their owner's
   std::string copied_, copy_;                    // UIDs of pods
   std::string unserved_kind_;
@@ -73,9 +81,11 @@ class Player {
   size_t step_ = 0;
   size_t next_ = 0;
   const bool has_probes_ = trial_.Has(Verb::kProbe);
+  const bool has_policy_ = trial_.HasPolicy() && trial_.nodes > 0;
   const fixtures::WebhookServer* webhooks_ = nullptr;  // if the trial uses them
   std::string token_ = "none";
   bool is_namespace_deleted_ = false;
+  const bool has_new_schema_ = trial_.ChangesSchema();
   std::map<size_t, Reply> replies_;
   // What the responses to the steps kRequest have shown, by the index of the object.
   struct Dialogue {

@@ -41,7 +41,8 @@ const std::vector<std::string>& Relations() {
 
 bool HasDirectTwin(const Trial& trial) {
   const auto is_plain = [](const Step& step) {
-    return (step.verb <= Verb::kPatch || step.verb == Verb::kSyncPods) && !RemembersItsPast(step.body);
+    return (step.verb <= Verb::kPatch || step.verb == Verb::kSyncPods) && !RemembersItsPast(step.body) &&
+           step.subresource.empty();
   };
   return std::ranges::all_of(trial.steps, is_plain) &&
          std::ranges::none_of(trial.objects, [](const Subject& subject) { return RemembersItsPast(subject.Edited()); });
@@ -71,7 +72,8 @@ void SendAsTwin(Calls& calls, const std::string& relation, const Request& reques
       calls.Send(request);
     });
   }
-  if (relation != "verb" || request.method == "POST") return calls.Send(request, done);
+  const bool is_for_subresource = request.method == "PATCH" && request.content_type != kMergePatch;
+  if (relation != "verb" || request.method == "POST" || is_for_subresource) return calls.Send(request, done);
   const size_t slash = request.target.rfind('/');
   if (request.method == "DELETE") {
     const std::string selector = "?fieldSelector=metadata.name%3D" + request.target.substr(slash + 1);

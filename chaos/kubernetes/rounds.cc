@@ -7,6 +7,7 @@
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/player.h"
 #include "chaos/kubernetes/related.h"
+#include "chaos/kubernetes/rest.h"
 #include "reference/api/codecs/json.h"
 #include "reference/base/mutant.h"
 #include "reference/containers/kernel/interruption.h"
@@ -42,22 +43,28 @@ class Round {
     for (Player& player : players_) player.EndSteps();
     const bool is_patient = options_.compares && options_.is_thorough && !only_asks;
     arena_.Settle(is_patient ? options_.patience : kFinalQuiet);
-    std::vector<Symptoms> unfinished = AwaitWork();
+    const bool resyncs = trials_.front().conditions.resyncs;
+    if (resyncs) Rest(std::max(kRest, options_.is_thorough ? options_.patience : kRest));
+    std::vector<Symptoms> unfinished = AwaitWork(resyncs && options_.is_thorough ? 0s : options_.patience);
     // The copy of a pending pod is no part of the trial.
     std::vector<Facts> facts;
     for (const Player& player : players_) {
       facts.push_back(player.facts());
       if (keeps_states_) facts.back().states = player.States();
     }
-    if (options_.is_wanted({"converges/Pod pending", ""})) AddOverlookedPods(unfinished);
+    std::vector<Exemptions> exemptions(players_.size());
+    std::vector<Symptoms> found;
+    if (!resyncs && options_.is_wanted({"converges/Pod pending", ""})) AddOverlookedPods(unfinished);
+    for (size_t i = 0; i < players_.size(); ++i) {
+      found.push_back(players_[i].Certain());
+      std::ranges::copy(players_[i].Final(exemptions[i]), std::back_inserter(found[i]));
+      std::ranges::copy(unfinished[i], std::back_inserter(found[i]));
+    }
+    if (resyncs && GoesOn() && !HasLoop()) AddEffectsOfRestart(found, exemptions);
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
-      Symptoms symptoms = players_[i].Certain();
-      Exemptions exemptions;
-      std::ranges::copy(players_[i].Final(exemptions), std::back_inserter(symptoms));
-      std::ranges::copy(unfinished[i], std::back_inserter(symptoms));
-      result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : symptoms, players_[i].seen(), facts[i],
-                                 players_[i].unserved_kind(), exemptions});
+      result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : found[i], players_[i].seen(), facts[i],
+                                 players_[i].unserved_kind(), exemptions[i]});
       if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
@@ -67,6 +74,9 @@ class Round {
 
  private:
   bool GoesOn() const { return !arena_.IsBroken() && !containers::IsInterrupted(); }
+  bool HasLoop() const {
+    return std::ranges::any_of(players_, [](const Player& player) { return player.seen().IsEndless(); });
+  }
   Time Now() const { return arena_.cluster().env().Now(); }
 
   bool PerformSteps() {
@@ -92,11 +102,27 @@ class Round {
     return had_effect;
   }
 
+  void Rest(Duration time) {
+    for (const Time end = Now() + time; Now() < end && GoesOn() && !HasLoop();) arena_.Settle(kFinalQuiet);
+  }
+
+  void AddEffectsOfRestart(std::vector<Symptoms>& found, std::vector<Exemptions>& exemptions) {
+    std::vector<Observation> before;
+    for (const Player& player : players_) before.push_back(player.seen());
+    arena_.RestartControllers();
+    for (size_t i = 0; i < players_.size(); ++i) {
+      // The restart would only repair what another oracle has reported.
+      if (!found[i].empty() || trials_[i].HasPolicy() || trials_[i].ChangesSchema()) continue;
+      found[i] = EndlessWrites(before[i]);
+      if (found[i].empty()) found[i] = EffectsOfRestart(before[i], players_[i].seen(), exemptions[i]);
+    }
+  }
+
   // Returns for each trial the work that was unfinished during the whole time of waiting.
-  std::vector<Symptoms> AwaitWork() {
+  std::vector<Symptoms> AwaitWork(Duration patience) {
     std::vector<Symptoms> unfinished;
     for (const Player& player : players_) unfinished.push_back(player.Unfinished());
-    for (const Time deadline = Now() + options_.patience;; arena_.Settle(kJudgingPeriod)) {
+    for (const Time deadline = Now() + patience;; arena_.Settle(kJudgingPeriod)) {
       bool waits = false;
       for (size_t i = 0; i < players_.size(); ++i) {
         const Symptoms current = players_[i].Unfinished();
@@ -112,6 +138,8 @@ class Round {
           waits |= options_.is_wanted(first) && FindSymptom(certain, first.signature) == nullptr;
         }
       }
+      // A loop would use up the time, and slows the other trials down.
+      if (HasLoop()) return std::vector<Symptoms>(players_.size());
       if (!waits || Now() >= deadline || !GoesOn()) return unfinished;
     }
   }

@@ -39,7 +39,9 @@ constexpr size_t kCycle = std::size(kComparingRounds);
 static_assert(kCycle == kRandomEvery * std::size(kRandomRounds));
 
 // The simulator plays so many rounds for each derived one of real processes.
-constexpr size_t kScoutedRounds = 4;
+constexpr size_t kScoutedRounds = 2;
+// Such a round mostly waits.
+constexpr size_t kRealDerivedTrials = 64;
 
 // Whether the trial changed an object that the fault concerned, while the fault lasted.
 bool MetFault(const Conditions& conditions, const Observation& seen) {
@@ -174,19 +176,30 @@ class Searcher {
     return scenarios_.size() == 1 || turn == 2 || (turn == 1 && !is_special);
   }
 
+  Status PrepareDerivedRounds(Arena& arena) {
+    if (derived_) return Status::Ok();
+    Result<Vocabulary> vocabulary = LoadVocabulary(arena);
+    if (!vocabulary.ok()) return vocabulary.status();
+    derived_.emplace(std::move(*vocabulary), DerivedOptions{options_.with_faults, options_.peer.has_value(),
+                                                            !options_.arena.stock.next.directory.empty()});
+    return Status::Ok();
+  }
+
   std::vector<Trial> DerivedRound(Arena& arena, uint64_t seed) {
-    if (!derived_)
-      derived_.emplace(LoadVocabulary(arena), DerivedOptions{options_.with_faults, options_.peer.has_value()});
     if (options_.independent_rounds) derived_->Forget();
     Random random(seed);
-    if (options_.arena.simulated) return derived_->DrawRound(RoundSize(), random);
+    const auto draw = [&](size_t count) {
+      std::vector<Trial> trials = derived_->DrawRound(count, random);
+      DropInvalidEdits(arena, trials);
+      return trials;
+    };
+    if (options_.arena.simulated) return draw(RoundSize());
     const int release =
         options_.arena.stock.any() ? options_.arena.stock.release.EmulatedMinor() : options_.arena.release;
     // The cluster's proxies stand still while this process waits, so the first round does without the simulator.
-    std::vector<Trial> trials =
-        scout_ && scout_->HasEnded() ? scout_->Choose(RoundSize(), scouted_) : derived_->DrawRound(RoundSize(), random);
-    if (!scout_ || scout_->HasEnded())
-      scout_.emplace(derived_->DrawRound(kScoutedRounds * RoundSize(), random), release, seed);
+    const bool has_scouted = scout_ && scout_->HasEnded();
+    std::vector<Trial> trials = has_scouted ? scout_->Choose(kRealDerivedTrials, scouted_) : draw(kRealDerivedTrials);
+    if (!scout_ || has_scouted) scout_.emplace(draw(kScoutedRounds * kRealDerivedTrials), release, seed);
     return trials;
   }
 
@@ -203,6 +216,7 @@ class Searcher {
     const uint64_t seed = options_.arena.seed + static_cast<uint64_t>(progress_.rounds);
     if (options_.independent_rounds) generator_.Reseed(seed);
     const bool is_derived = IsDerivedRound(seed);
+    if (Status prepared = is_derived ? PrepareDerivedRounds(**arena) : Status(); !prepared.ok()) return prepared;
     std::vector<Trial> trials = is_derived ? DerivedRound(**arena, seed) : SpecialRound(**arena, seed);
     const bool is_special = !trials.empty();
     if (!is_special) trials = SweepRound(**arena);

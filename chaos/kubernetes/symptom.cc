@@ -27,6 +27,8 @@ std::string_view PromiseOf(std::string_view signature) {
       {"recovers", "After a fault, a restart or an upgrade, the cluster reaches the same state as without it."},
       {"differs", "Two releases give the same responses to the same requests, and reach the same state."},
       {"related", "Repeating a request, using another verb or taking a shorter way leads to the same state."},
+      {"resync",
+       "A controller notices each change that concerns it, so a restart of a cluster at rest changes nothing."},
       {"invariant", "Owners, exclusive allocations and limits hold at every moment."},
       {"history", "Watches are ordered and complete, pods keep their nodes, and quotas are not exceeded."},
       {"refused", "The API server accepts what a built-in controller derives from a valid object."},

@@ -22,7 +22,8 @@ constexpr int kMostCrashes = 8;  // each needs a new cluster
 RoundOptions LookingFor(const std::string& signature, Duration patience) {
   return {.patience = patience,
           .is_wanted = [signature](const Symptom& symptom) { return symptom.signature == signature; },
-          .compares = signature.starts_with("recovers/") || signature.starts_with("related/") ||
+          .compares = signature.starts_with("recovers/") ||
+                      (signature.starts_with("related/") && !signature.starts_with("related/list ")) ||
                       signature.starts_with("differs/")};
 }
 
@@ -104,6 +105,11 @@ class Shrinker {
   Result<Trial> Run() {
     const bool compares = LookingFor(signature_, {}).compares;
     if (!compares) trial_.relation = "";
+    if (trial_.conditions.resyncs && !signature_.starts_with("resync/")) {
+      Trial shorter = trial_;
+      shorter.conditions.resyncs = false;
+      if (Shows({shorter})[0]) trial_ = shorter;
+    }
     if (!compares && !trial_.conditions.fault.empty()) {
       const Trial calm = trial_.WithoutFault();
       if (Shows({calm})[0]) trial_ = calm;
@@ -182,7 +188,8 @@ struct Reproduction {
 Result<Reproduction> PlayCopies(Rounds& rounds, const Trial& trial, const std::string& signature,
                                 std::optional<Duration> patience) {
   if (Status able = rounds.CanPlay(trial, signature); !able.ok()) return able;
-  const bool may_back_off = !trial.conditions.fault.empty() && signature.starts_with("converges/");
+  const bool may_back_off =
+      !trial.conditions.fault.empty() && (signature.starts_with("converges/") || signature.starts_with("resync/"));
   RoundOptions options = LookingFor(signature, patience.value_or(may_back_off ? kPatienceAfterFault : kLongPatience));
   options.is_thorough = true;
   if (options.compares && !IsComparable(trial)) {
@@ -260,7 +267,7 @@ Trial Trimmed(Trial trial, const Symptom& symptom) {
 }
 
 Status DropChanceDifferences(Rounds& rounds, std::vector<Suspect>& suspects) {
-  const auto differs = [](const Suspect& suspect) { return IsDifference(suspect.symptom); };
+  const auto differs = [](const Suspect& suspect) { return LookingFor(suspect.symptom.signature, {}).compares; };
   std::set<std::string> signatures;
   std::vector<Trial> copies;
   std::erase_if(suspects, [&](const Suspect& suspect) {

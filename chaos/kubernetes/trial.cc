@@ -17,9 +17,11 @@ using api::Value;
 constexpr int64_t kMostNodes = 4;
 
 // In the order of Verb.
-const std::vector<std::string> kVerbNames = {"wait",       "create",    "patch",      "delete",       "write-back",
-                                             "request",    "probe",     "list",       "report-pod",   "patch-pod",
-                                             "delete-pod", "evict-pod", "patch-node", "silence-node", "sync-pods"};
+const std::vector<std::string> kVerbNames = {"wait",        "create",    "patch",      "delete",        "write-back",
+                                             "request",     "probe",     "list",       "report-pod",    "patch-pod",
+                                             "delete-pod",  "evict-pod", "patch-node", "silence-node",  "sync-pods",
+                                             "delete-node", "add-node",  "disturb",    "write-back-all"};
+const std::vector<std::string> kDisturbances = {"Deleted", "Unlabelled", "Orphaned", "Emptied"};
 const std::vector<std::string> kPodReports = {"Ready", "Unready", "Succeeded", "Failed", "Restarted", "Disrupted"};
 
 Status Malformed(const std::string& message) { return {Code::kInvalidArgument, message}; }
@@ -65,17 +67,29 @@ Status ParseFault(const Value& value, size_t steps, Conditions& conditions) {
 }  // namespace
 
 Result<Step> ParseStep(const Value& value, const std::string& path, size_t objects) {
-  if (Status keys = CheckKeys(value, path, {"verb", "target", "body", "user"}); !keys.ok()) return keys;
+  if (Status keys = CheckKeys(value, path, {"verb", "target", "body", "user", "subresource", "races"}); !keys.ok())
+    return keys;
   const auto name = std::ranges::find(kVerbNames, value["verb"].AsString());
   if (name == kVerbNames.end()) return Malformed(path + ".verb: expected one of " + Join(kVerbNames, ", "));
-  const Step step{static_cast<Verb>(name - kVerbNames.begin()), static_cast<size_t>(value["target"].AsInt()),
-                  value["body"], value["user"]};
+  const Step step{static_cast<Verb>(name - kVerbNames.begin()),
+                  static_cast<size_t>(value["target"].AsInt()),
+                  value["body"],
+                  value["user"],
+                  value["subresource"].str(),
+                  value["races"].AsBool()};
+  if (value.Has("races") && !value["races"].is_bool()) return Malformed(path + ".races: expected true or false");
   if (!IsIndex(value["target"]) || (step.NamesObject() && step.target >= objects)) {
     return Malformed(path + ".target: expected the index of an object or a pod, counted from 0");
   }
   if (step.verb == Verb::kReportPod && std::ranges::find(kPodReports, step.body.AsString()) == kPodReports.end()) {
     return Malformed(path + ".body: expected one of " + Join(kPodReports, ", "));
   }
+  if (step.verb == Verb::kDisturb && std::ranges::count(kDisturbances, step.body.AsString()) == 0)
+    return Malformed(path + ".body: expected one of " + Join(kDisturbances, ", "));
+  const bool is_name =
+      !step.subresource.empty() && std::ranges::all_of(step.subresource, [](char c) { return c >= 'a' && c <= 'z'; });
+  if (value.Has("subresource") && (!is_name || (step.verb != Verb::kPatch && step.verb != Verb::kPatchPod)))
+    return Malformed(path + ".subresource: expected a name such as scale, in a patch or a patch-pod");
   const bool is_request = step.verb == Verb::kRequest || step.verb == Verb::kProbe;
   if (value.Has("user")) {
     if (Status keys = CheckKeys(step.user, path + ".user", {"name", "groups", "as", "token"}); !keys.ok()) return keys;
@@ -92,6 +106,10 @@ std::string NodeName(const std::string& ns, size_t index) {
   return index == 0 ? ns : ns + "-node" + std::to_string(index);
 }
 
+std::string FirstNamespace(std::string_view ns) {
+  return std::string(ns.substr(0, ns.size() - (ns.ends_with(kNeighbour) ? kNeighbour.size() : 0)));
+}
+
 Value Subject::Edited() const {
   Value edited = manifest;
   for (const Value& edit : edits) edited = api::ApplyMergePatch(edited, edit);
@@ -99,6 +117,24 @@ Value Subject::Edited() const {
 }
 
 bool Trial::Has(Verb verb) const { return std::ranges::count(steps, verb, &Step::verb) > 0; }
+
+bool Trial::HasNeighbour() const {
+  return std::ranges::any_of(objects, [](const Subject& subject) {
+    return subject.manifest["metadata"]["namespace"].AsString().ends_with(kNeighbour);
+  });
+}
+
+bool Trial::HasPolicy() const {
+  return std::ranges::any_of(
+      objects, [](const Subject& subject) { return subject.manifest["kind"].AsString().ends_with("PolicyBinding"); });
+}
+
+bool Trial::ChangesSchema() const {
+  return std::ranges::any_of(steps, [this](const Step& step) {
+    return (step.verb == Verb::kPatch || step.verb == Verb::kRequest) &&
+           objects[step.target].manifest["kind"] == Value("CustomResourceDefinition");
+  });
+}
 
 bool Trial::OnlyAsks() const {
   if (nodes == 0 && Has(Verb::kProbe)) return true;
@@ -109,7 +145,7 @@ bool Trial::OnlyAsks() const {
 
 Trial Trial::WithoutFault() const {
   Trial calm = *this;
-  calm.conditions = {.fault = "", .pause = conditions.pause, .pace = conditions.pace};
+  calm.conditions = {.fault = "", .pause = conditions.pause, .pace = conditions.pace, .resyncs = conditions.resyncs};
   return calm;
 }
 
@@ -125,6 +161,8 @@ Value ToValue(const Trial& trial) {
     if (step.target > 0 || (step.verb != Verb::kWait && step.verb < Verb::kPatchNode))
       entry = entry.With("target", step.target);
     if (!step.user.is_null()) entry = entry.With("user", step.user);
+    if (step.races) entry = entry.With("races", true);
+    if (!step.subresource.empty()) entry = entry.With("subresource", step.subresource);
     steps = steps.Append(step.body.is_null() ? entry : entry.With("body", step.body));
   }
   const Conditions& conditions = trial.conditions;
@@ -137,6 +175,7 @@ Value ToValue(const Trial& trial) {
   if (!trial.relation.empty()) value = value.With("relation", trial.relation);
   if (trial.slow_kubelets) value = value.With("slowKubelets", true);
   if (conditions.pace == Pace::kClock) value = value.With("byClock", true);
+  if (conditions.resyncs) value = value.With("resync", true);
   if (conditions.fault.empty()) return value;
   return value.With("fault", api::Obj({{"name", conditions.fault},
                                        {"component", conditions.component},
@@ -148,7 +187,7 @@ Value ToValue(const Trial& trial) {
 Result<Trial> ParseTrial(const Value& value) {
   const Status keys = CheckKeys(value, "trial",
                                 {"objects", "steps", "pause", "nodeCapacity", "nodes", "realContainers", "slowKubelets",
-                                 "byClock", "fault", "relation"});
+                                 "byClock", "fault", "relation", "resync"});
   if (!keys.ok()) return keys;
   Trial trial;
   for (const Value& entry : value["objects"].items()) {
@@ -179,16 +218,19 @@ Result<Trial> ParseTrial(const Value& value) {
   if (!IsIndex(value["nodes"]) || trial.nodes > kMostNodes) {
     return Malformed("trial.nodes: expected a number from 0 to " + std::to_string(kMostNodes));
   }
-  for (const std::string key : {"realContainers", "slowKubelets", "byClock"}) {
+  for (const std::string key : {"realContainers", "slowKubelets", "byClock", "resync"}) {
     if (value.Has(key) && !value[key].is_bool()) return Malformed("trial." + key + ": expected true or false");
   }
   if (value["byClock"].AsBool()) trial.conditions.pace = Pace::kClock;
+  trial.conditions.resyncs = value["resync"].AsBool();
   trial.relation = value["relation"].str();
   if (value.Has("relation") && (std::ranges::count(Relations(), trial.relation) == 0 || value.Has("fault")))
     return Malformed("trial.relation: expected one of " + Join(Relations(), ", ") + ", in a trial without a fault");
   trial.slow_kubelets = value["slowKubelets"].AsBool();
   trial.real_containers = value["realContainers"].AsBool();
   const Status fault = value.Has("fault") ? ParseFault(value["fault"], trial.steps.size(), trial.conditions) : Status();
+  if (trial.conditions.resyncs && (trial.conditions.NeedsSpare() || trial.conditions.fault == "upgrade"))
+    return Malformed("trial.resync: cannot be combined with the fault " + trial.conditions.fault);
   return fault.ok() ? Result<Trial>(trial) : fault;
 }
 

@@ -14,6 +14,8 @@ namespace kp::hunt {
 
 // In any text of a trial, this stands for the name of its namespace, which is also the name of its first node.
 inline constexpr std::string_view kOwnNamespace = "hunt-namespace";
+// With this suffix, it is the name of the trial's second namespace, which shares the nodes of the first.
+inline constexpr std::string_view kNeighbour = "-neighbour";
 // Followed by an index, this stands for the UID of one of the trial's objects.
 inline constexpr std::string_view kUidOf = "uid-of-";
 // This stands for the last token that a request of the trial has got.
@@ -47,6 +49,13 @@ enum class Verb : unsigned char {
   kPatchNode,
   kSilenceNode,  // its kubelet stops for good; the next step waits until the node is reported as unreachable
   kSyncPods,     // slow kubelets start the new pods, and end those that are being deleted
+  kDeleteNode,   // only its object; the kubelet keeps running
+  kAddNode,      // its kubelet registers it again
+  // Acts on an object other than a pod that a controller has made. The body is "Deleted", "Unlabelled", "Orphaned" or
+  // "Emptied".
+  kDisturb,
+  kWriteBackAll,  // like kWriteBack, for the trial's watched objects, and for one of each kind that controllers have
+                  // made
 };
 
 struct Step {
@@ -56,6 +65,8 @@ struct Step {
   api::Value body = {};
   // The sender of a kRequest or kProbe: {name, groups, as}, where `as` is impersonated, or {token}. Null is the admin.
   api::Value user = {};
+  std::string subresource = {};  // to which a kPatch or kPatchPod goes, as a strategic merge patch
+  bool races = false;            // the next step does not wait for the response
 
   bool NamesObject() const { return verb >= Verb::kCreate && verb <= Verb::kList; }
   bool IsDryRun() const {
@@ -80,9 +91,15 @@ struct Conditions {
   size_t until = 0;        // and ends after this one
   Duration pause = 150ms;  // the next step begins when nothing has changed for so long
   Pace pace = Pace::kQuiet;
+  // When the cluster has come to rest, the controller manager and the scheduler restart. See rest.h.
+  bool resyncs = false;
 
   bool Crashes() const { return fault == "crash" || fault == "failover"; }
   bool NeedsSpare() const { return fault == "failover" || fault == "stale-server"; }
+  // A controller may lose track of its own writes. A lagging watch or a conflict is no excuse for that.
+  bool MisleadsControllers() const {
+    return !fault.empty() && component != "scheduler" && fault != "stale-reads" && fault != "conflict";
+  }
   bool Restarts() const { return fault == "restart" || fault == "upgrade"; }
 };
 
@@ -100,6 +117,11 @@ struct Trial {
   bool is_twin = false;
 
   bool Has(Verb verb) const;
+  bool HasNeighbour() const;
+  // Its own admission policy may refuse any request, also those of controllers.
+  bool HasPolicy() const;
+  // Its stored custom resources may then be invalid, even if a controller writes them.
+  bool ChangesSchema() const;
   // Whether it has no nodes, and is about requests or probes of its own. Then only the responses are judged.
   bool OnlyAsks() const;
   Trial WithoutFault() const;
@@ -112,6 +134,9 @@ Result<Step> ParseStep(const api::Value& value, const std::string& path, size_t 
 
 // The names of the nodes of the namespace `ns`.
 std::string NodeName(const std::string& ns, size_t index);
+
+// The first namespace of the trial to which `ns` belongs.
+std::string FirstNamespace(std::string_view ns);
 
 // Returns whether `from` occurred.
 bool ReplaceIn(std::string& text, std::string_view from, std::string_view to);

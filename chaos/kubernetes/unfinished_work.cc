@@ -140,7 +140,8 @@ class WorkCheck {
   }
 
   void Pod(const PodView& pod) {
-    if (seen_.node_is_unreachable && pod.IsReady()) {
+    const auto node = seen_.nodes.find(std::string(pod.NodeName()));
+    if (node != seen_.nodes.end() && api::HasCondition(node->second, "Ready", "Unknown") && pod.IsReady()) {
       Report("ready on a lost node", "stays ready, although its node is unreachable");
     }
     for (const Value& container : status()["containerStatuses"].items()) {
@@ -159,16 +160,26 @@ class WorkCheck {
   }
 
   void Deployment() {
-    if (!IsObserved() || !CanProgress() || spec()["paused"].AsBool()) return;
+    if (!IsObserved()) return;
+    for (const char* field : {"replicas", "readyReplicas"}) {
+      int64_t sum = 0;
+      for (const Value& set : seen_.OfKind("ReplicaSet"))
+        sum += MetadataView(set).IsControlledBy(MetadataView(object_).Uid()) ? set["status"][field].AsInt() : 0;
+      ExpectStatus(field, sum);
+    }
+    if (!CanProgress() || spec()["paused"].AsBool()) return;
     for (const char* field : {"replicas", "updatedReplicas", "availableReplicas"}) {
       ExpectStatus(field, spec()["replicas"].AsInt());
     }
   }
 
   void StatefulSet() {
-    if (!IsObserved() || !CanProgress()) return;
+    if (!IsObserved()) return;
+    ExpectStatus("readyReplicas", std::ranges::count_if(pods_, [this](const Value& pod) {
+                   return PodView(pod).IsControlledBy(MetadataView(object_).Uid()) && PodView(pod).IsReady();
+                 }));
+    if (!CanProgress()) return;
     ExpectCount("pods", ActivePods(), spec()["replicas"].AsInt());
-    ExpectStatus("readyReplicas", ActivePods());
     const Value& strategy = spec()["updateStrategy"];
     if (strategy["rollingUpdate"].empty() || strategy["rollingUpdate"]["partition"].AsInt() != 0) return;
     ExpectStatus("updatedReplicas", ActivePods());
@@ -218,7 +229,9 @@ class WorkCheck {
       }
     }
     const bool slices_agree = ExpectBackends("EndpointSlices", SliceBackends(), expected);
-    if (slices_agree) ExpectBackends("Endpoints", EndpointsBackends(), expected);
+    // The controller does not watch for changes of Endpoints.
+    if (slices_agree && !IsExempt("the trial has written Endpoints", seen_.own_kinds.contains("Endpoints")))
+      ExpectBackends("Endpoints", EndpointsBackends(), expected);
   }
 
   std::set<std::string> SliceBackends() const {
@@ -262,9 +275,28 @@ class WorkCheck {
 }  // namespace
 
 Symptoms UnfinishedWork(const Observation& seen, Exemptions& exemptions) {
-  Symptoms symptoms = WorkCheck(seen, exemptions).Run();
-  std::ranges::copy(UnfinishedSupport(seen, exemptions), std::back_inserter(symptoms));
+  Symptoms symptoms;
+  const auto check = [&](const Observation& part) {
+    std::ranges::copy(WorkCheck(part, exemptions).Run(), std::back_inserter(symptoms));
+    std::ranges::copy(UnfinishedSupport(part, exemptions), std::back_inserter(symptoms));
+  };
+  const bool has_neighbour = std::ranges::any_of(
+      seen.objects, [](const auto& entry) { return MetadataView(entry.second).Namespace().ends_with(kNeighbour); });
+  check(has_neighbour ? seen.In(/*neighbour=*/false) : seen);
+  if (has_neighbour) check(seen.In(/*neighbour=*/true));
   return symptoms;
+}
+
+Symptoms UnfinishedTeardown(const Observation& seen) {
+  Value left;
+  for (const auto& [uid, object] : seen.objects) {
+    const MetadataView view(object);
+    if (view.HasFinalizer(kHold) || seen.node_is_silent) return {};
+    if (!view.Namespace().empty() && !view.Namespace().ends_with(kNeighbour) && left["kind"] != Value("Pod"))
+      left = object;
+  }
+  if (left.is_null()) return {};
+  return {{"converges/Namespace deletion", Named(left) + " stays, although its namespace was deleted."}};
 }
 
 }  // namespace kp::hunt

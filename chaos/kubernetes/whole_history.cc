@@ -96,6 +96,10 @@ class Replay {
       Report("deletion of " + after["kind"].str(), Named(after) + " is no longer being deleted");
     if (view.Generation() < MetadataView(before).Generation())
       Report("generation of " + after["kind"].str(), "The generation of " + Named(after) + " decreased");
+    const bool has_generation = !before.is_null() && view.Generation() > 0 && view.Kind() != "Pod";
+    if (has_generation && view.Generation() == MetadataView(before).Generation() && before["spec"] != after["spec"])
+      Report("generation of " + after["kind"].str(),
+             "The spec of " + Named(after) + " changed, but not its generation");
     const int64_t size = after["spec"][view.Kind() == "Job" ? "parallelism" : "replicas"].AsInt();
     int64_t& largest = largest_[std::string(view.Uid())];
     largest = std::max(largest, size);
@@ -126,7 +130,9 @@ class Replay {
   void CheckCreation(const Value& pod) {
     const std::string owner(MetadataView(pod).ControllerUid());
     if (!now_.contains(owner) || now_.at(owner)["kind"] == Value("DaemonSet")) return;
-    if (exemptions_.Ask("pod limit: a fault, or an adoption", had_fault_ || has_adopted_.contains(owner))) return;
+    if (exemptions_.Ask("pod limit: a restart, a lost message, or an adoption",
+                        had_fault_ || has_adopted_.contains(owner)))
+      return;
     // A StatefulSet creates its new ordinals before it deletes the old ones.
     if (exemptions_.Ask("pod limit: a StatefulSet", now_.at(owner)["kind"] == Value("StatefulSet"))) return;
     const int64_t active = std::ranges::count_if(now_, [&](const auto& each) {

@@ -159,13 +159,30 @@ class EndpointSliceController : public Controller {
   static bool IsOurs(const EndpointSliceView& slice) { return slice.Label(kSliceManagedBy) == kSliceManager; }
 
   static void WakeServiceOfSlice(const Change& change, const ClusterView&, Keys& keys) {
+    // A slice whose labels have changed also concerns the Service that has lost it.
+    const EndpointSliceView old(change.old);
+    if (IsOurs(old) && !change.now.is_null() && old.Labels() != EndpointSliceView(change.now).Labels())
+      keys.insert(client::MakeKey(old.Namespace(), old.ServiceName()));
     const EndpointSliceView slice(change.object());
     if (!IsOurs(slice)) return;
     keys.insert(client::MakeKey(slice.Namespace(), slice.ServiceName()));
   }
 
+  // Each endpoint names the zone of its node.
+  static void WakeByZone(const Change& change, const ClusterView& view, Keys& keys) {
+    const auto zone = [](const Value& node) { return node["metadata"]["labels"]["topology.kubernetes.io/zone"]; };
+    if (!change.old.is_null() && !change.now.is_null() && zone(change.old) == zone(change.now)) return;
+    const auto is_there = [&](const Value& endpoint) {
+      return endpoint["nodeName"] == change.object()["metadata"]["name"];
+    };
+    for (const Value& slice : view.List(kEndpointSlices, "")) {
+      if (std::ranges::any_of(slice["endpoints"].items(), is_there)) WakeServiceOfSlice({slice, slice}, view, keys);
+    }
+  }
+
   // The CPU of each zone decides how zones share the endpoints of such Services.
   static void WakeTopologyAware(const Change& change, const ClusterView& view, Keys& keys) {
+    WakeByZone(change, view, keys);
     if (CpuOfNode(change.old) == CpuOfNode(change.now)) return;
     for (const Value& service : view.List(kServices, "")) {
       if (WantsTopologyHints(service)) keys.insert(client::KeyOf(service));

@@ -294,6 +294,7 @@ TEST(EndpointSlice, WakesByItsServiceAndWhatThatIsMadeOf) {
   EXPECT_THAT(woken(kPods, Value(), other), IsEmpty());
   const Value slice = world.Reconcile(*kSlices).writes.at(0).body;
   EXPECT_THAT(woken(kEndpointSlices, slice, Value()), ElementsAre("default/s"));
+  EXPECT_THAT(woken(kEndpointSlices, slice, slice.Without({"metadata", "labels"})), ElementsAre("default/s"));
   EXPECT_THAT(woken(kEndpointSlices, Value(), slice.Without({"metadata", "labels"})), IsEmpty());
 }
 

@@ -48,7 +48,8 @@ class ResourceQuotaController : public Controller {
     Value amounts = Value::EmptyObject();
     for (const auto& [limit, amount] : used) amounts = amounts.With(limit, amount.ToString());
     const Value status = Obj({{"hard", quota.Hard()}, {"used", amounts}});
-    if (status == quota.object()["status"]) {
+    // The API server does not store empty maps.
+    if (status == quota.object()["status"] || (status["hard"].empty() && quota.object()["status"].empty())) {
       // The copies may show that an object is gone before they show that it was charged: then the quota is not settled.
       plan.guards = {HoldsOnly{{kResourceQuotas, std::string(quota.Namespace()), "", ""}, VersionsOf(view, quota)}};
       return plan;

@@ -51,6 +51,11 @@ TEST_F(ResourceQuotaTest, HasNothingToDoOnceItIsCounted) {
   EXPECT_EQ(std::get<HoldsOnly>(plan.guards[0]).known, (std::set<std::string>{"7"}));
 }
 
+TEST_F(ResourceQuotaTest, HasNothingToDoWithoutLimits) {
+  quotas_["d/few"] = quotas_["d/few"].Without({"spec", "hard"}).With("status", Value::EmptyObject());
+  EXPECT_TRUE(Look().empty());
+}
+
 TEST_F(ResourceQuotaTest, NewObjectsWakeNoQuota) {
   const auto controller = MakeResourceQuotaController({});
   EXPECT_TRUE(WokenBy(kSecrets, Value(), secrets_["d/a"], *controller, view_).empty());

@@ -22,6 +22,9 @@ Conditions ConditionsOf(const Choice& choice, const std::vector<Trial>& trials, 
   Conditions conditions{.pause = schedule == "at once" ? 0ms : schedule == "quick" ? 150ms : kComparingPause};
   if (choice.at("fault") == "none") return conditions;
   conditions.fault = choice.at("fault");
+  // The outcome is compared with that without the upgrade, so no step follows it.
+  if (conditions.fault == "upgrade")
+    return {"upgrade", "control-plane", "", kDerivedSteps - 1, kDerivedSteps - 1, kComparingPause};
   // An empty resource stands for all.
   const std::string drawn = ResourceOfKind(Pick(trials, random).objects.front().manifest["kind"].AsString());
   conditions.resource = Pick<std::string>({"pods", "pods", "pods", "", "", drawn}, random);
@@ -42,6 +45,7 @@ Conditions ConditionsOf(const Choice& choice, const std::vector<Trial>& trials, 
 }  // namespace
 
 Dimensions DerivedTrials::OfRounds() const {
+  if (options_.with_upgrade) return {{"schedule", {"quiet"}}, {"fault", {"upgrade"}}};
   if (options_.is_compared) return {{"schedule", {"quiet"}}, {"fault", {"none"}}};
   const std::vector<std::string> faults = {"none",        "none",        "none",          "none",
                                            "stale-reads", "stale-reads", "missed-events", "conflict",
@@ -50,41 +54,56 @@ Dimensions DerivedTrials::OfRounds() const {
           {"fault", options_.with_faults ? faults : std::vector<std::string>{"none"}}};
 }
 
-Dimensions DerivedTrials::OfTrials() const {
+Dimensions DerivedTrials::OfTrials(bool with_extensions) const {
   // A kind with many features has more to show.
   constexpr size_t kFeaturesPerTurn = 25;
   std::vector<std::string> kinds;
-  for (const auto& [kind, words] : vocabulary_)
-    kinds.insert(kinds.end(), 1 + words.features.size() / kFeaturesPerTurn, kind);
+  for (const auto& [kind, words] : vocabulary_) {
+    // No controller acts on a PodTemplate, and a custom resource comes with its CRD.
+    size_t turns = kind == "PodTemplate" ? 1 : 1 + words.features.size() / kFeaturesPerTurn;
+    if (IsExtension(kind)) turns = !with_extensions || kind == kCustomKind ? 0 : kind == kDefinitionKind ? 40 : 10;
+    kinds.insert(kinds.end(), turns, kind);
+  }
   return {{"objects", kinds}, {"history", Histories()}, {"environment", Environments()}};
 }
 
 size_t DerivedTrials::possible_pairs() const {
-  Dimensions all = OfTrials();
+  Dimensions all = OfTrials(/*with_extensions=*/true);
   all.merge(OfRounds());
   return Pairs::Possible(all);
 }
 
 std::vector<Trial> DerivedTrials::DrawRound(size_t count, Random& random) {
   Choice round = pairs_.Draw(OfRounds(), {}, random);
-  // Only calm rounds can be compared with related ones, so they get more than a third of those without a fault.
-  if (round.at("fault") == "none" && random.Chance(0.5)) round["schedule"] = "quiet";
-  const bool has_relations = round.at("fault") == "none" && round.at("schedule") == "quiet" && !options_.is_compared;
-  const Dimensions dimensions = OfTrials();
+  // Only calm rounds can be compared with related ones.
+  const bool has_relations = round.at("fault") == "none" && !options_.is_compared && random.Chance(0.25);
+  if (has_relations) round["schedule"] = "quiet";
+  const Dimensions dimensions = OfTrials(/*with_extensions=*/random.Chance(0.25));
   std::vector<Trial> trials;
   while (trials.size() < count) {
-    const bool varies = !kept_.empty() && random.Chance(0.3);
+    const bool varies = !kept_.empty() && random.Chance(0.2);
     Trial& trial =
         trials.emplace_back(varies ? VaryTrial(vocabulary_, Pick(kept_, random), random)
                                    : BuildTrial(vocabulary_, pairs_.Draw(dimensions, round, random), random));
     trial.relation = !has_relations ? "" : HasDirectTwin(trial) ? "history" : random.Chance(0.5) ? "repeat" : "verb";
   }
-  const Conditions conditions = ConditionsOf(round, trials, random);
-  for (Trial& trial : trials) trial.conditions = conditions;
+  Conditions conditions = ConditionsOf(round, trials, random);
+  const bool is_compared = has_relations || options_.is_compared || options_.with_upgrade;
+  // The round waits for the better part of a minute until the controller manager notices a silent node.
+  const bool can_notice = conditions.fault.empty() || conditions.Crashes() || !conditions.resource.empty();
+  const bool loses_nodes = !is_compared && can_notice && random.Chance(0.1);
+  if (loses_nodes && !conditions.fault.empty()) conditions.from = conditions.until = kDerivedSteps - 1;
+  conditions.resyncs = !is_compared && !loses_nodes && !conditions.NeedsSpare();
+  for (Trial& trial : trials) {
+    trial.conditions = conditions;
+    if (loses_nodes) trial.steps.back() = {Verb::kSilenceNode};
+  }
   return trials;
 }
 
 void DerivedTrials::Keep(const Trial& trial) {
+  const auto is_extension = [](const Subject& subject) { return IsExtension(subject.manifest["kind"].AsString()); };
+  if (trial.Has(Verb::kSilenceNode) || std::ranges::any_of(trial.objects, is_extension)) return;
   if (kept_.size() == kMostKept) kept_.erase(kept_.begin());
   kept_.push_back(trial);
 }

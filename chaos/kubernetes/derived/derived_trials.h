@@ -12,6 +12,7 @@ namespace kp::hunt {
 struct DerivedOptions {
   bool with_faults = true;
   bool is_compared = false;  // with another release, which needs steps that wait
+  bool with_upgrade = false;
 };
 
 class DerivedTrials {
@@ -30,7 +31,7 @@ class DerivedTrials {
 
  private:
   Dimensions OfRounds() const;
-  Dimensions OfTrials() const;
+  Dimensions OfTrials(bool with_extensions) const;
 
   Vocabulary vocabulary_;
   DerivedOptions options_;

@@ -26,7 +26,7 @@ TEST(DerivedTrials, TheMostNovelTrialsAddTheMostStates) {
 
 TEST(DerivedTrials, RoundsHaveManyKindsAndFaultsAndCanBeStored) {
   Rounds rounds({});
-  DerivedTrials derived(LoadVocabulary(**rounds.arena()), {});
+  DerivedTrials derived(*LoadVocabulary(**rounds.arena()), {});
   Random random(1);
   std::set<std::string> kinds;
   std::set<std::string> faults;

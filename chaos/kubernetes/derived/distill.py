@@ -4,8 +4,9 @@
     kubeproof behaviours --requests | chaos/kubernetes/derived/distill.py > chaos/kubernetes/derived/vocabulary.json
 
 For each kind, the result has its `objects` in a plain form, the `features` that tests add to them as JSON merge
-patches, and the kinds that tests create `beside` it. The features of pods and of containers apply to each kind with a
-template. A name that refers to another object becomes "@KIND", and a label becomes "@label".
+patches, the patches of its `subresources`, and the kinds that tests create `beside` it. The features of pods and of
+containers apply to each kind with a template. A CRD has the custom resources of its test as `instances`. A name that
+refers to another object becomes "@KIND", and a label becomes "@label".
 """
 
 import collections
@@ -21,11 +22,15 @@ MOST_OBJECTS = 12
 MOST_VALUES = 8  # of one field
 MOST_BYTES = 900
 MOST_PODS = 6
+MOST_KINDS = 8  # a test with more is about all kinds, and does not show which belong together
+CRD = "CustomResourceDefinition"
+GROUP = "hunt-namespace.test"
+ZONE = "topology.kubernetes.io/zone"
 # These would tie a trial to the test's own cluster, let it reach other trials, or concern only a real kubelet.
 LEFT_OUT = {"status", "nodeName", "nodeSelector", "namespaceSelector", "namespaces", "namespace", "schedulerName",
             "securityContext", "command", "args", "image", "imagePullPolicy", "lifecycle", "livenessProbe",
             "readinessProbe", "startupProbe", "nodePort", "healthCheckNodePort", "clusterIPs", "externalIPs",
-            "globalDefault", "uid", "resourceVersion", "nodeAffinity", "allNodes", "terminationMessagePath"}
+            "globalDefault", "uid", "resourceVersion", "allNodes", "terminationMessagePath"}
 HOLD = "example.test/hold"  # the oracles know that nobody removes this finalizer
 CONTAINER = {"name": "main", "image": "example.test/main:1"}
 TARGET = re.compile(r"/apis?/(?P<version>(?:[^/]+/)?v\d\w*)/(?:namespaces/[^/]+/)?(?P<plural>[a-z]+)(?P<rest>/[^?]*)?$")
@@ -36,6 +41,7 @@ class Write(NamedTuple):
     kind: str
     body: Json
     is_creation: bool
+    subresource: str = ""
 
 
 def walk(value: Json, path: str = "") -> Iterator[tuple[str, dict[str, Json], str]]:
@@ -68,6 +74,19 @@ def learn_references(tests: list[list[Write]]) -> dict[str, str]:
     return {key: best[0][0] for key, best in likeliest.items() if best and best[0][1] > 0.4 * votes[key]["*"]}
 
 
+def for_played_nodes(value: dict[str, Json], key: str) -> dict[str, Json]:
+    """Replaces the names, labels and taints of the test's nodes with those that a trial's nodes have."""
+    if value.get("topologyKey") not in (None, "kubernetes.io/hostname"):
+        return {**value, "topologyKey": ZONE}
+    if key == "tolerations" and value.get("key") and "kubernetes.io/" not in value["key"]:
+        return {**value, "key": "example.test/taint", "operator": "Exists", "value": ""}
+    if key not in ("nodeSelectorTerms", "preference"):
+        return value
+    targets = {"matchExpressions": (ZONE, "east"), "matchFields": ("metadata.name", "hunt-namespace")}
+    return {name: [{**term, "key": label, "values": [text][:len(term.get("values") or [])]} for term in value[name]]
+            for name, (label, text) in targets.items() if value.get(name)}
+
+
 def cleaned(value: Json, key: str = "") -> Json:
     if isinstance(value, list):
         return [cleaned(item, key) for item in value]
@@ -76,6 +95,7 @@ def cleaned(value: Json, key: str = "") -> Json:
         return min(value, MOST_PODS) if is_count else value
     if value.get("finalizers"):
         value = {**value, "finalizers": [HOLD]}
+    value = for_played_nodes(value, key)
     is_plain_selector = key == "selector" and not {"matchLabels", "matchExpressions"} & value.keys()
     if value and (key in ("labels", "matchLabels") or is_plain_selector):
         return {"app": "@label"}
@@ -129,9 +149,9 @@ def shape(value: Json) -> str:
     return re.sub(r'(?<=: )"[^"@]{14,}"', '""', json.dumps(value, sort_keys=True))
 
 
-def varied(values: list[Json], most: int) -> list[Json]:
+def varied(values: list[Json], most: int, most_bytes: int = MOST_BYTES) -> list[Json]:
     """The most common ones, which are likely to be valid, and a spread of the others."""
-    examples = {shape(value): value for value in reversed(values) if len(json.dumps(value)) <= MOST_BYTES}
+    examples = {shape(value): value for value in reversed(values) if len(json.dumps(value)) <= most_bytes}
     counts = collections.Counter(shape(value) for value in values if shape(value) in examples)
     ranked = sorted(counts, key=lambda each: (-counts[each], len(each), each))
     rest = ranked[most // 2:]
@@ -146,14 +166,71 @@ def read_tests(lines: Iterator[str], kinds: dict[str, str]) -> list[list[Write]]
         for request in behaviour["requests"]:
             target = TARGET.match(request["target"])
             body = request["body"]
-            is_object = target and (target["rest"] or "").count("/") < 2
-            if target and is_object and target["plural"] in kinds and isinstance(body, dict):
-                is_creation = request["method"] == "POST" and isinstance(body.get("metadata"), dict)
-                writes.append(Write(target["version"], kinds[target["plural"]], body, is_creation))
+            if not target or target["plural"] not in kinds or not isinstance(body, dict):
+                continue
+            subresource = "".join((target["rest"] or "").split("/")[2:3])
+            is_creation = request["method"] == "POST" and isinstance(body.get("metadata"), dict)
+            if not subresource or request["method"] == "PATCH":
+                writes.append(Write(target["version"], kinds[target["plural"]], body, is_creation, subresource))
         # Most objects of that area are invalid on purpose.
         if not behaviour["id"].startswith("validation/"):
             tests.append(writes)
     return tests
+
+
+def subresource_patch(write: Write) -> Json:
+    patch = {key: value for key, value in write.body.items() if key in ("spec", "status")}
+    if write.subresource == "status":
+        return patch
+    patch = cleaned(patch)
+    for container in patch.get("spec", {}).get("containers", []):
+        container.pop("image")
+        container["name"] = CONTAINER["name"]
+    return patch
+
+
+def custom_kinds(tests: list[list[Write]]) -> dict[str, Json]:
+    """Gives all CRDs the same names, so that one can take the versions of another."""
+    definitions, specs = [], []
+    for test in tests:
+        instances = [{"spec": write.body["spec"]} for write in test if write.kind == "Thing" and "spec" in write.body]
+        specs += instances
+        for write in test:
+            versions = write.body.get("spec", {}).get("versions") if write.kind == CRD and write.is_creation else None
+            if instances and versions and any(version.get("name") == "v1" for version in versions):
+                spec = {"group": GROUP, "scope": "Namespaced", "names": {"plural": "things", "kind": "Thing"},
+                        "versions": versions}
+                definitions.append({"apiVersion": write.version, "kind": CRD, "spec": spec,
+                                    "instances": varied(instances, 4, MOST_BYTES // 4)})
+    definitions = varied(definitions, 4 * MOST_OBJECTS, 2 * MOST_BYTES)
+    return {CRD: {"objects": definitions, "beside": {"Thing": 100}},
+            "Thing": {"objects": [{"apiVersion": GROUP + "/v1", "kind": "Thing"}], "beside": {"Thing": 10, "ResourceQuota": 1},
+                      "features": varied(specs, 2 * MOST_OBJECTS, MOST_BYTES // 4)}}
+
+
+def builtin_kinds(tests: list[list[Write]]) -> dict[str, Json]:
+    references = learn_references(tests)
+    objects: dict[str, list[Json]] = collections.defaultdict(list)
+    features: dict[str, dict[str, list[Json]]] = collections.defaultdict(lambda: collections.defaultdict(list))
+    subresources: dict[str, dict[str, list[Json]]] = collections.defaultdict(lambda: collections.defaultdict(list))
+    beside: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
+    for test in tests:
+        created = collections.Counter(write.kind for write in test if write.is_creation)
+        for kind in created if len(created) <= MOST_KINDS else ():
+            beside[kind].update(other for other in created if other != kind or created[kind] > 1)
+        for write in test:
+            if write.subresource:
+                subresources[write.kind][write.subresource].append(subresource_patch(write))
+                continue
+            body = normalized(write, references)
+            take_features(write.kind, body, [], features)
+            if write.is_creation:
+                objects[write.kind].append({"apiVersion": write.version, "kind": write.kind, **body})
+    return {kind: {
+        "objects": varied(objects[kind], MOST_OBJECTS), "beside": beside[kind],
+        "features": [each for field in sorted(features[kind]) for each in varied(features[kind][field], MOST_VALUES)],
+        "subresources": {name: varied([patch for patch in patches if patch], MOST_VALUES)
+                         for name, patches in subresources[kind].items() if any(patches)}} for kind in features}
 
 
 def main() -> None:
@@ -161,23 +238,9 @@ def main() -> None:
         kinds = {re.sub("y$", "ie", re.sub("ss$", "sse", kind.lower())).removesuffix("s") + "s": kind
                  for kind in yaml.safe_load(file)}
     tests = read_tests(sys.stdin, kinds)
-    references = learn_references(tests)
-    objects: dict[str, list[Json]] = collections.defaultdict(list)
-    features: dict[str, dict[str, list[Json]]] = collections.defaultdict(lambda: collections.defaultdict(list))
-    beside: dict[str, collections.Counter[str]] = collections.defaultdict(collections.Counter)
-    for test in tests:
-        created = {write.kind for write in test if write.is_creation}
-        for kind in created:
-            beside[kind].update(created - {kind})
-        for write in test:
-            body = normalized(write, references)
-            take_features(write.kind, body, [], features)
-            if write.is_creation:
-                objects[write.kind].append({"apiVersion": write.version, "kind": write.kind, **body})
-    entries = [f'"{kind}": ' + json.dumps({
-        "objects": varied(objects[kind], MOST_OBJECTS), "beside": dict(sorted(beside[kind].items())),
-        "features": [each for field in sorted(features[kind]) for each in varied(features[kind][field], MOST_VALUES)]
-    }, sort_keys=True).replace("}, {", "},\n  {") for kind in sorted(features)]
+    builtin = builtin_kinds([[write for write in test if write.kind not in (CRD, "Thing")] for test in tests])
+    entries = [f'"{kind}": ' + json.dumps(entry, sort_keys=True).replace("}, {", "},\n  {")
+               for kind, entry in sorted({**builtin, **custom_kinds(tests)}.items())]
     print("{\n" + ",\n".join(entries) + "\n}")
 
 

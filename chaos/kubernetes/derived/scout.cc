@@ -21,7 +21,11 @@ std::string Explore(std::vector<Trial> trials, int release, uint64_t seed) {
   SetActiveMutant("");
   Rounds rounds({.seed = seed, .release = release});
   std::string text;
-  for (Trial& trial : trials) trial.relation = "";
+  for (Trial& trial : trials) {
+    trial.relation = "";
+    trial.conditions.resyncs = false;
+    if (trial.conditions.fault == "upgrade") trial = trial.WithoutFault();
+  }
   for (auto first = trials.begin(); first != trials.end();) {
     const auto last = first + std::min<ptrdiff_t>(kTrialsPerCluster, trials.end() - first);
     rounds.Renew();

@@ -9,7 +9,7 @@
 
 namespace kp::hunt {
 
-inline constexpr size_t kDerivedSteps = 14;
+inline constexpr size_t kDerivedSteps = 16;
 
 const std::vector<std::string>& Histories();
 const std::vector<std::string>& Environments();

@@ -1,7 +1,8 @@
 #include "chaos/kubernetes/derived/vocabulary.h"
 
-#include <bit>
+#include <cmath>
 
+#include "chaos/kubernetes/scenario.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 
@@ -44,6 +45,23 @@ std::vector<Value> FeaturesFor(const Value& recorded, const std::string& kind, c
   return features;
 }
 
+// Admission refuses a pod while the objects that it names are missing, and a custom resource needs its CRD. An error of
+// the server is for the trial to show.
+bool MayBeValid(const Response& response) { return response.status != 400 && response.status != 422; }
+
+// Tries the edits from `next` on, one after the other.
+void KeepValidEdits(Calls& calls, const std::string& ns, Subject& subject, size_t next) {
+  if (next == subject.edits.size()) return;
+  const auto end = subject.edits.begin() + static_cast<ptrdiff_t>(next) + 1;
+  const Value object =
+      Subject{subject.manifest, {subject.edits.begin(), end}}.Edited().Without({"metadata", "namespace"});
+  calls.Send({"POST", *calls.CollectionOf(object, ns) + "?dryRun=All", Replaced(object, kOwnNamespace, ns)},
+             [&calls, &subject, ns, next](const Response& response) {
+               if (!MayBeValid(response)) subject.edits.erase(subject.edits.begin() + static_cast<ptrdiff_t>(next));
+               KeepValidEdits(calls, ns, subject, MayBeValid(response) ? next + 1 : next);
+             });
+}
+
 // Removes the candidates of which the server refuses each object that `make` returns.
 void KeepValid(Arena& arena, const std::string& ns, std::vector<Value>& candidates,
                const std::function<std::vector<Value>(const Value&)>& make) {
@@ -51,14 +69,14 @@ void KeepValid(Arena& arena, const std::string& ns, std::vector<Value>& candidat
   for (const Value& candidate : candidates) {
     const auto [place, is_new] = valid.emplace(api::ToJson(candidate), false);
     for (const Value& object : is_new ? make(candidate) : std::vector<Value>()) {
+      const bool is_definition = object.Has("instances");
       const Value named =
-          Connected(Confined(object), "web", [](const auto&) { return "web"; }).With({"metadata", "name"}, "web");
+          Connected(Confined(object.Without("instances")), "web", [](const auto&) {
+            return "web";
+          }).With({"metadata", "name"}, is_definition ? "things." + object["spec"]["group"].str() : "web");
       arena.calls().Send(
           {"POST", *arena.calls().CollectionOf(object, ns) + "?dryRun=All", Replaced(named, kOwnNamespace, ns)},
-          [place = place](const Response& response) {
-            // Admission refuses a pod while the objects that it names are missing.
-            place->second |= response.ok() || response.status == 403;
-          });
+          [place = place](const Response& response) { place->second |= MayBeValid(response); });
     }
   }
   arena.calls().Finish();
@@ -72,9 +90,27 @@ std::string NameOfObject(bool is_namespaced, size_t number) {
   return number == 0 ? stem : stem + "-" + std::string(number, 'b');
 }
 
+bool IsExtension(std::string_view kind) {
+  return kind == kDefinitionKind || kind == kCustomKind || kind.starts_with("ValidatingAdmission");
+}
+
 Value Confined(const Value& object) {
+  if (object["spec"].Has("versions")) return object;  // the properties of a CRD may have any name
   const Value confined = Mapped(object, [](const Value& part) {
     if (part.Has("containers")) return part.With("nodeSelector", Obj({{kOwnerLabel, kOwnNamespace}}));
+    if (part.Has("pool")) return part.With({"pool", "name"}, kOwnNamespace);
+    if (part.Has("claimRef")) return part.With({"claimRef", "namespace"}, kOwnNamespace);
+    // The bundled provisioner would create volumes that are not the trial's.
+    if (part["provisioner"].AsString().ends_with("kubeproof.dev"))
+      return part.With("provisioner", "disks.example.test");
+    if (part.Has("volumeHandle")) return part.With("volumeHandle", kOwnNamespace);
+    if (part.Has("matchConstraints")) {
+      // A selector of namespaces lets all objects without a namespace pass.
+      const auto selector = [](const char* key, const Value& text) { return Value().With({"matchLabels", key}, text); };
+      return part
+          .With({"matchConstraints", "namespaceSelector"}, selector("kubernetes.io/metadata.name", kOwnNamespace))
+          .With({"matchConstraints", "objectSelector"}, selector("app", "web"));
+    }
     return part.Has("accessModes") || part.Has("storageClassName") ? part.With("storageClassName", kOwnNamespace)
                                                                    : part;
   });
@@ -92,7 +128,7 @@ Value Connected(const Value& value, const std::string& label,
   });
 }
 
-Vocabulary LoadVocabulary(Arena& arena) {
+Result<Vocabulary> LoadVocabulary(Arena& arena) {
   const Value recorded = *api::ParseJson(EmbeddedHuntVocabulary()[0].second);
   const std::string ns = arena.OpenNamespace({.node_capacity = 0});
   Calls& calls = arena.calls();
@@ -112,18 +148,41 @@ Vocabulary LoadVocabulary(Arena& arena) {
       for (size_t i = 0; i < tried; i += 3) objects.push_back(api::ApplyMergePatch(words.objects[i], feature));
       return objects;
     });
-    for (const auto& [other, tests] : entry["beside"].members())
-      words.beside.insert(words.beside.end(), std::bit_width(static_cast<uint64_t>(tests.AsInt())),
+    for (const auto& [other, tests] : entry["beside"].members()) {
+      if (IsExtension(other.text()) && !IsExtension(kind)) continue;
+      words.beside.insert(words.beside.end(), static_cast<size_t>(std::sqrt(tests.AsDouble())),
                           std::string(other.text()));
+    }
+    words.makes_pods = words.objects.front().Has("spec") && !AtPodSpec(words.objects.front(), true).is_null();
     words.is_namespaced = calls.IsNamespaced(words.objects.front());
     const std::string collection = *calls.CollectionOf(words.objects.front(), ns);
-    words.has_scale = calls.offered().contains(collection.substr(collection.rfind('/') + 1) + "/scale");
+    const std::string prefix = collection.substr(collection.rfind('/') + 1) + "/";
+    words.has_scale = calls.offered().contains(prefix + "scale");
+    for (const auto& [subresource, patches] : entry["subresources"].members()) {
+      if (calls.offered().contains(prefix + std::string(subresource.text())))
+        words.subresources[std::string(subresource.text())].assign(patches.items().begin(), patches.items().end());
+    }
+    for (const Value& object : words.objects) {
+      if (kind == kDefinitionKind) words.features.push_back(SpecPatch("versions", object["spec"]["versions"]));
+    }
+    words.document = calls.Document(words.objects.front()["apiVersion"].str());
     vocabulary[kind] = words;
   }
   for (auto& [kind, words] : vocabulary)
     std::erase_if(words.beside, [&](const std::string& other) { return !vocabulary.contains(other); });
   arena.CloseNamespace(ns);
+  if (!vocabulary.contains("Pod")) return Status(Code::kUnavailable, "the API server accepts no pod in a dry run");
   return vocabulary;
+}
+
+void DropInvalidEdits(Arena& arena, std::vector<Trial>& trials) {
+  const std::string ns = arena.OpenNamespace({.nodes = 0});
+  arena.calls().Finish();
+  for (Trial& trial : trials) {
+    for (Subject& subject : trial.objects) KeepValidEdits(arena.calls(), ns, subject, 0);
+  }
+  arena.calls().Finish();
+  arena.CloseNamespace(ns);
 }
 
 }  // namespace kp::hunt

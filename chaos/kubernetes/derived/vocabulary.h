@@ -11,20 +11,31 @@
 namespace kp::hunt {
 
 struct KindVocabulary {
-  std::vector<api::Value> objects;   // without a name
-  std::vector<api::Value> features;  // JSON merge patches
-  std::vector<std::string> beside;   // kinds, the more often the more tests create both
+  std::vector<api::Value> objects;                                   // without a name
+  std::vector<api::Value> features;                                  // JSON merge patches
+  std::vector<std::string> beside;                                   // kinds, the more often the more tests create both
+  std::map<std::string, std::vector<api::Value>> subresources = {};  // patches, by the name of the subresource
+  api::Value document = {};                                          // OpenAPI
   bool is_namespaced = true;
   bool has_scale = false;
+  bool makes_pods = false;  // or is one
 };
 using Vocabulary = std::map<std::string, KindVocabulary>;
 
-// Asks the server by discovery and with dry runs.
-Vocabulary LoadVocabulary(Arena& arena);
+inline constexpr char kDefinitionKind[] = "CustomResourceDefinition";
+inline constexpr char kCustomKind[] = "Thing";
+
+// Asks the server by discovery and with dry runs. Returns kUnavailable if it accepts no pod.
+Result<Vocabulary> LoadVocabulary(Arena& arena);
+// Removes the edits with which the server would refuse an object.
+void DropInvalidEdits(Arena& arena, std::vector<Trial>& trials);
+
+// Whether the kind extends the API server, which holds up the garbage collector or the requests of controllers.
+bool IsExtension(std::string_view kind);
 
 // The first object of each kind has the same name, so that those which belong together by name do.
 std::string NameOfObject(bool is_namespaced, size_t number);
-// Keeps the pods and the volumes of an object or a patch to the trial's own nodes and StorageClass.
+// Keeps an object or a patch to the trial's own nodes, StorageClass, devices, API group and namespace.
 api::Value Confined(const api::Value& object);
 // Replaces "@label" and each "@KIND".
 api::Value Connected(const api::Value& value, const std::string& label,

@@ -63,6 +63,7 @@ JobSync::JobSync(const JobView& job, const std::vector<PodView>& pods, WallTime 
     } else {
       // It could not be counted. Pods lose the finalizer like this when there are too many.
       plan_.writes.push_back(DeletePod(job_.object(), pod));
+      has_released_pods_ = true;
       ++terminating_count_;
     }
   }
@@ -104,7 +105,8 @@ void JobSync::ManagePods() {
     return;
   }
   const int64_t missing = wanted - active - (job_.ReplacesOnlyEnded() ? terminating_count_ : 0);
-  if (missing > 0) CreatePods(std::min(missing, kBurst));
+  // Until they are deleted, released pods run, and count against the parallelism.
+  if (missing > 0 && !has_released_pods_) CreatePods(std::min(missing, kBurst));
 }
 
 int64_t JobSync::WantedPods() const {

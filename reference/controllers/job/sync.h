@@ -58,6 +58,7 @@ class JobSync {
   int64_t active_count_ = 0;
   int64_t ready_count_ = 0;
   int64_t terminating_count_ = 0;
+  bool has_released_pods_ = false;
 };
 
 }  // namespace kp::controllers

@@ -37,6 +37,12 @@ TEST(StatefulSet, HasPodsThatCanMountItsClaims) {
                      "volumeClaimTemplates[0].spec.resources[storage] Required"}});
 }
 
+TEST(StatefulSet, HasPodsWithValidAnnotations) {
+  const std::string pod = "{containers: [{name: c, image: i}]}";
+  EXPECT_EQ(Complaints("template: {metadata: {labels: {a: b}, annotations: {'a b': c}}, spec: " + pod + "}"),
+            Complaints("template: {metadata: {labels: {a: b}}, spec: " + pod + "}") + "template.annotations Invalid");
+}
+
 TEST(StatefulSet, IsUpdatedInOneOfTwoWays) {
   const std::string rolling = "updateStrategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: ";
   ExpectComplaints(Complaints,

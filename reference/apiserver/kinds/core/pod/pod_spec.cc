@@ -14,6 +14,7 @@
 #include "reference/apiserver/kinds/core/pod/pod_security.h"
 #include "reference/apiserver/kinds/core/pod/pod_tolerations.h"
 #include "reference/apiserver/kinds/core/pod/pod_volumes.h"
+#include "reference/apiserver/rest/metadata_rules.h"
 
 namespace kp::apiserver {
 
@@ -92,6 +93,10 @@ FieldCauses CheckPodTemplate(const Value& value, std::string_view path) {
   FieldCauses causes = CheckPodSpec(value["spec"], spec_path);
   const Checked object(value, path, causes);
   CheckLabels(object["labels"].Holding(value["metadata"]["labels"]));
+  for (api::FieldCause cause : CheckEmbeddedMetadata(api::Obj({{"annotations", value["metadata"]["annotations"]}}))) {
+    cause.field = api::ChildPath(path, "annotations");
+    causes.push_back(std::move(cause));
+  }
   CheckPodAnnotations(object["annotations"].Holding(value["metadata"]["annotations"]), object["spec"]);
   if (!value["spec"]["ephemeralContainers"].empty()) {
     object["spec"]["ephemeralContainers"].Forbidden("ephemeral containers not allowed in pod template");

@@ -1,0 +1,26 @@
+// Requests that mean the same must get the same response, whatever the kind.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "chaos/kubernetes/calls.h"
+#include "chaos/kubernetes/symptom.h"
+
+namespace kp::hunt {
+
+struct Examination {
+  std::function<void(const Request&, const std::function<void(const Response&)>&)> send;
+  std::function<void(const Symptom&)> report;
+};
+
+// Lists a collection, and then reads the same revision in pages, by label, by the name of `object`, as a table and as
+// metadata. All of these requests have the label selector `selector`, which may be empty.
+void CompareLists(const Examination& examination, const std::string& collection, const api::Value& object,
+                  const std::string& selector);
+
+// Reads the object at `path`, and sends dry runs that change nothing: a PUT of what was read, and an empty patch of
+// each type.
+void CompareEmptyWrites(const Examination& examination, const std::string& path, const api::Value& object);
+
+}  // namespace kp::hunt
