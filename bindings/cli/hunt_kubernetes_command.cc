@@ -222,7 +222,14 @@ Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::
     return campaign.directory().Save("coverage.md", coverage.ToMarkdown());
   };
   const auto elapsed = [&] { return budget.Elapsed(); };
-  return hunt::Search(options, {goes_on, on_suspicion, on_finding, on_checkpoint, on_coverage, elapsed}, progress);
+  const auto on_unexamined = [&](const hunt::Finding& suspect) {
+    const std::string directory = campaign.directory().UnusedPath("unexamined " + suspect.symptom.signature);
+    const std::string again = ReplayCommandOf(wanted, directory);
+    std::printf("not examined: %s\n  to examine it: %s\n", suspect.symptom.signature.c_str(), again.c_str());
+    return hunt::WriteFinding(directory, suspect, again);
+  };
+  return hunt::Search(options, {goes_on, on_suspicion, on_finding, on_checkpoint, on_coverage, elapsed, on_unexamined},
+                      progress);
 }
 
 int SearchForBugs(SearchFlags wanted, reports::RunRecord run) {

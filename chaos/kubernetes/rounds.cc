@@ -23,6 +23,7 @@ constexpr Duration kJudgingPeriod = 300ms;
 // race with a periodic timer that an earlier step has started.
 constexpr Duration kFirstSecond = 50s;
 constexpr Duration kDrift = 700ms;
+constexpr Duration kShortRest = 6s;
 constexpr Duration kTurn = 5ms;
 constexpr size_t kMostKnownFacts = 2000;
 
@@ -44,8 +45,10 @@ class Round {
     const bool is_patient = options_.compares && options_.is_thorough && !only_asks;
     arena_.Settle(is_patient ? options_.patience : kFinalQuiet);
     const bool resyncs = trials_.front().conditions.resyncs;
-    if (resyncs) Rest(std::max(kRest, options_.is_thorough ? options_.patience : kRest));
-    std::vector<Symptoms> unfinished = AwaitWork(resyncs && options_.is_thorough ? 0s : options_.patience);
+    if (resyncs)
+      Rest(options_.is_thorough ? std::max(kRest, options_.patience) : options_.is_hasty ? kShortRest : kRest);
+    std::vector<Symptoms> unfinished =
+        AwaitWork(resyncs && (options_.is_thorough || options_.is_hasty) ? 0s : options_.patience);
     // The copy of a pending pod is no part of the trial.
     std::vector<Facts> facts;
     for (const Player& player : players_) {

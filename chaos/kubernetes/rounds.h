@@ -35,6 +35,8 @@ struct RoundOptions {
   bool compares = false;
   // The round waits for all of its patience, and relies on no earlier round.
   bool is_thorough = false;
+  // The cluster rests only briefly before a resync, because the result is confirmed later.
+  bool is_hasty = false;
 };
 
 class Rounds {

@@ -41,7 +41,7 @@ static_assert(kCycle == kRandomEvery * std::size(kRandomRounds));
 // The simulator plays so many rounds for each derived one of real processes.
 constexpr size_t kScoutedRounds = 2;
 // Such a round mostly waits.
-constexpr size_t kRealDerivedTrials = 64;
+constexpr size_t kRealDerivedTrials = 96;
 
 // Whether the trial changed an object that the fault concerned, while the fault lasted.
 bool MetFault(const Conditions& conditions, const Observation& seen) {
@@ -81,7 +81,9 @@ class Searcher {
     while (status.ok() && progress_.findings == 0 && !suspects_.empty()) status = ExamineNext();
     std::set<std::string> left;
     for (const Suspect& suspect : suspects_) {
-      if (IsWanted(suspect.symptom)) left.insert(GroupOf(suspect.symptom));
+      if (!IsWanted(suspect.symptom) || !left.insert(GroupOf(suspect.symptom)).second) continue;
+      const Status saved = events_.on_unexamined({suspect.symptom, suspect.trial, progress_.server, suspect.timeline});
+      if (status.ok()) status = saved;
     }
     progress_.unconfirmed += static_cast<int>(left.size());
     if (derived_)
@@ -284,7 +286,7 @@ class Searcher {
       // The other symptoms of a trial mostly have the same cause as the first.
       const Symptoms& symptoms = result.outcomes[i].symptoms;
       const auto first = std::ranges::find_if(symptoms, std::bind_front(&Searcher::IsWanted, this));
-      if (first != symptoms.end()) suspects.push_back({Trimmed(trials[i], *first), *first});
+      if (first != symptoms.end()) suspects.push_back({Trimmed(trials[i], *first), *first, result.outcomes[i].seen.Timeline()});
     }
     if (Status status = DropChanceDifferences(rounds_, suspects); !status.ok()) return status;
     for (const Suspect& suspect : suspects) {
@@ -299,7 +301,7 @@ class Searcher {
   }
 
   Status ExamineNext() {
-    const auto [trial, symptom] = suspects_.front();
+    const auto [trial, symptom, timeline] = suspects_.front();
     suspects_.pop_front();
     // Two releases may differ in so many ways that examining them all would go on long after the time is up.
     const bool can_wait = symptom.signature.starts_with("differs/") && progress_.findings > 0;

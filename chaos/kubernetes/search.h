@@ -36,6 +36,8 @@ struct SearchEvents {
   // Is called at the end.
   std::function<Status(const Coverage&)> on_coverage;
   std::function<Duration()> elapsed;
+  // Is called at the end, for each suspicion that there was no time to examine.
+  std::function<Status(const Finding&)> on_unexamined;
 };
 
 // Returns kAborted after Ctrl-C, and kUnavailable if no cluster works. `progress` is valid in every case.

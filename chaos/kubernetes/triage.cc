@@ -128,7 +128,9 @@ class Shrinker {
   std::vector<bool> Shows(const std::vector<Trial>& trials) {
     std::vector<bool> shows(trials.size());
     if (!status_.ok() || trials.empty()) return shows;
-    const auto result = rounds_.Play(trials, LookingFor(signature_, kShrinkingPatience));
+    RoundOptions options = LookingFor(signature_, kShrinkingPatience);
+    options.is_hasty = true;
+    const auto result = rounds_.Play(trials, options);
     status_ = result.status();
     for (size_t i = 0; i < trials.size() && result.ok(); ++i) {
       shows[i] = FindSymptom(result->outcomes[i].symptoms, signature_) != nullptr;

@@ -33,6 +33,7 @@ std::optional<Duration> PatienceFor(const Trial& trial, const Symptom& symptom);
 struct Suspect {
   Trial trial;
   Symptom symptom;
+  std::string timeline = {};
 };
 
 // Most differences between two clusters come from a tie that a controller broke at random. This plays a few copies of

@@ -102,8 +102,10 @@ std::vector<Trial> DerivedTrials::DrawRound(size_t count, Random& random) {
 }
 
 void DerivedTrials::Keep(const Trial& trial) {
-  const auto is_extension = [](const Subject& subject) { return IsExtension(subject.manifest["kind"].AsString()); };
-  if (trial.Has(Verb::kSilenceNode) || std::ranges::any_of(trial.objects, is_extension)) return;
+  const auto is_special = [](const Subject& subject) {
+    return IsExtension(subject.manifest["kind"].AsString()) || subject.manifest["kind"] == api::Value("Namespace");
+  };
+  if (trial.Has(Verb::kSilenceNode) || std::ranges::any_of(trial.objects, is_special)) return;
   if (kept_.size() == kMostKept) kept_.erase(kept_.begin());
   kept_.push_back(trial);
 }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/derived/object_builder.h"
 #include "chaos/kubernetes/scenario.h"
 #include "properties/requests/request.h"
 #include "reference/api/patch/merge_patch.h"
@@ -15,9 +15,6 @@ using api::Obj;
 using api::Value;
 using Steps = std::vector<Step>;
 
-constexpr size_t kMostObjects = 7;
-constexpr int64_t kManyPods = 14;
-
 class Builder {
  public:
   Builder(const Vocabulary& vocabulary, Trial trial, Random& random)
@@ -25,18 +22,12 @@ class Builder {
 
   Trial Build(const Choice& choice) {
     const std::string& environment = choice.at("environment");
-    is_large_ = environment == "many pods";
     trial_.nodes = environment == "one node" || environment == "full node" ? 1 : 3;
     trial_.slow_kubelets = environment == "slow kubelets";
     if (environment == "full node") trial_.node_capacity = 3;
-    AddObject(choice.at("objects"));
-    for (int64_t left = random_.Between(1, environment == "two namespaces" ? 2 : 4); left > 0; --left) {
-      AddCompanion(random_.Below(trial_.objects.size()));
-    }
-    is_complete_ = true;
-    if (environment == "two namespaces") AddNeighbours();
+    objects_.Build(choice.at("objects"), environment);
     for (size_t i = 0; i < trial_.objects.size(); ++i) trial_.steps.push_back({Verb::kCreate, i});
-    if (!has_owners_ && NamesOf(kDefinitionKind).empty()) random_.Shuffle(trial_.steps);
+    if (!objects_.IsOrdered()) random_.Shuffle(trial_.steps);
     while (trial_.steps.size() < kDerivedSteps) {
       for (const Step& step : Episode(choice.at("history"))) {
         if (trial_.slow_kubelets && random_.Chance(0.4)) trial_.steps.push_back({Verb::kSyncPods});
@@ -53,9 +44,7 @@ class Builder {
   }
 
   Trial Vary() {
-    is_complete_ = true;
     const size_t first = trial_.objects.size();
-    if (trial_.objects.back().manifest["kind"] == Value("Namespace")) return trial_;
     for (int64_t left = random_.Between(1, 2); left > 0; --left) {
       size_t at = first + random_.Below(trial_.steps.size() - first);
       for (const Step& step : Episode(Pick(Histories()))) {
@@ -71,51 +60,7 @@ class Builder {
     return choices[random_.Below(choices.size())];
   }
 
-  const KindVocabulary& WordsOf(size_t index) const {
-    return vocabulary_.at(trial_.objects[index].manifest["kind"].str());
-  }
   size_t AnyObject() { return random_.Chance(0.4) ? 0 : random_.Below(trial_.objects.size()); }
-
-  std::vector<std::string> NamesOf(const std::string& kind) const {
-    std::vector<std::string> names;
-    for (const Subject& subject : trial_.objects) {
-      if (subject.manifest["kind"].AsString() == kind) names.push_back(subject.manifest["metadata"]["name"].str());
-    }
-    return names;
-  }
-
-  // A reference mostly leads to an object of the trial, which is added if there is none.
-  Value Connect(const Value& value) {
-    return Connected(Confined(value), random_.Chance(0.9) ? "web" : "other", [this](const std::string& kind) {
-      if (!vocabulary_.contains(kind)) return NameOfObject(/*is_namespaced=*/false, 0);
-      if (NamesOf(kind).empty() && !is_complete_ && random_.Chance(0.9)) AddObject(kind);
-      const std::vector<std::string> names = NamesOf(kind);
-      return names.empty() ? NameOfObject(vocabulary_.at(kind).is_namespaced, 0) : Pick(names);
-    });
-  }
-
-  // What belongs with pods also belongs with the kinds that make them.
-  void AddCompanion(size_t index) {
-    const KindVocabulary& words =
-        WordsOf(index).makes_pods && random_.Chance(0.6) ? vocabulary_.at("Pod") : WordsOf(index);
-    if (words.beside.empty()) return;
-    std::vector<std::string> kinds = {Pick(words.beside)};
-    if (kinds[0] == "Pod" && random_.Chance(0.4)) {
-      for (const auto& [kind, other] : vocabulary_) kinds.insert(kinds.end(), other.makes_pods ? 1 : 0, kind);
-    }
-    AddObject(Pick(kinds));
-  }
-
-  // The second namespace has objects with the same names and labels.
-  void AddNeighbours() {
-    for (size_t i = 0, count = trial_.objects.size(); i < count && trial_.objects.size() < kMostObjects + 2; ++i) {
-      if (!WordsOf(i).is_namespaced) continue;
-      Subject copy = trial_.objects[i];
-      copy.manifest = copy.manifest.Without({"metadata", "ownerReferences"})
-                          .With({"metadata", "namespace"}, std::string(kOwnNamespace) + std::string(kNeighbour));
-      trial_.objects.push_back(copy);
-    }
-  }
 
   void AddTeardown() {
     const size_t index = trial_.objects.size();
@@ -125,106 +70,24 @@ class Builder {
     trial_.steps.back() = {Verb::kDelete, index, Obj({{"propagationPolicy", "Background"}})};
   }
 
-  // The patch is empty if the change would take the object out of the trial.
-  Edit BoundaryEdit(size_t index) {
-    const Value object = trial_.objects[index].Edited();
-    const Edit edit = boundaries_.try_emplace(index, WordsOf(index).document, object).first->second.Draw(random_);
-    const Value changed = api::ApplyMergePatch(object, edit.patch);
-    const bool leaves = Confined(changed) != changed || changed["spec"]["group"] != object["spec"]["group"] ||
-                        changed["spec"]["scope"] != object["spec"]["scope"];
-    return leaves ? Edit{Value::EmptyObject(), Value::EmptyObject()} : edit;
-  }
-
-  void AddEdits(size_t index) {
-    const KindVocabulary& words = WordsOf(index);
-    const bool is_custom = trial_.objects[index].manifest["kind"] == Value(kCustomKind);
-    const bool is_definition = trial_.objects[index].manifest["kind"] == Value(kDefinitionKind);
-    if (is_custom && !instances_.empty()) trial_.objects[index].edits.push_back(Pick(instances_));
-    for (int64_t left = is_custom || is_definition ? 0 : random_.Between(0, 4); left > 0 && !words.features.empty();
-         --left) {
-      const Value feature = Connect(Pick(words.features));
-      trial_.objects[index].edits.push_back(feature);
-    }
-    if (Value usual = Pick(Resting(trial_.objects[index].manifest)); !usual.is_null() && random_.Chance(0.2))
-      trial_.objects[index].edits.push_back(usual);
-    // The server refuses more than half of these, and DropInvalidEdits then removes them.
-    for (int64_t left = random_.Chance(index == 0 ? 0.6 : 0.25) ? random_.Between(1, is_custom ? 1 : 5) : 0; left > 0;
-         --left) {
-      const Edit edit = BoundaryEdit(index);
-      if (!edit.patch.empty()) trial_.objects[index].edits.push_back(edit.patch);
-    }
-    if (words.is_namespaced && random_.Chance(0.04)) {
-      const std::string name(Pick<size_t>({52, 63, 253}), static_cast<char>('m' + index));
-      trial_.objects[index].edits.push_back(Value().With({"metadata", "name"}, name));
-    }
-    if (!is_definition && random_.Chance(0.06))
-      trial_.objects[index].edits.push_back(Value().With({"metadata", "finalizers"}, Arr({kHold})));
-  }
-
-  // The patches that scale an object to zero, suspend or pause it, or one null if it has none.
-  static std::vector<Value> Resting(const Value& manifest) {
-    std::vector<Value> patches;
-    for (const Edit& edit : LifecycleEdits(manifest, 0)) patches.push_back(edit.patch);
-    return patches.empty() ? std::vector<Value>{{}} : patches;
-  }
-
-  void AddObject(const std::string& kind) {
-    if (trial_.objects.size() == kMostObjects || (kind == kDefinitionKind && !NamesOf(kind).empty())) return;
-    const KindVocabulary& words = vocabulary_.at(kind);
-    Value metadata =
-        Obj({{"name", NameOfObject(words.is_namespaced, NamesOf(kind).size())},
-             {"labels", words.is_namespaced ? Obj({{"app", "web"}}) : Obj({{kOwnerLabel, kOwnNamespace}})}});
-    const size_t index = trial_.objects.size();
-    if (index > 0 && words.is_namespaced && random_.Chance(0.15)) {
-      // The oracles would take an owner that they cannot see for a missing one.
-      const size_t owner = random_.Below(index);
-      if (IsWatched(trial_.objects[owner].manifest["kind"].AsString()))
-        metadata = metadata.With("ownerReferences", OwnedBy(owner));
-    }
-    const Value drawn = Pick(words.objects);
-    if (kind == kDefinitionKind) {
-      metadata = metadata.With("name", "things." + drawn["spec"]["group"].str());
-      instances_.assign(drawn["instances"].items().begin(), drawn["instances"].items().end());
-    }
-    const Value plain = drawn.Without("instances").With("metadata", metadata);
-    trial_.objects.push_back({plain});
-    Value manifest = Connect(plain);
-    if (words.has_scale) manifest = manifest.With({"spec", "replicas"}, Replicas());
-    trial_.objects[index].manifest = manifest;
-    AddEdits(index);
-  }
-
-  int64_t Replicas() { return is_large_ && random_.Chance(0.7) ? kManyPods : random_.Between(1, 4); }
-
-  // Any object may own any other. The garbage collector would delete one that names a missing owner.
-  Value OwnedBy(size_t owner) {
-    has_owners_ = true;
-    const Value& manifest = trial_.objects[owner].manifest;
-    return Arr({Obj({{"apiVersion", manifest["apiVersion"]},
-                     {"kind", manifest["kind"]},
-                     {"name", manifest["metadata"]["name"]},
-                     {"uid", std::string(kUidOf) + std::to_string(owner)},
-                     {"blockOwnerDeletion", random_.Chance(0.5)}})});
-  }
-
   // The functions that follow return a change, and the step that takes it back.
   Steps ChangeOfObject() {
     const size_t index = AnyObject();
-    const KindVocabulary& words = WordsOf(index);
+    const KindVocabulary& words = objects_.WordsOf(index);
     const Value object = trial_.objects[index].Edited();
-    std::vector<Edit> usual = LifecycleEdits(object, random_.Chance(0.2) ? 0 : Replicas());
+    std::vector<Edit> usual = LifecycleEdits(object, random_.Chance(0.2) ? 0 : objects_.Replicas());
     Edit edit = EditOf(Value().With({"metadata", "finalizers"}, Arr({kHold})), object);
     if (!words.subresources.empty() && random_.Chance(0.12)) return {ChangeOfSubresource(index)};
     if (!usual.empty() && random_.Chance(0.4)) {
       edit = Pick(usual);
     } else if (random_.Chance(0.25)) {
-      edit = BoundaryEdit(index);
+      edit = objects_.BoundaryEdit(index);
     } else if (random_.Chance(0.1) && words.is_namespaced) {
       edit = EditOf(Value().With({"metadata", "labels", "app"}, "other"), object);
-    } else if (object["kind"] == Value(kCustomKind) && !instances_.empty() && random_.Chance(0.7)) {
-      edit = EditOf(Pick(instances_), object);
+    } else if (object["kind"] == Value(kCustomKind) && !objects_.instances().empty() && random_.Chance(0.7)) {
+      edit = EditOf(Pick(objects_.instances()), object);
     } else if (!words.features.empty() && random_.Chance(0.92)) {
-      edit = EditOf(Connect(Pick(words.features)), object);
+      edit = EditOf(objects_.Connect(Pick(words.features)), object);
     }
     if (random_.Chance(0.15)) return {Application(index, edit.patch), Application(index, Value::EmptyObject())};
     return {{Verb::kPatch, index, edit.patch}, {Verb::kPatch, index, edit.inverse}};
@@ -251,7 +114,7 @@ class Builder {
 
   // A status that its controller does not expect would be the trial's fault, so it is only a dry run.
   Step ChangeOfSubresource(size_t index) {
-    const auto [name, patch] = AnySubresource(WordsOf(index));
+    const auto [name, patch] = AnySubresource(objects_.WordsOf(index));
     if (name != "status") return {Verb::kPatch, index, patch, {}, name};
     const std::string path = "/" + trial_.objects[index].Edited()["metadata"]["name"].str() + "/status";
     return {Verb::kRequest, index, requests::ToValue({"PATCH", path, {{"dryRun", "All"}}, kMergePatch, "", patch})};
@@ -284,7 +147,8 @@ class Builder {
     const auto held = [pod](const Value& finalizers) {
       return Step{Verb::kPatchPod, pod, Value().With({"metadata", "finalizers"}, finalizers)};
     };
-    if (NamesOf("Job").empty() && NamesOf("CronJob").empty() && random_.Chance(0.05))  // their pods have a finalizer
+    if (objects_.NamesOf("Job").empty() && objects_.NamesOf("CronJob").empty() &&
+        random_.Chance(0.05))  // their pods have a finalizer
       return {held(Arr({kHold})), {Verb::kDeletePod, pod}, held(nullptr)};
     return Pick<Steps>({{{Verb::kReportPod, pod, "Unready"}, ready},
                         {{Verb::kReportPod, pod, "Restarted"}, ready},
@@ -368,11 +232,7 @@ class Builder {
   const Vocabulary& vocabulary_;
   Trial trial_;
   Random& random_;
-  std::map<size_t, BoundaryValues> boundaries_;  // by the index of the object
-  std::vector<Value> instances_;                 // that fit the trial's CRD
-  bool is_large_ = false;
-  bool has_owners_ = false;
-  bool is_complete_ = false;  // no object is added any more
+  ObjectBuilder objects_{vocabulary_, trial_, random_};
 };
 
 }  // namespace
