@@ -282,7 +282,7 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
     if (seen == observations_.end()) return true;
     const bool is_own_object = resource == "serviceaccounts" || resource == "configmaps";  // of every namespace
     if (resource != "events") seen->second.writes.emplace_back(cluster_->env().Now(), what);
-    if (status >= 400 && status < 500 && is_creation && !is_own_object && resource != "events")
+    if (status >= 400 && status <= 500 && is_creation && !is_own_object && resource != "events")
       seen->second.blocked = true;
     if (status >= 300) return true;
     seen->second.refusals.erase(key);

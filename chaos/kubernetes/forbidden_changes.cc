@@ -78,6 +78,8 @@ Symptoms RepeatedRefusals(const Observation& seen, int times) {
                              field != "spec.hostname" && !field.starts_with("spec.template.");
     // A patch names the UID as a precondition, and is refused if the object has been replaced.
     if (refusal.count < times || is_template || field == "metadata.uid") continue;
+    // Another controller has adopted the object first.
+    if (refusal.request.starts_with("PATCH ") && field == "metadata.ownerReferences") continue;
     symptoms.push_back(
         {"refused/" + refusal.request + " " + Gist(field),
          "The API server keeps refusing a controller's " + refusal.request + ": " + refusal.status["message"].str()});

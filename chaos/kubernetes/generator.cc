@@ -180,10 +180,8 @@ Step Generator::DrawPatch(const Trial& trial, std::vector<Step>& undo) {
 }
 
 Step Generator::DrawDeletion(size_t target) {
-  const Value options = Obj({{"propagationPolicy", Pick<std::string>({"Background", "Foreground", "Orphan"})}});
-  if (random_.Chance(0.95)) return {Verb::kDelete, target, options};
-  const std::string field = Pick<std::string>({"gracePeriodSeconds", "preconditions", "dryRun"});
-  return {Verb::kDelete, target, options.With(field, Pick<Value>({"text", -1, true}))};
+  return {Verb::kDelete, target,
+          Obj({{"propagationPolicy", Pick<std::string>({"Background", "Foreground", "Orphan"})}})};
 }
 
 std::optional<Edit> Generator::DrawEdit(const Value& manifest) {

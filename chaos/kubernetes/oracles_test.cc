@@ -64,7 +64,7 @@ TEST(Oracles, NoPodOfAnUnreachableNodeStaysReady) {
   Observation seen = Seen({"{kind: Other, metadata: {name: owner}}", OwnedPod(kReadyStatus)});
   seen.node_is_silent = true;
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
-  seen.node_is_unreachable = true;
+  seen.nodes[""] = *api::ParseYaml("{status: {conditions: [{type: Ready, status: Unknown}]}}");
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/Pod ready on a lost node"});
 }
 

@@ -166,7 +166,17 @@ void PlayedKubelets::WriteStatus(const Value& object, std::string_view state) {
     status = status.With("podIP", address).With("podIPs", Arr({Obj({{"ip", address}})})).With("startTime", now);
   }
   const Value patch = Obj({{"metadata", Obj({{"uid", pod.Uid()}})}, {"status", status}});
-  calls_.Send({"PATCH", PathOfPod(object) + "/status", patch, "application/strategic-merge-patch+json"});
+  std::deque<Request>& queue = reports_[std::string(pod.Uid())];
+  queue.push_back({"PATCH", PathOfPod(object) + "/status", patch, "application/strategic-merge-patch+json"});
+  if (queue.size() == 1) SendReport(std::string(pod.Uid()));
+}
+
+void PlayedKubelets::SendReport(const std::string& uid) {
+  calls_.Send(reports_.at(uid).front(), [this, uid](const Response&) {
+    reports_.at(uid).pop_front();
+    if (!reports_.at(uid).empty()) return SendReport(uid);
+    reports_.erase(uid);
+  });
 }
 
 std::string PathOfPod(const Value& pod) {

@@ -1,6 +1,7 @@
 // The kubelets of the trials' nodes. They start every pod at once and end it when it is deleted, but run nothing.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -38,6 +39,7 @@ class PlayedKubelets {
  private:
   void AddNode(const std::string& name, const api::Value& labels, const api::Value& resources);
   void Beat();
+  void SendReport(const std::string& uid);
   void Resize(const api::Value& pod);
   void WriteStatus(const api::Value& pod, std::string_view state);
 
@@ -53,6 +55,7 @@ class PlayedKubelets {
   std::set<std::string> started_;                  // UIDs
   std::set<std::string> ended_;
   std::set<std::string> deleted_;
+  std::map<std::string, std::deque<Request>> reports_;  // by UID; one must not overtake another
   int addresses_ = 0;
 };
 

@@ -330,7 +330,9 @@ void Player::OnCreated(size_t index, const Value& object) {
                       view.Kind() == "ReplicaSet" || view.Kind() == "ControllerRevision" ||
                       view.Kind().starts_with("PersistentVolume") ||
                       object["type"].AsString() == "kubernetes.io/service-account-token";
-  if (!has_lost_owner && !may_go) protected_[std::string(view.Uid())] = object;
+  // A deletion that races with the creation may already have hit the new object.
+  const bool is_raced = trial_.steps[step_].races || (step_ > 0 && trial_.steps[step_ - 1].races);
+  if (!has_lost_owner && !may_go && !is_raced) protected_[std::string(view.Uid())] = object;
 }
 
 void Player::ReleaseDependents(const std::string& owner) {

@@ -286,7 +286,8 @@ class Searcher {
       // The other symptoms of a trial mostly have the same cause as the first.
       const Symptoms& symptoms = result.outcomes[i].symptoms;
       const auto first = std::ranges::find_if(symptoms, std::bind_front(&Searcher::IsWanted, this));
-      if (first != symptoms.end()) suspects.push_back({Trimmed(trials[i], *first), *first, result.outcomes[i].seen.Timeline()});
+      if (first != symptoms.end())
+        suspects.push_back({Trimmed(trials[i], *first), *first, result.outcomes[i].seen.Timeline()});
     }
     if (Status status = DropChanceDifferences(rounds_, suspects); !status.ok()) return status;
     for (const Suspect& suspect : suspects) {

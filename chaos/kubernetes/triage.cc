@@ -291,7 +291,9 @@ Status DropChanceDifferences(Rounds& rounds, std::vector<Suspect>& suspects) {
 Result<Trial> FindCrashingTrial(Rounds& rounds, std::vector<Trial> trials, const std::string& signature) {
   while (trials.size() > 1) {
     const auto middle = trials.begin() + static_cast<ptrdiff_t>(trials.size() / 2);
-    const auto result = rounds.Play({trials.begin(), middle}, {kShrinkingPatience, [](const auto&) { return false; }});
+    const auto result =
+        rounds.Play({trials.begin(), middle},
+                    {.patience = kShrinkingPatience, .is_wanted = [](const auto&) { return false; }, .is_hasty = true});
     if (!result.ok()) return result.status();
     const bool is_in_first_half = FindSymptom(result->outcomes[0].symptoms, signature) != nullptr;
     trials.erase(is_in_first_half ? middle : trials.begin(), is_in_first_half ? trials.end() : middle);

@@ -93,3 +93,11 @@
   then: the status counts the pod as misscheduled
   needs: [disruption]
   runs_on: [sim, process, remote]
+
+- id: apps/statefulset/a-deleted-revision-is-made-again
+  level: should
+  source: ["UP:STS-10"]
+  given: a StatefulSet with one ControllerRevision
+  when: that revision is deleted, and nothing else changes
+  then: the controller creates it again
+  runs_on: [sim, process, remote]

@@ -59,3 +59,13 @@
   then: the pod gets the condition PodScheduled only after that
   needs: [nodes>=1]
   runs_on: [sim, process, remote]
+
+- id: scheduling/devices/a-deleted-claim-of-a-pending-pod-is-made-again
+  level: should
+  source: [UP:DEVICE-CLAIMS]
+  since: "1.34"
+  given: a pending pod with a ResourceClaim that was generated from a template
+  when: that claim is deleted
+  then: the pod gets a new claim
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]

@@ -34,3 +34,22 @@
   when: its clusterIP is set to None
   then: the request is rejected with 422
   runs_on: [sim, process]
+
+- id: services/slices/one-that-loses-its-labels-is-replaced
+  level: should
+  source: [UP:EPS-08, UP:SLICES-WATCH]
+  basis: implementation
+  given: a Service with an EndpointSlice
+  when: a client removes the labels of the EndpointSlice, and a pod of the Service becomes ready
+  then: the pod is an endpoint in an EndpointSlice of the Service
+  needs: [nodes>=1]
+  runs_on: [sim, process, remote]
+
+- id: services/slices/follow-the-zone-of-a-node
+  level: should
+  source: [UP:EPS-02, UP:EPS-10]
+  given: a Service with an endpoint on a node in a zone
+  when: the node's zone label changes, and nothing else
+  then: the endpoint has the new zone
+  needs: [disruption]
+  runs_on: [sim, process, remote]

@@ -173,3 +173,27 @@
   reason: "a restarted controller skips the pods of a node that is already not ready"
   link: https://github.com/kubernetes/kubernetes/issues/135205
   expires: "2027-12-31"
+- id: services/slices/one-that-loses-its-labels-is-replaced
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.34.3"
+  reason: "the controller waits for its cache to show the slice again, and never updates the Service"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go
+  expires: "2027-12-31"
+- id: services/slices/follow-the-zone-of-a-node
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.34.3"
+  reason: "a change of a node causes no sync of a Service without topology hints"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/endpointslice/endpointslice_controller.go
+  expires: "2027-12-31"
+- id: scheduling/devices/a-deleted-claim-of-a-pending-pod-is-made-again
+  target: "1.34, 1.35, 1.36, 1.37"
+  seen: "1.34.3"
+  reason: "the deletion of a claim causes no sync of its pending pod"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/resourceclaim/controller.go
+  expires: "2027-12-31"
+- id: apps/statefulset/a-deleted-revision-is-made-again
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.34.3"
+  reason: "the controller does not watch for changes of ControllerRevisions"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/statefulset/stateful_set.go
+  expires: "2027-12-31"

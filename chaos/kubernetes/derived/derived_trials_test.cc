@@ -4,6 +4,8 @@
 
 #include "chaos/kubernetes/derived/scout.h"
 #include "chaos/kubernetes/rounds.h"
+#include "chaos/kubernetes/scenario.h"
+#include "reference/base/strings.h"
 
 namespace kp::hunt {
 namespace {
@@ -22,6 +24,20 @@ TEST(DerivedTrials, TheMostNovelTrialsAddTheMostStates) {
   std::set<std::string> known = {"a", "b", "c"};
   EXPECT_EQ(MostNovel({{"a", "b", "c"}, {"d", "e"}, {"c", "d", "e"}, {"f"}}, 2, known), (std::vector<size_t>{1, 3}));
   EXPECT_EQ(known.size(), 6U);
+}
+
+TEST(DerivedTrials, TheSimulatorPrefersTheTrialThatReachesNewStates) {
+  std::vector<Trial> candidates(3, TrialOfScenario("deployment"));
+  for (Trial& trial : candidates) trial.steps = {{}};
+  candidates[2].steps = {{Verb::kCreate, 0}};
+  const std::string text = ExploreInSimulator(candidates, kNewestRelease, 1);
+  std::vector<std::set<std::string>> states;
+  for (const std::string_view line : Split(text, '\n')) {
+    const std::vector<std::string_view> transitions = Split(line, '\t');
+    states.emplace_back(transitions.begin(), transitions.end());
+  }
+  std::set<std::string> known;
+  EXPECT_EQ(MostNovel(states, 1, known), std::vector<size_t>{2});
 }
 
 TEST(DerivedTrials, RoundsHaveManyKindsAndFaultsAndCanBeStored) {

@@ -166,7 +166,7 @@ def read_tests(lines: Iterator[str], kinds: dict[str, str]) -> list[list[Write]]
         for request in behaviour["requests"]:
             target = TARGET.match(request["target"])
             body = request["body"]
-            if not target or target["plural"] not in kinds or not isinstance(body, dict):
+            if not target or target["plural"] not in kinds or not isinstance(body, dict) or request["method"] == "DELETE":
                 continue
             subresource = "".join((target["rest"] or "").split("/")[2:3])
             is_creation = request["method"] == "POST" and isinstance(body.get("metadata"), dict)
@@ -230,7 +230,8 @@ def builtin_kinds(tests: list[list[Write]]) -> dict[str, Json]:
         "objects": varied(objects[kind], MOST_OBJECTS), "beside": beside[kind],
         "features": [each for field in sorted(features[kind]) for each in varied(features[kind][field], MOST_VALUES)],
         "subresources": {name: varied([patch for patch in patches if patch], MOST_VALUES)
-                         for name, patches in subresources[kind].items() if any(patches)}} for kind in features}
+                         for name, patches in subresources[kind].items() if any(patches)}}
+        for kind in {*objects, *features}}
 
 
 def main() -> None:

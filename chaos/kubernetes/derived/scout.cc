@@ -16,8 +16,9 @@ namespace {
 constexpr size_t kTrialsPerCluster = 32;
 constexpr int kMostDescriptors = 4096;
 
-// Returns a line for each trial, with its states between tabs.
-std::string Explore(std::vector<Trial> trials, int release, uint64_t seed) {
+}  // namespace
+
+std::string ExploreInSimulator(std::vector<Trial> trials, int release, uint64_t seed) {
   SetActiveMutant("");
   Rounds rounds({.seed = seed, .release = release});
   std::string text;
@@ -40,8 +41,6 @@ std::string Explore(std::vector<Trial> trials, int release, uint64_t seed) {
   return text;
 }
 
-}  // namespace
-
 std::vector<size_t> MostNovel(const std::vector<std::set<std::string>>& states, size_t count,
                               std::set<std::string>& known) {
   std::vector<size_t> left(states.size());
@@ -63,7 +62,7 @@ Scout::Scout(std::vector<Trial> candidates, int release, uint64_t seed) : candid
   if (!scratch.ok()) return;
   scratch_ = std::move(*scratch);
   const auto explore = [&] {
-    return cli::WriteFile(scratch_->path() + "/states", Explore(candidates_, release, seed)).ok() ? 0 : 1;
+    return cli::WriteFile(scratch_->path() + "/states", ExploreInSimulator(candidates_, release, seed)).ok() ? 0 : 1;
   };
   await_ = cli::InBackgroundProcess([&] {
     // The connections of the real cluster must end when the hunt closes them.

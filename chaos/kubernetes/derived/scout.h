@@ -14,6 +14,9 @@
 
 namespace kp::hunt {
 
+// Plays the trials in the simulator. Returns a line for each, with the transitions that it has shown between tabs.
+std::string ExploreInSimulator(std::vector<Trial> trials, int release, uint64_t seed);
+
 class Scout {
  public:
   // The candidates share their conditions. They are played in another process, while this one goes on.

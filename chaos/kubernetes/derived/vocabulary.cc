@@ -22,6 +22,10 @@ Value Mapped(const Value& value, const std::function<Value(const Value&)>& chang
   return change(mapped);
 }
 
+Value WithLongToleration(const Value& part) {
+  return part.Has("tolerationSeconds") ? part.With("tolerationSeconds", 3600) : part;
+}
+
 // Returns null if the object has no pod spec.
 Value AtPodSpec(const Value& object, const Value& patch) {
   if (object.Has("containers")) return patch;
@@ -98,6 +102,8 @@ Value Confined(const Value& object) {
   if (object["spec"].Has("versions")) return object;  // the properties of a CRD may have any name
   const Value confined = Mapped(object, [](const Value& part) {
     if (part.Has("containers")) return part.With("nodeSelector", Obj({{kOwnerLabel, kOwnNamespace}}));
+    // The scheduler would put the replacement of an evicted pod on the same node, for ever.
+    if (part["template"].is_object()) return part.With("template", Mapped(part["template"], WithLongToleration));
     if (part.Has("pool")) return part.With({"pool", "name"}, kOwnNamespace);
     if (part.Has("claimRef")) return part.With({"claimRef", "namespace"}, kOwnNamespace);
     // The bundled provisioner would create volumes that are not the trial's.

@@ -2,6 +2,7 @@ signature: differs/DaemonSet status.currentNumberScheduled
 otherSignatures:
   - differs/DaemonSet status.desiredNumberScheduled
   - differs/DaemonSet status.numberMisscheduled
+  - resync/DaemonSet status.currentNumberScheduled
 sentence: After step 1, the status.currentNumberScheduled of DaemonSet web is 1, but it is 0 on kubeproof, simulated.
 trial:
   pause: 20s

@@ -22,6 +22,15 @@ Value AwaitObservedSet(Context& t) {
 
 }  // namespace
 
+BEHAVIOUR("apps/statefulset/a-deleted-revision-is-made-again") {
+  t.MustCreate(client::kStatefulSets, SetUpdatedOnDelete(0));
+  AwaitObservedSet(t);
+  const auto has_revision = [&] { return t.MustList(client::kControllerRevisions).size() == 1; };
+  t.Always("there is one revision", has_revision, 1s);
+  t.MustDelete(client::kControllerRevisions, NameOf(t.MustList(client::kControllerRevisions).at(0)));
+  t.Eventually("there is one revision again", has_revision);
+}
+
 BEHAVIOUR("apps/statefulset/a-negative-history-limit-keeps-all-revisions") {
   t.MustCreate(client::kStatefulSets, SetUpdatedOnDelete(0).With({"spec", "revisionHistoryLimit"}, -1));
   AwaitObservedSet(t);

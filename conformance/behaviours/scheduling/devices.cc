@@ -118,6 +118,21 @@ BEHAVIOUR("scheduling/devices/are-for-one-claim-at-a-time") {
   t.Expect(!t.MustGet(kResourceClaims, "a")["status"].Has("allocation"), "the first claim has no device any more");
 }
 
+BEHAVIOUR("scheduling/devices/a-deleted-claim-of-a-pending-pod-is-made-again") {
+  t.MustCreate(kResourceClaimTemplates, Named("t").With("spec", Obj({{"spec", ClaimSpec(Offer(t, 1))}})));
+  t.MustCreate(kPods, Claiming("p", "resourceClaimTemplateName", "t")
+                          .With({"spec", "schedulingGates"}, Arr({Obj({{"name", "example.com/wait"}})})));
+  const Value pod = t.EventuallyObject(kPods, "p", "it names its claim", [](const Value& each) {
+    return !each["status"]["resourceClaimStatuses"].empty();
+  });
+  const std::string claim = pod["status"]["resourceClaimStatuses"][0]["resourceClaimName"].str();
+  t.Always(
+      "it has one claim", [&] { return t.MustList(kResourceClaims).size() == 1; }, 1s);
+  t.MustDelete(kResourceClaims, claim);
+  t.EventuallyGone(kResourceClaims, claim);
+  t.Eventually("it has a new claim", [&] { return t.MustList(kResourceClaims).size() == 1; });
+}
+
 BEHAVIOUR("scheduling/devices/templates-make-a-claim-for-each-pod") {
   const Devices devices = Offer(t, 2);
   t.MustCreate(kResourceClaimTemplates, Named("t").With("spec", Obj({{"spec", ClaimSpec(devices)}})));

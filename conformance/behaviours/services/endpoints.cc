@@ -320,6 +320,15 @@ BEHAVIOUR("services/slices/edits-are-undone") {
   AwaitEndpoint(t, "p", {true, true, false}, "the pod is an endpoint again");
 }
 
+BEHAVIOUR("services/slices/one-that-loses-its-labels-is-replaced") {
+  t.MustCreate(kServices, Service("s", Web()));
+  t.Eventually("the Service has a slice", [&] { return !SlicesOf(t, "s").empty(); });
+  t.MustPatch(kEndpointSlices, NameOf(SlicesOf(t, "s").at(0)), client::PatchType::kMerge,
+              scenario::Fields("metadata: {labels: null}"));
+  t.MustCreate(kPods, Pod("p", Web()));
+  AwaitEndpoint(t, "p", {true, true, false}, "a new pod becomes an endpoint");
+}
+
 BEHAVIOUR("services/endpoints/list-ready-and-unready-pods") {
   t.MustCreate(kServices, Service("s", Web()));
   t.MustCreate(kPods, Pod("good", Web()));
@@ -389,11 +398,8 @@ BEHAVIOUR("services/slices/mirror-endpoints-made-by-hand") {
   t.Eventually("it is gone with them", [&] { return SlicesOf(t, "other").empty(); });
 }
 
-BEHAVIOUR("services/slices/tell-the-zone-and-who-is-near") {
-  const std::string node = BareNode(t, {.labels = Obj({{"topology.kubernetes.io/zone", "east"}})});
-  t.MustCreate(kServices, Service("s", Web()).With({"spec", "trafficDistribution"}, "PreferClose"));
-  t.MustCreate(kPods, WithLabels(PodFor("p", node), Web()));
-  AwaitBound(t, "p");
+// Waits until the pod p is an endpoint.
+static void ReportReadyWithoutKubelet(Context& t) {
   t.Step("no kubelet runs it there: the test reports that it is ready");
   const Value ready = Obj({{"type", "Ready"}, {"status", "True"}});
   const std::string address = DocumentationAddress(t, 7);
@@ -403,6 +409,28 @@ BEHAVIOUR("services/slices/tell-the-zone-and-who-is-near") {
                             {"conditions", Arr({ready})}});
   t.Must(t.Patch(kPods, "p", client::PatchType::kStrategic, Obj({{"status", status}}), "status"), "write its status");
   AwaitEndpoint(t, "p", {true, true, false}, "the pod is a ready endpoint");
+}
+
+BEHAVIOUR("services/slices/follow-the-zone-of-a-node") {
+  const std::string node = BareNode(t, {.labels = Obj({{"topology.kubernetes.io/zone", "east"}})});
+  t.MustCreate(kServices, Service("s", Web()));
+  t.MustCreate(kPods, WithLabels(PodFor("p", node), Web()));
+  AwaitBound(t, "p");
+  ReportReadyWithoutKubelet(t);
+  // The controller looks at a Service again a second after it has written a slice.
+  t.Always(
+      "the endpoint has the node's zone", [&] { return EndpointOf(t, "s", "p")["zone"] == Value("east"); }, 3s);
+  t.MustPatch(client::kNodes, node, client::PatchType::kMerge,
+              scenario::Fields("metadata: {labels: {topology.kubernetes.io/zone: west}}"));
+  t.Eventually("the endpoint has the new zone", [&] { return EndpointOf(t, "s", "p")["zone"] == Value("west"); });
+}
+
+BEHAVIOUR("services/slices/tell-the-zone-and-who-is-near") {
+  const std::string node = BareNode(t, {.labels = Obj({{"topology.kubernetes.io/zone", "east"}})});
+  t.MustCreate(kServices, Service("s", Web()).With({"spec", "trafficDistribution"}, "PreferClose"));
+  t.MustCreate(kPods, WithLabels(PodFor("p", node), Web()));
+  AwaitBound(t, "p");
+  ReportReadyWithoutKubelet(t);
   t.ExpectEq(EndpointOf(t, "s", "p")["zone"], "east", "the endpoint's zone");
   t.ExpectEq(EndpointOf(t, "s", "p")["hints"]["forZones"], Arr({Obj({{"name", "east"}})}), "its zone hint");
   t.MustPatch(kServices, "s", client::PatchType::kMerge, Obj({{"spec", Obj({{"trafficDistribution", Value()}})}}));

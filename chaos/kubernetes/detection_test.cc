@@ -1,0 +1,80 @@
+// Each trial is sound on the bundled control plane, and shows one symptom under a mutant.
+#include <gtest/gtest.h>
+
+#include "chaos/kubernetes/rounds.h"
+#include "reference/api/codecs/yaml.h"
+#include "reference/base/mutant.h"
+
+namespace kp::hunt {
+namespace {
+
+constexpr char kService[] = R"({manifest: {apiVersion: v1, kind: Service, metadata: {name: web},
+    spec: {selector: {app: web}, ports: [{port: 80}]}}})";
+constexpr char kConfigMap[] =
+    "{manifest: {apiVersion: v1, kind: ConfigMap, metadata: {name: web, labels: {app: web}}}}";
+constexpr char kNamespace[] = "{manifest: {apiVersion: v1, kind: Namespace, metadata: {name: hunt-namespace}}}";
+
+std::string InNeighbour(std::string object) {
+  ReplaceIn(object, "{name: web", "{namespace: hunt-namespace-neighbour, name: web");
+  return object;
+}
+
+std::vector<std::string> SignaturesUnder(const std::string& mutant, const std::string& text) {
+  const Result<Trial> trial = ParseTrial(*api::ParseYaml(text));
+  CHECK(trial.ok()) << trial.status().message();
+  SetActiveMutant(mutant);
+  const Result<RoundResult> result = Rounds({}).Play({*trial}, {20s, [](const Symptom&) { return true; }, true});
+  SetActiveMutant("");
+  CHECK(result.ok()) << result.status().message();
+  std::vector<std::string> signatures;
+  for (const Symptom& symptom : result->outcomes[0].symptoms) signatures.push_back(symptom.signature);
+  return signatures;
+}
+
+void ExpectDetection(const std::string& mutant, const std::string& signature, const std::string& objects,
+                     const std::string& rest) {
+  const std::string text = "{objects: [" + objects + "], " + rest + "}";
+  EXPECT_EQ(SignaturesUnder("", text), std::vector<std::string>());
+  const std::vector<std::string> signatures = SignaturesUnder(mutant, text);
+  EXPECT_EQ(signatures.empty() ? "" : signatures.front(), signature);
+}
+
+TEST(Detection, ARestartShowsWorkThatAControllerHasOverlooked) {
+  ExpectDetection("endpointslice-trusts-others", "resync/EndpointSlice creation", kService,
+                  "resync: true, steps: [{verb: create}, {verb: disturb, body: Deleted}]");
+}
+
+TEST(Detection, ATwinShowsAVerbThatDoesSomethingElse) {
+  ExpectDetection("apiserver-keeps-collections", "related/verb ConfigMap count", kConfigMap,
+                  "relation: verb, pause: 1200ms, steps: [{verb: create}, {verb: delete}]");
+}
+
+TEST(Detection, ATeardownShowsANamespaceThatIsNeverEmptied) {
+  ExpectDetection("namespace-is-never-swept", "converges/Namespace deletion",
+                  kConfigMap + std::string(", ") + kNamespace,
+                  "steps: [{verb: create}, {verb: create, target: 1}, {verb: delete, target: 1}]");
+}
+
+TEST(Detection, ASecondNamespaceShowsAControllerThatReachesIntoIt) {
+  const std::string pod = "{nodeSelector: {hunt: hunt-namespace}, containers: [{name: main, image: main}]}";
+  const std::string stray =
+      "{manifest: {apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: " + pod + "}}";
+  const std::string set =
+      R"({manifest: {apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 1,
+      selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: )" +
+      pod + "}}}}";
+  ExpectDetection("workload-adopts-across-namespaces", "converges/ReplicaSet pods", InNeighbour(stray) + ", " + set,
+                  "steps: [{verb: create}, {verb: create, target: 1}]");
+}
+
+TEST(Detection, AListInPagesMustBeThatOfItsRevision) {
+  std::string second = kConfigMap;
+  ReplaceIn(second, "name: web", "name: web-b");
+  ExpectDetection(
+      "apiserver-pages-drift", "related/list in pages", kConfigMap + (", " + second),
+      "steps: [{verb: create}, {verb: create, target: 1}, {verb: list, races: true}, {verb: wait, races: true}, "
+      "{verb: write-back, races: true}, {verb: patch, target: 1, body: {data: {a: b}}}]");
+}
+
+}  // namespace
+}  // namespace kp::hunt
