@@ -210,6 +210,14 @@ TEST_F(JobTest, NeedsNoPodsForNoCompletions) {
   EXPECT_TRUE(Look().empty());
 }
 
+TEST_F(JobTest, CreatesNoPodWhileAReleasedOneStillRuns) {
+  Pod("a");
+  Pod("b");
+  Step();
+  LetGo("a");
+  EXPECT_THAT(Step(), ElementsAre("delete pods a", "update jobs/status sum"));
+}
+
 TEST_F(JobTest, TakesSurplusPodsWithoutCountingThem) {
   Pod("a");
   Pod("b");
