@@ -166,7 +166,8 @@ def read_tests(lines: Iterator[str], kinds: dict[str, str]) -> list[list[Write]]
         for request in behaviour["requests"]:
             target = TARGET.match(request["target"])
             body = request["body"]
-            if not target or target["plural"] not in kinds or not isinstance(body, dict) or request["method"] == "DELETE":
+            is_object = isinstance(body, dict) and request["method"] != "DELETE"
+            if not target or target["plural"] not in kinds or not is_object:
                 continue
             subresource = "".join((target["rest"] or "").split("/")[2:3])
             is_creation = request["method"] == "POST" and isinstance(body.get("metadata"), dict)
@@ -204,7 +205,8 @@ def custom_kinds(tests: list[list[Write]]) -> dict[str, Json]:
                                     "instances": varied(instances, 4, MOST_BYTES // 4)})
     definitions = varied(definitions, 4 * MOST_OBJECTS, 2 * MOST_BYTES)
     return {CRD: {"objects": definitions, "beside": {"Thing": 100}},
-            "Thing": {"objects": [{"apiVersion": GROUP + "/v1", "kind": "Thing"}], "beside": {"Thing": 10, "ResourceQuota": 1},
+            "Thing": {"objects": [{"apiVersion": GROUP + "/v1", "kind": "Thing"}],
+                      "beside": {"Thing": 10, "ResourceQuota": 1},
                       "features": varied(specs, 2 * MOST_OBJECTS, MOST_BYTES // 4)}}
 
 
@@ -226,11 +228,12 @@ def builtin_kinds(tests: list[list[Write]]) -> dict[str, Json]:
             take_features(write.kind, body, [], features)
             if write.is_creation:
                 objects[write.kind].append({"apiVersion": write.version, "kind": write.kind, **body})
-    return {kind: {
-        "objects": varied(objects[kind], MOST_OBJECTS), "beside": beside[kind],
-        "features": [each for field in sorted(features[kind]) for each in varied(features[kind][field], MOST_VALUES)],
-        "subresources": {name: varied([patch for patch in patches if patch], MOST_VALUES)
-                         for name, patches in subresources[kind].items() if any(patches)}}
+    return {
+        kind: {
+            "objects": varied(objects[kind], MOST_OBJECTS), "beside": beside[kind],
+            "features": [each for _, values in sorted(features[kind].items()) for each in varied(values, MOST_VALUES)],
+            "subresources": {name: varied([patch for patch in patches if patch], MOST_VALUES)
+                             for name, patches in subresources[kind].items() if any(patches)}}
         for kind in {*objects, *features}}
 
 

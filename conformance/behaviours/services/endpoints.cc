@@ -324,7 +324,7 @@ BEHAVIOUR("services/slices/one-that-loses-its-labels-is-replaced") {
   t.MustCreate(kServices, Service("s", Web()));
   t.Eventually("the Service has a slice", [&] { return !SlicesOf(t, "s").empty(); });
   t.MustPatch(kEndpointSlices, NameOf(SlicesOf(t, "s").at(0)), client::PatchType::kMerge,
-              scenario::Fields("metadata: {labels: null}"));
+              Obj({{"metadata", Obj({{"labels", Value()}})}}));
   t.MustCreate(kPods, Pod("p", Web()));
   AwaitEndpoint(t, "p", {true, true, false}, "a new pod becomes an endpoint");
 }
@@ -421,7 +421,7 @@ BEHAVIOUR("services/slices/follow-the-zone-of-a-node") {
   t.Always(
       "the endpoint has the node's zone", [&] { return EndpointOf(t, "s", "p")["zone"] == Value("east"); }, 3s);
   t.MustPatch(client::kNodes, node, client::PatchType::kMerge,
-              scenario::Fields("metadata: {labels: {topology.kubernetes.io/zone: west}}"));
+              Value().With({"metadata", "labels", "topology.kubernetes.io/zone"}, "west"));
   t.Eventually("the endpoint has the new zone", [&] { return EndpointOf(t, "s", "p")["zone"] == Value("west"); });
 }
 
