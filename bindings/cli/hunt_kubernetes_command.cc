@@ -117,6 +117,7 @@ std::string ConfirmationOnEtcd(hunt::ArenaOptions arena, const hunt::Finding& fi
   arena.etcd = kSystemEtcd;
   hunt::Rounds rounds(arena);
   const auto again = hunt::Reproduce(rounds, finding.trial, finding.symptom.signature);
+  if (search::IsInterrupted()) return "not tried on etcd, because the hunt was interrupted";
   if (!again.ok()) return "no verdict on " + arena.etcd + ": " + again.status().message();
   return (*again ? "confirmed on " : "NOT reproduced on ") + arena.etcd;
 }
@@ -179,6 +180,11 @@ void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, sear
   };
   if (!wanted.compare_with.empty()) needs("trials were compared", progress.compared);
   if (!wanted.upgrade_to.empty()) needs("rounds had an upgrade", progress.upgrades);
+  if (!wanted.focus.empty() && !progress.idle.empty()) {
+    const std::string idle = "this run had no trial on which a controller acted for " + Join(progress.idle, ", ");
+    const bool showed_nothing = progress.idle.size() == wanted.focus.size() && wanted.seeds == 0 && !wanted.resume;
+    showed_nothing ? claim.Doubt(idle) : claim.Limit(idle);
+  }
   if (progress.faults == 0)
     claim.Limit(wanted.no_faults ? "--no-faults left out the faults" : "no fault had an effect");
   if (progress.planned > 0) {

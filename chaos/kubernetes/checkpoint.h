@@ -25,6 +25,8 @@ struct Progress {
   int upgrades = 0;  // rounds with an upgrade
   int faulted = 0;   // trials that changed what an effective fault concerned, while it lasted
   int derived = 0;   // rounds of derived trials
+  // The scenarios about which this run has shown nothing, see evidence.h. They are not saved.
+  std::vector<std::string> idle = {};
 };
 
 struct Checkpoint {

@@ -136,6 +136,19 @@ class Hunt(unittest.TestCase):
             (self.directory / "edited.yaml").write_text(text.replace(old, new))
             self.assertIn(words, self.hunt(code, "--replay=edited.yaml"))
 
+    def test_a_replay_that_shows_other_unfinished_work_or_does_nothing_has_no_verdict(self):
+        text = (EARLIER / "finding.yaml").read_text()
+        (self.directory / "typo.yaml").write_text(re.sub("signature: .*", "signature: converges/Replicaset", text))
+        self.hunt(0, "--replay=typo.yaml")
+        self.assertIn("it shows converges/ReplicaSet", self.hunt(4, "--replay=typo.yaml", mutant="replicaset-makes-one-pod"))
+        (self.directory / "idle.yaml").write_text(text.replace("verb: create", "verb: write-back"))
+        self.assertIn("no step creates an object", self.hunt(4, "--replay=idle.yaml"))
+
+    def test_a_scenario_on_which_no_controller_acted_is_not_passed(self):
+        flags = ["--skip-known", "--no-faults", "--rounds=1"]
+        self.assertIn("a controller acted for cronjob", self.hunt(4, "--focus=cronjob", *flags))
+        self.assertIn("a controller acted for attachments", self.hunt(0, "--focus=job,attachments", *flags))
+
     def test_lists_every_known_finding(self):
         listed = re.findall(r"^  (\S+)", self.hunt(0, "--list"), re.MULTILINE)
         self.assertEqual(listed, sorted(path.stem for path in KNOWN.glob("*.yaml")))

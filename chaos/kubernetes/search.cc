@@ -6,6 +6,7 @@
 
 #include "chaos/kubernetes/derived/derived_trials.h"
 #include "chaos/kubernetes/derived/scout.h"
+#include "chaos/kubernetes/evidence.h"
 #include "chaos/kubernetes/generator.h"
 #include "chaos/kubernetes/request_trials.h"
 #include "chaos/kubernetes/sweep.h"
@@ -86,6 +87,7 @@ class Searcher {
       if (status.ok()) status = saved;
     }
     progress_.unconfirmed += static_cast<int>(left.size());
+    progress_.idle = evidence_.IdleScenarios(scenarios_);
     if (derived_)
       std::tie(coverage_.covered_pairs, coverage_.possible_pairs) =
           std::pair(derived_->covered_pairs(), derived_->possible_pairs());
@@ -259,6 +261,7 @@ class Searcher {
     progress_.states = generator_.states();
     for (size_t i = 0; i < trials.size(); ++i) {
       progress_.faulted += result.fault_had_effect && MetFault(trials[i].conditions, result.outcomes[i].seen) ? 1 : 0;
+      evidence_.Add(trials[i], result.outcomes[i].seen);
       coverage_.exemptions.Add(result.outcomes[i].exemptions);
     }
     coverage_.offered = rounds_.calls().offered();
@@ -367,6 +370,7 @@ class Searcher {
   std::deque<Suspect> suspects_;
   Duration triage_time_{};
   Coverage coverage_;
+  Evidence evidence_;
 };
 
 }  // namespace

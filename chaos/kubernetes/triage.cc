@@ -182,18 +182,29 @@ class Shrinker {
   Status status_;
 };
 
+// Work that is left undone may have another name than the finding says. The search for an overlooked pod adds a pod.
+bool IsSimilar(const Symptom& other, const std::string& signature) {
+  return signature.starts_with("converges/") && other.signature.starts_with("converges/") &&
+         other.signature != "converges/Pod pending";
+}
+
 struct Reproduction {
   std::optional<Finding> finding;
   std::vector<Outcome> outcomes;  // if there is no finding
 };
 
 Result<Reproduction> PlayCopies(Rounds& rounds, const Trial& trial, const std::string& signature,
-                                std::optional<Duration> patience) {
+                                std::optional<Duration> patience, bool wants_similar = false) {
   if (Status able = rounds.CanPlay(trial, signature); !able.ok()) return able;
   const bool may_back_off =
       !trial.conditions.fault.empty() && (signature.starts_with("converges/") || signature.starts_with("resync/"));
   RoundOptions options = LookingFor(signature, patience.value_or(may_back_off ? kPatienceAfterFault : kLongPatience));
   options.is_thorough = true;
+  if (wants_similar) {
+    options.is_wanted = [signature](const Symptom& other) {
+      return other.signature == signature || IsSimilar(other, signature);
+    };
+  }
   if (options.compares && !IsComparable(trial)) {
     return Status(Code::kFailedPrecondition, "its outcome depends on timing, so it cannot be compared");
   }
@@ -215,7 +226,7 @@ Result<Reproduction> PlayCopies(Rounds& rounds, const Trial& trial, const std::s
 // Later creations may fail only because the first one did.
 const Reply* FirstRefusedCreation(const Trial& trial, const Outcome& outcome) {
   for (const auto& [step, reply] : outcome.facts.replies) {
-    if (trial.steps[step].verb == Verb::kCreate && reply.status >= 400) return &reply;
+    if (trial.steps[step].verb == Verb::kCreate && reply.status >= 400 && reply.status != 409) return &reply;
   }
   return nullptr;
 }
@@ -236,12 +247,20 @@ Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, con
 }
 
 Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::optional<Duration> patience) {
-  const Result<Reproduction> played = PlayCopies(rounds, finding.trial, finding.symptom.signature, patience);
+  const Result<Reproduction> played =
+      PlayCopies(rounds, finding.trial, finding.symptom.signature, patience, /*wants_similar=*/true);
   if (!played.ok()) return played.status();
   if (played->finding) return Replay{played->finding, ""};
   if (const std::string& kind = played->outcomes.front().unserved_kind; !kind.empty()) {
     return Status(Code::kFailedPrecondition, "the cluster does not serve the kind " + kind);
   }
+  for (const Symptom& other : played->outcomes.front().symptoms) {
+    if (IsSimilar(other, finding.symptom.signature))
+      return Status(Code::kFailedPrecondition, "it shows " + other.signature + " instead: " + other.sentence);
+  }
+  const auto acts_alone = [](const Step& step) { return step.verb == Verb::kCreate || step.verb >= Verb::kRequest; };
+  if (std::ranges::none_of(finding.trial.steps, acts_alone))
+    return Status(Code::kFailedPrecondition, "no step creates an object");
   const Reply* refused = nullptr;
   for (const Outcome& outcome : played->outcomes) {
     refused = FirstRefusedCreation(finding.trial, outcome);

@@ -155,6 +155,8 @@ class SupportCheck {
   }
 
   void Autoscaler() {
+    if (!IsDeleted() && status()["conditions"].empty() && !AwaitsResync("HorizontalPodAutoscaler"))
+      return Report("conditions", "never reports whether it can scale its target");
     const Value target = Find(spec()["scaleTargetRef"]["kind"].AsString(), spec()["scaleTargetRef"]["name"]);
     const int64_t replicas = target["spec"]["replicas"].AsInt();
     const bool is_outside =
