@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "reference/api/codecs/json.h"
+#include "reference/api/patch/merge_patch.h"
 
 namespace kp::hunt {
 namespace {
@@ -128,11 +129,22 @@ Trial Generator::Vary(Trial trial) {
 }
 
 Trial Generator::Harmless(Trial trial) const {
-  for (Subject& subject : trial.objects) {
-    std::erase_if(subject.edits, [this](const Value& patch) { return avoided_.contains(api::ToJson(patch)); });
-  }
-  for (Step& step : trial.steps) {
-    if (step.verb == Verb::kPatch && avoided_.contains(api::ToJson(step.body))) step = {};
+  for (const std::string& text : avoided_) {
+    const Result<Value> parsed = api::ParseJson(text);
+    if (!parsed.ok()) continue;
+    const Value& patch = *parsed;
+    const auto has_it = [&](const Value& value) {
+      return value == patch || (patch.Has("spec") && text.find("null") == std::string::npos &&
+                                api::ApplyMergePatch(value, patch) == value);
+    };
+    for (Subject& subject : trial.objects) {
+      std::erase_if(subject.edits, has_it);
+      if (has_it(subject.manifest) && patch["spec"].size() == 1 && !patch["spec"].members()[0].value.is_object())
+        subject.manifest = subject.manifest.Without({"spec", patch["spec"].members()[0].key.text()});
+    }
+    for (Step& step : trial.steps) {
+      if ((step.verb == Verb::kPatch && has_it(step.body)) || has_it(step.body["body"])) step = {};
+    }
   }
   return trial;
 }

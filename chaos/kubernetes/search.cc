@@ -318,6 +318,10 @@ class Searcher {
   }
 
   Status ExamineCrash(const std::vector<Trial>& trials, const Symptom& crash) {
+    // A known crash that is not examined would otherwise spoil round after round.
+    for (const Finding& known : KnownFindings()) {
+      if (!IsWanted(crash) && known.symptom.signature == crash.signature) generator_.Avoid(known.trial);
+    }
     if (!IsWanted(crash)) return Status::Ok();
     events_.on_suspicion(crash);
     const Result<Trial> suspect = FindCrashingTrial(rounds_, trials, crash.signature);
