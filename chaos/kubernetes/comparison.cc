@@ -294,6 +294,8 @@ bool IsComparable(const Trial& trial) {
   for (const Subject& subject : trial.objects) {
     const std::string_view kind = subject.manifest["kind"].AsString();
     if (kind == "CronJob" || kind == "HorizontalPodAutoscaler") return false;
+    // A controller manager that starts deletes the Endpoints that have no Service.
+    if (kind == "Endpoints" && !trial.conditions.fault.empty()) return false;
     // A round does not wait for the deletion of a namespace.
     if (kind == "Namespace" && !(trial.relation.empty() && trial.conditions.fault.empty())) return false;
     if (HasRacingTimer(subject.Edited(), trial.conditions.pause)) return false;

@@ -45,6 +45,36 @@ TEST(Oracles, AReplicaSetNeedsItsPodsUnlessTheirCreationWasRefused) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
 }
 
+TEST(Oracles, AFreeVolumeMustBecomeAvailable) {
+  const std::string volume = "{kind: PersistentVolume, metadata: {name: a}, status: {phase: ";
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({volume + "Available}}"}))), Signatures());
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({volume + "Pending}}"}))), Signatures{"converges/PersistentVolume phase"});
+}
+
+TEST(Oracles, APodMustNotGetTheNodeOfOneThatItAvoids) {
+  const auto judged = [](const std::string& app) {
+    const std::string pod = R"({kind: Pod, metadata: {name: b}, spec: {affinity: {podAntiAffinity: {
+        requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname,
+        labelSelector: {matchLabels: {app: web}}}]}})";
+    Observation seen = Seen({"{kind: Pod, metadata: {name: a, labels: {app: " + app + "}}, spec: {nodeName: node}}",
+                             pod + "}}", pod + ", nodeName: node}}"});
+    seen.nodes["node"] = *api::ParseYaml("{status: {allocatable: {pods: '9'}}}");
+    Exemptions exemptions;
+    return SignaturesOf(BrokenInvariants(seen, false, exemptions));
+  };
+  EXPECT_EQ(judged("other"), Signatures());
+  EXPECT_EQ(judged("web"), Signatures{"invariant/anti-affinity"});
+}
+
+TEST(Oracles, ASpecChangesWithItsGenerationExceptInAnUpgrade) {
+  const std::string job = "{kind: Job, metadata: {name: a, generation: 1}, spec: ";
+  Observation seen = Seen({job + "{suspend: true}}", job + "{suspend: false}}"});
+  Exemptions exemptions;
+  EXPECT_EQ(SignaturesOf(BrokenInvariants(seen, false, exemptions)), Signatures{"invariant/generation of Job"});
+  seen.was_relisted = true;
+  EXPECT_EQ(SignaturesOf(BrokenInvariants(seen, true, exemptions)), Signatures());
+}
+
 TEST(Oracles, ADependentWithoutItsOwnerIsGarbage) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({OwnedPod("{}")}))), Signatures{"converges/garbage"});
 }

@@ -218,6 +218,7 @@ Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
   if (needs_kubelet && !options_.real_containers) return needs("--real-containers");
   if (!needs_kubelet && options_.real_containers) return needs("played kubelets, not --real-containers");
   if (trial.conditions.fault == "upgrade" && options_.stock.next.directory.empty()) return needs("--upgrade-to");
+  if (signature.starts_with("resync/") && !trial.conditions.resyncs) return needs("resync: true in its trial");
   if (signature.starts_with("differs/") && peer_ == nullptr) return needs("--compare-with");
   return Status::Ok();
 }

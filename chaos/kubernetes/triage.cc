@@ -182,9 +182,9 @@ class Shrinker {
   Status status_;
 };
 
-// Work that is left undone may have another name than the finding says. The search for an overlooked pod adds a pod.
+// The same oracle may object under another name than the finding says. The search for an overlooked pod adds a pod.
 bool IsSimilar(const Symptom& other, const std::string& signature) {
-  return signature.starts_with("converges/") && other.signature.starts_with("converges/") &&
+  return other.signature.starts_with(signature.substr(0, signature.find('/') + 1)) &&
          other.signature != "converges/Pod pending";
 }
 

@@ -121,6 +121,8 @@ class SupportCheck {
     const bool is_bound = status()["phase"] == Value("Bound");
     const bool is_unused = is_bound && !claim["uid"].empty() && !seen_.objects.contains(claim["uid"].str());
     const bool is_kept = IsDeleted() && !is_bound && MetadataView(object_).HasFinalizer("kubernetes.io/pv-protection");
+    if (!IsDeleted() && status()["phase"] == Value("Pending") && claim.is_null())
+      Report("phase", "never becomes available");
     if (is_kept) Report("protection", "is never deleted, although it is not bound");
     if (is_unused && !AwaitsResync("PersistentVolume")) Report("release", "stays bound, although its claim is gone");
   }

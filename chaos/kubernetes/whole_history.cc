@@ -6,6 +6,7 @@
 #include "properties/checkers/checker.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/policy/quota_use.h"
+#include "reference/api/selectors/selector.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
 #include "reference/client/object_key.h"
@@ -57,6 +58,18 @@ bool SharesHostPort(const Value& one, const Value& other) {
                              [taken = ports(other)](const std::string& port) { return taken.contains(port); });
 }
 
+// Whether `pod` requires another node than that of `other`.
+bool Avoids(const Value& pod, const Value& other) {
+  const Value& terms = pod["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
+  return std::ranges::any_of(terms.items(), [&](const Value& term) {
+    const auto selector = api::Selector::FromLabelSelector(term["labelSelector"]);
+    return term["topologyKey"] == Value("kubernetes.io/hostname") && term.Has("labelSelector") &&
+           term["namespaces"].empty() && !term.Has("namespaceSelector") &&
+           pod["metadata"]["namespace"] == other["metadata"]["namespace"] && selector.ok() &&
+           selector->Matches(other["metadata"]["labels"]);
+  });
+}
+
 class Replay {
  public:
   Replay(const Observation& seen, bool had_fault, Exemptions& exemptions)
@@ -96,7 +109,9 @@ class Replay {
       Report("deletion of " + after["kind"].str(), Named(after) + " is no longer being deleted");
     if (view.Generation() < MetadataView(before).Generation())
       Report("generation of " + after["kind"].str(), "The generation of " + Named(after) + " decreased");
-    const bool has_generation = !before.is_null() && view.Generation() > 0 && view.Kind() != "Pod";
+    // After an upgrade, the same spec may be read with other defaults.
+    const bool has_generation =
+        !before.is_null() && view.Generation() > 0 && view.Kind() != "Pod" && !seen_.was_relisted;
     if (has_generation && view.Generation() == MetadataView(before).Generation() && before["spec"] != after["spec"])
       Report("generation of " + after["kind"].str(),
              "The spec of " + Named(after) + " changed, but not its generation");
@@ -106,6 +121,8 @@ class Replay {
     CheckHoldings(before, after);
     if (view.Kind() != "Pod") return;
     if (before.is_null()) CheckCreation(after);
+    if (!before.is_null() && before["metadata"]["labels"] != after["metadata"]["labels"])
+      relabelled_.emplace(view.Uid());
     if (!before.is_null() && !before["spec"].Has("nodeName") && after["spec"].Has("nodeName"))
       CheckBinding(before, after);
     // A pod whose labels no longer match is replaced before it has been released.
@@ -157,6 +174,11 @@ class Replay {
         continue;
       used["pods"] += api::Quantity::FromInt(1);
       for (const auto& [resource, amount] : api::PodUse(other["spec"], "requests")) used[resource] += amount;
+      // The scheduler may not have seen a new label yet.
+      const bool is_known = !relabelled_.contains(uid) && !relabelled_.contains(MetadataView(pod).Uid());
+      if (uid != MetadataView(pod).Uid() && is_known && (Avoids(pod, other) || Avoids(other, pod)))
+        Report("anti-affinity",
+               Named(pod) + " got the node of " + Named(other) + ", which a required anti-affinity forbids");
       if (uid != MetadataView(pod).Uid() && SharesHostPort(pod, other))
         Report("exclusive host port",
                Named(pod) + " got the node of " + Named(other) + ", which has the same host port");
@@ -176,6 +198,7 @@ class Replay {
   std::map<std::string, Value> now_;        // by UID
   std::map<std::string, int64_t> largest_;  // replicas or parallelism, by UID
   std::set<std::string> has_adopted_;
+  std::set<std::string, std::less<>> relabelled_;  // UIDs of pods
   Symptoms symptoms_;
 };
 

@@ -1,5 +1,6 @@
 sentence: 'Server-side apply creates Widget plain, which a POST refuses: create not allowed while custom resource definition is terminating'
 signature: 'verbs/apply 405 Widget '
+otherSignatures: ['verbs/apply 405 Thing ']
 trial:
   nodeCapacity: 30
   objects:
