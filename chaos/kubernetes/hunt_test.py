@@ -140,7 +140,8 @@ class Hunt(unittest.TestCase):
         text = (EARLIER / "finding.yaml").read_text()
         (self.directory / "typo.yaml").write_text(re.sub("signature: .*", "signature: converges/Replicaset", text))
         self.hunt(0, "--replay=typo.yaml")
-        self.assertIn("it shows converges/ReplicaSet", self.hunt(4, "--replay=typo.yaml", mutant="replicaset-makes-one-pod"))
+        output = self.hunt(4, "--replay=typo.yaml", mutant="replicaset-makes-one-pod")
+        self.assertIn("it shows converges/ReplicaSet", output)
         (self.directory / "idle.yaml").write_text(text.replace("verb: create", "verb: write-back"))
         self.assertIn("no step creates an object", self.hunt(4, "--replay=idle.yaml"))
 

@@ -56,9 +56,9 @@ TEST(Oracles, APodMustNotGetTheNodeOfOneThatItAvoids) {
     const std::string pod = R"({kind: Pod, metadata: {name: b}, spec: {affinity: {podAntiAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname,
         labelSelector: {matchLabels: {app: web}}}]}})";
-    Observation seen = Seen({"{kind: Pod, metadata: {name: a, labels: {app: " + app + "}}, spec: {nodeName: node}}",
-                             pod + "}}", pod + ", nodeName: node}}"});
-    seen.nodes["node"] = *api::ParseYaml("{status: {allocatable: {pods: '9'}}}");
+    Observation seen = Seen({"{kind: Pod, metadata: {name: a, labels: {app: " + app + "}}, spec: {nodeName: n-1}}",
+                             pod + "}}", pod + ", nodeName: n-1}}"});
+    seen.nodes["n-1"] = *api::ParseYaml("{status: {allocatable: {pods: '9'}}}");
     Exemptions exemptions;
     return SignaturesOf(BrokenInvariants(seen, false, exemptions));
   };
