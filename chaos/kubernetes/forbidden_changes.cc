@@ -1,4 +1,5 @@
 #include "chaos/kubernetes/oracles.h"
+#include "chaos/operators/oracles/updates.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/views/pod.h"
 #include "reference/base/strings.h"
@@ -36,13 +37,13 @@ void CheckUpdate(const Value& before, const Value& after, Symptoms& symptoms) {
     fixed("status", "completionTime");
     if (!HasFinished(after)) symptoms.push_back({"final/Job finished", Named(after) + " is no longer finished."});
   }
-  const auto never_decreases = [&](const char* field) {
-    if (after["status"][field].AsInt() >= before["status"][field].AsInt()) return;
-    symptoms.push_back({"final/" + kind + " status." + field,
-                        std::string("The field status.") + field + " of " + Named(after) + " decreased."});
-  };
-  if (kind != "Pod") never_decreases("observedGeneration");
-  if (kind == "Job") never_decreases("failed");
+  // The played kubelets do not keep the observed generation of a pod.
+  auto wrong = kind == "Pod" ? std::nullopt : chaos::operators::CheckUpdate(before, after);
+  if (kind == "Job" && after["status"]["failed"].AsInt() < before["status"]["failed"].AsInt())
+    wrong = {"status.failed", "decreased"};
+  if (!wrong) return;
+  symptoms.push_back({"final/" + kind + " " + wrong->field,
+                      "The field " + wrong->field + " of " + Named(after) + " " + wrong->change + "."});
 }
 
 }  // namespace

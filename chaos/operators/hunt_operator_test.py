@@ -72,6 +72,11 @@ class HuntOperator(unittest.TestCase):
         self.assertEqual(code, 3, said)
         self.assertIn("the operator fails before its first request: ModuleNotFoundError", said)
 
+    def test_a_status_of_a_generation_that_does_not_exist(self):
+        code, said = self.hunt("overstates", "--only=conflict", *FINDS)
+        self.assertEqual(code, 1, said)
+        self.assertIn("notes default/hello: status.observedGeneration exceeded the generation", said)
+
     def test_a_lost_write_that_makes_two_of_one(self):
         code, said = self.hunt("doubles", "--only=crash", *FINDS)
         self.assertEqual(code, 1, said)

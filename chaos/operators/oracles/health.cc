@@ -73,7 +73,8 @@ std::map<int, Lines> ProblemsWithoutFaults(const Scenario& scenario, const RunRe
   std::vector<Observation> seen = {reference.General(run.steps[0].end)};
   for (size_t step = 1; step < run.steps.size(); ++step) {
     seen.push_back(reference.General(run.steps[step].end));
-    problems[static_cast<int>(step)] = ProblemsOfStep(scenario.steps[step - 1], seen, reference.mask());
+    Lines& lines = problems[static_cast<int>(step)] = ProblemsOfStep(scenario.steps[step - 1], seen, reference.mask());
+    lines.insert(lines.end(), seen.back().wrong_updates.begin(), seen.back().wrong_updates.end());
   }
   for (const std::string& line : MissingPermissions(run)) {
     const auto is_denied = [&](const auto& each) { return line.ends_with(" to " + each.first); };

@@ -5,7 +5,7 @@
 namespace kp::chaos::operators {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Observation, state, given, written, created, replaced, deleted, unready, warnings,
-                                   unscripted, denied)
+                                   unscripted, denied, wrong_updates)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StepRecord, end, writes, effective_writes, failing_write, longest_pause_ms)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, steps, trouble, troubled_step, problems, unfired, watched,
                                    used_permissions, denied_permissions, unscripted, accepted, notes, last_words,

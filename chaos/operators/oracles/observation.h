@@ -14,16 +14,17 @@ using Counts = std::map<std::string, int>;
 
 // The cluster at one moment. Objects are named by the keys of State.
 struct Observation {
-  State state;                       // the custom resources, the claims, and whatever the operator has written
-  std::set<std::string> given;       // by the hunt
-  std::set<std::string> written;     // by the operator, in the whole run so far
-  std::set<std::string> created;     // likewise
-  Counts replaced;                   // the deletions so far of objects that had outlasted an earlier step
-  Counts deleted;                    // the deletions so far that the operator has requested
-  std::set<std::string> unready;     // a line for each object that is not ready
-  std::set<std::string> warnings;    // the operator's events of this type in this step
-  std::set<std::string> unscripted;  // the questions so far to which pods gave a default answer
-  Counts denied;                     // the operator's requests so far that RBAC has denied
+  State state;                          // the custom resources, the claims, and whatever the operator has written
+  std::set<std::string> given;          // by the hunt
+  std::set<std::string> written;        // by the operator, in the whole run so far
+  std::set<std::string> created;        // likewise
+  Counts replaced;                      // the deletions so far of objects that had outlasted an earlier step
+  Counts deleted;                       // the deletions so far that the operator has requested
+  std::set<std::string> unready;        // a line for each object that is not ready
+  std::set<std::string> warnings;       // the operator's events of this type in this step
+  std::set<std::string> unscripted;     // the questions so far to which pods gave a default answer
+  Counts denied;                        // the operator's requests so far that RBAC has denied
+  std::set<std::string> wrong_updates;  // a line for each one of this step, see updates.h
 };
 
 struct StepRecord {

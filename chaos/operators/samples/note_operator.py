@@ -9,6 +9,7 @@ For each Note it keeps a ConfigMap with the text, and removes it when the Note i
              is lost, the next attempt creates another one
   forgets    cleans up when it sees that a Note was deleted, without a finalizer: what it does not see, it forgets
   gives-up   takes an error for the end of its work, and waits for the next change
+  overstates reports a generation as observed that the Note does not have yet
   recovers   fails to handle a rejected write, logs the traceback and retries, as frameworks do
 
 These bugs need an unusual Note, which `hunt operator --generate` derives from typed_crd.json:
@@ -161,6 +162,10 @@ class Operator:
             note["metadata"]["finalizers"] = [*finalizers, FINALIZER]
             note = self.api.call(path, note, "PUT")
         self.put_map(note)
+        if self.bug == "overstates":
+            status = {"observedGeneration": note["metadata"]["generation"] + 1}
+            if note.get("status") != status:
+                self.api.call(path + "/status", {**note, "status": status}, "PUT")
 
     def put_map(self, note: Any) -> None:
         path = self.map_of(note)

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "chaos/operators/oracles/readiness.h"
+#include "chaos/operators/oracles/updates.h"
+#include "reference/api/schema.h"
 #include "reference/base/strings.h"
 
 namespace kp::chaos::operators {
@@ -67,6 +69,9 @@ void Mirror::OnObject(const std::string& plural, const Value& old, const Value& 
     const bool matters = tracked_.contains(uid) || ((plural == "pods" || plural == kClaims) && !foreign_.contains(uid));
     if (matters && !is_of_job) ++history_.replaced[KeyOf(plural, old)];
   }
+  const bool is_custom = IsCustomGroup(api::GroupVersionKind::Of(now).group);
+  if (const auto wrong = is_custom && uid == UidOf(now) ? CheckUpdate(old, now) : std::nullopt)
+    history_.wrong_updates.insert(KeyOf(plural, now) + ": " + wrong->field + " " + wrong->change);
   on_change_(plural, now.is_null() ? old : now);
 }
 
@@ -80,6 +85,7 @@ void Mirror::BeginOperator() {
 void Mirror::BeginStep() {
   ++version_;
   history_.warnings.clear();
+  history_.wrong_updates.clear();
   for (const auto& [name, informer] : informers_) {
     for (const auto& [key, object] : informer->objects()) settled_.insert(UidOf(object));
   }

@@ -1,0 +1,20 @@
+// The rules for a single update of an object of any kind, which `hunt operator` and `hunt kubernetes` share.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "reference/api/value.h"
+
+namespace kp::chaos::operators {
+
+struct WrongUpdate {
+  std::string field;   // "status.observedGeneration"
+  std::string change;  // "decreased"
+};
+
+// Clients wait until a status describes their generation, so it must neither return to an older one nor claim one that
+// does not exist. The same holds for each condition.
+std::optional<WrongUpdate> CheckUpdate(const api::Value& before, const api::Value& after);
+
+}  // namespace kp::chaos::operators
