@@ -170,13 +170,7 @@ scenarios:
     objects:
       - *service
       - {apiVersion: v1, kind: Pod, metadata: {name: plain, labels: *labels}, spec: *pod}
-      - apiVersion: v1
-        kind: Pod
-        metadata: {name: with-sidecar, labels: *labels}
-        spec:
-          <<: *pod
-          initContainers: [{<<: *container, name: sidecar, restartPolicy: Always}]
-          containers: [{name: main, image: "example.test/main:1"}]
+      - {<<: *plain, metadata: {name: second, labels: *labels}}
 
   pod:
     probes: 4
@@ -195,19 +189,10 @@ scenarios:
   scheduling:
     nodeCapacity: 2
     objects:
-      - apiVersion: v1
-        kind: Pod
-        metadata: {name: loner}
-        spec: {<<: *pod, affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [*apart]}}}
-      - {apiVersion: v1, kind: Pod, metadata: {name: web, labels: *labels}, spec: *pod}
-      - {apiVersion: v1, kind: Pod, metadata: {name: filler}, spec: *pod}
-      - apiVersion: v1
-        kind: Pod
-        metadata: {name: urgent}
-        spec:
-          <<: *pod
-          priorityClassName: system-cluster-critical
-          containers: [{<<: *container, resources: {requests: {cpu: 100m}}}]
+      - *plain
+      - {<<: *plain, metadata: {name: second, labels: *labels}}
+      - {<<: *plain, metadata: {name: third}}
+      - {<<: *plain, metadata: {name: fourth}}
 
   autoscaler:
     weight: 0
@@ -218,14 +203,6 @@ scenarios:
         spec:
           scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
           maxReplicas: 3
-          metrics:
-            - {type: Pods, pods: {metric: {name: requests}, target: {type: AverageValue, averageValue: "5"}}}
-            - {type: External, external: {metric: {name: queue}, target: {type: AverageValue, averageValue: "5"}}}
-            - type: Object
-              object:
-                describedObject: {apiVersion: v1, kind: Service, name: web}
-                metric: {name: hits}
-                target: {type: AverageValue, averageValue: "5"}
       - *deployment
 
   owners:
@@ -271,8 +248,8 @@ scenarios:
                   properties:
                     spec:
                       type: object
-                      properties: {size: {type: integer, format: int32}, since: {type: string, format: date-time}}
-      - {apiVersion: hunt-namespace.test/v1, kind: Widget, metadata: {name: held, finalizers: [example.test/hold]}}
+                      properties: {size: {type: integer}, since: {type: string, format: date-time}}
+      - {apiVersion: hunt-namespace.test/v1, kind: Widget, metadata: {name: empty}}
       - {apiVersion: hunt-namespace.test/v1, kind: Widget, metadata: {name: plain}, spec: {size: 1}}
 
   placement:

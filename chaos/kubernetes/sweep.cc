@@ -92,11 +92,7 @@ void Sweep::PlanDisruptions(const Trial& scenario) {
   };
   restart("restart", "control-plane");
   if (options_.with_upgrade) restart("upgrade", "control-plane");
-  if (!HasPods(scenario)) return;
-  if (options_.real_containers) return restart("restart", "kubelet");
-  trial.steps[kEvent] = {Verb::kSilenceNode};
-  AddFaulty(trial.WithoutFault());
-  AddFaulty(WithFault(trial, "crash", "pods"));
+  if (options_.real_containers && HasPods(scenario)) restart("restart", "kubelet");
 }
 
 void Sweep::PlanEvents(const Trial& scenario) {

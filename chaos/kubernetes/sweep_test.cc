@@ -33,8 +33,7 @@ TEST(Sweep, PlaysEachEventAgainWhileTheWatchOfWhatItChangedLags) {
   for (const bool with_faults : {true, false}) {
     Sweep sweep(1, {.with_faults = with_faults});
     sweep.Plan(TrialOfScenario("job"), {});
-    // The restart, and the lost node with and without a crash.
-    const size_t disruptions = with_faults ? 3 : 0;
+    const size_t disruptions = with_faults ? 1 : 0;  // the restart
     const size_t events = sweep.size() - disruptions;
     const std::multiset<std::string> played = PlayedRounds(sweep, 100);
     EXPECT_EQ(sweep.size(), 0U);

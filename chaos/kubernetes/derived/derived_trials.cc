@@ -17,7 +17,7 @@ const T& Pick(const std::vector<T>& choices, Random& random) {
   return choices[random.Below(choices.size())];
 }
 
-Conditions ConditionsOf(const Choice& choice, const std::vector<Trial>& trials, Random& random) {
+Conditions ConditionsOf(const Choice& choice, const std::vector<std::string>& kinds, Random& random) {
   const std::string& schedule = choice.at("schedule");
   Conditions conditions{.pause = schedule == "at once" ? 0ms : schedule == "quick" ? 150ms : kComparingPause};
   if (choice.at("fault") == "none") return conditions;
@@ -26,8 +26,11 @@ Conditions ConditionsOf(const Choice& choice, const std::vector<Trial>& trials, 
   if (conditions.fault == "upgrade")
     return {"upgrade", "control-plane", "", kDerivedSteps - 1, kDerivedSteps - 1, kComparingPause};
   // An empty resource stands for all.
-  const std::string drawn = ResourceOfKind(Pick(trials, random).objects.front().manifest["kind"].AsString());
-  conditions.resource = Pick<std::string>({"pods", "pods", "pods", "", "", drawn}, random);
+  std::vector<std::string> watched;
+  for (const std::string& kind : kinds) {
+    if (IsWatched(kind)) watched.push_back(ResourceOfKind(kind));
+  }
+  conditions.resource = Pick<std::string>({"pods", "pods", "", "", Pick(watched, random)}, random);
   // A component that cannot renew its Lease would exit.
   if (conditions.resource.empty() && (conditions.fault == "conflict" || conditions.fault == "lost-answer"))
     conditions.resource = "pods";
@@ -42,14 +45,23 @@ Conditions ConditionsOf(const Choice& choice, const std::vector<Trial>& trials, 
   return conditions;
 }
 
+// Whether the trial has objects of the resource, or makes them.
+bool Involves(const Vocabulary& vocabulary, const Trial& trial, const std::string& resource) {
+  return resource.empty() || std::ranges::any_of(trial.objects, [&](const Subject& subject) {
+           const std::string kind = subject.manifest["kind"].str();
+           if (!vocabulary.contains(kind)) return false;
+           return ResourceOfKind(kind) == resource || (resource == "pods" && vocabulary.at(kind).makes_pods);
+         });
+}
+
 }  // namespace
 
 Dimensions DerivedTrials::OfRounds() const {
   if (options_.with_upgrade) return {{"schedule", {"quiet"}}, {"fault", {"upgrade"}}};
   if (options_.is_compared) return {{"schedule", {"quiet"}}, {"fault", {"none"}}};
-  const std::vector<std::string> faults = {"none",        "none",        "none",          "none",
-                                           "stale-reads", "stale-reads", "missed-events", "conflict",
-                                           "crash",       "restart",     "lost-answer",   "failover"};
+  const std::vector<std::string> faults = {"none",        "none",          "stale-reads", "stale-reads",
+                                           "stale-reads", "missed-events", "conflict",    "crash",
+                                           "restart",     "lost-answer",   "failover"};
   return {{"schedule", {"at once", "quick", "quiet"}},
           {"fault", options_.with_faults ? faults : std::vector<std::string>{"none"}}};
 }
@@ -73,21 +85,34 @@ size_t DerivedTrials::possible_pairs() const {
   return Pairs::Possible(all);
 }
 
+// A fault of one resource tells little about a trial without it, so such a trial is drawn again a few times.
+Trial DerivedTrials::DrawTrial(const Dimensions& dimensions, const Choice& round, const std::string& resource,
+                               Random& random) {
+  constexpr int kMostDraws = 5;
+  for (int draw = 1;; ++draw) {
+    const bool varies = !kept_.empty() && random.Chance(0.2);
+    const Choice choice = varies ? Choice() : pairs_.Draw(dimensions, round, random);
+    Trial trial =
+        varies ? VaryTrial(vocabulary_, Pick(kept_, random), random) : BuildTrial(vocabulary_, choice, random);
+    if (draw < kMostDraws && !Involves(vocabulary_, trial, resource)) continue;
+    pairs_.Use(choice);
+    return trial;
+  }
+}
+
 std::vector<Trial> DerivedTrials::DrawRound(size_t count, Random& random) {
   Choice round = pairs_.Draw(OfRounds(), {}, random);
+  pairs_.Use(round);
   // Only calm rounds can be compared with related ones.
-  const bool has_relations = round.at("fault") == "none" && !options_.is_compared && random.Chance(0.25);
+  const bool has_relations = round.at("fault") == "none" && !options_.is_compared && random.Chance(0.4);
   if (has_relations) round["schedule"] = "quiet";
   const Dimensions dimensions = OfTrials(/*with_extensions=*/random.Chance(0.25));
+  Conditions conditions = ConditionsOf(round, dimensions.at("objects"), random);
   std::vector<Trial> trials;
   while (trials.size() < count) {
-    const bool varies = !kept_.empty() && random.Chance(0.2);
-    Trial& trial =
-        trials.emplace_back(varies ? VaryTrial(vocabulary_, Pick(kept_, random), random)
-                                   : BuildTrial(vocabulary_, pairs_.Draw(dimensions, round, random), random));
+    Trial& trial = trials.emplace_back(DrawTrial(dimensions, round, conditions.resource, random));
     trial.relation = !has_relations ? "" : HasDirectTwin(trial) ? "history" : random.Chance(0.5) ? "repeat" : "verb";
   }
-  Conditions conditions = ConditionsOf(round, trials, random);
   const bool is_compared = has_relations || options_.is_compared || options_.with_upgrade;
   // The round waits for the better part of a minute until the controller manager notices a silent node.
   const bool can_notice = conditions.fault.empty() || conditions.Crashes() || !conditions.resource.empty();

@@ -30,6 +30,7 @@ class DerivedTrials {
   size_t possible_pairs() const;
 
  private:
+  Trial DrawTrial(const Dimensions& dimensions, const Choice& round, const std::string& resource, Random& random);
   Dimensions OfRounds() const;
   Dimensions OfTrials(bool with_extensions) const;
 

@@ -15,7 +15,7 @@ TEST(DerivedTrials, FewDrawsCoverAllPairs) {
   const Dimensions dimensions = {{"w", values}, {"x", values}, {"y", values}, {"z", values}};
   Pairs pairs;
   Random random(1);
-  for (int i = 0; i < 20; ++i) pairs.Draw(dimensions, {}, random);  // of 81 combinations
+  for (int i = 0; i < 20; ++i) pairs.Use(pairs.Draw(dimensions, {}, random));  // of 81 combinations
   EXPECT_EQ(Pairs::Possible(dimensions), 54U);
   EXPECT_EQ(pairs.covered(), 54U);
 }

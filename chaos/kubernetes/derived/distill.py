@@ -87,9 +87,19 @@ def for_played_nodes(value: dict[str, Json], key: str) -> dict[str, Json]:
             for name, (label, text) in targets.items() if value.get(name)}
 
 
+def with_common_names(ports: list[Json]) -> list[Json]:
+    """Lets the ports of Services refer to those of containers, whichever tests they are from."""
+    renamed = []
+    for number, port in enumerate(ports):
+        key = "name" if isinstance(port, dict) and "containerPort" in port else "targetPort"
+        is_named = isinstance(port, dict) and isinstance(port.get(key), str)
+        renamed.append({**port, key: "web" + "-b" * number} if is_named else port)
+    return renamed
+
+
 def cleaned(value: Json, key: str = "") -> Json:
     if isinstance(value, list):
-        return [cleaned(item, key) for item in value]
+        return [cleaned(item, key) for item in (with_common_names(value) if key == "ports" else value)]
     if not isinstance(value, dict):
         is_count = key.endswith(("eplicas", "parallelism", "completions")) and isinstance(value, int)
         return min(value, MOST_PODS) if is_count else value
@@ -198,7 +208,7 @@ def custom_kinds(tests: list[list[Write]]) -> dict[str, Json]:
         specs += instances
         for write in test:
             versions = write.body.get("spec", {}).get("versions") if write.kind == CRD and write.is_creation else None
-            if instances and versions and any(version.get("name") == "v1" for version in versions):
+            if versions and any(version.get("name") == "v1" for version in versions):
                 spec = {"group": GROUP, "scope": "Namespaced", "names": {"plural": "things", "kind": "Thing"},
                         "versions": versions}
                 definitions.append({"apiVersion": write.version, "kind": CRD, "spec": spec,

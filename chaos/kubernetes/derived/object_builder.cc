@@ -72,6 +72,20 @@ void ObjectBuilder::AddNeighbours() {
   }
 }
 
+// The features of containers are combined, and go to the main container, a sidecar or an init container.
+Value ObjectBuilder::Feature(size_t index) {
+  const KindVocabulary& words = WordsOf(index);
+  if (words.container_features.empty() || random_.Chance(0.7)) return Connect(Pick(words.features));
+  Value container = Obj({{"name", "main"}, {"image", "example.test/main:1"}});
+  for (int64_t left = random_.Between(1, 3); left > 0; --left)
+    container = api::ApplyMergePatch(container, Pick(words.container_features));
+  const bool is_main = random_.Chance(0.6);
+  if (!is_main) container = container.With("name", "other");
+  if (!is_main && random_.Chance(0.7)) container = container.With("restartPolicy", "Always");
+  const Value patch = Obj({{is_main ? "containers" : "initContainers", Arr({container})}});
+  return Connect(AtPodSpec(trial_.objects[index].manifest, patch));
+}
+
 Edit ObjectBuilder::BoundaryEdit(size_t index) {
   const Value object = trial_.objects[index].Edited();
   const Edit edit = boundaries_.try_emplace(index, WordsOf(index).document, object).first->second.Draw(random_);
@@ -88,7 +102,7 @@ void ObjectBuilder::AddEdits(size_t index) {
   if (is_custom && !instances_.empty()) trial_.objects[index].edits.push_back(Pick(instances_));
   for (int64_t left = is_custom || is_definition ? 0 : random_.Between(0, 4); left > 0 && !words.features.empty();
        --left) {
-    const Value feature = Connect(Pick(words.features));
+    const Value feature = Feature(index);
     trial_.objects[index].edits.push_back(feature);
   }
   if (Value usual = Pick(Resting(trial_.objects[index].manifest)); !usual.is_null() && random_.Chance(0.2))

@@ -27,6 +27,8 @@ class ObjectBuilder {
   const std::vector<api::Value>& instances() const { return instances_; }
   // A reference mostly leads to an object of the trial. During Build, one is added if there is none.
   api::Value Connect(const api::Value& value);
+  // A patch that adds one of the features of the object's kind, which must have some.
+  api::Value Feature(size_t index);
   // The patch is empty if the change would take the object out of the trial.
   Edit BoundaryEdit(size_t index);
   int64_t Replicas();

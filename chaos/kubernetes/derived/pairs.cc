@@ -18,7 +18,7 @@ std::vector<std::string> PairsOf(const Choice& choice) {
 
 }  // namespace
 
-Choice Pairs::Draw(const Dimensions& dimensions, const Choice& given, Random& random) {
+Choice Pairs::Draw(const Dimensions& dimensions, const Choice& given, Random& random) const {
   Choice best;
   int best_gain = -1;
   for (int i = 0; i < kCandidates; ++i) {
@@ -30,8 +30,11 @@ Choice Pairs::Draw(const Dimensions& dimensions, const Choice& given, Random& ra
     best = candidate;
     best_gain = gain;
   }
-  for (const std::string& pair : PairsOf(best)) used_.insert(pair);
   return best;
+}
+
+void Pairs::Use(const Choice& choice) {
+  for (const std::string& pair : PairsOf(choice)) used_.insert(pair);
 }
 
 size_t Pairs::Possible(const Dimensions& dimensions) {

@@ -15,9 +15,9 @@ using Choice = std::map<std::string, std::string>;  // by dimension
 
 class Pairs {
  public:
-  // Completes `given` with the one of a few random candidates that has the most new pairs, and counts its pairs as
-  // used.
-  Choice Draw(const Dimensions& dimensions, const Choice& given, Random& random);
+  // Completes `given` with the one of a few random candidates that has the most new pairs.
+  Choice Draw(const Dimensions& dimensions, const Choice& given, Random& random) const;
+  void Use(const Choice& choice);
 
   size_t covered() const { return used_.size(); }
   static size_t Possible(const Dimensions& dimensions);

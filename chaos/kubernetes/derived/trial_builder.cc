@@ -87,7 +87,7 @@ class Builder {
     } else if (object["kind"] == Value(kCustomKind) && !objects_.instances().empty() && random_.Chance(0.7)) {
       edit = EditOf(Pick(objects_.instances()), object);
     } else if (!words.features.empty() && random_.Chance(0.92)) {
-      edit = EditOf(objects_.Connect(Pick(words.features)), object);
+      edit = EditOf(objects_.Feature(index), object);
     }
     if (random_.Chance(0.15)) return {Application(index, edit.patch), Application(index, Value::EmptyObject())};
     return {{Verb::kPatch, index, edit.patch}, {Verb::kPatch, index, edit.inverse}};

@@ -26,15 +26,6 @@ Value WithLongToleration(const Value& part) {
   return part.Has("tolerationSeconds") ? part.With("tolerationSeconds", 3600) : part;
 }
 
-// Returns null if the object has no pod spec.
-Value AtPodSpec(const Value& object, const Value& patch) {
-  if (object.Has("containers")) return patch;
-  for (const auto& [key, member] : object.members()) {
-    if (const Value below = AtPodSpec(member, patch); !below.is_null()) return Value().With(key.text(), below);
-  }
-  return {};
-}
-
 std::vector<Value> FeaturesFor(const Value& recorded, const std::string& kind, const Value& object) {
   const auto own = recorded[kind]["features"].items();
   std::vector<Value> features(own.begin(), own.end());
@@ -42,11 +33,16 @@ std::vector<Value> FeaturesFor(const Value& recorded, const std::string& kind, c
   // The features of pods are many, and must not crowd out those of the kind itself.
   for (int copies = 0; copies < 2; ++copies) features.insert(features.end(), own.begin(), own.end());
   for (const Value& feature : recorded["PodSpec"]["features"].items()) features.push_back(AtPodSpec(object, feature));
-  for (const Value& feature : recorded["Container"]["features"].items()) {
-    const Value container = feature.With("name", "main").With("image", "example.test/main:1");
-    features.push_back(AtPodSpec(object, Obj({{"containers", api::Arr({container})}})));
-  }
   return features;
+}
+
+// Features that refer to other objects let those interact, so they are drawn more often.
+void FavourReferences(std::vector<Value>& features) {
+  constexpr size_t kCopies = 3;
+  for (size_t i = features.size(); i-- > 0;) {
+    const Value feature = features[i];
+    if (api::ToJson(feature).find("\"@") != std::string::npos) features.insert(features.end(), kCopies, feature);
+  }
 }
 
 // Admission refuses a pod while the objects that it names are missing, and a custom resource needs its CRD. An error of
@@ -88,6 +84,14 @@ void KeepValid(Arena& arena, const std::string& ns, std::vector<Value>& candidat
 }
 
 }  // namespace
+
+Value AtPodSpec(const Value& object, const Value& patch) {
+  if (object.Has("containers")) return patch;
+  for (const auto& [key, member] : object.members()) {
+    if (const Value below = AtPodSpec(member, patch); !below.is_null()) return Value().With(key.text(), below);
+  }
+  return {};
+}
 
 std::string NameOfObject(bool is_namespaced, size_t number) {
   const std::string stem = is_namespaced ? "web" : std::string(kOwnNamespace);
@@ -154,12 +158,15 @@ Result<Vocabulary> LoadVocabulary(Arena& arena) {
       for (size_t i = 0; i < tried; i += 3) objects.push_back(api::ApplyMergePatch(words.objects[i], feature));
       return objects;
     });
+    FavourReferences(words.features);
     for (const auto& [other, tests] : entry["beside"].members()) {
       if (IsExtension(other.text()) && !IsExtension(kind)) continue;
       words.beside.insert(words.beside.end(), static_cast<size_t>(std::sqrt(tests.AsDouble())),
                           std::string(other.text()));
     }
     words.makes_pods = words.objects.front().Has("spec") && !AtPodSpec(words.objects.front(), true).is_null();
+    for (const Value& feature : words.makes_pods ? recorded["Container"]["features"].items() : api::View<Value>())
+      words.container_features.push_back(feature);
     words.is_namespaced = calls.IsNamespaced(words.objects.front());
     const std::string collection = *calls.CollectionOf(words.objects.front(), ns);
     const std::string prefix = collection.substr(collection.rfind('/') + 1) + "/";

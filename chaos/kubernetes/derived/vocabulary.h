@@ -15,7 +15,8 @@ struct KindVocabulary {
   std::vector<api::Value> features;                                  // JSON merge patches
   std::vector<std::string> beside;                                   // kinds, the more often the more tests create both
   std::map<std::string, std::vector<api::Value>> subresources = {};  // patches, by the name of the subresource
-  api::Value document = {};                                          // OpenAPI
+  std::vector<api::Value> container_features = {};
+  api::Value document = {};  // OpenAPI
   bool is_namespaced = true;
   bool has_scale = false;
   bool makes_pods = false;  // or is one
@@ -33,6 +34,8 @@ void DropInvalidEdits(Arena& arena, std::vector<Trial>& trials);
 // Whether the kind extends the API server, which holds up the garbage collector or the requests of controllers.
 bool IsExtension(std::string_view kind);
 
+// Moves a patch of a pod spec to where the object has one. Returns null if it has none.
+api::Value AtPodSpec(const api::Value& object, const api::Value& patch);
 // The first object of each kind has the same name, so that those which belong together by name do.
 std::string NameOfObject(bool is_namespaced, size_t number);
 // Keeps an object or a patch to the trial's own nodes, StorageClass, devices, API group and namespace.
