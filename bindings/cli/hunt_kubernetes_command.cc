@@ -76,6 +76,8 @@ Status ReplayOn(const SearchFlags& wanted, const Arenas& arenas, size_t release,
                                                          : rounds.server();
     std::printf("%s%s: %s\n", findings.size() > 1 ? (finding.name + " on ").c_str() : "", server.c_str(),
                 verdict.c_str());
+    if (again.ok() && !again->exemptions.empty())
+      std::printf("  not judged: %s\n", Join(again->exemptions, "; ").c_str());
     std::fflush(stdout);
     const std::string name = (finding.name.empty() ? finding.symptom.signature : finding.name) +
                              (arenas.tested.size() > 1 ? " on " + server : "");
@@ -83,6 +85,11 @@ Status ReplayOn(const SearchFlags& wanted, const Arenas& arenas, size_t release,
                             : again->finding ? search::End::kFailed
                                              : search::End::kPassed;
     Status status = campaign.Record({name, end, again.status().message(), campaign.budget().Elapsed() - begin});
+    if (status.ok() && again.ok() && !wanted.out.empty()) {
+      const std::string file = (findings.size() > 1 ? finding.name + "-" : "") + "replay-timeline" +
+                               (arenas.tested.size() > 1 ? "-" + server : "") + ".txt";
+      status = campaign.directory().Save(file, again->timeline);
+    }
     if (status.ok() && end == search::End::kFailed) {
       const std::string replay = ReplayCommandOf(wanted, finding.name.empty() ? wanted.replay : finding.name, release);
       status = campaign.Report({name, again->finding->symptom.sentence, {}, replay});
@@ -191,6 +198,7 @@ void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, sear
     claim.Limit("the sweep has " + std::to_string(progress.planned) + " trials left (continue with --resume)");
   }
   if (progress.unconfirmed > 0) claim.Limit("unconfirmed suspicions: " + std::to_string(progress.unconfirmed));
+  if (progress.unexamined > 0) claim.Limit("unexamined suspicions: " + std::to_string(progress.unexamined));
   if (!wanted.focus.empty()) claim.Limit("--focus selected " + Join(wanted.focus, ", "));
   if (wanted.skip_known) claim.Limit("--skip-known ignored the symptoms of known findings");
 }

@@ -10,6 +10,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/codecs/protobuf_codec.h"
 #include "reference/api/views/conditions.h"
+#include "reference/api/views/pod.h"
 #include "reference/base/mutant.h"
 #include "reference/base/strings.h"
 #include "reference/client/resources.h"
@@ -63,10 +64,10 @@ std::string NamespaceOfTrial(const Value& object) {
   return std::string(node.substr(0, node.find("-node")));
 }
 
-Value ParseStatus(std::string_view body) {
-  const Result<Value> status =
+Value ParseBody(std::string_view body) {
+  const Result<Value> parsed =
       api::HasProtobufMagic(body) ? api::DecodeProtobuf(api::BuiltinRegistry(), body) : api::ParseJson(body);
-  return status.ok() ? *status : Value();
+  return parsed.ok() ? *parsed : Value();
 }
 
 // Returns where a Go program begins to say why it has crashed, or npos.
@@ -277,14 +278,16 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
   const std::string key = request.method + " " + request.path;
   const std::string what =
       request.method + " " + resource + (words.end() - place > 4 ? "/" + std::string(place[4]) : "");
-  const auto on_response = [=, this, is_creation = request.method == "POST"](int status) {
+  const bool is_creation = request.method == "POST" && words.end() - place == 3 && resource != "events";
+  const std::pair creation(is_creation ? std::string(api::MetadataView(ParseBody(request.body)).ControllerUid()) : "",
+                           resource);
+  const auto on_response = [=, this](int status) {
     const auto seen = observations_.find(ns);
     if (seen == observations_.end()) return true;
-    const bool is_own_object = resource == "serviceaccounts" || resource == "configmaps";  // of every namespace
     if (resource != "events") seen->second.writes.emplace_back(cluster_->env().Now(), what);
-    if (status >= 400 && status <= 500 && is_creation && !is_own_object && resource != "events")
-      seen->second.blocked = true;
+    if (is_creation && status >= 400 && status <= 500) seen->second.refused_creations.insert(creation);
     if (status >= 300) return true;
+    if (is_creation) seen->second.refused_creations.erase(creation);
     seen->second.refusals.erase(key);
     if (ordered_crash_ != Crash::kArmed || process != fault_.component + "-0" ||
         (resource != fault_.resource && !fault_.resource.empty()) || resource == "events")
@@ -296,7 +299,7 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
     const auto seen = observations_.find(ns);
     if (seen == observations_.end()) return;
     Refusal& refusal = seen->second.refusals[key];
-    refusal = {what, ParseStatus(body), refusal.count + 1};
+    refusal = {what, ParseBody(body), refusal.count + 1};
   };
   return {.on_response = on_response, .on_invalid = on_invalid};
 }
@@ -313,7 +316,8 @@ void Arena::OnObject(const Value& object, bool deleted) {
   const auto seen = observations_.find(NamespaceOfTrial(object));
   if (seen == observations_.end()) return;
   if (object["kind"].AsString() == "Node") {
-    seen->second.nodes[object["metadata"]["name"].str()] = object;
+    const Value before = std::exchange(seen->second.nodes[object["metadata"]["name"].str()], object);
+    seen->second.node_changes.push_back({cluster_->env().Now(), before, deleted ? Value() : object});
     if (deleted) seen->second.nodes.erase(object["metadata"]["name"].str());
     if (object["metadata"]["name"].AsString() != seen->first) return;
     seen->second.node_is_unreachable = api::HasCondition(object, "Ready", "Unknown");

@@ -27,6 +27,7 @@ struct Progress {
   int derived = 0;   // rounds of derived trials
   // The scenarios about which this run has shown nothing, see evidence.h. They are not saved.
   std::vector<std::string> idle = {};
+  int unexamined = 0;  // suspicions for which this run had no time
 };
 
 struct Checkpoint {

@@ -67,6 +67,42 @@ TEST(Detection, ASecondNamespaceShowsAControllerThatReachesIntoIt) {
                   "steps: [{verb: create}, {verb: create, target: 1}]");
 }
 
+std::string Workload(const std::string& kind, const std::string& spec, const std::string& pod = "") {
+  return "{manifest: {apiVersion: apps/v1, kind: " + kind + ", metadata: {name: web}, spec: {" + spec +
+         ", selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {" + pod +
+         "nodeSelector: {hunt: hunt-namespace}, containers: [{name: main, image: main}]}}}}}";
+}
+
+TEST(Detection, APodMustNotGetANodeThatExcludesIt) {
+  const auto after = [](const std::string& patch) {
+    return "pause: 1200ms, steps: [{verb: patch-node, body: " + patch + "}, {verb: create}]";
+  };
+  const std::string set = Workload("ReplicaSet", "replicas: 1");
+  ExpectDetection("scheduler-ignores-taints", "invariant/taint", set,
+                  after("{spec: {taints: [{key: a, effect: NoSchedule}]}}"));
+  ExpectDetection("scheduler-ignores-node-selector", "invariant/node selector",
+                  Workload("ReplicaSet", "replicas: 1", R"(affinity: {nodeAffinity: {
+                      requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [
+                      {key: disk, operator: Exists}]}]}}}, )"),
+                  "steps: [{verb: create}]");
+}
+
+TEST(Detection, PodsMustKeepTheirSpread) {
+  ExpectDetection("scheduler-ignores-spread-constraints", "invariant/topology spread",
+                  Workload("ReplicaSet", "replicas: 12", R"(topologySpreadConstraints: [{maxSkew: 1,
+                      topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule,
+                      labelSelector: {matchLabels: {app: web}}}], affinity: {nodeAffinity: {
+                      preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [
+                      {key: topology.kubernetes.io/zone, operator: In, values: [east]}]}}]}}, )"),
+                  "nodes: 3, steps: [{verb: create}]");
+}
+
+TEST(Detection, ARolloutMustKeepItsSurge) {
+  ExpectDetection("deployment-ignores-max-surge", "invariant/surge of Deployment",
+                  Workload("Deployment", "replicas: 4"),
+                  "steps: [{verb: create}, {verb: patch, body: {spec: {template: {metadata: {labels: {a: b}}}}}}]");
+}
+
 TEST(Detection, AListInPagesMustBeThatOfItsRevision) {
   std::string second = kConfigMap;
   ReplaceIn(second, "name: web", "name: web-b");

@@ -1,5 +1,7 @@
 #include "chaos/kubernetes/evidence.h"
 
+#include <algorithm>
+
 #include "chaos/kubernetes/scenario.h"
 
 namespace kp::hunt {
@@ -18,6 +20,8 @@ std::vector<std::string> Evidence::IdleScenarios(const std::vector<std::string>&
       "StatefulSet"};
   std::vector<std::string> idle;
   for (const std::string& name : scenarios) {
+    const auto has_acted = [this](const std::string& kind) { return acted_.contains(kind); };
+    if (name == kDerived && std::ranges::none_of(kControlled, has_acted)) idle.push_back(name);
     if (name == kSamples || name == kDerived) continue;
     const std::string kind = TrialOfScenario(name).objects.front().manifest["kind"].str();
     if (!tried_.contains(kind) || (kControlled.contains(kind) && !acted_.contains(kind))) idle.push_back(name);

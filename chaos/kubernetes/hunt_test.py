@@ -145,6 +145,19 @@ class Hunt(unittest.TestCase):
         (self.directory / "idle.yaml").write_text(text.replace("verb: create", "verb: write-back"))
         self.assertIn("no step creates an object", self.hunt(4, "--replay=idle.yaml"))
 
+    def test_the_finding_of_the_manual_says_what_it_saw_and_what_it_did_not_judge(self):
+        manual = (KNOWN.parents[2] / "docs/reference/kubernetes-findings.md").read_text()
+        text = manual.split("```")[1].removeprefix("yaml")
+        finding, mutant = self.directory / "taint.yaml", "scheduler-ignores-taints"
+        finding.write_text(text)
+        self.assertNotIn("not judged", self.hunt(0, "--replay=taint.yaml", "--out=out"))
+        self.assertIn("Pod web created", (self.directory / "out/replay-timeline.txt").read_text())
+        self.hunt(1, "--replay=taint.yaml", mutant=mutant)
+        finding.write_text(text.replace("pause: 2s", "pause: 10ms"))
+        self.assertIn("not judged: placement: the scheduler", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
+        finding.write_text(text.replace("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n"))
+        self.assertIn("none of its steps for pods found a pod", self.hunt(4, "--replay=taint.yaml"))
+
     def test_a_scenario_on_which_no_controller_acted_is_not_passed(self):
         flags = ["--skip-known", "--no-faults", "--rounds=1"]
         self.assertIn("a controller acted for cronjob", self.hunt(4, "--focus=cronjob", *flags))

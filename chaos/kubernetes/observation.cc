@@ -6,6 +6,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/patch/merge_patch.h"
 #include "reference/api/views/conditions.h"
+#include "reference/api/views/pod.h"
 
 namespace kp::hunt {
 namespace {
@@ -37,6 +38,17 @@ void Observation::Apply(Time at, const Value& object, bool deleted) {
   } else {
     objects[uid] = object;
   }
+}
+
+bool Observation::IsBlocked(const Value& object) const {
+  const std::string_view own = object["metadata"]["uid"].AsString();
+  return std::ranges::any_of(refused_creations, [&](const auto& refused) {
+    const auto& [owner, resource] = refused;
+    // The claims of a StatefulSet may have no controller, or one of its pods.
+    if (resource == "persistentvolumeclaims" && object["kind"] == Value("StatefulSet")) return true;
+    const auto blocked = objects.find(owner);
+    return blocked != objects.end() && (owner == own || api::MetadataView(blocked->second).IsControlledBy(own));
+  });
 }
 
 Observation Observation::In(bool neighbour) const {

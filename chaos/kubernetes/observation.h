@@ -35,15 +35,19 @@ struct Observation {
   // The writes of the components since the last step began, such as "PUT jobs/status".
   std::vector<std::pair<Time, std::string>> writes;
   std::set<std::string> own_kinds;  // of the objects that the trial itself has written
-  // The API server has refused a creation, such as that of a pod beyond a quota, so a controller may be short of pods.
-  bool blocked = false;
+  // The creations whose last attempt was refused, such as that of a pod beyond a quota: the UID of the controller, if
+  // there is one, and the resource.
+  std::set<std::pair<std::string, std::string>> refused_creations;
   std::map<std::string, api::Value> nodes;  // by name
-  Time now;                                 // of the last wait
-  bool was_relisted = false;                // the watches have begun again, and have repeated the objects
+  std::vector<Change> node_changes;
+  Time now;                   // of the last wait
+  bool was_relisted = false;  // the watches have begun again, and have repeated the objects
   bool node_is_silent = false;
   bool node_is_unreachable = false;  // as its condition Ready says
 
   void Apply(Time at, const api::Value& object, bool deleted);
+  // Whether the object, or one that it controls, may be short of dependents because their creation was refused.
+  bool IsBlocked(const api::Value& object) const;
   // The steps of a trial cause at most about a thousand changes.
   bool IsEndless() const { return changes.size() > 3000; }
   // The objects and changes of one namespace, and those without a namespace that do not belong to the other one.

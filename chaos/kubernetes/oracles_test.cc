@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "chaos/kubernetes/trial.h"
 #include "reference/api/codecs/yaml.h"
 
 namespace kp::hunt {
@@ -41,7 +42,9 @@ TEST(Oracles, AReplicaSetNeedsItsPodsUnlessTheirCreationWasRefused) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({set + "{replicas: 1}}", OwnedPod(kReadyStatus)}))), Signatures());
   Observation seen = Seen({set + "{replicas: 2}}", OwnedPod(kReadyStatus)});
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/ReplicaSet pods"});
-  seen.blocked = true;
+  seen.refused_creations = {{"another owner", "pods"}, {"", "persistentvolumeclaims"}};
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/ReplicaSet pods"});
+  seen.refused_creations = {{"owner", "pods"}};
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
 }
 
@@ -64,6 +67,57 @@ TEST(Oracles, APodMustNotGetTheNodeOfOneThatItAvoids) {
   };
   EXPECT_EQ(judged("other"), Signatures());
   EXPECT_EQ(judged("web"), Signatures{"invariant/anti-affinity"});
+}
+
+TEST(Oracles, ATaintCountsOnlyIfTheSchedulerMustHaveSeenIt) {
+  const auto judged = [](Duration age, bool may_lag) {
+    Observation seen =
+        Seen({"{kind: Pod, metadata: {name: a}}", "{kind: Pod, metadata: {name: a}, spec: {nodeName: n-1}}"});
+    const api::Value node = *api::ParseYaml("{metadata: {name: n-1}, spec: {taints: [{key: a, effect: NoSchedule}]}}");
+    seen.node_changes = {{Time() - 1min, {}, node.Without("spec")}, {Time() - age, {}, node}};
+    Exemptions exemptions;
+    return SignaturesOf(WrongPlacements(seen, may_lag, exemptions));
+  };
+  EXPECT_EQ(judged(2s, false), Signatures{"invariant/taint"});
+  EXPECT_EQ(judged(2s, true), Signatures());
+  EXPECT_EQ(judged(500ms, false), Signatures());
+}
+
+TEST(Oracles, AJobCountsEachPodOnce) {
+  const auto judged = [](const std::string& status) {
+    Exemptions exemptions;
+    const std::string job = "{kind: Job, metadata: {name: owner}, status: " + status + "}";
+    return SignaturesOf(ExceededLimits(Seen({job, OwnedPod("{phase: Succeeded}")}), exemptions));
+  };
+  EXPECT_EQ(judged("{succeeded: 1}"), Signatures());
+  EXPECT_EQ(judged("{succeeded: 2}"), Signatures{"invariant/Job status.succeeded"});
+  EXPECT_EQ(judged("{failed: 1}"), Signatures{"invariant/Job status.failed"});
+}
+
+TEST(Oracles, AStatefulSetWaitsForThePredecessorOfAPod) {
+  const auto judged = [](const std::string& policy, const std::string& status) {
+    std::string first = OwnedPod(status);
+    std::string second = OwnedPod("{}");
+    ReplaceIn(first, "name: pod", "name: owner-0");
+    ReplaceIn(second, "name: pod", "name: owner-1");
+    Exemptions exemptions;
+    const std::string set = "{kind: StatefulSet, metadata: {name: owner}, spec: {podManagementPolicy: " + policy + "}}";
+    return SignaturesOf(ExceededLimits(Seen({set, first, second}), exemptions));
+  };
+  EXPECT_EQ(judged("OrderedReady", kReadyStatus), Signatures());
+  EXPECT_EQ(judged("Parallel", "{}"), Signatures());
+  EXPECT_EQ(judged("OrderedReady", "{}"), Signatures{"invariant/order of StatefulSet"});
+}
+
+TEST(Oracles, APodThatWaitsForItsVolumeNeedsNoReason) {
+  const auto judged = [](const std::string& phase) {
+    return SignaturesOf(
+        UnfinishedWork(Seen({"{kind: PersistentVolumeClaim, metadata: {name: data}, status: {phase: " + phase + "}}",
+                             R"({kind: Pod, metadata: {name: a}, spec: {schedulerName: default-scheduler,
+                  volumes: [{persistentVolumeClaim: {claimName: data}}]}})"})));
+  };
+  EXPECT_EQ(judged("Pending"), Signatures());
+  EXPECT_EQ(judged("Bound"), Signatures{"converges/Pod scheduling"});
 }
 
 TEST(Oracles, ASpecChangesWithItsGenerationExceptInAnUpgrade) {

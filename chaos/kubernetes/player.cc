@@ -112,6 +112,7 @@ void Player::Record(size_t step, const std::string& request, const Response& res
 }
 
 bool Player::PerformStep() {
+  if (IsClosed()) return false;
   arena_.MarkStep(ns_);
   if (!HasSteps()) return false;
   step_ = next_++;
@@ -157,6 +158,7 @@ void Player::SyncPods() {
 }
 
 void Player::EndSteps() {
+  if (IsClosed()) return;
   arena_.MarkStep(ns_);
   if (!trial_.slow_kubelets) return;
   arena_.kubelets().Hurry(ns_);
@@ -179,6 +181,8 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
   }
   const bool is_own = !is_shared || (request.path + "/").starts_with("/" + ns_ + "/");
   if (!step.IsDryRun() && request.method != "GET" && !is_own) return;
+  if (!step.IsDryRun() && (request.path.ends_with("/binding") || kind.kind == "Binding"))
+    arena_.NoteOwnWrite(ns_, Obj({{"kind", "Binding"}}));
   const requests::Call call = dialogue.memory.Resolve(request);
   const Request sent{call.method,
                      collection + call.target.substr(subject.Collection().size()),
@@ -265,6 +269,8 @@ void Player::ActOnObject(const Step& step) {
 
 void Player::ActOnPod(const Step& step) {
   const std::vector<Value> pods = seen().Pods();
+  ++pod_steps_;
+  podless_steps_ += pods.empty() ? 1 : 0;
   if (pods.empty()) return;
   const Value& pod = pods[step.target % pods.size()];
   if (step.verb == Verb::kReportPod) return arena_.kubelets().Report(pod, step.body.AsString());
@@ -382,7 +388,7 @@ Value Player::PendingPod() const {
 
 void Player::CopyPendingPod() {
   const Value pod = PendingPod();
-  if (pod.is_null()) return;
+  if (pod.is_null() || IsClosed()) return;
   copied_ = pod["metadata"]["uid"].str();
   const Value metadata = Obj({{"name", "copy"}, {"labels", pod["metadata"]["labels"]}});
   Send({"POST", "/api/v1/namespaces/" + ns_ + "/pods", pod.With("metadata", metadata).Without("status")},
@@ -409,15 +415,20 @@ Symptoms Player::Certain() const {
 }
 
 Symptoms Player::Final(Exemptions& exemptions) const {
-  if (trial_.OnlyAsks() || is_namespace_deleted_ || has_policy_) return {};
+  if (trial_.OnlyAsks() || exemptions.Ask("all: the trial was ended, because it looped", IsClosed()) ||
+      exemptions.Ask("all but alive and answers: an admission policy", has_policy_) ||
+      exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
+    return {};
   UnfinishedWork(seen(), exemptions);
   Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
-  std::ranges::copy(InvalidHistories(seen(), exemptions), std::back_inserter(symptoms));
+  for (const Symptoms& more : {WrongPlacements(seen(), trial_.conditions.component == "scheduler", exemptions),
+                               ExceededLimits(seen(), exemptions), InvalidHistories(seen(), exemptions)})
+    std::ranges::copy(more, std::back_inserter(symptoms));
   return symptoms;
 }
 
 Symptoms Player::Unfinished() const {
-  if (trial_.OnlyAsks() || has_policy_ || has_new_schema_) return {};
+  if (trial_.OnlyAsks() || has_policy_ || has_new_schema_ || IsClosed()) return {};
   if (is_namespace_deleted_) return UnfinishedTeardown(seen());
   Symptoms symptoms = UnfinishedWork(seen());
   const auto& objects = seen().objects;
@@ -433,7 +444,7 @@ Facts Player::facts() const {
   Facts facts = trial_.OnlyAsks() || trial_.conditions.pace == Pace::kClock ? Facts() : FactsOf(seen());
   if (!trial_.relation.empty()) facts.objects = ObjectsOf(seen(), ns_);
   facts.replies = replies_;
-  facts.is_unfinished = !Unfinished().empty();
+  facts.is_unfinished = IsClosed() || !Unfinished().empty();
   return facts;
 }
 
@@ -442,6 +453,8 @@ std::vector<Value> Player::States() const {
 }
 
 void Player::Close() {
+  if (IsClosed()) return;
+  last_seen_ = seen();
   const Value release = Obj({{"metadata", Obj({{"finalizers", nullptr}})}});
   for (const auto& [path, kind] : paths_) {
     // The finalizer of a CRD removes its custom resources.

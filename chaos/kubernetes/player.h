@@ -16,7 +16,7 @@ class Player {
  public:
   Player(Arena& arena, const Trial& trial);
 
-  bool HasSteps() const { return next_ < trial_.steps.size(); }
+  bool HasSteps() const { return next_ < trial_.steps.size() && !IsClosed(); }
 
   // These only send requests. The first returns whether its step may have changed anything.
   bool PerformStep();
@@ -25,10 +25,14 @@ class Player {
   // Creates a copy of a pod that the scheduler has rejected. If the copy gets a node, the pod was overlooked.
   void CopyPendingPod();
   void EndSteps();
+  // Deletes the trial's objects. It then has no more steps, and its observation stays as it is.
   void Close();
 
   bool HasPendingPod() const { return !PendingPod().is_null(); }
-  const Observation& seen() const { return arena_.seen(ns_); }
+  const Observation& seen() const { return last_seen_ ? *last_seen_ : arena_.seen(ns_); }
+  bool IsClosed() const { return last_seen_.has_value(); }
+  // Whether it had steps for pods, and none of them found one.
+  bool MissedPods() const { return pod_steps_ > 0 && pod_steps_ == podless_steps_; }
   // The symptoms that no later event can take back.
   Symptoms Certain() const;
   // The same of the oracles that read the whole history, which are asked once. It counts the exemptions of all.
@@ -78,6 +82,9 @@ class Player {
   std::string unserved_kind_;
   Symptoms symptoms_;
   Symptoms unanswered_;
+  std::optional<Observation> last_seen_;
+  int pod_steps_ = 0;
+  int podless_steps_ = 0;
   size_t step_ = 0;
   size_t next_ = 0;
   const bool has_probes_ = trial_.Has(Verb::kProbe);

@@ -52,7 +52,8 @@ bool IsExempt(const Observation& seen, Exemptions& exemptions) {
          ask("an object has a timer", HasObject(seen, is_timed)) ||
          ask("a node is silent or gone", seen.node_is_silent || HasObject(seen, lacks_node)) ||
          ask("the trial has written Endpoints", seen.own_kinds.contains("Endpoints")) ||
-         ask("a creation was refused, and is retried with a backoff", seen.blocked) ||
+         ask("a creation was refused, and is retried with a backoff",
+             HasObject(seen, std::bind_front(&Observation::IsBlocked, &seen))) ||
          ask("a failed pod is replaced after a backoff", std::ranges::any_of(seen.changes, begins_backoff));
 }
 

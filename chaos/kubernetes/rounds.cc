@@ -38,8 +38,8 @@ class Round {
     RoundResult result;
     arena_.calls().Finish();
     const bool only_asks = std::ranges::all_of(trials_, &Trial::OnlyAsks);
-    // Otherwise a scheduler that does not know the new nodes yet reports events that the other one does not.
-    if (keeps_states_ && !only_asks) arena_.Settle(kFinalQuiet);
+    // The scheduler must know the new nodes before the first pod comes.
+    if (!only_asks) arena_.Settle(kFinalQuiet);
     result.fault_had_effect = PerformSteps();
     for (Player& player : players_) player.EndSteps();
     const bool is_patient = options_.compares && options_.is_thorough && !only_asks;
@@ -63,11 +63,11 @@ class Round {
       std::ranges::copy(players_[i].Final(exemptions[i]), std::back_inserter(found[i]));
       std::ranges::copy(unfinished[i], std::back_inserter(found[i]));
     }
-    if (resyncs && GoesOn() && !HasLoop()) AddEffectsOfRestart(found, exemptions);
+    if (resyncs && GoesOn()) AddEffectsOfRestart(found, exemptions);
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
       result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : found[i], players_[i].seen(), facts[i],
-                                 players_[i].unserved_kind(), exemptions[i]});
+                                 players_[i].unserved_kind(), exemptions[i], players_[i].MissedPods()});
       if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
@@ -77,8 +77,11 @@ class Round {
 
  private:
   bool GoesOn() const { return !arena_.IsBroken() && !containers::IsInterrupted(); }
-  bool HasLoop() const {
-    return std::ranges::any_of(players_, [](const Player& player) { return player.seen().IsEndless(); });
+  // A trial that loops would slow the others down.
+  void EndLoops() {
+    for (Player& player : players_) {
+      if (player.seen().IsEndless()) player.Close();
+    }
   }
   Time Now() const { return arena_.cluster().env().Now(); }
 
@@ -98,6 +101,7 @@ class Round {
       if (!by_clock) arena_.AwaitSilentNodes();
       arena_.calls().Finish();
       if (has_acted || (has_fault && step == conditions.until)) arena_.Settle(conditions.pause);
+      EndLoops();
       if (by_clock) arena_.AwaitSecond(kFirstSecond - kDrift * static_cast<int>(step + 1));
       if (has_fault && step == conditions.from) arena_.DeepenFault();
       if (has_fault && step == conditions.until) had_effect = arena_.EndFault();
@@ -106,7 +110,7 @@ class Round {
   }
 
   void Rest(Duration time) {
-    for (const Time end = Now() + time; Now() < end && GoesOn() && !HasLoop();) arena_.Settle(kFinalQuiet);
+    for (const Time end = Now() + time; Now() < end && GoesOn(); EndLoops()) arena_.Settle(kFinalQuiet);
   }
 
   void AddEffectsOfRestart(std::vector<Symptoms>& found, std::vector<Exemptions>& exemptions) {
@@ -115,7 +119,7 @@ class Round {
     arena_.RestartControllers();
     for (size_t i = 0; i < players_.size(); ++i) {
       // The restart would only repair what another oracle has reported.
-      if (!found[i].empty() || trials_[i].HasPolicy() || trials_[i].ChangesSchema()) continue;
+      if (!found[i].empty() || players_[i].IsClosed() || trials_[i].HasPolicy() || trials_[i].ChangesSchema()) continue;
       found[i] = EndlessWrites(before[i]);
       if (found[i].empty()) found[i] = EffectsOfRestart(before[i], players_[i].seen(), exemptions[i]);
     }
@@ -138,11 +142,11 @@ class Round {
         });
         waits |= !unfinished[i].empty();
         for (const Symptom& first : RepeatedRefusals(players_[i].seen(), 1)) {
-          waits |= options_.is_wanted(first) && FindSymptom(certain, first.signature) == nullptr;
+          waits |=
+              !players_[i].IsClosed() && options_.is_wanted(first) && FindSymptom(certain, first.signature) == nullptr;
         }
       }
-      // A loop would use up the time, and slows the other trials down.
-      if (HasLoop()) return std::vector<Symptoms>(players_.size());
+      EndLoops();
       if (!waits || Now() >= deadline || !GoesOn()) return unfinished;
     }
   }

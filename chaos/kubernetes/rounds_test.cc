@@ -5,6 +5,7 @@
 #include "chaos/kubernetes/scenario.h"
 #include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/yaml.h"
+#include "reference/base/mutant.h"
 
 namespace kp::hunt {
 namespace {
@@ -64,6 +65,20 @@ TEST(Rounds, AnAutoscalerReadsThePlayedMetrics) {
   trial.conditions.pace = Pace::kClock;
   const api::Value scaler = PlayedInSimulator(trial).seen.OfKind("HorizontalPodAutoscaler").at(0);
   EXPECT_EQ(scaler["status"]["currentMetrics"][0]["resource"]["current"]["averageUtilization"].AsInt(), 84);
+}
+
+TEST(Rounds, ATrialThatLoopsDoesNotHideTheUnfinishedWorkOfAnother) {
+  // The pods of the first trial are evicted as soon as they have been replaced.
+  Trial looping = WithSteps("replicaset", R"([{verb: patch-node, body: {spec: {taints: [{key: a, effect: NoExecute}]}}},
+      {verb: create}])");
+  looping.objects[0].edits = {*api::ParseYaml("{spec: {replicas: 6, template: {spec: {nodeName: hunt-namespace}}}}")};
+  const Trial stuck = WithSteps("owners", "[{verb: create}, {verb: create, target: 1}, {verb: delete}]");
+  SetActiveMutant("gc-leaves-dependents");
+  const auto result = Rounds({}).Play({looping, stuck}, {1min, [](const Symptom&) { return true; }});
+  SetActiveMutant("");
+  ASSERT_TRUE(result.ok());
+  EXPECT_TRUE(FindSymptom(result->outcomes[0].symptoms, "converges/endless changes"));
+  EXPECT_TRUE(FindSymptom(result->outcomes[1].symptoms, "converges/garbage"));
 }
 
 TEST(Rounds, AStandbyFinishesTheWorkWhenTheLeaseOfTheLeaderHasExpired) {

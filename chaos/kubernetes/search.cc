@@ -47,7 +47,7 @@ constexpr size_t kRealDerivedTrials = 96;
 // Whether the trial changed an object that the fault concerned, while the fault lasted.
 bool MetFault(const Conditions& conditions, const Observation& seen) {
   const std::vector<size_t>& steps = seen.changes_before_step;
-  if (conditions.until + 1 >= steps.size()) return false;
+  if (conditions.until + 1 >= steps.size()) return false;  // the trial was ended early
   const size_t first = conditions.Restarts() ? 0 : steps[conditions.from];
   return std::ranges::any_of(
       std::span(seen.changes).subspan(first, steps[conditions.until + 1] - first), [&](const Change& change) {
@@ -86,7 +86,7 @@ class Searcher {
       const Status saved = events_.on_unexamined({suspect.symptom, suspect.trial, progress_.server, suspect.timeline});
       if (status.ok()) status = saved;
     }
-    progress_.unconfirmed += static_cast<int>(left.size());
+    progress_.unexamined = static_cast<int>(left.size());
     progress_.idle = evidence_.IdleScenarios(scenarios_);
     if (derived_)
       std::tie(coverage_.covered_pairs, coverage_.possible_pairs) =
@@ -312,7 +312,7 @@ class Searcher {
     if (!IsWanted(symptom) || (can_wait && !events_.goes_on(progress_))) return Status::Ok();
     events_.on_suspicion(symptom);
     const Duration start = events_.elapsed();
-    Status status = Confirm(trial, symptom);
+    Status status = Investigate(trial, symptom);
     triage_time_ += events_.elapsed() - start;
     return status;
   }
@@ -325,13 +325,13 @@ class Searcher {
     if (!IsWanted(crash)) return Status::Ok();
     events_.on_suspicion(crash);
     const Result<Trial> suspect = FindCrashingTrial(rounds_, trials, crash.signature);
-    return suspect.ok() ? Confirm(*suspect, crash) : suspect.status();
+    return suspect.ok() ? Investigate(*suspect, crash) : suspect.status();
   }
 
-  Status Confirm(const Trial& trial, const Symptom& suspicion) {
+  Status Investigate(const Trial& trial, const Symptom& suspicion) {
     const std::string& signature = suspicion.signature;
     ++attempts_[GroupOf(suspicion)];
-    const auto confirmed = Reproduce(rounds_, trial, signature, PatienceFor(trial, suspicion));
+    const auto confirmed = Confirm(rounds_, {trial, suspicion});
     if (!confirmed.ok() && confirmed.status().code() != Code::kFailedPrecondition) return confirmed.status();
     if (!confirmed.ok() || !*confirmed) {
       ++progress_.unconfirmed;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "reference/api/codecs/json.h"
+
 namespace kp::hunt {
 namespace {
 
@@ -237,6 +239,27 @@ bool IsAboutResponses(const std::string& signature) {
          signature.starts_with("verbs/") || signature.starts_with("differs/");
 }
 
+bool IsAboutWork(const std::string& signature) {
+  return signature.starts_with("converges/") || signature.starts_with("resync/") ||
+         signature.starts_with("invariant/") || signature.starts_with("final/");
+}
+
+bool HasPods(const Subject& subject) {
+  return api::ToJson(subject.manifest).find("\"containers\"") != std::string::npos;
+}
+
+std::vector<std::string> CommonExemptions(const std::vector<Outcome>& outcomes) {
+  std::vector<std::string> common;
+  for (const auto& entry : outcomes.front().exemptions.counts()) {
+    const auto has_applied = [&entry](const Outcome& outcome) {
+      const auto count = outcome.exemptions.counts().find(entry.first);
+      return count != outcome.exemptions.counts().end() && count->second.applied > 0;
+    };
+    if (std::ranges::all_of(outcomes, has_applied)) common.push_back(entry.first);
+  }
+  return common;
+}
+
 }  // namespace
 
 Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, const std::string& signature,
@@ -246,11 +269,24 @@ Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, con
   return played->finding;
 }
 
+Result<std::optional<Finding>> Confirm(Rounds& rounds, const Suspect& suspect) {
+  const std::string& signature = suspect.symptom.signature;
+  Trial plain = suspect.trial.WithoutFault();
+  plain.conditions.resyncs = signature.starts_with("resync/") || signature.starts_with("converges/endless");
+  const bool is_simpler =
+      !suspect.trial.conditions.fault.empty() || (suspect.trial.conditions.resyncs && !plain.conditions.resyncs);
+  if (is_simpler && !LookingFor(signature, {}).compares) {
+    const auto found = Reproduce(rounds, plain, signature, PatienceFor(plain, suspect.symptom));
+    if (found.ok() ? found->has_value() : found.status().code() != Code::kFailedPrecondition) return found;
+  }
+  return Reproduce(rounds, suspect.trial, signature, PatienceFor(suspect.trial, suspect.symptom));
+}
+
 Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::optional<Duration> patience) {
   const Result<Reproduction> played =
       PlayCopies(rounds, finding.trial, finding.symptom.signature, patience, /*wants_similar=*/true);
   if (!played.ok()) return played.status();
-  if (played->finding) return Replay{played->finding, ""};
+  if (played->finding) return Replay{played->finding, "", played->finding->timeline};
   if (const std::string& kind = played->outcomes.front().unserved_kind; !kind.empty()) {
     return Status(Code::kFailedPrecondition, "the cluster does not serve the kind " + kind);
   }
@@ -261,17 +297,20 @@ Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::option
   const auto acts_alone = [](const Step& step) { return step.verb == Verb::kCreate || step.verb >= Verb::kRequest; };
   if (std::ranges::none_of(finding.trial.steps, acts_alone))
     return Status(Code::kFailedPrecondition, "no step creates an object");
-  const Reply* refused = nullptr;
-  for (const Outcome& outcome : played->outcomes) {
-    refused = FirstRefusedCreation(finding.trial, outcome);
-    if (refused == nullptr) return Replay{};
+  Replay replay{.timeline = played->outcomes.front().seen.Timeline(), .exemptions = CommonExemptions(played->outcomes)};
+  const auto is_refused = [&](const Outcome& each) { return FirstRefusedCreation(finding.trial, each) != nullptr; };
+  if (!std::ranges::all_of(played->outcomes, is_refused)) {
+    if (IsAboutWork(finding.symptom.signature) && std::ranges::all_of(played->outcomes, &Outcome::missed_pods) &&
+        std::ranges::any_of(finding.trial.objects, HasPods))
+      return Status(Code::kFailedPrecondition, "none of its steps for pods found a pod");
+    return replay;
   }
-  const std::string refusal =
-      refused->request + " got the status " + std::to_string(refused->status) + ": " + refused->message;
+  const Reply* refused = FirstRefusedCreation(finding.trial, played->outcomes.back());
+  replay.refusal = refused->request + " got the status " + std::to_string(refused->status) + ": " + refused->message;
   if ((refused->status == 400 || refused->status == 404) && !IsAboutResponses(finding.symptom.signature)) {
-    return Status(Code::kFailedPrecondition, refusal);
+    return Status(Code::kFailedPrecondition, replay.refusal);
   }
-  return Replay{std::nullopt, refusal};
+  return replay;
 }
 
 std::optional<Duration> PatienceFor(const Trial& trial, const Symptom& symptom) {

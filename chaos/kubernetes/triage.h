@@ -18,6 +18,8 @@ Result<std::optional<Finding>> Reproduce(Rounds& rounds, const Trial& trial, con
 struct Replay {
   std::optional<Finding> finding;
   std::string refusal;  // without a finding: why the API server refused an object, which may be how the bug was fixed
+  std::string timeline = {};
+  std::vector<std::string> exemptions = {};  // without a finding: those that applied in each copy of the trial
 };
 
 // Like Reproduce, for a finding that a user may have edited, or that is from another release. Also returns
@@ -35,6 +37,10 @@ struct Suspect {
   Symptom symptom;
   std::string timeline = {};
 };
+
+// Like Reproduce. Most symptoms need neither the fault nor the restart of their round, and both take long, so it first
+// tries without them.
+Result<std::optional<Finding>> Confirm(Rounds& rounds, const Suspect& suspect);
 
 // Most differences between two clusters come from a tie that a controller broke at random. This plays a few copies of
 // the suspects with a difference in one round, and keeps those that show it again. Other suspects stay.

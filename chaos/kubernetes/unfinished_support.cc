@@ -172,18 +172,27 @@ class SupportCheck {
     Report("bounds", "leaves its target at " + std::to_string(replicas) + " replicas, outside its bounds");
   }
 
+  // The scheduler reports nothing for up to ten minutes while it waits until a claim is bound.
+  bool AwaitsVolume() const {
+    return std::ranges::any_of(spec()["volumes"].items(), [this](const Value& volume) {
+      const Value claim = Find("PersistentVolumeClaim", api::ClaimOf(object_, volume));
+      return !claim.is_null() && claim["status"]["phase"] != Value("Bound");
+    });
+  }
+
   void Pod() {
     const PodView pod(object_);
     if (IsDeleted() || pod.HasEnded()) return;
     if (pod.NodeName().empty() && pod.Condition("PodScheduled").is_null() &&
-        spec()["schedulerName"] == Value("default-scheduler") && !spec().Has("resourceClaims"))
+        spec()["schedulerName"] == Value("default-scheduler") && !spec().Has("resourceClaims") &&
+        !exemptions_.Ask("Pod: the scheduler waits for a volume", AwaitsVolume()))
       Report("scheduling", "gets neither a node nor a reason");
     const auto node = seen_.nodes.find(std::string(pod.NodeName()));
     for (const Value& taint : node == seen_.nodes.end() ? api::View<Value>() : node->second["spec"]["taints"].items()) {
       if (taint["effect"] == Value("NoExecute") && !api::Tolerated(spec()["tolerations"], taint))
         Report("eviction", "is never evicted, although it does not tolerate a taint of its node");
     }
-    if (exemptions_.Ask("Pod: a creation was refused", seen_.blocked)) return;
+    if (exemptions_.Ask("Pod: the creation of its claim was refused", seen_.IsBlocked(object_))) return;
     for (const Value& volume : spec()["volumes"].items()) {
       if (volume.Has("ephemeral") && Find("PersistentVolumeClaim", api::ClaimOf(object_, volume)).is_null())
         Report("ephemeral volume", "never gets the claim of its ephemeral volume");

@@ -111,9 +111,11 @@ class WorkCheck {
     ExpectCount(std::string("status.") + field, status()[field].AsInt(), expected);
   }
 
+  bool IsBlocked() { return IsExempt("its last creation was refused", seen_.IsBlocked(object_)); }
+
   // Returns false if the controller may be unable to report.
   bool IsObserved() {
-    if (IsExempt("a creation was refused", seen_.blocked)) return false;
+    if (IsBlocked()) return false;
     const int64_t generation = MetadataView(object_).Generation();
     ExpectStatus("observedGeneration", generation);
     return status()["observedGeneration"].AsInt() == generation;
@@ -197,7 +199,7 @@ class WorkCheck {
     if (api::HasCondition(object_, "Complete", "True") || api::HasCondition(object_, "Failed", "True")) {
       return ExpectCount("active pods after its end", active, 0);
     }
-    if (IsExempt("a creation was refused", seen_.blocked)) return;
+    if (IsBlocked()) return;
     const bool suspended = spec()["suspend"].AsBool();
     ExpectStatus("active", active);
     if (suspended) ExpectCount("active pods while suspended", active, 0);
@@ -214,8 +216,13 @@ class WorkCheck {
   }
 
   void Service() {
+    const auto is_held = [](const auto& entry) {
+      const MetadataView view(entry.second);
+      return view.Kind().starts_with("Endpoint") && view.HasFinalizer(kHold);
+    };
     if (spec()["selector"].empty() || spec()["type"].AsString() == "ExternalName" ||
-        IsExempt("a finalizer holds an object", held_) || spec()["publishNotReadyAddresses"].AsBool()) {
+        IsExempt("a finalizer holds its endpoints", std::ranges::any_of(seen_.objects, is_held)) ||
+        spec()["publishNotReadyAddresses"].AsBool()) {
       return;
     }
     const api::Selector selector = api::Selector::FromLabels(spec()["selector"]);

@@ -166,7 +166,7 @@ class Replay {
     const auto node = seen_.nodes.find(pod["spec"]["nodeName"].str());
     if (!before["spec"]["schedulingGates"].empty())
       Report("scheduling gates", Named(pod) + " got a node, although it had a scheduling gate");
-    if (node == seen_.nodes.end()) return;
+    if (node == seen_.nodes.end() || seen_.own_kinds.contains("Binding")) return;
     api::QuotaUse used;
     for (const auto& [uid, other] : now_) {
       if (other["kind"] != pod["kind"] || other["spec"]["nodeName"] != pod["spec"]["nodeName"] ||
