@@ -85,6 +85,9 @@ void Confine(bool has_processes) {
   LowerLimit(RLIMIT_FSIZE, rlim_t{1} << 30U);
   containers::DeferInterruptions();
   if (!has_processes) return;
+  // With Go's default, kube-apiserver spends much of a hunt's CPU time on collecting garbage.
+  setenv("GOGC", "400", /*overwrite=*/0);
+  setenv("GOMEMLIMIT", "1200MiB", /*overwrite=*/0);
   const Status isolated = fixtures::EnterLoopbackNetwork();
   if (isolated.ok()) return;
   std::fprintf(stderr, "kubeproof: the cluster shares this host's network: %s\n", isolated.message().c_str());

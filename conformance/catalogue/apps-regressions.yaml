@@ -101,3 +101,12 @@
   when: that revision is deleted, and nothing else changes
   then: the controller creates it again
   runs_on: [sim, process, remote]
+
+- id: apps/statefulset/ordinals-do-not-overflow
+  level: should
+  source: ["https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#start-ordinal"]
+  since: "1.27"
+  given: a StatefulSet with two replicas, whose ordinals start at the largest 32-bit number
+  when: it is created
+  then: it gets both pods, or the request is rejected with 422 Invalid
+  runs_on: [sim, process, remote]

@@ -10,6 +10,15 @@
     none
   runs_on: [sim, process, remote]
 
+- id: pods/budget/notices-a-pod-that-leaves-its-selector
+  level: should
+  source: ["https://kubernetes.io/docs/tasks/run-application/configure-pdb/"]
+  since: "1.21"
+  given: a PodDisruptionBudget that needs one of its two healthy pods
+  when: the labels of one pod no longer match, and nothing else changes
+  then: the budget counts one healthy pod, and allows no disruption
+  runs_on: [sim, process, remote]
+
 - id: pods/budget/adds-up-the-scale-of-each-workload-once
   level: must
   source: ["https://kubernetes.io/docs/tasks/run-application/configure-pdb/"]

@@ -39,6 +39,14 @@
   then: the response has no warning
   runs_on: [sim, process, remote]
 
+- id: validation/services/a-repeated-port-is-invalid-in-an-update
+  level: should
+  source: ["https://kubernetes.io/docs/concepts/services-networking/service/#multi-port-services"]
+  given: a Service of the type NodePort with one port
+  when: a patch lists that port twice
+  then: the request is rejected with 422 Invalid
+  runs_on: [sim, process, remote]
+
 - id: validation/statefulsets/service-name-is-a-dns-label
   level: must
   source: ["https://github.com/kubernetes/kubernetes/pull/130233"]

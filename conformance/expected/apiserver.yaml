@@ -275,3 +275,9 @@
   reason: "a single-stack cluster dereferences the missing allocator of the second IP family, so the request is aborted"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
   expires: "2027-12-31"
+- id: validation/services/a-repeated-port-is-invalid-in-an-update
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.32.3, 1.34.3"
+  reason: "the allocation of node ports fails with 500 before the Service is validated"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
+  expires: "2027-12-31"

@@ -197,3 +197,15 @@
   reason: "the controller does not watch for changes of ControllerRevisions"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/statefulset/stateful_set.go
   expires: "2027-12-31"
+- id: pods/budget/notices-a-pod-that-leaves-its-selector
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.32.3, 1.34.3"
+  reason: "an update of a pod causes a sync only of the budget that selects its new labels"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/disruption/disruption.go
+  expires: "2027-12-31"
+- id: apps/statefulset/ordinals-do-not-overflow
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.32.3, 1.34.3"
+  reason: "the controller reads the second ordinal as -1, so its pod is refused"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/statefulset/stateful_set_utils.go
+  expires: "2027-12-31"

@@ -26,6 +26,7 @@ class Builder {
     trial_.slow_kubelets = environment == "slow kubelets";
     if (environment == "full node") trial_.node_capacity = 3;
     objects_.Build(choice.at("objects"), environment);
+    if (!HasPods()) trial_.nodes = 1;  // each node costs heartbeats
     for (size_t i = 0; i < trial_.objects.size(); ++i) trial_.steps.push_back({Verb::kCreate, i});
     if (!objects_.IsOrdered()) random_.Shuffle(trial_.steps);
     while (trial_.steps.size() < kDerivedSteps) {
@@ -58,6 +59,12 @@ class Builder {
   template <typename T>
   const T& Pick(const std::vector<T>& choices) {
     return choices[random_.Below(choices.size())];
+  }
+
+  bool HasPods() const {
+    return std::ranges::any_of(trial_.objects, [this](const Subject& subject) {
+      return vocabulary_.at(subject.manifest["kind"].str()).makes_pods;
+    });
   }
 
   size_t AnyObject() { return random_.Chance(0.4) ? 0 : random_.Below(trial_.objects.size()); }
@@ -191,10 +198,7 @@ class Builder {
     if (draw < 6)
       return {
           {Verb::kDisturb, random_.Below(8), Pick<Value>({"Deleted", "Deleted", "Unlabelled", "Orphaned", "Emptied"})}};
-    const bool has_pods = std::ranges::any_of(trial_.objects, [this](const Subject& subject) {
-      return vocabulary_.at(subject.manifest["kind"].str()).makes_pods;
-    });
-    if (has_pods && draw < 48) return draw < 34 ? EventOfPod() : EventOfNode();
+    if (HasPods() && draw < 48) return draw < 34 ? EventOfPod() : EventOfNode();
     Steps steps = random_.Chance(0.75) ? ChangeOfObject() : Deletion();
     if (steps[0].verb != Verb::kRequest && random_.Chance(0.02)) steps[0].body = Mistyped(steps[0].body);
     return steps;

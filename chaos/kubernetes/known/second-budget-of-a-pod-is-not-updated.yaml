@@ -1,5 +1,4 @@
 signature: resync/PodDisruptionBudget status.expectedPods
-otherSignatures: [converges/PodDisruptionBudget status.currentHealthy]
 sentence: PodDisruptionBudget web-b changed its status.expectedPods from 0 to 1 only when the controller manager and the scheduler were restarted.
 trial:
   resync: true

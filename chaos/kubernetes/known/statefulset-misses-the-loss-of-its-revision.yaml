@@ -1,4 +1,5 @@
 signature: resync/ControllerRevision creation
+otherSignatures: [resync/ControllerRevision metadata.ownerReferences]
 sentence: ControllerRevision web-56b8677f49 was created only when the controller manager and the scheduler were restarted.
 trial:
   resync: true

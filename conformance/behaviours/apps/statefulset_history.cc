@@ -1,4 +1,6 @@
 // The revisions of a StatefulSet.
+#include <limits>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/apps/revisions.h"
 #include "conformance/behaviours/lost_answers.h"
@@ -29,6 +31,18 @@ BEHAVIOUR("apps/statefulset/a-deleted-revision-is-made-again") {
   t.Always("there is one revision", has_revision, 1s);
   t.MustDelete(client::kControllerRevisions, NameOf(t.MustList(client::kControllerRevisions).at(0)));
   t.Eventually("there is one revision again", has_revision);
+}
+
+BEHAVIOUR("apps/statefulset/ordinals-do-not-overflow") {
+  const Value set = SetUpdatedOnDelete(2)
+                        .With({"spec", "podManagementPolicy"}, "Parallel")
+                        .With({"spec", "ordinals", "start"}, std::numeric_limits<int32_t>::max());
+  const auto created = t.Create(client::kStatefulSets, set);
+  if (created.ok()) {
+    AwaitActivePods(t, "app=db", 2);
+  } else {
+    t.ExpectError(created, 422, "Invalid");
+  }
 }
 
 BEHAVIOUR("apps/statefulset/a-negative-history-limit-keeps-all-revisions") {

@@ -250,6 +250,23 @@ BEHAVIOUR("pods/budget/follows-edits-of-selector-and-labels") {
   await(0);
 }
 
+BEHAVIOUR("pods/budget/notices-a-pod-that-leaves-its-selector") {
+  for (const std::string name : {"a", "b"}) {
+    t.MustCreate(kPods, UnscheduledPod(name, "app: web"));
+    ReportReady(t, name);
+  }
+  t.MustCreate(kPodDisruptionBudgets,
+               Merged(Named("budget"), "spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}"));
+  AwaitStatus(t, kPodDisruptionBudgets, "budget", "currentHealthy: 2, disruptionsAllowed: 1");
+  // The controller looks at the budget once more after it has written the status.
+  const auto is_steady = [&] {
+    return t.MustGet(kPodDisruptionBudgets, "budget")["status"]["currentHealthy"] == Value(2);
+  };
+  t.Always("the budget has two healthy pods", is_steady, 1s);
+  Edit(t, kPods, "b", "metadata: {labels: {app: other}}");
+  AwaitStatus(t, kPodDisruptionBudgets, "budget", "currentHealthy: 1, disruptionsAllowed: 0");
+}
+
 BEHAVIOUR("pods/budget/adds-up-the-scale-of-each-workload-once") {
   for (const auto& kind : {kReplicaSets, kReplicationControllers, kDeployments, kStatefulSets}) {
     for (const std::string& pod : StartWorkload(t, kind, kind.plural, 2)) ReportReady(t, pod);

@@ -82,6 +82,15 @@ BEHAVIOUR("validation/services/plain-headless-service-causes-no-warning") {
   t.ExpectEq(WarningsOf(t, client::kServices, service), "", "the warnings");
 }
 
+BEHAVIOUR("validation/services/a-repeated-port-is-invalid-in-an-update") {
+  const std::string port = R"({"port": 80, "protocol": "TCP"})";
+  t.MustCreate(
+      client::kServices,
+      Service("a", Obj({{"app", "a"}})).With({"spec", "type"}, "NodePort").With({"spec", "ports"}, Arr({Json(port)})));
+  const Value patch = Value().With({"spec", "ports"}, Arr({Json(port), Json(port)}));
+  t.ExpectError(t.Patch(client::kServices, "a", PatchType::kMerge, patch), 422, "Invalid");
+}
+
 BEHAVIOUR("validation/statefulsets/service-name-is-a-dns-label") {
   const auto set = [](std::string_view name) { return Workload("StatefulSet").With({"spec", "serviceName"}, name); };
   ExpectAccepted(t, kStatefulSets, {{"a DNS label", set("a-b")}});
