@@ -33,6 +33,7 @@ LEFT_OUT = {"status", "nodeName", "nodeSelector", "namespaceSelector", "namespac
             "globalDefault", "uid", "resourceVersion", "allNodes", "terminationMessagePath"}
 HOLD = "example.test/hold"  # the oracles know that nobody removes this finalizer
 CONTAINER = {"name": "main", "image": "example.test/main:1"}
+ENUMERATION = re.compile("(type|policy|mode|modes|operator|effect|action|format|protocol|scopes)$", re.IGNORECASE)
 TARGET = re.compile(r"/apis?/(?P<version>(?:[^/]+/)?v\d\w*)/(?:namespaces/[^/]+/)?(?P<plural>[a-z]+)(?P<rest>/[^?]*)?$")
 
 
@@ -159,13 +160,30 @@ def shape(value: Json) -> str:
     return re.sub(r'(?<=: )"[^"@]{14,}"', '""', json.dumps(value, sort_keys=True))
 
 
+def traits(value: Json, key: str = "") -> set[str]:
+    """The fields that a value uses, each with its parent, and the values of those that look like enumerations."""
+    if isinstance(value, list):
+        return {trait for item in value for trait in traits(item, key)}
+    if not isinstance(value, dict):
+        return {f"{key}={value}"} if ENUMERATION.search(key) or isinstance(value, bool) else set()
+    if key in ("properties", "data", "annotations"):  # the keys are names
+        return traits(list(value.values()), "item")
+    return {trait for name, member in value.items() for trait in {f"{key}.{name}", *traits(member, name)}}
+
+
 def varied(values: list[Json], most: int, most_bytes: int = MOST_BYTES) -> list[Json]:
-    """The most common ones, which are likely to be valid, and a spread of the others."""
+    """The most common ones, which are likely to be valid, a spread of the others, and those that add traits."""
     examples = {shape(value): value for value in reversed(values) if len(json.dumps(value)) <= most_bytes}
     counts = collections.Counter(shape(value) for value in values if shape(value) in examples)
     ranked = sorted(counts, key=lambda each: (-counts[each], len(each), each))
     rest = ranked[most // 2:]
-    return [examples[each] for each in ranked[:most // 2] + rest[::max(1, -(-len(rest) // (most // 2)))]]
+    chosen = ranked[:most // 2] + rest[::max(1, -(-len(rest) // (most // 2)))]
+    for _ in range(most):
+        known = traits([examples[each] for each in chosen])
+        gains = {each: len(traits(examples[each]) - known) for each in ranked}
+        if any(gains.values()):
+            chosen.append(max(gains, key=gains.__getitem__))
+    return [examples[each] for each in chosen]
 
 
 def read_tests(lines: Iterator[str], kinds: dict[str, str]) -> list[list[Write]]:
