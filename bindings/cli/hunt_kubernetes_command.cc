@@ -78,6 +78,10 @@ Status ReplayOn(const SearchFlags& wanted, const Arenas& arenas, size_t release,
                 verdict.c_str());
     if (again.ok() && !again->exemptions.empty())
       std::printf("  not judged: %s\n", Join(again->exemptions, "; ").c_str());
+    if (again.ok() && !again->others.empty()) {
+      const hunt::Symptom& other = again->others.front();
+      std::printf("  another oracle objects: %s: %s\n", other.signature.c_str(), other.sentence.c_str());
+    }
     std::fflush(stdout);
     const std::string name = (finding.name.empty() ? finding.symptom.signature : finding.name) +
                              (arenas.tested.size() > 1 ? " on " + server : "");

@@ -54,9 +54,10 @@ class Arena {
   const Observation& seen(const std::string& ns) const { return observations_.at(ns); }
   // Notes in its observation that the next step begins.
   void MarkStep(const std::string& ns);
-  void NoteOwnWrite(const std::string& ns, const api::Value& object) {
+  void NoteOwnKind(const std::string& ns, const api::Value& object) {
     observations_.at(ns).own_kinds.insert(object["kind"].str());
   }
+  void NoteOwnWrite(const std::string& ns, const std::string& what) { observations_.at(ns).own_writes.insert(what); }
   // Starts to delete its objects and its nodes. The namespace stays, because deleting it costs more than a trial.
   void CloseNamespace(const std::string& ns);
 

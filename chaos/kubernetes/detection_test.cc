@@ -87,20 +87,63 @@ TEST(Detection, APodMustNotGetANodeThatExcludesIt) {
                   "steps: [{verb: create}]");
 }
 
+constexpr char kZone[] = "topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: web}}";
+
 TEST(Detection, PodsMustKeepTheirSpread) {
-  ExpectDetection("scheduler-ignores-spread-constraints", "invariant/topology spread",
-                  Workload("ReplicaSet", "replicas: 12", R"(topologySpreadConstraints: [{maxSkew: 1,
-                      topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule,
-                      labelSelector: {matchLabels: {app: web}}}], affinity: {nodeAffinity: {
-                      preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: {matchExpressions: [
-                      {key: topology.kubernetes.io/zone, operator: In, values: [east]}]}}]}}, )"),
-                  "nodes: 3, steps: [{verb: create}]");
+  const auto spread = [](const std::string& more) {
+    return "topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, " + (kZone + more) + "}], ";
+  };
+  const std::string east = R"(affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {
+      nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [east]}]}]}}}, )";
+  for (const std::string& pod : {spread(""), spread(", matchLabelKeys: [pod-template-hash]"),
+                                 spread(", nodeTaintsPolicy: Honor"), spread(", nodeAffinityPolicy: Ignore") + east}) {
+    SCOPED_TRACE(pod);
+    ExpectDetection("scheduler-ignores-spread-constraints", "invariant/topology spread",
+                    Workload("Deployment", "replicas: 12", pod), "nodes: 3, steps: [{verb: create}]");
+  }
+  ExpectDetection("scheduler-ignores-spread-constraints", "invariant/topology key",
+                  Workload("Deployment", "replicas: 1", spread("")), "steps: [{verb: create}]");
 }
 
-TEST(Detection, ARolloutMustKeepItsSurge) {
+TEST(Detection, PodsMustAvoidEachOthersZones) {
+  for (const std::string namespaces : {"", ", namespaceSelector: {}", ", namespaces: [hunt-namespace]"}) {
+    const std::string pod = "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{" +
+                            (kZone + namespaces) + "}]}}, ";
+    ExpectDetection("scheduler-ignores-anti-affinity", "invariant/anti-affinity",
+                    Workload("StatefulSet", "replicas: 1") + ", " + Workload("ReplicaSet", "replicas: 3", pod),
+                    "nodes: 3, steps: [{verb: create}, {verb: create, target: 1}]");
+  }
+}
+
+TEST(Detection, ARolloutMustKeepTheSurgeOfItsCurrentSize) {
   ExpectDetection("deployment-ignores-max-surge", "invariant/surge of Deployment",
-                  Workload("Deployment", "replicas: 4"),
-                  "steps: [{verb: create}, {verb: patch, body: {spec: {template: {metadata: {labels: {a: b}}}}}}]");
+                  Workload("Deployment", "replicas: 8"),
+                  R"(steps: [{verb: create}, {verb: patch, body: {spec: {replicas: 4}}},
+                      {verb: patch, body: {spec: {template: {metadata: {labels: {a: b}}}}}}])");
+}
+
+TEST(Detection, KubernetesIsNotBlamedForTheWritesOfTheTrial) {
+  const auto owner = [](const std::string& kind, int index) {
+    return "ownerReferences: [{apiVersion: apps/v1, kind: " + kind + ", name: web, controller: true, uid: uid-of-" +
+           std::to_string(index) + "}]";
+  };
+  const auto with_pod = [&](const std::string& kind) {
+    return Workload(kind, "replicas: 1") + ", {manifest: {apiVersion: v1, kind: Pod, metadata: {name: web-5, " +
+           "labels: {app: web}, " + owner(kind, 0) + "}, spec: {containers: [{name: main, image: main}]}}}";
+  };
+  const std::string both = "{verb: create}, {verb: create, target: 1}";
+  const std::string three = Workload("ReplicaSet", "replicas: 3");
+  const std::vector<std::pair<std::string, std::string>> trials = {
+      {with_pod("ReplicaSet"), both},
+      {with_pod("StatefulSet"), both},
+      {three, "{verb: create}, {verb: patch-node, body: {status: {allocatable: {pods: '2'}}}}"},
+      {three, "{verb: create}, {verb: patch, body: {status: {observedGeneration: 7}}}, {verb: delete}"},
+      {Workload("DaemonSet", "minReadySeconds: 0") + ", " + Workload("StatefulSet", "replicas: 0") + ", " + kConfigMap,
+       both + ", {verb: create, target: 2}, {verb: patch, target: 2, body: {metadata: {" + owner("DaemonSet", 0) +
+           "}}}, {verb: patch, target: 2, body: {metadata: {" + owner("StatefulSet", 1) + "}}}"}};
+  for (const auto& [objects, steps] : trials)
+    EXPECT_EQ(SignaturesUnder("", "{objects: [" + objects + "], steps: [" + steps + "]}"), std::vector<std::string>())
+        << steps;
 }
 
 TEST(Detection, AListInPagesMustBeThatOfItsRevision) {

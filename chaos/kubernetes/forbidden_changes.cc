@@ -53,14 +53,14 @@ Symptoms ForbiddenChanges(const Observation& seen) {
   std::map<std::string, int64_t, std::less<>> finished;  // the revisions at which Jobs finished, by UID
   for (const Change& change : seen.changes) {
     if (change.before.is_null() || change.after.is_null()) continue;
-    CheckUpdate(change.before, change.after, symptoms);
+    if (!seen.HasOwnStatus(change.after)) CheckUpdate(change.before, change.after, symptoms);
     if (change.after["kind"].AsString() == "Job" && HasFinished(change.after)) {
       finished.emplace(change.after["metadata"]["uid"].str(), RevisionOf(change.after));
     }
   }
   // The watches of two kinds are not in step, but all revisions come from one store.
   for (const Change& change : seen.changes) {
-    if (!change.before.is_null()) continue;
+    if (!change.before.is_null() || seen.IsOwn(change.after)) continue;
     const auto job = finished.find(api::MetadataView(change.after).ControllerUid());
     if (job == finished.end() || RevisionOf(change.after) < job->second) continue;
     symptoms.push_back({"final/Job pods", Named(change.after) + " was created after its Job had finished."});

@@ -37,8 +37,8 @@ class Hunt(unittest.TestCase):
         return done.stdout
 
     def test_finds_a_known_bug_of_kubernetes_which_the_bundled_one_lacks(self):
-        output = self.hunt(1, "--kubernetes=1.34.3", "--focus=autoscaler", "--rounds=1", "--no-faults")
-        again = re.search(r"resembles autoscaler-cannot-be-written-back-in-v1 .*\n  again: (.*)", output)
+        output = self.hunt(1, "--kubernetes=1.34.3", "--focus=daemonset", "--rounds=1", "--no-faults")
+        again = re.search(r"resembles daemonset-with-the-longest-name .*\n  again: (.*)", output)
         self.assertTrue(again, output)
         words = shlex.split(again[1])[3:]
         self.assertIn("v1.34.3: reproduced: ", self.hunt(1, *words))
@@ -155,8 +155,17 @@ class Hunt(unittest.TestCase):
         self.hunt(1, "--replay=taint.yaml", mutant=mutant)
         finding.write_text(text.replace("pause: 2s", "pause: 10ms"))
         self.assertIn("not judged: placement: the scheduler", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
-        finding.write_text(text.replace("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n"))
-        self.assertIn("none of its steps for pods found a pod", self.hunt(4, "--replay=taint.yaml"))
+        finding.write_text(text.replace("invariant/taint", "final/Pod"))
+        self.assertIn("another oracle objects: invariant/taint", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
+        for old, new, words in (("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n", "found a pod"),
+                                ("NoSchedule", "NoSchedul", "step 0 does not change the node"),
+                                ("taints:", "taint:", "unknown field"),
+                                ("verb: create", "verb: wait", "no step creates an object"),
+                                ("        containers:", "        serviceAccountName: a\n        containers:", "403"),
+                                ("invariant/", "related/", "it needs a relation"),
+                                ("invariant/", "recovers/", "it needs a fault")):
+            finding.write_text(text.replace(old, new))
+            self.assertIn(words, self.hunt(4, "--replay=taint.yaml"))
 
     def test_a_scenario_on_which_no_controller_acted_is_not_passed(self):
         flags = ["--skip-known", "--no-faults", "--rounds=1"]

@@ -51,6 +51,12 @@ bool Observation::IsBlocked(const Value& object) const {
   });
 }
 
+bool Observation::DomainsHaveChanged() const {
+  return std::ranges::any_of(node_changes, [](const Change& change) {
+    return !change.before.is_null() && change.before["metadata"]["labels"] != change.after["metadata"]["labels"];
+  });
+}
+
 Observation Observation::In(bool neighbour) const {
   const auto is_foreign = [neighbour](const Value& object) {
     const Value& own = object["metadata"]["namespace"];
@@ -109,9 +115,11 @@ std::set<std::string> Observation::Transitions() const {
 }
 
 std::string Observation::Timeline() const {
+  std::vector<Change> all;
+  std::ranges::merge(node_changes, changes, std::back_inserter(all), {}, &Change::at, &Change::at);
   std::string text;
-  for (const Change& change : changes) {
-    text += std::to_string(Millis(change.at - changes.front().at)) + " ms  ";
+  for (const Change& change : all) {
+    text += std::to_string(Millis(change.at - all.front().at)) + " ms  ";
     if (change.after.is_null()) {
       text += Named(change.before) + " deleted\n";
     } else if (change.before.is_null()) {

@@ -35,6 +35,9 @@ struct Observation {
   // The writes of the components since the last step began, such as "PUT jobs/status".
   std::vector<std::pair<Time, std::string>> writes;
   std::set<std::string> own_kinds;  // of the objects that the trial itself has written
+  // What no controller is to blame for: "Pod web" for an object that the trial has created, "status of Pod" if it has
+  // written one, and "controller" if it has changed the controller of an object.
+  std::set<std::string> own_writes;
   // The creations whose last attempt was refused, such as that of a pod beyond a quota: the UID of the controller, if
   // there is one, and the resource.
   std::set<std::pair<std::string, std::string>> refused_creations;
@@ -46,8 +49,14 @@ struct Observation {
   bool node_is_unreachable = false;  // as its condition Ready says
 
   void Apply(Time at, const api::Value& object, bool deleted);
+  bool IsOwn(const api::Value& object) const {
+    return own_writes.contains(object["kind"].str() + " " + object["metadata"]["name"].str());
+  }
+  bool HasOwnStatus(const api::Value& object) const { return own_writes.contains("status of " + object["kind"].str()); }
   // Whether the object, or one that it controls, may be short of dependents because their creation was refused.
   bool IsBlocked(const api::Value& object) const;
+  // Whether a node has been deleted, or has got other labels.
+  bool DomainsHaveChanged() const;
   // The steps of a trial cause at most about a thousand changes.
   bool IsEndless() const { return changes.size() > 3000; }
   // The objects and changes of one namespace, and those without a namespace that do not belong to the other one.

@@ -23,8 +23,9 @@ Symptoms UnfinishedTeardown(const Observation& seen);
 Symptoms BrokenInvariants(const Observation& seen, bool had_fault, Exemptions& exemptions);
 // Taints, cordons, node selectors and spread constraints. `may_lag` says that a fault has hit the scheduler.
 Symptoms WrongPlacements(const Observation& seen, bool may_lag, Exemptions& exemptions);
-// The counts of Jobs, the order of StatefulSets and the surge of Deployments.
-Symptoms ExceededLimits(const Observation& seen, Exemptions& exemptions);
+// The counts of Jobs, the order of StatefulSets and the surge of Deployments. `goes_back` says that a controller may
+// have read an older state than before.
+Symptoms ExceededLimits(const Observation& seen, bool goes_back, Exemptions& exemptions);
 // The objections of the checkers kube-watch, kube-binding and kube-quota.
 Symptoms InvalidHistories(const Observation& seen, Exemptions& exemptions);
 

@@ -61,7 +61,8 @@ TEST(Oracles, APodMustNotGetTheNodeOfOneThatItAvoids) {
         labelSelector: {matchLabels: {app: web}}}]}})";
     Observation seen = Seen({"{kind: Pod, metadata: {name: a, labels: {app: " + app + "}}, spec: {nodeName: n-1}}",
                              pod + "}}", pod + ", nodeName: n-1}}"});
-    seen.nodes["n-1"] = *api::ParseYaml("{status: {allocatable: {pods: '9'}}}");
+    seen.nodes["n-1"] =
+        *api::ParseYaml("{metadata: {labels: {kubernetes.io/hostname: a}}, status: {allocatable: {pods: '9'}}}");
     Exemptions exemptions;
     return SignaturesOf(BrokenInvariants(seen, false, exemptions));
   };
@@ -87,7 +88,7 @@ TEST(Oracles, AJobCountsEachPodOnce) {
   const auto judged = [](const std::string& status) {
     Exemptions exemptions;
     const std::string job = "{kind: Job, metadata: {name: owner}, status: " + status + "}";
-    return SignaturesOf(ExceededLimits(Seen({job, OwnedPod("{phase: Succeeded}")}), exemptions));
+    return SignaturesOf(ExceededLimits(Seen({job, OwnedPod("{phase: Succeeded}")}), false, exemptions));
   };
   EXPECT_EQ(judged("{succeeded: 1}"), Signatures());
   EXPECT_EQ(judged("{succeeded: 2}"), Signatures{"invariant/Job status.succeeded"});
@@ -102,7 +103,7 @@ TEST(Oracles, AStatefulSetWaitsForThePredecessorOfAPod) {
     ReplaceIn(second, "name: pod", "name: owner-1");
     Exemptions exemptions;
     const std::string set = "{kind: StatefulSet, metadata: {name: owner}, spec: {podManagementPolicy: " + policy + "}}";
-    return SignaturesOf(ExceededLimits(Seen({set, first, second}), exemptions));
+    return SignaturesOf(ExceededLimits(Seen({set, first, second}), false, exemptions));
   };
   EXPECT_EQ(judged("OrderedReady", kReadyStatus), Signatures());
   EXPECT_EQ(judged("Parallel", "{}"), Signatures());

@@ -17,6 +17,13 @@ using api::Value;
 // Without a fault, the scheduler sees the change of a node no later than so long after the hunt.
 constexpr Duration kLag = 1s;
 
+bool HasTopologyKeys(const Value& pod, const Value& node) {
+  return std::ranges::all_of(pod["spec"]["topologySpreadConstraints"].items(), [&node](const Value& each) {
+    return each["whenUnsatisfiable"] != Value("DoNotSchedule") ||
+           node["metadata"]["labels"].Has(each["topologyKey"].AsString());
+  });
+}
+
 // Returns the constraint by which the node excludes the pod, or "".
 std::string ObstacleOf(const Value& pod, const Value& node) {
   const Value& spec = pod["spec"];
@@ -26,7 +33,15 @@ std::string ObstacleOf(const Value& pod, const Value& node) {
     if (taint["effect"] != Value("PreferNoSchedule") && !api::Tolerated(spec["tolerations"], taint)) return "taint";
   }
   const Value& required = spec["affinity"]["nodeAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
-  return api::AllowsNode(spec["nodeSelector"], required, node) ? "" : "node selector";
+  if (!api::AllowsNode(spec["nodeSelector"], required, node)) return "node selector";
+  return HasTopologyKeys(pod, node) ? "" : "topology key";
+}
+
+// A new node is tainted as not ready until the controller manager has looked at it.
+bool IsTainted(const Change& change) {
+  return std::ranges::any_of(change.after["spec"]["taints"].items(), [&change](const Value& taint) {
+    return taint["key"] != Value("node.kubernetes.io/not-ready") || !api::HasCondition(change.after, "Ready", "True");
+  });
 }
 
 class PlacementCheck {
@@ -41,6 +56,7 @@ class PlacementCheck {
       if (!change.before.is_null() && !change.before["spec"].Has("nodeName") && change.after["spec"].Has("nodeName"))
         CheckNode(change.after, created, change.at);
     }
+    if (!created_.empty()) exemptions_.Ask("placement: the trial has no nodes", seen_.node_changes.empty());
     for (const Value& pod : seen_.OfKind("Pod")) {
       for (const Value& constraint : pod["spec"]["topologySpreadConstraints"].items()) CheckSpread(pod, constraint);
     }
@@ -71,17 +87,22 @@ class PlacementCheck {
                         !obstacle.empty() && std::ranges::any_of(possible, admits)) ||
         obstacle.empty())
       return;
-    Report(obstacle, Named(pod) + " got a node, although a " + obstacle + " kept it from that node.");
+    Report(obstacle, Named(pod) + " got a node, although a " + obstacle + " excludes that node.");
   }
 
   // Bindings need not arrive in the order of the decisions, so only the end is judged.
   void CheckSpread(const Value& pod, const Value& constraint) {
     const auto selector = api::Selector::FromLabelSelector(constraint["labelSelector"]);
     if (constraint["whenUnsatisfiable"] != Value("DoNotSchedule") || constraint["labelSelector"].empty() ||
-        !selector.ok() || !selector->Matches(pod["metadata"]["labels"]) || constraint.Has("matchLabelKeys"))
+        !selector.ok() || !selector->Matches(pod["metadata"]["labels"]))
       return;
     const auto is_counted = [&](const Value& other) {
-      return other["kind"] == pod["kind"] && other["metadata"]["namespace"] == pod["metadata"]["namespace"] &&
+      const auto has_same_label = [&](const Value& key) {
+        const Value& own = pod["metadata"]["labels"][key.AsString()];
+        return own.is_null() || own == other["metadata"]["labels"][key.AsString()];
+      };
+      return std::ranges::all_of(constraint["matchLabelKeys"].items(), has_same_label) &&
+             other["kind"] == pod["kind"] && other["metadata"]["namespace"] == pod["metadata"]["namespace"] &&
              selector->Matches(other["metadata"]["labels"]);
     };
     const auto is_alike = [&](const Value& other) {
@@ -94,19 +115,19 @@ class PlacementCheck {
       return !is_alike(change.after) ||
              (change.before.is_null() ? change.after["spec"].Has("nodeName") : !is_counted(change.before));
     };
-    const auto alters_domains = [](const Change& change) {
-      return !change.before.is_null() && change.before["metadata"]["labels"] != change.after["metadata"]["labels"];
-    };
     const auto is_unbound = [&](const Value& other) { return is_counted(other) && !other["spec"].Has("nodeName"); };
     const std::vector<Value> pods = seen_.OfKind("Pod");
-    if (exemptions_.Ask("spread: its pods or nodes have changed, or a pod is pending",
-                        may_lag_ || constraint["nodeTaintsPolicy"] == Value("Honor") ||
-                            std::ranges::any_of(seen_.changes, upsets) || std::ranges::any_of(pods, is_unbound) ||
-                            std::ranges::any_of(seen_.node_changes, alters_domains)))
+    const bool minds_taints = constraint["nodeTaintsPolicy"] == Value("Honor");
+    if (exemptions_.Ask("spread: a fault has hit the scheduler, or the nodes have changed",
+                        may_lag_ || seen_.DomainsHaveChanged() ||
+                            (minds_taints && std::ranges::any_of(seen_.node_changes, IsTainted))) ||
+        exemptions_.Ask("spread: a selected pod is pending, has other constraints, has changed or is gone",
+                        std::ranges::any_of(seen_.changes, upsets) || std::ranges::any_of(pods, is_unbound)))
       return;
+    const bool minds_affinity = constraint["nodeAffinityPolicy"] != Value("Ignore");
     std::map<std::string, int64_t> counts;
     for (const auto& [name, node] : seen_.nodes) {
-      if (!IsEligible(pod, node)) continue;
+      if (minds_affinity ? !ObstacleOf(pod, node.Without("spec")).empty() : !HasTopologyKeys(pod, node)) continue;
       counts[node["metadata"]["labels"][constraint["topologyKey"].AsString()].str()] += std::ranges::count_if(
           pods,
           [&, name = name](const Value& other) { return is_counted(other) && other["spec"]["nodeName"] == name; });
@@ -117,14 +138,6 @@ class PlacementCheck {
     Report("topology spread", "The domains of " + constraint["topologyKey"].str() + " have between " +
                                   std::to_string(least->second) + " and " + std::to_string(most->second) +
                                   " pods like " + Named(pod) + ", which exceeds its maxSkew.");
-  }
-
-  static bool IsEligible(const Value& pod, const Value& node) {
-    const auto is_known = [&node](const Value& each) {
-      return node["metadata"]["labels"].Has(each["topologyKey"].AsString());
-    };
-    return ObstacleOf(pod, node.Without("spec")).empty() &&
-           std::ranges::all_of(pod["spec"]["topologySpreadConstraints"].items(), is_known);
   }
 
   const Observation& seen_;

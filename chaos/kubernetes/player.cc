@@ -129,14 +129,37 @@ void Player::PerformDryRuns() {
   while (HasSteps() && trial_.steps[next_].IsDryRun()) PerformStep();
 }
 
+void Player::NoteOwnWrites(const Step& step) {
+  const bool is_request = step.verb == Verb::kRequest && !step.IsDryRun() && step.body["method"] != Value("GET");
+  if (!is_request && step.verb != Verb::kCreate && step.verb != Verb::kPatch && step.verb != Verb::kPatchPod) return;
+  const Value object = step.NamesObject() ? trial_.objects[step.target].Edited() : Obj({{"kind", "Pod"}});
+  const std::string kind = object["kind"].str();
+  const Value& body = is_request ? step.body["body"] : step.body;
+  if (step.verb == Verb::kCreate) return arena_.NoteOwnWrite(ns_, kind + " " + object["metadata"]["name"].str());
+  if (body["metadata"].Has("name")) arena_.NoteOwnWrite(ns_, kind + " " + body["metadata"]["name"].str());
+  if (is_request ? step.body["path"].AsString().ends_with("/status") : body.Has("status"))
+    arena_.NoteOwnWrite(ns_, "status of " + kind);
+  if (api::ToJson(body).find("controller\":true") != std::string::npos) arena_.NoteOwnWrite(ns_, "controller");
+}
+
+void Player::PatchNode(const std::string& node, const Value& patch) {
+  const std::string futile = "step " + std::to_string(step_) + " does not change the node: ";
+  if (patch.is_null()) malformed_step_ = futile + "it has no body";
+  Send(PatchOf("/api/v1/nodes/" + node, Resolved(patch)), [this, futile](const Response& response) {
+    if (response.warning.find("unknown field") != std::string::npos) malformed_step_ = futile + response.warning;
+    if (response.status == 400 || response.status == 422) malformed_step_ = futile + response.body["message"].str();
+  });
+}
+
 void Player::Perform(const Step& step) {
   if (step.verb == Verb::kWait) return;
+  NoteOwnWrites(step);
   if (step.verb == Verb::kSilenceNode) return arena_.SilenceNode(ns_);
   if (step.verb == Verb::kSyncPods) return SyncPods();
   if (step.verb == Verb::kDisturb) return Disturb(step);
   if (step.verb == Verb::kWriteBackAll) return WriteBackAll();
   const std::string node = NodeName(ns_, step.target % static_cast<size_t>(std::max<int64_t>(trial_.nodes, 1)));
-  if (step.verb == Verb::kPatchNode) return Send(PatchOf("/api/v1/nodes/" + node, Resolved(step.body)));
+  if (step.verb == Verb::kPatchNode) return PatchNode(node, step.body);
   if (step.verb == Verb::kDeleteNode) return Send({"DELETE", "/api/v1/nodes/" + node});
   if (step.verb == Verb::kAddNode) return arena_.kubelets().Register(node);
   step.NamesObject() ? ActOnObject(step) : ActOnPod(step);
@@ -149,7 +172,7 @@ void Player::Disturb(const Step& step) {
   const std::string path = *arena_.calls().CollectionOf(object, object["metadata"]["namespace"].str()) + "/" +
                            object["metadata"]["name"].str();
   ReleaseDependents(object["metadata"]["uid"].str());
-  if (step.body != Value("Deleted")) arena_.NoteOwnWrite(ns_, object);
+  if (step.body != Value("Deleted")) arena_.NoteOwnKind(ns_, object);
   Send(Disturbance(path, object, step.body.AsString()));
 }
 
@@ -182,7 +205,7 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
   const bool is_own = !is_shared || (request.path + "/").starts_with("/" + ns_ + "/");
   if (!step.IsDryRun() && request.method != "GET" && !is_own) return;
   if (!step.IsDryRun() && (request.path.ends_with("/binding") || kind.kind == "Binding"))
-    arena_.NoteOwnWrite(ns_, Obj({{"kind", "Binding"}}));
+    arena_.NoteOwnKind(ns_, Obj({{"kind", "Binding"}}));
   const requests::Call call = dialogue.memory.Resolve(request);
   const Request sent{call.method,
                      collection + call.target.substr(subject.Collection().size()),
@@ -236,7 +259,7 @@ void Player::ActOnObject(const Step& step) {
     if (unserved_kind_.empty()) unserved_kind_ = object["kind"].str() + " in " + object["apiVersion"].str();
     return;
   }
-  arena_.NoteOwnWrite(ns_, object);
+  arena_.NoteOwnKind(ns_, object);
   if (step.verb == Verb::kCreate) return Create(step.target, object, *collection);
   // An apply may drop a finalizer, such as `orphan`, or name an owner that is gone.
   if (step.verb == Verb::kRequest && !step.IsDryRun() && created_.contains(step.target)) {
@@ -420,9 +443,13 @@ Symptoms Player::Final(Exemptions& exemptions) const {
       exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
     return {};
   UnfinishedWork(seen(), exemptions);
+  exemptions.Ask("final: the trial has written a status", std::ranges::any_of(seen().own_writes, [](const auto& each) {
+                   return each.starts_with("status of ");
+                 }));
   Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
   for (const Symptoms& more : {WrongPlacements(seen(), trial_.conditions.component == "scheduler", exemptions),
-                               ExceededLimits(seen(), exemptions), InvalidHistories(seen(), exemptions)})
+                               ExceededLimits(seen(), trial_.conditions.fault == "stale-server", exemptions),
+                               InvalidHistories(seen(), exemptions)})
     std::ranges::copy(more, std::back_inserter(symptoms));
   return symptoms;
 }
@@ -438,6 +465,16 @@ Symptoms Player::Unfinished() const {
                         Named(objects.at(copied_)) + " stays pending, although a new copy of it gets a node."});
   }
   return symptoms;
+}
+
+std::string Player::Futility() const {
+  const auto has_pods_at_once = [](const Subject& subject) {
+    const std::string_view kind = subject.manifest["kind"].AsString();
+    return kind != "CronJob" && api::ToJson(subject.manifest).find("\"containers\"") != std::string::npos;
+  };
+  if (pod_steps_ > 0 && pod_steps_ == podless_steps_ && std::ranges::any_of(trial_.objects, has_pods_at_once))
+    return "none of its steps for pods found a pod";
+  return malformed_step_;
 }
 
 Facts Player::facts() const {

@@ -31,8 +31,8 @@ class Player {
   bool HasPendingPod() const { return !PendingPod().is_null(); }
   const Observation& seen() const { return last_seen_ ? *last_seen_ : arena_.seen(ns_); }
   bool IsClosed() const { return last_seen_.has_value(); }
-  // Whether it had steps for pods, and none of them found one.
-  bool MissedPods() const { return pod_steps_ > 0 && pod_steps_ == podless_steps_; }
+  // Why the steps for pods or nodes did nothing, or "".
+  std::string Futility() const;
   // The symptoms that no later event can take back.
   Symptoms Certain() const;
   // The same of the oracles that read the whole history, which are asked once. It counts the exemptions of all.
@@ -55,6 +55,8 @@ class Player {
   // Returns a callback that keeps the response as the reply to the current step.
   std::function<void(const Response&)> Recording(const std::string& request);
   void Record(size_t step, const std::string& request, const Response& response);
+  void NoteOwnWrites(const Step& step);
+  void PatchNode(const std::string& node, const api::Value& patch);
   void Perform(const Step& step);
   void ActOnObject(const Step& step);
   void SendOwnRequest(const Step& step, const api::Value& object, const std::string& collection);
@@ -83,6 +85,7 @@ class Player {
   Symptoms symptoms_;
   Symptoms unanswered_;
   std::optional<Observation> last_seen_;
+  std::string malformed_step_;
   int pod_steps_ = 0;
   int podless_steps_ = 0;
   size_t step_ = 0;

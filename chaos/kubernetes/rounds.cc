@@ -67,7 +67,7 @@ class Round {
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
       result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : found[i], players_[i].seen(), facts[i],
-                                 players_[i].unserved_kind(), exemptions[i], players_[i].MissedPods()});
+                                 players_[i].unserved_kind(), exemptions[i], players_[i].Futility()});
       if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
@@ -223,6 +223,9 @@ Status Rounds::CanPlay(const Trial& trial, const std::string& signature) const {
   if (!needs_kubelet && options_.real_containers) return needs("played kubelets, not --real-containers");
   if (trial.conditions.fault == "upgrade" && options_.stock.next.directory.empty()) return needs("--upgrade-to");
   if (signature.starts_with("resync/") && !trial.conditions.resyncs) return needs("resync: true in its trial");
+  if (signature.starts_with("recovers/") && trial.conditions.fault.empty()) return needs("a fault in its trial");
+  if (signature.starts_with("related/") && !signature.starts_with("related/list ") && trial.relation.empty())
+    return needs("a relation in its trial");
   if (signature.starts_with("differs/") && peer_ == nullptr) return needs("--compare-with");
   return Status::Ok();
 }

@@ -19,7 +19,7 @@ struct Outcome {
   Facts facts;
   std::string unserved_kind = {};
   Exemptions exemptions = {};
-  bool missed_pods = false;  // it had steps for pods, and none of them found one
+  std::string futility = {};  // why its steps for pods or nodes did nothing
 };
 
 struct RoundResult {

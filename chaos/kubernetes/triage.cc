@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "reference/api/codecs/json.h"
-
 namespace kp::hunt {
 namespace {
 
@@ -244,10 +242,6 @@ bool IsAboutWork(const std::string& signature) {
          signature.starts_with("invariant/") || signature.starts_with("final/");
 }
 
-bool HasPods(const Subject& subject) {
-  return api::ToJson(subject.manifest).find("\"containers\"") != std::string::npos;
-}
-
 std::vector<std::string> CommonExemptions(const std::vector<Outcome>& outcomes) {
   std::vector<std::string> common;
   for (const auto& entry : outcomes.front().exemptions.counts()) {
@@ -294,20 +288,28 @@ Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::option
     if (IsSimilar(other, finding.symptom.signature))
       return Status(Code::kFailedPrecondition, "it shows " + other.signature + " instead: " + other.sentence);
   }
-  const auto acts_alone = [](const Step& step) { return step.verb == Verb::kCreate || step.verb >= Verb::kRequest; };
+  const bool is_about_work = IsAboutWork(finding.symptom.signature);
+  const auto acts_alone = [is_about_work](const Step& step) {
+    return step.verb == Verb::kCreate || step.verb == Verb::kRequest || (step.verb > Verb::kRequest && !is_about_work);
+  };
   if (std::ranges::none_of(finding.trial.steps, acts_alone))
     return Status(Code::kFailedPrecondition, "no step creates an object");
   Replay replay{.timeline = played->outcomes.front().seen.Timeline(), .exemptions = CommonExemptions(played->outcomes)};
+  replay.others = played->outcomes.front().symptoms;
   const auto is_refused = [&](const Outcome& each) { return FirstRefusedCreation(finding.trial, each) != nullptr; };
   if (!std::ranges::all_of(played->outcomes, is_refused)) {
-    if (IsAboutWork(finding.symptom.signature) && std::ranges::all_of(played->outcomes, &Outcome::missed_pods) &&
-        std::ranges::any_of(finding.trial.objects, HasPods))
-      return Status(Code::kFailedPrecondition, "none of its steps for pods found a pod");
+    const auto is_futile = [](const Outcome& each) { return !each.futility.empty(); };
+    if (is_about_work && std::ranges::all_of(played->outcomes, is_futile))
+      return Status(Code::kFailedPrecondition, played->outcomes.front().futility);
     return replay;
   }
   const Reply* refused = FirstRefusedCreation(finding.trial, played->outcomes.back());
   replay.refusal = refused->request + " got the status " + std::to_string(refused->status) + ": " + refused->message;
-  if ((refused->status == 400 || refused->status == 404) && !IsAboutResponses(finding.symptom.signature)) {
+  const bool is_forbidden =
+      refused->status == 403 && std::ranges::none_of(played->outcomes.back().facts.replies,
+                                                     [](const auto& each) { return each.second.status == 201; });
+  if ((refused->status == 400 || refused->status == 404 || is_forbidden) &&
+      !IsAboutResponses(finding.symptom.signature)) {
     return Status(Code::kFailedPrecondition, replay.refusal);
   }
   return replay;

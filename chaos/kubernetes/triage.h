@@ -20,6 +20,7 @@ struct Replay {
   std::string refusal;  // without a finding: why the API server refused an object, which may be how the bug was fixed
   std::string timeline = {};
   std::vector<std::string> exemptions = {};  // without a finding: those that applied in each copy of the trial
+  Symptoms others = {};                      // without a finding: those of other oracles
 };
 
 // Like Reproduce, for a finding that a user may have edited, or that is from another release. Also returns

@@ -58,16 +58,25 @@ bool SharesHostPort(const Value& one, const Value& other) {
                              [taken = ports(other)](const std::string& port) { return taken.contains(port); });
 }
 
-// Whether `pod` requires another node than that of `other`.
-bool Avoids(const Value& pod, const Value& other) {
+// The hunt does not know other labels of namespaces than their names.
+bool CoversNamespace(const Value& term, const Value& own, const Value& other) {
+  if (term["namespaces"].empty() && !term.Has("namespaceSelector")) return own == other;
+  const Value& selector = term["namespaceSelector"];
+  return std::ranges::count(term["namespaces"].items(), other) > 0 || (selector.is_object() && selector.empty()) ||
+         selector == Value().With({"matchLabels", "kubernetes.io/metadata.name"}, other);
+}
+
+// The topology keys by which `pod` requires another domain than that of `other`.
+std::vector<std::string> KeysThatPart(const Value& pod, const Value& other) {
+  std::vector<std::string> keys;
   const Value& terms = pod["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
-  return std::ranges::any_of(terms.items(), [&](const Value& term) {
+  for (const Value& term : terms.items()) {
     const auto selector = api::Selector::FromLabelSelector(term["labelSelector"]);
-    return term["topologyKey"] == Value("kubernetes.io/hostname") && term.Has("labelSelector") &&
-           term["namespaces"].empty() && !term.Has("namespaceSelector") &&
-           pod["metadata"]["namespace"] == other["metadata"]["namespace"] && selector.ok() &&
-           selector->Matches(other["metadata"]["labels"]);
-  });
+    if (term.Has("labelSelector") && selector.ok() && selector->Matches(other["metadata"]["labels"]) &&
+        CoversNamespace(term, pod["metadata"]["namespace"], other["metadata"]["namespace"]))
+      keys.push_back(term["topologyKey"].str());
+  }
+  return keys;
 }
 
 class Replay {
@@ -102,7 +111,8 @@ class Replay {
   void Check(const Value& before, const Value& after) {
     const MetadataView view(after);
     const std::string_view earlier = MetadataView(before).ControllerUid();
-    if (!earlier.empty() && !view.ControllerUid().empty() && earlier != view.ControllerUid())
+    if (!earlier.empty() && !view.ControllerUid().empty() && earlier != view.ControllerUid() &&
+        !exemptions_.Ask("ownership: the trial has changed a controller", seen_.own_writes.contains("controller")))
       Report("ownership of " + after["kind"].str(),
              Named(after) + " got another controller, although its own had not released it");
     if (!before.is_null() && before["metadata"].Has("deletionTimestamp") && !view.IsBeingDeleted())
@@ -118,9 +128,14 @@ class Replay {
     const int64_t size = after["spec"][view.Kind() == "Job" ? "parallelism" : "replicas"].AsInt();
     int64_t& largest = largest_[std::string(view.Uid())];
     largest = std::max(largest, size);
+    if (!before.is_null() && before["spec"]["ordinals"] != after["spec"]["ordinals"]) has_moved_.emplace(view.Uid());
     CheckHoldings(before, after);
     if (view.Kind() != "Pod") return;
-    if (before.is_null()) CheckCreation(after);
+    if (before.is_null()) {
+      created_.emplace(view.Uid(), created_.size());
+      if (after["spec"].Has("nodeName")) self_placed_.emplace(view.Uid());
+      CheckCreation(after);
+    }
     if (!before.is_null() && before["metadata"]["labels"] != after["metadata"]["labels"])
       relabelled_.emplace(view.Uid());
     if (!before.is_null() && !before["spec"].Has("nodeName") && after["spec"].Has("nodeName"))
@@ -146,12 +161,12 @@ class Replay {
   // A controller that has lost its memory, or has not seen its own writes, may create too many pods for a moment.
   void CheckCreation(const Value& pod) {
     const std::string owner(MetadataView(pod).ControllerUid());
+    if (seen_.IsOwn(pod)) has_adopted_.insert(owner);
     if (!now_.contains(owner) || now_.at(owner)["kind"] == Value("DaemonSet")) return;
-    if (exemptions_.Ask("pod limit: a restart, a lost message, or an adoption",
+    if (exemptions_.Ask("pod limit: a restart, a lost message, or a pod that it did not create",
                         had_fault_ || has_adopted_.contains(owner)))
       return;
-    // A StatefulSet creates its new ordinals before it deletes the old ones.
-    if (exemptions_.Ask("pod limit: a StatefulSet", now_.at(owner)["kind"] == Value("StatefulSet"))) return;
+    if (exemptions_.Ask("pod limit: a StatefulSet may create new ordinals first", has_moved_.contains(owner))) return;
     const int64_t active = std::ranges::count_if(now_, [&](const auto& each) {
       const PodView other(each.second);
       return other.Kind() == "Pod" && other.IsControlledBy(owner) && !other.HasEnded() && !other.IsBeingDeleted();
@@ -162,6 +177,24 @@ class Replay {
                                                           std::to_string(largest_[owner]));
   }
 
+  void CheckDistance(const Value& pod, const Value& other) {
+    std::vector<std::string> keys = KeysThatPart(pod, other);
+    std::ranges::copy(KeysThatPart(other, pod), std::back_inserter(keys));
+    for (const std::string& key : keys) {
+      const auto domain = [&](const Value& each) {
+        const auto node = seen_.nodes.find(each["spec"]["nodeName"].str());
+        return node == seen_.nodes.end() ? Value() : node->second["metadata"]["labels"][key];
+      };
+      if (domain(pod).is_null() || domain(pod) != domain(other)) continue;
+      const bool is_stale = relabelled_.contains(MetadataView(pod).Uid()) ||
+                            relabelled_.contains(MetadataView(other).Uid()) ||
+                            (key != "kubernetes.io/hostname" && seen_.DomainsHaveChanged());
+      if (exemptions_.Ask("anti-affinity: a pod or a node has got other labels", is_stale)) continue;
+      Report("anti-affinity",
+             Named(pod) + " got the " + key + " of " + Named(other) + ", which a required anti-affinity forbids");
+    }
+  }
+
   void CheckBinding(const Value& before, const Value& pod) {
     const auto node = seen_.nodes.find(pod["spec"]["nodeName"].str());
     if (!before["spec"]["schedulingGates"].empty())
@@ -169,23 +202,24 @@ class Replay {
     if (node == seen_.nodes.end() || seen_.own_kinds.contains("Binding")) return;
     api::QuotaUse used;
     for (const auto& [uid, other] : now_) {
-      if (other["kind"] != pod["kind"] || other["spec"]["nodeName"] != pod["spec"]["nodeName"] ||
-          PodView(other).HasEnded())
-        continue;
+      if (other["kind"] != pod["kind"] || !other["spec"].Has("nodeName") || PodView(other).HasEnded()) continue;
+      // The scheduler may have made its decision before that pod was created.
+      if (self_placed_.contains(uid) && created_[uid] > created_[pod["metadata"]["uid"].str()]) continue;
+      if (uid != MetadataView(pod).Uid()) CheckDistance(pod, other);
+      if (other["spec"]["nodeName"] != pod["spec"]["nodeName"]) continue;
       used["pods"] += api::Quantity::FromInt(1);
       for (const auto& [resource, amount] : api::PodUse(other["spec"], "requests")) used[resource] += amount;
-      // The scheduler may not have seen a new label yet.
-      const bool is_known = !relabelled_.contains(uid) && !relabelled_.contains(MetadataView(pod).Uid());
-      if (uid != MetadataView(pod).Uid() && is_known && (Avoids(pod, other) || Avoids(other, pod)))
-        Report("anti-affinity",
-               Named(pod) + " got the node of " + Named(other) + ", which a required anti-affinity forbids");
       if (uid != MetadataView(pod).Uid() && SharesHostPort(pod, other))
         Report("exclusive host port",
                Named(pod) + " got the node of " + Named(other) + ", which has the same host port");
     }
     const api::QuotaUse own = api::PodUse(pod["spec"], "requests");
     for (const auto& [resource, amount] : used) {
-      const auto limit = api::Quantity::OrZero(node->second["status"]["allocatable"][resource]);
+      auto limit = api::Quantity::OrZero(node->second["status"]["allocatable"][resource]);
+      for (const Change& change : seen_.node_changes) {
+        if (change.after["metadata"]["name"] == pod["spec"]["nodeName"])
+          limit = std::max(limit, api::Quantity::OrZero(change.after["status"]["allocatable"][resource]));
+      }
       if (amount <= limit || (resource != "pods" && (!own.contains(resource) || own.at(resource).IsZero()))) continue;
       Report("capacity of a node", Named(pod) + " raised the " + resource + " of its node to " + amount.ToString() +
                                        ", beyond " + limit.ToString());
@@ -198,7 +232,10 @@ class Replay {
   std::map<std::string, Value> now_;        // by UID
   std::map<std::string, int64_t> largest_;  // replicas or parallelism, by UID
   std::set<std::string> has_adopted_;
-  std::set<std::string, std::less<>> relabelled_;  // UIDs of pods
+  std::set<std::string> has_moved_;                     // StatefulSets whose ordinals have changed
+  std::map<std::string, size_t, std::less<>> created_;  // the places of pods in the order of their creation
+  std::set<std::string, std::less<>> self_placed_;      // pods that were created with a node
+  std::set<std::string, std::less<>> relabelled_;       // UIDs of pods
   Symptoms symptoms_;
 };
 

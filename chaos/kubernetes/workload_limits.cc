@@ -15,7 +15,8 @@ using api::Value;
 
 class LimitCheck {
  public:
-  LimitCheck(const Observation& seen, Exemptions& exemptions) : seen_(seen), exemptions_(exemptions) {
+  LimitCheck(const Observation& seen, bool goes_back, Exemptions& exemptions)
+      : seen_(seen), goes_back_(goes_back), exemptions_(exemptions) {
     for (const Change& change : seen.changes) {
       const MetadataView view(change.after.is_null() ? change.before : change.after);
       const std::string_view earlier = MetadataView(change.before).ControllerUid();
@@ -33,7 +34,8 @@ class LimitCheck {
   Symptoms Run() {
     for (const auto& [uid, versions] : versions_) {
       const std::string_view kind = versions.front()["kind"].AsString();
-      if (kind == "Job" && !versions.front()["spec"].Has("managedBy")) CountsOfJob(versions.back(), dependents_[uid]);
+      if (kind == "Job" && !versions.front()["spec"].Has("managedBy") && !seen_.HasOwnStatus(versions.front()))
+        CountsOfJob(versions.back(), dependents_[uid]);
       if (kind == "StatefulSet") OrderOfStatefulSet(versions, dependents_[uid]);
       if (kind == "Deployment") SurgeOfDeployment(versions, dependents_[uid]);
     }
@@ -78,12 +80,18 @@ class LimitCheck {
       const int64_t ordinal = ParseInt(pod.Name().substr(stem.size())).value_or(0);
       if (pod.IsReady()) were_ready.insert(ordinal);
       const bool has_predecessor = ordinal > set["spec"]["ordinals"]["start"].AsInt();
-      if (change->before.is_null() && has_predecessor && !were_ready.contains(ordinal - 1))
+      if (change->before.is_null() && !seen_.IsOwn(change->after) && has_predecessor &&
+          !were_ready.contains(ordinal - 1))
         Report("order of StatefulSet", Named(change->after) + " was created before its predecessor had been ready.");
     }
   }
 
-  static int64_t MostPodsOf(const std::vector<Value>& versions) {
+  // The controller acts on no older spec than the one that it has reported as observed.
+  int64_t MostPodsAt(const Value& set, std::vector<Value> versions) const {
+    std::erase_if(versions, [&set](const Value& each) { return client::VersionOf(each) > client::VersionOf(set); });
+    const bool is_reported = !versions.empty() && !goes_back_ && !seen_.HasOwnStatus(versions.back());
+    const int64_t observed = is_reported ? versions.back()["status"]["observedGeneration"].AsInt() : 0;
+    std::erase_if(versions, [observed](const Value& each) { return MetadataView(each).Generation() < observed; });
     int64_t replicas = 0;
     int64_t most = 0;
     for (const Value& each : versions) replicas = std::max(replicas, each["spec"]["replicas"].AsInt());
@@ -104,20 +112,22 @@ class LimitCheck {
     if (exemptions_.Ask("surge: a ReplicaSet was adopted, released, deleted or written by the trial",
                         seen_.own_kinds.contains("ReplicaSet") || std::ranges::any_of(changes, is_foreign)))
       return;
-    const int64_t most = MostPodsOf(versions);
     std::map<std::string_view, int64_t> sizes;
     for (const Change* change : changes) {
       sizes[MetadataView(change->after).Uid()] = change->after["spec"]["replicas"].AsInt();
       int64_t sum = 0;
       for (const auto& [set, size] : sizes) sum += size;
-      if (sum <= most) continue;
-      Report("surge of Deployment",
-             "The ReplicaSets of " + Named(versions.front()) + " asked for " + std::to_string(sum) +
-                 " pods, but its replicas and maxSurge never allowed more than " + std::to_string(most) + ".");
+      const int64_t most = MostPodsAt(change->after, versions);
+      if (sum <= most || change->after["spec"]["replicas"].AsInt() <= change->before["spec"]["replicas"].AsInt())
+        continue;
+      Report("surge of Deployment", "The ReplicaSets of " + Named(versions.front()) + " asked for " +
+                                        std::to_string(sum) + " pods, but its replicas and maxSurge allowed only " +
+                                        std::to_string(most) + ".");
     }
   }
 
   const Observation& seen_;
+  const bool goes_back_;
   Exemptions& exemptions_;
   std::map<std::string, std::vector<Value>> versions_;  // by UID
   std::map<std::string, Changes> dependents_;           // by the UID of their controller, in the order of revisions
@@ -126,6 +136,8 @@ class LimitCheck {
 
 }  // namespace
 
-Symptoms ExceededLimits(const Observation& seen, Exemptions& exemptions) { return LimitCheck(seen, exemptions).Run(); }
+Symptoms ExceededLimits(const Observation& seen, bool goes_back, Exemptions& exemptions) {
+  return LimitCheck(seen, goes_back, exemptions).Run();
+}
 
 }  // namespace kp::hunt
