@@ -145,6 +145,17 @@ TEST(Oracles, EndpointsMustListTheReadyPods) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen(objects))), Signatures{"converges/Service Endpoints"});
 }
 
+TEST(Oracles, APodOfADeletedNodeNeedNotBeAnEndpoint) {
+  std::string pod = OwnedPod(kReadyStatus);
+  ReplaceIn(pod, "status: {phase", "spec: {nodeName: a}, status: {phase");
+  Observation seen =
+      Seen({"{kind: Service, metadata: {name: owner}, spec: {selector: {app: web}, ports: [{targetPort: 80}]}}", pod});
+  seen.node_changes.emplace_back();
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
+  seen.nodes["a"] = api::Value::EmptyObject();
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/Service EndpointSlices"});
+}
+
 TEST(Oracles, NoPodOfAnUnreachableNodeStaysReady) {
   Observation seen = Seen({"{kind: Other, metadata: {name: owner}}", OwnedPod(kReadyStatus)});
   seen.node_is_silent = true;

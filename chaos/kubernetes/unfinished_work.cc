@@ -226,6 +226,12 @@ class WorkCheck {
       return;
     }
     const api::Selector selector = api::Selector::FromLabels(spec()["selector"]);
+    // The controller leaves out the pods of a deleted node, until they are collected a minute later.
+    const auto has_lost_node = [&](const Value& pod) {
+      return selector.Matches(pod["metadata"]["labels"]) && pod["spec"].Has("nodeName") &&
+             !seen_.node_changes.empty() && !seen_.nodes.contains(pod["spec"]["nodeName"].str());
+    };
+    if (IsExempt("the node of a pod is gone", std::ranges::any_of(pods_, has_lost_node))) return;
     std::set<std::string> expected;
     for (const Value& object : pods_) {
       const PodView pod(object);

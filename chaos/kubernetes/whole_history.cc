@@ -72,7 +72,10 @@ std::vector<std::string> KeysThatPart(const Value& pod, const Value& other) {
   const Value& terms = pod["spec"]["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
   for (const Value& term : terms.items()) {
     const auto selector = api::Selector::FromLabelSelector(term["labelSelector"]);
-    if (term.Has("labelSelector") && selector.ok() && selector->Matches(other["metadata"]["labels"]) &&
+    const bool depends_on_node =
+        api::ToJson(term["labelSelector"]).find("topology.kubernetes.io/") != std::string::npos;
+    if (term.Has("labelSelector") && !depends_on_node && selector.ok() &&
+        selector->Matches(other["metadata"]["labels"]) &&
         CoversNamespace(term, pod["metadata"]["namespace"], other["metadata"]["namespace"]))
       keys.push_back(term["topologyKey"].str());
   }
@@ -136,10 +139,12 @@ class Replay {
       if (after["spec"].Has("nodeName")) self_placed_.emplace(view.Uid());
       CheckCreation(after);
     }
-    if (!before.is_null() && before["metadata"]["labels"] != after["metadata"]["labels"])
-      relabelled_.emplace(view.Uid());
-    if (!before.is_null() && !before["spec"].Has("nodeName") && after["spec"].Has("nodeName"))
+    // A binding copies the topology labels of the node to the pod.
+    if (!before.is_null() && !before["spec"].Has("nodeName") && after["spec"].Has("nodeName")) {
       CheckBinding(before, after);
+    } else if (!before.is_null() && before["metadata"]["labels"] != after["metadata"]["labels"]) {
+      relabelled_.emplace(view.Uid());
+    }
     // A pod whose labels no longer match is replaced before it has been released.
     const bool is_relabelled = before["metadata"]["labels"]["app"] != after["metadata"]["labels"]["app"];
     if (!before.is_null() && (earlier != view.ControllerUid() || is_relabelled))
