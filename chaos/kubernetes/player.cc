@@ -8,6 +8,7 @@
 #include "reference/api/codecs/json.h"
 #include "reference/api/schema.h"
 #include "reference/api/views/pod.h"
+#include "reference/base/strings.h"
 
 namespace kp::hunt {
 namespace {
@@ -27,6 +28,17 @@ Request PatchOf(const std::string& path, const Value& patch, std::string subreso
   if (subresource.empty()) return {"PATCH", path, patch, kMergePatch};
   const bool is_custom = path.find(".test/") != std::string::npos;
   return {"PATCH", path + "/" + subresource, patch, is_custom ? kMergePatch : "application/strategic-merge-patch+json"};
+}
+
+// A warning that begins with the path of a field that the object sets is advice about the value.
+bool IsAdvice(std::string_view warning, Value object) {
+  const size_t begin = warning.find('"') + 1;
+  std::string path(warning.substr(begin, warning.find_first_of(": ", begin) - begin));
+  ReplaceIn(path, "[", ".");
+  ReplaceIn(path, "]", "");
+  for (const std::string_view part : Split(path, '.'))
+    object = object.is_array() ? Value(object[static_cast<size_t>(ParseInt(part).value_or(0))]) : Value(object[part]);
+  return !object.is_null();
 }
 
 void MakeDryRun(requests::Request& request) {
@@ -323,7 +335,7 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
     // An older release does not know all fields of a sample, and the trial may have an admission policy that warns.
     const bool is_expected = std::ranges::any_of(
         kExpectedWarnings, [&response](const char* part) { return response.warning.find(part) != std::string::npos; });
-    if (is_plain && !response.warning.empty() && !is_expected) {
+    if (is_plain && !response.warning.empty() && !is_expected && !IsAdvice(response.warning, object)) {
       symptoms_.push_back({"response/warning for " + kind, Named(object) + " caused the warning " + response.warning});
     }
     if (response.ok() && is_real) {

@@ -40,6 +40,24 @@ TEST(DerivedTrials, TheSimulatorPrefersTheTrialThatReachesNewStates) {
   EXPECT_EQ(MostNovel(states, 1, known), std::vector<size_t>{2});
 }
 
+TEST(DerivedTrials, NoRecordedObjectCausesAWarningThatCountsAsABug) {
+  Rounds rounds({});
+  const Vocabulary vocabulary = *LoadVocabulary(**rounds.arena());
+  std::vector<Trial> trials;
+  for (const auto& [kind, words] : vocabulary) {
+    for (const api::Value& object : words.objects) {
+      const api::Value named = Connected(Confined(object), "web", [](const auto&) { return "web"; });
+      if (!IsExtension(kind)) trials.push_back({{{named.With({"metadata", "name"}, "web")}}, {{Verb::kCreate}}});
+    }
+  }
+  ASSERT_GT(trials.size(), 200U);
+  const auto result = rounds.Play(trials, {0s, [](const Symptom&) { return false; }});
+  for (const Outcome& outcome : result->outcomes) {
+    for (const Symptom& symptom : outcome.symptoms)
+      EXPECT_FALSE(symptom.signature.starts_with("response/")) << symptom.sentence;
+  }
+}
+
 TEST(DerivedTrials, RoundsHaveManyKindsAndFaultsAndCanBeStored) {
   Rounds rounds({});
   DerivedTrials derived(*LoadVocabulary(**rounds.arena()), {});
