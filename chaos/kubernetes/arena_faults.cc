@@ -58,6 +58,7 @@ void Arena::BeginFault(const Conditions& conditions) {
       FindFault(fault_.fault == "stale-server" ? "stale-reads" : fault_.fault, fixtures::Scope::kApi)->kind;
   // If every write failed, the exponential backoff of a controller would outlast the hunt's patience.
   const bool fails_writes = kind == fixtures::FaultKind::kConflict || kind == fixtures::FaultKind::kLostAnswer;
+  for (auto& [ns, seen] : observations_) seen.scheduler_met_errors |= fails_writes && fault_.component == "scheduler";
   api_fault_ = broken_->Begin(
       {.kind = kind, .process = fault_.component, .probability = fails_writes ? 0.5 : 0, .resource = fault_.resource},
       revision);

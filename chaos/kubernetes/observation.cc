@@ -42,6 +42,13 @@ void Observation::Apply(Time at, const Value& object, bool deleted) {
 
 bool Observation::IsBlocked(const Value& object) const {
   const std::string_view own = object["metadata"]["uid"].AsString();
+  // A StatefulSet creates no pod while the claim of that pod is being deleted, and then retries with a backoff.
+  const auto deletes_claim = [part = "-" + object["metadata"]["name"].str() + "-"](const Change& change) {
+    const api::MetadataView claim(change.after);
+    return claim.Kind() == "PersistentVolumeClaim" && claim.IsBeingDeleted() &&
+           claim.Name().find(part) != std::string::npos;
+  };
+  if (object["kind"] == Value("StatefulSet") && std::ranges::any_of(changes, deletes_claim)) return true;
   return std::ranges::any_of(refused_creations, [&](const auto& refused) {
     const auto& [owner, resource] = refused;
     // The claims of a StatefulSet may have no controller, or one of its pods.

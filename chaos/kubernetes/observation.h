@@ -45,6 +45,8 @@ struct Observation {
   std::vector<Change> node_changes;
   Time now;                   // of the last wait
   bool was_relisted = false;  // the watches have begun again, and have repeated the objects
+  // A fault has made writes of the scheduler fail. It reports an unschedulable pod again only after five minutes.
+  bool scheduler_met_errors = false;
   bool node_is_silent = false;
   bool node_is_unreachable = false;  // as its condition Ready says
 
@@ -53,7 +55,7 @@ struct Observation {
     return own_writes.contains(object["kind"].str() + " " + object["metadata"]["name"].str());
   }
   bool HasOwnStatus(const api::Value& object) const { return own_writes.contains("status of " + object["kind"].str()); }
-  // Whether the object, or one that it controls, may be short of dependents because their creation was refused.
+  // Whether the object, or one that it controls, may be short of dependents because it could not create them.
   bool IsBlocked(const api::Value& object) const;
   // Whether a node has been deleted, or has got other labels.
   bool DomainsHaveChanged() const;

@@ -121,6 +121,24 @@ TEST(Oracles, APodThatWaitsForItsVolumeNeedsNoReason) {
   EXPECT_EQ(judged("Bound"), Signatures{"converges/Pod scheduling"});
 }
 
+TEST(Oracles, TheSchedulerNeedNotRepeatAReasonThatItCouldNotWrite) {
+  Observation seen = Seen({"{kind: Pod, metadata: {name: a}, spec: {schedulerName: default-scheduler}}"});
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/Pod scheduling"});
+  seen.scheduler_met_errors = true;
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
+}
+
+TEST(Oracles, AStatefulSetWaitsWhileItsClaimIsBeingDeleted) {
+  const auto judged = [](const std::string& claim) {
+    return SignaturesOf(UnfinishedWork(
+        Seen({"{kind: StatefulSet, metadata: {name: web}, spec: {replicas: 1}}",
+              "{kind: PersistentVolumeClaim, metadata: {deletionTimestamp: '2026-01-01T00:00:00Z', name: " + claim +
+                  "}}"})));
+  };
+  EXPECT_EQ(judged("data-web-0"), Signatures());
+  EXPECT_EQ(judged("data-other-0"), Signatures{"converges/StatefulSet pods"});
+}
+
 TEST(Oracles, ASpecChangesWithItsGenerationExceptInAnUpgrade) {
   const std::string job = "{kind: Job, metadata: {name: a, generation: 1}, spec: ";
   Observation seen = Seen({job + "{suspend: true}}", job + "{suspend: false}}"});

@@ -51,6 +51,7 @@ bool IsExempt(const Observation& seen, Exemptions& exemptions) {
   return ask("objects are still changing", !seen.changes.empty() && seen.now - seen.changes.back().at < kLastMoments) ||
          ask("an object has a timer", HasObject(seen, is_timed)) ||
          ask("a node is silent or gone", seen.node_is_silent || HasObject(seen, lacks_node)) ||
+         ask("a write of the scheduler has failed", seen.scheduler_met_errors) ||
          ask("the trial has written Endpoints", seen.own_kinds.contains("Endpoints")) ||
          ask("a creation was refused, and is retried with a backoff",
              HasObject(seen, std::bind_front(&Observation::IsBlocked, &seen))) ||

@@ -378,9 +378,14 @@ Result<std::optional<Finding>> Shrink(Rounds& rounds, const Finding& finding) {
   // After a short pause, one cluster may only have been slower than the other.
   const bool may_be_late = IsDifference(finding.symptom);
   if (may_be_late) compact.conditions.pause = std::max(compact.conditions.pause, kPauseForResyncs);
-  const auto again = Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
-  if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
-  if (again.ok() && *again) return again;
+  // While the variants were played side by side, a step that was left out still took time.
+  for (const Duration pause : std::set{compact.conditions.pause, std::max(compact.conditions.pause, kComparingPause)}) {
+    compact.conditions.pause = pause;
+    const auto again =
+        Reproduce(rounds, compact, finding.symptom.signature, PatienceFor(finding.trial, finding.symptom));
+    if (!again.ok() && again.status().code() != Code::kFailedPrecondition) return again.status();
+    if (again.ok() && *again) return again;
+  }
   return may_be_late ? std::nullopt : std::optional(finding);
 }
 

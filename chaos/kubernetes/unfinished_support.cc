@@ -185,7 +185,8 @@ class SupportCheck {
     if (IsDeleted() || pod.HasEnded()) return;
     if (pod.NodeName().empty() && pod.Condition("PodScheduled").is_null() &&
         spec()["schedulerName"] == Value("default-scheduler") && !spec().Has("resourceClaims") &&
-        !exemptions_.Ask("Pod: the scheduler waits for a volume", AwaitsVolume()))
+        !exemptions_.Ask("Pod: the scheduler waits for a volume", AwaitsVolume()) &&
+        !exemptions_.Ask("Pod: a write of the scheduler has failed", seen_.scheduler_met_errors))
       Report("scheduling", "gets neither a node nor a reason");
     const auto node = seen_.nodes.find(std::string(pod.NodeName()));
     for (const Value& taint : node == seen_.nodes.end() ? api::View<Value>() : node->second["spec"]["taints"].items()) {

@@ -111,7 +111,9 @@ class WorkCheck {
     ExpectCount(std::string("status.") + field, status()[field].AsInt(), expected);
   }
 
-  bool IsBlocked() { return IsExempt("its last creation was refused", seen_.IsBlocked(object_)); }
+  bool IsBlocked() {
+    return IsExempt("its last creation was refused, or its claim was deleted", seen_.IsBlocked(object_));
+  }
 
   // Returns false if the controller may be unable to report.
   bool IsObserved() {

@@ -42,3 +42,11 @@
   when: both are bound
   then: only the second has the annotation pv.kubernetes.io/bound-by-controller
   runs_on: [sim, process, remote]
+
+- id: storage/volume/keeps-no-invalid-attributes-class
+  level: should
+  source: ["https://kubernetes.io/docs/concepts/storage/volume-attributes-classes/"]
+  given: a PersistentVolume whose volumeAttributesClassName is the empty string
+  when: it is created
+  then: the request is rejected with 422 Invalid, or the field is dropped because its feature is disabled
+  runs_on: [sim, process, remote]

@@ -281,3 +281,9 @@
   reason: "the allocation of node ports fails with 500 before the Service is validated"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
   expires: "2027-12-31"
+- id: storage/volume/keeps-no-invalid-attributes-class
+  target: "1.29, 1.30"
+  seen: "1.29.4, 1.30.3"
+  reason: "the disabled field is stored without validation, and every update of the volume is then refused"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.30.3/pkg/registry/core/persistentvolume/strategy.go
+  expires: "2027-12-31"

@@ -36,6 +36,17 @@ BEHAVIOUR("storage/volume/of-a-driver-waits-for-it-when-released") {
   t.Always("its phase is Released", [&] { return HasPhase(t.MustGet(kPersistentVolumes, name), "Released"); });
 }
 
+BEHAVIOUR("storage/volume/keeps-no-invalid-attributes-class") {
+  const std::string name = t.UniqueName("volume");
+  const Value volume = HostVolume(name, name, "1Gi").With({"spec", "volumeAttributesClassName"}, "");
+  const auto created = t.Create(kPersistentVolumes, volume, {.dry_run = true});
+  if (created.ok()) {
+    t.Expect(!(*created)["spec"].Has("volumeAttributesClassName"), "the field is dropped");
+  } else {
+    t.ExpectError(created, 422, "Invalid");
+  }
+}
+
 BEHAVIOUR("storage/claim/names-the-pod-that-it-waits-for") {
   const std::string name = t.UniqueName("class");
   t.MustCreate(kStorageClasses, Named(name)
