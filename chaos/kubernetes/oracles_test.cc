@@ -161,6 +161,8 @@ TEST(Oracles, EndpointsMustListTheReadyPods) {
       "{kind: EndpointSlice, metadata: {name: slice, ownerReferences: [{uid: owner, controller: true}]},"
       " ports: [{port: 80}], endpoints: [{addresses: [10.0.0.1], conditions: {ready: true}}]}");
   EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen(objects))), Signatures{"converges/Service Endpoints"});
+  objects.back() = "{kind: EndpointSlice, metadata: {name: slice, labels: {kubernetes.io/service-name: owner}}}";
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen(objects))), Signatures());
 }
 
 TEST(Oracles, APodOfADeletedNodeNeedNotBeAnEndpoint) {

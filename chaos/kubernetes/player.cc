@@ -1,10 +1,8 @@
 #include "chaos/kubernetes/player.h"
 
 #include "chaos/kubernetes/disturbances.h"
-#include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/real_node.h"
 #include "chaos/kubernetes/related.h"
-#include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/schema.h"
 #include "reference/api/views/pod.h"
@@ -17,7 +15,6 @@ using api::MetadataView;
 using api::Obj;
 using api::Value;
 
-constexpr int kRepeatedRefusals = 3;
 constexpr Duration kPromptly = 10s;
 constexpr char kDefinition[] = "CustomResourceDefinition";
 constexpr const char* kExpectedWarnings[] = {"deprecated", "unknown field", "ValidatingAdmissionPolicy"};
@@ -428,77 +425,6 @@ void Player::CopyPendingPod() {
   const Value metadata = Obj({{"name", "copy"}, {"labels", pod["metadata"]["labels"]}});
   Send({"POST", "/api/v1/namespaces/" + ns_ + "/pods", pod.With("metadata", metadata).Without("status")},
        [this](const Response& response) { copy_ = response.body["metadata"]["uid"].str(); });
-}
-
-Symptoms Player::Certain() const {
-  // Its own webhooks and policies may cause any warning, change or status code.
-  if ((has_probes_ && trial_.OnlyAsks()) || has_policy_) return unanswered_;
-  Symptoms symptoms = symptoms_;
-  std::ranges::copy(unanswered_, std::back_inserter(symptoms));
-  if (trial_.OnlyAsks()) return symptoms;
-  std::ranges::copy(ForbiddenChanges(seen()), std::back_inserter(symptoms));
-  if (!has_new_schema_) std::ranges::copy(RepeatedRefusals(seen(), kRepeatedRefusals), std::back_inserter(symptoms));
-  for (const Change& change : seen().changes) {
-    const bool is_deleted = change.after.is_null() || MetadataView(change.after).IsBeingDeleted();
-    const bool is_torn_down =
-        is_namespace_deleted_ && !change.before["metadata"]["namespace"].AsString().ends_with(kNeighbour);
-    if (!is_deleted || is_torn_down || !protected_.contains(change.before["metadata"]["uid"].str())) continue;
-    symptoms.push_back({"bystander/" + change.before["kind"].str(),
-                        Named(change.before) + " was deleted, although no request asked for that."});
-  }
-  return symptoms;
-}
-
-Symptoms Player::Final(Exemptions& exemptions) const {
-  if (trial_.OnlyAsks() || exemptions.Ask("all: the trial was ended, because it looped", IsClosed()) ||
-      exemptions.Ask("all but alive and answers: an admission policy", has_policy_) ||
-      exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
-    return {};
-  UnfinishedWork(seen(), exemptions);
-  exemptions.Ask("final: the trial has written a status", std::ranges::any_of(seen().own_writes, [](const auto& each) {
-                   return each.starts_with("status of ");
-                 }));
-  Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
-  for (const Symptoms& more : {WrongPlacements(seen(), trial_.conditions.component == "scheduler", exemptions),
-                               ExceededLimits(seen(), trial_.conditions.fault == "stale-server", exemptions),
-                               InvalidHistories(seen(), exemptions)})
-    std::ranges::copy(more, std::back_inserter(symptoms));
-  return symptoms;
-}
-
-Symptoms Player::Unfinished() const {
-  if (trial_.OnlyAsks() || has_policy_ || has_new_schema_ || IsClosed()) return {};
-  if (is_namespace_deleted_) return UnfinishedTeardown(seen());
-  Symptoms symptoms = UnfinishedWork(seen());
-  const auto& objects = seen().objects;
-  if (objects.contains(copied_) && objects.contains(copy_) && objects.at(copy_)["spec"].Has("nodeName") &&
-      !objects.at(copied_)["spec"].Has("nodeName")) {
-    symptoms.push_back({"converges/Pod pending",
-                        Named(objects.at(copied_)) + " stays pending, although a new copy of it gets a node."});
-  }
-  return symptoms;
-}
-
-std::string Player::Futility() const {
-  const auto has_pods_at_once = [](const Subject& subject) {
-    const std::string_view kind = subject.manifest["kind"].AsString();
-    return kind != "CronJob" && api::ToJson(subject.manifest).find("\"containers\"") != std::string::npos;
-  };
-  if (pod_steps_ > 0 && pod_steps_ == podless_steps_ && std::ranges::any_of(trial_.objects, has_pods_at_once))
-    return "none of its steps for pods found a pod";
-  return malformed_step_;
-}
-
-Facts Player::facts() const {
-  Facts facts = trial_.OnlyAsks() || trial_.conditions.pace == Pace::kClock ? Facts() : FactsOf(seen());
-  if (!trial_.relation.empty()) facts.objects = ObjectsOf(seen(), ns_);
-  facts.replies = replies_;
-  facts.is_unfinished = IsClosed() || !Unfinished().empty();
-  return facts;
-}
-
-std::vector<Value> Player::States() const {
-  return trial_.OnlyAsks() ? std::vector<Value>() : StatesOf(seen(), ns_, trial_.steps.size(), trial_.conditions.pace);
 }
 
 void Player::Close() {

@@ -233,7 +233,9 @@ class WorkCheck {
       return selector.Matches(pod["metadata"]["labels"]) && pod["spec"].Has("nodeName") &&
              !seen_.node_changes.empty() && !seen_.nodes.contains(pod["spec"]["nodeName"].str());
     };
-    if (IsExempt("the node of a pod is gone", std::ranges::any_of(pods_, has_lost_node))) return;
+    if (IsExempt("the node of a pod is gone", std::ranges::any_of(pods_, has_lost_node)) ||
+        IsExempt("a slice of it has lost its owner", HasOrphanedSlice()))
+      return;
     std::set<std::string> expected;
     for (const Value& object : pods_) {
       const PodView pod(object);
@@ -247,6 +249,14 @@ class WorkCheck {
     // The controller does not watch for changes of Endpoints.
     if (slices_agree && !IsExempt("the trial has written Endpoints", seen_.own_kinds.contains("Endpoints")))
       ExpectBackends("Endpoints", EndpointsBackends(), expected);
+  }
+
+  // Clients find such a slice by its label, so it still serves them.
+  bool HasOrphanedSlice() const {
+    return std::ranges::any_of(seen_.OfKind("EndpointSlice"), [this](const Value& slice) {
+      return MetadataView(slice).ControllerUid().empty() &&
+             slice["metadata"]["labels"]["kubernetes.io/service-name"] == object_["metadata"]["name"];
+    });
   }
 
   std::set<std::string> SliceBackends() const {

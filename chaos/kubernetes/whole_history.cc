@@ -226,8 +226,11 @@ class Replay {
           limit = std::max(limit, api::Quantity::OrZero(change.after["status"]["allocatable"][resource]));
       }
       if (amount <= limit || (resource != "pods" && (!own.contains(resource) || own.at(resource).IsZero()))) continue;
-      Report("capacity of a node", Named(pod) + " raised the " + resource + " of its node to " + amount.ToString() +
-                                       ", beyond " + limit.ToString());
+      // An overflow is another bug than a wrong sum, and --skip-known must not hide both.
+      const bool is_huge = amount > api::Quantity::OrZero("1Pi");
+      Report(is_huge ? "capacity for a huge request" : "capacity of a node",
+             Named(pod) + " raised the " + resource + " of its node to " + amount.ToString() + ", beyond " +
+                 limit.ToString());
     }
   }
 

@@ -142,6 +142,15 @@
   needs: [registered-nodes>=2]
   runs_on: [sim, process, remote]
 
+- id: scheduling/fit/a-huge-cpu-request-does-not-overflow
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/issues/128684"]
+  given: a node
+  when: a pod requests so many CPUs that their number of millicores does not fit into 64 bits
+  then: the pod is unschedulable
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process]
+
 - id: scheduling/affinity/may-name-a-nonexistent-node
   level: must
   source: ["UP:SCH-NODEAFFINITY", "https://github.com/kubernetes/kubernetes/issues/124930"]

@@ -78,3 +78,9 @@
   reason: "the hostname in a volume's node affinity is taken for the name of the node"
   link: https://github.com/kubernetes/kubernetes/pull/125398
   expires: "2027-12-31"
+- id: scheduling/fit/a-huge-cpu-request-does-not-overflow
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.34.3"
+  reason: "the request overflows, so the pod gets a node"
+  link: https://github.com/kubernetes/kubernetes/issues/128684
+  expires: "2027-12-31"

@@ -212,6 +212,13 @@ BEHAVIOUR("scheduling/affinity/may-name-a-nonexistent-node") {
   AwaitUnschedulable(t, "nowhere");
 }
 
+BEHAVIOUR("scheduling/fit/a-huge-cpu-request-does-not-overflow") {
+  const Value pod = Pod("huge");
+  const Value container = pod["spec"]["containers"][0].With("resources", Obj({{"requests", Obj({{"cpu", "1Ei"}})}}));
+  t.MustCreate(kPods, pod.With({"spec", "containers"}, Arr({container})));
+  AwaitUnschedulable(t, "huge");
+}
+
 BEHAVIOUR("scheduling/taints/keep-away-what-does-not-tolerate-them") {
   std::string node = BareNode(t);
   AddTaint(t, node, Obj({{"key", "gpu"}, {"value", "yes"}, {"effect", "NoSchedule"}}));
