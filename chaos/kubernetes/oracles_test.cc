@@ -128,6 +128,14 @@ TEST(Oracles, TheSchedulerNeedNotRepeatAReasonThatItCouldNotWrite) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
 }
 
+TEST(Oracles, APodThatWasCollectedIsNotReadyAlthoughItsConditionStays) {
+  const std::string set = "{kind: StatefulSet, metadata: {name: owner}, spec: {replicas: 0}}";
+  std::string pod = OwnedPod(kReadyStatus);
+  EXPECT_TRUE(FindSymptom(UnfinishedWork(Seen({set, pod})), "converges/StatefulSet status.readyReplicas"));
+  ReplaceIn(pod, "Running", "Failed");
+  EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({set, pod}))), Signatures());
+}
+
 TEST(Oracles, AStatefulSetWaitsWhileItsClaimIsBeingDeleted) {
   const auto judged = [](const std::string& claim) {
     return SignaturesOf(UnfinishedWork(

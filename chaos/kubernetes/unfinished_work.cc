@@ -180,7 +180,8 @@ class WorkCheck {
   void StatefulSet() {
     if (!IsObserved()) return;
     ExpectStatus("readyReplicas", std::ranges::count_if(pods_, [this](const Value& pod) {
-                   return PodView(pod).IsControlledBy(MetadataView(object_).Uid()) && PodView(pod).IsReady();
+                   const PodView view(pod);
+                   return view.IsControlledBy(MetadataView(object_).Uid()) && view.IsReady() && !view.HasEnded();
                  }));
     if (!CanProgress()) return;
     ExpectCount("pods", ActivePods(), spec()["replicas"].AsInt());
