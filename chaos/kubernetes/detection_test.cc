@@ -146,6 +146,17 @@ TEST(Detection, KubernetesIsNotBlamedForTheWritesOfTheTrial) {
         << steps;
 }
 
+TEST(Detection, AClaimThatHasItsAttributesClassFromItsVolumeCanBeDeleted) {
+  EXPECT_EQ(SignaturesUnder("", R"({objects: [
+      {manifest: {apiVersion: v1, kind: PersistentVolume, metadata: {name: hunt-namespace, labels: {hunt: hunt-namespace}},
+        spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, csi: {driver: a.test, volumeHandle: a},
+               volumeAttributesClassName: fast, claimRef: {name: web, namespace: hunt-namespace}}}},
+      {manifest: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: web},
+        spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: hunt-namespace}}}],
+      steps: [{verb: create}, {verb: create, target: 1}, {verb: delete, target: 1}]})"),
+            std::vector<std::string>());
+}
+
 TEST(Detection, AListInPagesMustBeThatOfItsRevision) {
   std::string second = kConfigMap;
   ReplaceIn(second, "name: web", "name: web-b");

@@ -134,6 +134,7 @@ FieldCauses ValidateUpdate(const Value& object, const Value& old) {
   if (object["spec"]["volumeMode"] != old["spec"]["volumeMode"]) {
     causes.push_back(api::InvalidCause("volumeMode", object["spec"]["volumeMode"], "field is immutable"));
   }
+  if (old["spec"]["volumeAttributesClassName"] == object["spec"]["volumeAttributesClassName"]) return causes;
   if (old["status"].Has("currentVolumeAttributesClassName") && object["spec"]["volumeAttributesClassName"].empty()) {
     causes.push_back(api::ForbiddenCause("spec.volumeAttributesClassName", "a class that is in use can not be unset"));
   }
