@@ -314,6 +314,8 @@ class Searcher {
     const Duration start = events_.elapsed();
     Status status = Investigate(trial, symptom);
     triage_time_ += events_.elapsed() - start;
+    // After Ctrl-C, it is saved with the others.
+    if (!status.ok()) suspects_.push_front({trial, symptom, timeline});
     return status;
   }
 

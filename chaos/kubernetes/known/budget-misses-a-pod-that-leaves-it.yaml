@@ -1,4 +1,5 @@
 signature: converges/PodDisruptionBudget status.currentHealthy
+otherSignatures: [converges/PodDisruptionBudget status.disruptionsAllowed]
 sentence: PodDisruptionBudget web stays at 2 status.currentHealthy instead of 1.
 trial:
   pause: 1200ms
