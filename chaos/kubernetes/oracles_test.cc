@@ -136,6 +136,18 @@ TEST(Oracles, APodThatWasCollectedIsNotReadyAlthoughItsConditionStays) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(Seen({set, pod}))), Signatures());
 }
 
+TEST(Oracles, AControllerMayHandAnObjectToItsOwnDependent) {
+  const auto judged = [](const std::string& next) {
+    const std::string claim =
+        "{kind: PersistentVolumeClaim, metadata: {name: a, ownerReferences: [{controller: true, uid: ";
+    Exemptions exemptions;
+    return SignaturesOf(BrokenInvariants(
+        Seen({OwnedPod("{}"), claim + "owner}]}}", claim + next + "}]}}", claim + "owner}]}}"}), false, exemptions));
+  };
+  EXPECT_EQ(judged("pod"), Signatures());
+  EXPECT_EQ(judged("stranger"), Signatures{"invariant/ownership of PersistentVolumeClaim"});
+}
+
 TEST(Oracles, AStatefulSetWaitsWhileItsClaimIsBeingDeleted) {
   const auto judged = [](const std::string& claim) {
     return SignaturesOf(UnfinishedWork(

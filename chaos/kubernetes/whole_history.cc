@@ -114,7 +114,12 @@ class Replay {
   void Check(const Value& before, const Value& after) {
     const MetadataView view(after);
     const std::string_view earlier = MetadataView(before).ControllerUid();
-    if (!earlier.empty() && !view.ControllerUid().empty() && earlier != view.ControllerUid() &&
+    const std::string controller(view.ControllerUid());
+    if (!controller.empty()) links_.emplace(view.Uid(), controller);
+    // A StatefulSet hands a claim to one of its pods, and takes it back.
+    const bool is_handed_on =
+        links_.contains({controller, std::string(earlier)}) || links_.contains({std::string(earlier), controller});
+    if (!earlier.empty() && !controller.empty() && earlier != controller && !is_handed_on &&
         !exemptions_.Ask("ownership: the trial has changed a controller", seen_.own_writes.contains("controller")))
       Report("ownership of " + after["kind"].str(),
              Named(after) + " got another controller, although its own had not released it");
@@ -237,8 +242,9 @@ class Replay {
   const Observation& seen_;
   const bool had_fault_;
   Exemptions& exemptions_;
-  std::map<std::string, Value> now_;        // by UID
-  std::map<std::string, int64_t> largest_;  // replicas or parallelism, by UID
+  std::map<std::string, Value> now_;                     // by UID
+  std::map<std::string, int64_t> largest_;               // replicas or parallelism, by UID
+  std::set<std::pair<std::string, std::string>> links_;  // the UIDs of an object and of a controller that it has had
   std::set<std::string> has_adopted_;
   std::set<std::string> has_moved_;                     // StatefulSets whose ordinals have changed
   std::map<std::string, size_t, std::less<>> created_;  // the places of pods in the order of their creation

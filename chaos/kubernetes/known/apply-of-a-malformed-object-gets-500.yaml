@@ -1,6 +1,7 @@
 sentence: 'A PATCH got the status 500: failed to create typed patch object (/placed; /v1, Kind=Pod): .spec.schedulingGates: duplicate entries for key [name="example.test/gate"]'
 signature: 'status-code/PATCH failed to create typed patch object '
 otherSignatures:
+  - 'status-code/PATCH failed to create typed live object '
   - status-code/PATCH failed to create manager for existing fields
   - status-code/PATCH failed to convert new object to proper version
 trial:
