@@ -11,6 +11,7 @@
 #include "chaos/kubernetes/request_trials.h"
 #include "chaos/kubernetes/sweep.h"
 #include "chaos/kubernetes/triage.h"
+#include "fixtures/disks/guarded_folder.h"
 
 namespace kp::hunt {
 namespace {
@@ -182,6 +183,11 @@ class Searcher {
 
   Status PrepareDerivedRounds(Arena& arena) {
     if (derived_) return Status::Ok();
+    if (!options_.arena.simulated) {
+      auto scratch = fixtures::GuardedFolder::Make("/proc/self/exe");
+      if (!scratch.ok()) return scratch.status();
+      scratch_ = std::move(*scratch);
+    }
     Result<Vocabulary> vocabulary = LoadVocabulary(arena);
     if (!vocabulary.ok()) return vocabulary.status();
     derived_.emplace(std::move(*vocabulary), DerivedOptions{options_.with_faults, options_.peer.has_value(),
@@ -203,7 +209,8 @@ class Searcher {
     // The cluster's proxies stand still while this process waits, so the first round does without the simulator.
     const bool has_scouted = scout_ && scout_->HasEnded();
     std::vector<Trial> trials = has_scouted ? scout_->Choose(kRealDerivedTrials, scouted_) : draw(kRealDerivedTrials);
-    if (!scout_ || has_scouted) scout_.emplace(draw(kScoutedRounds * kRealDerivedTrials), release, seed);
+    if (!scout_ || has_scouted)
+      scout_.emplace(draw(kScoutedRounds * kRealDerivedTrials), release, seed, scratch_->path());
     return trials;
   }
 
@@ -370,6 +377,7 @@ class Searcher {
   Checkpoint saved_ = options_.start;
   std::map<std::string, int> attempts_;
   std::optional<DerivedTrials> derived_;
+  std::unique_ptr<fixtures::GuardedFolder> scratch_;  // of the scout
   std::optional<Scout> scout_;
   std::set<std::string> transitions_;  // that derived trials have shown
   std::set<std::string> scouted_;      // the same in the simulator, for a search of real processes

@@ -2,10 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
+
 #include "chaos/kubernetes/derived/scout.h"
 #include "chaos/kubernetes/rounds.h"
 #include "chaos/kubernetes/scenario.h"
-#include "reference/base/strings.h"
 
 namespace kp::hunt {
 namespace {
@@ -27,17 +28,19 @@ TEST(DerivedTrials, TheMostNovelTrialsAddTheMostStates) {
 }
 
 TEST(DerivedTrials, TheSimulatorPrefersTheTrialThatReachesNewStates) {
-  std::vector<Trial> candidates(3, TrialOfScenario("deployment"));
+  std::vector<Trial> candidates(6, TrialOfScenario("deployment"));
   for (Trial& trial : candidates) trial.steps = {{}};
-  candidates[2].steps = {{Verb::kCreate, 0}};
-  const std::string text = ExploreInSimulator(candidates, kNewestRelease, 1);
-  std::vector<std::set<std::string>> states;
-  for (const std::string_view line : Split(text, '\n')) {
-    const std::vector<std::string_view> transitions = Split(line, '\t');
-    states.emplace_back(transitions.begin(), transitions.end());
-  }
+  candidates[4].steps = {{Verb::kCreate, 0}};
+  std::string directory = testing::TempDir() + "kp-scout-XXXXXX";
+  ASSERT_NE(mkdtemp(directory.data()), nullptr);
+  Scout scout(candidates, kNewestRelease, 1, directory);
   std::set<std::string> known;
-  EXPECT_EQ(MostNovel(states, 1, known), std::vector<size_t>{2});
+  const std::vector<Trial> chosen = scout.Choose(4, known);
+  EXPECT_TRUE(scout.HasEnded());
+  std::filesystem::remove_all(directory);
+  ASSERT_EQ(chosen.size(), 4U);
+  EXPECT_EQ(ToValue(chosen[0]), ToValue(candidates[0]));  // the random quarter
+  EXPECT_EQ(ToValue(chosen[1]), ToValue(candidates[4]));
 }
 
 TEST(DerivedTrials, NoRecordedObjectCausesAWarningThatCountsAsABug) {

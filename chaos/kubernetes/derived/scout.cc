@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "chaos/kubernetes/rounds.h"
 #include "fixtures/user/files/whole_file.h"
@@ -16,8 +17,7 @@ namespace {
 constexpr size_t kTrialsPerCluster = 32;
 constexpr int kMostDescriptors = 4096;
 
-}  // namespace
-
+// Returns a line for each trial, with the transitions that it has shown between tabs.
 std::string ExploreInSimulator(std::vector<Trial> trials, int release, uint64_t seed) {
   SetActiveMutant("");
   Rounds rounds({.seed = seed, .release = release});
@@ -41,6 +41,8 @@ std::string ExploreInSimulator(std::vector<Trial> trials, int release, uint64_t 
   return text;
 }
 
+}  // namespace
+
 std::vector<size_t> MostNovel(const std::vector<std::set<std::string>>& states, size_t count,
                               std::set<std::string>& known) {
   std::vector<size_t> left(states.size());
@@ -57,29 +59,29 @@ std::vector<size_t> MostNovel(const std::vector<std::set<std::string>>& states, 
   return chosen;
 }
 
-Scout::Scout(std::vector<Trial> candidates, int release, uint64_t seed) : candidates_(std::move(candidates)) {
-  auto scratch = fixtures::GuardedFolder::Make("/proc/self/exe");
-  if (!scratch.ok()) return;
-  scratch_ = std::move(*scratch);
+Scout::Scout(std::vector<Trial> candidates, int release, uint64_t seed, std::string directory)
+    : candidates_(std::move(candidates)), directory_(std::move(directory)) {
+  std::error_code error;
+  std::filesystem::remove(directory_ + "/ended", error);
   const auto explore = [&] {
-    return cli::WriteFile(scratch_->path() + "/states", ExploreInSimulator(candidates_, release, seed)).ok() ? 0 : 1;
+    return cli::WriteFile(directory_ + "/states", ExploreInSimulator(candidates_, release, seed)).ok() ? 0 : 1;
   };
   await_ = cli::InBackgroundProcess([&] {
     // The connections of the real cluster must end when the hunt closes them.
     for (int descriptor = STDERR_FILENO + 1; descriptor < kMostDescriptors; ++descriptor) close(descriptor);
     const cli::ProcessEnd end = cli::InOwnProcess(explore);
-    return cli::WriteFile(scratch_->path() + "/ended", "").ok() && end.signal.empty() ? end.code : 1;
+    return cli::WriteFile(directory_ + "/ended", "").ok() && end.signal.empty() ? end.code : 1;
   });
 }
 
-bool Scout::HasEnded() const { return scratch_ == nullptr || cli::ReadFile(scratch_->path() + "/ended").ok(); }
+bool Scout::HasEnded() const { return cli::ReadFile(directory_ + "/ended").ok(); }
 
 // If the simulator has crashed, all choices are random.
 std::vector<Trial> Scout::Choose(size_t count, std::set<std::string>& known) {
   const size_t random = std::min(count / 4, candidates_.size());
   std::vector<std::set<std::string>> states(candidates_.size());
   const bool has_ended = await_ && std::exchange(await_, nullptr)().code == 0;
-  const Result<std::string> text = has_ended ? cli::ReadFile(scratch_->path() + "/states") : std::string();
+  const Result<std::string> text = has_ended ? cli::ReadFile(directory_ + "/states") : std::string();
   const std::vector<std::string_view> lines = Split(text.ok() ? std::string_view(*text) : "", '\n');
   for (size_t i = random; i < std::min(lines.size(), states.size()); ++i) {
     for (const std::string_view state : Split(lines[i], '\t')) states[i].emplace(state);

@@ -3,24 +3,20 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "chaos/kubernetes/arena.h"
-#include "fixtures/disks/guarded_folder.h"
 #include "fixtures/user/processes/own_process.h"
 
 namespace kp::hunt {
 
-// Plays the trials in the simulator. Returns a line for each, with the transitions that it has shown between tabs.
-std::string ExploreInSimulator(std::vector<Trial> trials, int release, uint64_t seed);
-
 class Scout {
  public:
   // The candidates share their conditions. They are played in another process, while this one goes on.
-  Scout(std::vector<Trial> candidates, int release, uint64_t seed);
+  // That process writes to `directory`, which no other scout may be using.
+  Scout(std::vector<Trial> candidates, int release, uint64_t seed, std::string directory);
 
   // Choose then returns at once.
   bool HasEnded() const;
@@ -30,7 +26,7 @@ class Scout {
 
  private:
   std::vector<Trial> candidates_;
-  std::unique_ptr<fixtures::GuardedFolder> scratch_;
+  std::string directory_;
   std::function<cli::ProcessEnd()> await_;
 };
 
