@@ -115,6 +115,49 @@ TEST(Detection, PodsMustAvoidEachOthersZones) {
   }
 }
 
+TEST(Detection, PodsMustJoinThoseThatTheirAffinitySelects) {
+  const auto affinity = [](const std::string& key, const std::string& app) {
+    return "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: " + key +
+           ", labelSelector: {matchLabels: {app: " + app + "}}}]}}, ";
+  };
+  const std::string database = R"({manifest: {apiVersion: v1, kind: Pod, metadata: {name: db, labels: {app: db}},
+      spec: {nodeName: hunt-namespace-node2, containers: [{name: main, image: main}]}}})";
+  for (const std::string& pod : {affinity("kubernetes.io/hostname", "web"), affinity("kubernetes.io/hostname", "db"),
+                                 affinity("topology.kubernetes.io/zone", "db"), affinity("rack", "web")}) {
+    SCOPED_TRACE(pod);
+    ExpectDetection("scheduler-ignores-pod-affinity", "invariant/pod affinity",
+                    database + ", " + Workload("ReplicaSet", "replicas: 6", pod),
+                    "nodes: 3, nodeCapacity: 4, steps: [{verb: create}, {verb: create, target: 1}]");
+  }
+}
+
+TEST(Detection, APodMustRunWhereItsVolumeIs) {
+  const std::string storage = R"(
+      {manifest: {apiVersion: v1, kind: PersistentVolume, metadata: {name: hunt-namespace, labels: {hunt: hunt-namespace}},
+        spec: {accessModes: [ReadWriteMany], capacity: {storage: 1Gi}, local: {path: /data}, nodeAffinity: {required: {
+          nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [west]}]}]}}}}},
+      {manifest: {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
+        spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}, volumeName: hunt-namespace}}}, )";
+  ExpectDetection("scheduler-ignores-where-volumes-are", "invariant/volume affinity",
+                  storage + Workload("ReplicaSet", "replicas: 4",
+                                     "volumes: [{name: a, persistentVolumeClaim: {claimName: data}}], "),
+                  "nodes: 3, steps: [{verb: create}, {verb: create, target: 1}, {verb: create, target: 2}]");
+}
+
+TEST(Detection, APodThatMayNotPreemptHasNoVictims) {
+  const auto objects = [](const std::string& policy) {
+    return R"({manifest: {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, value: 100,
+        metadata: {name: hunt-namespace, labels: {hunt: hunt-namespace}}, preemptionPolicy: )" +
+           policy + "}}, " + Workload("StatefulSet", "replicas: 1") + ", " +
+           Workload("ReplicaSet", "replicas: 1", "priorityClassName: hunt-namespace, ");
+  };
+  const std::string rest =
+      "nodeCapacity: 1, steps: [{verb: create}, {verb: create, target: 1}, {verb: create, target: 2}]";
+  ExpectDetection("scheduler-preempts-for-everybody", "invariant/preemption", objects("Never"), rest);
+  EXPECT_EQ(SignaturesUnder("", "{objects: [" + objects("PreemptLowerPriority") + "], " + rest + "}"),
+            std::vector<std::string>());
+}
+
 TEST(Detection, ARolloutMustKeepTheSurgeOfItsCurrentSize) {
   ExpectDetection("deployment-ignores-max-surge", "invariant/surge of Deployment",
                   Workload("Deployment", "replicas: 8"),

@@ -23,6 +23,8 @@ Symptoms UnfinishedTeardown(const Observation& seen);
 Symptoms BrokenInvariants(const Observation& seen, bool had_fault, Exemptions& exemptions);
 // Taints, cordons, node selectors and spread constraints. `may_lag` says that a fault has hit the scheduler.
 Symptoms WrongPlacements(const Observation& seen, bool may_lag, Exemptions& exemptions);
+// The part of that which depends on other pods and on volumes: required affinities and the victims of preemption.
+Symptoms BrokenAffinities(const Observation& seen, bool may_lag, Exemptions& exemptions);
 // The counts of Jobs, the order of StatefulSets and the surge of Deployments. `goes_back` says that a controller may
 // have read an older state than before.
 Symptoms ExceededLimits(const Observation& seen, bool goes_back, Exemptions& exemptions);

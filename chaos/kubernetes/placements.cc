@@ -56,7 +56,6 @@ class PlacementCheck {
       if (!change.before.is_null() && !change.before["spec"].Has("nodeName") && change.after["spec"].Has("nodeName"))
         CheckNode(change.after, created, change.at);
     }
-    if (!created_.empty()) exemptions_.Ask("placement: the trial has no nodes", seen_.node_changes.empty());
     for (const Value& pod : seen_.OfKind("Pod")) {
       for (const Value& constraint : pod["spec"]["topologySpreadConstraints"].items()) CheckSpread(pod, constraint);
     }
@@ -151,7 +150,9 @@ class PlacementCheck {
 
 Symptoms WrongPlacements(const Observation& seen, bool may_lag, Exemptions& exemptions) {
   if (exemptions.Ask("placement: the trial has bound a pod itself", seen.own_kinds.contains("Binding"))) return {};
-  return PlacementCheck(seen, may_lag, exemptions).Run();
+  Symptoms symptoms = PlacementCheck(seen, may_lag, exemptions).Run();
+  std::ranges::copy(BrokenAffinities(seen, may_lag, exemptions), std::back_inserter(symptoms));
+  return symptoms;
 }
 
 }  // namespace kp::hunt
