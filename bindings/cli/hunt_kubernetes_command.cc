@@ -76,8 +76,8 @@ Status ReplayOn(const SearchFlags& wanted, const Arenas& arenas, size_t release,
                                                          : rounds.server();
     std::printf("%s%s: %s\n", findings.size() > 1 ? (finding.name + " on ").c_str() : "", server.c_str(),
                 verdict.c_str());
-    if (again.ok() && !again->exemptions.empty())
-      std::printf("  not judged: %s\n", Join(again->exemptions, "; ").c_str());
+    for (const hunt::Symptom& hidden : again.ok() ? again->hidden : hunt::Symptoms())
+      std::printf("  not judged: %s (%s)\n", hidden.sentence.c_str(), hidden.signature.c_str());
     if (again.ok() && !again->others.empty()) {
       const hunt::Symptom& other = again->others.front();
       std::printf("  another oracle objects: %s: %s\n", other.signature.c_str(), other.sentence.c_str());

@@ -2,8 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
+
+#include "chaos/kubernetes/symptom.h"
 
 namespace kp::hunt {
 
@@ -14,11 +18,18 @@ class Exemptions {
     int64_t applied = 0;
   };
 
-  // Returns `applies`.
+  // All other exemptions are counted, but not granted.
+  static Exemptions Only(const std::string& name) {
+    Exemptions exemptions;
+    exemptions.only_ = name;
+    return exemptions;
+  }
+
+  // Returns whether the exemption applies and is granted.
   bool Ask(const std::string& name, bool applies) {
     ++counts_[name].asked;
     counts_[name].applied += applies ? 1 : 0;
-    return applies;
+    return applies && only_.value_or(name) == name;
   }
 
   void Add(const Exemptions& other) {
@@ -32,6 +43,10 @@ class Exemptions {
 
  private:
   std::map<std::string, Count> counts_;
+  std::optional<std::string> only_;
 };
+
+// What the oracle would also report if it granted no exemption. Each sentence names the exemptions that hide it.
+Symptoms HiddenSymptoms(const std::function<Symptoms(Exemptions&)>& oracle);
 
 }  // namespace kp::hunt

@@ -154,7 +154,11 @@ class Hunt(unittest.TestCase):
         self.assertIn("Pod web created", (self.directory / "out/replay-timeline.txt").read_text())
         self.hunt(1, "--replay=taint.yaml", mutant=mutant)
         finding.write_text(text.replace("pause: 2s", "pause: 10ms"))
-        self.assertIn("not judged: placement: the scheduler", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
+        self.assertIn("no verdict: its rule was not judged: placement: the scheduler may not have seen",
+                      self.hunt(4, "--replay=taint.yaml", mutant=mutant))
+        self.assertNotIn("not judged", self.hunt(0, "--replay=taint.yaml"))
+        finding.write_text(text.replace("pause: 2s", "pause: 10ms").replace("invariant/taint", "invariant/cordon"))
+        self.assertIn("of the node (invariant/taint)", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
         finding.write_text(text.replace("invariant/taint", "final/Pod"))
         self.assertIn("another oracle objects: invariant/taint", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
         for old, new, words in (("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n", "found a pod"),
@@ -166,6 +170,48 @@ class Hunt(unittest.TestCase):
                                 ("invariant/", "recovers/", "it needs a fault")):
             finding.write_text(text.replace(old, new))
             self.assertIn(words, self.hunt(4, "--replay=taint.yaml"))
+
+    def test_a_replay_has_no_verdict_if_its_rule_was_not_judged(self):
+        def replay(code, signature, objects, steps, mutant=None, **trial):
+            trial |= {"objects": [{"manifest": each} for each in objects],
+                      "steps": [{"verb": "create", "target": index} for index in range(len(objects))] + steps}
+            (self.directory / "own.yaml").write_text(json.dumps({"signature": signature, "trial": trial}))
+            return self.hunt(code, "--replay=own.yaml", mutant=mutant)
+
+        def named(version, kind, name="web", **fields):
+            return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
+
+        pod = {"nodeSelector": {"hunt": "hunt-namespace"}, "containers": [{"name": "main", "image": "main"}]}
+        web = named("apps/v1", "Deployment", spec={"selector": {"matchLabels": {"app": "web"}}, "template": {
+            "metadata": {"labels": {"app": "web"}}, "spec": pod}})
+        available = "converges/Deployment status.availableReplicas"
+        replay(0, available, [web], [])
+        self.assertIn("a pod is not ready", replay(4, available, [web], [{"verb": "report-pod", "body": "Unready"}]))
+        status = [{"verb": "patch", "body": {"status": {"observedGeneration": 7}}}]
+        self.assertIn("the status of a Deployment",
+                      replay(4, "final/Deployment status.observedGeneration", [web], status))
+        self.assertIn("deletes its namespace",
+                      replay(4, "invariant/surge of Deployment", [web, named("v1", "Namespace", "hunt-namespace")],
+                             [{"verb": "delete", "target": 1}]))
+
+        service = named("v1", "Service", spec={"selector": {"app": "web"}, "ports": [{"port": 80}]})
+        timer = named("v1", "Pod", spec=pod | {"activeDeadlineSeconds": 150})
+        restart = ("resync/EndpointSlice creation", [service, timer], [{"verb": "disturb", "body": "Deleted"}])
+        replay(0, *restart, resync=True)
+        self.assertIn("an object has a timer", replay(4, *restart, mutant="endpointslice-trusts-others", resync=True))
+
+    def test_a_suspicion_is_not_lost_if_its_examination_is_interrupted(self):
+        command = [program, "--mutant", "replicaset-makes-one-pod", "hunt", "kubernetes", "--focus=replicaset",
+                   "--no-faults", "--rounds=1", "--out=out"]
+        with subprocess.Popen(command, cwd=self.directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True) as process:
+            signature = next(line for line in process.stdout if ": examining " in line).split(": examining ")[1].strip()
+            process.send_signal(signal.SIGINT)
+            output = process.stdout.read()
+        # The examination may have ended before the signal came.
+        saved = re.search(rf"(?:not examined|found after \S+): {signature}\n(?:  .*\n)*?  .* --replay (\S+)", output)
+        self.assertTrue(saved, output)
+        self.assertIn(": reproduced: ", self.hunt(1, "--replay", saved[1], mutant="replicaset-makes-one-pod"))
 
     def test_a_scenario_on_which_no_controller_acted_is_not_passed(self):
         flags = ["--skip-known", "--no-faults", "--rounds=1"]

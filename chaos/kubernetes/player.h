@@ -39,6 +39,10 @@ class Player {
   Symptoms Final(Exemptions& exemptions) const;
   // The symptoms that count if they persist.
   Symptoms Unfinished() const;
+  // What only an exemption keeps from being unfinished work.
+  Symptoms HiddenWork() const;
+  // Why the oracle of this signature does not look at the trial at all, or "".
+  std::string BlindSpot(const std::string& signature) const;
   Facts facts() const;
   // The first kind, such as "Job in batch/v2", whose step was left out because the cluster does not serve it.
   const std::string& unserved_kind() const { return unserved_kind_; }

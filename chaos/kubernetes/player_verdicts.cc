@@ -66,6 +66,35 @@ Symptoms Player::Unfinished() const {
   return symptoms;
 }
 
+Symptoms Player::HiddenWork() const {
+  return HiddenSymptoms([this](Exemptions& exemptions) { return UnfinishedWork(seen(), exemptions); });
+}
+
+std::string Player::BlindSpot(const std::string& signature) const {
+  const std::string oracle = signature.substr(0, signature.find('/'));
+  const auto is = [&oracle](std::initializer_list<std::string_view> names) {
+    return std::ranges::count(names, oracle) > 0;
+  };
+  const bool is_about_rest = is({"converges", "resync"});
+  const bool is_about_history = is({"invariant", "history"});
+  if (is({"alive", "answers", "differs"})) return "";
+  if (IsClosed()) return "the trial was ended, because its objects never stopped changing";
+  if (is({"recovers"}) || (is({"related"}) && !trial_.relation.empty())) return "";
+  if (has_policy_) return "the trial has an admission policy";
+  if (trial_.OnlyAsks() && (has_probes_ || is_about_rest || is_about_history || is({"final", "refused", "bystander"})))
+    return has_probes_ ? "the trial has probes, but no nodes" : "the trial only sends requests, and has no nodes";
+  if (has_new_schema_ && (is_about_rest || is({"refused"}))) return "the trial changes a CRD";
+  const bool is_about_teardown =
+      signature == "converges/Namespace deletion" || signature.starts_with("converges/endless");
+  if (is_namespace_deleted_ && (is_about_history || (is({"converges"}) && !is_about_teardown)))
+    return "the trial deletes its namespace";
+  const bool is_about_status = is({"final"}) || signature.starts_with("invariant/Job status");
+  const std::string kind = signature.substr(oracle.size() + 1, signature.find(' ') - oracle.size() - 1);
+  if (is_about_status && seen().own_writes.contains("status of " + kind))
+    return "the trial has written the status of a " + kind;
+  return "";
+}
+
 std::string Player::Futility() const {
   const auto has_pods_at_once = [](const Subject& subject) {
     const std::string_view kind = subject.manifest["kind"].AsString();

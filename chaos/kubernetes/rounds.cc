@@ -47,8 +47,8 @@ class Round {
     const bool resyncs = trials_.front().conditions.resyncs;
     if (resyncs)
       Rest(options_.is_thorough ? std::max(kRest, options_.patience) : options_.is_hasty ? kShortRest : kRest);
-    std::vector<Symptoms> unfinished =
-        AwaitWork(resyncs && (options_.is_thorough || options_.is_hasty) ? 0s : options_.patience);
+    const bool has_waited = !AwaitHiddenWork() && resyncs && (options_.is_thorough || options_.is_hasty);
+    std::vector<Symptoms> unfinished = AwaitWork(has_waited ? 0s : options_.patience);
     // The copy of a pending pod is no part of the trial.
     std::vector<Facts> facts;
     for (const Player& player : players_) {
@@ -63,11 +63,13 @@ class Round {
       std::ranges::copy(players_[i].Final(exemptions[i]), std::back_inserter(found[i]));
       std::ranges::copy(unfinished[i], std::back_inserter(found[i]));
     }
-    if (resyncs && GoesOn()) AddEffectsOfRestart(found, exemptions);
+    std::vector<Symptoms> hidden;
+    for (const Player& player : players_) hidden.push_back(options_.sought.empty() ? Symptoms() : HiddenIn(player));
+    if (resyncs && GoesOn()) AddEffectsOfRestart(found, exemptions, hidden);
     result.crashed = arena_.crash().has_value();
     for (size_t i = 0; i < players_.size(); ++i) {
       result.outcomes.push_back({result.crashed ? Symptoms{*arena_.crash()} : found[i], players_[i].seen(), facts[i],
-                                 players_[i].unserved_kind(), exemptions[i], players_[i].Futility()});
+                                 players_[i].unserved_kind(), exemptions[i], players_[i].Futility(), hidden[i]});
       if (!arena_.IsWornOut()) players_[i].Close();
     }
     arena_.calls().Finish();
@@ -113,7 +115,26 @@ class Round {
     for (const Time end = Now() + time; Now() < end && GoesOn(); EndLoops()) arena_.Settle(kFinalQuiet);
   }
 
-  void AddEffectsOfRestart(std::vector<Symptoms>& found, std::vector<Exemptions>& exemptions) {
+  Symptoms HiddenIn(const Player& player) const {
+    if (const std::string why = player.BlindSpot(options_.sought); !why.empty()) return {{options_.sought, why}};
+    return options_.sought.starts_with("converges/") ? player.HiddenWork()
+                                                     : HiddenSymptoms(std::bind_front(&Player::Final, &player));
+  }
+
+  // The work may still be done, or its exemption may end. Returns whether there was any.
+  bool AwaitHiddenWork() {
+    const auto hides = [this](const Player& player) {
+      return player.BlindSpot(options_.sought).empty() && FindSymptom(player.HiddenWork(), options_.sought) != nullptr;
+    };
+    if (!options_.sought.starts_with("converges/") || std::ranges::none_of(players_, hides)) return false;
+    for (const Time deadline = Now() + options_.patience;
+         Now() < deadline && GoesOn() && std::ranges::any_of(players_, hides);)
+      arena_.Settle(kJudgingPeriod);
+    return true;
+  }
+
+  void AddEffectsOfRestart(std::vector<Symptoms>& found, std::vector<Exemptions>& exemptions,
+                           std::vector<Symptoms>& hidden) {
     std::vector<Observation> before;
     for (const Player& player : players_) before.push_back(player.seen());
     arena_.RestartControllers();
@@ -121,7 +142,12 @@ class Round {
       // The restart would only repair what another oracle has reported.
       if (!found[i].empty() || players_[i].IsClosed() || trials_[i].HasPolicy() || trials_[i].ChangesSchema()) continue;
       found[i] = EndlessWrites(before[i]);
-      if (found[i].empty()) found[i] = EffectsOfRestart(before[i], players_[i].seen(), exemptions[i]);
+      if (!found[i].empty()) continue;
+      const auto effects = [&](Exemptions& each) { return EffectsOfRestart(before[i], players_[i].seen(), each); };
+      found[i] = effects(exemptions[i]);
+      // This oracle reports only the first effect, which may stand in front of the one that is sought.
+      for (const Symptom& effect : options_.sought.starts_with("resync/") ? HiddenSymptoms(effects) : Symptoms())
+        hidden[i].push_back({options_.sought, effect.sentence});
     }
   }
 

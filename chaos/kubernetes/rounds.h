@@ -20,6 +20,7 @@ struct Outcome {
   std::string unserved_kind = {};
   Exemptions exemptions = {};
   std::string futility = {};  // why its steps for pods or nodes did nothing
+  Symptoms hidden = {};       // see HiddenSymptoms; only if the round has sought a signature
 };
 
 struct RoundResult {
@@ -38,6 +39,8 @@ struct RoundOptions {
   bool is_thorough = false;
   // The cluster rests only briefly before a resync, because the result is confirmed later.
   bool is_hasty = false;
+  // The round finds out whether the oracle of this signature was able to judge each trial.
+  std::string sought = {};
 };
 
 class Rounds {

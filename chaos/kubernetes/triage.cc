@@ -194,13 +194,14 @@ struct Reproduction {
 };
 
 Result<Reproduction> PlayCopies(Rounds& rounds, const Trial& trial, const std::string& signature,
-                                std::optional<Duration> patience, bool wants_similar = false) {
+                                std::optional<Duration> patience, bool is_replay = false) {
   if (Status able = rounds.CanPlay(trial, signature); !able.ok()) return able;
   const bool may_back_off =
       !trial.conditions.fault.empty() && (signature.starts_with("converges/") || signature.starts_with("resync/"));
   RoundOptions options = LookingFor(signature, patience.value_or(may_back_off ? kPatienceAfterFault : kLongPatience));
   options.is_thorough = true;
-  if (wants_similar) {
+  if (is_replay) {
+    options.sought = signature;
     options.is_wanted = [signature](const Symptom& other) {
       return other.signature == signature || IsSimilar(other, signature);
     };
@@ -242,16 +243,19 @@ bool IsAboutWork(const std::string& signature) {
          signature.starts_with("invariant/") || signature.starts_with("final/");
 }
 
-std::vector<std::string> CommonExemptions(const std::vector<Outcome>& outcomes) {
-  std::vector<std::string> common;
-  for (const auto& entry : outcomes.front().exemptions.counts()) {
-    const auto has_applied = [&entry](const Outcome& outcome) {
-      const auto count = outcome.exemptions.counts().find(entry.first);
-      return count != outcome.exemptions.counts().end() && count->second.applied > 0;
-    };
-    if (std::ranges::all_of(outcomes, has_applied)) common.push_back(entry.first);
+// Returns why the copies of a trial do not show that the rule of this signature holds, or "".
+std::string ReasonForDoubt(const std::vector<Outcome>& outcomes, const std::string& signature) {
+  for (const Outcome& outcome : outcomes) {
+    if (const Symptom* hidden = FindSymptom(outcome.hidden, signature)) return hidden->sentence;
   }
-  return common;
+  // These oracles leave a trial alone if another one has objected to it.
+  const bool comes_last = signature.starts_with("resync/") || LookingFor(signature, {}).compares;
+  if (comes_last && std::ranges::none_of(outcomes, [](const Outcome& each) { return each.symptoms.empty(); }))
+    return "another oracle objects: " + outcomes[0].symptoms[0].signature + ": " + outcomes[0].symptoms[0].sentence;
+  const bool compares_ends = signature.starts_with("recovers/") || (comes_last && signature.starts_with("related/"));
+  if (compares_ends && std::ranges::all_of(outcomes, [](const Outcome& each) { return each.facts.is_unfinished; }))
+    return "a controller has not finished its work";
+  return "";
 }
 
 }  // namespace
@@ -278,7 +282,7 @@ Result<std::optional<Finding>> Confirm(Rounds& rounds, const Suspect& suspect) {
 
 Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::optional<Duration> patience) {
   const Result<Reproduction> played =
-      PlayCopies(rounds, finding.trial, finding.symptom.signature, patience, /*wants_similar=*/true);
+      PlayCopies(rounds, finding.trial, finding.symptom.signature, patience, /*is_replay=*/true);
   if (!played.ok()) return played.status();
   if (played->finding) return Replay{played->finding, "", played->finding->timeline};
   if (const std::string& kind = played->outcomes.front().unserved_kind; !kind.empty()) {
@@ -294,13 +298,17 @@ Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::option
   };
   if (std::ranges::none_of(finding.trial.steps, acts_alone))
     return Status(Code::kFailedPrecondition, "no step creates an object");
-  Replay replay{.timeline = played->outcomes.front().seen.Timeline(), .exemptions = CommonExemptions(played->outcomes)};
+  Replay replay{.timeline = played->outcomes.front().seen.Timeline()};
+  std::ranges::copy_if(played->outcomes.front().hidden, std::back_inserter(replay.hidden),
+                       [&finding](const Symptom& each) { return IsSimilar(each, finding.symptom.signature); });
   replay.others = played->outcomes.front().symptoms;
   const auto is_refused = [&](const Outcome& each) { return FirstRefusedCreation(finding.trial, each) != nullptr; };
   if (!std::ranges::all_of(played->outcomes, is_refused)) {
     const auto is_futile = [](const Outcome& each) { return !each.futility.empty(); };
     if (is_about_work && std::ranges::all_of(played->outcomes, is_futile))
       return Status(Code::kFailedPrecondition, played->outcomes.front().futility);
+    const std::string doubt = ReasonForDoubt(played->outcomes, finding.symptom.signature);
+    if (!doubt.empty()) return Status(Code::kFailedPrecondition, "its rule was not judged: " + doubt);
     return replay;
   }
   const Reply* refused = FirstRefusedCreation(finding.trial, played->outcomes.back());

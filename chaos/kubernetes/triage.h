@@ -19,12 +19,13 @@ struct Replay {
   std::optional<Finding> finding;
   std::string refusal;  // without a finding: why the API server refused an object, which may be how the bug was fixed
   std::string timeline = {};
-  std::vector<std::string> exemptions = {};  // without a finding: those that applied in each copy of the trial
-  Symptoms others = {};                      // without a finding: those of other oracles
+  Symptoms hidden = {};  // without a finding: the other rules of its oracle that only an exemption has satisfied
+  Symptoms others = {};  // without a finding: those of other oracles
 };
 
 // Like Reproduce, for a finding that a user may have edited, or that is from another release. Also returns
-// kFailedPrecondition if the cluster does not serve one of its kinds, or cannot decode one of its manifests.
+// kFailedPrecondition if the cluster does not serve one of its kinds, or cannot decode one of its manifests, or if
+// an exemption has kept the oracle from judging.
 Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::optional<Duration> patience);
 
 // Leaves out the steps that cannot have caused the symptom: later ones and dry runs.
