@@ -212,6 +212,16 @@ TEST(Oracles, RefusalsOfOneFieldAreGroupedByTheirReason) {
   EXPECT_EQ(group("must be no more than 63 characters"), group("must be no more than 63 bytes"));
 }
 
+TEST(Oracles, InternalErrorsAreGroupedByTheirReason) {
+  const auto group = [](const std::string& reason) {
+    return GroupOf({"status-code/POST Internal error occurred",
+                    "A POST got the status 500: Internal error occurred: failed to allocate " + reason});
+  };
+  EXPECT_NE(group("requested HealthCheck NodePort 1: not in the range"), group("a serviceIP: not in the range"));
+  EXPECT_EQ(group("requested HealthCheck NodePort 1: not in the range"),
+            group("requested HealthCheck NodePort 2: taken"));
+}
+
 Signatures Broken(const std::vector<std::string>& objects, bool had_fault = false) {
   Exemptions exemptions;
   return SignaturesOf(BrokenInvariants(Seen(objects), had_fault, exemptions));

@@ -9,13 +9,17 @@
 namespace kp::hunt {
 
 std::string GroupOf(const Symptom& symptom) {
-  constexpr size_t kWords = 3;  // the rest of a reason varies between releases
-  const size_t colon = symptom.sentence.rfind(": ");
-  if (!symptom.signature.starts_with("refused/") || colon == std::string::npos) return symptom.signature;
+  constexpr std::string_view kInternal = "Internal error occurred";
+  const bool is_internal = symptom.signature.ends_with(kInternal);
+  const size_t most_words = is_internal ? 5 : 3;  // the rest of a reason varies between releases
+  const size_t colon =
+      is_internal ? symptom.sentence.find(": ", symptom.sentence.find(kInternal)) : symptom.sentence.rfind(": ");
+  if ((!is_internal && !symptom.signature.starts_with("refused/")) || colon == std::string::npos)
+    return symptom.signature;
   const std::string reason = Gist(std::string_view(symptom.sentence).substr(colon + 2));
   const std::vector<std::string_view> words = Split(reason, ' ');
   std::string group = symptom.signature + ":";
-  for (size_t i = 0; i < std::min(words.size(), kWords); ++i) group.append(" ").append(words[i]);
+  for (size_t i = 0; i < std::min(words.size(), most_words); ++i) group.append(" ").append(words[i]);
   return group;
 }
 

@@ -16,7 +16,8 @@ struct Symptom {
 };
 using Symptoms = std::vector<Symptom>;
 
-// Symptoms of one group count as one finding. The group is the signature, and for a refusal also its reason.
+// Symptoms of one group count as one finding. The group is the signature, and for a refusal or an internal error also
+// its reason.
 std::string GroupOf(const Symptom& symptom);
 
 // The promise that the oracle of this signature checks.
