@@ -33,6 +33,14 @@
   then: availableReplicas counts the pod as soon as the hour is over
   runs_on: [sim, process, remote]
 
+- id: apps/replicaset/gets-no-status-of-a-deleted-one
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/replicaset/replica_set_utils.go"]
+  given: a ReplicaSet whose second generation has been observed
+  when: it is deleted and created again, and one of its old pods is deleted
+  then: the new ReplicaSet never has the observedGeneration of the old one
+  runs_on: [sim, process]
+
 - id: apps/statefulset/counts-a-pod-as-available-on-time
   level: must
   source: ["UP:STS-15", "https://github.com/kubernetes/kubernetes/pull/135428"]

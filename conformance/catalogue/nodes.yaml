@@ -267,6 +267,15 @@
   needs: [alone, faults]
   runs_on: [sim, process]
 
+- id: nodes/failure/pods-become-unready-when-a-failed-node-falls-silent
+  level: should
+  source: [UP:NODE-HEALTH, "https://github.com/kubernetes/kubernetes/issues/112733"]
+  given: a ready pod on a node whose kubelet has reported the node as not ready
+  when: the kubelet stops reporting, and the node's Ready condition becomes Unknown
+  then: the pod is marked as not ready
+  needs: [registered-nodes>=1, disruption]
+  runs_on: [sim, process]
+
 - id: nodes/taints/evict-also-while-their-controller-was-away
   level: must
   source: [UP:POD-34, UP:NODE-EVICTION]

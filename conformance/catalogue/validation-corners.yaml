@@ -39,6 +39,14 @@
   then: the response has no warning
   runs_on: [sim, process, remote]
 
+- id: validation/services/a-health-check-port-outside-the-range-is-invalid
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go"]
+  given: the default range of node ports
+  when: a LoadBalancer Service is created with a healthCheckNodePort outside that range
+  then: the request is rejected with 422 Invalid, as it is for a nodePort
+  runs_on: [sim, process]
+
 - id: validation/services/a-repeated-port-is-invalid-in-an-update
   level: should
   source: ["https://kubernetes.io/docs/concepts/services-networking/service/#multi-port-services"]

@@ -281,6 +281,12 @@
   reason: "the allocation of node ports fails with 500 before the Service is validated"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
   expires: "2027-12-31"
+- id: validation/services/a-health-check-port-outside-the-range-is-invalid
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.34.3"
+  reason: "the failed allocation of the port is reported as an internal error"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
+  expires: "2027-12-31"
 - id: storage/volume/keeps-no-invalid-attributes-class
   target: "1.29, 1.30"
   seen: "1.29.4, 1.30.3"

@@ -173,6 +173,12 @@
   reason: "a restarted controller skips the pods of a node that is already not ready"
   link: https://github.com/kubernetes/kubernetes/issues/135205
   expires: "2027-12-31"
+- id: nodes/failure/pods-become-unready-when-a-failed-node-falls-silent
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.34.3"
+  reason: "the controller marks the pods only if the node was ready before it fell silent"
+  link: https://github.com/kubernetes/kubernetes/issues/112733
+  expires: "2027-12-31"
 - id: services/slices/one-that-loses-its-labels-is-replaced
   target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
   seen: "1.30.3, 1.34.3"

@@ -1,4 +1,6 @@
 // The availability of pods, as their controllers count it.
+#include <algorithm>
+
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/apps/revisions.h"
 #include "conformance/behaviours/nodes/nodes.h"
@@ -24,6 +26,35 @@ void ExpectAvailableOnTime(Context& t, const client::Resource& resource, const V
 
 BEHAVIOUR("apps/replicaset/counts-a-pod-as-available-on-time") {
   ExpectAvailableOnTime(t, client::kReplicaSets, SingleReplica("ReplicaSet"));
+}
+
+BEHAVIOUR("apps/replicaset/gets-no-status-of-a-deleted-one") {
+  const Value set = WithUnscheduledPods(SingleReplica("ReplicaSet"));
+  const auto await_status = [&t](int64_t generation, int64_t replicas) {
+    return t.EventuallyObject(client::kReplicaSets, "web", "its status describes its spec", [=](const Value& now) {
+      return now["status"]["observedGeneration"].AsInt() == generation && now["status"]["replicas"].AsInt() == replicas;
+    });
+  };
+  t.MustCreate(client::kReplicaSets, set);
+  t.MustPatch(client::kReplicaSets, "web", client::PatchType::kMerge, Obj({{"spec", Obj({{"replicas", 2}})}}));
+  const Value old = await_status(2, 2);
+  // An experiment ends its faults at each wait, so none may come between here and the deletion of the pod.
+  const std::vector<Value> pods = ActivePods(t, "app=web");
+  t.Expect(!pods.empty(), "it has pods");
+  const auto watcher = t.Watch(client::kReplicaSets, {.resource_version = old["metadata"]["resourceVersion"].str()});
+  t.MustDelete(client::kReplicaSets, "web");
+  const Value created = t.MustCreate(client::kReplicaSets, set);
+  t.Step("delete a pod of the old ReplicaSet, unless the garbage collector has done that");
+  (void)t.Delete(client::kPods, NameOf(pods[0]));
+  await_status(1, 1);
+  const auto has_observed = [&](int64_t generation) {
+    return std::ranges::any_of(watcher->events(), [&](const WatchRecord& record) {
+      return UidOf(record.object) == UidOf(created) &&
+             record.object["status"]["observedGeneration"].AsInt() == generation;
+    });
+  };
+  t.Eventually("the watch has reported that status", [&] { return has_observed(1); });
+  t.Expect(!has_observed(2), "the new ReplicaSet has never had the observedGeneration of the old one");
 }
 
 BEHAVIOUR("apps/statefulset/counts-a-pod-as-available-on-time") {

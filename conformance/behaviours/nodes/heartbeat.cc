@@ -5,6 +5,7 @@
 #include "conformance/behaviour.h"
 #include "conformance/behaviours/nodes/nodes.h"
 #include "conformance/behaviours/nodes/open_nodes.h"
+#include "conformance/behaviours/pods/reported_status.h"
 #include "fixtures/faults/fault_port.h"
 
 namespace kp::conformance {
@@ -177,6 +178,19 @@ BEHAVIOUR("nodes/failure/silent-node-turns-unknown") {
              !HasTaint(n, kUnreachable, "NoExecute");
     });
   });
+}
+
+BEHAVIOUR("nodes/failure/pods-become-unready-when-a-failed-node-falls-silent") {
+  const std::string node = BareNode(t, {.renews_lease = false});
+  t.MustCreate(kPods, PodFor("p", node));
+  AwaitBound(t, "p");
+  ReportReady(t, "p");
+  const Value failed = Obj({{"type", "Ready"}, {"status", "False"}, {"reason", "KubeletNotReady"}});
+  const Value patch = Obj({{"status", Obj({{"conditions", Arr({failed})}})}});
+  t.Must(t.Patch(kNodes, node, client::PatchType::kStrategic, patch, "status"), "report the node as not ready");
+  t.EventuallyObject(
+      kNodes, node, "Ready is Unknown", [](const Value& now) { return HasCondition(now, "Ready", "Unknown"); }, 120s);
+  t.EventuallyObject(kPods, "p", "it is not ready", [](const Value& pod) { return !IsReady(pod); });
 }
 
 BEHAVIOUR("nodes/failure/pods-of-a-silent-node-are-evicted") {

@@ -69,13 +69,13 @@ std::string BareNode(Context& t, const BareNodeOptions& options) {
   Value labels = options.labels.is_null() ? Value::EmptyObject() : options.labels;
   if (IsRemote(t)) labels = labels.With("node.kubernetes.io/exclude-from-external-load-balancers", "");
   // Ready from the start: the controllers of clouds delete nodes that are not and that have no machine.
-  KeepAlive(
-      t, t.MustCreate(kNodes,
-                      Obj({{"apiVersion", "v1"},
-                           {"kind", "Node"},
-                           {"metadata", Obj({{"name", name}, {"labels", labels.With("kubernetes.io/hostname", name)}})},
-                           {"spec", Obj({{"taints", Arr({Obj({{"key", kTaint}, {"effect", "NoSchedule"}})})}})},
-                           {"status", ReadyStatus(t, options)}})));
+  const Value created = t.MustCreate(
+      kNodes, Obj({{"apiVersion", "v1"},
+                   {"kind", "Node"},
+                   {"metadata", Obj({{"name", name}, {"labels", labels.With("kubernetes.io/hostname", name)}})},
+                   {"spec", Obj({{"taints", Arr({Obj({{"key", kTaint}, {"effect", "NoSchedule"}})})}})},
+                   {"status", ReadyStatus(t, options)}}));
+  if (options.renews_lease) KeepAlive(t, created);
   t.EventuallyObject(kNodes, name, "only the test's own taint is left",
                      [](const Value& node) { return node["spec"]["taints"].size() == 1; });
   return name;

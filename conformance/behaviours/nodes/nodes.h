@@ -19,6 +19,7 @@ struct BareNodeOptions {
   std::string_view memory = "8Gi";
   int pods = 20;
   Value labels;
+  bool renews_lease = true;  // if not, the node becomes unreachable after the grace period
 };
 
 // False on a user's cluster without --allow-disruptive. The scheduler would send other people's pods that tolerate all

@@ -91,6 +91,14 @@ BEHAVIOUR("validation/services/a-repeated-port-is-invalid-in-an-update") {
   t.ExpectError(t.Patch(client::kServices, "a", PatchType::kMerge, patch), 422, "Invalid");
 }
 
+BEHAVIOUR("validation/services/a-health-check-port-outside-the-range-is-invalid") {
+  const Value service = Service("a", Obj({{"app", "a"}}))
+                            .With({"spec", "type"}, "LoadBalancer")
+                            .With({"spec", "externalTrafficPolicy"}, "Local")
+                            .With({"spec", "healthCheckNodePort"}, 1);
+  t.ExpectError(t.Create(client::kServices, service), 422, "Invalid");
+}
+
 BEHAVIOUR("validation/statefulsets/service-name-is-a-dns-label") {
   const auto set = [](std::string_view name) { return Workload("StatefulSet").With({"spec", "serviceName"}, name); };
   ExpectAccepted(t, kStatefulSets, {{"a DNS label", set("a-b")}});
