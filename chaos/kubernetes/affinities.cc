@@ -34,7 +34,7 @@ class AffinityCheck {
       const Value& object = change.after.is_null() ? change.before : change.after;
       if (object["kind"] == Value("Pod")) pods_[object["metadata"]["uid"].str()].push_back(&change);
       if (!change.after.is_null())
-        named_[{object["kind"].str(), object["metadata"]["namespace"].str(), object["metadata"]["name"].str()}]
+        VersionsOf(object["kind"].str(), object["metadata"]["namespace"].str(), object["metadata"]["name"].str())
             .push_back(object);
     }
     for (const Change& change : seen.node_changes) {
@@ -61,6 +61,10 @@ class AffinityCheck {
 
   void Report(const std::string& what, const std::string& sentence) {
     if (FindSymptom(symptoms_, "invariant/" + what) == nullptr) symptoms_.push_back({"invariant/" + what, sentence});
+  }
+
+  std::vector<Value>& VersionsOf(const std::string& kind, const std::string& ns, const std::string& name) {
+    return named_[{kind, ns, name}];
   }
 
   static bool WasEver(const Life& life, const std::function<bool(const Value&)>& holds) {
@@ -151,9 +155,9 @@ class AffinityCheck {
                                  [&](const Value& node) { return api::MatchesNodeSelector(required, node); });
     };
     std::vector<Value> possible;
-    for (const Value& claim :
-         named_[{"PersistentVolumeClaim", pod["metadata"]["namespace"].str(), std::string(api::ClaimOf(pod, volume))}])
-      std::ranges::copy(named_[{"PersistentVolume", "", claim["spec"]["volumeName"].str()}],
+    const std::string name(api::ClaimOf(pod, volume));
+    for (const Value& claim : VersionsOf("PersistentVolumeClaim", pod["metadata"]["namespace"].str(), name))
+      std::ranges::copy(VersionsOf("PersistentVolume", "", claim["spec"]["volumeName"].str()),
                         std::back_inserter(possible));
     if (possible.empty() || std::ranges::any_of(possible, admits)) return;
     Report("volume affinity",
