@@ -14,65 +14,100 @@ namespace {
 using api::PodView;
 using api::Value;
 
+// The changes of one object, or of all that have had one name.
+using Life = std::vector<const Change*>;
+
+struct Period {
+  Time from = Time::min();
+  Time until = Time::max();
+};
+
+// The states that the object had at some moment of the period.
+std::vector<Value> StatesIn(const Life& life, Period period) {
+  std::vector<Value> states;
+  for (const Change* change : life) {
+    if (change->at > period.until) break;
+    if (change->at < period.from) states.clear();
+    if (!change->after.is_null()) states.push_back(change->after);
+  }
+  return states;
+}
+
 const Value& AffinityTermsOf(const Value& pod) {
   return pod["spec"]["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"];
 }
 
 bool Selects(const Value& term, const Value& pod, const Value& other) {
   const auto selector = api::Selector::FromLabelSelector(term["labelSelector"]);
-  const Value& ns = other["metadata"]["namespace"];
-  const bool is_covered = term["namespaces"].empty() ? ns == pod["metadata"]["namespace"]
-                                                     : std::ranges::count(term["namespaces"].items(), ns) > 0;
-  return is_covered && term.Has("labelSelector") && selector.ok() && selector->Matches(other["metadata"]["labels"]);
+  return CoversNamespace(term, pod["metadata"]["namespace"], other["metadata"]["namespace"]) &&
+         term.Has("labelSelector") && selector.ok() && selector->Matches(other["metadata"]["labels"]);
+}
+
+bool IsVictim(const Value& pod) {
+  return api::ConditionOf(pod, "DisruptionTarget")["reason"] == Value("PreemptionByScheduler");
+}
+
+// Kubernetes compares a volume's affinity only with the labels of the node.
+bool Admits(const Value& volume, const Value& node) {
+  const Value& required = volume["spec"]["nodeAffinity"]["required"];
+  return required.is_null() || std::ranges::any_of(required["nodeSelectorTerms"].items(), [&node](const Value& term) {
+           return term["matchExpressions"].empty() ? term.Has("matchFields")
+                                                   : api::MatchesNodeTerm(term.Without("matchFields"), node);
+         });
+}
+
+// The scheduler replaces the topology keys of such a volume by those of a CSI driver.
+bool MayBeMigrated(const Value& volume) {
+  return std::ranges::any_of(std::array{"awsElasticBlockStore", "azureDisk", "azureFile", "cinder", "gcePersistentDisk",
+                                        "portworxVolume", "vsphereVolume"},
+                             [&volume](const char* source) { return volume["spec"].Has(source); });
 }
 
 class AffinityCheck {
  public:
   AffinityCheck(const Observation& seen, bool may_lag, Exemptions& exemptions)
       : seen_(seen), may_lag_(may_lag), exemptions_(exemptions) {
-    for (const Change& change : seen.changes) {
-      const Value& object = change.after.is_null() ? change.before : change.after;
-      if (object["kind"] == Value("Pod")) pods_[object["metadata"]["uid"].str()].push_back(&change);
-      if (!change.after.is_null())
-        VersionsOf(object["kind"].str(), object["metadata"]["namespace"].str(), object["metadata"]["name"].str())
-            .push_back(object);
-    }
-    for (const Change& change : seen.node_changes) {
-      if (!change.after.is_null()) nodes_[change.after["metadata"]["name"].str()].push_back(change.after);
+    for (const std::vector<Change>* changes : {&seen.changes, &seen.node_changes}) {
+      for (const Change& change : *changes) {
+        const Value& object = change.after.is_null() ? change.before : change.after;
+        const std::string kind = changes == &seen.node_changes ? "Node" : object["kind"].str();
+        if (kind == "Pod") pods_[object["metadata"]["uid"].str()].push_back(&change);
+        LifeOf(kind, object["metadata"]["namespace"], object["metadata"]["name"]).push_back(&change);
+      }
     }
   }
 
   Symptoms Run() {
     for (const auto& [uid, life] : pods_) {
       for (const Change* change : life) {
-        if (change->before.is_null() || change->after.is_null()) continue;
-        if (IsVictim(change->after) && !IsVictim(change->before)) CheckVictim(change->after);
-        if (change->before["spec"].Has("nodeName") || !nodes_.contains(change->after["spec"]["nodeName"].str()))
-          continue;
-        for (const Value& term : AffinityTermsOf(change->after).items()) CheckTerm(change->after, term);
-        for (const Value& volume : change->after["spec"]["volumes"].items()) CheckVolume(change->after, volume);
+        const Value& pod = change->after;
+        if (change->before.is_null() || pod.is_null()) continue;
+        moment_ = {change->at, change->at};
+        if (IsVictim(pod) && !IsVictim(change->before)) CheckVictim(pod);
+        if (change->before["spec"].Has("nodeName") || NodeOf(pod).empty()) continue;
+        possible_ = {may_lag_ ? Time::min() : life.front()->at - kSchedulerLag, change->at + kSchedulerLag};
+        for (const Value& term : AffinityTermsOf(pod).items()) CheckTerm(pod, term);
+        for (const Value& volume : pod["spec"]["volumes"].items()) CheckVolume(pod, volume);
       }
     }
     return symptoms_;
   }
 
  private:
-  using Life = std::vector<const Change*>;
+  Life& LifeOf(const std::string& kind, const Value& ns, const Value& name) {
+    return named_[{kind, ns.str(), name.str()}];
+  }
+  // Empty if the pod has no node, or that of another trial.
+  const Life& NodeOf(const Value& pod) { return LifeOf("Node", {}, pod["spec"]["nodeName"]); }
 
   void Report(const std::string& what, const std::string& sentence) {
     if (FindSymptom(symptoms_, "invariant/" + what) == nullptr) symptoms_.push_back({"invariant/" + what, sentence});
   }
 
-  std::vector<Value>& VersionsOf(const std::string& kind, const std::string& ns, const std::string& name) {
-    return named_[{kind, ns, name}];
-  }
-
-  static bool WasEver(const Life& life, const std::function<bool(const Value&)>& holds) {
-    return std::ranges::any_of(life, [&](const Change* each) { return !each->after.is_null() && holds(each->after); });
-  }
-
-  static bool IsVictim(const Value& pod) {
-    return api::ConditionOf(pod, "DisruptionTarget")["reason"] == Value("PreemptionByScheduler");
+  bool IsBroken(const std::string& rule, const std::function<bool(Period)>& holds) {
+    if (!holds(possible_)) return true;
+    const bool is_late = !holds(moment_);
+    return !exemptions_.Ask(rule + ": the scheduler may have seen an earlier or a later state", is_late) && is_late;
   }
 
   void CheckVictim(const Value& victim) {
@@ -80,47 +115,63 @@ class AffinityCheck {
       return !pod["spec"].Has("nodeName") && pod["spec"]["preemptionPolicy"] != Value("Never") &&
              pod["spec"]["priority"].AsInt() > victim["spec"]["priority"].AsInt();
     };
+    const auto has_preemptor = [&](Period period) {
+      return std::ranges::any_of(
+          pods_, [&](const auto& each) { return std::ranges::any_of(StatesIn(each.second, period), may_preempt); });
+    };
+    // The scheduler evicts victims in the background, also after their preemptor has gone.
+    possible_ = {Time::min(), moment_.until + kSchedulerLag};
     if (exemptions_.Ask("preemption: the trial has written the status of a pod", seen_.HasOwnStatus(victim)) ||
-        std::ranges::any_of(pods_, [&](const auto& each) { return WasEver(each.second, may_preempt); }))
+        !IsBroken("preemption", has_preemptor))
       return;
     Report("preemption",
            Named(victim) + " was preempted, although no pod of a higher priority was allowed to preempt.");
   }
 
-  // All values that the label has had on the pod's node.
-  std::set<std::string> DomainsOf(const Value& pod, const std::string& key) const {
+  // The values that the label had on the pod's node.
+  std::set<std::string> DomainsOf(const Value& pod, const std::string& key, Period period) {
     std::set<std::string> domains;
-    const auto versions = nodes_.find(pod["spec"]["nodeName"].str());
-    if (versions == nodes_.end()) return domains;
-    for (const Value& node : versions->second) {
+    for (const Value& node : StatesIn(NodeOf(pod), period)) {
       if (node["metadata"]["labels"].Has(key)) domains.insert(node["metadata"]["labels"][key].str());
     }
     return domains;
   }
 
+  // The scheduler counts a pod as soon as it has chosen a node for it, even if the binding is late or never comes.
+  bool MayBeIn(const Life& life, const std::set<std::string>& domains, const std::string& key, Period period) {
+    const bool is_gone = life.back()->after.is_null();
+    const Value& pod = is_gone ? life.back()->before : life.back()->after;
+    const auto has_claim = [&pod](const Value& volume) { return !api::ClaimOf(pod, volume).empty(); };
+    if (!pod["spec"].Has("nodeName")) {
+      return may_lag_ || is_gone || pod["spec"].Has("resourceClaims") ||
+             std::ranges::any_of(pod["spec"]["volumes"].items(), has_claim);
+    }
+    if (NodeOf(pod).empty()) return key != "kubernetes.io/hostname";
+    return std::ranges::any_of(DomainsOf(pod, key, period), [&](const auto& each) { return domains.contains(each); });
+  }
+
   void CheckTerm(const Value& pod, const Value& term) {
     const std::string key = term["topologyKey"].str();
-    const std::set<std::string> domains = DomainsOf(pod, key);
-    if (domains.empty())
+    if (IsBroken("pod affinity", [&](Period period) { return !DomainsOf(pod, key, period).empty(); }))
       return Report("pod affinity", Named(pod) + " got a node without the topology key of its required affinity.");
     if (exemptions_.Ask("pod affinity: it may select pods of other trials", term.Has("namespaceSelector"))) return;
     const Life& own = pods_.at(pod["metadata"]["uid"].str());
     const auto is_selected = [&](const Value& other) { return Selects(term, pod, other); };
-    // Another trial's node may be in the same domain.
-    const auto is_near = [&](const Value& other) {
-      const auto is_shared = [&domains](const std::string& domain) { return domains.contains(domain); };
-      return other["spec"].Has("nodeName") && (!nodes_.contains(other["spec"]["nodeName"].str()) ||
-                                               std::ranges::any_of(DomainsOf(other, key), is_shared));
+    const auto has_companion = [&](Period period) {
+      const std::set<std::string> domains = DomainsOf(pod, key, period);
+      return std::ranges::any_of(pods_, [&](const auto& each) {
+        return &each.second != &own && std::ranges::any_of(StatesIn(each.second, period), is_selected) &&
+               MayBeIn(each.second, domains, key, period);
+      });
     };
-    const auto attracts = [&](const auto& each) {
-      return &each.second != &own && WasEver(each.second, is_selected) && WasEver(each.second, is_near);
-    };
-    if (WasEver(own, is_selected) ? !HasFarCompanion(pod, key, domains) : std::ranges::any_of(pods_, attracts)) return;
-    Report("pod affinity", Named(pod) + " got a " + key + " without the pods that its required affinity selects.");
+    const bool selects_itself = std::ranges::any_of(StatesIn(own, possible_), is_selected);
+    if (selects_itself ? HasFarCompanion(pod, key) : IsBroken("pod affinity", has_companion))
+      Report("pod affinity", Named(pod) + " got a " + key + " without the pods that its required affinity selects.");
   }
 
-  // The first of the pods that select each other may go anywhere. All others must follow it.
-  bool HasFarCompanion(const Value& pod, const std::string& key, const std::set<std::string>& domains) {
+  // The first of the pods that select each other may go anywhere, and all others must follow it. Bindings need not
+  // arrive in the order of the decisions, so only the end is judged.
+  bool HasFarCompanion(const Value& pod, const std::string& key) {
     const Value& terms = AffinityTermsOf(pod);
     const auto is_selected = [&](const Value& other) {
       return std::ranges::any_of(terms.items(), [&](const Value& term) { return Selects(term, pod, other); });
@@ -129,47 +180,64 @@ class AffinityCheck {
       const Value& other = change->after;
       return !PodView(other).HasEnded() && !PodView(other).IsBeingDeleted() && AffinityTermsOf(other) == terms &&
              other["metadata"]["namespace"] == pod["metadata"]["namespace"] &&
-             (!other["spec"].Has("nodeName") ||
-              (!change->before.is_null() && nodes_.contains(other["spec"]["nodeName"].str()))) &&
+             (!other["spec"].Has("nodeName") || (!change->before.is_null() && !NodeOf(other).empty())) &&
              std::ranges::all_of(terms.items(), [&](const Value& term) { return Selects(term, pod, other); });
     };
     const auto upsets = [&](const auto& each) {
-      return WasEver(each.second, is_selected) && !std::ranges::all_of(each.second, is_alike);
+      return std::ranges::any_of(StatesIn(each.second, {}), is_selected) && !std::ranges::all_of(each.second, is_alike);
     };
-    if (exemptions_.Ask("pod affinity: a fault has hit the scheduler, or the nodes have changed",
-                        may_lag_ || seen_.DomainsHaveChanged()) ||
-        exemptions_.Ask("pod affinity: a selected pod has another affinity, has changed or is gone",
-                        std::ranges::any_of(pods_, upsets)))
-      return false;
-    return std::ranges::any_of(seen_.OfKind("Pod"), [&](const Value& other) {
-      return is_selected(other) && other["spec"].Has("nodeName") && DomainsOf(other, key) != domains;
+    const auto is_far = [&](const Value& other) {
+      return is_selected(other) && other["spec"].Has("nodeName") &&
+             DomainsOf(other, key, {}) != DomainsOf(pod, key, {});
+    };
+    const bool is_apart = std::ranges::any_of(pods_, [&](const auto& each) {
+      return std::ranges::any_of(StatesIn(each.second, {moment_.from, Time::max()}), is_far);
     });
+    return !exemptions_.Ask("pod affinity: a fault has hit the scheduler, or the nodes have changed",
+                            is_apart && (may_lag_ || seen_.DomainsHaveChanged())) &&
+           !exemptions_.Ask("pod affinity: a selected pod has another affinity, has changed or is gone",
+                            is_apart && std::ranges::any_of(pods_, upsets)) &&
+           is_apart;
   }
 
   void CheckVolume(const Value& pod, const Value& volume) {
-    const auto admits = [&](const Value& persistent) {
-      const Value& required = persistent["spec"]["nodeAffinity"]["required"];
-      const auto names_node = [](const Value& term) { return term.Has("matchFields"); };
-      return required.is_null() || std::ranges::any_of(required["nodeSelectorTerms"].items(), names_node) ||
-             std::ranges::any_of(nodes_.at(pod["spec"]["nodeName"].str()),
-                                 [&](const Value& node) { return api::MatchesNodeSelector(required, node); });
+    const Value name(api::ClaimOf(pod, volume));
+    const auto volumes_in = [&](Period period) {
+      std::vector<Value> volumes;  // null for one of another trial
+      for (const Value& claim : StatesIn(LifeOf("PersistentVolumeClaim", pod["metadata"]["namespace"], name), period)) {
+        if (claim["spec"]["volumeName"].empty()) continue;
+        const std::vector<Value> states = StatesIn(LifeOf("PersistentVolume", {}, claim["spec"]["volumeName"]), period);
+        if (states.empty()) volumes.emplace_back();
+        volumes.insert(volumes.end(), states.begin(), states.end());
+      }
+      return volumes;
     };
-    std::vector<Value> possible;
-    const std::string name(api::ClaimOf(pod, volume));
-    for (const Value& claim : VersionsOf("PersistentVolumeClaim", pod["metadata"]["namespace"].str(), name))
-      std::ranges::copy(VersionsOf("PersistentVolume", "", claim["spec"]["volumeName"].str()),
-                        std::back_inserter(possible));
-    if (possible.empty() || std::ranges::any_of(possible, admits)) return;
-    Report("volume affinity",
-           Named(pod) + " got a node that the node affinity of " + Named(possible.back()) + " excludes.");
+    const auto is_reachable = [&](Period period) {
+      const std::vector<Value> volumes = volumes_in(period);
+      const std::vector<Value> nodes = StatesIn(NodeOf(pod), period);
+      return volumes.empty() || std::ranges::any_of(volumes, [&nodes](const Value& each) {
+               return !each.is_null() &&
+                      std::ranges::any_of(nodes, [&each](const Value& node) { return Admits(each, node); });
+             });
+    };
+    const std::vector<Value> volumes = volumes_in(possible_);
+    if (volumes.empty() ||
+        exemptions_.Ask("volume affinity: the volume is gone, or belongs to another trial",
+                        std::ranges::any_of(volumes, &Value::is_null)) ||
+        exemptions_.Ask("volume affinity: the volume may be migrated to CSI",
+                        std::ranges::any_of(volumes, MayBeMigrated)) ||
+        !IsBroken("volume affinity", is_reachable))
+      return;
+    Report("volume affinity", Named(pod) + " got a node that the node affinity of its volume excludes.");
   }
 
   const Observation& seen_;
   const bool may_lag_;
   Exemptions& exemptions_;
-  std::map<std::string, Life> pods_;                                // by UID
-  std::map<std::string, std::vector<Value>> nodes_;                 // all versions, by name
-  std::map<std::array<std::string, 3>, std::vector<Value>> named_;  // all versions, by kind, namespace and name
+  std::map<std::string, Life> pods_;                  // by UID
+  std::map<std::array<std::string, 3>, Life> named_;  // by kind, namespace and name
+  Period moment_;                                     // of the decision that is being judged
+  Period possible_;                                   // whose states the scheduler may have seen for it
   Symptoms symptoms_;
 };
 

@@ -129,6 +129,13 @@ TEST(Detection, PodsMustJoinThoseThatTheirAffinitySelects) {
                     database + ", " + Workload("ReplicaSet", "replicas: 6", pod),
                     "nodes: 3, nodeCapacity: 4, steps: [{verb: create}, {verb: create, target: 1}]");
   }
+  for (const std::string steps :
+       {"{verb: create, target: 1}, {verb: create}", "{verb: create}, {verb: delete}, {verb: create, target: 1}"}) {
+    SCOPED_TRACE(steps);
+    ExpectDetection("scheduler-ignores-pod-affinity", "invariant/pod affinity",
+                    database + ", " + Workload("ReplicaSet", "replicas: 3", affinity("hunt", "db")),
+                    "nodes: 3, pause: 2s, steps: [" + steps + "]");
+  }
 }
 
 TEST(Detection, APodMustRunWhereItsVolumeIs) {

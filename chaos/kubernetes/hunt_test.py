@@ -187,6 +187,18 @@ class Hunt(unittest.TestCase):
         available = "converges/Deployment status.availableReplicas"
         replay(0, available, [web], [])
         self.assertIn("a pod is not ready", replay(4, available, [web], [{"verb": "report-pod", "body": "Unready"}]))
+        invalid = named("v1", "ConfigMap", "Not_Valid")
+        replay(4, available, [web, invalid], [{"verb": "report-pod", "body": "Unready"}])
+        long_name = named("apps/v1", "StatefulSet", "n" * 63, spec=web["spec"])
+        self.assertIn("keeps refusing", replay(4, "converges/ReplicaSet pods", [
+            web | {"spec": web["spec"] | {"replicas": 2}}, long_name], [], mutant="replicaset-makes-one-pod"))
+        self.assertIn("needs a pending pod", replay(4, "converges/Pod pending", [
+            web | {"spec": web["spec"] | {"replicas": 2}}], [], nodeCapacity=1))
+        self.assertIn("has no nodes", replay(4, "invariant/taint", [web], [], nodes=0))
+        anywhere = named("v1", "Pod", spec={"containers": pod["containers"], "affinity": {"nodeAffinity": {
+            "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [
+                {"key": "hunt", "operator": "NotIn", "values": ["hunt-namespace"]}]}]}}}})
+        self.assertIn("not one of the trial's", replay(4, "invariant/taint", [anywhere], []))
         status = [{"verb": "patch", "body": {"status": {"observedGeneration": 7}}}]
         self.assertIn("the status of a Deployment",
                       replay(4, "final/Deployment status.observedGeneration", [web], status))

@@ -70,6 +70,24 @@ TEST(Oracles, APodMustNotGetTheNodeOfOneThatItAvoids) {
   EXPECT_EQ(judged("web"), Signatures{"invariant/anti-affinity"});
 }
 
+TEST(Oracles, OnlyAVolumeOfTheTrialWithoutMigrationBindsAPodToItsZone) {
+  const auto judged = [](const std::string& source, const std::string& bound) {
+    const std::string claim = "{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {volumeName: ";
+    const std::string pod =
+        "{kind: Pod, metadata: {name: a}, spec: {volumes: [{persistentVolumeClaim: {claimName: data}}]";
+    Observation seen = Seen({"{kind: PersistentVolume, metadata: {name: own}, spec: {" + source + R"(: {a: b},
+        nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: west, operator: Exists}],
+        matchFields: [{key: metadata.name, operator: In, values: [one]}]}]}}}})",
+                             claim + "own}}", claim + bound + "}}", pod + "}}", pod + ", nodeName: one}}"});
+    seen.node_changes.push_back({{}, {}, *api::ParseYaml("{metadata: {name: one}}")});
+    Exemptions exemptions;
+    return SignaturesOf(BrokenAffinities(seen, false, exemptions));
+  };
+  EXPECT_EQ(judged("local", "own"), Signatures{"invariant/volume affinity"});
+  EXPECT_EQ(judged("local", "foreign"), Signatures());
+  EXPECT_EQ(judged("gcePersistentDisk", "own"), Signatures());
+}
+
 TEST(Oracles, ATaintCountsOnlyIfTheSchedulerMustHaveSeenIt) {
   const auto judged = [](Duration age, bool may_lag) {
     Observation seen =

@@ -14,9 +14,6 @@ namespace {
 using api::Obj;
 using api::Value;
 
-// Without a fault, the scheduler sees the change of a node no later than so long after the hunt.
-constexpr Duration kLag = 1s;
-
 bool HasTopologyKeys(const Value& pod, const Value& node) {
   return std::ranges::all_of(pod["spec"]["topologySpreadConstraints"].items(), [&node](const Value& each) {
     return each["whenUnsatisfiable"] != Value("DoNotSchedule") ||
@@ -75,8 +72,8 @@ class PlacementCheck {
     std::vector<Value> possible;
     Value latest;
     for (const Change& change : seen_.node_changes) {
-      if (change.after["metadata"]["name"] != name || change.at > bound + kLag) continue;
-      if (!may_lag_ && change.at < created - kLag) possible.clear();
+      if (change.after["metadata"]["name"] != name || change.at > bound + kSchedulerLag) continue;
+      if (!may_lag_ && change.at < created - kSchedulerLag) possible.clear();
       possible.push_back(change.after);
       if (change.at <= bound) latest = change.after;
     }
@@ -147,6 +144,13 @@ class PlacementCheck {
 };
 
 }  // namespace
+
+bool CoversNamespace(const Value& term, const Value& own, const Value& other) {
+  if (term["namespaces"].empty() && !term.Has("namespaceSelector")) return own == other;
+  const Value& selector = term["namespaceSelector"];
+  return std::ranges::count(term["namespaces"].items(), other) > 0 || (selector.is_object() && selector.empty()) ||
+         selector == Value().With({"matchLabels", "kubernetes.io/metadata.name"}, other);
+}
 
 Symptoms WrongPlacements(const Observation& seen, bool may_lag, Exemptions& exemptions) {
   if (exemptions.Ask("placement: the trial has bound a pod itself", seen.own_kinds.contains("Binding"))) return {};

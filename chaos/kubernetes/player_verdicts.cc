@@ -15,6 +15,22 @@ using api::Value;
 
 constexpr int kRepeatedRefusals = 3;
 
+// These rules need to know the node that a pod has got.
+bool IsAboutPlacement(const std::string& signature) {
+  return std::ranges::any_of(std::array{"taint", "cordon", "node selector", "topology", "pod affinity", "anti-affinity",
+                                        "volume affinity", "capacity", "exclusive host port", "preemption"},
+                             [&](const char* rule) { return signature.starts_with(std::string("invariant/") + rule); });
+}
+
+bool HasForeignNode(const Observation& seen) {
+  return std::ranges::any_of(seen.changes, [&seen](const Change& change) {
+    const Value& node = change.after["spec"]["nodeName"];
+    const auto is_own = [&node](const Change& each) { return each.after["metadata"]["name"] == node; };
+    return change.before["kind"] == Value("Pod") && !change.before["spec"].Has("nodeName") && !node.is_null() &&
+           std::ranges::none_of(seen.node_changes, is_own);
+  });
+}
+
 }  // namespace
 
 Symptoms Player::Certain() const {
@@ -88,6 +104,14 @@ std::string Player::BlindSpot(const std::string& signature) const {
       signature == "converges/Namespace deletion" || signature.starts_with("converges/endless");
   if (is_namespace_deleted_ && (is_about_history || (is({"converges"}) && !is_about_teardown)))
     return "the trial deletes its namespace";
+  const auto is_pending = [](const Value& pod) {
+    return !pod["spec"].Has("nodeName") && !MetadataView(pod).IsBeingDeleted();
+  };
+  if (signature == "converges/Pod pending" && copy_.empty() && std::ranges::any_of(seen().OfKind("Pod"), is_pending))
+    return "it needs a pending pod that the trial itself has created, and no resync";
+  if (IsAboutPlacement(signature) && HasForeignNode(seen()))
+    return "a pod has got a node that is not one of the trial's";
+  if (IsAboutPlacement(signature) && trial_.nodes == 0) return "the trial has no nodes";
   const bool is_about_status = is({"final"}) || signature.starts_with("invariant/Job status");
   const std::string kind = signature.substr(oracle.size() + 1, signature.find(' ') - oracle.size() - 1);
   if (is_about_status && seen().own_writes.contains("status of " + kind))

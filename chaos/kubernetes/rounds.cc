@@ -27,6 +27,11 @@ constexpr Duration kShortRest = 6s;
 constexpr Duration kTurn = 5ms;
 constexpr size_t kMostKnownFacts = 2000;
 
+// A controller whose writes are refused cannot finish its work, which is no second finding.
+bool HasRefusal(const Symptoms& symptoms) {
+  return std::ranges::any_of(symptoms, [](const Symptom& each) { return each.signature.starts_with("refused/"); });
+}
+
 class Round {
  public:
   Round(Arena& arena, const std::vector<Trial>& trials, const RoundOptions& options, bool keeps_states)
@@ -117,6 +122,8 @@ class Round {
 
   Symptoms HiddenIn(const Player& player) const {
     if (const std::string why = player.BlindSpot(options_.sought); !why.empty()) return {{options_.sought, why}};
+    if (HasRefusal(player.Certain()) && FindSymptom(player.Unfinished(), options_.sought) != nullptr)
+      return {{options_.sought, "the API server keeps refusing a write of a controller"}};
     return options_.sought.starts_with("converges/") ? player.HiddenWork()
                                                      : HiddenSymptoms(std::bind_front(&Player::Final, &player));
   }
@@ -160,9 +167,7 @@ class Round {
       for (size_t i = 0; i < players_.size(); ++i) {
         const Symptoms current = players_[i].Unfinished();
         const Symptoms certain = players_[i].Certain();
-        // A controller whose writes are refused cannot finish its work, which is no second finding.
-        const bool is_refused = std::ranges::any_of(
-            certain, [](const Symptom& symptom) { return symptom.signature.starts_with("refused/"); });
+        const bool is_refused = HasRefusal(certain);
         std::erase_if(unfinished[i], [&](const Symptom& symptom) {
           return is_refused || !options_.is_wanted(symptom) || !FindSymptom(current, symptom.signature);
         });

@@ -302,14 +302,17 @@ Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::option
   std::ranges::copy_if(played->outcomes.front().hidden, std::back_inserter(replay.hidden),
                        [&finding](const Symptom& each) { return IsSimilar(each, finding.symptom.signature); });
   replay.others = played->outcomes.front().symptoms;
+  const auto unless_in_doubt = [&]() -> Result<Replay> {
+    const std::string doubt = ReasonForDoubt(played->outcomes, finding.symptom.signature);
+    if (!doubt.empty()) return Status(Code::kFailedPrecondition, "its rule was not judged: " + doubt);
+    return replay;
+  };
   const auto is_refused = [&](const Outcome& each) { return FirstRefusedCreation(finding.trial, each) != nullptr; };
   if (!std::ranges::all_of(played->outcomes, is_refused)) {
     const auto is_futile = [](const Outcome& each) { return !each.futility.empty(); };
     if (is_about_work && std::ranges::all_of(played->outcomes, is_futile))
       return Status(Code::kFailedPrecondition, played->outcomes.front().futility);
-    const std::string doubt = ReasonForDoubt(played->outcomes, finding.symptom.signature);
-    if (!doubt.empty()) return Status(Code::kFailedPrecondition, "its rule was not judged: " + doubt);
-    return replay;
+    return unless_in_doubt();
   }
   const Reply* refused = FirstRefusedCreation(finding.trial, played->outcomes.back());
   replay.refusal = refused->request + " got the status " + std::to_string(refused->status) + ": " + refused->message;
@@ -320,7 +323,7 @@ Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::option
       !IsAboutResponses(finding.symptom.signature)) {
     return Status(Code::kFailedPrecondition, replay.refusal);
   }
-  return replay;
+  return unless_in_doubt();
 }
 
 std::optional<Duration> PatienceFor(const Trial& trial, const Symptom& symptom) {
