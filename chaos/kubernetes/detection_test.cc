@@ -207,6 +207,14 @@ TEST(Detection, AClaimThatHasItsAttributesClassFromItsVolumeCanBeDeleted) {
             std::vector<std::string>());
 }
 
+TEST(Detection, ADeviceWithoutAnAmountCanBeWrittenBack) {
+  EXPECT_EQ(SignaturesUnder("", R"({objects: [{manifest: {apiVersion: resource.k8s.io/v1, kind: ResourceSlice,
+      metadata: {name: hunt-namespace, labels: {hunt: hunt-namespace}}, spec: {driver: a.test, nodeName: hunt-namespace,
+      pool: {name: a, resourceSliceCount: 1}, devices: [{name: a, capacity: {memory: {}}}]}}}],
+      steps: [{verb: create}, {verb: write-back}]})"),
+            std::vector<std::string>());
+}
+
 TEST(Detection, AListInPagesMustBeThatOfItsRevision) {
   std::string second = kConfigMap;
   ReplaceIn(second, "name: web", "name: web-b");
