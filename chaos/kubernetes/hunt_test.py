@@ -195,6 +195,7 @@ class Hunt(unittest.TestCase):
         self.assertIn("needs a pending pod", replay(4, "converges/Pod pending", [
             web | {"spec": web["spec"] | {"replicas": 2}}], [], nodeCapacity=1))
         self.assertIn("has no nodes", replay(4, "invariant/taint", [web], [], nodes=0))
+        self.assertIn("has no pods", replay(4, "invariant/pod affinity", [named("v1", "ConfigMap")], []))
         anywhere = named("v1", "Pod", spec={"containers": pod["containers"], "affinity": {"nodeAffinity": {
             "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [
                 {"key": "hunt", "operator": "NotIn", "values": ["hunt-namespace"]}]}]}}}})

@@ -112,6 +112,12 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (IsAboutPlacement(signature) && HasForeignNode(seen()))
     return "a pod has got a node that is not one of the trial's";
   if (IsAboutPlacement(signature) && trial_.nodes == 0) return "the trial has no nodes";
+  const auto is_of_pod = [](const Change& change) { return change.after["kind"] == Value("Pod"); };
+  // A refusal may be how the bug was fixed.
+  const auto is_refusal = [](const auto& reply) { return reply.second.status >= 400; };
+  if (IsAboutPlacement(signature) && std::ranges::none_of(seen().changes, is_of_pod) &&
+      std::ranges::none_of(replies_, is_refusal))
+    return "the trial has no pods";
   const bool is_about_status = is({"final"}) || signature.starts_with("invariant/Job status");
   const std::string kind = signature.substr(oracle.size() + 1, signature.find(' ') - oracle.size() - 1);
   if (is_about_status && seen().own_writes.contains("status of " + kind))
