@@ -4,6 +4,7 @@
 #include "chaos/api/relayed_request.h"
 #include "chaos/kubernetes/budget.h"
 #include "chaos/kubernetes/real_node.h"
+#include "chaos/kubernetes/responses.h"
 #include "chaos/kubernetes/scenario.h"
 #include "fixtures/processes/process_cluster.h"
 #include "fixtures/simulated/sim_cluster.h"
@@ -307,8 +308,9 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
 void Arena::OnEvent(const Value& event) {
   const auto seen = observations_.find(NamespaceOfTrial(event));
   if (seen == observations_.end()) return;
-  seen->second.events.emplace(event["involvedObject"]["kind"].str() + " " + event["reason"].str(),
-                              seen->second.changes_before_step.size());
+  const std::string what = event["involvedObject"]["kind"].str() + " " + event["reason"].str();
+  seen->second.events.emplace(what, seen->second.changes_before_step.size());
+  if (IsGarbled(event["message"].AsString())) seen->second.garbled_events.emplace(what, event["message"].str());
 }
 
 void Arena::OnObject(const Value& object, bool deleted) {

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "chaos/kubernetes/rounds.h"
+#include "chaos/kubernetes/rules.h"
 #include "reference/api/codecs/yaml.h"
 #include "reference/base/mutant.h"
 
@@ -27,7 +28,11 @@ std::vector<std::string> SignaturesUnder(const std::string& mutant, const std::s
   SetActiveMutant("");
   CHECK(result.ok()) << result.status().message();
   std::vector<std::string> signatures;
-  for (const Symptom& symptom : result->outcomes[0].symptoms) signatures.push_back(symptom.signature);
+  for (const Symptom& symptom : result->outcomes[0].symptoms) {
+    EXPECT_FALSE(IsUnknownRule(symptom.signature)) << symptom.signature;
+    EXPECT_EQ(MissingSubject(symptom.signature, result->outcomes[0].seen), "") << symptom.signature;
+    signatures.push_back(symptom.signature);
+  }
   return signatures;
 }
 
@@ -170,6 +175,18 @@ TEST(Detection, ARolloutMustKeepTheSurgeOfItsCurrentSize) {
                   Workload("Deployment", "replicas: 8"),
                   R"(steps: [{verb: create}, {verb: patch, body: {spec: {replicas: 4}}},
                       {verb: patch, body: {spec: {template: {metadata: {labels: {a: b}}}}}}])");
+}
+
+TEST(Detection, AConditionKeepsItsTimeUnlessItsStatusChanges) {
+  ExpectDetection("scheduler-resets-the-transition-time", "invariant/condition times of Pod",
+                  Workload("ReplicaSet", "replicas: 1"),
+                  R"(pause: 6s, steps: [{verb: patch-node, body: {spec: {taints: [{key: a, effect: NoSchedule}]}}},
+                      {verb: create}, {verb: patch-node, body: {spec: {taints: null, unschedulable: true}}}])");
+}
+
+TEST(Detection, AWriteOfAnObjectLeavesItsStatusAlone) {
+  ExpectDetection("schema-main-write-changes-status", "round-trip/ReplicaSet in v1 changed status.availableReplicas",
+                  Workload("ReplicaSet", "replicas: 1"), "pause: 2s, steps: [{verb: create}, {verb: write-back}]");
 }
 
 TEST(Detection, KubernetesIsNotBlamedForTheWritesOfTheTrial) {

@@ -15,13 +15,6 @@ using api::Obj;
 using api::Value;
 using Versions = std::multiset<std::string>;  // "NAME@VERSION"
 
-// "spec.replicas" for the patch {"spec": {"replicas": 1}}.
-std::string FirstFieldOf(const Value& patch) {
-  if (patch.members().empty()) return "";
-  const std::string rest = FirstFieldOf(patch.members()[0].value);
-  return std::string(patch.members()[0].key.text()) + (rest.empty() ? "" : "." + rest);
-}
-
 Versions VersionsIn(const Value& list, const std::function<bool(const Value& metadata)>& is_selected = nullptr) {
   Versions versions;
   for (const Value& item : list[list.Has("rows") ? "rows" : "items"].items()) {
@@ -113,6 +106,14 @@ void CompareEmptyWrites(const Examination& examination, const std::string& path,
     for (const std::string type : {"merge-patch+json", "strategic-merge-patch+json", "apply-patch+yaml"})
       examination.send({"PATCH", target, unchanged, "application/" + type},
                        std::bind_front(judge, " with an empty " + type));
+    // The subresource status ignores the spec. If there is one, the object itself ignores the status.
+    if (!read.body.Has("status")) return;
+    const std::string status = path + "/status" + target.substr(path.size());
+    examination.send({"PUT", status, read.body.Without("spec")}, [=](const Response& written) {
+      judge(" to its status, without its spec", written);
+      if (written.ok())
+        examination.send({"PUT", target, read.body.Without("status")}, std::bind_front(judge, " without its status"));
+    });
   });
 }
 

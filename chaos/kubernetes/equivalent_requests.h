@@ -19,8 +19,8 @@ struct Examination {
 void CompareLists(const Examination& examination, const std::string& collection, const api::Value& object,
                   const std::string& selector);
 
-// Reads the object at `path`, and sends dry runs that change nothing: a PUT of what was read, and an empty patch of
-// each type.
+// Reads the object at `path`, and sends dry runs that change nothing: a PUT of what was read, an empty patch of each
+// type, and PUTs without the part that the object or its subresource status ignores.
 void CompareEmptyWrites(const Examination& examination, const std::string& path, const api::Value& object);
 
 }  // namespace kp::hunt

@@ -139,7 +139,7 @@ class Hunt(unittest.TestCase):
     def test_a_replay_that_shows_other_unfinished_work_or_does_nothing_has_no_verdict(self):
         text = (EARLIER / "finding.yaml").read_text()
         (self.directory / "typo.yaml").write_text(re.sub("signature: .*", "signature: converges/Replicaset", text))
-        self.hunt(0, "--replay=typo.yaml")
+        self.assertIn("converges has no rule with this signature", self.hunt(4, "--replay=typo.yaml"))
         output = self.hunt(4, "--replay=typo.yaml", mutant="replicaset-makes-one-pod")
         self.assertIn("it shows converges/ReplicaSet", output)
         (self.directory / "idle.yaml").write_text(text.replace("verb: create", "verb: write-back"))
@@ -157,15 +157,19 @@ class Hunt(unittest.TestCase):
         self.assertIn("no verdict: its rule was not judged: placement: the scheduler may not have seen",
                       self.hunt(4, "--replay=taint.yaml", mutant=mutant))
         self.assertNotIn("not judged", self.hunt(0, "--replay=taint.yaml"))
-        finding.write_text(text.replace("pause: 2s", "pause: 10ms").replace("invariant/taint", "invariant/cordon"))
+        finding.write_text(text.replace("pause: 2s", "pause: 10ms").replace("/taint\n", "/node selector\n"))
         self.assertIn("of the node (invariant/taint)", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
-        finding.write_text(text.replace("invariant/taint", "final/Pod"))
+        finding.write_text(text.replace("invariant/taint", "final/Pod spec.nodeName"))
         self.assertIn("another oracle objects: invariant/taint", self.hunt(0, "--replay=taint.yaml", mutant=mutant))
         for old, new, words in (("  steps:\n", "  steps:\n  - {verb: report-pod, body: Failed}\n", "found a pod"),
                                 ("NoSchedule", "NoSchedul", "step 0 does not change the node"),
                                 ("taints:", "taint:", "unknown field"),
                                 ("verb: create", "verb: wait", "no step creates an object"),
                                 ("        containers:", "        serviceAccountName: a\n        containers:", "403"),
+                                ("invariant/taint", "invariant/cordon", "has no Node with unschedulable"),
+                                ("invariant/taint", "converges/Job pods", "has no Job"),
+                                ("{spec: {taints: [{key: example.test/taint, effect: NoSchedule}]}}",
+                                 "{spec: {taints: []}}", "has no Node with taints"),
                                 ("invariant/", "related/", "it needs a relation"),
                                 ("invariant/", "recovers/", "it needs a fault")):
             finding.write_text(text.replace(old, new))
@@ -196,6 +200,7 @@ class Hunt(unittest.TestCase):
             web | {"spec": web["spec"] | {"replicas": 2}}], [], nodeCapacity=1))
         self.assertIn("has no nodes", replay(4, "invariant/taint", [web], [], nodes=0))
         self.assertIn("has no pods", replay(4, "invariant/pod affinity", [named("v1", "ConfigMap")], []))
+        self.assertIn("has no Pod with topologySpreadConstraints", replay(4, "invariant/topology spread", [web], []))
         anywhere = named("v1", "Pod", spec={"containers": pod["containers"], "affinity": {"nodeAffinity": {
             "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [
                 {"key": "hunt", "operator": "NotIn", "values": ["hunt-namespace"]}]}]}}}})

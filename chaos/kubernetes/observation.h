@@ -31,7 +31,8 @@ struct Observation {
   std::vector<size_t> changes_before_step;
   // Such as "Pod Scheduled", with the number of steps that had begun when it was first reported.
   std::map<std::string, size_t> events;
-  std::map<std::string, Refusal> refusals;  // by method and path
+  std::map<std::string, std::string> garbled_events;  // the messages of those that IsGarbled objects to
+  std::map<std::string, Refusal> refusals;            // by method and path
   // The writes of the components since the last step began, such as "PUT jobs/status".
   std::vector<std::pair<Time, std::string>> writes;
   std::set<std::string> own_kinds;  // of the objects that the trial itself has written
@@ -74,6 +75,12 @@ struct Observation {
   // One line for each change.
   std::string Timeline() const;
 };
+
+// Whether the node has a taint after the change, other than the one that every new node has at first.
+bool IsTainted(const Change& change);
+
+// "spec.replicas" for the patch {"spec": {"replicas": 1}}.
+std::string FirstFieldOf(const api::Value& patch);
 
 // "Job batch"; long names are cut.
 std::string Named(const api::Value& object);

@@ -33,6 +33,8 @@ Symptoms BrokenAffinities(const Observation& seen, bool may_lag, Exemptions& exe
 // The counts of Jobs, the order of StatefulSets and the surge of Deployments. `goes_back` says that a controller may
 // have read an older state than before.
 Symptoms ExceededLimits(const Observation& seen, bool goes_back, Exemptions& exemptions);
+// Each type of condition occurs once, and its lastTransitionTime changes exactly when its status does.
+Symptoms WrongConditions(const Observation& seen, bool had_fault, Exemptions& exemptions);
 // The objections of the checkers kube-watch, kube-binding and kube-quota.
 Symptoms InvalidHistories(const Observation& seen, Exemptions& exemptions);
 

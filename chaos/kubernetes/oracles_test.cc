@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "chaos/kubernetes/finding.h"
+#include "chaos/kubernetes/rules.h"
 #include "chaos/kubernetes/trial.h"
 #include "reference/api/codecs/yaml.h"
 
@@ -25,7 +27,10 @@ Observation Seen(const std::vector<std::string>& objects) {
 
 Signatures SignaturesOf(const Symptoms& symptoms) {
   Signatures signatures;
-  for (const Symptom& symptom : symptoms) signatures.push_back(symptom.signature);
+  for (const Symptom& symptom : symptoms) {
+    EXPECT_FALSE(IsUnknownRule(symptom.signature)) << symptom.signature;
+    signatures.push_back(symptom.signature);
+  }
   return signatures;
 }
 
@@ -46,6 +51,40 @@ TEST(Oracles, AReplicaSetNeedsItsPodsUnlessTheirCreationWasRefused) {
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures{"converges/ReplicaSet pods"});
   seen.refused_creations = {{"owner", "pods"}};
   EXPECT_EQ(SignaturesOf(UnfinishedWork(seen)), Signatures());
+}
+
+TEST(Oracles, EachKnownFindingHasARule) {
+  for (const Finding& known : KnownFindings()) {
+    SignaturesOf({known.symptom});
+    SignaturesOf(known.companions);
+  }
+  for (const std::string typo : {"invariant/taints", "converges/Replicaset pods", "converges/Job status.replicas",
+                                 "bystander/", "bystander/Role", "final/Pod", "history/kube-lease"})
+    EXPECT_TRUE(IsUnknownRule(typo)) << typo;
+}
+
+TEST(Oracles, TheTimeOfAConditionMovesWithItsStatus) {
+  const auto job = [](const std::string& status, const std::string& second, int times = 1) {
+    std::string conditions;
+    while (times-- > 0)
+      conditions +=
+          "{type: Suspended, status: '" + status + "', lastTransitionTime: '2026-01-01T00:00:" + second + "Z'},";
+    return "{kind: Job, metadata: {name: a}, status: {conditions: [" + conditions + "]}}";
+  };
+  const auto judged = [&job](const std::string& next, Duration later, bool had_fault = false) {
+    Observation seen = Seen({job("True", "00"), next});
+    seen.changes.back().at += later;
+    Exemptions exemptions;
+    return SignaturesOf(WrongConditions(seen, had_fault, exemptions));
+  };
+  const Signatures wrong = {"invariant/condition times of Job"};
+  EXPECT_EQ(judged(job("False", "10"), 10s), Signatures());
+  EXPECT_EQ(judged(job("True", "00"), 10s), Signatures());
+  EXPECT_EQ(judged(job("False", "00"), 500ms), Signatures());
+  EXPECT_EQ(judged(job("False", "00"), 10s), wrong);
+  EXPECT_EQ(judged(job("True", "10"), 10s), wrong);
+  EXPECT_EQ(judged(job("True", "10"), 10s, /*had_fault=*/true), Signatures());
+  EXPECT_EQ(judged(job("True", "00", 2), 10s, /*had_fault=*/true), Signatures{"invariant/conditions of Job"});
 }
 
 TEST(Oracles, AFreeVolumeMustBecomeAvailable) {

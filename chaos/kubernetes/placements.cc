@@ -34,13 +34,6 @@ std::string ObstacleOf(const Value& pod, const Value& node) {
   return HasTopologyKeys(pod, node) ? "" : "topology key";
 }
 
-// A new node is tainted as not ready until the controller manager has looked at it.
-bool IsTainted(const Change& change) {
-  return std::ranges::any_of(change.after["spec"]["taints"].items(), [&change](const Value& taint) {
-    return taint["key"] != Value("node.kubernetes.io/not-ready") || !api::HasCondition(change.after, "Ready", "True");
-  });
-}
-
 class PlacementCheck {
  public:
   PlacementCheck(const Observation& seen, bool may_lag, Exemptions& exemptions)

@@ -86,6 +86,7 @@ void Player::Send(const Request& request, const std::function<void(const Respons
       if (!kind.empty() && method != "DELETE") AskAgain(again, method + " " + kind, step_);
     }
     CheckStatusCode(method, response);
+    responses_.Note(request, response);
     if (done) done(response);
   });
 }
@@ -228,6 +229,7 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
   const bool is_plain = step.IsDryRun() || has_probes_ || !trial_.OnlyAsks();
   arena_.calls().Send(sent, [=, this, &dialogue, &step, index = step_](const Response& response) {
     Record(index, what, response);
+    responses_.Note(sent, response);
     Reply& reply = replies_[index];
     if (!has_probes_ && !trial_.OnlyAsks()) CheckStatusCode(sent.method, response);
     if (response.status == 0 && step.IsDryRun()) AskAgain(sent, what, index);

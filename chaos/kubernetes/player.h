@@ -8,6 +8,7 @@
 #include "chaos/kubernetes/arena.h"
 #include "chaos/kubernetes/comparison.h"
 #include "chaos/kubernetes/equivalent_requests.h"
+#include "chaos/kubernetes/responses.h"
 #include "properties/requests/normal_form.h"
 
 namespace kp::hunt {
@@ -88,6 +89,7 @@ class Player {
   std::string unserved_kind_;
   Symptoms symptoms_;
   Symptoms unanswered_;
+  Responses responses_;
   std::optional<Observation> last_seen_;
   std::string malformed_step_;
   int pod_steps_ = 0;

@@ -3,6 +3,7 @@
 
 #include "chaos/kubernetes/oracles.h"
 #include "chaos/kubernetes/player.h"
+#include "chaos/kubernetes/rules.h"
 #include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/views/pod.h"
@@ -53,10 +54,16 @@ Symptoms Player::Certain() const {
 }
 
 Symptoms Player::Final(Exemptions& exemptions) const {
-  if (trial_.OnlyAsks() || exemptions.Ask("all: the trial was ended, because it looped", IsClosed()) ||
-      exemptions.Ask("all but alive and answers: an admission policy", has_policy_) ||
-      exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
+  if (exemptions.Ask("all: the trial was ended, because it looped", IsClosed()) ||
+      exemptions.Ask("all but alive and answers: an admission policy", has_policy_))
     return {};
+  // A stored object gets the defaults of the current schema and release when it is read.
+  const bool has_new_defaults = has_new_schema_ || trial_.conditions.fault == "upgrade";
+  Symptoms responses = responses_.Judge(seen());
+  if (exemptions.Ask("response: a CRD or the release has changed", has_new_defaults))
+    std::erase_if(responses, [](const Symptom& each) { return each.signature.starts_with("response/version"); });
+  if (trial_.OnlyAsks() || exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
+    return responses;
   UnfinishedWork(seen(), exemptions);
   exemptions.Ask("final: the trial has written a status", std::ranges::any_of(seen().own_writes, [](const auto& each) {
                    return each.starts_with("status of ");
@@ -64,7 +71,8 @@ Symptoms Player::Final(Exemptions& exemptions) const {
   Symptoms symptoms = BrokenInvariants(seen(), trial_.conditions.MisleadsControllers(), exemptions);
   for (const Symptoms& more : {WrongPlacements(seen(), trial_.conditions.component == "scheduler", exemptions),
                                ExceededLimits(seen(), trial_.conditions.fault == "stale-server", exemptions),
-                               InvalidHistories(seen(), exemptions)})
+                               InvalidHistories(seen(), exemptions),
+                               WrongConditions(seen(), !trial_.conditions.fault.empty(), exemptions), responses})
     std::ranges::copy(more, std::back_inserter(symptoms));
   return symptoms;
 }
@@ -94,6 +102,7 @@ std::string Player::BlindSpot(const std::string& signature) const {
   const bool is_about_rest = is({"converges", "resync"});
   const bool is_about_history = is({"invariant", "history"});
   if (is({"alive", "answers", "differs"})) return "";
+  if (IsUnknownRule(signature)) return "the oracle " + oracle + " has no rule with this signature";
   if (IsClosed()) return "the trial was ended, because its objects never stopped changing";
   if (is({"recovers"}) || (is({"related"}) && !trial_.relation.empty())) return "";
   if (has_policy_) return "the trial has an admission policy";
@@ -115,13 +124,18 @@ std::string Player::BlindSpot(const std::string& signature) const {
   const auto is_of_pod = [](const Change& change) { return change.after["kind"] == Value("Pod"); };
   // A refusal may be how the bug was fixed.
   const auto is_refusal = [](const auto& reply) { return reply.second.status >= 400; };
-  if (IsAboutPlacement(signature) && std::ranges::none_of(seen().changes, is_of_pod) &&
-      std::ranges::none_of(replies_, is_refusal))
-    return "the trial has no pods";
+  if (std::ranges::none_of(replies_, is_refusal)) {
+    if (IsAboutPlacement(signature) && std::ranges::none_of(seen().changes, is_of_pod)) return "the trial has no pods";
+    if (const std::string missing = MissingSubject(signature, seen()); !missing.empty())
+      return "the trial has no " + missing;
+  }
   const bool is_about_status = is({"final"}) || signature.starts_with("invariant/Job status");
   const std::string kind = signature.substr(oracle.size() + 1, signature.find(' ') - oracle.size() - 1);
   if (is_about_status && seen().own_writes.contains("status of " + kind))
     return "the trial has written the status of a " + kind;
+  if (const std::string last = signature.substr(signature.rfind(' ') + 1);
+      signature.starts_with("invariant/condition") && seen().own_writes.contains("status of " + last))
+    return "the trial has written the status of a " + last;
   return "";
 }
 

@@ -33,7 +33,7 @@ std::string_view PromiseOf(std::string_view signature) {
       {"related", "Repeating a request, using another verb or taking a shorter way leads to the same state."},
       {"resync",
        "A controller notices each change that concerns it, so a restart of a cluster at rest changes nothing."},
-      {"invariant", "Owners, exclusive allocations and limits hold at every moment."},
+      {"invariant", "Owners, exclusive allocations, limits and the conventions for conditions hold at every moment."},
       {"history", "Watches are ordered and complete, pods keep their nodes, and quotas are not exceeded."},
       {"refused", "The API server accepts what a built-in controller derives from a valid object."},
       {"bystander", "An object is deleted only on request, or together with its owner."},
@@ -41,7 +41,10 @@ std::string_view PromiseOf(std::string_view signature) {
       {"round-trip", "An object that was read in any version can be written back, and that changes nothing."},
       {"verbs", "The same rules apply to an object, whichever verb creates it."},
       {"status-code", "A client's mistake gets a 4xx response. Without a fault, there is no 5xx."},
-      {"response", "Lists have the field items, and plain objects cause no warnings other than deprecations."}};
+      {"response",
+       "Responses and watches agree on each version of an object, lists have the field items, messages are well "
+       "formed, "
+       "and plain objects cause no warnings other than deprecations."}};
   const auto found = kPromises.find(signature.substr(0, signature.find('/')));
   return found == kPromises.end() ? "" : found->second;
 }
