@@ -1,5 +1,6 @@
 #include "reference/controllers/autoscaler/scaler_status.h"
 
+#include "reference/api/views/conditions.h"
 #include "reference/controllers/framework/conditions.h"
 
 namespace kp::controllers {
@@ -8,6 +9,11 @@ using api::Obj;
 using api::Value;
 
 void ScalerStatus::Set(std::string_view type, bool holds, std::string_view reason, std::string message) {
+  // One look may set a condition several times, but only a change of the stored status is a transition.
+  const Value& stored = api::ConditionOf(scaler_.object(), type);
+  for (size_t i = 0; i < conditions_.size() && !stored.is_null(); ++i) {
+    if (conditions_[i]["type"] == stored["type"]) conditions_ = conditions_.WithItem(i, stored);
+  }
   conditions_ =
       WithCondition(conditions_, NewCondition(type, holds ? "True" : "False", reason, std::move(message), now_));
 }
