@@ -43,6 +43,7 @@ void ReadPages(const Examination& examination, const std::string& kind, const st
     const std::string token = page.body["metadata"]["continue"].str();
     if (!token.empty() && reading.got.size() <= reading.expected.size())
       return ReadPages(examination, kind, collection, "continue=" + token, reading);
+    examination.on_judged("related/list " + reading.how);
     if (reading.got == reading.expected) return;
     const auto listed = [](const Versions& all) { return "[" + Join({all.begin(), all.end()}, ", ") + "]"; };
     examination.report({"related/list " + reading.how,
@@ -59,6 +60,7 @@ void CompareLists(const Examination& examination, const std::string& collection,
   const std::string own = "&labelSelector=" + selector;
   examination.send({"GET", collection + "?" + own.substr(1)}, [=](const Response& list) {
     if (!list.ok()) return;
+    examination.on_judged("response/list of " + kind);
     if (!list.body["items"].is_array())
       return examination.report({"response/list of " + kind, "A list of the kind " + kind + " has no field items."});
     const Versions all = VersionsIn(list.body);
@@ -85,6 +87,7 @@ void CompareEmptyWrites(const Examination& examination, const std::string& path,
     const auto judge = [=](const std::string& verb, const Response& written) {
       const std::string prefix = Named(object) + " was read in " + version + " and written back" + verb + ". ";
       const std::string field = written.body["details"]["causes"][0]["field"].str();
+      if (written.ok()) examination.on_judged("round-trip/" + what + " ");
       if ((written.status == 422 && field != "metadata.uid") || written.status == 400) {
         examination.report({"round-trip/" + what + " refused " + Gist(field),
                             prefix + "That was refused: " + written.body["message"].str()});

@@ -12,6 +12,8 @@ namespace kp::hunt {
 struct Examination {
   std::function<void(const Request&, const std::function<void(const Response&)>&)> send;
   std::function<void(const Symptom&)> report;
+  // Gets the beginning of the signatures for which a response has been judged.
+  std::function<void(const std::string&)> on_judged;
 };
 
 // Lists a collection, and then reads the same revision in pages, by label, by the name of `object`, as a table and as

@@ -108,7 +108,8 @@ class Hunt(unittest.TestCase):
         self.assertIn("<error", (self.directory / "out/junit.xml").read_text())
 
     def test_the_bugs_that_it_found_in_the_bundled_controllers_stay_fixed(self):
-        for name in "statefulset-negative-history-limit", "daemonset-with-the-longest-name":
+        for name in ("statefulset-negative-history-limit", "daemonset-with-the-longest-name",
+                     "autoscaler-renews-the-time-of-a-refusal"):
             self.assertIn("not reproduced", self.hunt(0, "--replay", name))
 
     def test_a_panic_of_the_api_server_is_a_finding(self):
@@ -211,6 +212,19 @@ class Hunt(unittest.TestCase):
         self.assertIn("deletes its namespace",
                       replay(4, "invariant/surge of Deployment", [web, named("v1", "Namespace", "hunt-namespace")],
                              [{"verb": "delete", "target": 1}]))
+
+        recreated = web | {"spec": web["spec"] | {"strategy": {"type": "Recreate"}}}
+        replay(0, "invariant/surge of Deployment", [recreated], [])
+        self.assertIn("does not delete its namespace", replay(4, "converges/Namespace deletion", [web], []))
+        written = "round-trip/Deployment in v1 changed spec.replicas"
+        self.assertIn("no step has listed or written back", replay(4, written, [web], []))
+        replay(0, written, [web], [{"verb": "write-back"}])
+        role = named("rbac.authorization.k8s.io/v1", "Role")
+        self.assertIn("seen twice", replay(4, "response/version of Role rules", [role], []))
+        replay(0, "response/version of Role rules", [role], [{"verb": "list"}])
+        message = "response/message of the status 422 for metadata.name"
+        self.assertIn("no such message", replay(4, message, [web], []))
+        replay(0, message, [invalid], [])
 
         service = named("v1", "Service", spec={"selector": {"app": "web"}, "ports": [{"port": 80}]})
         timer = named("v1", "Pod", spec=pod | {"activeDeadlineSeconds": 150})

@@ -58,8 +58,10 @@ TEST(Oracles, EachKnownFindingHasARule) {
     SignaturesOf({known.symptom});
     SignaturesOf(known.companions);
   }
-  for (const std::string typo : {"invariant/taints", "converges/Replicaset pods", "converges/Job status.replicas",
-                                 "bystander/", "bystander/Role", "final/Pod", "history/kube-lease"})
+  for (const std::string typo :
+       {"invariant/taints", "converges/Replicaset pods", "converges/Job status.replicas", "bystander/",
+        "bystander/Role", "invariant/conditions of Node", "invariant/pods of DaemonSet",
+        "final/Pod status.observedGeneration", "final/Pod", "history/kube-lease"})
     EXPECT_TRUE(IsUnknownRule(typo)) << typo;
 }
 

@@ -408,7 +408,8 @@ void Player::WriteBackAll() {
 
 Examination Player::Examiner() {
   return {[this](const Request& request, const std::function<void(const Response&)>& done) { Send(request, done); },
-          [this](const Symptom& symptom) { symptoms_.push_back(symptom); }};
+          [this](const Symptom& symptom) { symptoms_.push_back(symptom); },
+          [this](const std::string& rule) { examined_.insert(rule); }};
 }
 
 Value Player::PendingPod() const {

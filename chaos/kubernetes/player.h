@@ -76,6 +76,8 @@ class Player {
   void WriteBack(const api::Value& object);
   void WriteBackAll();
   Examination Examiner();
+  // What the rule of this signature needs and the trial has not had, as a sentence, or "".
+  std::string UnmetNeed(const std::string& signature) const;
   void ReleaseDependents(const std::string& owner);
 
   Arena& arena_;
@@ -90,6 +92,7 @@ class Player {
   Symptoms symptoms_;
   Symptoms unanswered_;
   Responses responses_;
+  std::set<std::string> examined_;  // see Examination::on_judged
   std::optional<Observation> last_seen_;
   std::string malformed_step_;
   int pod_steps_ = 0;

@@ -23,6 +23,13 @@ bool IsAboutPlacement(const std::string& signature) {
                              [&](const char* rule) { return signature.starts_with(std::string("invariant/") + rule); });
 }
 
+bool IsAboutContent(const std::string& signature) {
+  return signature.starts_with("response/version") || signature.starts_with("response/message");
+}
+
+// A stored object gets the defaults of the current schema and release when it is read.
+bool HasNewDefaults(const Trial& trial) { return trial.ChangesSchema() || trial.conditions.fault == "upgrade"; }
+
 bool HasForeignNode(const Observation& seen) {
   return std::ranges::any_of(seen.changes, [&seen](const Change& change) {
     const Value& node = change.after["spec"]["nodeName"];
@@ -57,10 +64,8 @@ Symptoms Player::Final(Exemptions& exemptions) const {
   if (exemptions.Ask("all: the trial was ended, because it looped", IsClosed()) ||
       exemptions.Ask("all but alive and answers: an admission policy", has_policy_))
     return {};
-  // A stored object gets the defaults of the current schema and release when it is read.
-  const bool has_new_defaults = has_new_schema_ || trial_.conditions.fault == "upgrade";
   Symptoms responses = responses_.Judge(seen());
-  if (exemptions.Ask("response: a CRD or the release has changed", has_new_defaults))
+  if (exemptions.Ask("response: a CRD or the release has changed", HasNewDefaults(trial_)))
     std::erase_if(responses, [](const Symptom& each) { return each.signature.starts_with("response/version"); });
   if (trial_.OnlyAsks() || exemptions.Ask("invariants: the namespace was deleted", is_namespace_deleted_))
     return responses;
@@ -106,6 +111,8 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (IsClosed()) return "the trial was ended, because its objects never stopped changing";
   if (is({"recovers"}) || (is({"related"}) && !trial_.relation.empty())) return "";
   if (has_policy_) return "the trial has an admission policy";
+  if (signature.starts_with("response/version") && HasNewDefaults(trial_)) return "a CRD or the release has changed";
+  if (IsAboutContent(signature)) return UnmetNeed(signature);
   if (trial_.OnlyAsks() && (has_probes_ || is_about_rest || is_about_history || is({"final", "refused", "bystander"})))
     return has_probes_ ? "the trial has probes, but no nodes" : "the trial only sends requests, and has no nodes";
   if (has_new_schema_ && (is_about_rest || is({"refused"}))) return "the trial changes a CRD";
@@ -121,14 +128,6 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (IsAboutPlacement(signature) && HasForeignNode(seen()))
     return "a pod has got a node that is not one of the trial's";
   if (IsAboutPlacement(signature) && trial_.nodes == 0) return "the trial has no nodes";
-  const auto is_of_pod = [](const Change& change) { return change.after["kind"] == Value("Pod"); };
-  // A refusal may be how the bug was fixed.
-  const auto is_refusal = [](const auto& reply) { return reply.second.status >= 400; };
-  if (std::ranges::none_of(replies_, is_refusal)) {
-    if (IsAboutPlacement(signature) && std::ranges::none_of(seen().changes, is_of_pod)) return "the trial has no pods";
-    if (const std::string missing = MissingSubject(signature, seen()); !missing.empty())
-      return "the trial has no " + missing;
-  }
   const bool is_about_status = is({"final"}) || signature.starts_with("invariant/Job status");
   const std::string kind = signature.substr(oracle.size() + 1, signature.find(' ') - oracle.size() - 1);
   if (is_about_status && seen().own_writes.contains("status of " + kind))
@@ -136,6 +135,24 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (const std::string last = signature.substr(signature.rfind(' ') + 1);
       signature.starts_with("invariant/condition") && seen().own_writes.contains("status of " + last))
     return "the trial has written the status of a " + last;
+  // A refusal may be how the bug was fixed.
+  const bool has_refusal = std::ranges::any_of(replies_, [](const auto& reply) { return reply.second.status >= 400; });
+  return has_refusal ? "" : UnmetNeed(signature);
+}
+
+std::string Player::UnmetNeed(const std::string& signature) const {
+  const auto is_of_pod = [](const Change& change) { return change.after["kind"] == Value("Pod"); };
+  if (IsAboutPlacement(signature) && std::ranges::none_of(seen().changes, is_of_pod)) return "the trial has no pods";
+  if (signature == "converges/Namespace deletion" && !is_namespace_deleted_)
+    return "the trial does not delete its namespace";
+  if (const std::string missing = MissingSubject(signature, seen()); !missing.empty())
+    return "the trial has no " + missing;
+  const auto begins = [&signature](std::string_view start) { return signature.starts_with(start); };
+  if (std::ranges::any_of(std::array{"round-trip/", "related/list ", "response/list "}, begins) &&
+      std::ranges::none_of(examined_, begins))
+    return "no step has listed or written back what the signature names";
+  if (IsAboutContent(signature) && std::ranges::none_of(responses_.Judged(seen()), begins))
+    return begins("response/version") ? "no version of such an object was seen twice" : "there was no such message";
   return "";
 }
 

@@ -15,15 +15,6 @@ std::string KeyOf(const Value& object) {
          metadata["resourceVersion"].str();
 }
 
-void Add(Symptoms& symptoms, const Symptom& symptom) {
-  if (FindSymptom(symptoms, symptom.signature) == nullptr) symptoms.push_back(symptom);
-}
-
-void CheckMessage(Symptoms& symptoms, const std::string& what, std::string_view message) {
-  if (IsGarbled(message))
-    Add(symptoms, {"response/message of " + what, "The message of " + what + " is garbled: " + std::string(message)});
-}
-
 }  // namespace
 
 bool IsGarbled(std::string_view message) {
@@ -35,14 +26,23 @@ bool IsGarbled(std::string_view message) {
   return false;
 }
 
+void Responses::Verdict::Add(const Symptom& symptom) {
+  if (FindSymptom(symptoms, symptom.signature) == nullptr) symptoms.push_back(symptom);
+}
+
+void Responses::Verdict::CheckMessage(const std::string& what, std::string_view message) {
+  const std::string& signature = *judged.insert("response/message of " + what).first;
+  if (IsGarbled(message)) Add({signature, "The message of " + what + " is garbled: " + std::string(message)});
+}
+
 void Responses::Note(const Request& request, const Response& response) {
   const Value& body = response.body;
-  CheckMessage(symptoms_, "a warning", response.warning);
+  if (!response.warning.empty()) verdict_.CheckMessage("a warning", response.warning);
   if (body["kind"] == Value("Status")) {
     const std::string field = Gist(body["details"]["causes"][0]["field"].AsString());
-    return CheckMessage(symptoms_,
-                        "the status " + std::to_string(response.status) + (field.empty() ? "" : " for " + field),
-                        body["message"].AsString());
+    return verdict_.CheckMessage(
+        "the status " + std::to_string(response.status) + (field.empty() ? "" : " for " + field),
+        body["message"].AsString());
   }
   // A deletion returns the object as it would be without its end, and a dry run as it would be if it were stored.
   if (!response.ok() || request.method == "DELETE" || request.target.find("dryRun") != std::string::npos) return;
@@ -58,33 +58,35 @@ void Responses::NoteVersion(const Version& version) {
   // The write that removes the last finalizer is not stored, so its response has the previous resource version.
   const bool is_gone = metadata.Has("deletionTimestamp") && metadata["finalizers"].empty();
   if (is_gone || metadata["uid"].empty() || metadata["resourceVersion"].empty()) return;
-  Compare(version, symptoms_);
+  Compare(version, verdict_);
   versions_.emplace(KeyOf(version.object), version);
 }
 
-void Responses::Compare(const Version& version, Symptoms& symptoms) const {
+void Responses::Compare(const Version& version, Verdict& verdict) const {
   const auto first = versions_.find(KeyOf(version.object));
-  if (first == versions_.end() || first->second.object == version.object) return;
+  if (first == versions_.end()) return;
+  const std::string& rule = *verdict.judged.insert("response/version of " + version.object["kind"].str() + " ").first;
   const Value patch = api::DiffMergePatch(first->second.object, version.object);
   if (patch.empty()) return;
-  Add(symptoms, {"response/version of " + version.object["kind"].str() + " " + FirstFieldOf(patch),
-                 Named(version.object) + " has the same resource version in " + first->second.source + " and in " +
-                     version.source + ", but the latter differs by " + api::ToJson(patch) + "."});
+  verdict.Add({rule + FirstFieldOf(patch), Named(version.object) + " has the same resource version in " +
+                                               first->second.source + " and in " + version.source +
+                                               ", but the latter differs by " + api::ToJson(patch) + "."});
 }
 
-Symptoms Responses::Judge(const Observation& seen) const {
-  Symptoms symptoms = symptoms_;
+Responses::Verdict Responses::Conclude(const Observation& seen) const {
+  Verdict verdict = verdict_;
   for (const Change& change : seen.changes) {
     if (change.after.is_null()) continue;
-    Compare({change.after, "the watch"}, symptoms);
+    Compare({change.after, "the watch"}, verdict);
     for (const Value& condition : api::ConditionsOf(change.after)) {
-      if (IsGarbled(condition["message"].AsString()))
-        CheckMessage(symptoms, "the condition " + change.after["kind"].str() + " " + condition["type"].str(),
-                     condition["message"].AsString());
+      if (!condition.Has("message")) continue;
+      verdict.CheckMessage("the condition " + change.after["kind"].str() + " " + condition["type"].str(),
+                           condition["message"].AsString());
     }
   }
-  for (const auto& [event, message] : seen.garbled_events) CheckMessage(symptoms, "the event " + event, message);
-  return symptoms;
+  for (const auto& [event, step] : seen.events) verdict.CheckMessage("the event " + event, "");
+  for (const auto& [event, message] : seen.garbled_events) verdict.CheckMessage("the event " + event, message);
+  return verdict;
 }
 
 }  // namespace kp::hunt

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -18,19 +19,30 @@ bool IsGarbled(std::string_view message);
 class Responses {
  public:
   void Note(const Request& request, const Response& response);
-  Symptoms Judge(const Observation& seen) const;
+  Symptoms Judge(const Observation& seen) const { return Conclude(seen).symptoms; }
+  // The beginnings of the signatures for which there was something to judge, such as "response/version of Pod ".
+  std::set<std::string> Judged(const Observation& seen) const { return Conclude(seen).judged; }
 
  private:
   struct Version {
     api::Value object;
     std::string source;  // "the response to a PATCH"
   };
+  struct Verdict {
+    Symptoms symptoms;
+    std::set<std::string> judged;
+
+    void Add(const Symptom& symptom);
+    void CheckMessage(const std::string& what, std::string_view message);
+  };
+
+  Verdict Conclude(const Observation& seen) const;
   void NoteVersion(const Version& version);
   // Adds a symptom if another source has shown this version with another content.
-  void Compare(const Version& version, Symptoms& symptoms) const;
+  void Compare(const Version& version, Verdict& verdict) const;
 
   std::map<std::string, Version> versions_;  // by apiVersion, kind, UID and resource version
-  Symptoms symptoms_;
+  Verdict verdict_;
 };
 
 }  // namespace kp::hunt

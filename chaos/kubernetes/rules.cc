@@ -72,9 +72,13 @@ const std::map<std::string_view, Need>& OtherRules() {
       {"invariant/node selector", {"Pod"}},
       {"invariant/order of StatefulSet", {"StatefulSet"}},
       {"invariant/pod affinity", {"Pod", "podAffinity"}},
+      {"invariant/pods of Job", {"Job"}},
+      {"invariant/pods of ReplicaSet", {"ReplicaSet"}},
+      {"invariant/pods of ReplicationController", {"ReplicationController"}},
+      {"invariant/pods of StatefulSet", {"StatefulSet"}},
       {"invariant/preemption", {"Pod"}},
       {"invariant/scheduling gates", {"Pod", "schedulingGates"}},
-      {"invariant/surge of Deployment", {"Deployment", "maxSurge"}},
+      {"invariant/surge of Deployment", {"Deployment"}},
       {"invariant/taint", {"Node", "taints"}},
       {"invariant/topology key", {"Pod", "topologySpreadConstraints"}},
       {"invariant/topology spread", {"Pod", "topologySpreadConstraints"}},
@@ -92,8 +96,7 @@ constexpr std::pair<std::string_view, std::string_view> kRulesOfAllKinds[] = {
     {"invariant/conditions of *", "conditions"},
     {"invariant/deletion of *", ""},
     {"invariant/generation of *", ""},
-    {"invariant/ownership of *", "ownerReferences"},
-    {"invariant/pods of *", ""}};
+    {"invariant/ownership of *", "ownerReferences"}};
 
 std::optional<Need> NeedOf(std::string_view signature) {
   if (const auto rule = OtherRules().find(signature); rule != OtherRules().end()) return rule->second;
@@ -108,7 +111,8 @@ std::optional<Need> NeedOf(std::string_view signature) {
         !signature.ends_with(pattern.substr(star + 1)))
       continue;
     const std::string kind(signature.substr(star, signature.size() - pattern.size() + 1));
-    if (IsWatched(kind)) return Need{kind, field};
+    const bool is_left_out = kind == "Node" || kind == "Event" || (kind == "Pod" && pattern.starts_with("final/"));
+    if (IsWatched(kind) && !is_left_out) return Need{kind, field};
   }
   return std::nullopt;
 }

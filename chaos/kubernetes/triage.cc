@@ -235,7 +235,8 @@ const Reply* FirstRefusedCreation(const Trial& trial, const Outcome& outcome) {
 // The trials of these findings may send malformed objects on purpose.
 bool IsAboutResponses(const std::string& signature) {
   return signature.starts_with("status-code/") || signature.starts_with("answers/") ||
-         signature.starts_with("verbs/") || signature.starts_with("differs/");
+         signature.starts_with("verbs/") || signature.starts_with("differs/") ||
+         signature.starts_with("response/message of the status");
 }
 
 bool IsAboutWork(const std::string& signature) {

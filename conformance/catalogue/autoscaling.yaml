@@ -264,6 +264,14 @@
   then: the AbleToScale condition is False with reason FailedGetScale and a message that names the target
   runs_on: [sim, process, remote]
 
+- id: autoscaling/status/a-repeated-refusal-keeps-the-transition-time
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/api/autoscaling/v2/types.go"]
+  given: a HorizontalPodAutoscaler whose AbleToScale condition is False, because its target refuses the new size
+  when: the target refuses another size
+  then: the condition keeps its lastTransitionTime
+  runs_on: [sim, process]
+
 - id: autoscaling/status/a-container-without-request
   level: must
   source: [UP:HPA-06, UP:HPA-12]

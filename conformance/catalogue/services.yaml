@@ -8,6 +8,14 @@
   then: type, sessionAffinity, the traffic policies, the IP family fields, and each port's protocol and targetPort have their documented defaults
   runs_on: [sim, process, remote]
 
+- id: services/defaults/are-the-same-in-a-watch
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/issues/138735"]
+  given: a watch of Services
+  when: an ExternalName Service is created with an internalTrafficPolicy, which does not apply to that type
+  then: the watch shows the same spec as a read
+  runs_on: [sim, process]
+
 - id: services/defaults/session-affinity-lasts-three-hours
   level: must
   source: [UP:SVC-17, UP:SERVICE-DEFAULTS]

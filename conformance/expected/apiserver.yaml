@@ -287,6 +287,12 @@
   reason: "the failed allocation of the port is reported as an internal error"
   link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/registry/core/service/storage/alloc.go
   expires: "2027-12-31"
+- id: services/defaults/are-the-same-in-a-watch
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.32.3, 1.34.3"
+  reason: "the defaults that are applied on reading do not reach the events of the watch cache"
+  link: https://github.com/kubernetes/kubernetes/issues/138735
+  expires: "2027-12-31"
 - id: storage/volume/keeps-no-invalid-attributes-class
   target: "1.29, 1.30"
   seen: "1.29.4, 1.30.3"

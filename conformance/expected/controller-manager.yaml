@@ -144,6 +144,12 @@
   reason: "the replica count overflows, and the workload is scaled to its minimum"
   link: https://github.com/kubernetes/kubernetes/pull/126979
   expires: "2027-12-31"
+- id: autoscaling/status/a-repeated-refusal-keeps-the-transition-time
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.32.3, 1.34.3"
+  reason: "each sync sets the condition to True in memory before it sets it to False again"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/podautoscaler/horizontal.go
+  expires: "2027-12-31"
 - id: autoscaling/replicas/reach-the-maximum-for-a-huge-average
   target: "1.29, 1.30, 1.31, 1.32, 1.33"
   seen: "1.30.3 and 1.32.3 on amd64"

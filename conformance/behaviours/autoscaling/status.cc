@@ -1,5 +1,6 @@
 // What an autoscaler says about what it sees and does.
 #include "conformance/behaviour.h"
+#include "conformance/behaviours/api/custom.h"
 #include "conformance/behaviours/autoscaling/scaling.h"
 
 namespace kp::conformance {
@@ -38,6 +39,31 @@ BEHAVIOUR("autoscaling/status/a-missing-target") {
   const Value scaler = AwaitCondition(t, "AbleToScale", "False FailedGetScale");
   t.Expect(ConditionOf(scaler, "AbleToScale")["message"].AsString().find("\"web\" not found") != std::string_view::npos,
            "the message names the target");
+}
+
+BEHAVIOUR("autoscaling/status/a-repeated-refusal-keeps-the-transition-time") {
+  const Value version = things::VersionWith("{type: object, properties: {size: {type: integer, maximum: 2}}}");
+  const Value scale = things::Parsed("{specReplicasPath: .spec.size, statusReplicasPath: .status.size}");
+  const things::OwnKind kind = things::Define(t, Arr({version.With({"subresources", "scale"}, scale)}));
+  const Value thing = t.MustCreate(kind.resource, kind.Object("web", "{size: 1}"));
+  const Value target = Obj({{"apiVersion", thing["apiVersion"]}, {"kind", thing["kind"]}, {"name", "web"}});
+  t.MustCreate(kHorizontalPodAutoscalers,
+               WithBounds(Autoscaler({CpuMetric(50)}), 3, 9).With({"spec", "scaleTargetRef"}, target));
+  // The controller manager discovers a new kind within 30 seconds.
+  const Value refused = AwaitCondition(t, "AbleToScale", "False FailedUpdateScale", "web", 120s);
+  const Value condition = ConditionOf(refused, "AbleToScale").With("lastTransitionTime", "2020-01-01T00:00:00Z");
+  t.Must(t.Patch(kHorizontalPodAutoscalers, "web", client::PatchType::kStrategic,
+                 Obj({{"status", Obj({{"conditions", Arr({condition})}})}}), "status"),
+         "backdate the condition");
+  t.MustPatch(kHorizontalPodAutoscalers, "web", client::PatchType::kMerge, Obj({{"spec", Obj({{"minReplicas", 7}})}}));
+  const Value scaler = t.EventuallyObject(
+      kHorizontalPodAutoscalers, "web", "the new size has been refused",
+      [](const Value& now) {
+        return ConditionOf(now, "AbleToScale")["message"].AsString().find("Invalid value: 7") != std::string_view::npos;
+      },
+      60s);
+  t.ExpectEq(ConditionOf(scaler, "AbleToScale")["lastTransitionTime"], condition["lastTransitionTime"],
+             "lastTransitionTime");
 }
 
 BEHAVIOUR("autoscaling/status/a-container-without-request") {

@@ -65,6 +65,20 @@ BEHAVIOUR("services/defaults/of-a-service") {
   t.ExpectEq(service["spec"]["externalTrafficPolicy"], "Cluster", "externalTrafficPolicy of a NodePort");
 }
 
+BEHAVIOUR("services/defaults/are-the-same-in-a-watch") {
+  const Value first = t.MustCreate(kServices, Service("first", Web()));
+  const auto watcher = t.Watch(kServices, {.resource_version = first["metadata"]["resourceVersion"].str()});
+  // An event from before the watch's start might be sent in another way than later ones.
+  t.MustDelete(kServices, "first");
+  t.Eventually("the watch has begun", [&] { return !watcher->events().empty(); });
+  const Value spec =
+      Obj({{"type", "ExternalName"}, {"externalName", "a.example.test"}, {"internalTrafficPolicy", "Cluster"}});
+  const Value created = t.MustCreate(kServices, Service("s", Web()).With("spec", spec));
+  t.Eventually("the watch has reported the Service",
+               [&] { return UidOf(watcher->events().back().object) == UidOf(created); });
+  t.ExpectEq(watcher->events().back().object["spec"], t.MustGet(kServices, "s")["spec"], "the spec in the watch");
+}
+
 BEHAVIOUR("services/defaults/session-affinity-lasts-three-hours") {
   const Value service = t.MustCreate(kServices, Service("s", Web()).With({"spec", "sessionAffinity"}, "ClientIP"));
   t.ExpectEq(service.At({"spec", "sessionAffinityConfig", "clientIP", "timeoutSeconds"}), 10800, "timeoutSeconds");
