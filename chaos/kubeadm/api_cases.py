@@ -77,7 +77,9 @@ class Client:
         """Whether the watch that the previous call has opened was ended, and cannot be resumed."""
         if self.idle_watch and not select.select([self.idle_watch], [], [], 0)[0]:
             return False
-        watch = self.request("GET", "?watch=true&resourceVersion=0&labelSelector=nothing")
+        # The version 0 stands for any, so it is never too old. A list by this client would end the fault's effect.
+        version = json.load(self.request("GET", self.only_own, user_agent="observer"))["metadata"]["resourceVersion"]
+        watch = self.request("GET", f"?watch=true&resourceVersion={version}&labelSelector=nothing")
         self.idle_watch = watch if watch.status == 200 else None
         return watch.status == 410
 
