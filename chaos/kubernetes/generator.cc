@@ -143,7 +143,9 @@ Trial Generator::Harmless(Trial trial) const {
         subject.manifest = subject.manifest.Without({"spec", patch["spec"].members()[0].key.text()});
     }
     for (Step& step : trial.steps) {
-      if ((step.verb == Verb::kPatch && has_it(step.body)) || has_it(step.body["body"])) step = {};
+      const bool creates_it =
+          step.verb == Verb::kCreate && patch.Has("kind") && has_it(trial.objects[step.target].Edited());
+      if (creates_it || (step.verb == Verb::kPatch && has_it(step.body)) || has_it(step.body["body"])) step = {};
     }
   }
   return trial;
@@ -236,6 +238,8 @@ void Generator::Avoid(const Trial& trial) {
   for (const Step& step : trial.steps) {
     if (step.verb == Verb::kPatch) avoided_.insert(api::ToJson(step.body));
   }
+  if (trial.steps.size() != 1 || trial.objects.size() != 1 || !trial.objects[0].edits.empty()) return;
+  avoided_.insert(api::ToJson(trial.objects[0].manifest.Without("metadata")));
 }
 
 }  // namespace kp::hunt

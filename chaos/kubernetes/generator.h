@@ -26,7 +26,8 @@ class Generator {
   // The trials have no fault, and their outcomes can be compared. Returns none if no scenario has such trials.
   std::vector<Trial> DrawFeatureRound(size_t count, Pace pace = Pace::kQuiet);
   void Learn(const Trial& trial, const Observation& seen);
-  // Never makes the edits of this trial again, because they crash a component.
+  // Never makes the edits of this trial again, because they crash a component. If it only creates one object without
+  // edits, that object is avoided.
   void Avoid(const Trial& trial);
   // Returns the trial without the edits that are avoided.
   Trial Harmless(Trial trial) const;

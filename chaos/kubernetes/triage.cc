@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "chaos/kubernetes/smaller_trials.h"
+
 namespace kp::hunt {
 namespace {
 
@@ -17,7 +19,6 @@ constexpr Duration kShrinkingPatience = 5s;
 // The controller of PersistentVolumes notices some changes only in its resync, which has a period of 15 s.
 constexpr Duration kPauseForResyncs = 20s;
 constexpr int kMostShrinkingRounds = 8;
-constexpr int kMostCrashes = 8;  // each needs a new cluster
 
 RoundOptions LookingFor(const std::string& signature, Duration patience) {
   return {.patience = patience,
@@ -28,74 +29,6 @@ RoundOptions LookingFor(const std::string& signature, Duration patience) {
 }
 
 bool IsDifference(const Symptom& symptom) { return symptom.signature.starts_with("differs/"); }
-
-// A step, or an edit of an object.
-struct Part {
-  std::optional<size_t> object;
-  size_t index = 0;
-};
-
-std::vector<Part> PartsOf(const Trial& trial) {
-  std::vector<Part> parts;
-  for (size_t step = 0; step < trial.steps.size(); ++step) {
-    if (trial.steps[step].verb != Verb::kWait) parts.push_back({std::nullopt, step});
-  }
-  for (size_t object = 0; object < trial.objects.size(); ++object) {
-    for (size_t edit = 0; edit < trial.objects[object].edits.size(); ++edit) parts.push_back({object, edit});
-  }
-  return parts;
-}
-
-// Steps keep their places, so that variants can share a round and its fault.
-Trial WithoutParts(Trial trial, const std::vector<Part>& parts) {
-  for (size_t i = parts.size(); i-- > 0;) {  // from the back, because erasing an edit moves those after it
-    const Part& part = parts[i];
-    if (part.object) {
-      std::vector<api::Value>& edits = trial.objects[*part.object].edits;
-      edits.erase(edits.begin() + static_cast<ptrdiff_t>(part.index));
-    } else {
-      trial.steps[part.index] = {};
-    }
-  }
-  return trial;
-}
-
-// Leaves out the steps that only wait, and the objects that no step names.
-Trial Compacted(const Trial& trial) {
-  Trial compact = trial;
-  compact.objects.clear();
-  compact.steps.clear();
-  compact.conditions.from = compact.conditions.until = 0;
-  std::map<size_t, size_t> places;
-  for (size_t i = 0; i < trial.steps.size(); ++i) {
-    Step step = trial.steps[i];
-    const bool has_fault = !trial.conditions.fault.empty();
-    if (has_fault && i == trial.conditions.from) compact.conditions.from = compact.steps.size();
-    if (has_fault && i == trial.conditions.until) compact.conditions.until = compact.steps.size();
-    if (step.verb == Verb::kWait && trial.conditions.pace == Pace::kQuiet &&
-        !(has_fault && i == trial.conditions.until))
-      continue;
-    if (step.NamesObject()) {
-      const auto [place, is_new] = places.emplace(step.target, compact.objects.size());
-      if (is_new) compact.objects.push_back(trial.objects[step.target]);
-      step.target = place->second;
-    }
-    compact.steps.push_back(step);
-  }
-  const auto renumber = [&places](api::Value& value) {
-    for (const auto& [before, after] : places) {
-      value = Replaced(value, std::string(kUidOf) + std::to_string(before) + "\"",
-                       "new-uid-" + std::to_string(after) + "\"");
-    }
-    value = Replaced(value, "new-uid-", kUidOf);
-  };
-  for (Subject& subject : compact.objects) {
-    renumber(subject.manifest);
-    std::ranges::for_each(subject.edits, renumber);
-  }
-  for (Step& step : compact.steps) renumber(step.body);
-  return compact;
-}
 
 class Shrinker {
  public:
@@ -120,7 +53,11 @@ class Shrinker {
       quick.conditions.pause = Conditions().pause;
       if (Shows({quick})[0]) trial_ = quick;
     }
-    signature_.starts_with("alive/") ? ShrinkInTurn() : ShrinkSideBySide();
+    if (signature_.starts_with("alive/")) {
+      trial_ = ShrinkInTurn(trial_, [this](const Trial& variant) -> bool { return Shows({variant})[0]; });
+    } else {
+      ShrinkSideBySide();
+    }
     return status_.ok() ? Result<Trial>(trial_) : status_;
   }
 
@@ -158,21 +95,6 @@ class Shrinker {
       if (best == together.rend()) return;
       trial_ = variants[static_cast<size_t>(together.rend() - best) - 1];
       if (best == together.rbegin()) return;
-    }
-  }
-
-  // A crash cannot be attributed to one variant among several. All steps but creations go first, at once.
-  void ShrinkInTurn() {
-    std::vector<Part> others = PartsOf(trial_);
-    std::erase_if(others,
-                  [this](const Part& part) { return part.object || trial_.steps[part.index].verb == Verb::kCreate; });
-    if (const Trial variant = WithoutParts(trial_, others); Shows({variant})[0]) trial_ = variant;
-    int crashes = 0;
-    for (size_t left = PartsOf(trial_).size(); left > 0 && crashes < kMostCrashes; --left) {
-      const Trial variant = WithoutParts(trial_, {PartsOf(trial_)[left - 1]});
-      if (!Shows({variant})[0]) continue;
-      trial_ = variant;
-      ++crashes;
     }
   }
 
