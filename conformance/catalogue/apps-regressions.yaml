@@ -33,6 +33,14 @@
   then: availableReplicas counts the pod as soon as the hour is over
   runs_on: [sim, process, remote]
 
+- id: apps/replicaset/needs-no-labels-for-its-pods
+  level: should
+  source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/controller_utils.go"]
+  given: a ReplicaSet whose template has no labels, and whose selector only asks for the absence of a label
+  when: it is created
+  then: it is refused as invalid, or it gets its pod
+  runs_on: [sim, process]
+
 - id: apps/replicaset/gets-no-status-of-a-deleted-one
   level: should
   source: ["https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/replicaset/replica_set_utils.go"]

@@ -144,6 +144,12 @@
   reason: "the replica count overflows, and the workload is scaled to its minimum"
   link: https://github.com/kubernetes/kubernetes/pull/126979
   expires: "2027-12-31"
+- id: apps/replicaset/needs-no-labels-for-its-pods
+  target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
+  seen: "1.30.3, 1.32.3, 1.34.3"
+  reason: "the API server accepts the template, but the controller creates no pod without labels"
+  link: https://github.com/kubernetes/kubernetes/blob/v1.34.3/pkg/controller/controller_utils.go
+  expires: "2027-12-31"
 - id: autoscaling/status/a-repeated-refusal-keeps-the-transition-time
   target: "1.29, 1.30, 1.31, 1.32, 1.33, 1.34, 1.35, 1.36, 1.37"
   seen: "1.30.3, 1.32.3, 1.34.3"

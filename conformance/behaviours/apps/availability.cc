@@ -28,6 +28,20 @@ BEHAVIOUR("apps/replicaset/counts-a-pod-as-available-on-time") {
   ExpectAvailableOnTime(t, client::kReplicaSets, SingleReplica("ReplicaSet"));
 }
 
+BEHAVIOUR("apps/replicaset/needs-no-labels-for-its-pods") {
+  const Value absent = Obj({{"key", "app"}, {"operator", "DoesNotExist"}});
+  const Value set = WithUnscheduledPods(SingleReplica("ReplicaSet"))
+                        .With({"spec", "selector"}, Obj({{"matchExpressions", Arr({absent})}}))
+                        .Without({"spec", "template", "metadata", "labels"});
+  const auto created = t.Create(client::kReplicaSets, set);
+  if (!created.ok()) return t.ExpectError(created, 422, "Invalid");
+  const Value seen =
+      t.EventuallyObject(client::kReplicaSets, "web", "it has a pod, or has given up", [](const Value& now) {
+        return now["status"]["replicas"].AsInt() == 1 || HasCondition(now, "ReplicaFailure", "True");
+      });
+  t.ExpectEq(ConditionOf(seen, "ReplicaFailure")["message"].str(), "", "the message of ReplicaFailure");
+}
+
 BEHAVIOUR("apps/replicaset/gets-no-status-of-a-deleted-one") {
   const Value set = WithUnscheduledPods(SingleReplica("ReplicaSet"));
   const auto await_status = [&t](int64_t generation, int64_t replicas) {
