@@ -285,6 +285,7 @@ chaos::Interception Arena::Intercept(const std::string& process, const transport
   const auto on_response = [=, this](int status) {
     const auto seen = observations_.find(ns);
     if (seen == observations_.end()) return true;
+    seen->second.written_resources.insert(resource);
     if (resource != "events") seen->second.writes.emplace_back(cluster_->env().Now(), what);
     if (is_creation && status >= 400 && status <= 500) seen->second.refused_creations.insert(creation);
     if (status >= 300) return true;

@@ -30,6 +30,9 @@ struct Reply {
   std::string ns = {};       // that the content still has to lose, with all else that a cluster chooses; "" if it has
   api::Value warnings = {};  // their number, and what webhooks were asked
   std::string headers = {};  // the content type, and the names of a few others
+
+  // Whether validation or admission has refused the request, which may be how a bug was fixed.
+  bool IsRefusal() const { return status == 403 || status == 422; }
 };
 
 Reply ReplyOf(const std::string& request, const Response& response, const std::string& ns);

@@ -21,6 +21,10 @@ program = ""
 os.environ["KUBEPROOF_KUBERNETES_MIRROR"] = "off"
 
 
+def named(version, kind, name="web", **fields):
+    return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
+
+
 class Hunt(unittest.TestCase):
     def setUp(self):
         scratch = tempfile.TemporaryDirectory(prefix="kp-hunt-")
@@ -35,6 +39,12 @@ class Hunt(unittest.TestCase):
             self.skipTest("not run: " + done.stdout)
         self.assertEqual(done.returncode, code, done.stdout)
         return done.stdout
+
+    def replay(self, code, signature, objects, steps, *arguments, mutant=None, **trial):
+        trial |= {"objects": [{"manifest": each} for each in objects],
+                  "steps": [{"verb": "create", "target": index} for index in range(len(objects))] + steps}
+        (self.directory / "own.yaml").write_text(json.dumps({"signature": signature, "trial": trial}))
+        return self.hunt(code, "--replay=own.yaml", *arguments, mutant=mutant)
 
     def test_finds_a_known_bug_of_kubernetes_which_the_bundled_one_lacks(self):
         output = self.hunt(1, "--kubernetes=1.34.3", "--focus=daemonset", "--rounds=1", "--no-faults")
@@ -176,16 +186,46 @@ class Hunt(unittest.TestCase):
             finding.write_text(text.replace(old, new))
             self.assertIn(words, self.hunt(4, "--replay=taint.yaml"))
 
+    def test_a_replay_has_no_verdict_if_its_trial_lacks_what_the_signature_names(self):
+        config = named("v1", "ConfigMap")
+        for signature, words in (("refused/PUT nonsense x", "has no nonsense"),
+                                 ("refused/pods", "has no write of this form"),
+                                 ("refused/PUT jobs/status status.ready", "has no jobs"),
+                                 ("verbs/apply 422 Job spec", "no step has created such an object"),
+                                 ("answers/PATCH ConfigMap", "no such request"),
+                                 ("answers/POST Config", "no such request"),
+                                 ("status-code/DELETE json", "no request with this method"),
+                                 ("response/warning for Service", "no step has created such an object")):
+            self.assertIn(words, self.replay(4, signature, [config], []))
+        for signature in ("verbs/apply 422 ConfigMap data", "answers/POST ConfigMap", "status-code/POST broken",
+                          "response/warning for ConfigMap"):
+            self.replay(0, signature, [config], [])
+        self.assertIn('kind "Job"', self.replay(4, "resync/Job status.active", [config], [], resync=True))
+        role = named("rbac.authorization.k8s.io/v1", "Role")
+        self.assertIn("no watched object", self.replay(4, "resync/Role rules", [role], [], resync=True))
+        self.replay(0, "resync/ConfigMap data", [config], [], resync=True)
+        twin = {"relation": "repeat", "pause": "2s"}
+        self.assertIn('kind "Job"', self.replay(4, "related/repeat Job status.active", [config], [], **twin))
+        self.replay(0, "related/repeat ConfigMap owners", [config], [], **twin)
+
+    def test_only_a_refusal_that_is_printed_excuses_what_a_trial_lacks(self):
+        config, signature = named("v1", "ConfigMap"), "converges/Job pods"
+        late = [{"verb": "delete"}, {"verb": "patch", "body": {"data": {"a": "b"}}}]
+        self.assertIn("has no Job", self.replay(4, signature, [config], late))
+        invalid = [{"verb": "patch", "body": {"data": {"Not valid": "b"}}}]
+        self.assertIn("but PATCH ConfigMap got the status 422", self.replay(0, signature, [config], invalid))
+
+    def test_a_response_that_its_oracle_does_not_judge_is_no_pass(self):
+        config = named("v1", "ConfigMap")
+        apply = {"method": "PATCH", "path": "/web", "type": "application/apply-patch+yaml",
+                 "query": {"fieldManager": "test"}, "body": config | {"unknown": 1}}
+        steps = [{"verb": "request", "body": apply}]
+        signature = "status-code/PATCH failed to create typed patch object "
+        self.replay(1, signature, [config], steps, "--kubernetes=1.34.3")
+        self.assertIn("got the status 500", self.replay(4, signature, [config], steps, "--kubernetes=1.34.3", nodes=0))
+
     def test_a_replay_has_no_verdict_if_its_rule_was_not_judged(self):
-        def replay(code, signature, objects, steps, mutant=None, **trial):
-            trial |= {"objects": [{"manifest": each} for each in objects],
-                      "steps": [{"verb": "create", "target": index} for index in range(len(objects))] + steps}
-            (self.directory / "own.yaml").write_text(json.dumps({"signature": signature, "trial": trial}))
-            return self.hunt(code, "--replay=own.yaml", mutant=mutant)
-
-        def named(version, kind, name="web", **fields):
-            return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **fields}
-
+        replay = self.replay
         pod = {"nodeSelector": {"hunt": "hunt-namespace"}, "containers": [{"name": "main", "image": "main"}]}
         web = named("apps/v1", "Deployment", spec={"selector": {"matchLabels": {"app": "web"}}, "template": {
             "metadata": {"labels": {"app": "web"}}, "spec": pod}})

@@ -35,7 +35,8 @@ struct Observation {
   std::map<std::string, Refusal> refusals;            // by method and path
   // The writes of the components since the last step began, such as "PUT jobs/status".
   std::vector<std::pair<Time, std::string>> writes;
-  std::set<std::string> own_kinds;  // of the objects that the trial itself has written
+  std::set<std::string> written_resources;  // by the components, during the whole trial
+  std::set<std::string> own_kinds;          // of the objects that the trial itself has written
   // What no controller is to blame for: "Pod web" for an object that the trial has created, "status of Pod" if it has
   // written one, and "controller" if it has changed the controller of an object.
   std::set<std::string> own_writes;

@@ -79,11 +79,11 @@ Value Player::Resolved(const Value& value) const {
 void Player::Send(const Request& request, const std::function<void(const Response&)>& done) {
   arena_.calls().Send(request, [this, request, done](const Response& response) {
     const std::string& method = request.method;
-    if (response.status == 0 && request.body.is_object() && request.target.find('?') == std::string::npos) {
+    const bool has_dry_run = request.body.is_object() && request.target.find('?') == std::string::npos;
+    if (const std::string kind = has_dry_run ? KindAt(request) : ""; !kind.empty() && method != "DELETE") {
       Request again = request;
       again.target += "?dryRun=All";
-      const std::string kind = KindAt(request);
-      if (!kind.empty() && method != "DELETE") AskAgain(again, method + " " + kind, step_);
+      CheckAnswer(again, response, method + " " + kind, step_);
     }
     CheckStatusCode(method, response);
     responses_.Note(request, response);
@@ -92,6 +92,7 @@ void Player::Send(const Request& request, const std::function<void(const Respons
 }
 
 void Player::CheckStatusCode(const std::string& method, const Response& response) {
+  examined_.insert("status-code/" + method + " ");
   const std::string message = response.body["message"].str();
   // An eviction gets a 500 by design if several disruption budgets select the pod. 503 and 504 mean overload.
   if (response.status != 500 || message.find("PodDisruptionBudget") != std::string::npos) return;
@@ -232,7 +233,7 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
     responses_.Note(sent, response);
     Reply& reply = replies_[index];
     if (!has_probes_ && !trial_.OnlyAsks()) CheckStatusCode(sent.method, response);
-    if (response.status == 0 && step.IsDryRun()) AskAgain(sent, what, index);
+    if (step.IsDryRun()) CheckAnswer(sent, response, what, index);
     if (!step.IsDryRun() && response.body["status"].Has("token")) token_ = response.body["status"]["token"].str();
     if (is_plain || !response.ok()) return;
     const Value parsed = requests::Parse(response.raw);
@@ -246,9 +247,11 @@ void Player::SendOwnRequest(const Step& step, const Value& object, const std::st
 
 // kube-apiserver survives a panic in a handler, and only resets the stream. A request that merely took too long, or met
 // a server that was down, says nothing.
-void Player::AskAgain(const Request& request, const std::string& what, size_t step) {
+void Player::CheckAnswer(const Request& dry_run, const Response& response, const std::string& what, size_t step) {
+  examined_.insert("answers/" + what + " ");
+  if (response.status != 0) return;
   runtime::Env& env = arena_.cluster().env();
-  arena_.calls().Send(request, [=, this, &env, sent = env.Now()](const Response& again) {
+  arena_.calls().Send(dry_run, [=, this, &env, sent = env.Now()](const Response& again) {
     if (again.status != 0 || env.Now() - sent > kPromptly) return;
     arena_.calls().Send({"GET", "/version"}, [=, this](const Response& other) {
       if (!other.ok()) return;
@@ -334,6 +337,8 @@ void Player::Create(size_t index, const Value& object, const std::string& collec
     // An older release does not know all fields of a sample, and the trial may have an admission policy that warns.
     const bool is_expected = std::ranges::any_of(
         kExpectedWarnings, [&response](const char* part) { return response.warning.find(part) != std::string::npos; });
+    if (is_plain) examined_.insert("response/warning for " + kind + " ");
+    examined_.insert("verbs/" + kind + " ");
     if (is_plain && !response.warning.empty() && !is_expected && !IsAdvice(response.warning, object)) {
       symptoms_.push_back({"response/warning for " + kind, Named(object) + " caused the warning " + response.warning});
     }

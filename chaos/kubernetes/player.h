@@ -65,7 +65,8 @@ class Player {
   void Perform(const Step& step);
   void ActOnObject(const Step& step);
   void SendOwnRequest(const Step& step, const api::Value& object, const std::string& collection);
-  void AskAgain(const Request& request, const std::string& what, size_t step);
+  // Sends the dry run if the response is missing.
+  void CheckAnswer(const Request& dry_run, const Response& response, const std::string& what, size_t step);
   // Returns "" for a request that is not about one of the trial's objects or pods.
   std::string KindAt(const Request& request) const;
   void Disturb(const Step& step);

@@ -7,6 +7,7 @@
 #include "chaos/kubernetes/states.h"
 #include "reference/api/codecs/json.h"
 #include "reference/api/views/pod.h"
+#include "reference/base/strings.h"
 
 namespace kp::hunt {
 namespace {
@@ -106,10 +107,20 @@ std::string Player::BlindSpot(const std::string& signature) const {
   };
   const bool is_about_rest = is({"converges", "resync"});
   const bool is_about_history = is({"invariant", "history"});
-  if (is({"alive", "answers", "differs"})) return "";
+  if (is({"alive"})) return "";
+  // If the oracle had judged such a response, it would have objected.
+  for (const auto& [step, reply] : replies_) {
+    if ((is({"status-code"}) && reply.status == 500) || (is({"answers"}) && reply.status == 0)) {
+      return "the " + reply.request + " of step " + std::to_string(step) + " got " +
+             (reply.status == 0 ? "no response" : "the status 500") + ", but the oracle does not judge that request";
+    }
+  }
+  const bool has_refusal = std::ranges::any_of(replies_, [](const auto& each) { return each.second.IsRefusal(); });
+  const auto unmet_need = [&] { return has_refusal ? "" : UnmetNeed(signature); };
+  if (is({"answers", "differs"})) return unmet_need();
   if (IsUnknownRule(signature)) return "the oracle " + oracle + " has no rule with this signature";
   if (IsClosed()) return "the trial was ended, because its objects never stopped changing";
-  if (is({"recovers"}) || (is({"related"}) && !trial_.relation.empty())) return "";
+  if (is({"recovers"}) || (is({"related"}) && !trial_.relation.empty())) return unmet_need();
   if (has_policy_) return "the trial has an admission policy";
   if (signature.starts_with("response/version") && HasNewDefaults(trial_)) return "a CRD or the release has changed";
   if (IsAboutContent(signature)) return UnmetNeed(signature);
@@ -135,9 +146,7 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (const std::string last = signature.substr(signature.rfind(' ') + 1);
       signature.starts_with("invariant/condition") && seen().own_writes.contains("status of " + last))
     return "the trial has written the status of a " + last;
-  // A refusal may be how the bug was fixed.
-  const bool has_refusal = std::ranges::any_of(replies_, [](const auto& reply) { return reply.second.status >= 400; });
-  return has_refusal ? "" : UnmetNeed(signature);
+  return unmet_need();
 }
 
 std::string Player::UnmetNeed(const std::string& signature) const {
@@ -151,6 +160,17 @@ std::string Player::UnmetNeed(const std::string& signature) const {
   if (std::ranges::any_of(std::array{"round-trip/", "related/list ", "response/list "}, begins) &&
       std::ranges::none_of(examined_, begins))
     return "no step has listed or written back what the signature names";
+  const auto was_examined = [this](const std::string& rule) {
+    return std::ranges::any_of(examined_, [&rule](const std::string& each) { return (rule + " ").starts_with(each); });
+  };
+  if (begins("status-code/") && !was_examined(signature)) return "the oracle has judged no request with this method";
+  if (begins("answers/") && !was_examined(signature)) return "the oracle has judged no such request";
+  if (begins("response/warning ") && !was_examined(signature))
+    return "no step has created such an object without edits";
+  // The signature is "verbs/apply STATUS KIND FIELD".
+  if (const std::vector<std::string_view> words = Split(signature, ' ');
+      begins("verbs/") && (words.size() < 3 || !was_examined("verbs/" + std::string(words[2]))))
+    return "no step has created such an object";
   if (IsAboutContent(signature) && std::ranges::none_of(responses_.Judged(seen()), begins))
     return begins("response/version") ? "no version of such an object was seen twice" : "there was no such message";
   return "";

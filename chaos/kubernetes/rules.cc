@@ -4,6 +4,8 @@
 #include <optional>
 
 #include "chaos/kubernetes/arena.h"
+#include "chaos/kubernetes/scenario.h"
+#include "reference/base/strings.h"
 
 namespace kp::hunt {
 namespace {
@@ -124,6 +126,41 @@ bool HasField(const Value& value, std::string_view field) {
          std::ranges::any_of(value.items(), [field](const Value& each) { return HasField(each, field); });
 }
 
+bool IsMethod(std::string_view word) {
+  return std::ranges::count(std::array{"GET", "POST", "PUT", "PATCH", "DELETE"}, word) > 0;
+}
+
+std::set<std::string> KindsIn(const Observation& seen) {
+  std::set<std::string> kinds = seen.own_kinds;
+  for (const Change& change : seen.changes) kinds.insert(change.after["kind"].str());
+  if (!seen.node_changes.empty()) kinds.insert("Node");
+  if (kinds.contains("Pod")) kinds.insert("Eviction");
+  return kinds;
+}
+
+// The signature is "refused/METHOD RESOURCE FIELD". A fixed controller may use another verb, or leave the object alone.
+std::string MissingResource(const std::vector<std::string_view>& words, const Observation& seen) {
+  if (words.size() < 2 || !IsMethod(words[0])) return "write of this form";
+  const std::string resource(words[1].substr(0, words[1].find('/')));
+  const bool occurs =
+      seen.written_resources.contains(resource) ||
+      std::ranges::any_of(KindsIn(seen), [&](const auto& kind) { return ResourceOfKind(kind) == resource; });
+  return occurs ? "" : resource;
+}
+
+// The topic of a difference begins with a kind, or with a request for one. Some name no kind, such as "headers of 200".
+std::string MissingKind(const std::vector<std::string_view>& words, bool compares_responses, const Observation& seen) {
+  const bool is_request = words.size() > 1 && IsMethod(words[0]);
+  const std::string_view word = words[is_request ? 1 : 0];
+  const std::string kind(word.substr(0, word.find('/')));
+  if (kind == "headers" || kind == "fields" || kind == "Event") return "";
+  if (!is_request && !compares_responses && !IsWatched(kind)) return "watched object of the kind " + Quote(kind);
+  // If the bug was that such an object appeared, a fixed release has none.
+  const bool is_about_existence = words.size() > 1 && (words[1] == "count" || words[1] == "creation");
+  return KindsIn(seen).contains(kind) || (is_about_existence && IsWatched(kind)) ? ""
+                                                                                 : "object of the kind " + Quote(kind);
+}
+
 }  // namespace
 
 bool IsUnknownRule(const std::string& signature) {
@@ -134,6 +171,13 @@ bool IsUnknownRule(const std::string& signature) {
 }
 
 std::string MissingSubject(const std::string& signature, const Observation& seen) {
+  const std::string_view oracle = std::string_view(signature).substr(0, signature.find('/'));
+  std::vector<std::string_view> words = Split(std::string_view(signature).substr(signature.find('/') + 1), ' ');
+  if (oracle == "refused") return MissingResource(words, seen);
+  const bool has_twin = oracle == "related" && words.size() > 1 && words[0] != "list";
+  if (has_twin) words.erase(words.begin());  // the relation
+  if (has_twin || oracle == "resync" || oracle == "recovers" || oracle == "differs")
+    return MissingKind(words, oracle == "differs", seen);
   const std::optional<Need> need = NeedOf(signature);
   if (!need || (need->kind.empty() && need->field.empty())) return "";
   const auto meets_need = [&need](const Change& change) {

@@ -1,5 +1,5 @@
-// The rules of the oracles whose signatures form a fixed list, and what a trial needs so that each has something to
-// judge.
+// The rules of the oracles whose signatures form a fixed list, and what a trial needs so that the rule of a signature
+// has something to judge.
 #pragma once
 
 #include <string>

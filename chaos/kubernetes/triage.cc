@@ -154,6 +154,17 @@ const Reply* FirstRefusedCreation(const Trial& trial, const Outcome& outcome) {
   return nullptr;
 }
 
+std::string Described(const Reply& reply) {
+  return reply.request + " got the status " + std::to_string(reply.status) + ": " + reply.message;
+}
+
+std::string FirstRefusedChange(const Trial& trial, const Outcome& outcome) {
+  for (const auto& [step, reply] : outcome.facts.replies) {
+    if (reply.IsRefusal() && !trial.steps[step].IsDryRun()) return Described(reply);
+  }
+  return "";
+}
+
 // The trials of these findings may send malformed objects on purpose.
 bool IsAboutResponses(const std::string& signature) {
   return signature.starts_with("status-code/") || signature.starts_with("answers/") ||
@@ -235,10 +246,11 @@ Result<Replay> ReplayFinding(Rounds& rounds, const Finding& finding, std::option
     const auto is_futile = [](const Outcome& each) { return !each.futility.empty(); };
     if (is_about_work && std::ranges::all_of(played->outcomes, is_futile))
       return Status(Code::kFailedPrecondition, played->outcomes.front().futility);
+    replay.refusal = FirstRefusedChange(finding.trial, played->outcomes.front());
     return unless_in_doubt();
   }
   const Reply* refused = FirstRefusedCreation(finding.trial, played->outcomes.back());
-  replay.refusal = refused->request + " got the status " + std::to_string(refused->status) + ": " + refused->message;
+  replay.refusal = Described(*refused);
   const bool is_forbidden =
       refused->status == 403 && std::ranges::none_of(played->outcomes.back().facts.replies,
                                                      [](const auto& each) { return each.second.status == 201; });
