@@ -210,10 +210,10 @@ void AddEvidence(const SearchFlags& wanted, const hunt::Progress& progress, sear
 Status SearchArena(const SearchFlags& wanted, const Arenas& arenas, const hunt::Checkpoint& start,
                    search::Campaign& campaign, hunt::Progress& progress) {
   hunt::SearchOptions options{
-      arenas.tested.front(), wanted.focus, !wanted.no_faults, arenas.peer, wanted.seeds > 0, {}, start,
-      wanted.rounds == 0};
+      arenas.tested.front(), wanted.focus,     !wanted.no_faults, arenas.peer, wanted.seeds > 0, {}, start,
+      wanted.rounds == 0,    wanted.skip_known};
   for (const hunt::Finding& known : hunt::KnownFindings()) {
-    if (!wanted.skip_known) break;
+    if (!wanted.skip_known || known.only_under_fault) continue;
     options.ignored.insert(hunt::GroupOf(known.symptom));
     for (const hunt::Symptom& other : known.companions) options.ignored.insert(other.signature);
   }

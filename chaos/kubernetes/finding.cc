@@ -63,6 +63,12 @@ std::string AsCommand(const Step& step) {
   return "";
 }
 
+bool Matches(const Finding& known, const Symptom& symptom, std::string_view fault) {
+  const std::string& known_fault = known.trial.conditions.fault;
+  return (FindSymptom(known.companions, symptom.signature) != nullptr || GroupOf(known.symptom) == GroupOf(symptom)) &&
+         (known.only_under_fault ? known_fault == fault : known_fault.empty() == fault.empty());
+}
+
 }  // namespace
 
 std::string AsScript(const Trial& trial) {
@@ -157,7 +163,8 @@ Result<Finding> ParseFinding(std::string_view yaml) {
     return Status(Code::kInvalidArgument, "signature: expected that of a finding, such as \"converges/Job pods\"");
   }
   // A key of the trial that has lost its indentation, such as `fault`, would otherwise be ignored.
-  const std::vector<std::string> keys = {"signature", "sentence", "trial", "otherSignatures", "upstream"};
+  const std::vector<std::string> keys = {"signature",       "sentence", "trial",
+                                         "otherSignatures", "upstream", "onlyUnderFault"};
   for (const api::Member& member : value.members()) {
     if (std::ranges::count(keys, member.key.text()) > 0) continue;
     return Status(Code::kInvalidArgument, "unknown key " + Quote(member.key.text()) + "; expected " + Join(keys, ", "));
@@ -169,7 +176,8 @@ Result<Finding> ParseFinding(std::string_view yaml) {
   return Finding{.symptom = {value["signature"].str(), value["sentence"].str()},
                  .trial = *trial,
                  .companions = companions,
-                 .upstream = value["upstream"].str()};
+                 .upstream = value["upstream"].str(),
+                 .only_under_fault = value["onlyUnderFault"].AsBool()};
 }
 
 const std::vector<Finding>& KnownFindings() {
@@ -188,13 +196,14 @@ const std::vector<Finding>& KnownFindings() {
 
 const Finding* MatchKnown(const Finding& finding) {
   for (const Finding& known : KnownFindings()) {
-    const bool is_companion = FindSymptom(known.companions, finding.symptom.signature) != nullptr;
-    if ((is_companion || GroupOf(known.symptom) == GroupOf(finding.symptom)) &&
-        known.trial.conditions.fault.empty() == finding.trial.conditions.fault.empty()) {
-      return &known;
-    }
+    if (Matches(known, finding.symptom, finding.trial.conditions.fault)) return &known;
   }
   return nullptr;
+}
+
+bool IsKnownUnderFault(const Symptom& symptom, std::string_view fault) {
+  return std::ranges::any_of(
+      KnownFindings(), [&](const Finding& known) { return known.only_under_fault && Matches(known, symptom, fault); });
 }
 
 }  // namespace kp::hunt

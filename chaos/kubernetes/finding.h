@@ -20,6 +20,8 @@ struct Finding {
   // Only an entry of the track record has these.
   std::string name = {};
   std::string upstream = {};  // the address of its report; "" if none was found
+  // Many other bugs have its signature, so only a trial with the same fault counts as this one.
+  bool only_under_fault = false;
 };
 
 // Writes finding.yaml, which `--replay` reads, report.md, the manifests, the timeline and the logs.
@@ -34,5 +36,7 @@ std::string AsScript(const Trial& trial);
 const std::vector<Finding>& KnownFindings();
 // Returns the entry with a symptom of the same group, which needs a fault only if this one does, or null.
 const Finding* MatchKnown(const Finding& finding);
+// Whether an entry with `only_under_fault` has this symptom under this fault.
+bool IsKnownUnderFault(const Symptom& symptom, std::string_view fault);
 
 }  // namespace kp::hunt

@@ -122,6 +122,14 @@ class Hunt(unittest.TestCase):
                      "autoscaler-renews-the-time-of-a-refusal"):
             self.assertIn("not reproduced", self.hunt(0, "--replay", name))
 
+    def test_a_known_finding_with_a_common_signature_does_not_hide_other_bugs(self):
+        flags = ["--replay", "dependent-of-a-replaced-owner-is-kept"]
+        self.hunt(0, *flags)
+        self.hunt(1, *flags, mutant="informer-takes-a-namesake-for-the-object")
+        output = self.hunt(1, "--focus=deployment", "--skip-known", "--no-faults", "--rounds=2",
+                           mutant="deployment-ignores-max-surge")
+        self.assertRegex(output, r"invariant/surge of Deployment\n.*\n  not in the track record")
+
     def test_a_panic_of_the_api_server_is_a_finding(self):
         flags = ["--replay", "success-policy-without-completions-panics"]
         self.assertIn("reproduced: The API server aborts a POST Job", self.hunt(1, *flags, "--kubernetes=1.34.3"))

@@ -65,6 +65,16 @@ TEST(Oracles, EachKnownFindingHasARule) {
     EXPECT_TRUE(IsUnknownRule(typo)) << typo;
 }
 
+TEST(Oracles, ACommonSignatureIsKnownOnlyUnderItsFault) {
+  Finding leak{.symptom = {"converges/garbage", ""}, .trial = {}};
+  for (const std::string fault : {"", "crash", "missed-events"}) {
+    leak.trial.conditions.fault = fault;
+    EXPECT_EQ(MatchKnown(leak) != nullptr, fault == "missed-events") << fault;
+    EXPECT_EQ(IsKnownUnderFault(leak.symptom, fault), fault == "missed-events") << fault;
+  }
+  EXPECT_FALSE(IsKnownUnderFault({"converges/Job pods", ""}, "missed-events"));
+}
+
 TEST(Oracles, TheTimeOfAConditionMovesWithItsStatus) {
   const auto job = [](const std::string& status, const std::string& second, int times = 1) {
     std::string conditions;

@@ -295,7 +295,10 @@ class Searcher {
     for (size_t i = 0; i < trials.size(); ++i) {
       // The other symptoms of a trial mostly have the same cause as the first.
       const Symptoms& symptoms = result.outcomes[i].symptoms;
-      const auto first = std::ranges::find_if(symptoms, std::bind_front(&Searcher::IsWanted, this));
+      const auto first = std::ranges::find_if(symptoms, [&](const Symptom& each) {
+        return IsWanted(each) &&
+               !(options_.ignores_known_under_fault && IsKnownUnderFault(each, trials[i].conditions.fault));
+      });
       if (first != symptoms.end())
         suspects.push_back({Trimmed(trials[i], *first), *first, result.outcomes[i].seen.Timeline()});
     }

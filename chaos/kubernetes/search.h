@@ -24,6 +24,7 @@ struct SearchOptions {
   Checkpoint start = {};               // of an earlier search with the same settings
   // Confirming and shrinking get a third of the time. Other suspects wait for their turn.
   bool rations_triage = false;
+  bool ignores_known_under_fault = false;  // see IsKnownUnderFault
 };
 
 struct SearchEvents {

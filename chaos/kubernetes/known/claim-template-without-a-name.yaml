@@ -1,5 +1,8 @@
 sentence: 'The API server keeps refusing a controller''s POST persistentvolumeclaims: PersistentVolumeClaim "-web-0" is invalid: [metadata.name: Invalid value: "-web-0": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ''-'' or ''.'', and must start and end with an alphanumeric character (e.g. ''example.com'', regex used for validation is ''[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*''), spec.accessModes: Required value: at least 1 access mode is required, spec.resources[storage]: Required value]'
 signature: refused/POST persistentvolumeclaims metadata.name
+otherSignatures:
+  - refused/POST persistentvolumeclaims metadata.annotations
+  - refused/POST persistentvolumeclaims metadata.labels
 trial:
   nodeCapacity: 30
   objects:
