@@ -130,6 +130,13 @@ class Hunt(unittest.TestCase):
                            mutant="deployment-ignores-max-surge")
         self.assertRegex(output, r"invariant/surge of Deployment\n.*\n  not in the track record")
 
+    def test_unfinished_work_is_described_as_it_is_at_the_end(self):
+        pod = named("v1", "Pod", spec={"containers": [{"name": "main", "image": "main"}]})
+        held = named("v1", "ConfigMap") | {"metadata": {"name": "held", "finalizers": ["example.test/other"]}}
+        objects, steps = [pod, held, named("v1", "Namespace", "hunt-namespace")], [{"verb": "delete", "target": 2}]
+        output = self.replay(1, "converges/Namespace deletion", objects, steps, "--kubernetes=1.34.3")
+        self.assertIn("reproduced: ConfigMap ", output)
+
     def test_a_panic_of_the_api_server_is_a_finding(self):
         flags = ["--replay", "success-policy-without-completions-panics"]
         self.assertIn("reproduced: The API server aborts a POST Job", self.hunt(1, *flags, "--kubernetes=1.34.3"))

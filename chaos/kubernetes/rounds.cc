@@ -171,6 +171,8 @@ class Round {
         std::erase_if(unfinished[i], [&](const Symptom& symptom) {
           return is_refused || !options_.is_wanted(symptom) || !FindSymptom(current, symptom.signature);
         });
+        // The object that the sentence named at first may have caught up.
+        for (Symptom& symptom : unfinished[i]) symptom = *FindSymptom(current, symptom.signature);
         waits |= !unfinished[i].empty();
         for (const Symptom& first : RepeatedRefusals(players_[i].seen(), 1)) {
           waits |=
