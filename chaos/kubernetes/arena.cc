@@ -329,6 +329,7 @@ void Arena::OnObject(const Value& object, bool deleted) {
   last_change_ = cluster_->env().Now();
   seen->second.Apply(last_change_, object, deleted);
   if (!deleted && object["kind"].AsString() == "Pod") kubelets_->OnPod(object);
+  if (!deleted && object["kind"].AsString() == "VolumeAttachment") kubelets_->OnAttachment(object);
 }
 
 void Arena::OnExit(const std::string& process, const std::string& how) {

@@ -137,6 +137,19 @@ class Hunt(unittest.TestCase):
         output = self.replay(1, "converges/Namespace deletion", objects, steps, "--kubernetes=1.34.3")
         self.assertIn("reproduced: ConfigMap ", output)
 
+    def test_a_volume_is_attached_so_that_the_controller_can_detach_it(self):
+        size = {"storage": "1Gi"}
+        common = {"accessModes": ["ReadWriteOnce"], "storageClassName": "hunt-namespace"}
+        volume = named("v1", "PersistentVolume", spec=common | {
+            "capacity": size, "csi": {"driver": "disks.example.test", "volumeHandle": "hunt-namespace"}})
+        volume["metadata"] = {"name": "hunt-namespace", "labels": {"hunt": "hunt-namespace"}}
+        claim = named("v1", "PersistentVolumeClaim", spec=common | {"resources": {"requests": size}})
+        pod = named("v1", "Pod", spec={"nodeName": "hunt-namespace", "containers": [{"name": "main", "image": "main"}],
+                                       "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "web"}}]})
+        trial = ("converges/VolumeAttachment detachment", [volume, claim, pod], [{"verb": "delete", "target": 2}])
+        self.replay(0, *trial, "--kubernetes=1.34.3", pause="3s")
+        self.replay(1, *trial, mutant="attachment-outlives-its-pod", pause="3s")
+
     def test_a_panic_of_the_api_server_is_a_finding(self):
         flags = ["--replay", "success-policy-without-completions-panics"]
         self.assertIn("reproduced: The API server aborts a POST Job", self.hunt(1, *flags, "--kubernetes=1.34.3"))

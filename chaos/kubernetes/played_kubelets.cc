@@ -10,6 +10,7 @@ using api::Obj;
 using api::Value;
 
 constexpr char kNodeLeases[] = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/";
+constexpr char kAttachments[] = "/apis/storage.k8s.io/v1/volumeattachments/";
 
 Value ContainerStatus(const Value& container, bool runs, bool ready, int exit_code, const std::string& now) {
   const Value ended = Obj({{"exitCode", exit_code}, {"startedAt", now}, {"finishedAt", now}});
@@ -126,6 +127,13 @@ void PlayedKubelets::OnPod(const Value& object) {
   if (!pod.HasEnded() && !is_starting && ended_.insert(uid).second) WriteStatus(object, "Failed");
   if (!pod.HasEnded() || !deleted_.insert(uid).second) return;
   calls_.Send({"DELETE", PathOfPod(object), Obj({{"gracePeriodSeconds", 0}, {"preconditions", Obj({{"uid", uid}})}})});
+}
+
+void PlayedKubelets::OnAttachment(const Value& attachment) {
+  const api::MetadataView view(attachment);
+  if (attachment["status"]["attached"].AsBool() || view.IsBeingDeleted()) return;
+  calls_.Send({"PATCH", kAttachments + std::string(view.Name()) + "/status",
+               Obj({{"status", Obj({{"attached", true}})}}), kMergePatch});
 }
 
 // Each resize is granted at once.

@@ -31,6 +31,8 @@ class PlayedKubelets {
   void Hurry(const std::string& ns) { slow_.erase(ns); }
 
   void OnPod(const api::Value& pod);
+  // Reports the volume as attached, as a CSI driver would. Until then, the controller does not detach it.
+  void OnAttachment(const api::Value& attachment);
   // Starts or ends the pod, even if its kubelet is slow.
   void Sync(const api::Value& pod);
   // `state` is Ready, Unready, Succeeded or Failed. A report that no kubelet could make is left out.
