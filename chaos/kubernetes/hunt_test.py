@@ -235,11 +235,35 @@ class Hunt(unittest.TestCase):
         twin = {"relation": "repeat", "pause": "2s"}
         self.assertIn('kind "Job"', self.replay(4, "related/repeat Job status.active", [config], [], **twin))
         self.replay(0, "related/repeat ConfigMap owners", [config], [], **twin)
+        self.assertIn("has no jobs", self.replay(4, "related/repeat fields of jobs", [config], [], **twin))
+        self.replay(0, "related/repeat fields of configmaps", [config], [], **twin)
+        self.replay(4, "related/Job", [config], [], **twin)
+        for signature in ("resync/Event creation", "resync/Node spec.taints"):
+            self.replay(4, signature, [config], [], resync=True)
+        self.replay(4, "differs/Event Job Completed", [config], [], "--compare-with=sim", pause="2s")
+        policy = named("networking.k8s.io/v1", "NetworkPolicy", spec={"podSelector": {}})
+        self.replay(0, "refused/PUT networkpolicies spec", [policy], [])
+
+    def test_an_object_that_only_a_bug_creates_may_be_missing(self):
+        trial = ("differs/Secret number", [named("v1", "ServiceAccount")], [], "--compare-with=sim")
+        self.replay(1, *trial, mutant="serviceaccount-gets-a-secret", pause="2s")
+        self.replay(0, *trial, pause="2s")
+
+    def test_a_job_may_count_a_pod_again_that_it_has_adopted_again(self):
+        pod = {"restartPolicy": "Never", "nodeSelector": {"hunt": "hunt-namespace"},
+               "containers": [{"name": "main", "image": "main"}]}
+        job = named("batch/v1", "Job", spec={"completions": 3, "template": {"spec": pod}})
+        steps = [{"verb": "report-pod", "body": "Succeeded"},
+                 {"verb": "patch-pod", "body": {"metadata": {"ownerReferences": None}}}]
+        self.replay(0, "invariant/Job status.succeeded", [job], steps, "--out=out", "--kubernetes=1.34.3", pause="3s")
+        self.assertIn('"succeeded":2', (self.directory / "out/replay-timeline.txt").read_text())
 
     def test_only_a_refusal_that_is_printed_excuses_what_a_trial_lacks(self):
         config, signature = named("v1", "ConfigMap"), "converges/Job pods"
         late = [{"verb": "delete"}, {"verb": "patch", "body": {"data": {"a": "b"}}}]
         self.assertIn("has no Job", self.replay(4, signature, [config], late))
+        forbidden = [{"verb": "probe", "body": {"method": "GET", "path": "/web"}, "user": {"name": "nobody"}}]
+        self.assertIn("has no Job", self.replay(4, signature, [config], forbidden))
         invalid = [{"verb": "patch", "body": {"data": {"Not valid": "b"}}}]
         self.assertIn("but PATCH ConfigMap got the status 422", self.replay(0, signature, [config], invalid))
 

@@ -110,12 +110,15 @@ std::string Player::BlindSpot(const std::string& signature) const {
   if (is({"alive"})) return "";
   // If the oracle had judged such a response, it would have objected.
   for (const auto& [step, reply] : replies_) {
-    if ((is({"status-code"}) && reply.status == 500) || (is({"answers"}) && reply.status == 0)) {
+    const std::string method = reply.request.substr(0, reply.request.find(' ') + 1);
+    const bool has_failed = is({"answers"}) ? reply.status == 0 : is({"status-code"}) && reply.status == 500;
+    if (has_failed && signature.starts_with(oracle + "/" + method) && reply.request != "POST Eviction") {
       return "the " + reply.request + " of step " + std::to_string(step) + " got " +
              (reply.status == 0 ? "no response" : "the status 500") + ", but the oracle does not judge that request";
     }
   }
-  const bool has_refusal = std::ranges::any_of(replies_, [](const auto& each) { return each.second.IsRefusal(); });
+  const bool has_refusal = std::ranges::any_of(
+      replies_, [this](const auto& each) { return each.second.IsRefusal() && !trial_.steps[each.first].IsDryRun(); });
   const auto unmet_need = [&] { return has_refusal ? "" : UnmetNeed(signature); };
   if (is({"answers", "differs"})) return unmet_need();
   if (IsUnknownRule(signature)) return "the oracle " + oracle + " has no rule with this signature";

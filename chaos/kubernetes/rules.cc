@@ -130,35 +130,46 @@ bool IsMethod(std::string_view word) {
   return std::ranges::count(std::array{"GET", "POST", "PUT", "PATCH", "DELETE"}, word) > 0;
 }
 
-std::set<std::string> KindsIn(const Observation& seen) {
-  std::set<std::string> kinds = seen.own_kinds;
+// The kinds of the objects that the hunt has watched, and optionally those that a step has named.
+std::set<std::string> KindsIn(const Observation& seen, bool with_requests) {
+  std::set<std::string> kinds;
   for (const Change& change : seen.changes) kinds.insert(change.after["kind"].str());
+  if (!with_requests) return kinds;
+  kinds.insert(seen.own_kinds.begin(), seen.own_kinds.end());
   if (!seen.node_changes.empty()) kinds.insert("Node");
   if (kinds.contains("Pod")) kinds.insert("Eviction");
   return kinds;
 }
 
-// The signature is "refused/METHOD RESOURCE FIELD". A fixed controller may use another verb, or leave the object alone.
-std::string MissingResource(const std::vector<std::string_view>& words, const Observation& seen) {
-  if (words.size() < 2 || !IsMethod(words[0])) return "write of this form";
-  const std::string resource(words[1].substr(0, words[1].find('/')));
-  const bool occurs =
-      seen.written_resources.contains(resource) ||
-      std::ranges::any_of(KindsIn(seen), [&](const auto& kind) { return ResourceOfKind(kind) == resource; });
+bool IsPluralOf(std::string_view resource, const std::string& kind) {
+  const std::string name = Lower(kind);
+  return resource == ResourceOfKind(kind) || resource == name + "es" ||
+         (name.ends_with('y') && resource == name.substr(0, name.size() - 1) + "ies");
+}
+
+// A fixed controller may use another verb, or leave the object alone.
+std::string MissingResource(std::string_view path, const Observation& seen) {
+  const std::string resource(path.substr(0, path.find('/')));
+  const bool occurs = seen.written_resources.contains(resource) ||
+                      std::ranges::any_of(KindsIn(seen, true), std::bind_front(IsPluralOf, resource));
   return occurs ? "" : resource;
 }
 
-// The topic of a difference begins with a kind, or with a request for one. Some name no kind, such as "headers of 200".
-std::string MissingKind(const std::vector<std::string_view>& words, bool compares_responses, const Observation& seen) {
-  const bool is_request = words.size() > 1 && IsMethod(words[0]);
-  const std::string_view word = words[is_request ? 1 : 0];
+// The topic of a difference is such as "Job status.active", "POST Job 201 422", "Event Job Completed",
+// "fields of jobs" or "headers of 200".
+std::string MissingKind(std::vector<std::string_view> words, bool compares_all, const Observation& seen) {
+  words.resize(std::max<size_t>(words.size(), 3));
+  if (compares_all && words[0] == "headers") return "";
+  if (words[0] == "fields" && !words[2].empty()) return MissingResource(words[2], seen);
+  const bool is_request = IsMethod(words[0]);
+  const std::string_view word = words[is_request || (compares_all && words[0] == "Event") ? 1 : 0];
   const std::string kind(word.substr(0, word.find('/')));
-  if (kind == "headers" || kind == "fields" || kind == "Event") return "";
-  if (!is_request && !compares_responses && !IsWatched(kind)) return "watched object of the kind " + Quote(kind);
+  const bool with_requests = is_request || compares_all;
+  if (KindsIn(seen, with_requests).contains(kind)) return "";
   // If the bug was that such an object appeared, a fixed release has none.
-  const bool is_about_existence = words.size() > 1 && (words[1] == "count" || words[1] == "creation");
-  return KindsIn(seen).contains(kind) || (is_about_existence && IsWatched(kind)) ? ""
-                                                                                 : "object of the kind " + Quote(kind);
+  const bool is_about_existence = words[1] == "count" || words[1] == "creation" || words[1] == "number";
+  if (is_about_existence && IsWatched(kind) && kind != "Node" && kind != "Event") return "";
+  return (with_requests ? "object of the kind " : "watched object of the kind ") + Quote(kind);
 }
 
 }  // namespace
@@ -173,8 +184,10 @@ bool IsUnknownRule(const std::string& signature) {
 std::string MissingSubject(const std::string& signature, const Observation& seen) {
   const std::string_view oracle = std::string_view(signature).substr(0, signature.find('/'));
   std::vector<std::string_view> words = Split(std::string_view(signature).substr(signature.find('/') + 1), ' ');
-  if (oracle == "refused") return MissingResource(words, seen);
-  const bool has_twin = oracle == "related" && words.size() > 1 && words[0] != "list";
+  // The signature is "refused/METHOD RESOURCE FIELD".
+  if (oracle == "refused")
+    return words.size() > 1 && IsMethod(words[0]) ? MissingResource(words[1], seen) : "write of this form";
+  const bool has_twin = oracle == "related" && words[0] != "list";
   if (has_twin) words.erase(words.begin());  // the relation
   if (has_twin || oracle == "resync" || oracle == "recovers" || oracle == "differs")
     return MissingKind(words, oracle == "differs", seen);

@@ -66,6 +66,8 @@ Trial Compacted(const Trial& trial) {
     }
     compact.steps.push_back(step);
   }
+  // A finding needs a step, even if a new namespace shows the symptom.
+  if (compact.steps.empty()) compact.steps.push_back({Verb::kWait});
   const auto renumber = [&places](api::Value& value) {
     for (const auto& [before, after] : places) {
       value = Replaced(value, std::string(kUidOf) + std::to_string(before) + "\"",

@@ -42,6 +42,12 @@ TEST(SmallerTrials, ACrashIsShrunkToItsValueEvenIfThatIsInAManifest) {
   EXPECT_EQ(harmless.objects[0].edits, trial.objects[0].edits);
 }
 
+TEST(SmallerTrials, ATrialThatNeedsNoStepCanBeReadAgain) {
+  Trial idle;
+  idle.steps = {{Verb::kWait}, {Verb::kWait}};
+  EXPECT_TRUE(ParseTrial(ToValue(Compacted(idle))).ok());
+}
+
 TEST(SmallerTrials, AnObjectThatCrashesWithoutAnEditIsNotCreatedAgain) {
   Trial fatal = TrialOfScenario("replicaset");
   fatal.objects = {{fatal.objects[0].manifest}};

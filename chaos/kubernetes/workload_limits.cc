@@ -49,15 +49,20 @@ class LimitCheck {
     if (FindSymptom(symptoms_, "invariant/" + what) == nullptr) symptoms_.push_back({"invariant/" + what, sentence});
   }
 
-  // A pod that is deleted before it ends counts as failed.
+  // A pod that is deleted before it ends counts as failed. An adoption gives a pod the Job's finalizer, so a pod that
+  // is adopted after it has ended is counted again.
   void CountsOfJob(const Value& job, const Changes& changes) {
     std::map<std::string, std::set<std::string>> pods = {{"succeeded", {}}, {"failed", {}}};
+    std::map<std::string, std::string> terms;  // by UID: the version with which the pod was last adopted
     for (const Change* change : changes) {
       const PodView pod(change->after.is_null() ? change->before : change->after);
-      if (pod.Phase() == "Succeeded") pods["succeeded"].emplace(pod.Uid());
+      std::string& term = terms[std::string(pod.Uid())];
+      if (PodView(change->before).ControllerUid().empty()) term = pod.ResourceVersion();
+      const std::string key = std::string(pod.Uid()) + " " + term;
+      if (pod.Phase() == "Succeeded") pods["succeeded"].insert(key);
       if (pod.Phase() == "Failed" || pod.IsBeingDeleted() || change->after.is_null() ||
           api::HasCondition(job, "Failed", "True") || api::HasCondition(job, "FailureTarget", "True"))
-        pods["failed"].emplace(pod.Uid());
+        pods["failed"].insert(key);
     }
     for (const auto& [field, uids] : pods) {
       if (job["status"][field].AsInt() <= std::ssize(uids)) continue;
