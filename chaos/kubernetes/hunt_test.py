@@ -248,6 +248,8 @@ class Hunt(unittest.TestCase):
         trial = ("differs/Secret number", [named("v1", "ServiceAccount")], [], "--compare-with=sim")
         self.replay(1, *trial, mutant="serviceaccount-gets-a-secret", pause="2s")
         self.replay(0, *trial, pause="2s")
+        # Earlier releases shrank this finding to no steps at all.
+        self.replay(1, trial[0], [], [], "--compare-with=sim", mutant="serviceaccount-gets-a-secret", pause="2s")
 
     def test_a_job_may_count_a_pod_again_that_it_has_adopted_again(self):
         pod = {"restartPolicy": "Never", "nodeSelector": {"hunt": "hunt-namespace"},

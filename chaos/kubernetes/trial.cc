@@ -206,6 +206,8 @@ Result<Trial> ParseTrial(const Value& value) {
     if (!step.ok()) return step.status();
     trial.steps.push_back(*step);
   }
+  // Earlier releases wrote such a finding if a new namespace was enough to show its symptom.
+  if (value["steps"] == api::Arr({}) && value["objects"] == api::Arr({})) trial.steps.push_back({Verb::kWait});
   if (trial.steps.empty()) return Malformed("trial.steps: expected a list of at least one step");
   if (value.Has("pause")) {
     const Result<Duration> pause = ParseDuration(value["pause"].AsString());
