@@ -1,5 +1,7 @@
 signature: resync/PodDisruptionBudget status.expectedPods
-otherSignatures: [resync/PodDisruptionBudget status.conditions]
+otherSignatures:
+  - resync/PodDisruptionBudget status.conditions
+  - resync/PodDisruptionBudget status.desiredHealthy
 sentence: PodDisruptionBudget web-b changed its status.expectedPods from 0 to 1 only when the controller manager and the scheduler were restarted.
 trial:
   resync: true
