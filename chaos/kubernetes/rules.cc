@@ -141,17 +141,11 @@ std::set<std::string> KindsIn(const Observation& seen, bool with_requests) {
   return kinds;
 }
 
-bool IsPluralOf(std::string_view resource, const std::string& kind) {
-  const std::string name = Lower(kind);
-  return resource == ResourceOfKind(kind) || resource == name + "es" ||
-         (name.ends_with('y') && resource == name.substr(0, name.size() - 1) + "ies");
-}
-
 // A fixed controller may use another verb, or leave the object alone.
 std::string MissingResource(std::string_view path, const Observation& seen) {
   const std::string resource(path.substr(0, path.find('/')));
   const bool occurs = seen.written_resources.contains(resource) ||
-                      std::ranges::any_of(KindsIn(seen, true), std::bind_front(IsPluralOf, resource));
+                      std::ranges::count(KindsIn(seen, true), resource, ResourceOfKind) > 0;
   return occurs ? "" : resource;
 }
 

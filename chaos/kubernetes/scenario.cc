@@ -125,7 +125,10 @@ const Value& ProbesOf(std::string_view kind) { return Features()["probes"][kind]
 
 Edit EditOf(const Value& patch, const Value& manifest) { return {patch, InverseOf(patch, manifest)}; }
 
-std::string ResourceOfKind(std::string_view kind) { return Lower(kind) + (kind.ends_with('s') ? "" : "s"); }
+std::string ResourceOfKind(std::string_view kind) {
+  if (kind.ends_with("Policy")) return Lower(kind.substr(0, kind.size() - 1)) + "ies";
+  return Lower(kind) + (kind.ends_with("ss") ? "es" : kind.ends_with('s') ? "" : "s");
+}
 
 Value SpecPatch(std::string_view field, const Value& value) { return Value().With({"spec", field}, value); }
 
