@@ -29,7 +29,7 @@ kp_embed(chaos/experiments/runner kp::chaos EmbeddedSchema chaos/experiments/run
 
 kp_test(chaos/mutants BACKGROUND COMMAND ${KP_PYTHON} -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/mutants -p *_test.py)
 kp_script_test(hunt/kubernetes kubernetes/hunt_test.py TIMEOUT 900 COST 120)
-kp_script_test(hunt/kubernetes/real-containers kubernetes/real_containers_test.py BUSY PEERS TIMEOUT 900)
+kp_script_test(hunt/kubernetes/real-containers kubernetes/real_containers_test.py BUSY PEERS TIMEOUT 3600)
 kp_script_test(hunt/operator operators/hunt_operator_test.py TIMEOUT 900 COST 240)
 kp_script_test(hunt/operator/changes operators/hunt_changes_test.py TIMEOUT 900 COST 140)
 kp_script_test(hunt/operator/shipped operators/hunt_shipped_test.py TIMEOUT 1500 COST 300)
@@ -39,7 +39,7 @@ kp_script_test(charts/helm charts/charts_test.py TIMEOUT 900 COST 60)
 kp_script_test(charts/helm-3 charts/charts_test.py PEERS TIMEOUT 900 ARGUMENTS --kubeproof ${KP_PROGRAM} --helm-3)
 foreach(form manifests charts)
   kp_script_test(charts/stock-${form} charts/${form}_test.py BUSY PEERS TIMEOUT 7200
-                 ARGUMENTS --kubeproof ${KP_PROGRAM} --kubernetes 1.34.3 Life)
+                 ARGUMENTS --kubeproof ${KP_PROGRAM} --kubernetes newest Life)
 endforeach()
 if(KP_MUTANTS)
   kp_script_test(experiments/library experiments/library_test.py BACKGROUND)

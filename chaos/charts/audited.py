@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from harness.releases import newest_or_not_run
 from harness.script import argument_parser
 
 Object = dict[str, Any]
@@ -134,9 +135,11 @@ class AuditTest(unittest.TestCase):
 def main() -> None:
     """Runs the tests of the calling script."""
     parser = argument_parser()
-    parser.add_argument("--kubernetes", help="the release whose control plane runs the audits")
+    parser.add_argument("--kubernetes", help="the release whose control plane runs the audits, or newest")
     options, rest = parser.parse_known_args()
     COMMAND.append(os.path.abspath(options.kubeproof))
+    if options.kubernetes == "newest":
+        options.kubernetes = newest_or_not_run(COMMAND[0])
     if options.kubernetes:
         COMMAND.append(f"--kubernetes={options.kubernetes}")
     unittest.main(argv=[sys.argv[0], *rest])

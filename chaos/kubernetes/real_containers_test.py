@@ -10,17 +10,19 @@ import tempfile
 import unittest
 from pathlib import Path
 
-program = ""
+from harness.releases import newest_or_not_run
+
+program = release = ""
 os.environ["KUBEPROOF_KUBERNETES_MIRROR"] = "off"
 
 
 class RealContainers(unittest.TestCase):
     def test_a_stock_kubelet_runs_the_pods_of_a_round(self):
         with tempfile.TemporaryDirectory(prefix="kp-hunt-") as directory:
-            done = subprocess.run([program, "hunt", "kubernetes", "--kubernetes=1.34.3", "--real-containers",
+            done = subprocess.run([program, "hunt", "kubernetes", "--kubernetes", release, "--real-containers",
                                    "--focus=pod", "--rounds=1", "--no-faults", "--skip-known", "--out", directory],
                                   text=True, check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-            if done.returncode == 3 and ("micromamba" in done.stdout or "needs root" in done.stdout):
+            if done.returncode == 3 and "needs root" in done.stdout:
                 self.skipTest("not run: " + done.stdout)
             self.assertEqual(done.returncode, 0, done.stdout)
             states = json.loads((Path(directory) / "checkpoint.json").read_text())["states"]
@@ -34,4 +36,5 @@ if __name__ == "__main__":
     parser.add_argument("--kubeproof", required=True)
     options, rest = parser.parse_known_args()
     program = os.path.abspath(options.kubeproof)
+    release = newest_or_not_run(program)
     unittest.main(argv=[sys.argv[0], *rest])

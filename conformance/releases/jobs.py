@@ -12,6 +12,8 @@ from typing import NamedTuple
 
 import peers
 from breakages import Breakage
+from harness import releases
+from harness.peers import Missing
 from in_effect import in_effect, verify
 from lab import Lab, LabError, kubeadm_cluster
 from setups import Setup
@@ -77,15 +79,16 @@ class Runner:
     def run(self, jobs: list[Job], again: bool = False) -> None:
         self.ended |= {job.out: ended for job in jobs if not again and (ended := self.earlier(job))}
         for job in self.pending(jobs):
-            if job.setup is None:
-                command = [self.program, "conform", "--kubernetes", job.release]
-                self.keep(job, self.attempt(job, lambda *flags: subprocess.call([*command, *flags])))
-                continue
             try:
+                if job.setup is None:
+                    releases.components(self.program, job.release)
+                    command = [self.program, "conform", "--kubernetes", job.release]
+                    self.keep(job, self.attempt(job, lambda *flags: subprocess.call([*command, *flags])))
+                    continue
                 for value in job.setup._asdict().items():
                     if value in peers.PEERS:
                         peers.PEERS[value]()
-            except peers.Missing as missing:
+            except Missing as missing:
                 self.keep(job, Ended(None, problem=str(missing), is_missing=True))
         # Each round ends at least one job. After an error, the next round has a new cluster.
         while left := self.pending(jobs):
@@ -98,8 +101,8 @@ class Runner:
         release, store, dual_stack = cluster_of(jobs[0])
         affected = jobs  # by an error now
         try:
-            binaries = self.binaries or peers.kubernetes(release)
-            program = peers.kine() if store == "kine" else self.etcd or peers.etcd()
+            binaries = self.binaries or releases.kubeadm_programs(self.program, release)
+            program = peers.kine() if store == "kine" else self.etcd or releases.etcd()
             with kubeadm_cluster(self.program, binaries, program, dual_stack) as lab:
                 for setup, group in itertools.groupby(jobs, lambda job: job.setup):
                     assert setup is not None
@@ -108,10 +111,10 @@ class Runner:
                         for job in list(affected):
                             affected = [job]
                             self.run_in_lab(lab, setup, job, flags)
-        except (LabError, subprocess.CalledProcessError, peers.Missing) as error:
+        except (LabError, subprocess.CalledProcessError, Missing) as error:
             print(f"matrix: {error}", flush=True)
             for job in self.pending(affected):
-                self.keep(job, Ended(None, problem=str(error), is_missing=isinstance(error, peers.Missing)))
+                self.keep(job, Ended(None, problem=str(error), is_missing=isinstance(error, Missing)))
 
     def run_in_lab(self, lab: Lab, setup: Setup, job: Job, flags: list[str]) -> None:
         """The result counts only if the setup is still in effect afterwards."""

@@ -9,11 +9,11 @@ import tempfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-import peers  # noqa: E402
 from breakages import POD_TEST, broken_runtime, named_causes  # noqa: E402
+from harness import releases  # noqa: E402
+from harness.peers import Missing  # noqa: E402
 from harness.script import argument_parser, not_run  # noqa: E402
 from lab import kubeadm_cluster  # noqa: E402
-from matrix import RELEASES  # noqa: E402
 
 PEERS = ("micromamba", "go", "containerd", "runc", "conntrack", "iptables", "busybox", "ip", "cc",
          "/usr/lib/cni/bridge")
@@ -27,8 +27,8 @@ def main():
     if missing := ["root"] * (os.geteuid() != 0) + [peer for peer in PEERS if not shutil.which(peer)]:
         not_run(f"a kubeadm cluster needs {', '.join(missing)}")
     try:
-        binaries, etcd = peers.kubernetes(RELEASES.split(",")[-1]), options.etcd or peers.etcd()
-    except peers.Missing as error:
+        binaries, etcd = releases.kubeadm_programs(program, releases.NEWEST), options.etcd or releases.etcd()
+    except Missing as error:
         not_run(str(error))
     with tempfile.TemporaryDirectory(prefix="conform-kubeadm-") as out, kubeadm_cluster(program, binaries, etcd) as lab:
         code = lab.conform(program, f"--out={out}")

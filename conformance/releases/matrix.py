@@ -14,13 +14,12 @@ from pathlib import Path
 
 from breakages import BREAKAGES, named_causes, was_found
 from confirmations import AREAS_OF_NODES, CONFIRMED, record_confirmations
+from harness.releases import ETCD, RELEASES
 from harness.repository import ROOT
 from jobs import Ended, Job, Runner
-from peers import ETCD_VERSION
 from setups import BREAKAGE_SETUPS, PLAIN, ROWS
 from tables import OUTCOMES, minutes, outcome_cells, outcomes, print_table, read, score
 
-RELEASES = "1.30.3,1.32.3,1.34.3"
 # The flags of `conform` for each setup.
 STOCK_SETUPS = {"control-plane": ("--slow",),
                 "kubelets": ("--slow", "--real-containers", "--area", ",".join(AREAS_OF_NODES))}
@@ -111,14 +110,14 @@ def add_choice(parser: argparse.ArgumentParser, flag: str, names: Iterable[str],
 def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--kubeproof", default=str(ROOT / "build/release/kubeproof"), help="the binary")
-    parser.add_argument("--versions", default=RELEASES, help=f"the oldest first (default: {RELEASES})")
+    parser.add_argument("--versions", default=",".join(RELEASES), help="the oldest first (default: %(default)s)")
     add_choice(parser, "--setups", SETUPS, "the parts of the matrix")
     add_choice(parser, "--rows", ROWS, "the rows of the setup corporate")
     add_choice(parser, "--breakages", (each.name for each in BREAKAGES), "the breakages of the setup broken")
     add_choice(parser, "--under", BREAKAGE_SETUPS, "the policies under which they are tried")
-    parser.add_argument("--etcd", type=Path, help=f"of the kubeadm clusters (default: {ETCD_VERSION}, built with Go)")
+    parser.add_argument("--etcd", type=Path, help=f"of the kubeadm clusters (default: {ETCD}, built with Go)")
     parser.add_argument("--binaries", type=Path, metavar="DIR",
-                        help="the newest release and CoreDNS, for the kubeadm clusters (default: from conda-forge)")
+                        help="the newest release and CoreDNS, for the kubeadm clusters (default: installed once)")
     parser.add_argument("--out", default="runs/matrix", help="directory for the reports (default: runs/matrix)")
     parser.add_argument("--again", action="store_true", help="also repeat the runs that have results for this binary")
     parser.add_argument("--record", action="store_true", help=f"update {CONFIRMED.name}")

@@ -22,6 +22,8 @@ import peers  # noqa: E402
 import quick_selection  # noqa: E402
 import setups  # noqa: E402
 import tables  # noqa: E402
+from harness import go_builds, releases  # noqa: E402
+from harness.releases import NEWEST  # noqa: E402
 from lab import LabError  # noqa: E402
 
 STOCK = "kube-apiserver v1.32.3, kube-controller-manager v1.32.3, kube-scheduler v1.32.3; the rest: kubeproof"
@@ -92,7 +94,7 @@ class Coverage(unittest.TestCase):
     def test_a_row_brings_only_the_plain_cluster_with_it(self):
         options = matrix.parse_arguments(["--rows", "2"])
         planned = matrix.release_jobs(options) + matrix.corporate_jobs(options) + matrix.broken_jobs(options)
-        self.assertEqual([job.out.name for job in planned], ["1.34.3-kubeadm", "1.34.3-corporate-2"])
+        self.assertEqual([job.out.name for job in planned], [f"{NEWEST}-kubeadm", f"{NEWEST}-corporate-2"])
 
     def test_unknown_and_idle_choices_are_refused(self):
         for arguments in ["--rows", "13"], ["--breakages", ""], ["--setups", "kubeadm", "--under", "strict"]:
@@ -141,6 +143,8 @@ class Running(unittest.TestCase):
         self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         self.enterContext(mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.directory)))
         self.job = jobs.Job(self.directory / "out", "1.34.3", ())
+        (self.directory / "kubeproof/kubernetes/1.34.3").mkdir(parents=True)
+        (self.directory / "kubeproof/kubernetes/1.34.3/complete").touch()
 
     def program(self, name, code):
         path = self.directory / name
@@ -174,6 +178,31 @@ class Running(unittest.TestCase):
             runner.run([job])
             self.assertRaisesRegex(peers.Missing, "kine.* cannot be installed", peers.kine)
         self.assertEqual(matrix.report(self.directory, runner.ended, ["a"], [job], matrix.judge_release), {"not run"})
+
+    def test_a_release_that_kubeproof_cannot_install_is_built_once(self):
+        def build(module, *names):
+            (module.directory / "bin").mkdir()
+            builds.append(names)
+        builds, program = [], self.program("old", 3)
+        self.enterContext(mock.patch.object(go_builds, "go", lambda directory, *_: str(directory / "go.mod")))
+        self.enterContext(mock.patch.object(go_builds.KubernetesModule, "build_commands", build))
+        for _ in range(2):
+            self.assertEqual(releases.components(program, NEWEST), self.directory / f"kubeproof/kubernetes/{NEWEST}/bin")
+        self.assertEqual(builds, [releases.COMPONENTS])
+
+    def test_a_failed_build_leaves_no_entry_and_gives_not_run(self):
+        job, runner = self.job._replace(release=NEWEST), jobs.Runner(self.program("old", 3))
+        with mock.patch.dict(os.environ, PATH=str(self.directory)):
+            runner.run([job])
+        self.assertTrue(runner.ended[job.out].is_missing)
+        entries = [path.name for path in (self.directory / "kubeproof/kubernetes").iterdir() if path.is_dir()]
+        self.assertEqual(entries, ["1.34.3"])
+
+    def test_the_staged_modules_of_a_candidate_have_its_version(self):
+        upstream = "module k8s.io/kubernetes\ngo 1.27.0\nreplace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n)\n"
+        self.assertEqual(go_builds.module_file("1.38.0-rc.0", upstream).splitlines()[1:],
+                         ["go 1.27.0", "require k8s.io/kubernetes v1.38.0-rc.0",
+                          "replace k8s.io/api => k8s.io/api v0.38.0-rc.0"])
 
     def test_a_setup_that_is_not_in_effect_has_no_result_and_the_next_gets_a_new_cluster(self):
         program = self.program("old", 0)
