@@ -45,7 +45,11 @@ class Http2ClientConnection final : public ClientConnection,
     pump_.ScheduleFlush();
   }
 
-  bool CanTake() const override { return core_ && !draining_; }
+  // Watches never end, so a request must not wait for a free stream. An empty connection takes one in any case, or a
+  // server that allows none would be dialed without end.
+  bool CanTake() const override {
+    return core_ && !draining_ && (streams_.empty() || streams_.size() < pump_.session().MostStreams());
+  }
 
   void Begin(ClientCall& call) override {
     HttpClientRequest& request = call.request;

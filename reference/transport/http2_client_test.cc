@@ -89,6 +89,21 @@ TEST_F(Http2Client, CallsShareAConnection) {
   EXPECT_EQ(peers.size(), 2u);
 }
 
+TEST_F(Http2Client, ACallBeyondTheServersLimitOfStreamsGetsAnotherConnection) {
+  Start(a);
+  Wait();
+  std::vector<Call> watches(wire::Http2Limits().max_concurrent_streams - 1);
+  for (Call& watch : watches) Start(watch);
+  Wait();
+  ASSERT_EQ(peers.size(), 1u);
+  Start(b);
+  Wait();
+  ASSERT_EQ(peers.size(), 2u);
+  peers[1]->Answer(1);
+  Wait();
+  EXPECT_EQ(b.end, Status());
+}
+
 TEST_F(Http2Client, SaysWhatIsAsked) {
   // In pieces, of which some come before the connection.
   const uint64_t early = Start(a, {.method = "POST", .target = "/", .body = "1"}, true);

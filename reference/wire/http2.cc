@@ -402,6 +402,10 @@ void Http2Session::Pull(size_t size, std::string* out) {
 
 bool Http2Session::WantsToSend() const { return nghttp2_session_want_write(state_->session) != 0; }
 
+size_t Http2Session::MostStreams() const {
+  return nghttp2_session_get_remote_settings(state_->session, NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS);
+}
+
 bool Http2Session::Finished() const {
   return !nghttp2_session_want_write(state_->session) && !nghttp2_session_want_read(state_->session);
 }

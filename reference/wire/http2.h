@@ -85,6 +85,8 @@ class Multiplexer {
 
   // Client. The stream id, or nothing when this connection can open no more.
   virtual Result<int32_t> SubmitRequest(const Http2Head& head, bool end_stream) = 0;
+  // Client. Further requests wait until one of this many has ended.
+  virtual size_t MostStreams() const { return SIZE_MAX; }
   // Server.
   virtual void SubmitResponse(int32_t stream, int status, const Headers& headers, bool end_stream) = 0;
   // After SubmitRequest or SubmitResponse without end_stream. Calls for streams that are gone do nothing.
@@ -120,6 +122,7 @@ class Http2Session final : public Multiplexer {
   bool WantsToSend() const override;
   bool Finished() const override;
   Result<int32_t> SubmitRequest(const Http2Head& head, bool end_stream) override;
+  size_t MostStreams() const override;
   void SubmitResponse(int32_t stream, int status, const Headers& headers, bool end_stream) override;
   void SubmitData(int32_t stream, SharedBytes bytes) override;
   void SubmitCopy(int32_t stream, std::initializer_list<std::string_view> parts) override;
